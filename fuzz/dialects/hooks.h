@@ -26,13 +26,13 @@ extern const struct hooks hears_resets, shuts_down, repairs_wipes;
 
 /* reports.c */
 extern const struct hooks old_leader_hint, vote_as_hint, no_leader_hint, clears_own_vote,
-    no_pre_candidate, late_commit, knows_first_members, late_matches, stale_matches;
+    no_pre_candidate, late_commit, unknown_commit, knows_first_members, late_matches, stale_matches;
 
 /* requests.c */
 extern const struct hooks ends_requests;
 
 /* restarts.c */
-extern const struct hooks bootstrap_entry, durable_commit, two_writes, resumes_term;
+extern const struct hooks bootstrap_entry, durable_commit, two_writes, separate_vote, resumes_term;
 
 /* scale.c */
 extern const struct hooks high_indexes, reads_chunks;
@@ -45,7 +45,8 @@ extern const struct hooks sync_first, sync_before_read_reply, blocking_syncs, sy
     never_syncs, no_storage, durable_appends, exits_on_file_error;
 
 /* timing.c */
-extern const struct hooks tasks, tasks_with_timer_resets, deferred_status, late_packets,
-    batches_packets, late_sends, batches_proposals, polls, ticks, idle_sole_leader, fixed_timeouts;
+extern const struct hooks tasks, tasks_with_timer_resets, deferred_status, locked_syncs,
+    late_packets, batches_packets, late_sends, batches_proposals, polls, ticks, idle_sole_leader,
+    fixed_timeouts;
 
 #endif

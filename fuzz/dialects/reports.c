@@ -84,6 +84,12 @@ const struct hooks late_commit = {.take = hold_apply,
                                   .alarm = publish_commit,
                                   .status = report_late_commit};
 
+static void report_no_commit(const struct layer *l, struct host_status *out) {
+    (void)l;
+    out->commit = 0;
+}
+const struct hooks unknown_commit = {.status = report_no_commit};
+
 static void report_first_members(const struct layer *l, struct host_status *out) {
     if (out->members.voters == 0) out->members.voters = config_of(l)->voters;
 }

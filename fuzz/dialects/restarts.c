@@ -48,7 +48,7 @@ const struct hooks durable_commit = {.take = layer_drops_injected, .after = keep
 
 /* ---- the term ----
  *
- * A corrupt note could lose a term or bring back an old one, so these two dialects behave like the core
+ * A corrupt note could lose a term or bring back an old one, so these dialects behave like the core
  * in runs with file corruption. */
 
 /* The record that follows has the vote, and the term once more. */
@@ -67,6 +67,53 @@ static void load_term(struct layer *l, const struct item *event) {
     if (l->term > raft_of(l)->term) raft_of(l)->term = l->wrapper->core->saved.term = l->term;
 }
 const struct hooks two_writes = {.take = store_term_first, .after = load_term};
+
+struct vote_note {
+    uint64_t term, vote;
+};
+
+/* `term` and `peer` are those of the note, and `index` is the end of the log before this event. A
+ * repeated request gets a log that no other one exceeds. */
+static bool store_vote_apart(struct layer *l, struct item *item) {
+    if (!l->flag) return false;
+    const struct raft *r = raft_of(l);
+    const struct raft_message *request = message_of(item, EVENT_PACKET, RAFT_VOTE);
+    if (request != NULL && request->term == l->term && request->source == l->peer) {
+        struct raft_message repeated = *request;
+        repeated.index_term = repeated.term;
+        layer_inject(l, repeated);
+        return true;
+    }
+    if (item->type < CALL_SEND) l->index = r->last;
+    if (item->type == CALL_SYNC_ASYNC) {
+        raft_index from = l->wrapper->core->effects.save_from;
+        layer_release(l, UINT64_MAX);
+        item->result = 0;
+        return from != 0 && from <= l->index && layer_delay(l, item, layer_short_us(l));
+    }
+    if (item->type != CALL_WRITE) return false;
+    if (r->term > l->term && r->vote != 0 && r->vote != r->config.self) {
+        l->term = r->term;
+        l->peer = r->vote;
+        layer_store_note(l, &(struct vote_note){l->term, l->peer}, sizeof(struct vote_note));
+    }
+    layer_release(l, UINT64_MAX);
+    return false;
+}
+
+static void load_vote(struct layer *l, const struct item *event) {
+    struct vote_note note;
+    if (event->type != EVENT_START || config_of(l)->file_corruption) return;
+    l->flag = true;
+    if (!layer_load_note(l, "vote", &note, sizeof note)) return;
+    struct raft *r = raft_of(l);
+    l->term = note.term;
+    l->peer = (uint32_t)note.vote;
+    if (note.term < r->term || (note.term == r->term && r->vote != 0)) return;
+    r->term = l->wrapper->core->saved.term = note.term;
+    l->wrapper->core->saved.vote = r->vote = (raft_id)note.vote;
+}
+const struct hooks separate_vote = {.take = store_vote_apart, .after = load_vote};
 
 struct office_note {
     uint64_t term, resumptions;

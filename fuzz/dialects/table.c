@@ -33,6 +33,11 @@ const struct dialect dialect_table[] = {
      "It stores a new term before the vote, so a crash may leave it with the vote of an earlier "
      "term; it still compares logs when that candidate asks.",
      .hooks = &two_writes},
+    {"separate-vote",
+     "It stores a vote for another node in a file of its own, which may overtake a deletion of "
+     "entries, "
+     "and grants that vote again without comparing logs. Those entries were uncommitted.",
+     .conflicts = "two-writes", .removes = HOST_FILE_ERRORS, .hooks = &separate_vote},
     {"durable-appends",
      "A leader sends entries only once its own copy is durable, as in figure 2 of the paper.",
      .repairs = "D01", .hooks = &durable_appends},
@@ -54,7 +59,7 @@ const struct dialect dialect_table[] = {
      .conflicts = "no-storage", .removes = FILE_FAULTS, .requirements = HOST_NO_POWER_LOSS,
      .hooks = &never_syncs},
     {"no-storage", "It stores nothing, and rules out crashes.",
-     .conflicts = "two-writes durable-commit resumes-term",
+     .conflicts = "two-writes separate-vote durable-commit resumes-term",
      .removes = FILE_FAULTS | HOST_MEMBERSHIP, .requirements = HOST_NO_CRASHES,
      /* Without removals and hung disks, no leader steps down while its lease is valid. */
      .repairs = "RD14", .hooks = &no_storage},
@@ -236,6 +241,8 @@ const struct dialect dialect_table[] = {
      .conflicts = "no-pre-vote", .hooks = &no_pre_candidate},
     {"late-commit", "A follower reports its commit index, and applies up to it, from a timer.",
      .hooks = &late_commit},
+    {"unknown-commit", "It does not report its commit index, which shows only in what it applies.",
+     .level_min = 2, .variations = HOST_UNKNOWN_COMMIT, .hooks = &unknown_commit},
     {"knows-first-members",
      "A node that waits to be added reports the first configuration, in which it has no vote.",
      .conflicts = "no-membership", .hooks = &knows_first_members},
@@ -247,6 +254,10 @@ const struct dialect dialect_table[] = {
      .hooks = &stale_matches},
     {"deferred-status", "It defers its status for short times, which may span several events.",
      .includes = "tasks", .variations = HOST_DEFERRED_STATUS, .hooks = &deferred_status},
+    {"locked-syncs",
+     "It defers its status while any sync is pending, as a node does whose tasks sync under a "
+     "lock.",
+     .includes = "tasks", .variations = HOST_DEFERRED_STATUS, .hooks = &locked_syncs},
 
     /* ---- declarations ---- */
     {"high-indexes", "Its log starts at index 2^32 - 8; only the order of indexes matters.",

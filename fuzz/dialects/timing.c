@@ -47,10 +47,28 @@ static void end_change(struct layer *l) { l->flag = false; }
 
 /* The host must ignore the other fields, so they get values that would fail any check. */
 static void defer(const struct layer *l, struct host_status *out) {
-    out->is_deferred = l->flag && !l->wrapper->has_exited;
-    if (out->is_deferred) out->vote = out->leader = UINT32_MAX;
+    if (!l->flag || l->wrapper->has_exited) return;
+    out->is_deferred = true;
+    out->vote = out->leader = UINT32_MAX;
 }
 const struct hooks deferred_status = {.after = begin_change, .alarm = end_change, .status = defer};
+
+/* `count` is the token of the last sync, and `index` that of the last one that has ended. `flag` is set
+ * once an event has followed the start. */
+static bool follow_syncs(struct layer *l, struct item *item) {
+    if (item->type == CALL_SYNC_ASYNC) l->count = item->id;
+    if (item->type == EVENT_SYNCED) l->index = item->id;
+    if (item->type != EVENT_START && item->type < CALL_SEND) l->flag = true;
+    return false;
+}
+
+static void defer_during_syncs(const struct layer *l, struct host_status *out) {
+    if (!l->flag || l->index >= l->count || l->wrapper->has_failed || l->wrapper->has_exited)
+        return;
+    out->is_deferred = true;
+    out->vote = out->leader = UINT32_MAX;
+}
+const struct hooks locked_syncs = {.take = follow_syncs, .status = defer_during_syncs};
 
 /* ---- queues ---- */
 

@@ -57,6 +57,9 @@ EXEMPTION(LATE_VOTE_REQUEST, "late-vote-request", "hosted:raft+repeats-vote-requ
 EXEMPTION(VOTE_BEFORE_APPEND, "vote-before-append", "hosted:raft+tasks", \
     "One status may show a vote and then an append, so the candidate may be behind the voter's new log. It is compared with the old one.", \
     MESSAGE_VOTE_FOR_STALE_LOG) \
+EXEMPTION(RESTORED_ENTRIES, "restored-entries", "hosted:raft+separate-vote", \
+    "A power loss may keep a vote, and undo an earlier deletion of entries. The vote was right for the log before that crash, and may be granted again.", \
+    MESSAGE_VOTE_NEVER_CAST) \
 EXEMPTION(CORRUPTED_TERM, "corrupted-term", "hosted:raft+early-vote-requests", \
     "A node may take a corrupt last record for a torn one, and so lose a term. The rules about votes still apply.", \
     MESSAGE_DURABLE_TERM_LOST) \

@@ -35,8 +35,8 @@ enum observable {
      * rules infer from these what the three facts above show directly. */
     SEES_REPORTS = 1 << 16,
 
-    /* A status follows each event. Otherwise a whole election or commit may pass unseen. */
-    SEES_EVERY_EVENT = 1 << 17,
+    /* Its commit index is exact. Otherwise it is a lower bound (inferred_commit.h). */
+    SEES_COMMIT = 1 << 17,
     SEES_WHOLE_EVENTS =
         1 << 18, /* It has no tasks, which could finish their work in a later event. */
     SEES_LOCAL_PROPOSALS = 1 << 19, /* It forwards no proposals. */

@@ -149,6 +149,9 @@ struct violation {
         uint64_t value; /* For a text field, its offset in `strings`. */
     } fields[VIOLATION_FIELDS_MAX];
     char strings[VIOLATION_TEXT_SIZE];
+    /* It rests on a status of that node and step, which was taken while a task waited; 0: on none. */
+    uint64_t half_done_step;
+    uint32_t half_done_node;
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };

@@ -214,7 +214,7 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", 0, \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} applied entry {index} of term {entry_term}, but {other_entry} was committed there" BY_OTHER) \
     "{node} applied entry {index} of term {entry_term}, but no leader has committed beyond index {leader_commit}") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG | SEES_EVERY_EVENT, \
+MESSAGE(STATE_MACHINE_SAFETY, COMMIT_AHEAD, "commit-ahead-of-leader", SEES_LOG, \
     "{node} advanced its commit index to {index}, but no leader has committed beyond {leader_commit}") \
 MESSAGE(STATE_MACHINE_SAFETY, COMMIT_WRONG_ENTRY, "commit-wrong-entry", SEES_LOG, \
     WHEN(entry_term, "term {entry_term} has two different entries at index {first}: {other_entry} was committed" BY_OTHER ", but {node} has {entry} there, and treats index {index} as committed") \
@@ -252,8 +252,10 @@ CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.
     IS_IGNORABLE | SHOWS_LOGS, \
     "a leader commits an entry only if it is of the current term and durable on a quorum") \
 MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", SEES_LOG, \
+    WHEN(other, "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}, unless {other} has applied it without that commit") \
     "leader {node} of term {term} committed up to entry {index}, which is from term {entry_term}") \
 MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", SEES_LOG, \
+    WHEN(other, "leader {node} of term {term} committed entry {index} ({entry})~{peer}, unless {other} has applied it without that commit; it is durable on only {count} of {size} {group}: {reason}") \
     "leader {node} of term {term} committed entry {index} ({entry})[ on a packet from {peer}], but it is durable on only {count} of {size} {group}: {reason}") \
 \
 CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \

@@ -2,6 +2,7 @@
 #include "rules.h"
 
 #include "config_report.h"
+#include "inferred_commit.h"
 
 /* ---- quorums that overlap ---- */
 
@@ -54,13 +55,17 @@ static uint64_t last_change_of_voters(const struct checks *k, const struct log_s
     return past;
 }
 
-/* If leaders defer their status, only the one that has appended the entry shows what it knew. */
-static bool may_be_committed(const struct checks *k, const struct observation *o, uint64_t pending,
+/* The leader that has appended the entry shows what it knew, even if another one defers its status. */
+static bool may_be_committed(struct checks *k, const struct observation *o, uint64_t pending,
                              uint64_t index) {
     uint64_t term = record_of(k, shadow_at(&k->nodes[o->node].memory, index))->term;
     bool is_own = o->after->role == NODE_LEADER && term == o->after->term;
-    if (is_own && !sees(k, SEES_EVERY_EVENT)) return false;
-    return pending > k->chain.last && unseen_may_have_committed(k, o, pending, &term);
+    if (pending <= k->chain.last ||
+        (is_own && sees(k, SEES_COMMIT) && unseen_may_have_deferred_commit(k, o, pending)))
+        return false;
+    if (!sees(k, SEES_COMMIT))
+        return inferred_commit_is_possible(k, (struct inferred_commit){o->node, pending, index});
+    return unseen_may_have_committed(k, o, pending, &term);
 }
 
 /* "A leader must not append a configuration before the last one is committed" (D 4.1). A follower
@@ -77,6 +82,17 @@ static void check_one_at_a_time(struct checks *k, const struct observation *o, u
     if (!may_be_committed(k, o, pending, index)) config_report_concurrent(k, o, index, pending);
 }
 
+/* True if the leader has committed an entry of its term before `index`, or may have. */
+static bool has_committed_in_term(struct checks *k, const struct observation *o, uint64_t index) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    uint64_t first = o->after->commit;
+    if (record_of(k, shadow_at(log, first))->term == o->after->term) return true;
+    if (sees(k, SEES_COMMIT)) return false;
+    while (record_of(k, shadow_at(log, first))->term != o->after->term && first < index) first++;
+    return first < index &&
+           inferred_commit_is_possible(k, (struct inferred_commit){o->node, first, index});
+}
+
 /* A leader changes the voters directly only once it has committed an entry of its own term: another
  * leader may have begun a change from the same configuration, so that the quorums of the two need not
  * meet (Ongaro's correction of D 4.1, 2015). */
@@ -88,7 +104,7 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
     if (view->role != NODE_LEADER || now->term != view->term || o->is_first_of_incarnation) return;
     if (now->members.voters == before->voters || !shadow_holds(log, view->commit)) return;
     count_case(k, MESSAGE_EARLY_CHANGE);
-    if (record_of(k, shadow_at(log, view->commit))->term == view->term) return;
+    if (has_committed_in_term(k, o, index)) return;
     bool is_safe = now->members.outgoing != 0 || before->outgoing != 0 ||
                    shadow_acts_on_apply(&k->nodes[o->node]) || before->voters == node_bit(o->node);
     if (!is_exempt(k, EXEMPTION_SAFE_EARLY_CHANGE, is_safe)) config_report_early(k, o, index);

@@ -28,7 +28,7 @@ static void note_view(struct checks *k, const struct observation *o) {
     struct prevote_shadow *p = &k->nodes[o->node].prevote;
     const struct node_view *before = o->before, *after = o->after;
     if (after->role != NODE_PRECANDIDATE && !sees(k, SEES_REPORTS)) return;
-    if (after->term > p->term && sees(k, SEES_EVERY_EVENT) && !o->is_first_of_incarnation)
+    if (after->term > p->term && !unseen_spans_events(k, o->node) && !o->is_first_of_incarnation)
         p->first_step = o->step->cause.step;
     note_request(p, after->term, (struct log_key){after->last_term, after->last});
     if (unseen_spans_events(k, o->node) && after->term != before->term && o->changed_from != 0)
@@ -51,8 +51,7 @@ static bool is_willing(const struct checks *k, const struct observation *o, cons
 
 static bool has_unseen_grounds(const struct checks *k, const struct observation *o, node_id asker) {
     if (sees(k, SEES_PREVOTE_GROUNDS)) return false;
-    bool is_deferred = !sees(k, SEES_EVERY_EVENT) && !unseen_has_view(k, asker);
-    return o->step->source == 0 || is_deferred || unseen_spans_events(k, o->node);
+    return o->step->source == 0 || unseen_is_deferring(k, asker) || unseen_spans_events(k, o->node);
 }
 
 void check_prevote_grant(struct checks *k, const struct observation *o) {
@@ -117,7 +116,7 @@ static bool needs_prevotes(const struct checks *k, const struct observation *o) 
 /* If pre-votes are not marked, any packet that is new enough may be one. */
 static bool may_have_unmarked_quorum(const struct checks *k, const struct observation *o) {
     if (k->has_prevote || !sees(k, SEES_REPORTS)) return false;
-    if (k->has_promise && sees(k, SEES_EVERY_EVENT)) return false;
+    if (k->has_promise && !unseen_spans_events(k, o->node)) return false;
     node_set heard = node_bit(o->node);
     for (node_id id = 1; id <= k->node_count; id++)
         if (o->cluster->stamps.newest_step[o->node][id] > k->nodes[o->node].prevote.first_step)

@@ -45,19 +45,32 @@ void check_recovered_vote_step(struct checks *k, const struct observation *o) {
     if (o->after->vote == 0) note_voteless_term(k, o);
     if (!o->is_first_of_incarnation) return;
     check_term(k, o);
-    if (o->after->vote != 0) check_vote(k, o);
+    if (o->after->vote == 0) return;
+    struct vote_history *votes = &k->nodes[o->node].votes;
+    if (votes->recovered_term != o->after->term) votes->compared_log = votes->crashed_log;
+    votes->recovered_term = o->after->term;
+    check_vote(k, o);
+}
+
+void check_recovered_vote_crash(struct checks *k, const struct observation *o) {
+    k->nodes[o->node].votes.crashed_log = (struct log_key){o->after->last_term, o->after->last};
 }
 
 /* True if the voter must refuse. Until it has an entry of the term, its log is the one that it has
  * compared, or a prefix of the leader's. A vote that was seen being cast is left to
- * check_completeness_vote(), which makes the same comparison. */
+ * check_completeness_vote(), which makes the same comparison. One that a crash has hidden was cast
+ * with the log of that time, and the power loss may have brought deleted entries back since. */
 static bool must_refuse(const struct checks *k, node_id voter, node_id candidate, uint64_t term) {
     const struct node_view *v = cluster_view(k->cluster, voter);
     const struct candidacy *candidacy = &k->nodes[candidate].candidacy;
     if (voter == candidate || !unseen_has_view(k, voter) || v->term != term) return false;
     if (k->nodes[voter].votes.cast_term == term || candidacy->term != term) return false;
     struct log_key log = {v->last_term, v->last};
-    return log.term < term && is_below(candidacy->best, log);
+    const struct vote_history *votes = &k->nodes[voter].votes;
+    return log.term < term && is_below(candidacy->best, log) &&
+           !is_exempt(k, EXEMPTION_RESTORED_ENTRIES,
+                      votes->recovered_term == term &&
+                          !is_below(candidacy->best, votes->compared_log));
 }
 
 /* A reply may wait in its node, whose log can change once this term or a later one has a leader. The

@@ -63,6 +63,8 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
                              "a snapshot of more unseen entries than the checks can hold");
         return 0;
     }
+    bool is_deferred =
+        unseen_spans_events(k, o->node) || unseen_may_have_deferred_commit(k, o, k->chain.last);
     struct node_members members = cluster_members(o->cluster, o->node);
     tree_id first = chain_at(&k->chain, k->chain.last)->record;
     tree_id record = find_in_own_log(k, o, first);
@@ -72,8 +74,8 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
         findings_reach_limit(&k->found, "the entry tree is full");
         return 0;
     }
-    bool is_certain = sees(k, SEES_EVERY_EVENT) ? !may_have_replaced_unseen(k, o, record, is_leader)
-                                                : is_path_certain(k, o, record);
+    bool is_certain = is_deferred ? is_path_certain(k, o, record)
+                                  : !may_have_replaced_unseen(k, o, record, is_leader);
     if (is_certain) return record;
     findings_reach_limit(&k->found, "a snapshot of a term or a change that no status has shown");
     return 0;
@@ -88,11 +90,12 @@ static void extend_chain(struct checks *k, tree_id last, uint64_t term, struct o
     chain_extend(&k->chain, &path, path.last, term, origin);
 }
 
-/* A leader may have stepped down in the event in which it has committed. If it defers its status, it
- * may also have got the snapshot from its successor since. */
+/* A leader may have stepped down in the event in which it has committed. If a commit may be hidden,
+ * it may also have learned of this one from its successor. */
 void compacted_commit_follow(struct checks *k, const struct observation *o) {
     assert(o->after->snapshot.index > k->chain.last);
-    bool may_have_left = o->after->role != NODE_LEADER && sees(k, SEES_EVERY_EVENT);
+    bool may_have_left = o->after->role != NODE_LEADER && !unseen_spans_events(k, o->node) &&
+                         !unseen_may_hide_commit(k, o, k->chain.last);
     const struct node_view *committer = may_have_left ? o->before : o->after;
     bool is_leader = committer->role == NODE_LEADER;
     uint64_t term = committer->term;

@@ -46,7 +46,7 @@ static observable_set of_variations(const struct node_impl *impl) {
     if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS | SEES_REPETITIONS;
     if (!(variations & HOST_TASKS)) set |= SEES_WHOLE_EVENTS;
     if (!(variations & (HOST_FORWARDS | HOST_TASKS))) set |= SEES_CLIENT_ORDER;
-    if (!(variations & HOST_DEFERRED_STATUS)) set |= SEES_EVERY_EVENT;
+    if (!(variations & HOST_UNKNOWN_COMMIT)) set |= SEES_COMMIT;
     return set;
 }
 
@@ -86,8 +86,7 @@ static const struct source declarations[] = {
     {SEES_DIRECT_REPLIES, "no HOST_RELAYS"},
     {SEES_CLIENT_ORDER, "no HOST_FORWARDS or HOST_TASKS"},
     {SEES_REPETITIONS, "level 1, HOST_SESSIONS or no HOST_FORWARDS"},
-    {SEES_WHOLE_EVENTS, "no HOST_TASKS"},
-    {SEES_EVERY_EVENT, "no HOST_DEFERRED_STATUS"}};
+    {SEES_WHOLE_EVENTS, "no HOST_TASKS"}};
 
 enum level message_level(enum message_id message) {
     enum level level = LEVEL_NODE_H;

@@ -75,6 +75,8 @@ bool check_vote_step(struct checks *k, const struct observation *o);
 
 /* The term, the vote or the role has changed. */
 void check_recovered_vote_step(struct checks *k, const struct observation *o);
+/* FACT_CRASH of an incarnation that has shown a view. */
+void check_recovered_vote_crash(struct checks *k, const struct observation *o);
 /* FACT_LEAVE */
 void check_recovered_vote_grant(struct checks *k, const struct observation *o);
 /* The node has won an election. */

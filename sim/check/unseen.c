@@ -61,23 +61,29 @@ static void note_deferred_events(struct checks *k, const struct observation *o) 
 
 void unseen_follow_step(struct checks *k, const struct observation *o) {
     struct unseen_node *n = &k->nodes[o->node].unseen;
-    bool is_behind = o->cluster->processes[o->node].is_behind;
-    n->is_split = is_behind || !n->is_current;
+    const struct process *p = &o->cluster->processes[o->node];
+    bool is_behind = p->is_behind, was_current = n->is_current;
+    n->spans_events = n->is_deferring || p->has_deferred;
+    n->is_deferring = n->spans_events && is_behind;
     n->is_current = !is_behind;
     n->is_down = false;
     if (o->fact->type == FACT_STEP &&
         (o->step->event == NODE_TRANSFER || o->step->event == HOSTED_SHUTDOWN))
         k->unseen.has_transfer_request = true;
-    if (!n->is_split) return;
     if (is_behind) {
+        if (n->is_deferring) n->deferred_step = k->found.step;
         note_held(k, o);
         return;
     }
+    if (was_current) return;
     if (k->unseen.halted_voter == o->node) {
         k->unseen.halted_voter = 0;
         raise_to(&k->unseen.commit, o->after->commit);
     }
-    if (!sees(k, SEES_EVERY_EVENT) && k->nodes[o->node].is_alive) note_deferred_events(k, o);
+    if (!n->spans_events) return;
+    /* A node leads a term only once that is durable, so its next start bounds what a crash has lost. */
+    if (k->nodes[o->node].is_alive) note_deferred_events(k, o);
+    else raise_to(&n->lost_term, o->after->term);
 }
 
 void unseen_follow_election(struct checks *k, const struct observation *o) {
@@ -95,7 +101,7 @@ void unseen_follow_crash(struct checks *k, const struct observation *o) {
     raise_to(&n->interrupted_term, o->after->term);
     raise_to(&n->interrupted_term, k->nodes[o->node].candidacy.term);
     raise_to(&n->stood_term, o->cluster->term_max + 1);
-    if (!sees(k, SEES_EVERY_EVENT)) raise_to(&k->unseen.transfer_term, n->stood_term);
+    if (n->is_deferring) raise_to(&n->lost_term, o->after->term);
 }
 
 bool unseen_has_hidden_view(const struct checks *k) {
@@ -151,12 +157,29 @@ node_set unseen_successors(const struct checks *k, node_id id) {
     return p->held.role == NODE_LEADER ? node_bit(p->held.transfer) : cluster_ids(k->cluster);
 }
 
-bool unseen_may_have_transferred(const struct checks *k, uint64_t term) {
-    if (sees(k, SEES_EVERY_EVENT)) return false;
-    if (term != 0 && k->unseen.transfer_term >= term) return true;
-    for (node_id id = 1; id <= k->node_count; id++)
-        if (term != 0 && unseen_is_behind(k, id) && unseen_may_have_led(k, id, term)) return true;
+static bool may_have_led_between(const struct checks *k, node_id id, uint64_t first,
+                                 uint64_t last) {
+    for (uint64_t term = first > 0 ? first : 1; term <= last; term++)
+        if (leader_of(k, term) == NULL || leaders_has(k, term, id)) return true;
     return false;
+}
+
+/* True if some node may have led one of these terms while it deferred its status, and no view has shown
+ * what it did then. */
+static bool has_deferred_leader(const struct checks *k, uint64_t first, uint64_t last) {
+    for (node_id id = 1; id <= k->node_count; id++) {
+        const struct unseen_node *n = &k->nodes[id].unseen;
+        uint64_t shown = cluster_view(k->cluster, id)->term;
+        if (n->is_deferring && may_have_led_between(k, id, first > shown ? first : shown, last))
+            return true;
+        if (may_have_led_between(k, id, first, last < n->lost_term ? last : n->lost_term))
+            return true;
+    }
+    return false;
+}
+
+bool unseen_may_have_transferred(const struct checks *k, uint64_t term) {
+    return term != 0 && (k->unseen.transfer_term >= term || has_deferred_leader(k, term, term));
 }
 
 /* ---- commits ---- */
@@ -173,14 +196,32 @@ static uint64_t find_passing_term(const struct checks *k, const struct observati
     return has_passed && leader_of(k, term) == NULL ? term : 0;
 }
 
+/* The leader that commits an entry is of that entry's term or a later one, and whoever learns of the
+ * commit has reached the leader's term. */
+bool unseen_may_have_deferred_commit(const struct checks *k, const struct observation *o,
+                                     uint64_t index) {
+    const struct log_shadow *log = &k->nodes[o->node].memory;
+    bool has_view = unseen_has_view(k, o->node);
+    bool is_shown = has_view && shadow_holds(log, index);
+    uint64_t first =
+        record_of(k, is_shown ? shadow_at(log, index) : chain_at(&k->chain, k->chain.last)->record)
+            ->term;
+    uint64_t last = has_view ? o->after->term : UINT64_MAX;
+    raise_to(&last, first);
+    if (has_deferred_leader(k, first, last)) return true;
+    raise_to(&first, o->before->term);
+    return has_view && unseen_spans_events(k, o->node) &&
+           may_have_led_between(k, o->node, first, last);
+}
+
 /* Only the first view of a node, before any election, can show the entries with which the cluster was
- * created. The status of a blocked leader bounds its commit. A leader that defers its status gives no
- * bound, so any node may be the first to show a commit, which is of its own term or an earlier one. */
+ * created. The status of a blocked leader bounds its commit. Without such a bound, any node may be the
+ * first to show a commit, which is of its own term or an earlier one. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                uint64_t *term) {
     *term = 0;
     if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, o->is_first_of_run && k->term_max == 0)) return true;
-    bool is_bounded = sees(k, SEES_EVERY_EVENT);
+    bool is_bounded = !sees(k, SEES_LOG) || !unseen_may_hide_commit(k, o, index);
     uint64_t passing = is_bounded && sees(k, SEES_LOG) ? find_passing_term(k, o, index) : 0;
     *term = passing != 0 ? passing : is_bounded ? k->unseen.commit_term : o->after->term;
     return is_exempt(k, EXEMPTION_UNSEEN_COMMIT,
@@ -188,12 +229,12 @@ bool unseen_may_have_committed(const struct checks *k, const struct observation 
 }
 
 /* One view may show an election and its first commit. A leader that has stepped down may show its
- * commit only when its disk has done the work. But if leaders defer their status, only an entry of the
+ * commit only when its disk has done the work. But if a deferred status may hide the commit, only an entry of the
  * node's own term as leader shows that it has not learned of the commit from another one. */
 bool unseen_is_own_commit(const struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     assert(v->commit > k->chain.last);
-    if (!sees(k, SEES_EVERY_EVENT))
+    if (unseen_may_have_deferred_commit(k, o, v->commit))
         return v->role == NODE_LEADER &&
                record_of(k, shadow_at(&k->nodes[o->node].memory, v->commit))->term == v->term;
     if (v->role == NODE_LEADER) return !sees(k, SEES_EVERY_STEP);

@@ -3,7 +3,11 @@
  * The view of a node that reports describes the end of an event. It is behind while the node is blocked
  * in that event or defers its status, and it is never shown if the node crashes first. Meanwhile the
  * node's packets leave, and others act on them. The answers here favour the nodes. A node that declares
- * its effects does nothing unseen. */
+ * its effects does nothing unseen.
+ *
+ * The status of a blocked node bounds what it has done. A deferred one does not, but it excuses only what
+ * a leader could have done in the terms that this node may have led meanwhile. A declaration alone
+ * excuses nothing. */
 #ifndef UNSEEN_H
 #define UNSEEN_H
 
@@ -29,10 +33,18 @@ static inline bool unseen_has_view(const struct checks *k, node_id id) {
 static inline bool unseen_is_behind(const struct checks *k, node_id id) {
     return k->cluster->processes[id].is_behind && !k->nodes[id].unseen.is_down;
 }
-/* True if the node defers its status, and has done so before its last step or after it. The difference
- * between the two views of that step may then stem from any number of events. */
+/* True if the node's last view was behind at the end of its last step, even if it is down now. */
+static inline bool unseen_lacks_view(const struct checks *k, node_id id) {
+    return k->cluster->processes[id].is_behind;
+}
+/* True if the node has deferred its status since its last view, even if it is down now. */
+static inline bool unseen_is_deferring(const struct checks *k, node_id id) {
+    return k->nodes[id].unseen.is_deferring;
+}
+/* True if the node was deferring before its last step or after it. The difference between the two views
+ * of that step may then stem from any number of events. */
 static inline bool unseen_spans_events(const struct checks *k, node_id id) {
-    return !sees(k, SEES_EVERY_EVENT) && k->nodes[id].unseen.is_split;
+    return k->nodes[id].unseen.spans_events;
 }
 
 /* True if the view of some node is behind, or was lost in a crash. */
@@ -81,11 +93,21 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
     const struct node_view *v = o->after;
     if (!cause->has_reply || v->role != NODE_FOLLOWER || v->term == 0 || cause->led_term != v->term)
         return false;
-    return sees(k, SEES_EVERY_EVENT) || unseen_still_leads(k, cause->source, v->term);
+    uint64_t deferred_step = k->nodes[cause->source].unseen.deferred_step;
+    return deferred_step == 0 || deferred_step < cause->sent_step ||
+           unseen_still_leads(k, cause->source, v->term);
 }
 
 /* ---- commits ---- */
 
+/* True if a node may have committed `index`, which is beyond the chain, while it deferred its status. */
+bool unseen_may_have_deferred_commit(const struct checks *k, const struct observation *o,
+                                     uint64_t index);
+/* The same, or if a leader's view need not show its commits at all. */
+static inline bool unseen_may_hide_commit(const struct checks *k, const struct observation *o,
+                                          uint64_t index) {
+    return !sees(k, SEES_COMMIT) || unseen_may_have_deferred_commit(k, o, index);
+}
 /* True if `index` may be committed although no leader's view has shown that. `term` is then the term
  * of that commit. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,

@@ -171,6 +171,7 @@ static void apply(struct host *host, uint64_t index, const void *command, size_t
     if (verdict == HOST_EXECUTED) c->state = hash_apply(c->state, entry.term, entry.command);
     struct call *call = add(c, CALL_APPLY);
     if (call == NULL) return;
+    if (c->applied < index) c->applied = index;
     call->u.apply.index = index;
     call->u.apply.verdict = verdict == HOST_EXECUTED    ? NODE_EXECUTED
                             : verdict == HOST_DUPLICATE ? NODE_DUPLICATE

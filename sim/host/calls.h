@@ -89,6 +89,7 @@ struct calls {
         *limit; /* The limit of the files at which a call of this event has failed, or NULL. */
     uint64_t recorded; /* The last file operation that has a call. */
     uint64_t state;    /* The state machine after all recorded calls. */
+    uint64_t applied;  /* The highest index that this incarnation has applied in them. */
     uint32_t count, capacity;
     struct call *items;
     struct arena data, snapshot;

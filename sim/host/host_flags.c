@@ -141,7 +141,8 @@ const struct host_flag host_flags[] = {
         DEFERRED_STATUS, "deferred_status",
         .meaning =
             "While a task is in the middle of a change, status() may set is_deferred. Needs "
-            "HOST_TASKS. Rust has DEFERS_STATUS instead, and the Python and Java SDKs lack it."),
+            "HOST_TASKS. The goroutine and threaded modes do so by themselves if status() meets a "
+            "held lock. Rust has DEFERS_STATUS instead, and the Python and Java SDKs lack it."),
     VARIATION(STALL_POINTS, NULL,
               .meaning = "An event takes more than 32 locks, so delays should reach the first "
                          "stall_points of them, at most 4,096. Needs HOST_TASKS. In Go, Rust and "
@@ -150,6 +151,9 @@ const struct host_flag host_flags[] = {
               .meaning =
                   "The log of a new cluster starts at first_index, so that large indexes are "
                   "tested. Outside C and C++, that number implies this flag."),
+    VARIATION(UNKNOWN_COMMIT, "unknown_commit", LEVEL(2, "an unknown commit index, which needs"),
+              .meaning = "The library does not reveal its commit index. status() gives 0 or any "
+                         "lower bound, and raftsim infers the rest from what the node applies."),
     {0}};
 
 const struct host_flag *host_flag_find(enum host_flag_kind kind, uint32_t bit) {

@@ -62,6 +62,11 @@ static inline bool node_reconnects(const struct node_impl *impl) {
     return !node_has_tasks(impl) || (node_declarations(impl)->capabilities & HOST_DISCONNECTS) != 0;
 }
 
+/* False: the commit index of its view is only a lower bound, from what it has applied or compacted. */
+static inline bool node_knows_commit(const struct node_impl *impl) {
+    return (node_declarations(impl)->variations & HOST_UNKNOWN_COMMIT) == 0;
+}
+
 enum { NODE_STALL_POINTS = 32 };
 
 /* How many preemption points of one event can be stalled. */

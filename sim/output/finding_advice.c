@@ -42,6 +42,20 @@ static void print_lab_causes(const char *signature) {
     }
 }
 
+static void print_half_done(enum wording wording, const struct violation *v) {
+    char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
+    snprintf(
+        words, sizeof words,
+        "the status of n%u in step %llu was taken while a task was delayed or waited for a sync. "
+        "If that task was in the middle of a change, this finding may be false. Let the status "
+        "take the lock that guards the change, which defers it in a node with goroutines or "
+        "threads, or use HOST_DEFERRED_STATUS",
+        v->half_done_node, (unsigned long long)v->half_done_step);
+    struct text t = text_begin(note, sizeof note);
+    wording_add(&t, wording, words);
+    output_wrapped(stdout, "  note: ", note);
+}
+
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        uint32_t nodes) {
     const char *rule = explanation_rule(signature);
@@ -49,7 +63,10 @@ void advice_print_rule(enum wording wording, const char *signature, const struct
     else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
     if (rule == NULL && v->is_found && check_explanations[v->check]->precedes_harm)
         puts("  note: " EXPLANATION_NO_HARM);
-    if (wording != WORDING_LAB) return;
+    if (wording != WORDING_LAB) {
+        if (v->is_found && v->half_done_node != 0) print_half_done(wording, v);
+        return;
+    }
     if (nodes == 4)
         output_wrapped(
             stdout, "  note: ",

@@ -12,8 +12,8 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
-/* Prints the rule that the finding has broken, and a note if that need not have done any harm. A
- * student also gets the usual causes. `v` may be empty, and `nodes` is the size of the cluster. */
+/* Prints the rule that the finding has broken, and notes if that need not have done any harm, or may
+ * stem from a status that was half done. A student also gets the usual causes. `v` may be empty, and `nodes` is the size of the cluster. */
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        uint32_t nodes);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */

@@ -75,10 +75,10 @@ static bool is_vote(const struct query *q) {
 /* ---- logs ---- */
 
 static bool is_commit(const struct query *q) {
-    uint64_t commit = view_of(q)->commit;
+    uint64_t commit = view_of(q)->commit, wanted = q->statement->count;
     SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
-    return q->statement->form == FORM_COMMIT ? commit == q->statement->count
-                                             : commit >= q->statement->count;
+    if (q->statement->form == FORM_COMMIT && commit > wanted) return false;
+    return cluster_commit_bound(q->cluster, q->node) >= wanted;
 }
 
 static bool is_last(const struct query *q) {
@@ -429,7 +429,8 @@ static bool agrees_with_leader(const struct query *q, node_id id, node_id leader
     uint64_t commit = cluster_view(q->cluster, id)->commit;
     uint64_t leader_commit = cluster_view(q->cluster, leader)->commit;
     if (!have_same_term(q, id, leader) || !have_same_log(q, id, leader, "")) return false;
-    if (commit == leader_commit) return have_same_machine(q, id, leader);
+    if (cluster_commit_bound(q->cluster, id) == cluster_commit_bound(q->cluster, leader))
+        return have_same_machine(q, id, leader);
     SAY(q, "n%u has commit index %llu, and the leader n%u has %llu", id, (ull)commit, leader,
         (ull)leader_commit);
     return false;
@@ -451,7 +452,7 @@ static bool has_converged(const struct query *q) {
     const struct node_view *v = cluster_view(c, leader);
     SAY(q, "the leader n%u has committed %llu of %llu entries, and all live members agree with it",
         leader, (ull)v->commit, (ull)v->last);
-    return v->commit == v->last;
+    return cluster_commit_bound(c, leader) == v->last;
 }
 
 /* ---- all of them ---- */

@@ -304,13 +304,16 @@ static void schedule(struct cluster *c, uint32_t number, uint64_t more_us) {
 
 /* True if client 0 must propose even after it has written once. Either the leader's last entry is
  * of an earlier term, so that nothing can be committed before there is another entry (5.4.2); or
- * the leader is the node outside the live quorum whose disk hangs, which shows only when it writes. */
+ * the leader is the node outside the live quorum whose disk hangs, which shows only when it writes; or
+ * only an applied command can show that the leader has committed its last configuration. */
 static bool needs_proposal(const struct cluster *c) {
     if (c->level < LEVEL_LOG) return false;
     node_id leader = cluster_leader(c, c->reach);
     if (leader == 0) return false;
-    bool is_outside = !node_set_has(c->live_quorum, leader);
-    return is_outside || cluster_view(c, leader)->last_term != cluster_view(c, leader)->term;
+    const struct node_view *v = cluster_view(c, leader);
+    if (!node_set_has(c->live_quorum, leader) || v->last_term != v->term) return true;
+    return v->commit < c->processes[leader].members_index &&
+           cluster_commit_bound(c, leader) == v->last;
 }
 
 /* Without the logs, it is not known whether the leader has an entry of its term. So client 0 writes

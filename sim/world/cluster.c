@@ -54,6 +54,16 @@ bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
     return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
 }
 
+uint64_t cluster_commit_bound(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    uint64_t index = v->commit;
+    for (; index < v->last && !node_knows_commit(c->impl); index++) {
+        struct node_entry next = c->impl->entry(cluster_node(c, id), index + 1);
+        if (next.type == NODE_COMMAND && !cluster_may_drop_command(c, next.command)) break;
+    }
+    return index;
+}
+
 void cluster_add_side_action(struct cluster *c, struct action side_action,
                              const struct packet *packet) {
     assert(c->action.side_count < CLUSTER_SIDE_ACTIONS_MAX);

@@ -334,6 +334,9 @@ static inline node_set cluster_electors(const struct cluster *c) {
 }
 /* True if the command may belong to a session, so that a node may drop it as a repeated or expired one. */
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command);
+/* The highest commit index that agrees with the view of a live node. Without a known commit index, only
+ * a command that it must apply, and has not, shows that an entry is uncommitted. */
+uint64_t cluster_commit_bound(const struct cluster *c, node_id id);
 /* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
 static inline bool cluster_is_reported(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
 

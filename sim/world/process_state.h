@@ -52,6 +52,7 @@ struct process {
     bool has_more;        /* It has asked for a step on NODE_CONTINUE. */
     bool has_breached;    /* It broke the contract: its log in memory is not read any more. */
     bool is_behind;       /* It is in the midst of an event, and `view` is from before. */
+    bool has_deferred;    /* It has deferred its status since it showed that view. */
     bool may_stall;       /* One of its tasks may have been stalled at the end of its last event. */
     bool has_only_ticked; /* Its timers have fired for a statement, and it has not acted. */
     uint32_t backlog;     /* The events that it has not finished, including one that blocks it. */

@@ -15,7 +15,7 @@ set -- run --node ./node.so --no-shrink
 VARIATIONS=$deferred
 rejects 'a deferred status or stall points, but no tasks' "$@"
 for level in 1 2 3; do exits 0 run --node hosted:raft+deferred-status --level $level --seeds "$seeds" --max-undecided 10 -v; done
-matches out 'commit-ahead-of-leader[^;]* \(need no HOST_DEFERRED_STATUS\)'
+lacks out commit-ahead-of-leader
 
 # ---- stalls ----
 

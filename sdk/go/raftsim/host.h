@@ -261,7 +261,10 @@ enum host_variation {
     /* Each of these two needs HOST_TASKS. */
     HOST_DEFERRED_STATUS = 16, /* status() may set is_deferred. */
     HOST_STALL_POINTS = 32,    /* It has `stall_points`. */
-    HOST_FIRST_INDEX = 64      /* It has `first_index`. */
+    HOST_FIRST_INDEX = 64,     /* It has `first_index`. */
+    /* status() does not know the commit index. It leaves `commit` at 0, or gives any lower bound, and
+     * raftsim infers the rest from what the node applies. Needs level 2. */
+    HOST_UNKNOWN_COMMIT = 128
 };
 
 struct host_impl {

@@ -10,7 +10,7 @@ Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions"
                      "shutdowns", "lasting_errors", "slow_reads", "read_indexes"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
                       "equal_pre_vote", "always_pre_vote"]
-Variation = Literal["members_on_apply", "forwards", "relays", "tasks"]
+Variation = Literal["members_on_apply", "forwards", "relays", "tasks", "unknown_commit"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 
 _from_bytes = int.from_bytes  # Looking it up takes as long as calling it.
@@ -85,8 +85,8 @@ class Status(NamedTuple):
     term: int = 0
     vote: int | None = 0
     leader: int | None = 0
-    commit: int = 0  # Level 2: the log holds the entries base + 1..last.
-    base: int = 0
+    commit: int = 0  # Level 2. With the variation "unknown_commit", 0 or any lower bound.
+    base: int = 0  # The log holds the entries base + 1..last.
     base_term: int = 0
     last: int = 0
     members: Members | None = None  # Only with the capability "membership".

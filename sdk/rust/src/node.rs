@@ -254,6 +254,9 @@ pub enum Variation {
     /// The node runs its tasks on an [`Executor`](crate::task::Executor), and raftsim varies their
     /// order.
     Tasks = 8,
+    /// [`Status::commit`] is 0 or any lower bound, and raftsim infers the commit index from what the
+    /// node applies. It needs level 2.
+    UnknownCommit = 128,
 }
 
 /// The settings of one start of a node.

@@ -8,9 +8,34 @@
 typedef unsigned long long ull; /* For printf. */
 
 static void cite_commit(struct checks *k, const struct observation *o) {
+    if (!sees(k, SEES_COMMIT)) {
+        cite_origin(
+            k, origin_now(k, o),
+            "treated entry %llu as committed; its commit index is unknown, and inferred from that",
+            (ull)cluster_own_index(k->cluster, o->after->commit));
+        return;
+    }
     cite_origin(k, origin_now(k, o), "advanced its commit index from %llu to %llu",
                 (ull)cluster_own_index(k->cluster, o->before->commit),
                 (ull)cluster_own_index(k->cluster, o->after->commit));
+}
+
+/* The node that is blamed for a commit. If commit indexes are inferred, a follower may be the first to
+ * show what its leader has decided. */
+struct committer {
+    node_id id, witness; /* `witness` is that follower, or 0. */
+    uint64_t term;
+};
+
+static struct committer find_committer(const struct checks *k, const struct observation *o,
+                                       tree_id record) {
+    if (sees(k, SEES_COMMIT)) return (struct committer){o->node, 0, observed_commit_term(o)};
+    for (uint64_t term = o->after->term; term > 0 && term >= record_of(k, record)->term; term--) {
+        const struct leader_record *l = leader_of(k, term);
+        if (l != NULL)
+            return (struct committer){l->leader, l->leader != o->node ? o->node : 0, term};
+    }
+    return (struct committer){o->node, 0, o->after->term};
 }
 
 /* The commit breaks the rule even if it is harmless, and a reader should not search for lost data. */
@@ -27,10 +52,11 @@ static void cite_earlier_commit(struct checks *k, node_id leader, tree_id record
 
 void commit_report_old_term(struct checks *k, const struct observation *o, tree_id record) {
     const struct tree_record *r = record_of(k, record);
-    check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = o->node, .term = observed_commit_term(o),
-               .index = r->index, .entry_term = r->term);
+    struct committer by = find_committer(k, o, record);
+    check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = by.id, .term = by.term,
+               .other = by.witness, .index = r->index, .entry_term = r->term);
     cite_created(k, record);
-    history_cite_victory(k, o->node, observed_commit_term(o));
+    history_cite_victory(k, by.id, by.term);
     cite_commit(k, o);
     cite_earlier_commit(k, o->node, record);
 }
@@ -66,10 +92,11 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     tree_id record = shadow_at(&k->nodes[o->node].memory, index);
     struct minority lacking = shadow_minority(members, durable);
     node_set voters = members_voting(members), missing = voters & ~durable;
-    node_id source = origin_now(k, o).source;
-    check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = o->node, .term = observed_commit_term(o),
-               .index = index, .entry = record_text(k, record).text, .peer = source,
-               .count = lacking.count, .size = lacking.size, .group = lacking.kind,
+    struct committer by = find_committer(k, o, record);
+    node_id source = by.witness == 0 ? origin_now(k, o).source : 0;
+    check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = by.id, .term = by.term,
+               .other = by.witness, .index = index, .entry = record_text(k, record).text,
+               .peer = source, .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .reason = missing_copies_text(k, missing, index, record).text);
     check_variant(&k->found, classify_copies(k, index, record, members, durable));
     cite_created(k, record);
@@ -80,8 +107,8 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     if (node_set_has(missing, source)) cite_missing_copy(k, source, index, record);
     FOR_EACH_NODE (id, missing)
         if (id != source) cite_missing_copy(k, id, index, record);
-    FOR_EACH_NODE (id, missing & ~node_bit(o->node))
-        if (id != source) cite_last_packet(k, o->node, id, record);
+    FOR_EACH_NODE (id, missing & ~node_bit(by.id))
+        if (id != source) cite_last_packet(k, by.id, id, record);
 }
 
 void commit_report_decrease(struct checks *k, const struct observation *o) {

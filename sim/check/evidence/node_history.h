@@ -46,7 +46,7 @@ struct history_prevote {
 };
 
 /* An election takes a few events of each node, and the evidence rarely spans more than two. */
-enum { HISTORY_EVENTS_MAX = 32 };
+enum { HISTORY_EVENTS_MAX = 32, HISTORY_WAITS_MAX = 32 };
 
 struct node_history {
     uint64_t event_count; /* Of the run. The last ones are in `events`, as a ring. */
@@ -56,10 +56,12 @@ struct node_history {
     uint64_t transfer_step; /* The last request for a leadership transfer; 0: none. */
     /* The last term in which it asked for pre-votes and received one of an earlier term. */
     uint64_t late_prevote_term;
+    uint64_t waiting_count;    /* Of the views that were taken while a task waited (half_done.h). */
     node_set heard, prevoters; /* The valid elements of `packets` and of `prevotes`. */
     struct history_packet packets[NODE_MAX + 1];   /* The last one from each peer. */
     struct history_prevote prevotes[NODE_MAX + 1]; /* The last one of each voter. */
     struct history_event events[HISTORY_EVENTS_MAX];
+    uint64_t waiting_steps[HISTORY_WAITS_MAX]; /* The last of those views, as a ring. */
 };
 
 #endif

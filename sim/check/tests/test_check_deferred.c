@@ -39,6 +39,20 @@ Test(deferred, a_change_that_is_half_done_is_hidden_only_if_that_is_declared) {
     cr_assert_eq(cluster_backlog(cluster, 1), 0);
 }
 
+/* n1 shows a new term with its old role. Only a task that waits can explain that. */
+Test(deferred, a_finding_notes_a_status_that_may_be_half_done) {
+    for (int variant = 0; variant < 4; variant++) {
+        bool has_tasks = variant & 1, has_sync = variant & 2;
+        begin_with(has_tasks ? HOST_TASKS : 0);
+        elect(2);
+        node(1)->status.term = 2;
+        if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
+        else EVENT(1, NOTHING);
+        cr_assert(finds("election-safety/"), "%s", finding());
+        cr_assert_eq(checks_violation(scripted_checks())->half_done_node, has_tasks && has_sync);
+    }
+}
+
 Test(deferred, the_next_status_is_checked) {
     begin_with(DEFERS);
     elect(2);
@@ -64,17 +78,32 @@ Test(deferred, a_write_counts_for_the_next_status) {
     cr_assert(finds("log-matching/"), "%s", finding());
 }
 
-Test(deferred, a_follower_may_show_a_commit_first) {
-    for (int is_declared = 0; is_declared <= 1; is_declared++) {
-        begin_with(is_declared ? DEFERS : HOST_TASKS);
+Test(deferred, a_follower_may_show_a_commit_first_only_while_its_leader_defers) {
+    for (node_id deferring = 4; deferring > 0; deferring--) {
+        begin_with(DEFERS);
         elect(2);
         replicate(2, 1);
+        if (deferring <= 3) defer(deferring);
         node(2)->status.commit = 1;
         EVENT(2, NOTHING);
-        cr_assert_eq(finds("state-machine-safety/commit-ahead"), !is_declared, "%s", finding());
+        cr_assert_eq(finds("state-machine-safety/commit-ahead"), deferring != 1, "%s", finding());
     }
     commit(1);
     EXPECT("");
+}
+
+Test(deferred, a_crash_loses_what_a_leader_has_committed_unseen) {
+    for (int has_deferred = 0; has_deferred <= 1; has_deferred++) {
+        begin_with(DEFERS);
+        elect(2);
+        replicate(2, 1);
+        if (has_deferred) defer(1);
+        crash(1, 0);
+        restart(1);
+        node(2)->status.commit = 1;
+        EVENT(2, NOTHING);
+        cr_assert_eq(finds("state-machine-safety/commit-ahead"), !has_deferred, "%s", finding());
+    }
 }
 
 Test(deferred, such_a_commit_still_needs_a_quorum) {
@@ -82,6 +111,7 @@ Test(deferred, such_a_commit_still_needs_a_quorum) {
     begin(5);
     elect(3);
     replicate(2, 1);
+    defer(1);
     node(2)->status.commit = 1;
     EVENT(2, NOTHING);
     cr_assert(finds("committed-durability/"), "%s", finding());
@@ -103,6 +133,7 @@ Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
         begin_with(DEFERS);
         elect(2);
         replicate(2, 1);
+        defer(1);
         node(1)->status = (struct host_status){
             .term = term, .vote = 1, .commit = 2, .base = 2, .base_term = term, .last = 2};
         append(2, 2);
@@ -131,6 +162,7 @@ Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
             node(id)->status.is_deferred = true;
             EVENT(id, NOTHING);
         }
+        defer(1);
         struct host_status *s = &node(1)->status;
         s->commit = s->base = s->last = 3;
         s->base_term = 1;

@@ -77,7 +77,7 @@ static void expect_off(struct rules_off off, enum message_id message, const char
 
 Test(observables, each_rule_that_a_variation_disables_is_named) {
     struct rules_off off = off_for(LEVEL_REPLICATION, 0, HOST_TASKS | HOST_DEFERRED_STATUS);
-    expect_off(off, MESSAGE_COMMIT_AHEAD, "no HOST_DEFERRED_STATUS");
+    cr_assert_not(off.is_off[MESSAGE_COMMIT_AHEAD]);
     expect_off(off, MESSAGE_RESTART_DISRUPTED, "HOST_DISCONNECTS or no HOST_TASKS");
     cr_assert_not(off.is_off[MESSAGE_LEADER_UNCONFIRMED] || off.is_off[MESSAGE_TOO_FEW_PREVOTES] ||
                   off.is_off[MESSAGE_VOTE_WITHIN_LEASE] || off.is_off[MESSAGE_STALE_LEASE]);

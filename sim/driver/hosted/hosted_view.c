@@ -48,6 +48,7 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     /* The calls before a failure may rest on what the view lacks. */
     if (!instance_report(in) || r->given.is_deferred) {
         p->is_behind = true;
+        p->has_deferred = p->has_deferred || r->given.is_deferred;
         p->held = (struct held_status){0};
         return;
     }
@@ -56,7 +57,7 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
     follow_recovery(c, id);
-    p->is_behind = false;
+    p->is_behind = p->has_deferred = false;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) log_members_update(c, id, r->changed_from);
@@ -85,7 +86,9 @@ void hosted_view_hold(struct cluster *c, node_id id, struct instance *in) {
     p->held = (struct held_status){0};
     if (c->level < LEVEL_LOG) return;
     if (in->calls.has_halted) p->held = of_halted(in);
-    if (!instance_read_status(in) || s->is_deferred) return;
+    if (!instance_read_status(in)) return;
+    p->has_deferred = p->has_deferred || s->is_deferred;
+    if (s->is_deferred) return;
     p->held.is_known = true;
     p->held.role = (enum node_role)s->role;
     p->held.term = s->term;

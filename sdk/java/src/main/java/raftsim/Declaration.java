@@ -108,7 +108,9 @@ public final class Declaration {
         /** Heartbeats travel through followers. */
         RELAYS,
         /** The node runs concurrent tasks, and obeys {@link Host#schedule}. */
-        TASKS
+        TASKS,
+        /** The status has no commit index, or only a lower bound of it. It needs level 2. */
+        UNKNOWN_COMMIT
     }
 
     private static final int PROTOCOL_VERSION = 1;

@@ -1,0 +1,29 @@
+/* inferred_commit.h - whether an entry can be committed, for nodes that do not report their commit index.
+ *
+ * The commit index of such a view is a lower bound, from what the node has applied. The commit itself
+ * may be much older, and may have been that of a later entry, by a leader that has applied nothing. So
+ * the rules ask for what every correct commit leaves behind: a quorum has the entry on its disks, and a
+ * quorum has accepted it, or a later entry, in that entry's own term (5.4.2). */
+#ifndef INFERRED_COMMIT_H
+#define INFERRED_COMMIT_H
+
+#include "shadow.h"
+
+/* The commit of the entry at `index`, which the log of `node` holds. */
+struct inferred_commit {
+    node_id node;
+    uint64_t index;
+    uint64_t before; /* It has preceded the configuration at this index; 0: that is unknown. */
+};
+
+/* The node shows a view. */
+void inferred_commit_follow(struct checks *k, const struct observation *o);
+
+/* True if the set is a quorum of a configuration by which a leader may have committed the entry. */
+bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit commit, node_set set);
+/* True if a quorum may have accepted it or a later entry in that entry's term, or all voters have it. */
+bool inferred_commit_was_accepted(struct checks *k, struct inferred_commit commit);
+/* True if it was accepted, and is durable on a quorum. */
+bool inferred_commit_is_possible(struct checks *k, struct inferred_commit commit);
+
+#endif
