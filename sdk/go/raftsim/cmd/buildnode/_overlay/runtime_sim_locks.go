@@ -59,12 +59,37 @@ func (s *Sim) holds(lock simExtent) bool {
 	return false
 }
 
+// simHasPassedWriter is set when an observer passes a lock that is held for writing.
+var simHasPassedWriter bool
+
+// isWritten reports whether a goroutine holds a sync.Mutex, or holds or awaits a sync.RWMutex for writing.
+// The writer of the latter first takes the mutex that is its first field.
+func (s *Sim) isWritten(lock simExtent) bool {
+	const mutexSize = 8
+	for _, c := range s.copies {
+		if c.original == lock {
+			lock.address = c.address
+		}
+	}
+	return s.holds(simExtent{lock.address, mutexSize})
+}
+
+// HasPassedWriter reports whether an observer has passed such a lock since the last call.
+func (s *Sim) HasPassedWriter() (hasPassed bool) {
+	hasPassed, simHasPassedWriter = simHasPassedWriter, false
+	return hasPassed
+}
+
 // SimBeforeLock returns the lock to take, and whether it must be taken at all.
 func SimBeforeLock(address unsafe.Pointer, size, pc uintptr) (unsafe.Pointer, bool) {
 	simPoint(pc)
 	s := simCurrent()
-	if s == nil || s.isObserving {
-		return address, s == nil
+	if s == nil {
+		return address, true
+	}
+	if s.isObserving {
+		simHasPassedWriter = simHasPassedWriter || s.isWritten(simExtent{address, size})
+		return address, false
 	}
 	return s.resolve(simExtent{address, size}), true
 }
