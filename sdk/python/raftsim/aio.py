@@ -21,7 +21,7 @@ from .calls import Calls, Promised
 from .event_loop import EventLoop
 from .host import Host, current
 from .record_log import RecordLog
-from .values import Config, Declaration, Entry, Members, Outcome, Schedule, Status
+from .values import Config, Declaration, Entry, Members, Outcome, Status
 
 __all__ = ["Node", "Promised", "Reply", "call", "send", "serve", "sync"]
 
@@ -32,7 +32,7 @@ Reply = Outcome | tuple[Outcome, int | None] | None
 class Node(ABC):
     """One incarnation of a Raft server. The methods are those of raftsim.Node, but each `async` one runs as a task.
 
-    The variation "tasks" is declared for it. The host's set_timer(), cancel_timer(), send() and asynchronous syncs are reserved.
+    The variations "tasks" and "deferred_status" are declared for it. The host's timers, send() and asynchronous syncs are reserved.
     """
 
     declaration: ClassVar[Declaration] = Declaration()
@@ -66,6 +66,14 @@ class Node(ABC):
     def status(self) -> Status:
         """Level 1: reports the state while all tasks wait."""
         raise NotImplementedError("level 1 needs status()")
+
+    def defers_status(self) -> bool:
+        """Returns true if a task is in the middle of a change. raftsim then keeps the last status. That must not last for ever.
+
+        By default this is the case if any asyncio.Lock is held while a sync or a delayed job is pending.
+        """
+        process = _current()
+        return bool(process.loop.held_locks) and (bool(process.syncs) or process.loop.has_jobs())
 
     def entry(self, index: int) -> Entry:
         """Level 2: reports an entry of the log."""
@@ -120,7 +128,8 @@ async def sync(file: int | RecordLog | IO[Any]) -> None:
 
 def serve(node_class: type[Node]) -> None:
     """Runs nodes of that class for raftsim, and never returns."""
-    declaration = node_class.declaration._replace(variations={*node_class.declaration.variations, "tasks"})
+    variations: set[Any] = {*node_class.declaration.variations, "tasks", "deferred_status"}
+    declaration = node_class.declaration._replace(variations=variations)
     sys.dont_write_bytecode = True  # An import within an event would otherwise write a real file.
     server.serve(type("Process", (_Process,), {"declaration": declaration, "node_class": node_class}))
 
@@ -138,18 +147,15 @@ class _Process(node.Node):
     def __init__(self, host: Host, config: Config) -> None:
         super().__init__(host, config)
         host.free_clock_reads = 10_000  # asyncio and logging read the clock for each timer and each line.
-        host.schedule = Schedule()  # A stalled job could leave the recovery unfinished.
         self.loop = EventLoop(host, (*self.node_class.tolerated_errors, asyncio.CancelledError))
         self.calls = Calls(host, self.loop, lambda *request: self.node.serve(*request), lambda *message: self.node.receive(*message))
         self.syncs: deque[tuple[int, asyncio.Future[None]]] = deque()  # The pending ones, with their tokens.
         self.by_host[host] = self
-        self.is_starting = True
         try:
             self.loop.run_event(self.begin)
         except BaseException:
             self.stop()  # The server does not know this object.
             raise
-        self.is_starting = False
 
     def begin(self) -> None:
         self.node = self.node_class(self.host, self.config)
@@ -169,7 +175,7 @@ class _Process(node.Node):
         if not isinstance(file, (int, RecordLog)):
             file.flush()
             file = file.fileno()
-        if self.is_starting:  # A probe gets no later event.
+        if self.loop.is_starting():  # A probe gets no later event.
             return self.host.sync(file) if isinstance(file, int) else file.sync()
         token, done = next(self.loop.numbers), self.loop.create_future()
         if isinstance(file, int):
@@ -239,6 +245,8 @@ class _Process(node.Node):
         self.spawn(shut_down)
 
     def status(self) -> Status:
+        if not self.loop.is_starting() and self.node.defers_status():  # The status of a start cannot be deferred.
+            raise server.StatusDeferred
         return self.node.status()
 
     def entry(self, index: int) -> Entry:

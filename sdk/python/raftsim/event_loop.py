@@ -75,10 +75,11 @@ class EventLoop(asyncio.BaseEventLoop):
 
     def __init__(self, host: Host, tolerated: tuple[type[BaseException], ...]) -> None:
         self.numbers = itertools.count(1)
+        self.held_locks: set[asyncio.Lock] = set()
         self._host, self._tolerated = host, tolerated
         self._context = contextvars.Context()
         self._is_in_event = False
-        self._now_us = 0
+        self._event_count = self._now_us = 0
         self._callbacks: deque[asyncio.Handle] = deque()
         self._timers: list[tuple[float, int, asyncio.TimerHandle]] = []  # A heap.
         self._alarm: float | None = None  # The deadline for which the host's timer is set.
@@ -97,6 +98,7 @@ class EventLoop(asyncio.BaseEventLoop):
 
     def run_event(self, begin: Callable[[], object]) -> None:
         """Calls the function, and runs all that becomes ready. Raises the first exception that is a finding."""
+        self._event_count += 1
         self._now_us, self._job_count, self._shuffler = self._host.now_us(), 0, None
         with self._running():
             self._context.run(begin)
@@ -106,6 +108,10 @@ class EventLoop(asyncio.BaseEventLoop):
         if self._failure is not None:
             raise self._failure
         self._set_alarm()
+
+    def is_starting(self) -> bool:
+        """True until the second event begins."""
+        return self._event_count == 1
 
     def wake(self) -> None:
         """Handles the host's timer."""
@@ -264,11 +270,15 @@ class EventLoop(asyncio.BaseEventLoop):
         if self._is_in_event:
             self._jobs.append(job)
             self._job_count += 1
-            if self._job_count == self._host.schedule.stall_point:
+            if self._job_count == self._host.schedule.stall_point and not self.is_starting():  # The recovery must finish.
                 self._host.log(f"the job {getattr(func, '__qualname__', type(func).__name__)} of an executor is stalled")
                 job.is_stalled = True
                 self.call_later(self._host.schedule.stall_us / 1e6, setattr, job, "is_stalled", False)
         return job.future
+
+    def has_jobs(self) -> bool:
+        """Between events, only a stall leaves any."""
+        return bool(self._jobs)
 
     def _take_job(self) -> _Job | None:
         seed, ready, queues = self._host.schedule.seed, [], set()

@@ -11,7 +11,7 @@ import os
 import random
 import sys
 import time
-from typing import Any, Callable, Iterable
+from typing import Any, Callable, Iterable, NoReturn
 
 from .event_loop import NETWORK_ADVICE, EventLoop
 from .host import Host
@@ -71,9 +71,10 @@ def _sleep(host: Host, seconds: float) -> None:
         _refuse("time.sleep", "use asyncio.sleep()")
 
 
-def _start_thread(host: Host, *arguments: Any, **options: Any) -> None:
+def _start_thread(host: Host, *arguments: Any, **options: Any) -> NoReturn:
     """Not all versions of Python have an audit event for this."""
     _refuse("thread", "use a task, asyncio.to_thread() or loop.run_in_executor()")
+    raise RuntimeError("a node cannot start a thread")
 
 
 def _new_event_loop(host: Host) -> asyncio.AbstractEventLoop:
@@ -98,6 +99,24 @@ def _seed_generators() -> None:
         real(self, Host.active.urandom(16) if a is None and Host.active is not None else a, version)
 
     setattr(random.Random, "seed", seed)
+
+
+def _track_locks() -> None:
+    real_acquire, real_release = asyncio.Lock.acquire, asyncio.Lock.release
+
+    async def acquire(lock: asyncio.Lock) -> bool:
+        await real_acquire(lock)
+        if isinstance(loop := asyncio._get_running_loop(), EventLoop):
+            loop.held_locks.add(lock)
+        return True
+
+    def release(lock: asyncio.Lock) -> None:
+        real_release(lock)
+        if isinstance(loop := asyncio._get_running_loop(), EventLoop):
+            loop.held_locks.discard(lock)
+
+    setattr(asyncio.Lock, "acquire", acquire)
+    setattr(asyncio.Lock, "release", release)
 
 
 def _redirect_datetime() -> None:
@@ -127,5 +146,6 @@ def install() -> None:
         pairs.append((asyncio.wait, _in_order(asyncio.wait)))
     _replace(pairs)
     _seed_generators()
+    _track_locks()
     _redirect_datetime()
     sys.addaudithook(_audit)

@@ -63,6 +63,9 @@ lacks out foreign
 awaits reset 0 'done' 'mode manual' 'settle' 'disconnect n1 from n2'
 awaits syncs 0 "recovered [b'one'] 'two'" 'run 100ms' 'crash n1' 'restart n1'
 prints 'done'
+awaits half_done 0 passed 'check monotonic' 'run 100ms' 'expect term n1 1'
+awaits 'half_done job' 0 'is stalled' 'check monotonic' 'mode manual' 'stall n1 5ms nth 1' 'timer n1' 'timer n1' 'expect term n1 1'
+awaits 'half_done unlocked' 1 'violation monotonic' 'check monotonic' 'run 100ms'
 awaits idle 0 passed 'propose n1 "x=1"' 'open n1 s1' 'run 100ms' 'expect acknowledged "x=1"' 'read n1 r1' 'expect read r1 "x=1"' \
     'transfer n1 -> n2' 'expect refused transfer' 'shutdown n1' 'run 10ms' 'expect down n1'
 

@@ -50,7 +50,7 @@ class Exercises(aio.Node):
         OWNER.set(config.id)
         self.loop = asyncio.get_event_loop()
         assert asyncio.new_event_loop() is self.loop
-        self.served = self.applied = 0
+        self.served = self.applied = self.term = 0
 
     async def start(self) -> None:
         if self.config.id == 1 and not self.config.is_probe:
@@ -58,7 +58,7 @@ class Exercises(aio.Node):
             print("done")
 
     def status(self) -> Status:
-        return Status()
+        return Status(term=self.term)
 
     # ---- the loop ----
 
@@ -221,6 +221,17 @@ class Exercises(aio.Node):
                 await asyncio.sleep(0)
             assert abandoned.cancel() and not syncs.done()
             await syncs
+
+    async def half_done(self) -> None:
+        """The term 9 is a status that raftsim must not see, because the term falls afterwards."""
+        log, _ = RecordLog.open(self.host, "log")
+        await asyncio.sleep(0.001)
+        async with asyncio.Lock() if ARGUMENT != "unlocked" else asyncio.Semaphore():
+            self.term = 9
+            log.append(b"term")
+            await (asyncio.to_thread(int) if ARGUMENT == "job" else aio.sync(log))
+            self.term = 1
+            await asyncio.sleep(100)
 
     async def idle(self) -> None:
         pass
