@@ -9,6 +9,7 @@ ignores callbacks that arrive at any other time.
 import asyncio
 import contextlib
 import contextvars
+import functools
 import gc
 import heapq
 import io
@@ -271,7 +272,7 @@ class EventLoop(asyncio.BaseEventLoop):
             self._jobs.append(job)
             self._job_count += 1
             if self._job_count == self._host.schedule.stall_point and not self.is_starting():  # The recovery must finish.
-                self._host.log(f"the job {getattr(func, '__qualname__', type(func).__name__)} of an executor is stalled")
+                self._host.log(f"the job {_name_of(func)} of an executor is stalled")
                 job.is_stalled = True
                 self.call_later(self._host.schedule.stall_us / 1e6, setattr, job, "is_stalled", False)
         return job.future
@@ -373,6 +374,13 @@ for _name in dir(asyncio.AbstractEventLoop):
     if _name.startswith(("sock_", "connect_", "subprocess_")) or _name.endswith(("_connection", "_server", "_endpoint", "info", "_reader",
                                                                                  "_writer")):
         setattr(EventLoop, _name, _refusal(_name))
+
+
+def _name_of(function: Any) -> str:
+    if isinstance(function, functools.partial):  # to_thread() passes its function to Context.run().
+        is_wrapped = isinstance(getattr(function.func, "__self__", None), contextvars.Context) and function.args
+        return _name_of(function.args[0] if is_wrapped else function.func)
+    return getattr(function, "__qualname__", type(function).__name__)
 
 
 def _close(close: Callable[[], object]) -> None:

@@ -45,8 +45,8 @@ expect 0 'has lost n2' replay --node $node reset.scn --trace
 passes_seeds 20 --nodes 1 --steps 300 --check-determinism
 # The documented command adds preemption points, although the SDK has a build script.
 target=$(uname -m)-unknown-linux-gnu
-succeeds env RUSTFLAGS='-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc' \
-    cargo build --target "$target"
+preemption='-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc'
+succeeds env RUSTFLAGS="$preemption" cargo build --target "$target"
 expect 0 '20 passed' run --node "target/$target/debug/libnode.so" --seeds 1..20 --nodes 1 --steps 300 --check-determinism
 lacks out 'preemption points'
 export BUG

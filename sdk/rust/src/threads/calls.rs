@@ -2,7 +2,7 @@
 //!
 //! A packet is one byte for its kind, the caller's incarnation and the number of its call as 64
 //! little-endian bits each, and the payload. An incarnation is identified by its `Config::seed`.
-use super::host;
+use super::{host, without_preemption};
 use crate::{NodeId, Promise};
 use std::collections::{BTreeMap, BTreeSet};
 use std::fmt::Display;
@@ -45,10 +45,13 @@ struct Table {
 
 static TABLE: Mutex<Option<Table>> = Mutex::new(None);
 
+/// A thread that was delayed here would hold up all calls, so it is not preempted.
 /// No waker is called or dropped under this lock, because it may drop a `Reply`.
 fn with_table<T>(change: impl FnOnce(&mut Table) -> T) -> T {
-    let mut table = TABLE.lock().expect("no thread panics with this lock");
-    change(table.get_or_insert_with(Table::default))
+    without_preemption(|| {
+        let mut table = TABLE.lock().expect("no thread panics with this lock");
+        change(table.get_or_insert_with(Table::default))
+    })
 }
 
 impl Table {
