@@ -80,7 +80,7 @@ lint_go() {
 }
 
 lint_rust() {
-    for manifest in $(sources Cargo.toml $outside); do
+    for manifest in $(sources Cargo.toml tests/threads $outside); do
         cargo fmt --check --manifest-path "$manifest" &&
             CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
                 cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1

@@ -52,6 +52,9 @@ check_failures ./failing.so
 library "$nodes/posix_files.c" files.so "$nodes/printing_node.c"
 $native_cc -w -DAS_PROGRAM "$nodes/posix_files.c" "$nodes/printing_node.c" -pthread -o files
 prints_the_same files
+library "$nodes/event_calls.c" events.so "$nodes/printing_node.c"
+$native_cc -w -DAS_PROGRAM "$nodes/event_calls.c" "$nodes/printing_node.c" -pthread -o events
+prints_the_same events
 for script in durable_files real_system; do "$root/tests/threads/$script.sh" "$raftsim" || fail "$script.sh fails"; done
 
 sed -i 's/HAS_THREADED_RUNTIME=1/HAS_THREADED_RUNTIME=0/' build/build.ninja
