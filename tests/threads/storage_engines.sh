@@ -1,11 +1,11 @@
 #!/bin/sh
-# storage_engines.sh RAFTSIM [--full] - the system's LevelDB, RocksDB, SQLite and LMDB run unchanged in a threaded state machine. Each
-# passes, repeats its runs down to the bytes of its files, and fails without its syncs.
+# storage_engines.sh RAFTSIM [--full] - the system's LevelDB, RocksDB, SQLite, LMDB, Berkeley DB and, with --full, WiredTiger run
+# unchanged in a threaded state machine. Each passes, repeats its runs down to the bytes of its files, and fails without its syncs.
 # suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 mode=${2:-}
-for header in leveldb/c.h rocksdb/c.h sqlite3.h lmdb.h; do
+for header in leveldb/c.h rocksdb/c.h sqlite3.h lmdb.h db.h ${mode:+wiredtiger.h}; do
     echo "#include <$header>" | ${CC:-cc} -E - >/dev/null 2>&1 || skip "$header is not installed"
 done
 
@@ -15,6 +15,9 @@ edit leveldb.c rocksdb.c 's/leveldb/rocksdb/g'
 edit "$root/examples/sqlite/sqlite.c" sqlite3.c 's/^#include "vfs.h"/#include <raftsim\/threaded.h>\nTHREADED_LIBRARY;/' \
     's/vfs_open_database(host, /sqlite3_open(/' 's/PRAGMA locking_mode = EXCLUSIVE; //'
 cp "$nodes/lmdb_store.c" lmdb.c
+for store in berkeley:db wiredtiger:wiredtiger; do
+    sed -e "/^#include \"keyed_store.h\"/{r $nodes/keyed_store.h" -e 'd;}' "$nodes/${store%:*}_store.c" >"${store#*:}.c"
+done
 
 # checksums SEEDS - prints those of the files after each command.
 checksums() {
@@ -47,4 +50,7 @@ engine leveldb 20 500 's/set_sync(writing, 1)/set_sync(writing, 0)/'
 engine rocksdb 3 50 's/set_sync(writing, 1)/set_sync(writing, 0)/'
 engine sqlite3 5 100 's/synchronous = FULL/synchronous = OFF/' -DWAL
 engine lmdb 10 300 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
+engine db 10 200 's/DB_TXN_SYNC/DB_TXN_WRITE_NOSYNC/'
+# Its threads spin without any call, and raftsim can suspend such a thread only on x86-64.
+if [ "$mode" = --full ] && [ "$(uname -m)" = x86_64 ]; then engine wiredtiger 0 30 's/method=fsync/method=none/'; fi
 finish
