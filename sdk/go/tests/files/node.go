@@ -75,16 +75,13 @@ func attack(n *node) {
 	attackOnce.Do(func() { early.Attack("once") })
 	runtime.SetFinalizer(new([64]byte), func(any) { early.Attack("finalizer") })
 	go func() {
-		for range 40 { // The garbage starts collections.
-			garbage = make([]byte, 900_000)
-			garbage = make([]byte, 900_000)
+		for range 80 { // The garbage starts collections.
+			runtime.KeepAlive(make([]byte, 900_000))
 			time.Sleep(time.Millisecond)
 		}
 		early.Attack("goroutine")
 	}()
 }
-
-var garbage []byte
 
 // machine prints what the environment of raftsim must not change.
 func machine(n *node) {
