@@ -1,4 +1,5 @@
-//! Detects `std::backtrace` and `async fn` in traits, which Debian 12's Rust 1.63 does not have.
+//! Detects `std::backtrace` and `async fn` in traits, which Debian 12's Rust 1.63 does not have, and
+//! passes the flags of this build on to `Test`.
 use std::{env, process::Command};
 
 fn minor_version() -> Option<u32> {
@@ -8,6 +9,8 @@ fn minor_version() -> Option<u32> {
 
 fn main() {
     println!("cargo:rerun-if-changed=build.rs");
+    let flags = env::var("CARGO_ENCODED_RUSTFLAGS").unwrap_or_default();
+    println!("cargo:rustc-env=RAFTSIM_RUSTFLAGS={flags}");
     let minor = minor_version().unwrap_or(u32::MAX);
     if minor >= 80 {
         println!("cargo:rustc-check-cfg=cfg(has_backtrace, has_async_traits)");

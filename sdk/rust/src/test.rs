@@ -1,7 +1,14 @@
 //! Runs raftsim from `cargo test`.
-use std::env;
 use std::path::Path;
 use std::process::Command;
+use std::{env, fs};
+
+/// With these flags of rustc, raftsim can preempt a thread between basic blocks.
+const PREEMPTION: [&str; 3] = [
+    "-Cpasses=sancov-module",
+    "-Cllvm-args=-sanitizer-coverage-level=3",
+    "-Cllvm-args=-sanitizer-coverage-trace-pc",
+];
 
 /// The test of a package whose library is a node.
 ///
@@ -29,6 +36,9 @@ impl Test<'_> {
     /// findings of `known.txt`. The package need not have those two. The program is `$RAFTSIM`, or
     /// `raftsim` on the `PATH`.
     ///
+    /// A node with [threads](crate::threads) is built with the flags that make it preemptible, in
+    /// the directory of an explicit target, such as `target/x86_64-unknown-linux-gnu`.
+    ///
     /// # Panics
     /// If the seeds are a bare number, or a command fails; the message has its output.
     #[track_caller]
@@ -38,7 +48,10 @@ impl Test<'_> {
             seeds.parse::<u128>().is_err(),
             "the seeds must be a range: write 1..{seeds}, or {seeds}..{seeds} for that one seed"
         );
-        let library = self.build();
+        let mut library = self.build(|_| ());
+        if has_threads(&library) {
+            library = self.build(|cargo| self.add_preemption(cargo));
+        }
         let raftsim = |command| {
             let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
             raftsim.args([command, "--node", &library]);
@@ -62,12 +75,13 @@ impl Test<'_> {
 
     /// `cargo test` does not build a `cdylib`, because no test can link to it. Returns its path.
     #[track_caller]
-    fn build(&self) -> String {
+    fn build(&self, adjust: impl FnOnce(&mut Command)) -> String {
         let mut cargo = Command::new(variable("CARGO", "cargo"));
         cargo.args(["build", "--lib", "--message-format=json-render-diagnostics"]);
         if !cfg!(debug_assertions) {
             cargo.arg("--release");
         }
+        adjust(&mut cargo);
         let messages = match output_of(cargo.args(self.build_options)) {
             Ok(messages) => messages,
             Err(failure) => panic!("{failure}"),
@@ -76,6 +90,26 @@ impl Test<'_> {
         let library = messages.lines().rev().find_map(library_of);
         library.expect("the package needs crate-type = [\"cdylib\"] in the [lib] of its Cargo.toml")
     }
+
+    /// Keeps the flags with which this test was built. An explicit target keeps all of them from build
+    /// scripts, which could not be linked with the new ones.
+    fn add_preemption(&self, cargo: &mut Command) {
+        let usual = option_env!("RAFTSIM_RUSTFLAGS").unwrap_or_default().split_terminator('\x1f');
+        cargo.env(
+            "CARGO_ENCODED_RUSTFLAGS",
+            usual.chain(PREEMPTION).collect::<Vec<_>>().join("\x1f"),
+        );
+        if !self.build_options.iter().any(|option| option.split('=').next() == Some("--target")) {
+            cargo.arg(format!("--target={}-unknown-linux-gnu", env::consts::ARCH));
+        }
+    }
+}
+
+/// Looks for the symbol of `threaded.h`. The name is assembled, so that this code does not contain it.
+fn has_threads(library: &str) -> bool {
+    let symbol = format!("\0raftsim_{}\0", "THREADED".to_lowercase());
+    let bytes = fs::read(library).unwrap_or_default();
+    bytes.windows(symbol.len()).any(|window| window == symbol.as_bytes())
 }
 
 /// Finds the shared library in a JSON message of Cargo.

@@ -5,7 +5,7 @@
 //! any thread is a finding, even if the node would catch it.
 //!
 //! Rust's locks make no call unless they are contended, so raftsim finds races only in a node that
-//! is built like this. The explicit target keeps the flags from build scripts.
+//! is built like this, as [`Test`](crate::Test) does. The explicit target keeps the flags from build scripts.
 //!
 //! ```sh
 //! RUSTFLAGS="-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 \

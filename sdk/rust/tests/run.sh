@@ -43,10 +43,13 @@ expect 0 'wrote entry 2' "$@" --trace
 printf '%s\n' 'cluster 2' 'check panic' 'mode manual' 'disconnect n1 from n2' >reset.scn
 expect 0 'has lost n2' replay --node $node reset.scn --trace
 passes_seeds 20 --nodes 1 --steps 300 --check-determinism
-# The documented command adds preemption points, although the SDK has a build script.
+# The SDK's test adds preemption points, although the SDK has a build script.
 target=$(uname -m)-unknown-linux-gnu
-preemption='-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc'
-succeeds env RUSTFLAGS="$preemption" cargo build --target "$target"
+rm -r scenarios
+echo '#[test] fn simulation() { raftsim::Test { seeds: "1..1", options: &["--nodes", "1"], ..Default::default() }.run(); }' \
+    >tests/simulation.rs
+succeeds cargo test --test simulation
+has "target/$target/debug/libnode.so" __sanitizer_cov_trace_pc
 expect 0 '20 passed' run --node "target/$target/debug/libnode.so" --seeds 1..20 --nodes 1 --steps 300 --check-determinism
 lacks out 'preemption points'
 export BUG
