@@ -30,19 +30,24 @@ static bool may_have_replaced_unseen(const struct checks *k, const struct observ
 
 /* True if the entries that views have shown on the way to `record` are those that the node's snapshot
  * covers. If nodes defer their status, a leader that nobody has seen may have replaced them, unless
- * the last one is of the snapshot's term, or is in the log of a sole voter. A membership change
- * among the unseen entries could be at any index. */
+ * the last one is of the snapshot's term, or a sole voter holds it. A membership change among
+ * several unseen entries could be at any index, which matters only if it changes the voters. */
 static bool is_path_certain(const struct checks *k, const struct observation *o, tree_id record) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     record = find_last_seen(k, record);
     const struct tree_record *seen = record_of(k, record);
     const struct node_members reported = cluster_members(o->cluster, o->node);
-    bool has_unseen = seen->index < o->after->snapshot.index;
-    if (has_unseen && reported.voters != 0 && !same_members(&reported, &seen->members))
+    const struct node_snapshot *snapshot = &o->after->snapshot;
+    bool is_committed = seen->index <= k->chain.last;
+    bool is_alone =
+        shadow_is_sole_voter(&seen->members, o->node) &&
+        (is_committed || (shadow_holds(log, seen->index) && shadow_at(log, seen->index) == record));
+    bool has_one_unseen = seen->index + 1 == snapshot->index && o->after->last == snapshot->index;
+    bool has_change = seen->index < snapshot->index && reported.voters != 0 &&
+                      !same_members(&reported, &seen->members);
+    if (has_change && !has_one_unseen && !(is_alone && shadow_is_sole_voter(&reported, o->node)))
         return false;
-    if (seen->term == o->after->snapshot.term) return true;
-    return shadow_is_sole_voter(shadow_acting(k, o->node), o->node) &&
-           shadow_holds(log, seen->index) && shadow_at(log, seen->index) == record;
+    return seen->term == snapshot->term || is_alone || (is_committed && has_one_unseen);
 }
 
 /* Returns the snapshot's last entry if the node's log has held it after `first`, or else 0. The tree may
