@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "process_clocks.h"
+#include "threaded_status.h"
 
 /* The deadline of a try-lock. Unlike one that has merely passed, it makes an observer fail, too. */
 #define DEADLINE_TRY (DEADLINE_NEVER - 1)
@@ -19,8 +20,10 @@ static int wait_for_lock(struct wait wait) {
     return EBUSY;
 }
 
-static int observe_lock(bool is_free, uint64_t deadline_us) {
-    return is_free || deadline_us != DEADLINE_TRY ? 0 : EBUSY;
+static int observe_lock(const int *writer, bool is_free, uint64_t deadline_us) {
+    if (deadline_us == DEADLINE_TRY) return is_free ? 0 : EBUSY;
+    threaded_status_pass_lock(writer);
+    return 0;
 }
 
 /* ---- mutexes ---- */
@@ -36,7 +39,7 @@ REPLACES int pthread_mutex_destroy(pthread_mutex_t *mutex) {
 
 static int lock_mutex(pthread_mutex_t *mutex, uint64_t deadline_us) {
     struct __pthread_mutex_s *m = &mutex->__data;
-    if (scheduler_is_observing()) return observe_lock(m->__owner == 0, deadline_us);
+    if (scheduler_is_observing()) return observe_lock(&m->__owner, m->__owner == 0, deadline_us);
     scheduler_lock_point();
     const int self = scheduler_current->id;
     if (m->__owner == self && m->__kind == PTHREAD_MUTEX_RECURSIVE) {
@@ -105,7 +108,8 @@ static bool is_available(const pthread_rwlock_t *lock, bool is_writer) {
 
 static int lock_rwlock(pthread_rwlock_t *lock, bool is_writer, uint64_t deadline_us) {
     int *writer = &lock->__data.__cur_writer;
-    if (scheduler_is_observing()) return observe_lock(is_available(lock, is_writer), deadline_us);
+    if (scheduler_is_observing())
+        return observe_lock(writer, is_available(lock, is_writer), deadline_us);
     scheduler_lock_point();
     if (*writer == scheduler_current->id && deadline_us != DEADLINE_TRY) return EDEADLK;
     while (!is_available(lock, is_writer)) {
@@ -156,7 +160,7 @@ REPLACES int pthread_spin_init(pthread_spinlock_t *lock, int is_shared) {
 }
 
 static int lock_spin(int *owner, uint64_t deadline_us) {
-    if (scheduler_is_observing()) return observe_lock(*owner == 0, deadline_us);
+    if (scheduler_is_observing()) return observe_lock(owner, *owner == 0, deadline_us);
     scheduler_lock_point();
     while (*owner != 0) {
         const int error = wait_for_lock((struct wait){WAIT_MUTEX, owner, deadline_us, owner});

@@ -9,6 +9,7 @@
 #include "simulated_process.h"
 #include "thread_scheduler.h"
 #include "thread_stacks.h"
+#include "threaded_status.h"
 
 /* The same in all processes. */
 static const struct host_impl *inner;
@@ -36,6 +37,7 @@ static void *start(struct host *host, const struct host_config *given) {
     proxy_start(host, inner->synced != NULL);
     simulated_process_call(call_start, NULL);
     proxy_end_start();
+    threaded_status_start(&config, node);
     proxy_end_event();
     return process;
 }
@@ -116,6 +118,7 @@ static void spawn_event(struct event event, const void *bytes) {
 
 static void run(void) {
     scheduler_run();
+    threaded_status_end_event();
     proxy_end_event();
 }
 
@@ -186,32 +189,16 @@ static void begin_shutdown(void *process) {
 
 /* ---- reports ---- */
 
-static void observe(void *process, void *(*function)(void *), void *argument) {
+static void status(void *process, struct host_status *out) {
     enter(process);
-    scheduler_observe(function, argument);
+    threaded_status_read(out);
     proxy_report_failure();
 }
 
-static void *call_status(void *out) {
-    inner->status(node, out);
-    return NULL;
-}
-
-static void status(void *process, struct host_status *out) { observe(process, call_status, out); }
-
-struct entry_query {
-    uint64_t index;
-    struct host_entry *out;
-};
-
-static void *call_entry(void *argument) {
-    const struct entry_query *query = argument;
-    inner->entry(node, query->index, query->out);
-    return NULL;
-}
-
 static void entry(void *process, uint64_t index, struct host_entry *out) {
-    observe(process, call_entry, &(struct entry_query){index, out});
+    enter(process);
+    threaded_status_read_entry(index, out);
+    proxy_report_failure();
 }
 
 static void *call_stacks(void *out) {
@@ -222,7 +209,8 @@ static void *call_stacks(void *out) {
 static const char *stacks(void *process) {
     const char *preface = NULL;
     enter(process);
-    if (inner->stacks != NULL) scheduler_observe(call_stacks, (void *)&preface);
+    if (inner->stacks != NULL && !scheduler_observer_waits())
+        scheduler_observe(call_stacks, (void *)&preface);
     return simulated_process_failure() == NULL ? stacks_describe_waits(preface) : "";
 }
 
@@ -243,7 +231,7 @@ const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
     if (impl->version != HOST_VERSION) return impl;
     inner = impl;
     copy_declaration(impl);
-    outer.variations |= HOST_TASKS;
+    outer.variations |= HOST_TASKS | HOST_DEFERRED_STATUS;
     outer.capabilities |= HOST_EXTENDED_FILES;
     outer.stop = stop;
     outer.synced = synced;

@@ -57,10 +57,7 @@ static void locked_compact(void *node) { LOCKED(compact(node)); }
 
 static void locked_status(void *node, struct host_status *out) {
     if (is_case("status-sleeps")) sleep(1);
-    out->is_deferred = pthread_mutex_trylock(&raft_mutex) != 0;
-    if (out->is_deferred) return;
-    status(node, out);
-    pthread_mutex_unlock(&raft_mutex);
+    LOCKED(status(node, out));
 }
 
 THREADED_LIBRARY;
@@ -69,7 +66,6 @@ __attribute__((visibility("default"))) const struct host_impl raftsim_host = {
     .version = HOST_VERSION,
     .level = 2,
     .capabilities = HOST_SNAPSHOTS | HOST_STRICT_NAMES,
-    .variations = HOST_DEFERRED_STATUS,
     .command_max = COMMAND_MAX,
     .start = locked_start,
     .receive = locked_receive,
