@@ -107,6 +107,8 @@ static struct pending_sync {
     bool is_awaited; /* It lives on the stack of the thread that waits, and has no node_token. */
 } *pending, **pending_end = &pending;
 
+bool proxy_has_pending_sync(void) { return pending != NULL; }
+
 static void add_pending(struct pending_sync *sync) {
     *pending_end = sync;
     pending_end = &sync->next;

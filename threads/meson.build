@@ -37,6 +37,7 @@ if has_threaded_runtime
     'thread_system_calls.c',
     'threaded_machine.c',
     'threaded_node.c',
+    'threaded_status.c',
     include_directories: [public_include, include_directories('../sim/os', '../sim/machine')],
     gnu_symbol_visibility: 'hidden',
     c_args: [uninstrumented, '-fno-builtin', '-fno-strict-aliasing', '-fexceptions', '-fno-lto', '-U_FORTIFY_SOURCE',

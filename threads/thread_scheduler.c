@@ -47,6 +47,7 @@ static uint32_t thread_count;
 static uint64_t switch_count, observation_count, lock_count;
 static bool has_had_several_threads, logs_wake_ups;
 static volatile bool is_in_host;
+static bool observer_may_wait;
 
 /* The stack that was freed last is still in the cache. */
 static uint16_t *free_stacks;
@@ -269,6 +270,27 @@ void scheduler_observe(void *(*function)(void *), void *argument) {
     resume(observer);
 }
 
+void scheduler_observe_patiently(void *(*function)(void *), bool may_wait) {
+    observer_may_wait = may_wait;
+    scheduler_observe(function, NULL);
+    observer_may_wait = false;
+}
+
+bool scheduler_observer_waits(void) { return observer->state == THREAD_WAITING; }
+
+void scheduler_continue_observer(bool may_wait) {
+    scheduler_observe_patiently(observer->function, may_wait);
+}
+
+static void wait_as_observer(struct wait wait) {
+    if (!observer_may_wait || wait.reason != WAIT_FUTEX || wait.deadline_us != DEADLINE_NEVER)
+        threaded_panic("status blocks", "status(), entry() and stacks() must not wait, except for "
+                                        "a lock that is soon released");
+    observer->state = THREAD_WAITING;
+    suspend();
+    observer->state = THREAD_RUNNING;
+}
+
 void scheduler_visit(struct thread *thread, void (*function)(void *), void *argument) {
     visit.function = function;
     visit.argument = argument;
@@ -320,8 +342,10 @@ static void check_deadlock(struct thread *self) {
 bool scheduler_wait(struct wait wait) {
     struct thread *self = scheduler_current;
     if (self == &outside) threaded_panic("wait", "it waits or sleeps");
-    if (self == observer)
-        threaded_panic("status blocks", "status(), entry() and stacks() must not wait");
+    if (self == observer) {
+        wait_as_observer(wait);
+        return true;
+    }
     count_operation();
     self->wait = wait;
     self->state = THREAD_WAITING;

@@ -86,6 +86,11 @@ void scheduler_log_wake_ups(void);
 void scheduler_start(void);
 /* Calls a function that only looks at the process, and must not wait. */
 void scheduler_observe(void *(*function)(void *), void *argument);
+/* The same, but with `may_wait` it may stop at a futex. No other function can be observed until
+ * scheduler_continue_observer(), which wakes it spuriously, has let it return. */
+void scheduler_observe_patiently(void *(*function)(void *), bool may_wait);
+bool scheduler_observer_waits(void);
+void scheduler_continue_observer(bool may_wait);
 
 /* Lets a suspended thread call `function`, after which it is suspended again. */
 void scheduler_visit(struct thread *, void (*function)(void *), void *argument);

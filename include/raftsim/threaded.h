@@ -19,7 +19,8 @@
  * - start() returns before the first event, so it must not wait for a packet. If it sleeps, the
  *   node's clocks skip that time.
  * - status() and entry() run while all threads wait, and must not block. Their locks always succeed
- *   and take nothing; only a try-lock fails if a thread holds the lock.
+ *   and take nothing; only a try-lock fails if a thread holds the lock. If they take a lock that a
+ *   thread holds for writing, also one of Rust, raftsim defers the status (docs/reference/checks.md).
  * - shutdown() may join the node's threads. It ends with the host's exit(); that of the C library is a
  *   finding.
  * - stop() is never called. stacks() may be NULL; its text precedes the stacks of the threads.

@@ -31,7 +31,8 @@ use std::sync::Mutex;
 /// thread, and may block. A crash drops all threads and the heap, and runs no destructor.
 ///
 /// The reports, from `defers_status` to `is_recovering`, run while all threads wait. One of them may
-/// hold a lock then, and a report that waits for it is a finding.
+/// hold a lock then. If a report waits for it, raftsim defers the status. That report continues once
+/// the lock is free, and its result is dropped, so `entry` may get an index that the log has just lost.
 #[allow(unused_variables, missing_docs)]
 pub trait Node: Sized + Sync + 'static {
     const DECLARATION: Declaration;
@@ -82,7 +83,7 @@ pub trait Node: Sized + Sync + 'static {
         unimplemented!("Extension::Shutdowns needs Node::begin_shutdown")
     }
 
-    /// Returns true if a thread is in the middle of a change, typically `try_lock().is_err()`.
+    /// Returns true if a thread is in the middle of a change that no lock of `status` guards.
     /// raftsim then keeps the last status, and calls no other report.
     fn defers_status(&self) -> bool {
         unimplemented!("DEFERS_STATUS needs Node::defers_status")

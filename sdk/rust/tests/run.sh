@@ -57,8 +57,11 @@ BUG=sync
 expect 1 'violation commit-quorum' "$@"
 BUG=panic
 expect 1 'the writer gives up (src/lib.rs:' "$@"
+# Without defers_status, the status waits for the lock, and is deferred all the same.
 BUG=status
-expect 1 'status blocks' "$@"
+exits 0 "$@"
+passes_seeds 20 --nodes 1 --steps 300 --check-determinism
+unset BUG
 
 # shellcheck source=sdk/rust/tests/replies.sh
 . "$sdk/tests/replies.sh"
