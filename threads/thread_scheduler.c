@@ -27,9 +27,10 @@ enum {
     BLOCKS_PER_POLL = 32,
     POLL_SLEEP_US = 1000,
     /* A thread that only locks and computes sleeps longer by this part of its sleeps so far, so
-     * that it reaches SPUN_US_MAX after about 200 of them. */
-    SPIN_BACKOFF = 64,
-    SPUN_US_MAX = 2 * 1000 * 1000,
+     * that it has spun for SPIN_US after 36 of them. */
+    SPIN_BACKOFF = 8,
+    SPIN_US = 500 * 1000,
+    AWAITED_SLEEP_US_MAX = 10 * 1000 * 1000,
     GAP_MAX = 2048 /* Basic blocks between two preemption points. */
 };
 
@@ -414,14 +415,26 @@ static bool is_delaying_a_thread(void) {
     return false;
 }
 
-/* A disk may hang for longer than the limit, which is not the fault of a thread that spins on it. */
+/* A thread may spin for one that sleeps, unless that sleep is very long. */
+static uint32_t spin_allowance_us(void) {
+    uint64_t longest_us = 0;
+    for (const struct thread *t = waiting.first; t != NULL; t = t->next_in_queue) {
+        const uint64_t left_us = scheduler_due_us(t->wait.deadline_us) - runtime_host->now_us;
+        if (left_us > longest_us && left_us <= AWAITED_SLEEP_US_MAX) longest_us = left_us;
+    }
+    return SPIN_US + (uint32_t)longest_us;
+}
+
+/* Time no longer passes for such a thread. It may finish a computation, but an endless loop reaches
+ * OPERATIONS_MAX or the limit of CPU time. */
+static bool has_spun_out(const struct thread *t) { return t->spun_us > t->spin_allowance_us; }
+
+/* A disk may hang for a long time, which is not the fault of a thread that spins on it. */
 static void sleep_for_spin(void) {
     struct thread *self = scheduler_current;
+    if (self->spun_us == 0) self->spin_allowance_us = spin_allowance_us();
     const uint32_t duration_us = POLL_SLEEP_US + self->spun_us / SPIN_BACKOFF;
-    if (self->spun_us < SPUN_US_MAX / 2 || !is_delaying_a_thread()) self->spun_us += duration_us;
-    if (self->spun_us > SPUN_US_MAX)
-        threaded_panic("busy loop", "a thread keeps running without waiting for anything, for two "
-                                    "seconds of simulated time");
+    if (self->spun_us < SPIN_US / 2 || !is_delaying_a_thread()) self->spun_us += duration_us;
     sleep_for_poll(duration_us);
 }
 
@@ -429,7 +442,8 @@ void scheduler_spin(void) {
     enum { YIELDS_MAX = 8 }; /* The threads that are ready may all spin. */
     scheduler_current->polls += POLLS_MAX / YIELDS_MAX;
     if (ready.first != NULL && scheduler_current->polls < POLLS_MAX) yield();
-    else sleep_for_spin();
+    else if (!has_spun_out(scheduler_current)) sleep_for_spin();
+    else threaded_panic("busy loop", "a thread keeps running without waiting for anything");
 }
 
 /* ---- preemption ---- */
@@ -441,7 +455,7 @@ static inline void preempt(uint32_t poll_weight) {
         if (runtime_is_tracing) stacks_log_stall(schedule->stall_us);
         scheduler_wait((struct wait){.reason = WAIT_STALL,
                                      .deadline_us = runtime_host->now_us + schedule->stall_us});
-    } else if (scheduler_current->polls >= POLLS_MAX) {
+    } else if (scheduler_current->polls >= POLLS_MAX && !has_spun_out(scheduler_current)) {
         sleep_for_spin();
     } else if (event.points % TIME_SLICE == 0 ||
                (schedule->seed != 0 && ready.first != NULL &&
@@ -479,7 +493,8 @@ static uint32_t draw_gap(void) {
 void scheduler_end_gap(void) {
     struct thread *self = scheduler_current;
     if (self == &outside) return;
-    if (self->gap > 0) preempt((self->gap + BLOCKS_PER_POLL - 1) / BLOCKS_PER_POLL);
+    if (self->gap > 0 && !has_spun_out(self))
+        preempt((self->gap + BLOCKS_PER_POLL - 1) / BLOCKS_PER_POLL);
     self->gap = draw_gap();
     self->blocks_left = self->gap - 1;
 }

@@ -48,8 +48,9 @@ struct thread {
     bool has_timed_out, is_detached, is_in_deadlock;
     int id;
     uint32_t quiet_depth;
-    uint32_t polls;   /* Since it last waited. */
-    uint32_t spun_us; /* The time that it has been put to sleep since it waited or polled. */
+    uint32_t polls; /* Since it last waited. */
+    /* The time that it has been put to sleep since it waited or polled, and the limit of that. */
+    uint32_t spun_us, spin_allowance_us;
     /* The basic blocks between its last preemption point and its next, and those that remain. Both
      * are 0 after a wait, so an event does not depend on the blocks of the one before. */
     uint32_t gap, blocks_left;

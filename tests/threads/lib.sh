@@ -6,7 +6,6 @@
 require jq
 nodes=$root/tests/threads/nodes
 printf '%s\n' 'cluster 1' 'run 1s' >second.scn
-printf '%s\n' 'cluster 1' 'run 3s' >seconds.scn
 
 # exercised OUTPUT LINKER ARGUMENT... - builds nodes/exercised_node.c with the sources or objects of an exercise.
 exercised() {
@@ -34,7 +33,7 @@ has_same_digest() { expect_json 0 "summary.digest == \"$digest\"" run --node "$1
 check_failures() {
     while IFS='|' read -r CASE _kind _message _stack; do
         export CASE
-        expect 1 "$_message" replay --node "$1" seconds.scn
+        expect 1 "$_message" replay --node "$1" second.scn
         prints "$_kind" "$_stack"
         case $CASE in *-*) ;; *) prints "[sleep]: bystander" ;; esac
     done <<'END'
@@ -47,7 +46,7 @@ give_up|abort in give_up|a thread calls abort()|< exercise
 leave|exit in leave|a thread calls exit(3)|[running]: leave
 panic|own kind|own text|[running]: panic
 relock|deadlock in relock|a thread waits for itself|]: relock
-poll_under_lock|busy loop|for two seconds of simulated time|[running]: poll_under_lock
+poll_under_lock|busy loop|a million times in one event|[running]: poll_under_lock
 unlock_free_mutex|invalid unlock|a mutex that it does not hold|[running]: unlock_free_mutex
 free_twice|double free|a block is freed twice|[running]: free_twice
 corrupt_heap|corrupt heap|has overwritten the record of a thread|[sleep]: bystander

@@ -9,7 +9,7 @@ exercised failing.so "${CC:-cc}" -O0 "$nodes/failing_exercise.c"
 check_failures ./failing.so
 
 export CASE=spin
-expect 1 "a thread keeps running without waiting" replay --node ./failing.so seconds.scn
+expect 1 "a thread keeps running without waiting" replay --node ./failing.so second.scn
 prints "[running]: spin"
 
 # A loop that calls nothing and changes something takes seconds to detect, so it runs only once.

@@ -24,6 +24,9 @@ if [ "$(uname -m)" = x86_64 ]; then
     polls_deterministically ./plain.so flag
     polls_deterministically ./plain.so spin-lock
 fi
+printf '%s\n' 'cluster 1' 'run 4s' >long.scn
+export CASE=long
+expect 0 "the exercise is done" replay --node ./plain.so long.scn --trace
 printf '%s\n' 'cluster 1' 'run 100ms' >once.scn
 export CASE=compute
 expect 0 "the exercise is done" replay --node ./plain.so once.scn --trace
@@ -46,8 +49,8 @@ expect_json 1 'finding.signature | endswith("required")' run --node ./blocks.so 
 expect 0 "stalls for" replay --node ./blocks.so "$(query finding.scenario)" --trace
 exits 0 run --node ./plain.so --seeds 1..20
 export CASE=endless
-expect 1 "for two seconds of simulated time" replay --node ./blocks.so seconds.scn
-prints "busy loop" "[running]: poll_and_count"
+expect 1 "keeps running without waiting" replay --node ./blocks.so second.scn
+prints "busy loop" "poll_and_count"
 
 # ---- Rust ----
 

@@ -16,6 +16,11 @@ static void *become_ready(void *unused) {
     return unused;
 }
 
+static void *become_ready_late(void *unused) {
+    sleep(3);
+    return become_ready(unused);
+}
+
 static void *poll_under_lock(void *unused) {
     for (bool has_seen = false; !has_seen;) {
         pthread_mutex_lock(&mutex);
@@ -78,6 +83,7 @@ static void run_both(void *(*first)(void *), void *(*second)(void *)) {
 void exercise(const char *name) {
     is_ready = false;
     if (strcmp(name, "lock") == 0) run_both(poll_under_lock, become_ready);
+    if (strcmp(name, "long") == 0) run_both(poll_under_lock, become_ready_late);
     if (strcmp(name, "count") == 0) run_both(poll_and_count, become_ready);
     if (strcmp(name, "flag") == 0) run_both(poll_twice, become_ready);
     if (strcmp(name, "spin-lock") == 0) run_both(lock_under_spin_lock, lock_under_spin_lock);
