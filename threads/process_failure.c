@@ -148,10 +148,10 @@ void failure_on_signal(int number, const siginfo_t *info, void *context) {
     if (failure.has_occurred && scheduler_is_in_thread()) scheduler_halt(); /* While unwinding. */
     if (!scheduler_is_interrupted(context)) return;
     const uintptr_t address = (uintptr_t)info->si_addr;
-    if (number == SIGSEGV &&
-        (uintptr_t)scheduler_current->stack - address - 1 < THREADED_STACK_SIZE)
+    if (number == SIGSEGV && memory_is_among_stacks(address) &&
+        address < (uintptr_t)scheduler_current->stack)
         failure_raise(SITE_RECURSION, "stack overflow",
-                      "the stack of a thread exceeds raftsim's limit of 1 MiB");
+                      "the stack of a thread exceeds raftsim's limit of 8 MiB");
     if (number == SIGSEGV || number == SIGBUS) fiber_undo_wild_call(context, address);
     char message[100];
     snprintf(message, sizeof message, "a thread crashes with %s", name);

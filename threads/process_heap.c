@@ -24,7 +24,10 @@ struct block_header {
     uint16_t state; /* enum block_state */
     uint8_t size_class, heap;
     uint32_t offset; /* Not 0: this aligned block lies so far inside another one. */
-    uint64_t size;
+    union {
+        uint64_t size;
+        void *next_free; /* It is not in the block, whose first word is filled like the others. */
+    };
 };
 
 static struct heap {
@@ -54,8 +57,16 @@ static void note_emergency_pool(void *block, size_t size) {
     emergency_pool.size = size;
 }
 
-void heap_end_constructors(void) {
-    image_add(heaps[HEAP_MAIN].begin, heaps[HEAP_MAIN].used);
+static size_t size_before_constructors;
+
+char *heap_begin_constructors(size_t *size) {
+    *size = size_before_constructors = heaps[HEAP_MAIN].used;
+    return heaps[HEAP_MAIN].begin;
+}
+
+void heap_end_constructors(bool are_repeated) {
+    image_add(heaps[HEAP_MAIN].begin,
+              are_repeated ? size_before_constructors : heaps[HEAP_MAIN].used);
     if (emergency_pool.block != NULL && *emergency_pool.block == emergency_pool.size)
         image_exclude(emergency_pool.block, emergency_pool.size);
     memset(heaps, 0, sizeof heaps);
@@ -64,7 +75,8 @@ void heap_end_constructors(void) {
 /* ---- the heaps of a process ---- */
 
 void heap_start(void) {
-    for (enum heap_id id = 0; id < HEAP_COUNT; id++) heaps[id].begin = memory_heap(id);
+    for (enum heap_id id = 0; id < HEAP_COUNT; id++)
+        heaps[id] = (struct heap){.begin = memory_heap(id)};
 }
 
 void heap_drop(void) {
@@ -102,8 +114,9 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
     const unsigned size_class = classify(&size);
     void *block = heaps[id].free_lists[size_class];
     if (block != NULL) {
-        heaps[id].free_lists[size_class] = *(void **)block;
+        heaps[id].free_lists[size_class] = header_of(block)->next_free;
         header_of(block)->state = BLOCK_USED;
+        header_of(block)->size = size;
         return is_zeroed ? memset(block, 0, wanted) : block;
     }
     struct block_header *header = extend(id, sizeof *header + size);
@@ -149,22 +162,33 @@ static void refuse_free(const struct block_header *header) {
     else threaded_panic("invalid free", "free() gets no block, or one after a buffer overflow");
 }
 
-REPLACES void free(void *block) {
-    if (block == NULL) return;
-    struct block_header *header = header_of(block);
+/* Returns false if the block was not in use. */
+static bool mark_free(struct block_header *header) {
     if (header->state != BLOCK_USED) {
         refuse_free(header);
-        return;
+        return false;
     }
     header->state = BLOCK_FREE;
+    return true;
+}
+
+/* A use after free must not read the old value. Few objects are larger than FILLED_MAX, but many
+ * buffers are. */
+REPLACES void free(void *block) {
+    enum { FILLED_MAX = 4096 };
+    if (block == NULL) return;
+    struct block_header *header = header_of(block);
+    if (!mark_free(header)) return;
+    memset(block, HEAP_FILL_BYTE, header->size < FILLED_MAX ? header->size : FILLED_MAX);
     if (header->offset != 0) {
-        free((char *)block - header->offset);
-        return;
+        block = (char *)block - header->offset;
+        header = header_of(block);
+        if (!mark_free(header)) return;
     }
     /* Using a constructor's block again would only enlarge what is swapped. */
     if (header->heap == CONSTRUCTOR_HEAP && memory_current != NULL) return;
     struct heap *heap = &heaps[header->heap == HEAP_SIDE ? HEAP_SIDE : HEAP_MAIN];
-    *(void **)block = heap->free_lists[header->size_class];
+    header->next_free = heap->free_lists[header->size_class];
     heap->free_lists[header->size_class] = block;
 }
 
@@ -174,6 +198,7 @@ REPLACES size_t malloc_usable_size(void *block) {
 
 REPLACES void *realloc(void *block, size_t size) {
     if (block == NULL) return malloc(size);
+    if (header_of(block)->state != BLOCK_USED) refuse_free(header_of(block));
     const size_t old_size = malloc_usable_size(block);
     if (size > 0 && size <= old_size) return block;
     void *moved = size > 0 ? malloc(size) : NULL;

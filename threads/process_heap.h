@@ -4,8 +4,17 @@
 
 #include "process_memory.h"
 
-/* Ends the allocations of the constructors, and adds them to the image (process_image.h). */
-void heap_end_constructors(void);
+/* Returns what the runtime has allocated before the constructors of the other libraries. */
+char *heap_begin_constructors(size_t *size);
+/* Ends the allocations of the constructors, and adds them to the image (process_image.h). If each
+ * process repeats the constructors, it uses only the runtime's own. */
+void heap_end_constructors(bool are_repeated);
+
+/* free() fills a block with this byte. On both processors, a pointer that consists of it faults. */
+enum { HEAP_FILL_BYTE = 0xdf };
+static inline bool heap_is_filled(int word) {
+    return (unsigned)word == HEAP_FILL_BYTE * 0x01010101U;
+}
 
 void heap_start(void); /* Gives the current process empty heaps. */
 void heap_drop(void);

@@ -58,18 +58,24 @@ static void add_range(struct ranges *ranges, const void *begin, size_t size) {
     if (size > 0) ranges->items[ranges->count++] = (struct range){(uintptr_t)begin, size};
 }
 
-static struct layout *get_layout(void) {
-    if (layout == NULL) layout = memory_shared(0, sizeof *layout);
-    return layout;
+__attribute__((constructor)) static void create_layout(void) {
+    layout = memory_shared(0, sizeof *layout);
 }
 
-void image_add(void *begin, size_t size) { add_range(&get_layout()->included, begin, size); }
+void image_add(void *begin, size_t size) { add_range(&layout->included, begin, size); }
 
 /* Each object file of an instrumented library excludes the same counters. */
 void image_exclude(const void *begin, size_t size) {
-    struct ranges *excluded = &get_layout()->excluded;
+    struct ranges *excluded = &layout->excluded;
     if (excluded->count == 0 || excluded->items[excluded->count - 1].begin != (uintptr_t)begin)
         add_range(excluded, begin, size);
+}
+
+bool image_excludes(const void *address) {
+    const struct ranges *excluded = &layout->excluded;
+    for (size_t i = 0; i < excluded->count; i++)
+        if ((uintptr_t)address - excluded->items[i].begin < excluded->items[i].size) return true;
+    return false;
 }
 
 static void subtract(struct ranges *ranges, struct range hole) {

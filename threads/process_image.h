@@ -11,6 +11,7 @@
 void image_add_libraries(void);
 void image_add(void *begin, size_t size);
 void image_exclude(const void *begin, size_t size);
+bool image_excludes(const void *address);
 /* Takes the present values as those with which each process starts. */
 void image_freeze(void);
 

@@ -8,6 +8,7 @@
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "process_constructors.h"
 #include "runtime_services.h"
 
 #define GIB ((uintptr_t)1 << 30)
@@ -90,14 +91,33 @@ void memory_clear_heap(enum heap_id heap, size_t size) {
     memset(memory_heap(heap), 0, size < *mapped ? size : *mapped);
 }
 
+/* A large frame skips a small gap, and lands in another stack. There is no room for a large gap below
+ * each possible stack, so each new one halves the largest gap: it skips as many slots from the top as
+ * the reversed bits of its index say. */
+static size_t stack_slot(uint32_t index) {
+    _Static_assert((THREADED_THREADS_MAX & (THREADED_THREADS_MAX - 1)) == 0, "a power of two");
+    size_t slot = index < THREADED_THREADS_MAX ? THREADED_THREADS_MAX : 0;
+    for (size_t step = THREADED_THREADS_MAX / 2; index > 0; index /= 2, step /= 2)
+        slot -= index % 2 * step;
+    return slot;
+}
+
 char *memory_stack(uint32_t index) {
-    char *stack =
-        memory_current->base + stacks_offset + (2 * (size_t)index + 1) * THREADED_STACK_SIZE;
+    enum { PAGE_MAX = 64 << 10 };
+    const size_t slot_size = (pages_offset - stacks_offset) / MEMORY_STACKS / PAGE_MAX * PAGE_MAX;
+    char *stack = memory_current->base + stacks_offset + (stack_slot(index) + 1) * slot_size -
+                  THREADED_STACK_SIZE;
     if (index == memory_current->stack_count) {
         map_at(stack, THREADED_STACK_SIZE);
+        /* Most threads use a few kilobytes, for which a huge page would be a waste. */
+        kernel_call(SYS_madvise, (long)stack, THREADED_STACK_SIZE, MADV_NOHUGEPAGE, 0, 0, 0);
         memory_current->stack_count++;
     }
     return stack;
+}
+
+bool memory_is_among_stacks(uintptr_t address) {
+    return address - (uintptr_t)memory_current->base - stacks_offset < pages_offset - stacks_offset;
 }
 
 /* ---- pages ---- */
@@ -116,8 +136,11 @@ static bool insert_extent(struct extent **at, uintptr_t begin, uintptr_t end) {
     return true;
 }
 
-/* What a constructor maps must be swapped like its other memory, so it comes from its heap. */
+/* What a constructor maps must be swapped like its other memory, so it comes from its heap. An
+ * allocator maps far more than that can hold, but no process will use it if the constructors are
+ * repeated. */
 static void *take_for_constructor(size_t size) {
+    if (constructors_promise_repetition()) return memory_shared(0, size);
     void *pages = memalign(whole_pages(1), size);
     return pages != NULL ? memset(pages, 0, size) : NULL;
 }
@@ -133,6 +156,27 @@ void *runtime_pages_take(size_t size) {
     if (!insert_extent(at, begin, begin + size)) return NULL;
     map_at((char *)begin, size);
     return (void *)begin;
+}
+
+void *memory_take_pages_at(void *pages, size_t size) {
+    const uintptr_t begin = (uintptr_t)pages;
+    if (memory_current == NULL) return NULL;
+    const uintptr_t offset = begin - (uintptr_t)memory_current->base;
+    if (offset < pages_offset || offset > space_size || size > space_size - offset) return NULL;
+    struct extent **at = &extents;
+    while (*at != NULL && (*at)->end <= begin) at = &(*at)->next;
+    if (*at != NULL && (*at)->begin < begin + size) return NULL;
+    if (!insert_extent(at, begin, begin + size)) return NULL;
+    map_at(pages, size);
+    return pages;
+}
+
+/* An allocator discards large ranges, most of which it has never touched. */
+void memory_zero_pages(void *pages, size_t size) {
+    enum { WRITTEN_MAX = 64 << 10 };
+    if (size <= WRITTEN_MAX) memset(pages, 0, size);
+    else if (map((uintptr_t)pages, size, MAP_FIXED) < 0)
+        runtime_services->shortage("map the memory of a node");
 }
 
 void runtime_pages_release(void *pages, size_t size) {

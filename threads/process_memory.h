@@ -1,7 +1,7 @@
 /* process_memory.h - the address space of each process. It is the same in every run, so that tables
  * that are keyed by pointers keep their order. Only the parts in use are mapped.
  *
- *     | heap | side heap | gap, stack 0 | gap, stack 1 | ... | pages for mmap() |
+ *     | heap | side heap | stacks, as far apart as possible | pages for mmap() |
  */
 #ifndef PROCESS_MEMORY_H
 #define PROCESS_MEMORY_H
@@ -41,9 +41,17 @@ void memory_grow_heap(enum heap_id, size_t size);
 /* Zeroes the first `size` bytes, and returns most of a large heap to the kernel. */
 void memory_clear_heap(enum heap_id, size_t size);
 
-/* The lowest address of a stack of THREADED_STACK_SIZE bytes, below which as many are unmapped.
+/* The lowest address of a stack of THREADED_STACK_SIZE bytes. With up to 16 stacks, more than 800 MiB
+ * below it are unmapped; with 128, more than 100 MiB; and with all, more than 5 MiB.
  * REQUIRES: the stacks below `index` have been used. */
 char *memory_stack(uint32_t index);
+/* True for an address in a stack of the current process, or in a gap between them. */
+bool memory_is_among_stacks(uintptr_t address);
+
+/* Like runtime_pages_take(), but at this address; NULL if it is not available. */
+void *memory_take_pages_at(void *at, size_t size);
+/* Zeroes whole pages that runtime_pages_take() has returned. */
+void memory_zero_pages(void *at, size_t size);
 
 /* Unmaps what runtime_pages_take() has returned. */
 void memory_drop_pages(void);

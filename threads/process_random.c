@@ -1,9 +1,12 @@
 /* process_random.c - rand() and its relatives need no replacement, because their state is global. */
 #include "process_random.h"
 
+#include <errno.h>
 #include <string.h>
 #include <sys/random.h>
 
+#include "process_constructors.h"
+#include "process_memory.h"
 #include "thread_scheduler.h"
 
 /* Quiet code has a stream of its own, so that it does not shift the other. */
@@ -14,7 +17,10 @@ void random_start(uint64_t seed) {
     quiet_state = random_step(&seed);
 }
 
-static uint64_t next(void) { return random_step(scheduler_is_quiet() ? &quiet_state : &state); }
+static uint64_t next(void) {
+    if (memory_current == NULL) constructors_note_random();
+    return random_step(scheduler_is_quiet() ? &quiet_state : &state);
+}
 
 void runtime_random_bytes(void *bytes, size_t size) {
     for (size_t done = 0; done < size; done += sizeof(uint64_t)) {
@@ -26,12 +32,21 @@ REPLACES void arc4random_buf(void *bytes, size_t size);
 REPLACES void arc4random_buf(void *bytes, size_t size) { runtime_random_bytes(bytes, size); }
 
 REPLACES ssize_t getrandom(void *bytes, size_t size, unsigned flags) {
-    (void)flags;
+    enum { INSECURE = 4 /* GRND_INSECURE, which excludes GRND_RANDOM. */ };
+    if (flags >= (INSECURE | GRND_RANDOM)) {
+        errno = EINVAL;
+        return -1;
+    }
     runtime_random_bytes(bytes, size);
     return (ssize_t)size;
 }
 
 REPLACES int getentropy(void *bytes, size_t size) {
+    enum { ENTROPY_MAX = 256 };
+    if (size > ENTROPY_MAX) {
+        errno = EIO;
+        return -1;
+    }
     runtime_random_bytes(bytes, size);
     return 0;
 }

@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "process_constructors.h"
 #include "process_failure.h"
 #include "process_heap.h"
 #include "process_image.h"
@@ -31,7 +32,7 @@ bool simulated_process_prepare(bool is_node) {
     failure_prepare();
     stacks_prepare();
     image_add_libraries();
-    heap_end_constructors();
+    heap_end_constructors(constructors_are_repeated());
     image_freeze();
     return true;
 }
@@ -55,10 +56,12 @@ struct simulated_process *simulated_process_start(uint32_t number, uint64_t seed
     process->is_used = true;
     runtime_services->start_ticks();
     swap_in(NULL, process);
+    constructors_undo();
     memory_current = &process->memory;
     heap_start();
     random_start(seed);
     scheduler_start();
+    constructors_repeat();
     return process;
 }
 
@@ -78,7 +81,9 @@ void simulated_process_drop(struct simulated_process *process) {
 }
 
 void simulated_process_unload(void) {
-    if (table != NULL) swap_in(NULL, NULL);
+    if (table == NULL) return;
+    swap_in(NULL, NULL);
+    storage_serve_constructors();
 }
 
 /* ---- a call that takes no time ---- */

@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unwind.h>
 
+#include "libc/libc_inline_calls.h"
+#include "process_constructors.h"
 #include "process_memory.h"
 #include "runtime_services.h"
 #include "thread_scheduler.h"
@@ -66,37 +68,49 @@ void stacks_keep_own(void) {
     unwind(&scratch->kept);
 }
 
+/* The program omits the frames of the system's shared libraries. Only their names reveal those of a
+ * standard library that is linked statically, or that consists of templates. */
 static bool is_standard_library(const char *name) {
-    static const char *const prefixes[] = {
-        "std::", "core::", "alloc::", "panic_",
-        "rust_", "__",     "_Unwind", "execute_native_thread_routine"};
-    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++)
-        if (strncmp(name, prefixes[i], strlen(prefixes[i])) == 0) return true;
+    static const char prefixes[] =
+        "std:: core:: alloc:: panic_ rust_ __rust __rdl_ __rg_ _Unwind "
+        "execute_native_thread_routine "
+        "__cxa_ __cxx __gnu_cxx:: __gxx_ __gcc_ __gthread_ __libcpp_ __clang_ __pstl:: "
+        "__dynamic_cast __once_proxy __stack_chk_ __pthread_cleanup_ __static_initialization_ ";
+    for (const char *prefix = prefixes; *prefix != 0; prefix = strchr(prefix, ' ') + 1)
+        if (strncmp(name, prefix, strcspn(prefix, " ")) == 0) return true;
     return false;
+}
+
+/* A site is part of a signature, and known-findings files hold signatures whose sites have skipped
+ * every name that starts with two underscores. Stacks show such names, as WiredTiger has them. */
+enum filter { FILTER_NOTHING, FILTER_FOR_STACK, FILTER_FOR_SITE };
+
+static bool is_omitted(const char *name, enum filter filter) {
+    if (filter == FILTER_FOR_SITE && strncmp(name, "__", 2) == 0) return true;
+    return filter != FILTER_NOTHING && is_standard_library(name);
 }
 
 static bool is_own(uintptr_t function) { return function >= own_begin && function < own_end; }
 
-static void add_names(struct stack *stack, bool with_standard_library) {
+static void add_names(struct stack *stack, enum filter filter) {
     for (size_t i = 0; i < stack->depth; i++) {
         if (is_own(stack->functions[i])) continue;
         const char *name = runtime_services->function_name(stack->functions[i]);
-        if (name != NULL && (with_standard_library || !is_standard_library(name)))
-            stack->names[stack->name_count++] = name;
+        if (name != NULL && !is_omitted(name, filter)) stack->names[stack->name_count++] = name;
     }
 }
 
 /* A lambda may have been inlined into a template of the standard library, which is then all that
  * remains of the program's code. */
-static void capture(struct thread *thread, struct stack *stack) {
+static void capture(struct thread *thread, struct stack *stack, enum filter filter) {
     stack->depth = stack->name_count = 0;
     if (thread == kept_thread) *stack = scratch->kept;
     else if (thread == scheduler_current) unwind(stack);
     else if (thread->context != NULL) scheduler_visit(thread, unwind, stack);
     else stack->functions[stack->depth++] = (uintptr_t)thread->function;
     scheduler_enter_host();
-    add_names(stack, false);
-    if (stack->name_count == 0) add_names(stack, true);
+    add_names(stack, filter);
+    if (stack->name_count == 0) add_names(stack, FILTER_NOTHING);
     scheduler_leave_host();
 }
 
@@ -105,6 +119,7 @@ static void capture(struct thread *thread, struct stack *stack) {
 void stacks_prepare(void) {
     const struct runtime_object *own = &runtime_objects[0];
     struct stack stack = {0};
+    if (scratch != NULL) return;
     unwind(&stack);
     scratch = memory_shared(0, sizeof *scratch);
     own_begin = own->base;
@@ -115,7 +130,7 @@ void stacks_prepare(void) {
 
 const char *stacks_innermost(struct thread *thread) {
     struct stack stack;
-    capture(thread, &stack);
+    capture(thread, &stack, FILTER_FOR_SITE);
     return stack.name_count > 0 ? stack.names[0] : NULL;
 }
 
@@ -126,7 +141,7 @@ static const char *first_by_name(const char *a, const char *b) {
 /* The outer half of the frames that were seen belongs to the cycle, if there is one. */
 const char *stacks_recursive(struct thread *thread) {
     struct stack stack;
-    capture(thread, &stack);
+    capture(thread, &stack, FILTER_FOR_SITE);
     if (stack.depth < FRAMES_MAX) return stack.name_count > 0 ? stack.names[0] : NULL;
     const char *name = NULL;
     for (size_t i = stack.name_count / 2; i < stack.name_count; i++)
@@ -139,6 +154,16 @@ const char *stacks_deadlocked(void) {
     for (struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
         if (t->is_in_deadlock) name = first_by_name(name, stacks_innermost(t));
     return name;
+}
+
+const char *stacks_caller(void) {
+    struct stack stack = {0};
+    stacks_prepare();
+    unwind(&stack);
+    const bool was_trapping = inline_calls_trap(false);
+    add_names(&stack, FILTER_FOR_STACK);
+    inline_calls_trap(was_trapping);
+    return stack.name_count > 0 ? stack.names[0] : NULL;
 }
 
 /* ---- text ---- */
@@ -158,7 +183,7 @@ __attribute__((format(printf, 2, 3))) static void add(struct writer *w, const ch
 
 static void add_frames(struct writer *w, struct thread *thread, const char *separator, size_t max) {
     struct stack stack;
-    capture(thread, &stack);
+    capture(thread, &stack, FILTER_FOR_STACK);
     for (size_t i = 0; i < stack.name_count && i < max; i++)
         add(w, "%s%s", i > 0 ? separator : "", stack.names[i]);
 }
@@ -243,7 +268,9 @@ void stacks_describe_failure(char *text, size_t size, const char *message, struc
  * failure includes. */
 const char *stacks_describe_waits(const char *preface) {
     struct writer w = {.text = scratch->waits, .size = sizeof scratch->waits - LINE_SIZE};
+    const char *warning = constructors_warning();
     add(&w, "%s", preface != NULL ? preface : "");
+    if (warning != NULL) add(&w, "%s%s", w.length > 0 ? "\n" : "", warning);
     add_threads(&w, NULL);
     struct thread *blocked = scheduler_oldest;
     while (blocked != NULL && !waits_for_lock(blocked)) blocked = blocked->newer;

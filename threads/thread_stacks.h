@@ -7,7 +7,7 @@
 
 struct thread;
 
-void stacks_prepare(void); /* Before the image is frozen. */
+void stacks_prepare(void); /* Before the image is frozen. Further calls do nothing. */
 
 /* Records the stack of the calling thread, which is then never resumed. In a signal handler it could
  * not be, because the next signal overwrites the handler's stack. */
@@ -22,6 +22,9 @@ const char *stacks_describe_waits(const char *preface);
 const char *stacks_innermost(struct thread *);
 const char *stacks_recursive(struct thread *);
 const char *stacks_deadlocked(void);
+
+/* In a constructor: the innermost function of the libraries, or NULL. */
+const char *stacks_caller(void);
 
 /* Logs where the calling thread is about to stall. */
 void stacks_log_stall(uint64_t duration_us);

@@ -1,27 +1,29 @@
 /* thread_storage.c - redirects thread-local variables to one block for each simulated thread.
  *
- * All of them share the real thread's thread pointer, so each way to reach a variable is replaced:
+ * They normally share the real thread's thread pointer, so each way to reach a variable is replaced:
  *
  *     __tls_get_addr()    the default on x86-64     this file defines it
  *     TLS descriptors     the default on AArch64    their functions are overwritten after loading
+ *     initial-exec        allocators, as mimalloc   their offsets are overwritten at each switch
  *     initial-exec        the C library, for errno  its few bytes are copied at each switch
  *
  * A copied variable has the same address in all threads, which other libraries may not tolerate:
- * Rust identifies threads by such an address. They must therefore not use initial-exec. */
+ * Rust identifies threads by such an address. */
 #include "thread_storage.h"
 
 #include <errno.h>
 #include <limits.h>
 #include <malloc.h>
 #include <pthread.h>
-#include <stdio.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/syscall.h>
 #include <unistd.h>
 
+#include "process_constructors.h"
 #include "process_memory.h"
 #include "runtime_services.h"
+#include "thread_pointer.h"
 #include "thread_scheduler.h"
 
 /* The numbers of modules are counted across all namespaces. */
@@ -33,6 +35,7 @@ static struct {
     size_t size, alignment;
     char *libc_variables;
     size_t libc_size;
+    uintptr_t libc_distance; /* From the thread pointer. */
 } block = {.alignment = 1};
 
 /* Those of the current thread. storage_descriptor reads it. */
@@ -82,7 +85,7 @@ __asm__(".pushsection .text\n.p2align 2\n.globl storage_descriptor\n.hidden stor
 static uintptr_t real_address(const struct descriptor *descriptor) {
     uintptr_t (*function)(const struct descriptor *);
     memcpy(&function, &descriptor->function, sizeof function);
-    return function(descriptor) + (uintptr_t)__builtin_thread_pointer();
+    return function(descriptor) + pointer_get();
 }
 
 #endif
@@ -93,103 +96,79 @@ static void protect(uintptr_t begin, uintptr_t end, int protection) {
                 protection, 0, 0, 0);
 }
 
-/* The dynamic linker has already found the variable, so its real address reveals its library. */
-static void redirect(struct descriptor *descriptor) {
-    const uintptr_t address = real_address(descriptor);
+/* The dynamic linker has already found the variable, so its real address reveals its library. Returns
+ * the module, or 0 for the C library. */
+static size_t locate(uintptr_t address, size_t *offset) {
     for (size_t i = 0; i < runtime_object_count; i++) {
         const struct runtime_object *owner = &runtime_objects[i];
         if (owner->tls_module == 0 || owner->is_libc) continue;
-        uintptr_t offset = address - (uintptr_t)runtime_services->thread_storage(owner->tls_module);
-        if (offset >= runtime_object_segment(owner, PT_TLS)->p_memsz) continue;
-        *descriptor =
-            (struct descriptor){storage_descriptor, module_offsets[owner->tls_module] + offset};
-        return;
+        *offset = address - (uintptr_t)runtime_services->thread_storage(owner->tls_module);
+        if (*offset < runtime_object_segment(owner, PT_TLS)->p_memsz) return owner->tls_module;
+    }
+    return 0;
+}
+
+static void redirect(void *relocated) {
+    struct descriptor *descriptor = relocated;
+    size_t offset;
+    const size_t module = locate(real_address(descriptor), &offset);
+    if (module != 0)
+        *descriptor = (struct descriptor){storage_descriptor, module_offsets[module] + offset};
+}
+
+static void visit_relocations(const struct runtime_object *object, uint64_t type,
+                              void (*visit)(void *relocated)) {
+    static const int tags[][2] = {{DT_RELA, DT_RELASZ}, {DT_JMPREL, DT_PLTRELSZ}};
+    for (size_t t = 0; t < sizeof tags / sizeof tags[0]; t++) {
+        const ElfW(Rela) *table = runtime_object_table(object, tags[t][0]);
+        const size_t count = runtime_object_value(object, tags[t][1]) / sizeof *table;
+        for (size_t i = 0; i < count; i++)
+            if (ELF64_R_TYPE(table[i].r_info) == type)
+                visit((void *)(object->base + table[i].r_offset));
     }
 }
 
-/* Returns false if the library has initial-exec variables of its own. */
-static bool redirect_table(const struct runtime_object *object, int table_tag, int size_tag) {
-    const ElfW(Rela) *table = runtime_object_table(object, table_tag);
-    const size_t count = runtime_object_value(object, size_tag) / sizeof *table;
-    for (size_t i = 0; i < count; i++) {
-        const uint64_t type = ELF64_R_TYPE(table[i].r_info);
-        if (type == RELOCATION_DESCRIPTOR) redirect((void *)(object->base + table[i].r_offset));
-        if (type == RELOCATION_INITIAL_EXEC && object->tls_module != 0) return false;
-    }
-    return true;
-}
-
-static bool redirect_library(const struct runtime_object *object) {
+static void redirect_library(const struct runtime_object *object) {
     const ElfW(Phdr) *relro = runtime_object_segment(object, PT_GNU_RELRO);
     const uintptr_t begin = relro != NULL ? object->base + relro->p_vaddr : 0;
     const uintptr_t end = relro != NULL ? begin + relro->p_memsz : 0;
     protect(begin, end, PROT_READ | PROT_WRITE);
-    const bool is_redirected = redirect_table(object, DT_RELA, DT_RELASZ) &&
-                               redirect_table(object, DT_JMPREL, DT_PLTRELSZ);
+    visit_relocations(object, RELOCATION_DESCRIPTOR, redirect);
     protect(begin, end, PROT_READ);
-    return is_redirected;
 }
 
-/* ---- the block ---- */
+/* ---- initial-exec ---- */
 
-static void place(const struct runtime_object *object) {
-    const ElfW(Phdr) *segment = runtime_object_segment(object, PT_TLS);
-    const size_t alignment = segment->p_align > 0 ? segment->p_align : 1;
-    if (alignment > block.alignment) block.alignment = alignment;
-    block.size += (segment->p_vaddr - block.size) % alignment;
-    module_offsets[object->tls_module] = (uint32_t)block.size;
-    block.size += segment->p_memsz;
+enum { SLOTS_MAX = 4096 };
+
+/* The code adds the word `at` to the thread pointer. The list belongs to no process. */
+static struct slot {
+    uintptr_t *at;
+    size_t module, offset;
+} *slots;
+static size_t slot_count;
+
+static void add_slot(void *relocated) {
+    struct slot slot = {.at = relocated};
+    slot.module = locate(pointer_get() + *slot.at, &slot.offset);
+    if (slot.module == 0) return;
+    if (slot_count == SLOTS_MAX)
+        threaded_panic("too many variables", "it has too many initial-exec thread-local variables");
+    slots[slot_count++] = slot;
+}
+
+static void point_slot(const struct slot *slot, const char *module_variables) {
+    *slot->at = (uintptr_t)module_variables + slot->offset - pointer_get();
+}
+
+static void point_slots_at_thread(void) {
+    for (const struct slot *s = slots; s < slots + slot_count; s++)
+        point_slot(s, storage_variables + module_offsets[s->module]);
 }
 
 static void copy_first_values(const struct runtime_object *object, char *to) {
     const ElfW(Phdr) *segment = runtime_object_segment(object, PT_TLS);
     memcpy(to, (const void *)(object->base + segment->p_vaddr), segment->p_filesz);
-}
-
-static size_t libc_module;
-
-bool storage_adopt(char *error, size_t size) {
-    const struct runtime_object *end = runtime_objects + runtime_object_count, *o;
-    for (o = runtime_objects; o < end; o++) {
-        if (!o->is_libc) continue;
-        libc_module = o->tls_module;
-        block.libc_variables = runtime_services->thread_storage(o->tls_module);
-        block.size = block.libc_size = runtime_object_segment(o, PT_TLS)->p_memsz;
-    }
-    for (o = runtime_objects; o < end; o++)
-        if (o->tls_module != 0 && !o->is_libc) place(o);
-    block.first_values = memory_shared(0, block.size);
-    errno = 0;
-    memcpy(block.first_values, block.libc_variables, block.libc_size);
-    for (o = runtime_objects; o < end; o++) {
-        if (o->is_libc) continue;
-        if (o->tls_module != 0)
-            copy_first_values(o, block.first_values + module_offsets[o->tls_module]);
-        if (redirect_library(o)) continue;
-        snprintf(error, size,
-                 "%s has initial-exec thread-local variables, which simulated threads cannot have; "
-                 "build it without -ftls-model=initial-exec, or link without it",
-                 o->path);
-        return false;
-    }
-    return true;
-}
-
-void storage_enter(const struct thread_storage *storage) {
-    storage_variables = storage->variables;
-    memcpy(block.libc_variables, storage_variables != NULL ? storage_variables : block.first_values,
-           block.libc_size);
-}
-
-void storage_leave(struct thread_storage *storage) {
-    if (storage->variables != NULL)
-        memcpy(storage->variables, block.libc_variables, block.libc_size);
-}
-
-void storage_create(void) {
-    storage_variables =
-        memcpy(memalign(block.alignment, block.size), block.first_values, block.size);
-    scheduler_current->storage.variables = storage_variables;
 }
 
 /* A constructor may leave a pointer to its variables in a global, so they come from its heap. */
@@ -208,11 +187,93 @@ static char *variables_of_constructors(size_t module) {
     return variables[module];
 }
 
+void storage_serve_constructors(void) {
+    if (slots == NULL) {
+        slots = memory_shared(0, SLOTS_MAX * sizeof *slots);
+        for (size_t i = 0; i < runtime_object_count; i++)
+            if (!runtime_objects[i].is_libc)
+                visit_relocations(&runtime_objects[i], RELOCATION_INITIAL_EXEC, add_slot);
+    }
+    for (const struct slot *s = slots; s < slots + slot_count; s++) {
+        const uintptr_t at = (uintptr_t)s->at;
+        protect(at, at + (uintptr_t)getpagesize(), PROT_READ | PROT_WRITE);
+        point_slot(s, variables_of_constructors(s->module));
+    }
+}
+
+/* ---- the block ---- */
+
+static void place(const struct runtime_object *object) {
+    const ElfW(Phdr) *segment = runtime_object_segment(object, PT_TLS);
+    const size_t alignment = segment->p_align > 0 ? segment->p_align : 1;
+    if (alignment > block.alignment) block.alignment = alignment;
+    block.size += (segment->p_vaddr - block.size) % alignment;
+    module_offsets[object->tls_module] = (uint32_t)block.size;
+    block.size += segment->p_memsz;
+}
+
+static size_t libc_module;
+
+void storage_adopt(void) {
+    const struct runtime_object *end = runtime_objects + runtime_object_count, *o;
+    for (o = runtime_objects; o < end; o++) {
+        if (!o->is_libc) continue;
+        libc_module = o->tls_module;
+        block.libc_variables = runtime_services->thread_storage(o->tls_module);
+        block.size = block.libc_size = runtime_object_segment(o, PT_TLS)->p_memsz;
+    }
+    for (o = runtime_objects; o < end; o++)
+        if (o->tls_module != 0 && !o->is_libc) place(o);
+    block.first_values = memory_shared(0, block.size);
+    errno = 0;
+    memcpy(block.first_values, block.libc_variables, block.libc_size);
+    for (o = runtime_objects; o < end; o++) {
+        if (o->is_libc) continue;
+        if (o->tls_module != 0)
+            copy_first_values(o, block.first_values + module_offsets[o->tls_module]);
+        redirect_library(o);
+    }
+    storage_serve_constructors();
+    /* Allocators use initial-exec for speed, or at least seed themselves in a constructor. No other
+     * library should pay for a thread pointer. */
+    block.libc_distance = (uintptr_t)block.libc_variables - pointer_get();
+    if (slot_count > 0 || constructors_are_repeated())
+        pointer_enable(block.libc_variables, block.libc_size);
+}
+
+/* The C library's variables are at a fixed distance from the thread pointer. */
+static char *libc_variables_at(uintptr_t pointer) {
+    return pointer != 0 ? (char *)(pointer + block.libc_distance) : block.libc_variables;
+}
+
+void storage_enter(const struct thread_storage *storage) {
+    storage_variables = storage->variables;
+    pointer_enter(storage->pointer);
+    memcpy(libc_variables_at(storage->pointer),
+           storage_variables != NULL ? storage_variables : block.first_values, block.libc_size);
+    if (storage_variables != NULL) point_slots_at_thread();
+}
+
+void storage_leave(struct thread_storage *storage) {
+    if (storage->variables != NULL)
+        memcpy(storage->variables, libc_variables_at(storage->pointer), block.libc_size);
+    pointer_leave(storage->pointer);
+}
+
+void storage_create(void) {
+    struct thread_storage *storage = &scheduler_current->storage;
+    storage->variables = storage_variables =
+        memcpy(memalign(block.alignment, block.size), block.first_values, block.size);
+    storage->pointer = pointer_create(scheduler_current->stack_index);
+    pointer_enter(storage->pointer);
+    point_slots_at_thread();
+}
+
 REPLACES void *__tls_get_addr(const size_t module_and_offset[2]);
 REPLACES void *__tls_get_addr(const size_t module_and_offset[2]) {
     const size_t module = module_and_offset[0], offset = module_and_offset[1];
     if (storage_variables == NULL) return variables_of_constructors(module) + offset;
-    if (module == libc_module) return block.libc_variables + offset;
+    if (module == libc_module) return (char *)(pointer_get() + block.libc_distance + offset);
     return storage_variables + module_offsets[module] + offset;
 }
 
@@ -313,6 +374,7 @@ void storage_destroy(void) {
     }
     int rounds = 0;
     while (rounds < PTHREAD_DESTRUCTOR_ITERATIONS && destroy_values(storage)) rounds++;
+    pointer_leave(storage->pointer);
     free(storage->values);
     free(storage->variables);
     *storage = (struct thread_storage){0};

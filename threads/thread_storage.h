@@ -5,16 +5,18 @@
 #include "runtime.h"
 
 struct thread_storage {
-    char *variables; /* Of all libraries; NULL before the thread runs, and after it has ended. */
+    char *variables;   /* Of all libraries; NULL before the thread runs, and after it has ended. */
+    uintptr_t pointer; /* Its own thread pointer (thread_pointer.h), or 0. */
     struct key_value *values;
     uint32_t value_count;
     struct thread_destructor *destructors;
     void *cleanups; /* The innermost buffer of pthread_cleanup_push(). */
 };
 
-/* Lays out the variables of the loaded libraries. Returns false, and writes the reason, if one of
- * them accesses its variables in a way that cannot be redirected. */
-bool storage_adopt(char *error, size_t size);
+/* Gives the constructors and destructors of the loaded libraries their variables. */
+void storage_serve_constructors(void);
+/* Lays out the variables of the loaded libraries. */
+void storage_adopt(void);
 
 /* The current thread calls these first and last. The second runs its destructors. */
 void storage_create(void);

@@ -98,7 +98,8 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
     return is_found;
 }
 
-static bool has_dynamic_symbol(const char *path, const char *name, bool is_defined) {
+static bool has_dynamic_symbol(const char *path, const char *name, size_t compared,
+                               bool is_defined) {
     struct image image;
     struct table table;
     bool is_found = false;
@@ -106,15 +107,15 @@ static bool has_dynamic_symbol(const char *path, const char *name, bool is_defin
     for (size_t next = 0; next_table(&image, &next, &table);)
         for (size_t i = 0; table.is_dynamic && i < table.count && !is_found; i++)
             is_found = (table.symbols[i].st_shndx != SHN_UNDEF) == is_defined &&
-                       strcmp(name_of(&table, &table.symbols[i]), name) == 0;
+                       strncmp(name_of(&table, &table.symbols[i]), name, compared) == 0;
     munmap(image.bytes, image.size);
     return is_found;
 }
 
 bool elf_symbol_is_exported(const char *path, const char *name) {
-    return has_dynamic_symbol(path, name, true);
+    return has_dynamic_symbol(path, name, strlen(name) + 1, true);
 }
 
-bool elf_symbol_is_imported(const char *path, const char *name) {
-    return has_dynamic_symbol(path, name, false);
+bool elf_symbol_is_imported(const char *path, const char *prefix) {
+    return has_dynamic_symbol(path, prefix, strlen(prefix), false);
 }

@@ -12,8 +12,9 @@
  * handler. REQUIRES: size >= 1. */
 bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
 
-/* True if the file is a library that defines this dynamic symbol, or that needs it. */
+/* True if the file is a library that defines this dynamic symbol, or that needs one whose name
+ * starts so. */
 bool elf_symbol_is_exported(const char *path, const char *name);
-bool elf_symbol_is_imported(const char *path, const char *name);
+bool elf_symbol_is_imported(const char *path, const char *prefix);
 
 #endif

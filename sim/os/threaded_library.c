@@ -163,11 +163,29 @@ static bool is_sanitized(const char *path) {
     return false;
 }
 
+/* The dynamic linker has little room for the initial-exec variables of libraries that are loaded late. */
+static void explain_load_error(const char *reason, char *error, size_t size) {
+    const char *detail = strstr(reason, ": cannot allocate memory in static TLS block");
+    if (detail == NULL) snprintf(error, size, "%s", reason);
+    else
+        snprintf(
+            error, size,
+            "%.*s has too many initial-exec thread-local variables; link without it, or build it "
+            "without -ftls-model=initial-exec (jemalloc: --disable-initial-exec-tls)",
+            (int)(detail - reason), reason);
+}
+
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {
     if (is_sanitized(path)) {
         snprintf(error, size,
                  "a library with threads cannot use -fsanitize; for fuzzing, build it with "
                  "-fsanitize-coverage=inline-8bit-counters,pc-table");
+        return NULL;
+    }
+    if (elf_symbol_is_imported(path, "__ubsan_handle_")) {
+        snprintf(error, size,
+                 "a library with threads cannot use the run-time library of -fsanitize=undefined; "
+                 "add -fsanitize-undefined-trap-on-error");
         return NULL;
     }
     if (runtime_count == RUNTIMES_MAX) {
@@ -188,7 +206,7 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     void *library = dlmopen(namespace, path, RTLD_NOW);
     system_call_trap_is_on = 0;
     if (library == NULL) {
-        snprintf(error, size, "%s", dlerror());
+        explain_load_error(dlerror(), error, size);
         return NULL;
     }
     const struct threaded_exports exports = {dlsym(library, marker), symbol,

@@ -26,6 +26,7 @@ struct __dirstream {
 /* Returns the length of the name, or 0 at the end. */
 static int name_at(const struct anchor *directory, size_t nth, char *name, size_t size) {
     if (directory->is_removed) return 0;
+    if (nth >= 2 && runtime_host == NULL) return 0;
     if (nth >= 2)
         return runtime_host->list(runtime_host, directory->path.text, (uint32_t)nth - 2, name,
                                   size);
@@ -41,12 +42,13 @@ static int list(int descriptor, struct description *d) {
     d->listing = calloc(1, sizeof *d->listing + count * sizeof entry);
     if (d->listing == NULL) return -ENOMEM;
     for (size_t i = 0; i < count; i++) {
-        struct dirent *e = &d->listing->entries[i];
+        struct dirent *e = &d->listing->entries[d->listing->count];
         const size_t length = (size_t)name_at(d->anchor, i, e->d_name, sizeof e->d_name);
+        if (d->anchor->path.length == 0 && strcmp(e->d_name, PATH_TEMPORARY) == 0) continue;
         struct stat status;
         if (fstatat(descriptor, e->d_name, &status, 0) < 0) return -errno;
         e->d_ino = status.st_ino;
-        e->d_off = (off_t)i + 1;
+        e->d_off = (off_t)d->listing->count + 1;
         e->d_reclen = (unsigned short)((offsetof(struct dirent, d_name) + length + 8) / 8 * 8);
         e->d_type = S_ISDIR(status.st_mode) ? DT_DIR : DT_REG;
         d->listing->count++;

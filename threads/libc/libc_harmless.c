@@ -4,7 +4,7 @@
 
 /* Before you add a name, read its source: a call inside the C library is neither replaced nor checked.
  * It must not open a file (as backtrace, getpwuid and iconv_open do), read a clock, exit, change the
- * environment, which raftsim shares, or keep a pointer to the heap in a thread-local variable.
+ * environment, which all nodes share, or keep a pointer to the heap in a thread-local variable.
  *
  * A name also stands for its variants, such as __isoc99_sscanf, __memcpy_chk and strtod_l. One that
  * ends with '*' is a prefix. Each stands between two spaces. */
@@ -22,26 +22,28 @@ static const char characters_and_locales[] =
     " ctype_* isalnum isalpha isascii isblank iscntrl isdigit isgraph islower isprint ispunct"
     " isspace isupper isxdigit toascii tolower toupper isw* tow* wcs* wcp* wmem* wcrtomb wctob"
     " wctomb wctrans wctype wcwidth btowc mblen mbr* mbs* mbtowc c8rtomb c16rtomb c32rtomb"
-    " duplocale freelocale localeconv nl_langinfo gettext dgettext dcgettext ngettext dngettext"
+    " uselocale localeconv nl_langinfo gettext dgettext dcgettext ngettext dngettext"
     " bindtextdomain bind_textdomain_codeset textdomain strerror strerrordesc_np strerrorname_np"
     " gai_strerror sigabbrev_np sigdescr_np ";
 
-static const char numbers[] = " abs labs llabs imaxabs div ldiv lldiv imaxdiv atof atoi atol atoll "
-                              "strto* strfrom* ecvt fcvt gcvt"
-                              " copysign* finite* frexp* isinf* isnan* ldexp* modf modff modfl "
-                              "scalbn* signbit* stdc_* rand srand"
-                              " random srandom initstate setstate drand48 erand48 jrand48 lrand48 "
-                              "mrand48 nrand48 seed48 srand48"
-                              " lcong48 asctime difftime strftime strptime htonl htons ntohl ntohs "
-                              "inet_addr inet_aton inet_ntoa"
-                              " inet_ntop inet_pton gnu_dev_* fdelt ";
+static const char numbers[] =
+    " abs labs llabs imaxabs div ldiv lldiv imaxdiv atof atoi atol atoll "
+    "strto* strfrom* ecvt fcvt gcvt"
+    " copysign* finite* frexp* isinf* isnan* ldexp* modf modff modfl "
+    "scalbn* signbit* stdc_* rand srand"
+    " random srandom initstate setstate drand48 erand48 jrand48 lrand48 "
+    "mrand48 nrand48 seed48 srand48"
+    " lcong48 asctime ctime difftime gmtime localtime mktime timegm timelocal tzset"
+    " strftime strptime htonl htons ntohl ntohs "
+    "inet_addr inet_aton inet_ntoa"
+    " inet_ntop inet_pton gnu_dev_* fdelt ";
 
 static const char streams[] =
     " asprintf snprintf sprintf swprintf vasprintf vsnprintf vsprintf vswprintf sscanf swscanf"
     " vsscanf vswscanf fprintf printf vfprintf vprintf fscanf scanf vfscanf vscanf clearerr"
     " fclose feof ferror fflush fgetc fgetpos fgets fileno fputc fputs fread fseek fseeko fsetpos"
     " ftell ftello fwrite getc getchar getdelim getline perror putc putchar puts rewind setbuf"
-    " setbuffer setlinebuf setvbuf ungetc flockfile ftrylockfile funlockfile fbufsize flbf"
+    " setbuffer setlinebuf setvbuf ungetc fbufsize flbf"
     " fpending fpurge freadable freading fsetlocking fwritable fwriting overflow uflow IO_getc"
     " IO_putc fmemopen fopencookie open_memstream ";
 

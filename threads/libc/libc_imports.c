@@ -3,6 +3,7 @@
 #include "libc_harmless.h"
 #include "libc_inline_calls.h"
 #include "libc_result.h"
+#include "process_constructors.h"
 #include "process_memory.h"
 
 #include <dlfcn.h>
@@ -153,7 +154,8 @@ __attribute__((constructor)) static void reserve_names(void) {
  * library's constructors. All libraries are bound by then, so constructors are checked, too. The first
  * calls precede the runtime's own constructors. */
 REPLACES_UNDECLARED(void, __gmon_start__, (void)) {
-    if (stub_names == NULL) return;
+    if (stub_names == NULL || memory_current != NULL) return;
     imports_check();
+    constructors_announce((uintptr_t)__builtin_return_address(0));
     inline_calls_trap(true);
 }

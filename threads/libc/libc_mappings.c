@@ -1,6 +1,7 @@
 #include "libc_mappings.h"
 
 #include "libc_result.h"
+#include "process_memory.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -199,8 +200,16 @@ static int take_place_of(void *start, struct mapping *m) {
         runtime_unsupported("mmap", "MAP_FIXED can only replace a part of an earlier mapping");
     remove_range(&range, true);
     m->block = range.block;
-    m->start = memset(start, 0, m->size);
+    m->start = start;
+    memory_zero_pages(start, m->size);
     return 0;
+}
+
+/* Every address outside the process's area for mappings counts as occupied. */
+static int take_free_place(void *start, struct mapping *m) {
+    if (!is_aligned((uintptr_t)start)) return -EINVAL;
+    m->start = memory_take_pages_at(start, m->size);
+    return m->start != NULL ? 0 : -EEXIST;
 }
 
 /* Places and fills a mapping that has its size, protection, flags, file and offset. */
@@ -209,7 +218,8 @@ static void *map(struct mapping wanted, void *start) {
     wanted.block = ++last_block;
     wanted.start = NULL;
     if (wanted.file != NULL) wanted.size = min(wanted.size, FILE_SIZE_MAX);
-    if (error == 0 && (wanted.flags & MAP_FIXED)) error = take_place_of(start, &wanted);
+    if (error == 0 && (wanted.flags & MAP_FIXED_NOREPLACE)) error = take_free_place(start, &wanted);
+    else if (error == 0 && (wanted.flags & MAP_FIXED)) error = take_place_of(start, &wanted);
     else if (error == 0) wanted.start = runtime_pages_take(wanted.size);
     if (wanted.start == NULL) return map_failure(error < 0 ? error : -ENOMEM);
     struct mapping *m = add(wanted);
@@ -239,7 +249,8 @@ REPLACES void *mmap(void *start, size_t size, int protection, int flags, int des
         if (wanted.file != NULL && wanted.file->kind == DESCRIPTION_ZERO) wanted.file = NULL;
         else error = check_file(&wanted);
     }
-    if (wanted.size == 0 || offset < 0 || !is_aligned((uintptr_t)offset) || (flags & MAP_TYPE) == 0)
+    if (wanted.size == 0 || offset < 0 || !is_aligned((uintptr_t)offset) ||
+        (flags & MAP_TYPE) == 0 || (flags & MAP_TYPE) > MAP_SHARED_VALIDATE)
         error = -EINVAL;
     return error < 0 ? map_failure(error) : map(wanted, start);
 }
@@ -257,7 +268,7 @@ static void *move(struct mapping *m, size_t size) {
     const struct mapping old = *m;
     wanted.size = size;
     wanted.used = 0;
-    wanted.flags &= ~MAP_FIXED;
+    wanted.flags &= ~(MAP_FIXED | MAP_FIXED_NOREPLACE);
     const int error = write_back(m);
     if (error < 0) return map_failure(error);
     m->flags = MAP_PRIVATE; /* It is no alias of its successor, and has nothing to write back. */
@@ -287,7 +298,10 @@ REPLACES void *mremap(void *start, size_t old_size, size_t new_size, int flags, 
 
 /* Protection is not enforced. It only decides whether a mapping is written back. */
 REPLACES int mprotect(void *start, size_t size, int protection) {
+    enum { PROCESSOR_BITS = 0x38 }; /* PROT_SEM, and PROT_BTI and PROT_MTE of AArch64. */
     if (protection & PROT_EXEC) runtime_unsupported("mprotect", "memory cannot be executable");
+    if (protection & ~(PROT_READ | PROT_WRITE | PROT_GROWSDOWN | PROCESSOR_BITS))
+        return int_result(-EINVAL);
     struct range range = {0};
     int error = isolate(start, size, &range);
     if (error < 0) return int_result(error == -ENOMEM ? 0 : error); /* It may be from malloc(). */
@@ -305,7 +319,9 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
 /* Like sync_file_range(), MS_ASYNC makes nothing durable. MS_SYNC syncs the whole file. */
 REPLACES int msync(void *start, size_t size, int flags) {
     (void)size;
-    if (!is_aligned((uintptr_t)start)) return int_result(-EINVAL);
+    const int kind = flags & ~MS_INVALIDATE;
+    if (!is_aligned((uintptr_t)start) || (kind != 0 && kind != MS_SYNC && kind != MS_ASYNC))
+        return int_result(-EINVAL);
     const struct mapping *m = find(start);
     if (m == NULL) return int_result(-ENOMEM);
     if (!is_shared_file(m)) return 0;
@@ -316,9 +332,26 @@ REPLACES int msync(void *start, size_t size, int flags) {
 
 /* Only one advice changes what a program sees: MADV_DONTNEED zeroes private anonymous memory. */
 REPLACES int madvise(void *start, size_t size, int advice) {
-    const struct mapping *m = find(start);
-    if (advice == MADV_DONTNEED && m != NULL && m->file == NULL && !(m->flags & MAP_SHARED))
-        memset(start, 0, min(whole_pages(size), (size_t)(m->start + m->size - (char *)start)));
+    enum { ADVICE_MAX = 25 }; /* MADV_COLLAPSE of Linux 6.1, which uname() reports. */
+    if (!is_aligned((uintptr_t)start) || advice < 0 || advice > ADVICE_MAX ||
+        (advice > MADV_DONTNEED && advice < MADV_FREE))
+        return int_result(-EINVAL);
+    if (advice != MADV_DONTNEED) return 0;
+    /* After mprotect(), the range may consist of several mappings. */
+    const uintptr_t begin = (uintptr_t)start, end = begin + whole_pages(size);
+    for (const struct mapping *m = mappings; m != NULL; m = m->next) {
+        const uintptr_t first = begin > (uintptr_t)m->start ? begin : (uintptr_t)m->start;
+        const uintptr_t last = min(end, (uintptr_t)m->start + m->size);
+        if (first < last && m->file == NULL && !(m->flags & MAP_SHARED))
+            memory_zero_pages((void *)first, last - first);
+    }
+    return 0;
+}
+
+/* Nothing is ever swapped out. libunwind asks this before it reads a stack. */
+REPLACES int mincore(void *start, size_t size, unsigned char *out) {
+    if (!is_aligned((uintptr_t)start)) return int_result(-EINVAL);
+    memset(out, 1, whole_pages(size) / (size_t)getpagesize());
     return 0;
 }
 

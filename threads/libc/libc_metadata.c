@@ -7,6 +7,7 @@
 #include "libc_result.h"
 
 #include <fcntl.h>
+#include <limits.h>
 #include <linux/magic.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
@@ -65,6 +66,8 @@ static int stat_name(int directory, const char *name, struct stat *out) {
 
 /* Rust's std asks whether statx() exists by passing NULL, although glibc declares `name` nonnull. */
 static int stat_at(int directory, const char *volatile name, int flags, struct stat *out) {
+    if (flags & ~(AT_SYMLINK_NOFOLLOW | AT_NO_AUTOMOUNT | AT_EMPTY_PATH | AT_STATX_SYNC_TYPE))
+        return -EINVAL;
     if (!(flags & AT_EMPTY_PATH) || (name != NULL && name[0] != '\0'))
         return stat_name(directory, name, out);
     return directory == AT_FDCWD ? stat_name(directory, ".", out) : stat_descriptor(directory, out);
@@ -86,7 +89,8 @@ REPLACES int fstat(int descriptor, struct stat *out) {
 REPLACES_ALSO(fstat, fstat64);
 
 REPLACES int statx(int directory, const char *name, int flags, unsigned mask, struct statx *out) {
-    (void)mask;
+    if ((mask & STATX__RESERVED) || (flags & AT_STATX_SYNC_TYPE) == AT_STATX_SYNC_TYPE)
+        return int_result(-EINVAL);
     struct stat status;
     const int error = stat_at(directory, name, flags, &status);
     if (error < 0) return int_result(error);
@@ -126,8 +130,11 @@ REPLACES_UNDECLARED(int, __fxstat, (int version, int descriptor, struct stat *ou
 REPLACES_ALSO(__fxstat, __fxstat64);
 
 REPLACES int faccessat(int directory, const char *name, int mode, int flags) {
+    if ((mode & ~(R_OK | W_OK | X_OK)) ||
+        (flags & ~(AT_EACCESS | AT_SYMLINK_NOFOLLOW | AT_EMPTY_PATH)))
+        return int_result(-EINVAL);
     struct stat status;
-    const int error = stat_at(directory, name, flags, &status);
+    const int error = stat_at(directory, name, flags & ~AT_EACCESS, &status);
     return int_result(error == 0 && (mode & X_OK) && !S_ISDIR(status.st_mode) ? -EACCES : error);
 }
 
@@ -225,7 +232,28 @@ REPLACES int fstatvfs(int descriptor, struct statvfs *out) {
 }
 REPLACES_ALSO(fstatvfs, fstatvfs64);
 
+/* The other names have no definite limit. */
+static long file_system_limit(int name) {
+    switch (name) {
+    case _PC_NAME_MAX:
+    case _PC_PATH_MAX: return PATH_LENGTH_MAX;
+    case _PC_LINK_MAX: return NAMES_MAX;
+    case _PC_PIPE_BUF: return PIPE_BUF;
+    case _PC_FILESIZEBITS: return 64;
+    case _PC_CHOWN_RESTRICTED:
+    case _PC_NO_TRUNC: return 1;
+    case _PC_2_SYMLINKS: return 0;
+    case _PC_REC_MIN_XFER_SIZE:
+    case _PC_REC_XFER_ALIGN:
+    case _PC_ALLOC_SIZE_MIN: return BLOCK;
+    default: return name < 0 || name > _PC_2_SYMLINKS ? long_result(-EINVAL) : -1;
+    }
+}
+
 REPLACES long pathconf(const char *name, int limit) {
-    if (access(name, F_OK) < 0) return -1;
-    return limit == _PC_NAME_MAX || limit == _PC_PATH_MAX ? PATH_LENGTH_MAX : long_result(-EINVAL);
+    return access(name, F_OK) < 0 ? -1 : file_system_limit(limit);
+}
+
+REPLACES long fpathconf(int descriptor, int limit) {
+    return description_of(descriptor) == NULL ? long_result(-EBADF) : file_system_limit(limit);
 }

@@ -17,9 +17,9 @@ static int find_existing(int directory, const char *name, struct path *path,
 
 REPLACES int mkdirat(int directory, const char *name, mode_t mode) {
     (void)mode;
-    require_disk();
     struct path path;
-    const int error = path_resolve(directory, name, &path);
+    int error = path_resolve(directory, name, &path);
+    if (error == 0) error = path_is_temporary(&path) ? -EEXIST : path_prepare_creation(&path);
     if (error < 0) return int_result(error);
     if (path.length > 0) path.text[path.length] = '\0'; /* "file/" gives EEXIST, not ENOTDIR. */
     return int_result(runtime_host->mkdir(runtime_host, path.text));
@@ -34,12 +34,26 @@ REPLACES int linkat(int source_directory, const char *source_name, int target_di
     struct host_stat status;
     int error = find_existing(source_directory, source_name, &source, &status);
     if (error == 0) error = path_resolve(target_directory, target_name, &target);
+    if (error == 0) error = path_prepare_creation(&target);
     if (error == 0) error = runtime_host->link(runtime_host, source.text, target.text);
     return int_result(error);
 }
 
 REPLACES int link(const char *source, const char *target) {
     return linkat(AT_FDCWD, source, AT_FDCWD, target, 0);
+}
+
+/* Like FAT, the file system has no symbolic links. */
+REPLACES int symlinkat(const char *contents, int directory, const char *name) {
+    struct path path;
+    struct host_stat status;
+    int error = contents[0] != '\0' ? path_resolve(directory, name, &path) : -ENOENT;
+    if (error == 0) error = path_stat(&path, &status) == 0 ? -EEXIST : -EPERM;
+    return int_result(error);
+}
+
+REPLACES int symlink(const char *contents, const char *name) {
+    return symlinkat(contents, AT_FDCWD, name);
 }
 
 /* ---- renames ---- */
@@ -63,6 +77,7 @@ REPLACES int renameat2(int source_directory, const char *source_name, int target
     struct host_stat moved;
     int error = find_existing(source_directory, source_name, &source, &moved);
     if (error == 0) error = path_resolve(target_directory, target_name, &target);
+    if (error == 0) error = path_prepare_creation(&target);
     return int_result(error < 0 ? error : rename_path(&source, &moved, &target, flags));
 }
 

@@ -55,8 +55,8 @@ static int open_at(int directory, const char *name, int flags) {
     if (error == 0 && device_find(&path, &d.kind)) {
         if (flags & O_DIRECTORY) error = -ENOTDIR;
     } else if (error == 0) {
-        if (flags & O_CREAT) require_disk();
-        error = open_on_disk(&path, flags, &d);
+        if (flags & O_CREAT) error = path_prepare_creation(&path);
+        if (error == 0) error = open_on_disk(&path, flags, &d);
     }
     return error < 0 ? error : descriptor_open(d, (flags & O_CLOEXEC) != 0);
 }

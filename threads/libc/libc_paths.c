@@ -30,8 +30,17 @@ static int append(struct path *path, const char *name, size_t size) {
     return 0;
 }
 
+bool path_is_temporary(const struct path *path) {
+    return path->length == strlen(PATH_TEMPORARY) &&
+           memcmp(path->text, PATH_TEMPORARY, path->length) == 0;
+}
+
 int path_stat(const struct path *path, struct host_stat *out) {
-    return runtime_host == NULL ? -ENOENT : runtime_host->stat(runtime_host, path->text, out);
+    const int error =
+        runtime_host == NULL ? -ENOENT : runtime_host->stat(runtime_host, path->text, out);
+    if (error != -ENOENT || !path_is_temporary(path)) return error;
+    *out = (struct host_stat){.id = UINT32_MAX, .links = 1, .is_directory = true};
+    return 0;
 }
 
 static int require_directory(const struct path *path) {
@@ -70,6 +79,7 @@ int path_resolve(int directory, const char *name, struct path *out) {
     if (name[0] == '\0') return -ENOENT;
     *out = (struct path){.text = ".", .has_no_name = true};
     int error = name[0] == '/' ? 0 : copy_directory(directory, out);
+    out->is_absolute = name[0] == '/';
     for (name += strspn(name, "/"); error == 0 && *name != '\0'; name += strspn(name, "/")) {
         const size_t size = strcspn(name, "/");
         error = enter(out, name, size);
@@ -79,9 +89,22 @@ int path_resolve(int directory, const char *name, struct path *out) {
     return error;
 }
 
-void require_disk(void) {
+/* Returns 0 if `path` is no entry of that directory. */
+static int provide_directory(const char *directory, const struct path *path) {
+    const size_t length = strlen(directory);
+    struct host_stat status;
+    if (path->length <= length || memcmp(path->text, directory, length) != 0 ||
+        memrchr(path->text, '/', path->length) != path->text + length)
+        return 0;
+    if (runtime_host->stat(runtime_host, directory, &status) != -ENOENT) return 0;
+    return runtime_host->mkdir(runtime_host, directory);
+}
+
+int path_prepare_creation(const struct path *path) {
     if (runtime_host == NULL)
         threaded_panic("file in a constructor", "there is no disk yet; create files in start()");
+    const int error = provide_directory(PATH_TEMPORARY, path);
+    return error == 0 && path->is_absolute ? provide_directory("tmp", path) : error;
 }
 
 /* ---- anchors ---- */

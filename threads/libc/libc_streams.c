@@ -108,7 +108,7 @@ REPLACES FILE *fopen(const char *name, const char *mode) {
 }
 REPLACES_ALSO(fopen, fopen64);
 
-/* The root is the only directory that always exists. */
+/* The file loses its name at once, so it need not be in the temporary directory. */
 REPLACES FILE *tmpfile(void) {
     char name[] = "/tmpfXXXXXX";
     const int descriptor = mkstemp(name);
