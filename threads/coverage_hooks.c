@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "process_image.h"
+#include "process_memory.h"
 #include "runtime_services.h"
 #include "thread_scheduler.h"
 
@@ -35,11 +36,13 @@ void coverage_scan(void) {
 
 REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end);
 REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end) {
+    if (memory_current != NULL) return; /* A process repeats the constructors. */
     image_exclude(begin, (size_t)(end - begin));
     if (runtime_services->add_counters != NULL) runtime_services->add_counters(begin, end);
 }
 
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
 REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) {
+    if (memory_current != NULL) return;
     if (runtime_services->add_counted_code != NULL) runtime_services->add_counted_code(begin, end);
 }

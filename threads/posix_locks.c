@@ -8,6 +8,8 @@
 #include <string.h>
 
 #include "process_clocks.h"
+#include "process_failure.h"
+#include "process_heap.h"
 #include "threaded_status.h"
 
 /* The deadline of a try-lock. Unlike one that has merely passed, it makes an observer fail, too. */
@@ -15,6 +17,8 @@
 
 /* Returns 0 if the lock may have become free. */
 static int wait_for_lock(struct wait wait) {
+    if (heap_is_filled(*wait.owner))
+        failure_raise(SITE_INNERMOST, "use after free", "a thread takes a lock in freed memory");
     if (wait.deadline_us != DEADLINE_TRY) return clocks_wait(wait) ? 0 : ETIMEDOUT;
     scheduler_poll();
     return EBUSY;

@@ -6,6 +6,8 @@
 #include <sys/select.h>
 #include <unistd.h>
 
+#include "process_constructors.h"
+
 enum { MILLION = 1000 * 1000 };
 
 /* ---- clocks ---- */
@@ -29,6 +31,7 @@ static uint64_t now_us(clockid_t clock) {
 }
 
 static uint64_t read_us(clockid_t clock) {
+    if (runtime_host == NULL) constructors_note_clock();
     scheduler_poll_clock();
     return now_us(clock);
 }

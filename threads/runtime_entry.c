@@ -10,6 +10,7 @@
 #include "coverage_hooks.h"
 #include "libc/libc_imports.h"
 #include "preemption_census.h"
+#include "process_constructors.h"
 #include "process_failure.h"
 #include "runtime_services.h"
 #include "simulated_process.h"
@@ -32,11 +33,12 @@ static const void *adopt(const struct threaded_exports *exports, char *error, si
     const bool is_node = strcmp(exports->name, "raftsim_host") == 0;
     if (declaration->version != THREADED_VERSION)
         return refuse("it was built for another version of raftsim/threaded.h", error, size);
+    constructors_end();
     imports_check(); /* It also lists the libraries. */
     coverage_scan();
     census_prepare();
     spin_loops_prepare();
-    if (!storage_adopt(error, size)) return NULL;
+    storage_adopt();
     const void *impl = is_node ? (const void *)threaded_node_wrap(exports->symbol)
                                : threaded_machine_wrap(exports->symbol);
     if (simulated_process_prepare(is_node)) return impl;

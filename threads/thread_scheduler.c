@@ -13,6 +13,7 @@
 #include "process_failure.h"
 #include "process_heap.h"
 #include "process_random.h"
+#include "thread_pointer.h"
 #include "thread_stacks.h"
 
 enum {
@@ -73,10 +74,12 @@ uint64_t scheduler_progress(void) { return switch_count << 32 | event.operations
 
 void scheduler_enter_host(void) {
     is_in_host = true;
+    pointer_leave(scheduler_current->storage.pointer);
     inline_calls_trap(false);
 }
 
 void scheduler_leave_host(void) {
+    pointer_enter(scheduler_current->storage.pointer);
     is_in_host = false;
     inline_calls_trap(scheduler_is_in_thread());
 }
@@ -304,11 +307,10 @@ void scheduler_abandon_visit(void) {
     if (visit.function != NULL) fiber_switch(&abandoned, outside.context);
 }
 
-/* After an overflow, the stack pointer is in the gap below the stack. */
+/* After an overflow, the stack pointer is in a gap between the stacks. */
 bool scheduler_is_interrupted(const void *signal_context) {
     if (!scheduler_is_in_thread() || is_in_host) return false;
-    const uintptr_t gap = (uintptr_t)scheduler_current->stack - THREADED_STACK_SIZE;
-    return fiber_interrupted_stack(signal_context) - gap < 2 * (uintptr_t)THREADED_STACK_SIZE;
+    return memory_is_among_stacks(fiber_interrupted_stack(signal_context));
 }
 
 /* ---- waiting ---- */

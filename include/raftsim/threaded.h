@@ -9,7 +9,8 @@
  * has its own globals, heap, threads and files. Its threads run one at a time, on simulated time, and
  * switch at locks, waits and sleeps, and between the basic blocks of code that is compiled with
  * -fsanitize-coverage=trace-pc. A crash drops all of them, and runs no destructor.
- * Constructors of globals run once, for all nodes, so they must not need files or random numbers.
+ * Constructors of globals find no files, and their clocks show 0. They run once, for all nodes, unless
+ * they draw random numbers: then each start runs them again.
  *
  * These rules replace those of host.h:
  *
@@ -47,7 +48,7 @@ extern "C" {
 enum {
     THREADED_VERSION = 1,
     THREADED_THREADS_MAX = 1024,   /* Including those of events that have not returned. */
-    THREADED_STACK_SIZE = 1 << 20, /* Of each thread, whatever its attributes ask for. */
+    THREADED_STACK_SIZE = 8 << 20, /* Of each thread, whatever its attributes ask for. */
     THREADED_HEAP_SIZE = 1 << 30
 };
 

@@ -40,7 +40,7 @@ check_failures() {
 write_nowhere|SIGSEGV in write_nowhere|a thread crashes with SIGSEGV|(timer) [running]: write_nowhere
 call_nowhere|SIGSEGV in call_nowhere|a thread crashes with SIGSEGV|[running]: call_nowhere
 smash_stack|SIGSEGV in smash_stack|a thread crashes with SIGSEGV|[running]: smash_stack
-recurse|stack overflow in ping|exceeds raftsim's limit of 1 MiB|< pong
+recurse|stack overflow in ping|exceeds raftsim's limit of 8 MiB|< pong
 fail_assertion|assert(zero == 1) in fail_assertion|assertion 'zero == 1' failed|[running]: fail_assertion
 give_up|abort in give_up|a thread calls abort()|< exercise
 leave|exit in leave|a thread calls exit(3)|[running]: leave

@@ -32,7 +32,7 @@ for node in ./static.so ./shared.so; do
     is_refused getaddrinfo getaddrinfo 'a node has no network'
     for call in fork system popen posix_spawnp; do is_refused $call $call 'a node cannot start a process'; done
     is_refused dlopen dlopen 'a node cannot load a library'
-    for call in freopen glob symlink mount; do is_refused $call $call 'raftsim does not simulate it'; done
+    for call in freopen glob mount; do is_refused $call $call 'raftsim does not simulate it'; done
 
     ATTEMPT=constructor-socket
     rejects 'unsupported call: socket' replay printing.scn --node $node

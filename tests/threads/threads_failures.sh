@@ -51,8 +51,6 @@ prints "]: locked_timer" "blocked in locked_"
 export CASE=constructor-sleeps
 rejects "cannot load ./failing.so: a constructor or destructor fails: it waits or sleeps" run --node ./failing.so
 export CASE=
-exercised initial_exec.so "${CC:-cc}" -ftls-model=initial-exec "$nodes/posix_exercise.c"
-rejects "initial_exec.so has initial-exec thread-local variables" run --node ./initial_exec.so
 printf '%s\n' '#include <raftsim/threaded.h>' 'THREADED_LIBRARY;' >empty.c
 ${CC:-cc} -fsanitize=address -fPIC -I"$root/include" -c empty.c
 library empty.o sanitized.so

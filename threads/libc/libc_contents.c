@@ -106,7 +106,9 @@ REPLACES_ALSO(pwrite, pwrite64);
 
 REPLACES ssize_t preadv2(int descriptor, const struct iovec *parts, int count, off_t offset,
                          int flags) {
-    (void)flags; /* A read of a file never waits. */
+    /* A read of a file never waits, so the known flags change nothing. */
+    if (flags & ~(RWF_HIPRI | RWF_DSYNC | RWF_SYNC | RWF_NOWAIT | RWF_APPEND))
+        return long_result(-EOPNOTSUPP);
     char *buffer;
     const long size =
         offset < AT_OWN_OFFSET ? -EINVAL : vector_allocate(parts, (size_t)count, &buffer);
@@ -296,8 +298,9 @@ REPLACES_ALSO(fsync, fdatasync);
 /* ---- hints ---- */
 
 REPLACES int posix_fadvise(int descriptor, off_t offset, off_t size, int advice) {
-    (void)offset, (void)size, (void)advice;
-    return description_of(descriptor) != NULL ? 0 : EBADF;
+    (void)offset;
+    if (description_of(descriptor) == NULL) return EBADF;
+    return size < 0 || advice < POSIX_FADV_NORMAL || advice > POSIX_FADV_NOREUSE ? EINVAL : 0;
 }
 REPLACES_ALSO(posix_fadvise, posix_fadvise64);
 

@@ -27,6 +27,7 @@
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/sysinfo.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
 #include <sys/uio.h>
@@ -76,6 +77,7 @@ static long call_on_descriptor(long number, const union argument a[6]) {
     case SYS_fallocate: return fallocate(d, a[1].number, a[2].value, a[3].value);
     case SYS_fsync:
     case SYS_fdatasync: return fsync(d);
+    case SYS_syncfs: return syncfs(d);
     case SYS_sync_file_range: return sync_file_range(d, a[1].value, a[2].value, a[3].bits);
     case SYS_fadvise64: return long_result(-posix_fadvise(d, a[1].value, a[2].value, a[3].number));
     case SYS_readahead: return readahead(d, a[1].value, a[2].size);
@@ -106,6 +108,8 @@ static long call_on_name(long number, const union argument a[6]) {
         return a[1].at == NULL ? futimens(d, a[2].at) : utimensat(d, a[1].at, a[2].at, a[3].number);
     case SYS_mkdirat: return mkdirat(d, a[1].at, a[2].bits);
     case SYS_linkat: return linkat(d, a[1].at, a[2].number, a[3].at, a[4].number);
+    case SYS_symlinkat: return symlinkat(a[0].at, a[1].number, a[2].at);
+    case SYS_sync: sync(); return 0;
     case SYS_renameat: return renameat(d, a[1].at, a[2].number, a[3].at);
     case SYS_renameat2: return renameat2(d, a[1].at, a[2].number, a[3].at, a[4].bits);
     case SYS_unlinkat: return unlinkat(d, a[1].at, a[2].number);
@@ -195,6 +199,7 @@ static long call_on_process(long number, const union argument a[6]) {
     case SYS_getegid: return getuid();
     case SYS_umask: return umask(a[0].bits);
     case SYS_uname: return uname(a[0].at);
+    case SYS_sysinfo: return sysinfo(a[0].at);
     case SYS_getrusage: return getrusage(a[0].number, a[1].at);
     case SYS_getrlimit: return getrlimit(a[0].bits, a[1].at);
     case SYS_prlimit64: return a[3].at != NULL ? getrlimit(a[1].bits, a[3].at) : 0;
@@ -227,6 +232,7 @@ static long call_optional(long number, const union argument a[6]) {
     case SYS_chmod: return chmod(a[0].at, a[1].bits);
     case SYS_mkdir: return mkdir(a[0].at, a[1].bits);
     case SYS_link: return link(a[0].at, a[1].at);
+    case SYS_symlink: return symlink(a[0].at, a[1].at);
     case SYS_rename: return rename(a[0].at, a[1].at);
     case SYS_unlink: return unlink(a[0].at);
     case SYS_rmdir: return rmdir(a[0].at);
@@ -244,6 +250,8 @@ static long call_optional(long number, const union argument a[6]) {
     case SYS_openat2:
     case SYS_io_uring_setup:
 #endif
+    case SYS_getcpu:
+    case SYS_mbind:
     case SYS_membarrier: return long_result(-ENOSYS);
     default: return OTHER_GROUP;
     }

@@ -1,11 +1,11 @@
 # The replacements of the file calls, and the checks that keep a node away from the real system.
 libc_sources = files(
-  'libc_calendar.c',
   'libc_channels.c',
   'libc_contents.c',
   'libc_descriptors.c',
   'libc_devices.c',
   'libc_directories.c',
+  'libc_environment.c',
   'libc_epoll.c',
   'libc_eventfd.c',
   'libc_harmless.c',
@@ -23,9 +23,11 @@ libc_sources = files(
   'libc_readiness.c',
   'libc_signals.c',
   'libc_sockets.c',
+  'libc_stream_locks.c',
   'libc_streams.c',
   'libc_system_calls.c',
   'libc_timerfd.c',
+  'libc_trees.c',
   'libc_vectors.c',
 )
 

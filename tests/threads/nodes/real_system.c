@@ -37,6 +37,7 @@ static void use_path(const char *path) {
     ABSENT(truncate(path, 0) < 0);
     ABSENT(chmod(path, 0) < 0);
     ABSENT(link(path, "link") < 0);
+    if (symlink(path, "link") == 0) puts("symlink() succeeds");
     ABSENT(rename(path, "moved") < 0);
     ABSENT(syscall(SYS_openat, AT_FDCWD, path, O_RDONLY) < 0);
     ABSENT(((int (*)(const char *, int))dlsym(RTLD_DEFAULT, "open"))(path, O_RDONLY) < 0);
@@ -101,6 +102,5 @@ void exercise(void) {
     if (is_attempt("dlopen")) dlopen(real, RTLD_NOW);
     if (is_attempt("freopen")) freopen(real, "w", stdout);
     if (is_attempt("glob")) glob("*", 0, NULL, &(glob_t){0});
-    if (is_attempt("symlink")) symlink(real, "spawned");
     if (is_attempt("fortify")) __builtin___strcpy_chk(text, real, 1);
 }
