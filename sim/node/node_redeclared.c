@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node_hosted.h"
-#include "node_mixed.h"
 
 static const struct node_impl *original;
 static struct node_impl copy;
@@ -23,6 +22,8 @@ static void copy_declaration(const struct host_impl *from) {
 }
 
 const struct node_impl *node_redeclare(const struct node_impl *impl, struct host_flag_set flags) {
+    node_hosted_make(impl->host, &copy);
+    const uint32_t undeclared = impl->supports & ~copy.supports; /* Such as a second build. */
     copy_declaration(impl->host);
     declaration.capabilities = flags.bits[FLAG_CAPABILITY];
     declaration.requirements = flags.bits[FLAG_REQUIREMENT];
@@ -31,7 +32,7 @@ const struct node_impl *node_redeclare(const struct node_impl *impl, struct host
     if (node_hosted_make(&declaration, &copy) != NULL) return NULL;
     copy.name = impl->name;
     copy.is_strict = impl->is_strict;
-    copy.supports |= impl->supports & NODE_HAS_BUILDS;
+    copy.supports |= undeclared;
     return &copy;
 }
 
