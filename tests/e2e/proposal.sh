@@ -2,7 +2,7 @@
 # proposal.sh RAFTSIM - check-node --propose finds the capabilities that a node passes, and only suggests a requirement.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+. "$(dirname "$0")/lib.sh"
 require jq
 
 # template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
