@@ -57,6 +57,15 @@ static void note_emergency_pool(void *block, size_t size) {
     emergency_pool.size = size;
 }
 
+void heap_allocate_constants(void (*function)(void)) {
+    struct heap *heap = &heaps[HEAP_MAIN];
+    const size_t before = heap->used;
+    memset((void *)heap->free_lists, 0, sizeof heap->free_lists);
+    function();
+    memset((void *)heap->free_lists, 0, sizeof heap->free_lists);
+    image_exclude(heap->begin + before, heap->used - before);
+}
+
 static size_t size_before_constructors;
 
 char *heap_begin_constructors(size_t *size) {

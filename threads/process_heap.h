@@ -4,6 +4,10 @@
 
 #include "process_memory.h"
 
+/* For a constructor of the runtime: calls a function whose blocks never change afterwards. All
+ * processes share them, so a swap need not compare them. */
+void heap_allocate_constants(void (*function)(void));
+
 /* Returns what the runtime has allocated before the constructors of the other libraries. */
 char *heap_begin_constructors(size_t *size);
 /* Ends the allocations of the constructors, and adds them to the image (process_image.h). If each

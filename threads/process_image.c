@@ -58,7 +58,8 @@ static void add_range(struct ranges *ranges, const void *begin, size_t size) {
     if (size > 0) ranges->items[ranges->count++] = (struct range){(uintptr_t)begin, size};
 }
 
-__attribute__((constructor)) static void create_layout(void) {
+/* The priority puts this before the constructors that exclude something. */
+__attribute__((constructor(101))) static void create_layout(void) {
     layout = memory_shared(0, sizeof *layout);
 }
 

@@ -1,6 +1,7 @@
 /* libc_locale.c - a node formats and compares text as in the locale "C", whatever name it asks for,
  * because other locales differ between machines. A name that ends in UTF-8 selects that encoding. */
 #include "libc_result.h"
+#include "process_heap.h"
 
 #include <dlfcn.h>
 #include <locale.h>
@@ -16,7 +17,7 @@ static locale_t plain, utf8;
 static char *(*real_setlocale)(int category, const char *name);
 
 /* The C library reads the files of a locale and of its encoding only once, which must be now. */
-__attribute__((constructor)) static void load_locales(void) {
+static void load_locales(void) {
     locale_t (*real_newlocale)(int categories, const char *name, locale_t base);
     *(void **)&real_newlocale = dlsym(RTLD_NEXT, "newlocale");
     *(void **)&real_setlocale = dlsym(RTLD_NEXT, "setlocale");
@@ -25,6 +26,10 @@ __attribute__((constructor)) static void load_locales(void) {
     utf8 = real_newlocale(LC_CTYPE_MASK, utf8_name, NULL);
     mbrlen("a", 1, &(mbstate_t){0});
     real_setlocale(LC_CTYPE, plain_name);
+}
+
+__attribute__((constructor)) static void prepare_locales(void) {
+    heap_allocate_constants(load_locales);
 }
 
 static bool names_utf8(const char *name) {
