@@ -65,4 +65,6 @@ ${CXX:-c++} -std=c++17 -shared -fPIC "$nodes/system_libraries.cpp" node.o -lglog
 (unset USER && simulate ./libraries.so starts.scn)
 equal "$(grep -c '^the log has the line' simulated)" 4 'the starts that have logged'
 equal "$(grep -c '^the blocks are intact' simulated)" 4 'the starts that have allocated'
+export FAIL=1
+expect 1 'a thread calls abort() after printing' replay printing.scn --node ./libraries.so
 finish

@@ -1,4 +1,5 @@
 // system_libraries.cpp - uses glog with its default log files, and mimalloc from several threads.
+#include <cstdlib>
 #include <cstring>
 #include <filesystem>
 #include <fstream>
@@ -47,6 +48,7 @@ static bool keeps_blocks() {
 extern "C" void exercise() {
     google::InitGoogleLogging("node");
     LOG(WARNING) << "a warning";
+    CHECK(std::getenv("FAIL") == nullptr);
     if (is_logged("a warning") && std::filesystem::is_empty("."))
         std::cout << "the log has the line\n";
     if (keeps_blocks()) std::cout << "the blocks are intact\n";
