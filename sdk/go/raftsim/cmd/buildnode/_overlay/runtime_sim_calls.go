@@ -30,15 +30,19 @@ func SimServesCalls() bool {
 	return simServe != nil && gp == gp.m.curg && !gp.sim.usesKernel
 }
 
-// SimServeCall serves a system call, or else updates its arguments for the real kernel.
+// SimStack returns the bounds of the caller's stack, without moving it.
 //
 //go:nosplit
-func SimServeCall(number uintptr, values *[6]uintptr) (result, errno uintptr, isServed bool) {
+func SimStack() stack { return getg().stack }
+
+// SimServeCall serves a system call, or else updates its arguments for the real kernel. They refer to the
+// old stack, which may have moved on entry. A nosplit function would be too large for a build with -N -l.
+func SimServeCall(number uintptr, values *[6]uintptr, old stack) (result, errno uintptr, isServed bool) {
 	gp := getg()
 	c := simCall{number: number, values: *values, isInSharedOnce: gp.sim.sharedOnces > 0}
 	for i := range values {
-		if gp.stack.lo <= values[i] && values[i] < gp.stack.hi {
-			c.onStack[i] = unsafe.Pointer(values[i])
+		if old.lo <= values[i] && values[i] < old.hi {
+			c.onStack[i] = unsafe.Pointer(gp.stack.hi - (old.hi - values[i]))
 		}
 	}
 	if s := simCurrent(); s != nil {
