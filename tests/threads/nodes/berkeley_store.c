@@ -17,9 +17,11 @@ static void check(int result) {
 
 static void sync_files(void) {
     DIR *directory = opendir(".");
+    if (directory == NULL) abort();
     for (const struct dirent *e; (e = readdir(directory)) != NULL;) {
+        if (strcmp(e->d_name, "..") == 0) continue;
         const int file = open(e->d_name, O_RDONLY);
-        fsync(file);
+        if (file < 0 || fsync(file) != 0) abort();
         close(file);
     }
     closedir(directory);

@@ -24,6 +24,7 @@ __attribute__((constructor)) static void calibrate(void) {
 static void extend_empty_logs(void) {
     enum { RECORD_SIZE = 128 };
     DIR *directory = opendir(".");
+    if (directory == NULL) abort();
     for (const struct dirent *e; (e = readdir(directory)) != NULL;) {
         struct stat status;
         if (strstr(e->d_name, "WiredTigerLog.") == NULL || stat(e->d_name, &status) != 0) continue;
