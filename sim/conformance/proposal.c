@@ -7,6 +7,7 @@
 #include "needs.h"
 #include "node_redeclared.h"
 #include "node_suite.h"
+#include "node_traits.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define DURABLE (HOST_NO_CRASHES | HOST_NO_POWER_LOSS)
@@ -180,7 +181,8 @@ static void reject(struct search *s, uint32_t index, struct flag_result reason) 
 
 /* Rejects one of the suspects: the first that fails alone, or else the last that is not declared. */
 static void blame(struct search *s, uint32_t suspects, const struct attempt *failed) {
-    const uint32_t undeclared = suspects & ~s->setup->campaign->impl->host->capabilities;
+    const uint32_t undeclared =
+        suspects & ~node_declarations(s->setup->campaign->impl)->capabilities;
     struct flag_result reason = failed->result;
     uint32_t last = 0;
     for (uint32_t i = 0; i < s->count; i++) {
@@ -286,7 +288,7 @@ static void try_concessions(struct search *s) {
 /* ---- both ---- */
 
 bool proposal_find(const struct trial_setup *setup, struct proposal *out) {
-    const struct host_flag_set declared = host_flags_of(setup->campaign->impl->host);
+    const struct host_flag_set declared = host_flags_of(node_declarations(setup->campaign->impl));
     struct host_flag_set most = declared;
     struct search s = {.setup = setup, .out = out};
     struct flag_trial *first = &out->first;

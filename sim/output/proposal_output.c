@@ -6,6 +6,7 @@
 #include "declaration_code.h"
 #include "finding_advice.h"
 #include "json_writer.h"
+#include "node_traits.h"
 
 static const struct {
     const char *label, *json;
@@ -101,7 +102,7 @@ static void print_text(const struct proposal *p, const char *code) {
         putchar('\n');
     }
     for (uint32_t i = 0; i < p->count; i++)
-        print_result(&p->results[i], c->impl->host, wording_of(c->impl->name));
+        print_result(&p->results[i], node_declarations(c->impl), wording_of(c->impl->name));
     if (p->is_untested) return;
     printf("\nThis declaration %s the conformance tests and the seeds %" PRIu64 "..%" PRIu64
            ":\n\n%s",
