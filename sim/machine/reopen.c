@@ -15,7 +15,7 @@ static uint32_t record_at(const struct history *h, uint64_t index) {
     return record;
 }
 
-const char *replicas_last_crash(const struct replicas *r, uint32_t node) {
+const char *reopen_last_crash(const struct replicas *r, uint32_t node) {
     const struct directory *d = r->machines[node].directory;
     const struct directory_crashes *crashes = d != NULL ? directory_crashes(d) : NULL;
     return crashes != NULL && crashes->count > 0 ? crashes->texts[crashes->count - 1] : NULL;
@@ -25,7 +25,7 @@ const char *replicas_last_crash(const struct replicas *r, uint32_t node) {
  * Only a completed apply() or load() makes a promise. */
 static void check_recovery(struct replicas *r, uint32_t node) {
     struct position *p = &r->positions[node];
-    const char *crash = replicas_last_crash(r, node);
+    const char *crash = reopen_last_crash(r, node);
     const char *event = crash != NULL ? crash : "a start without files";
     if (!comparison_start(r, node, event)) return;
     uint64_t index = replica_applied(comparison_machine(r, node));

@@ -75,9 +75,6 @@ struct replica_states {
 /* Leaves `out` unchanged if there is no violation. */
 void replicas_describe(struct replicas *r, struct replica_states *out);
 
-/* Describes the last crash of the files of the node's machine, as in "a kill"; NULL: there was none. */
-const char *replicas_last_crash(const struct replicas *r, uint32_t node);
-
 /* Returns the first violation of the run, whose step is 0, or NULL. */
 const struct violation *replicas_violation(const struct replicas *r);
 /* NULL, or why nothing can be checked any more: a literal. */

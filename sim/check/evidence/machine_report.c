@@ -3,6 +3,7 @@
 
 #include "history_cite.h"
 #include "provenance.h"
+#include "reopen.h"
 #include "replicas.h"
 
 typedef unsigned long long ull; /* For printf. */
@@ -10,7 +11,7 @@ typedef unsigned long long ull; /* For printf. */
 /* The files of a store have a fate of their own. What the node's disk has lost says nothing of them. */
 static void cite_last_crash(struct checks *k, node_id id) {
     const struct history_event *crash = history_last_crash(k, id);
-    const char *event = replicas_last_crash(k->replicas, id);
+    const char *event = reopen_last_crash(k->replicas, id);
     if (crash == NULL || event == NULL) history_cite(k, id, crash);
     else
         history_mark_fault(check_cite(&k->found, crash->step, id,
