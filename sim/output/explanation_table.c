@@ -684,7 +684,9 @@ const struct explanation kind_explanations[] = {
             "Such a run has neither passed nor failed. Its message names the limit or the "
             "assumption.\n",
         .implementation =
-            "The log is never compacted, or the node sends or writes far more than it needs to.\n",
+            "The log is never compacted, or the node sends or writes far more than it needs to.\n"
+            "Its heartbeat interval is about as long as its least election timeout, so a stall "
+            "need not be a bug. It can be one, so read what the cluster waits for.\n",
         .adapter =
             "The node's timeouts are too short for the latencies of the run, or it does not "
             "declare them.\n",

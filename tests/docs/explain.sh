@@ -27,6 +27,7 @@ expect 0 "Variant: the node that should act" explain progress/not-converged/repl
 expect 0 "A send on applyCh holds the lock" explain panic/panicked/deadlock
 exits 0 explain panic/panicked/KeyError
 lacks out applyCh
+expect 0 "Its heartbeat interval" explain undecided
 
 rejects "did you mean 'commit-quorum'?" explain comit-quorum
 rejects "did you mean 'commit-quorum'?" explain 'commit-quorum/*'

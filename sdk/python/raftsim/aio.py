@@ -5,10 +5,11 @@ drops the tasks, and their `finally` clauses have no effect.
 
 Importing this module makes `time`, `datetime.now()`, `random`, `os.urandom()` and `uuid.uuid4()` follow the running node. Import it
 before a library that stores these functions, for example as default arguments. Sockets, subprocesses, threads, time.sleep() and changes
-of real files are findings. run_in_executor() and to_thread() run their function in one piece, but raftsim delays and reorders such jobs.
+of real files are findings. run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and
+reorders them unless their executor has one worker.
 
 An exception of a callback is a finding. That of a task or a job is one if nothing retrieves it: at once if nothing refers to the task, and
-otherwise after ten election timeouts. See Node.tolerated_errors for the exceptions to this.
+otherwise after ten election timeouts. One of Node.tolerated_errors is only a line in the trace; if it ends a handler, no reply is sent.
 """
 import asyncio
 import sys
@@ -37,7 +38,6 @@ class Node(ABC):
 
     declaration: ClassVar[Declaration] = Declaration()
 
-    # A task or a callback may end with one of these, which is only a line in the trace. If it is a handler, no reply is sent.
     tolerated_errors: ClassVar[tuple[type[BaseException], ...]] = (ConnectionError, TimeoutError, asyncio.TimeoutError)
 
     def __init__(self, host: Host, config: Config) -> None:
@@ -61,7 +61,10 @@ class Node(ABC):
 
     @abstractmethod
     async def propose(self, request: int, command: bytes) -> Reply:
-        """Replicates a client's command. Returns "ok" once it is applied, ("refused", leader) or "unknown"."""
+        """Replicates a client's command. Returns "ok" once it is applied, ("refused", leader) or "unknown".
+
+        If the library does not wait for that, return None and call Host.reply() later. The same holds for the other requests.
+        """
 
     def status(self) -> Status:
         """Level 1: reports the state while all tasks wait."""
@@ -109,9 +112,9 @@ class Node(ABC):
 async def call(to: int, kind: str, request: Any, timeout: float | None) -> Any:
     """Sends a request to Node.serve() of a node, which may be this one, and returns the reply. Both are copied with pickle.
 
-    `kind` is one word that starts the packet's label, and "-reply" is added for the reply. Scenarios can select the kinds "vote",
-    "pre-vote", "append", "snapshot", "read-index" and "timeout-now". Without a reply, the call raises asyncio.TimeoutError after
-    `timeout` seconds, or ConnectionResetError at a disconnect. The peer may still serve the request.
+    `kind` is one word that starts the packet's label, and "-reply" is added for the reply. The fields of the value follow. Scenarios can
+    select the kinds "vote", "pre-vote", "append", "snapshot", "read-index" and "timeout-now". Without a reply, the call raises
+    asyncio.TimeoutError after `timeout` seconds, or ConnectionResetError at a disconnect. The peer may still serve the request.
     """
     return await _current().calls.call(to, kind, request, timeout)
 

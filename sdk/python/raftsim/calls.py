@@ -89,7 +89,7 @@ class Calls:
 
 
 def _describe(body: Any) -> str:
-    """Lists the fields of a message, for its label."""
+    """Lists the fields of a message, for its label. An adapter may send it in a tuple, for example with its type."""
     if isinstance(body, Mapping):
         fields = body
     elif isinstance(body, enum.Enum):
@@ -99,7 +99,7 @@ def _describe(body: Any) -> str:
     else:
         fields = getattr(body, "__dict__", None) or {name: getattr(body, name, None) for name in getattr(body, "__slots__", ())}
     if not fields:
-        return " ".join(map(_brief, body)) if isinstance(body, tuple) else _brief(body)
+        return " ".join(filter(None, map(_describe, body))) if isinstance(body, tuple) else _brief(body)
     return " ".join(f"{str(name).lstrip('_')} {text}" for name, value in fields.items() if (text := _brief(value)))
 
 

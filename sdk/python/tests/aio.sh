@@ -54,7 +54,7 @@ expect 3 'reset (' run --node ./aio_exercises.py --nodes 2 --profile calm --chec
 # ---- calls, files and clients ----
 
 awaits calls 0 'done' 'run 200ms'
-prints 'note from n1' 'reply True' 'vote-reply served 2 echo'
+prints 'note from n1' 'reply True' 'vote-reply served 2 echo' 'note wrapped term 7 entries [1]'
 lacks out 'reply False'
 # The first incarnation's request is served once, and its reply is not taken for that of the second one.
 awaits once 0 'own reply 2' 'mode manual' 'duplicate n1 -> n2 vote' 'deliver n1 -> n2 vote' 'deliver n1 -> n2 vote' 'crash n1' 'restart n1' \

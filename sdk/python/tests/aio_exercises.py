@@ -192,7 +192,7 @@ class Exercises(aio.Node):
         request = [1]
         reply = await aio.call(1, "vote", request, None)
         assert reply["echo"] == request and reply["echo"] is not request
-        aio.send(2, "note", None)
+        aio.send(2, "note", ("wrapped", None, {"term": 7, "entries": [b""]}))
         for served in 1, 2:
             print("reply", await aio.call(2, "vote", self.config.seed, None) == {"served": served, "echo": self.config.seed})
         await raises(asyncio.TimeoutError, aio.call(2, "hang", None, 0.05))
