@@ -9,9 +9,10 @@
 #include "files.h"
 
 /* X(name): the calls without a result, and those with one. */
-#define PLAIN_CALLS(X)                                                                             \
-    X(send) X(set_timer) X(cancel_timer) X(apply) X(restore) X(reply) X(log) X(panic) X(exit)
 /* clang-format off */
+#define PLAIN_CALLS(X) \
+    X(send) X(set_timer) X(cancel_timer) X(apply) X(restore) X(reply) X(log) X(panic) X(exit) \
+    X(no_stall)
 #define RESULT_CALLS(X) \
     X(pwrite) X(sync) X(snapshot) X(open) X(close) X(lock) X(pread) X(size) X(truncate) \
     X(allocate) X(sync_async) X(sync_directory) X(unlink) X(mkdir) X(rename) X(list) \
@@ -84,6 +85,11 @@ static void call_panic(struct pipe_object *o, struct host *h) {
 
 static void call_exit(struct pipe_object *o, struct host *h) {
     if (pipe_object_close(o)) h->exit(h);
+}
+
+/* The host otherwise assumes that a task sleeps for as long as the schedule has asked. */
+static void call_no_stall(struct pipe_object *o, struct host *h) {
+    if (pipe_object_close(o)) h->schedule.stall_us = 0;
 }
 
 /* ---- calls with a result ---- */

@@ -46,10 +46,11 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
     snprintf(
         words, sizeof words,
-        "the status of n%u in step %llu was taken while a task was delayed or waited for a sync. "
-        "If that task was in the middle of a change, this finding may be false. Let the status "
-        "take the lock that guards the change, which defers it in a node with goroutines or "
-        "threads, or use HOST_DEFERRED_STATUS",
+        "the status of n%u in step %llu was taken while a task may have been delayed, or waited "
+        "for a sync. If that task was in the middle of a change, this finding may be false. Let "
+        "the status take the lock that guards the change, which defers it in a node with "
+        "goroutines or threads, or use HOST_DEFERRED_STATUS. With asyncio, override "
+        "defers_status()",
         v->half_done_node, (unsigned long long)v->half_done_step);
     struct text t = text_begin(note, sizeof note);
     wording_add(&t, wording, words);

@@ -108,6 +108,8 @@ class EventLoop(asyncio.BaseEventLoop):
             self._find_lost_exception()
         if self._failure is not None:
             raise self._failure
+        if self._job_count < self._host.schedule.stall_point:
+            self._host.report_no_stall()
         self._set_alarm()
 
     def is_starting(self) -> bool:

@@ -226,10 +226,10 @@ class Exercises(aio.Node):
         """The term 9 is a status that raftsim must not see, because the term falls afterwards."""
         log, _ = RecordLog.open(self.host, "log")
         await asyncio.sleep(0.001)
-        async with asyncio.Lock() if ARGUMENT != "unlocked" else asyncio.Semaphore():
+        async with asyncio.Semaphore() if "unlocked" in ARGUMENT else asyncio.Lock():
             self.term = 9
             log.append(b"term")
-            await (asyncio.to_thread(int) if ARGUMENT == "job" else aio.sync(log))
+            await (asyncio.to_thread(int) if "job" in ARGUMENT else asyncio.sleep(0.001) if "sleep" in ARGUMENT else aio.sync(log))
             self.term = 1
             await asyncio.sleep(100)
 
