@@ -91,7 +91,7 @@ static void *helper_main(void *descriptor) {
 #define SHOW_WHILE(action, descriptor, ...)                                                        \
     (helper_action = action,                                                                       \
      pthread_create(&helper, NULL, helper_main, (void *)(intptr_t)(descriptor)),                   \
-     SHOW(__VA_ARGS__), pthread_join(helper, NULL))
+     show(#__VA_ARGS__, (long)(__VA_ARGS__)), pthread_join(helper, NULL))
 
 static void adding(int descriptor) { eventfd_write(descriptor, 5); }
 static void taking(int descriptor) { count(descriptor); }
