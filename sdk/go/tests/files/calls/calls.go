@@ -200,7 +200,7 @@ func stacks() {
 	write("f", "12345678")
 	f, wrong := open("f", os.O_RDONLY), 0
 	defer f.Close()
-	for depth := range 400 {
+	for depth := range 1200 { // The deepest needs more than the 16 KiB with which a goroutine starts.
 		done := make(chan bool)
 		go descend(depth, func() {
 			defer close(done)
@@ -221,9 +221,8 @@ func stacks() {
 
 //go:noinline
 func descend(depth int, f func()) {
-	var frame [48]byte
-	if frame[depth%len(frame)] = 1; depth > 0 {
-		descend(depth-int(frame[depth%len(frame)]), f)
+	if depth > 0 {
+		descend(depth-1, f)
 	} else {
 		f()
 	}
