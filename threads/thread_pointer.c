@@ -95,9 +95,11 @@ uintptr_t pointer_create(uint32_t stack_index) {
     if (real == 0) return 0;
     const size_t below = (real - whole.begin + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
     if (copies == NULL) copies = (char **)malloc(MEMORY_STACKS * sizeof *copies);
-    for (; copy_count <= stack_index; copy_count++)
-        if ((copies[copy_count] = runtime_pages_take(below + whole.end - real)) == NULL)
+    for (; copy_count <= stack_index; copy_count++) {
+        copies[copy_count] = runtime_pages_take(below + whole.end - real);
+        if (copies[copy_count] == NULL)
             threaded_panic("out of memory", "the mappings leave no room for another thread");
+    }
     const uintptr_t pointer = (uintptr_t)copies[stack_index] + below;
     copy(pointer, record);
     copy(pointer, variables);

@@ -168,11 +168,11 @@ static void explain_load_error(const char *reason, char *error, size_t size) {
     const char *detail = strstr(reason, ": cannot allocate memory in static TLS block");
     if (detail == NULL) snprintf(error, size, "%s", reason);
     else
-        snprintf(
-            error, size,
-            "%.*s has too many initial-exec thread-local variables; link without it, or build it "
-            "without -ftls-model=initial-exec (jemalloc: --disable-initial-exec-tls)",
-            (int)(detail - reason), reason);
+        snprintf(error, size,
+                 "%.*s has initial-exec thread-local variables that do not fit; link without it, "
+                 "or build it without -ftls-model=initial-exec (jemalloc: "
+                 "--disable-initial-exec-tls)",
+                 (int)(detail - reason), reason);
 }
 
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size) {

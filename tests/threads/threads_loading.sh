@@ -50,7 +50,7 @@ passes_deterministically ./initial_exec.so 2
 
 echo '__thread char large[1 << 20]; void exercise(void) { large[0]++; }' >large.c
 library large.c large.so node.o -ftls-model=initial-exec
-rejects 'large.so has too many initial-exec thread-local variables' run --node ./large.so
+rejects 'large.so has initial-exec thread-local variables that do not fit' run --node ./large.so
 
 echo 'int number = 2147483647; void exercise(void) { number++; }' >overflow.c
 ${CC:-cc} -fsanitize=undefined -fPIC -c overflow.c

@@ -91,7 +91,7 @@ REPLACES_ALSO(fstat, fstat64);
 REPLACES int statx(int directory, const char *name, int flags, unsigned mask, struct statx *out) {
     if ((mask & STATX__RESERVED) || (flags & AT_STATX_SYNC_TYPE) == AT_STATX_SYNC_TYPE)
         return int_result(-EINVAL);
-    struct stat status;
+    struct stat status = {0};
     const int error = stat_at(directory, name, flags, &status);
     if (error < 0) return int_result(error);
     *out = (struct statx){.stx_mask = STATX_BASIC_STATS,

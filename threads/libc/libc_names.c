@@ -78,7 +78,7 @@ REPLACES int renameat2(int source_directory, const char *source_name, int target
     int error = find_existing(source_directory, source_name, &source, &moved);
     if (error == 0) error = path_resolve(target_directory, target_name, &target);
     if (error == 0) error = path_prepare_creation(&target);
-    return int_result(error < 0 ? error : rename_path(&source, &moved, &target, flags));
+    return int_result(error != 0 ? error : rename_path(&source, &moved, &target, flags));
 }
 
 REPLACES int renameat(int source_directory, const char *source, int target_directory,
