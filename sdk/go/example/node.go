@@ -49,7 +49,7 @@ func (n *node) Propose(request uint64, command raftsim.Command) {
 }
 
 func (n *node) Status() raftsim.Status {
-	s := n.raft.State() // This takes the library's mutex, which does nothing here.
+	s := n.raft.State() // This takes the mutex of the library, so a change that is half done defers the status.
 	roles := [...]raftsim.Role{raftsim.Follower, raftsim.Candidate, raftsim.Leader}
 	return raftsim.Status{Role: roles[s.Role], Term: s.Term, Vote: s.Vote, Leader: s.Leader}
 }
