@@ -18,6 +18,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     struct flag_trial *t = context;
     char signature[FINDING_SIGNATURE_MAX];
     (void)c, (void)origin;
+    if (finding->kind == FINDING_UNDECIDED) return; /* It says nothing about a flag. */
     finding_signature(finding, signature);
     add_finding(t, signature, finding->seed);
 }
@@ -34,8 +35,9 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
 
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
                         double seconds) {
-    const struct trial_setup *setup = ((const struct flag_trial *)context)->setup;
-    if (setup->progress != NULL) setup->progress(setup->context, c, tally, seconds);
+    const struct flag_trial *t = context;
+    (void)c, (void)seconds;
+    t->setup->progress(t->setup->context, t->tally.runs + tally->runs);
 }
 
 bool flag_trial_has_seeds_left(const struct flag_trial *t) {
@@ -51,7 +53,7 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
     c.first += t->tally.runs;
     if (c.last - c.first >= count) c.last = c.first + count - 1;
     c.is_survey = c.keep_going = true;
-    c.undecided_percent = 100; /* A limit of raftsim says nothing about a flag. */
+    c.undecided_percent = 100; /* A run that ends at a limit of raftsim has not failed. */
     const struct campaign_watcher watcher = {
         .finding = on_finding, .ignored = on_ignored, .progress = on_progress, .context = t};
     campaign_run(&c, &watcher, &result);

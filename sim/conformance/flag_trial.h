@@ -12,8 +12,8 @@ struct trial_setup {
      * failure, whatever the conditions of its entry. */
     const struct campaign *campaign;
     uint32_t observe; /* As in struct subject. */
-    /* As in struct campaign_watcher; may be NULL. */
-    void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
+    /* Is called several times a second, with the seeds that the present trial has run. */
+    void (*progress)(void *context, uint64_t runs);
     void *context;
 };
 

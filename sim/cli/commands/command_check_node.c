@@ -385,22 +385,22 @@ static enum exit_code check_known_bugs(const struct options *o, const struct nod
 
 struct trial_progress {
     struct progress_line line;
-    double start;
+    const struct campaign *campaign;
 };
 
-static void show_trial(void *context, const struct campaign *c, const struct tally *tally,
-                       double seconds) {
+static void show_trial(void *context, uint64_t runs) {
     struct trial_progress *p = context;
-    (void)c, (void)tally, (void)seconds;
     if (progress_line_is_due(&p->line))
-        progress_line_show(&p->line, "trying flags, %.0f s", clock_seconds() - p->start);
+        progress_line_show(&p->line, "trying one of several sets of flags: %llu of %llu seeds",
+                           (unsigned long long)runs,
+                           (unsigned long long)campaign_seeds(p->campaign));
 }
 
 static enum exit_code propose(const struct options *o, const struct node_impl *impl) {
     enum { SEEDS_DEFAULT = 500 };
     static struct proposal proposal;
     struct campaign campaign = o->campaign;
-    struct trial_progress progress = {.start = clock_seconds()};
+    struct trial_progress progress = {.campaign = &campaign};
     if (!node_traits(impl)->has_declarations) {
         output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
         return EXIT_USAGE;
