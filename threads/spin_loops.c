@@ -152,7 +152,7 @@ static bool completes_proof(const greg_t *registers) {
     return false;
 }
 
-/* A loop that has spun once will spin again, and each time would cost two ordinary ticks. */
+/* A loop that has spun once will spin again, and each time would cost three ordinary ticks. */
 static void remember_loop(void) {
     for (uint32_t i = 0; i < watch->current.lap_steps; i++) {
         if (is_known(watch->lap[i]) || watch->known_count == KNOWN_SLOTS / 2) continue;
@@ -213,11 +213,12 @@ static bool is_debugged(void) {
     return line != NULL && line[sizeof label - 1] != '0';
 }
 
-/* A long computation is examined ever more rarely. */
+/* A long computation is examined ever more rarely. Two processes can show the same progress by chance,
+ * so one idle tick is not enough. */
 static bool is_suspect(void) {
     watch->idle_ticks = scheduler_progress() == watch->progress ? watch->idle_ticks + 1 : 0;
     watch->progress = scheduler_progress();
-    return watch->idle_ticks > 0 && (watch->idle_ticks & (watch->idle_ticks - 1)) == 0;
+    return watch->idle_ticks > 1 && (watch->idle_ticks & (watch->idle_ticks - 1)) == 0;
 }
 
 bool spin_loops_on_signal(int number, void *context) {
