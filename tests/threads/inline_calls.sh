@@ -16,7 +16,14 @@ echo untouched >real
 touch -d 2001-01-01 real resolved
 exec 9<>real
 before=$(stat -c '%a %s %X %Y %h' real resolved)
-export REAL="$work/real" TZ=":$work/real" ATTEMPT
+export REAL="$work/real" PROGRAM="$raftsim" ATTEMPT
+# The file is also the time zone, but only of raftsim, because a compiler cache would read it.
+cat >in_zone <<'END'
+#!/bin/sh
+TZ=:$REAL exec "$PROGRAM" "$@"
+END
+chmod +x in_zone
+raftsim=$work/in_zone
 
 # is_untouched WHAT - nobody has read or changed the files.
 is_untouched() { equal "$(stat -c '%a %s %X %Y %h' real resolved)" "$before" "the real files after $1"; }
