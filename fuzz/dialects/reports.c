@@ -12,10 +12,19 @@ static void note_leader(struct layer *l, const struct item *event) {
     l->term = r->term;
 }
 
+/* `peer` may also be the node from which it has learnt its term, and `index` is that term. */
+static void note_leader_or_sender(struct layer *l, const struct item *event) {
+    const struct raft *r = raft_of(l);
+    if (event->type == EVENT_PACKET && r->term != l->index && r->role == RAFT_FOLLOWER)
+        l->peer = event->peer;
+    l->index = r->term;
+    note_leader(l, event);
+}
+
 static void report_old_leader(const struct layer *l, struct host_status *out) {
     if (out->leader == 0) out->leader = l->peer;
 }
-const struct hooks old_leader_hint = {.after = note_leader, .status = report_old_leader};
+const struct hooks old_leader_hint = {.after = note_leader_or_sender, .status = report_old_leader};
 
 static void report_vote_as_leader(const struct layer *l, struct host_status *out) {
     if (out->leader == 0 && out->vote != config_of(l)->id) out->leader = out->vote;

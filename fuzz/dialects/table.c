@@ -230,7 +230,9 @@ const struct dialect dialect_table[] = {
     /* ---- reports ---- */
     {"vote-as-hint", "Until it knows the leader, it names the candidate that has its vote.",
      .hooks = &vote_as_hint},
-    {"old-leader-hint", "Until it knows the leader, it names the last one that it has followed.",
+    {"old-leader-hint",
+     "Until it knows the leader, it names the last one that it has followed, or the node from "
+     "which it has learnt its term.",
      .hooks = &old_leader_hint},
     {"no-leader-hint", "A follower never names its leader, so clients must search for it.",
      .conflicts = "vote-as-hint old-leader-hint", .hooks = &no_leader_hint},

@@ -35,7 +35,10 @@ EXEMPTION(CANDIDATE_AS_HINT, "candidate-as-hint", "hosted:raft+vote-as-hint", \
     "A node may name the candidate that has its vote as the leader. A false leader also sends to nodes that have not voted for it.", \
     MESSAGE_UNELECTED_LEADER) \
 EXEMPTION(OLD_LEADER_AS_HINT, "old-leader-as-hint", "hosted:raft+old-leader-hint", \
-    "A node that changes its term or role may name an earlier leader as a hint. A false leader also sends to nodes that change neither.", \
+    "A node that changes its role may name an earlier leader as a hint. A false leader also sends to nodes that keep their role.", \
+    MESSAGE_UNELECTED_LEADER) \
+EXEMPTION(SENDER_AS_HINT, "sender-as-hint", "hosted:raft+old-leader-hint", \
+    "A node that learns of a term from a packet may name its sender as a hint. A false leader also sends to nodes that have its term.", \
     MESSAGE_UNELECTED_LEADER) \
 EXEMPTION(UNSEEN_VICTORY, "unseen-victory", "hosted:raft+syncs-last", \
     "A node may follow a winner whose status has not shown the victory. The rule applies once another winner is known.", \

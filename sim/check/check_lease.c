@@ -44,7 +44,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (is_exempt(k, EXEMPTION_LATE_REPLY, is_late)) return;
     if (o->step->cause.now_us - r->replied_us >= o->cluster->config.lease_us) return;
     if (is_exempt(k, EXEMPTION_RELEASED_LEASE, is_released(k, l, candidate, term))) return;
-    if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, l->term))) return;
+    if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, l->term, 0))) return;
     if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER,
                   sees(k, SEES_REPORTS) && leaders_has(k, term, candidate)))
         return;

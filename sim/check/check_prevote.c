@@ -101,7 +101,7 @@ static bool may_be_transfer(const struct checks *k, const struct observation *o)
     uint64_t term = o->before->term;
     return is_exempt(k, EXEMPTION_DELAYED_TRANSFER,
                      k->nodes[o->node].prevote.requested_term > term) ||
-           is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, term));
+           is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, term, o->node));
 }
 
 /* ---- the asker starts an election ---- */

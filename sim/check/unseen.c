@@ -56,7 +56,7 @@ static bool may_have_left_office(const struct observation *o) {
 static void note_deferred_events(struct checks *k, const struct observation *o) {
     bool may_have_given_up = o->after->role == NODE_LEADER && k->unseen.has_transfer_request;
     if (may_have_given_up || may_have_left_office(o))
-        raise_to(&k->unseen.transfer_term, o->after->term);
+        raise_to(&k->nodes[o->node].unseen.transfer_term, o->after->term);
 }
 
 void unseen_follow_step(struct checks *k, const struct observation *o) {
@@ -178,8 +178,11 @@ static bool has_deferred_leader(const struct checks *k, uint64_t first, uint64_t
     return false;
 }
 
-bool unseen_may_have_transferred(const struct checks *k, uint64_t term) {
-    return term != 0 && (k->unseen.transfer_term >= term || has_deferred_leader(k, term, term));
+bool unseen_may_have_transferred(const struct checks *k, uint64_t term, node_id target) {
+    if (term == 0) return false;
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (id != target && k->nodes[id].unseen.transfer_term >= term) return true;
+    return has_deferred_leader(k, term, term);
 }
 
 /* ---- commits ---- */

@@ -22,7 +22,7 @@ static bool compares_statuses(enum message_id message) {
     case CHECK_MONOTONIC:
     case CHECK_CONFIGURATION:
     case CHECK_LOG_RETENTION: return (message_table[message].needs & (SEES_ROLE | SEES_LOG)) != 0;
-    default: return false;
+    default: return message == MESSAGE_HOST_INVALID_LAST;
     }
 }
 

@@ -53,6 +53,18 @@ Test(deferred, a_finding_notes_a_status_that_may_be_half_done) {
     }
 }
 
+/* n1 shows the base of a new snapshot with the end of its old log. */
+Test(deferred, an_invalid_log_may_be_half_done) {
+    for (int has_sync = 0; has_sync <= 1; has_sync++) {
+        begin_with(HOST_TASKS);
+        node(1)->status.base = 1;
+        if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
+        else EVENT(1, NOTHING);
+        EXPECT("contract/host-invalid-last");
+        cr_assert_eq(checks_violation(scripted_checks())->half_done_node, has_sync);
+    }
+}
+
 Test(deferred, the_next_status_is_checked) {
     begin_with(DEFERS);
     elect(2);
@@ -159,12 +171,13 @@ Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
         begin_change(DEFERS, 0xe, 3);
         for (node_id id = 2; id <= 3; id++) {
             append(id, 1);
+            append(id, 2);
             node(id)->status.is_deferred = true;
             EVENT(id, NOTHING);
         }
         defer(1);
         struct host_status *s = &node(1)->status;
-        s->commit = s->base = s->last = 3;
+        s->commit = s->base = s->last = 4;
         s->base_term = 1;
         s->members.voters = is_change ? 0x6 : 0xe;
         store(1);

@@ -86,6 +86,22 @@ Test(votes, an_old_leader_is_a_hint_only_when_the_term_or_the_role_changes) {
     }
 }
 
+/* n1 leads term 1. n3 names n2, which has never led, on a packet of n2. */
+Test(votes, any_sender_is_a_hint_only_when_the_term_changes) {
+    for (int has_term = 0; has_term <= 1; has_term++) {
+        begin_at(1);
+        elect(2);
+        vote(3, has_term, 0);
+        store(3);
+        EVENT(2, SEND(3));
+        vote(3, 1, 0);
+        node(3)->status.leader = 2;
+        deliver(2, 3);
+        EXPECT(has_term ? "election-safety/follows-unelected-node" : "");
+        cr_assert_eq(uses(EXEMPTION_SENDER_AS_HINT), !has_term);
+    }
+}
+
 /* The candidate n3 becomes a follower of n1, which has sent its packet as the leader of term 1, or later. */
 Test(votes, a_candidate_does_not_yield_to_a_deposed_leader) {
     for (int still_leads = 0; still_leads <= 1; still_leads++) {
@@ -120,6 +136,24 @@ Test(prevotes, an_election_needs_them_even_if_it_is_the_first_or_unseen) {
             store(1);
             EXPECT(variant == GRANTED ? "" : "pre-vote/too-few-pre-votes@pre-votes-missing");
         }
+}
+
+/* The candidate n1 times out, and defers its status while it stores the next term. */
+Test(prevotes, a_candidate_needs_them_again_even_if_it_defers_its_status) {
+    begin_with(HOST_PRE_VOTE, DEFERS);
+    cluster->processes[1].has_pre_vote = true;
+    EVENT(1, SEND(2));
+    RECEIVE(1, 2, PRE_VOTE(1, 0));
+    deliver(2, 1);
+    vote(1, 1, 1);
+    store(1);
+    EXPECT("");
+    node(1)->status.is_deferred = true;
+    EVENT(1, NOTHING);
+    node(1)->status.is_deferred = false;
+    vote(1, 2, 1);
+    store(1);
+    EXPECT("pre-vote/too-few-pre-votes@pre-votes-missing");
 }
 
 /* ---- reads and leases ---- */
