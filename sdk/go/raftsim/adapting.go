@@ -33,8 +33,10 @@ func Field[T any](root any, path ...string) *T {
 			v = reflect.Value{}
 		}
 	}
-	if wanted := reflect.TypeOf((*T)(nil)).Elem(); !v.CanAddr() || v.Type() != wanted {
+	if wanted := reflect.TypeOf((*T)(nil)).Elem(); !v.CanAddr() {
 		panic(fmt.Sprintf("%T has no field %v of type %v", root, path, wanted))
+	} else if v.Type() != wanted {
+		panic(fmt.Sprintf("the field %v of %T has the type %v, not %v", path, root, v.Type(), wanted))
 	}
 	return (*T)(v.Addr().UnsafePointer())
 }

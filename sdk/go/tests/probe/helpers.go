@@ -127,7 +127,7 @@ func testAdapting() {
 	outer := &struct{ next, none *inner }{next: &inner{}}
 	*raftsim.Field[int](outer, "next", "count") = 7
 	assertEqual("7")(outer.next.count)
-	assertPanic("*main.inner has no field [count] of type uint64", func() { raftsim.Field[uint64](outer.next, "count") })
+	assertPanic("the field [count] of *main.inner has the type int, not uint64", func() { raftsim.Field[uint64](outer.next, "count") })
 	assertPanic("*main.inner has no field [size] of type int", func() { raftsim.Field[int](outer.next, "size") })
 	assertPanic("*main.inner has no field [count more] of type int", func() { raftsim.Field[int](outer.next, "count", "more") })
 	assertPanic("*main.inner has no field [count] of type int", func() { raftsim.Field[int](outer.none, "count") })
