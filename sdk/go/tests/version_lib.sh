@@ -1,4 +1,4 @@
-# version_lib.sh - shared by tests/hosted/go_1_NN.sh, each of which puts a real toolchain from the Go proxy first on the PATH.
+# version_lib.sh - shared by tests/go/go_1_NN.sh, each of which puts a real toolchain from the Go proxy first on the PATH.
 # shellcheck shell=sh
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -40,5 +40,5 @@ is_supported() {
     is_built_by "$1" build/adapters/hashicorp-raft.so
     command_exits 0 "$root/adapters/findings.sh" "$raftsim" build/adapters/hashicorp-raft.so "$hashicorp"/findings/*.scn
     lab_passes "$1"
-    "$root/tests/hosted/goroutines.sh" "$raftsim" || fail "goroutines.sh fails with $1"
+    "$root/tests/go/goroutines.sh" "$raftsim" || fail "goroutines.sh fails with $1"
 }
