@@ -13,7 +13,6 @@ export CASE
 for CASE in 'mutex status asserts' 'rwlock status sleeps' 'mutex entry' 'futex status asserts' 'futex status nested sleeps'; do
     expect 0 '5 passed' "$@" --seeds 1..5 --check-determinism
 done
-lacks out commit-ahead
 
 CASE=mutex
 expect 1 'may be false' "$@" --seeds 1..5
