@@ -38,6 +38,10 @@ static bool is_path_certain(const struct checks *k, const struct observation *o,
     const struct tree_record *seen = record_of(k, record);
     const struct node_members reported = cluster_members(o->cluster, o->node);
     const struct node_snapshot *snapshot = &o->after->snapshot;
+    /* A later configuration in the log hides that of the snapshot. */
+    if (seen->index < snapshot->index &&
+        o->cluster->processes[o->node].members_index > snapshot->index)
+        return false;
     bool is_committed = seen->index <= k->chain.last;
     bool is_alone =
         shadow_is_sole_voter(&seen->members, o->node) &&

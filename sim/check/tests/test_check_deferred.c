@@ -185,6 +185,19 @@ Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
     }
 }
 
+/* Entry 3 may have begun a joint change that entry 4 ends, although the voters are the same as before. */
+Test(deferred, so_does_a_snapshot_of_an_unseen_entry_before_a_configuration) {
+    begin_change(DEFERS, 0xe, 3);
+    defer(1);
+    struct host_status *s = &node(1)->status;
+    s->commit = s->base = s->last = 3;
+    s->base_term = 1;
+    append(1, 0);
+    node(1)->log[4].members.voters = 0xe;
+    store(1);
+    cr_assert(is_undecided());
+}
+
 static void append_members(uint64_t voters) {
     append(1, 0);
     node(1)->log[node(1)->status.last].members.voters = node(1)->status.members.voters = voters;
