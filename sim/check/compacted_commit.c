@@ -104,7 +104,7 @@ static void extend_chain(struct checks *k, tree_id last, uint64_t term, struct o
 void compacted_commit_follow(struct checks *k, const struct observation *o) {
     assert(o->after->snapshot.index > k->chain.last);
     bool may_have_left = o->after->role != NODE_LEADER && !unseen_spans_events(k, o->node) &&
-                         !unseen_may_hide_commit(k, o, k->chain.last);
+                         !unseen_may_hide_commit(k, o, o->after->snapshot.index);
     const struct node_view *committer = may_have_left ? o->before : o->after;
     bool is_leader = committer->role == NODE_LEADER;
     uint64_t term = committer->term;

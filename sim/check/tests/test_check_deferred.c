@@ -198,6 +198,25 @@ Test(deferred, so_does_a_snapshot_of_an_unseen_entry_before_a_configuration) {
     cr_assert(is_undecided());
 }
 
+/* n3 may have led the term of the last commit, but not that of the entry which n1 compacts. */
+Test(deferred, a_leader_that_has_left_still_commits_what_it_compacts) {
+    begin_with(DEFERS);
+    for (node_id id = 1; id <= 2; id++) {
+        vote(id, 2, 1);
+        store(id);
+    }
+    lead(1);
+    for (node_id id = 1; id <= 2; id++) {
+        node(id)->log[++node(id)->status.last] = (struct host_entry){.term = 2};
+        store(id);
+    }
+    defer(3);
+    node(1)->status = (struct host_status){
+        .term = 2, .vote = 1, .commit = 1, .base = 1, .base_term = 2, .last = 1};
+    store(1);
+    EXPECT("");
+}
+
 static void append_members(uint64_t voters) {
     append(1, 0);
     node(1)->log[node(1)->status.last].members.voters = node(1)->status.members.voters = voters;
