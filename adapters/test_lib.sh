@@ -58,7 +58,8 @@ older_findings_reproduce() {
 
 # campaign_passes SEEDS [NODE KNOWN] - the default campaign passes with the known findings, and none of them is stale.
 campaign_passes() {
-    exits 0 run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds 1..1 --no-shrink --warnings-as-errors
+    expect 0 ' passed, 0 failed' run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds 1..1 --no-shrink \
+        --warnings-as-errors
     expect 0 ' passed, 0 failed' run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds "$1" --no-shrink
 }
 
