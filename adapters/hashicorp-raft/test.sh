@@ -25,7 +25,8 @@ campaign_passes 1..500
 # A command is refused when its leader is deposed, although it may still be committed.
 injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
 
-# A copy of the adapter logs its goroutines and its memory before each of 2,000 runs, which take more than 2 million steps.
+# A copy of the adapter logs its goroutines and its memory before each of 1,000 seeds, which take more than 2 million steps.
+# Each seed runs twice, but the second run prints nothing.
 # Go keeps what it has mapped, so the limit leaves room for the largest run.
 mkdir -p copy/adapters
 cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
@@ -34,9 +35,10 @@ cp "$here/testdata/leaks.go" "copy/adapters/$name"
 sed -i 's/^\t\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
 "copy/adapters/$name/build.sh" logging.so
 digest --node ./logging.so --seeds 1..1000 --check-determinism
-awk 'NR <= 200 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
+sed -n 's/^usage //p' out >usage
+awk 'NR <= 100 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
      $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
-     END { if (NR < 2000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
+     END { if (NR < 1000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do

@@ -9,7 +9,7 @@ import (
 	"raftsim"
 )
 
-// logUsage appends the number of goroutines and the megabytes that Go has mapped to the file `usage`.
+// logUsage prints the number of goroutines and the megabytes that Go has mapped. A node cannot write a real file.
 // test.sh adds this file to the adapter, and calls it before n1 is bootstrapped, which is between two runs.
 func logUsage(id raftsim.ID) {
 	if id != 1 {
@@ -17,7 +17,5 @@ func logUsage(id raftsim.ID) {
 	}
 	memory := []metrics.Sample{{Name: "/memory/classes/total:bytes"}}
 	metrics.Read(memory)
-	file := raftsim.Get(os.OpenFile("usage", os.O_WRONLY|os.O_CREATE|os.O_APPEND, 0o644))
-	raftsim.Get(fmt.Fprintln(file, runtime.NumGoroutine(), memory[0].Value.Uint64()>>20))
-	raftsim.Must(file.Close())
+	raftsim.Get(fmt.Fprintln(os.Stderr, "usage", runtime.NumGoroutine(), memory[0].Value.Uint64()>>20))
 }
