@@ -61,11 +61,12 @@ reproduces ./module.so "$here"/findings/3.6.0/*.scn
 cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3@v3.6.0)" "my checkout" && chmod -R u+w "my checkout"
 reproduces "$("$here/../build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn
 
-# A new leader serves reads before its first commit. A known finding has that message, but another variant.
+# A new leader serves reads before its first commit. Its read index is then too old. Two known findings have that signature, but
+# other conditions.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-reads && chmod -R u+w early-reads
 sed -i '/case pb.MsgReadIndex:/,/^\tcase /s/!r.committedEntryInCurrentTerm()/false/' early-reads/raft.go
 checkout=$("$here/../build.sh" etcd-raft --path early-reads)
-expect 1 linearizable-reads/stale-read@new-leader run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
 
 # A heartbeat reply does not resume a probe.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-probe && chmod -R u+w paused-probe
