@@ -123,6 +123,7 @@ keeps_finding() {
     cp "$source" "$work/correct"
     sed -f "$sdk/tests/$1.sed" "$work/correct" >"$source"
     builds
+    rm -rf "$work/found"
     exits 1 run --node "$node" --out "$work/found"
     exits 0 keep "$work"/found/*.scn -o scenarios/kept.scn
     if RAFTSIM_SEEDS=1..1 sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with the kept finding of $1.sed"; fi
