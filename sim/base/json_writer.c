@@ -12,18 +12,25 @@ __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *
     else if (w->text != NULL) text_add_list(w->text, format, args);
 }
 
-__attribute__((format(printf, 2, 3))) static void emit(struct json_writer *w, const char *format,
-                                                       ...) {
-    va_list args;
-    va_start(args, format);
-    emit_list(w, format, args);
-    va_end(args);
+/* Most pieces need no format, and printf would take most of the time to save a run. */
+static void emit_bytes(struct json_writer *w, const char *bytes, size_t size) {
+    if (w->file != NULL) fwrite(bytes, 1, size, w->file);
+    else if (w->text != NULL) text_add_bytes(w->text, bytes, size);
+}
+
+static void emit(struct json_writer *w, char c) { emit_bytes(w, &c, 1); }
+
+static void emit_escaped(struct json_writer *w, unsigned code) {
+    char escape[sizeof "\\uffff"];
+    bool is_quoted = code == '"' || code == '\\';
+    int size = snprintf(escape, sizeof escape, is_quoted ? "\\%c" : "\\u%04x", code);
+    emit_bytes(w, escape, (size_t)size);
 }
 
 /* REQUIRES: the byte after the string is ASCII, so that no UTF-8 sequence crosses its end. */
 static void emit_string(struct json_writer *w, const char *string, size_t size) {
     const char *end = string + size, *plain = string; /* The bytes from `plain` are unwritten. */
-    emit(w, "\"");
+    emit(w, '"');
     for (const char *at = string; at < end;) {
         size_t length = text_utf8_length(at);
         bool is_quoted = *at == '"' || *at == '\\';
@@ -32,27 +39,27 @@ static void emit_string(struct json_writer *w, const char *string, size_t size) 
             at += length;
             continue;
         }
-        emit(w, "%.*s", (int)(at - plain), plain);
-        if (is_quoted) emit(w, "\\%c", *at);
-        else emit(w, "\\u%04x", length == 0 ? 0xfffdu : (unsigned char)*at);
+        emit_bytes(w, plain, (size_t)(at - plain));
+        emit_escaped(w, length == 0 ? 0xfffdu : (unsigned char)*at);
         plain = ++at;
     }
-    emit(w, "%.*s\"", (int)(end - plain), plain);
+    emit_bytes(w, plain, (size_t)(end - plain));
+    emit(w, '"');
 }
 
 static void begin_value(struct json_writer *w, const char *key) {
     assert((key != NULL) == (w->depth > 0 && w->closers[w->depth - 1] == '}'));
-    if (w->needs_comma) emit(w, ",");
+    if (w->needs_comma) emit(w, ',');
     w->needs_comma = w->depth > 0;
     if (key == NULL) return;
     emit_string(w, key, strlen(key));
-    emit(w, ":");
+    emit(w, ':');
 }
 
 static void begin_container(struct json_writer *w, const char *key, const char brackets[2]) {
     assert(w->depth < JSON_DEPTH_MAX);
     begin_value(w, key);
-    emit(w, "%c", brackets[0]);
+    emit(w, brackets[0]);
     w->closers[w->depth++] = brackets[1];
     w->needs_comma = false;
 }
@@ -63,7 +70,7 @@ void json_begin_array(struct json_writer *w, const char *key) { begin_container(
 
 void json_close(struct json_writer *w) {
     assert(w->depth > 0);
-    emit(w, "%c", w->closers[--w->depth]);
+    emit(w, w->closers[--w->depth]);
     w->needs_comma = w->depth > 0;
 }
 
@@ -76,7 +83,7 @@ struct json_writer json_begin_line(FILE *file, const char *type) {
 
 void json_end_line(struct json_writer *w) {
     while (w->depth > 0) json_close(w);
-    emit(w, "\n");
+    emit(w, '\n');
 }
 
 void json_put_raw(struct json_writer *w, const char *key, const char *format, ...) {
@@ -89,7 +96,7 @@ void json_put_raw(struct json_writer *w, const char *key, const char *format, ..
 
 void json_put_string(struct json_writer *w, const char *key, const char *string) {
     begin_value(w, key);
-    if (string == NULL) emit(w, "null");
+    if (string == NULL) emit_bytes(w, "null", strlen("null"));
     else emit_string(w, string, strlen(string));
 }
 

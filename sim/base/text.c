@@ -52,6 +52,15 @@ void text_add_list(struct text *t, const char *format, va_list args) {
     else t->length += (size_t)count;
 }
 
+void text_add_bytes(struct text *t, const char *bytes, size_t count) {
+    if (t->is_cut) return;
+    size_t room = t->size - t->length, copied = count < room ? count : room - 1;
+    memcpy(t->out + t->length, bytes, copied);
+    t->length += copied;
+    t->out[t->length] = 0;
+    if (copied < count) cut(t);
+}
+
 void text_add_seconds(struct text *t, unsigned long long time_us) {
     enum { SECOND_US = 1000000 };
     unsigned long long fraction = time_us % SECOND_US;
@@ -92,7 +101,7 @@ bool text_is_unsafe(const char *text, const char *at) {
 void text_add_printable(struct text *t, const char *text) {
     for (const char *at = text; *at != 0; at++)
         if (text_is_unsafe(text, at)) text_add(t, "\\x%02x", (unsigned char)*at);
-        else text_add(t, "%c", *at);
+        else text_add_bytes(t, at, 1);
 }
 
 /* Quotes cannot hide an unsafe byte, and not every shell has $'...', so printf writes the word. A

@@ -19,6 +19,8 @@ struct text text_begin(char *out, size_t size);
 __attribute__((format(printf, 2, 3))) void text_add(struct text *t, const char *format, ...);
 __attribute__((format(printf, 2, 0))) void text_add_list(struct text *t, const char *format,
                                                          va_list args);
+/* REQUIRES: none of the bytes is 0. */
+void text_add_bytes(struct text *t, const char *bytes, size_t count);
 
 /* Adds a virtual time in seconds without trailing zeros, such as "109.95 s". */
 void text_add_seconds(struct text *t, unsigned long long time_us);
