@@ -60,9 +60,10 @@ struct instance {
     struct status status;
 };
 
-/* NULL: there is no memory. */
-struct instance *instance_new(void);
-void instance_free(struct instance *in);
+/* Returns an array, or NULL if there is no memory. A large one comes from the kernel, which clears
+ * only the pages that a run uses. */
+struct instance *instances_new(uint32_t count);
+void instances_free(struct instance *instances, uint32_t count);
 /* Removes the files. REQUIRES: the node does not run. */
 void instance_wipe(struct instance *in);
 

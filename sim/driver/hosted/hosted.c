@@ -19,17 +19,14 @@
 
 static bool open_driver(struct cluster *c) {
     c->driver_state = calloc(1, sizeof(struct hosted));
-    bool has_memory = c->driver_state != NULL;
-    for (node_id id = 0; id <= NODE_MAX; id++) {
-        struct instance *in = instance_new();
-        *(struct instance **)cluster_node(c, id) = in;
-        has_memory = has_memory && in != NULL;
-    }
-    return has_memory;
+    struct instance *instances = instances_new(NODE_MAX + 1);
+    for (node_id id = 0; id <= NODE_MAX; id++)
+        *(struct instance **)cluster_node(c, id) = instances != NULL ? &instances[id] : NULL;
+    return c->driver_state != NULL && instances != NULL;
 }
 
 static void close_driver(struct cluster *c) {
-    for (node_id id = 0; id <= NODE_MAX; id++) instance_free(hosted_instance(c, id));
+    instances_free(hosted_instance(c, 0), NODE_MAX + 1);
     free(c->driver_state);
 }
 

@@ -32,7 +32,7 @@ static void report(struct instance *in, uint64_t new_base, uint64_t new_last, ui
 Test(status, entries_that_a_snapshot_skips_need_its_writes) {
     static const struct host_impl impl = {
         .level = 2, .start = start, .stop = stop, .status = status, .entry = entry};
-    struct instance *in = instance_new();
+    struct instance *in = instances_new(1);
     in->config = (struct host_config){.impl = &impl, .id = 1, .node_count = 3, .voters = 14};
     instance_start(in);
     report(in, 0, 8, 3);
@@ -47,5 +47,5 @@ Test(status, entries_that_a_snapshot_skips_need_its_writes) {
     cr_assert_eq(status_written(&in->status, 5), 7);
     cr_assert_eq(status_written(&in->status, 6), 9);
     instance_stop(in);
-    instance_free(in);
+    instances_free(in, 1);
 }

@@ -20,7 +20,7 @@ Test(dialects, belong_to_the_node_in_a_name) {
 /* The node is a sole voter that leads by the end of its start. */
 static uint64_t own_match(const char *name) {
     const struct host_impl *impl = node_find(name)->host;
-    struct instance *in = instance_new();
+    struct instance *in = instances_new(1);
     in->config = (struct host_config){.impl = impl,
                                       .id = 1,
                                       .node_count = 1,
@@ -33,7 +33,7 @@ static uint64_t own_match(const char *name) {
     impl->status(in->node, &status);
     cr_expect_eq(status.role, HOST_LEADER);
     instance_stop(in);
-    instance_free(in);
+    instances_free(in, 1);
     return status.match[1];
 }
 
