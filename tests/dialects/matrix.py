@@ -28,6 +28,9 @@ BUDGET_FACTOR = 40
 BUDGET_MIN = 2000
 # A cell that has a reason to find nothing gets a smaller budget.
 EXCUSED_FACTOR = 3
+# Most dialects change a run so little that a seed of the baseline finds the mutant again. If it needs more seeds than this, trying
+# those first is faster than a campaign.
+RARE_SEEDS = 40
 
 T = TypeVar("T")
 Record = dict[str, Any]
@@ -54,6 +57,7 @@ class Mutant:
 class Baseline:
     seeds: int  # For each finding.
     signature: str  # The most frequent one.
+    finding_seeds: list[int]
 
 
 @dataclass
@@ -179,13 +183,16 @@ def signature_of(finding: Record) -> str:
 
 def measure(program: Program, mutant: Mutant, limit: int) -> Optional[Baseline]:
     """Returns None if that many seeds find nothing without a dialect."""
-    signatures: list[str] = []
+    findings: list[Record] = []
     seed = 0
-    while len(signatures) < BASELINE_FINDINGS and seed < limit:
+    while len(findings) < BASELINE_FINDINGS and seed < limit:
         finding, _ = program.search(f"hosted:{mutant.id}", mutant.profile, seed + 1, limit)
         seed = finding["seed"] if finding else limit
-        signatures += [signature_of(finding)] if finding else []
-    return Baseline(-(-seed // len(signatures)), Counter(signatures).most_common(1)[0][0]) if signatures else None
+        findings += [finding] if finding else []
+    if not findings:
+        return None
+    signature = Counter(map(signature_of, findings)).most_common(1)[0][0]
+    return Baseline(-(-seed // len(findings)), signature, [finding["seed"] for finding in findings])
 
 
 def find_excuse(mutant: Mutant, baseline: Baseline, dialects: list[Dialect], summary: Record) -> Optional[tuple[str, str]]:
@@ -206,6 +213,10 @@ def check_cell(program: Program, mutant: Mutant, baseline: Baseline, names: str,
     """Returns the outcome, and its detail."""
     node = f"hosted:{mutant.id}+{names}"
     budget = min(max(BUDGET_FACTOR * baseline.seeds, BUDGET_MIN), budget_max)
+    for seed in baseline.finding_seeds if baseline.seeds > RARE_SEEDS else []:
+        finding, _ = program.search(node, mutant.profile, seed, seed)
+        if finding is not None:
+            return "found", signature_of(finding)
     short = min(EXCUSED_FACTOR * baseline.seeds, budget - 1)
     finding, summary = program.search(node, mutant.profile, 1, short)
     if finding is None:
