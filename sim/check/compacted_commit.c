@@ -38,10 +38,6 @@ static bool is_path_certain(const struct checks *k, const struct observation *o,
     const struct tree_record *seen = record_of(k, record);
     const struct node_members reported = cluster_members(o->cluster, o->node);
     const struct node_snapshot *snapshot = &o->after->snapshot;
-    /* A later configuration in the log hides that of the snapshot. */
-    if (seen->index < snapshot->index &&
-        o->cluster->processes[o->node].members_index > snapshot->index)
-        return false;
     bool is_committed = seen->index <= k->chain.last;
     bool is_alone =
         shadow_is_sole_voter(&seen->members, o->node) &&
@@ -52,6 +48,12 @@ static bool is_path_certain(const struct checks *k, const struct observation *o,
     if (has_change && !has_one_unseen && !(is_alone && shadow_is_sole_voter(&reported, o->node)))
         return false;
     return seen->term == snapshot->term || is_alone || (is_committed && has_one_unseen);
+}
+
+/* A later configuration in the log hides that of a snapshot which ends with an unseen entry. */
+static bool hides_members(const struct checks *k, const struct observation *o, tree_id record) {
+    return find_last_seen(k, record) != record &&
+           o->cluster->processes[o->node].members_index > o->after->snapshot.index;
 }
 
 /* Returns the snapshot's last entry if the node's log has held it after `first`, or else 0. The tree may
@@ -85,7 +87,7 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
     }
     bool is_certain = is_deferred ? is_path_certain(k, o, record)
                                   : !may_have_replaced_unseen(k, o, record, is_leader);
-    if (is_certain) return record;
+    if (is_certain && !hides_members(k, o, record)) return record;
     findings_reach_limit(&k->found, "a snapshot of a term or a change that no status has shown");
     return 0;
 }

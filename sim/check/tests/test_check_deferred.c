@@ -217,6 +217,26 @@ Test(deferred, a_leader_that_has_left_still_commits_what_it_compacts) {
     EXPECT("");
 }
 
+/* An only voter can append, commit and compact that entry in one event. */
+Test(deferred, such_a_snapshot_needs_no_deferral) {
+    for (int is_change = 0; is_change <= 1; is_change++) {
+        struct host_impl *impl = declare(2);
+        impl->capabilities |= HOST_MEMBERSHIP;
+        impl->change = refuse_change;
+        begin(1);
+        struct host_status *s = &node(1)->status;
+        s->members.voters = 0x2;
+        elect(1);
+        s->commit = s->base = s->last = 2;
+        s->base_term = 1;
+        append(1, 0);
+        node(1)->log[3].members.voters = is_change ? 0x2 : 0;
+        store(1);
+        if (is_change) cr_assert(is_undecided());
+        else EXPECT("");
+    }
+}
+
 static void append_members(uint64_t voters) {
     append(1, 0);
     node(1)->log[node(1)->status.last].members.voters = node(1)->status.members.voters = voters;
