@@ -30,7 +30,7 @@ static bool note_request(struct layer *l, struct item *item) {
     return false;
 }
 
-/* The core always has a timer running, so this needs none. */
+/* This needs no timer, because that of the core runs, except in `idle-sole-leader`. */
 static void give_up(struct layer *l, const struct item *event) {
     (void)event;
     while (pending_count(l) > 0 && pending_of(l)->due_us <= host_of(l)->now_us) {
