@@ -123,7 +123,12 @@ static void see_progress(void *context, const struct campaign *c, const struct t
 static struct campaign plain(const struct node_impl *impl) {
     return (struct campaign){
         .impl = impl,
-        .request = {PROFILE_SWARM, 3, 5, 300, 0, impl->log_max, impl->is_strict, false, false},
+        .request = {.profile = PROFILE_SWARM,
+                    .nodes_min = 3,
+                    .nodes_max = 5,
+                    .steps = 300,
+                    .log_max = impl->log_max,
+                    .has_node_seed = impl->is_strict},
         .enabled = CHECK_ALL,
         .first = 1,
         .last = 200,

@@ -17,7 +17,12 @@ const size_t play_engine_size = 0;
 static struct campaign plain(const struct node_impl *impl) {
     return (struct campaign){
         .impl = impl,
-        .request = {PROFILE_DEFAULT, 3, 3, 300, 0, impl->log_max, impl->is_strict, false, false},
+        .request = {.profile = PROFILE_DEFAULT,
+                    .nodes_min = 3,
+                    .nodes_max = 3,
+                    .steps = 300,
+                    .log_max = impl->log_max,
+                    .has_node_seed = impl->is_strict},
         .enabled = CHECK_ALL,
         .shard = 1,
         .shards = 1,
