@@ -61,7 +61,7 @@ Test(deferred, an_invalid_log_may_be_half_done) {
         if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
         else EVENT(1, NOTHING);
         EXPECT("contract/host-invalid-last");
-        cr_assert_eq(checks_violation(scripted_checks())->half_done_node, has_sync);
+        cr_assert_eq(checks_violation(scripted_checks())->half_done_node, (node_id)has_sync);
     }
 }
 
