@@ -66,6 +66,13 @@ static tree_id find_in_own_log(const struct checks *k, const struct observation 
     return record != 0 && record_of(k, record)->term == snapshot->term ? record : 0;
 }
 
+/* True if such a second entry could be meant instead of one on the way to `record`. */
+static bool is_ambiguous(const struct checks *k, tree_id record) {
+    for (; record_of(k, record)->index > k->chain.last; record = record_of(k, record)->parent)
+        if (tree_has_rival(&k->tree, record)) return true;
+    return false;
+}
+
 /* Returns the record of the snapshot's last entry, or 0 if the run has reached a limit. */
 static tree_id find_last_entry(struct checks *k, const struct observation *o, bool is_leader) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
@@ -79,10 +86,14 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
     struct node_members members = cluster_members(o->cluster, o->node);
     tree_id first = chain_at(&k->chain, k->chain.last)->record;
     tree_id record = find_in_own_log(k, o, first);
-    if (record == 0)
-        record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
+    bool is_guess = record == 0;
+    if (is_guess) record = tree_reach(&k->tree, first, snapshot->index, snapshot->term, &members);
     if (record == 0) {
         findings_reach_limit(&k->found, "the entry tree is full");
+        return 0;
+    }
+    if (is_guess && is_ambiguous(k, record)) {
+        findings_reach_limit(&k->found, "a snapshot of one of two entries of an index and term");
         return 0;
     }
     bool is_certain = is_deferred ? is_path_certain(k, o, record)

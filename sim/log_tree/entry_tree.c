@@ -135,6 +135,14 @@ void tree_retract(struct entry_tree *t, uint64_t index, uint64_t term) {
             else link = &t->records[*link].next;
 }
 
+bool tree_has_rival(const struct entry_tree *t, tree_id id) {
+    const struct tree_record *r = &t->records[id];
+    tree_id other = t->first[r->index % TREE_INDEXES_MAX];
+    while (other != 0 && (other == id || t->records[other].term != r->term))
+        other = t->records[other].next;
+    return other != 0;
+}
+
 tree_id tree_ancestor(const struct entry_tree *t, tree_id id, uint64_t index) {
     assert(index >= t->base);
     if (t->records[id].index < index) return 0;

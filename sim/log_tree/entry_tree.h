@@ -95,6 +95,8 @@ void tree_forget(struct entry_tree *t, uint64_t base);
 /* Takes the records of that term above `index` out of the tree, as if no log had ever had them. They
  * stay readable, and are not reused. REQUIRES: no log will hold them again. */
 void tree_retract(struct entry_tree *t, uint64_t index, uint64_t term);
+/* True if another record has the same index and term. REQUIRES: `id` is not forgotten. */
+bool tree_has_rival(const struct entry_tree *t, tree_id id);
 /* The record at `index` on the path from `id` to the root; 0: the path is shorter.
  * REQUIRES: index >= base. */
 tree_id tree_ancestor(const struct entry_tree *t, tree_id id, uint64_t index);

@@ -356,6 +356,32 @@ Test(log, an_only_voter_may_replace_a_lost_entry_in_the_event_that_compacts_it) 
     cr_assert(is_undecided(), "%s", finding());
 }
 
+/* n1 loses entry 1, resumes its term, and appends the same command or another one. After a second
+ * crash it starts with a snapshot of that index and term. */
+Test(log, a_snapshot_may_cover_a_lost_entry_or_the_one_that_replaced_it) {
+    has_resuming_start = true;
+    for (uint64_t command = 1; command <= 2; command++) {
+        declare(2);
+        begin(1);
+        elect(1);
+        store(1);
+        append(1, 1);
+        EVENT(1, NOTHING);
+        crash(1, 0);
+        restart(1);
+        append(1, command);
+        store(1);
+        struct host_status *s = &node(1)->status;
+        s->base = s->base_term = s->commit = 1;
+        EVENT(1, SAVE, SYNC);
+        crash(1, 1);
+        cr_assert(ACT(RESTART, 1, APPLY(1, command)));
+        while (ACT(CONTINUE, 1, NOTHING)) continue;
+        if (command == 1) EXPECT("");
+        else cr_assert(is_undecided(), "%s", finding());
+    }
+}
+
 /* The last entry is unchanged, so a scan from the end would miss the difference. */
 Test(log, an_entry_is_not_replaced_below_one_that_stays) {
     begin_at(2);
