@@ -29,7 +29,7 @@ static struct node_impl impl;
 static struct {
     unsigned char bytes[64];
     size_t size;
-} commands[4];
+} commands[5];
 static unsigned char snapshot[1000], packet[HOST_BYTES_MAX + 1];
 static uint64_t last_read;
 
