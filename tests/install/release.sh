@@ -68,8 +68,7 @@ PATH="$HOME/my raftsim/bin:$PATH"
 works
 [ -s 'my raftsim/share/man/man1/raftsim.1' ]
 readme='my raftsim/share/raftsim/sdk/python/README.md'
-eval "$(sed -n 's/.*first run `\(.*\)`\.$/\1/p' "$readme")"
-raftsim replay --quiet "$share/scenarios"
+raftsim replay --quiet "$(raftsim list paths | sed -n 's/^scenarios *//p')"
 . 'my venv/bin/activate'
 eval "$(grep '^pip install' "$readme") --quiet"
 python3 -c 'import raftsim.testing'
