@@ -12,7 +12,7 @@ __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *
     else if (w->text != NULL) text_add_list(w->text, format, args);
 }
 
-/* Most pieces need no format, and printf would take most of the time to save a run. */
+/* Most pieces need no format, and copying them is much faster than printf. */
 static void emit_bytes(struct json_writer *w, const char *bytes, size_t size) {
     if (w->file != NULL) fwrite(bytes, 1, size, w->file);
     else if (w->text != NULL) text_add_bytes(w->text, bytes, size);

@@ -217,8 +217,9 @@ Test(deferred, a_leader_that_has_left_still_commits_what_it_compacts) {
     EXPECT("");
 }
 
-/* An only voter can append, commit and compact that entry in one event. */
-Test(deferred, such_a_snapshot_needs_no_deferral) {
+/* An only voter appends, commits and compacts entry 2 in one event. If entry 3 is a configuration,
+ * entry 2 may have begun a joint change. */
+Test(deferred, an_only_voter_can_hide_a_configuration_without_deferral) {
     for (int is_change = 0; is_change <= 1; is_change++) {
         struct host_impl *impl = declare(2);
         impl->capabilities |= HOST_MEMBERSHIP;
