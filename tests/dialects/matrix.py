@@ -5,7 +5,9 @@ rows     The correct core passes in each dialect, and in seeded combinations of 
 columns  Each mutant is still found in each dialect, unless there is a stated reason why it cannot be.
 """
 import argparse
+import contextlib
 import json
+import os
 import random
 import subprocess
 import sys
@@ -292,8 +294,17 @@ def parse_options() -> argparse.Namespace:
     return options
 
 
+def apply_nice_value_to_session() -> None:
+    """Meson starts each test in its own session. If Linux schedules sessions as groups ("autogroup" in sched(7)), `nice` has
+    no effect until the group has the value, too."""
+    if os.getsid(0) == os.getpid() and os.nice(0) > 0:
+        with contextlib.suppress(OSError):
+            Path("/proc/self/autogroup").write_text(str(os.nice(0)))
+
+
 def main() -> int:
     options = parse_options()
+    apply_nice_value_to_session()
     program = Program(options.raftsim)
     run = run_rows if options.mode == "rows" else run_columns
     return 0 if run(program, program.dialects(), options) else 1
