@@ -105,6 +105,10 @@ const struct host_flag host_flags[] = {
                    "The reply to a served read has its read index as its value, or 0 if that "
                    "is not known. An index that is too old is then found before it makes a "
                    "read stale."),
+    CAPABILITY(AT_MOST_ONCE, "at_most_once", OPTIONAL,
+               .meaning = "The node executes each command at most once, even without a session. "
+                          "This matters only with HOST_FORWARDS, where a duplicated packet may "
+                          "otherwise cause a second execution."),
 
     REQUIREMENT(ORDERED_LINKS, "ordered_links", .supports = NODE_NEEDS_TCP,
                 .meaning = "Packets are neither reordered nor duplicated, as with TCP."),

@@ -112,21 +112,22 @@ func (h *Host) CancelTimer(timer uint64) { h.c.cancelTimer(timer) }
 
 // ---- the state machine ----
 
-// Verdict is what the session table makes of a command (D 6.3).
+// Verdict is what becomes of a committed command. All nodes must execute the same entries.
 type Verdict int
 
 // The verdicts.
 const (
-	Executed Verdict = iota
-	Duplicate
-	Expired
+	Executed  Verdict = iota // The state machine executes it.
+	Duplicate                // An earlier entry has executed it (D 6.3).
+	Expired                  // The entry is void: its session has expired, or the node discards it for another reason.
 )
 
 // Apply gives a committed command to the state machine, which the host owns and which is empty after
 // a start. Apply commands in log order, and skip other entries.
 func (h *Host) Apply(index uint64, command Command) { h.c.apply(index, command, Executed) }
 
-// ApplyVerdict replaces [Host.Apply] in a node with [Sessions].
+// ApplyVerdict replaces [Host.Apply] in a node that does not execute every committed command. That
+// needs no [Sessions].
 func (h *Host) ApplyVerdict(index uint64, command Command, verdict Verdict) {
 	h.c.apply(index, command, verdict)
 }

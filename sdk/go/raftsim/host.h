@@ -53,7 +53,15 @@ struct host_config {
     uint64_t options[HOST_OPTIONS_MAX];
 };
 
-enum host_verdict { HOST_EXECUTED, HOST_DUPLICATE, HOST_EXPIRED }; /* With sessions (D 6.3). */
+/* What becomes of a committed command. Only an executed one changes the state machine. All nodes
+ * must execute the same entries. */
+enum host_verdict {
+    HOST_EXECUTED,
+    HOST_DUPLICATE, /* An earlier entry has executed this command (D 6.3). */
+    /* The entry is void: its session has expired, or the node discards it for another reason, such
+     * as an outdated lease. This needs no sessions, and another entry may execute the command. */
+    HOST_EXPIRED
+};
 
 enum host_outcome {
     HOST_OK,       /* A command was applied; a read sees all that this node has applied now. */
@@ -102,7 +110,7 @@ struct host {
     void (*cancel_timer)(struct host *, uint64_t timer);
 
     /* The host owns the state machine, which is empty after a start. Apply commands in log order,
-     * one for each index, and skip other entries. */
+     * one for each index and also the void ones, and skip other entries. */
     void (*apply)(struct host *, uint64_t index, const void *command, size_t size,
                   enum host_verdict);
     /* Returns the present state of the state machine, borrowed until the next snapshot(). */
@@ -240,7 +248,10 @@ enum host_capability {
      * live if an event reads at most a chunk and a window of entries for each node. */
     HOST_SLOW_READS = 1 << 27,
     /* The reply to a served read has its read index (D 6.4) as `value`, or 0 if that is not known. */
-    HOST_READ_INDEXES = 1 << 28
+    HOST_READ_INDEXES = 1 << 28,
+    /* The node executes each command at most once, even without a session. This matters only with
+     * HOST_FORWARDS, where a duplicated packet may otherwise cause a second execution. */
+    HOST_AT_MOST_ONCE = 1 << 29
 };
 enum host_requirement {
     HOST_ORDERED_LINKS = 1,  /* Packets are neither reordered nor duplicated, as with TCP. */

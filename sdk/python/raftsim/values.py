@@ -7,7 +7,7 @@ Outcome = Literal["ok", "refused", "unknown", "by_lease", "no_session"]
 Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions", "pre_vote", "check_quorum", "repeated_reads",
                      "prompt_replication", "strict_names", "garbage", "file_errors", "file_corruption", "next_indexes", "timer_resets",
                      "recovery", "hung_disks", "ends_commands", "ends_reads", "ends_transfers", "ends_changes", "wipes", "disconnects",
-                     "shutdowns", "lasting_errors", "slow_reads", "read_indexes"]
+                     "shutdowns", "lasting_errors", "slow_reads", "read_indexes", "at_most_once"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
                       "equal_pre_vote", "always_pre_vote"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks", "unknown_commit"]

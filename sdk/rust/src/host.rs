@@ -57,14 +57,14 @@ pub enum Outcome {
     NoSession,
 }
 
-/// What a node with sessions does with a committed command (D 6.3).
+/// What becomes of a committed command. All nodes must execute the same entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Verdict {
     /// The state machine executes it.
     Executed,
-    /// It has been executed before.
+    /// An earlier entry has executed it (D 6.3).
     Duplicate,
-    /// Its session has expired.
+    /// The entry is void: its session has expired, or the node discards it for another reason.
     Expired,
 }
 
@@ -222,7 +222,8 @@ impl Host {
         self.apply_with_verdict(index, command, Verdict::Executed);
     }
 
-    /// [`apply`](Self::apply) for a node with sessions.
+    /// [`apply`](Self::apply) for a node that does not execute every committed command. That needs
+    /// no sessions.
     pub fn apply_with_verdict(&self, index: u64, command: &[u8], verdict: Verdict) {
         call!(self, apply, index, command.as_ptr(), command.len(), verdict as c_int);
     }

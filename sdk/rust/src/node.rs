@@ -219,6 +219,9 @@ pub enum Extension {
     SlowReads = 1 << 27,
     /// The node serves reads with [`Host::reply_read`].
     ReadIndexes = 1 << 28,
+    /// A node with [`Variation::Forwards`] executes each command at most once, even without a
+    /// session.
+    AtMostOnce = 1 << 29,
     /// [`Config::pre_vote`] is the same at all nodes. It implies that the node has pre-vote.
     EqualPreVote = 64 << REQUIREMENT_SHIFT,
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.

@@ -186,6 +186,7 @@ class Host {
     }
     void cancel_timer(uint64_t timer) { raw()->cancel_timer(raw(), timer); }
 
+    // Apply an entry that the node discards as void with HOST_EXPIRED. That needs no sessions.
     void apply(uint64_t index, Bytes command, host_verdict verdict = HOST_EXECUTED) {
         raw()->apply(raw(), index, command.data(), command.size(), verdict);
     }

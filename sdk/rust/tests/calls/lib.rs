@@ -38,7 +38,7 @@ impl Node for Calls {
                 RepeatedReads, PromptReplication, StrictNames, Garbage, FileErrors, FileCorruption,
                 NextIndexes, TimerResets, Recovery, HungDisks, ExtendedFiles, EndsCommands,
                 EndsReads, EndsTransfers, EndsChanges, Wipes, Disconnects, Shutdowns, LastingErrors,
-                SlowReads, ReadIndexes;
+                SlowReads, ReadIndexes, AtMostOnce;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24;
             "variations": MembersOnApply, Forwards, Relays, Tasks;

@@ -76,7 +76,9 @@ public final class Declaration {
         /** Reads of files and {@link Host#snapshot} may take a time that grows with their size. */
         SLOW_READS,
         /** The reply to a served read has its read index as its value. */
-        READ_INDEXES
+        READ_INDEXES,
+        /** With {@link Variation#FORWARDS}, no command is executed twice, even without a session. */
+        AT_MOST_ONCE
     }
 
     /** A limit on the faults and requests that a node gets. */

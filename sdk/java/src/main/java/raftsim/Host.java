@@ -133,7 +133,7 @@ public final class Host {
         apply(index, command, Verdict.EXECUTED);
     }
 
-    /** Applies a command in a node with sessions. */
+    /** Applies a command that the node may discard instead of executing. That needs no sessions. */
     public void apply(long index, byte[] command, Verdict verdict) {
         call(JsonWriter.call("apply").put("index", index).put("command", command)
                 .put("verdict", verdict));
