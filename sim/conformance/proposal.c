@@ -19,7 +19,6 @@ struct candidate {
     enum coverage_point evidence; /* A capability is untested unless some run reaches this point. */
     enum level level;
     uint32_t needs;       /* A capability. */
-    uint32_t variation;   /* It has a meaning only with this one. */
     uint32_t excluded_by; /* Any of these requirements. */
 };
 
@@ -29,7 +28,7 @@ static const struct candidate capabilities[] = {
     ROW(TIMER_RESETS, ELECTION, .level = LEVEL_LOG),
     ROW(PROMPT_REPLICATION, COMMIT, .level = LEVEL_LOG),
     ROW(REPEATED_READS, READ_REPEATED, .needs = HOST_READS),
-    ROW(AT_MOST_ONCE, DUPLICATE, .variation = HOST_FORWARDS, .excluded_by = HOST_ORDERED_LINKS),
+    ROW(AT_MOST_ONCE, DUPLICATE, .excluded_by = HOST_ORDERED_LINKS),
     ROW(STRICT_NAMES, CRASH, .excluded_by = DURABLE),
     ROW(GARBAGE, WRITE_LOST, .excluded_by = DURABLE),
     ROW(FILE_ERRORS, WRITE_FAILED, .excluded_by = HOST_NO_CRASHES),
@@ -76,7 +75,7 @@ static bool applies(const struct trial_setup *setup, const struct candidate *c,
     const struct cluster_config config = {.observe = setup->observe};
     return needs_level(setup->campaign->impl, &config) >= c->level &&
            (flags.bits[FLAG_CAPABILITY] & c->needs) == c->needs &&
-           (flags.bits[FLAG_VARIATION] & c->variation) == c->variation &&
+           host_flag_fits(host_flag_find(c->kind, c->bit), flags.bits[FLAG_VARIATION]) &&
            (flags.bits[FLAG_REQUIREMENT] & c->excluded_by) == 0;
 }
 

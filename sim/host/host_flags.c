@@ -105,7 +105,7 @@ const struct host_flag host_flags[] = {
                    "The reply to a served read has its read index as its value, or 0 if that "
                    "is not known. An index that is too old is then found before it makes a "
                    "read stale."),
-    CAPABILITY(AT_MOST_ONCE, "at_most_once", OPTIONAL,
+    CAPABILITY(AT_MOST_ONCE, "at_most_once", OPTIONAL, .variation = HOST_FORWARDS,
                .meaning = "The node executes each command at most once, even without a session. "
                           "This matters only with HOST_FORWARDS, where a duplicated packet may "
                           "otherwise cause a second execution."),
@@ -175,6 +175,10 @@ struct host_flag_set host_flags_of(const struct host_impl *impl) {
 
 bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set) {
     return (set.bits[flag->kind] & flag->bit) != 0;
+}
+
+bool host_flag_fits(const struct host_flag *flag, uint32_t variations) {
+    return (variations & flag->variation) == flag->variation;
 }
 
 bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl) {

@@ -1,0 +1,27 @@
+#!/bin/sh
+# void_entries.sh RAFTSIM - a node without sessions may discard committed commands with HOST_EXPIRED, at every level. Only a node that
+# forwards is offered HOST_AT_MOST_ONCE.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require jq
+
+# discarding NAME SCRIPT - builds NAME.so, in which every seventh entry is void and its command is refused.
+discarding() {
+    edit "$root/sdk/c/template/node.c" "$1.c" 's/HOST_EXECUTED/n->commit % 7 == 0 ? HOST_EXPIRED : &/' \
+        's/\(command).id, \)HOST_OK/\1n->commit % 7 == 0 ? HOST_REFUSED : HOST_OK/' "$2"
+    library "$1.c" "$1.so" -I"$root/sdk/c/include"
+}
+
+for level in 0 1; do
+    discarding "level$level" "s/\.level = 2/.level = $level/"
+    exits 0 run --node "./level$level.so" --seeds 1..50
+    exits 0 check-node "./level$level.so"
+    lacks out HOST_AT_MOST_ONCE
+done
+
+discarding forwarding 's/^    \.start = start,/& .variations = HOST_FORWARDS,/'
+exits 0 run --node ./forwarding.so --seeds 1..50
+expect 0 HOST_AT_MOST_ONCE check-node ./forwarding.so
+expect 0 "ok    HOST_AT_MOST_ONCE" check-node ./forwarding.so --propose --seeds 1..20
+finish
