@@ -257,9 +257,11 @@ static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal
     struct text t = text_begin(words, sizeof words);
     fault_summary_describe(seen, k->original_faults, is_minimal, &t);
     if (k->broken != 0)
-        text_add(&t,
-                 " Like its input, this scenario needs %s, which the node or a setting rules out.",
-                 guarantees_rule_out(k->broken));
+        text_add(&t, " Like its input, this scenario needs %s, which %s.",
+                 guarantees_rule_out(k->broken),
+                 k->broken & ~(guarantee_set)GUARANTEES_OF_REQUESTS
+                     ? "the node or a setting rules out"
+                     : "no campaign requests");
     add_comment(&k->scenario, position, words);
 }
 

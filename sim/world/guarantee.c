@@ -114,6 +114,16 @@ guarantee_set guarantees_broken_by(const struct cluster *c, const struct action 
     }
 }
 
+/* Any other change is legal, whether joint or not: the operator may ask for any set of voters, and
+ * repeats a request at later leaders. It also transfers leadership to any node. */
+guarantee_set guarantees_broken_by_request(const struct cluster *c, const struct action *a) {
+    if (a->type != ACTION_RECONFIGURE) return 0;
+    const struct node_members wanted = {.voters = a->u.wanted.voters};
+    if (wanted.voters == 0) return guarantee_bit(GUARANTEE_SOME_VOTER);
+    return bit_if(!cluster_is_working_quorum(c, &wanted, cluster_electors(c)),
+                  GUARANTEE_WORKING_VOTERS);
+}
+
 const char *guarantees_rule_out(guarantee_set set) {
     static const char *const texts[GUARANTEE_COUNT] = {
         [GUARANTEE_ORDERED_LINKS] = "reordered or duplicated packets",
@@ -124,7 +134,10 @@ const char *guarantees_rule_out(guarantee_set set) {
         [GUARANTEE_NO_CRASHES] = "crashes",
         [GUARANTEE_EQUAL_PRE_VOTE] = "pre-vote on some nodes only",
         [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote",
-        [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe"};
+        [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe",
+        [GUARANTEE_SOME_VOTER] = "a configuration without voters",
+        [GUARANTEE_WORKING_VOTERS] = "a configuration that can elect no leader",
+        [GUARANTEE_PENDING_READS] = "a repetition of a read that has ended"};
     assert(set != 0);
     return texts[__builtin_ctz(set)];
 }

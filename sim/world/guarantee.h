@@ -18,17 +18,27 @@ enum guarantee {
     GUARANTEE_EQUAL_PRE_VOTE,
     GUARANTEE_ALWAYS_PRE_VOTE,
     GUARANTEE_SAFE_WIPES,
+    /* Campaigns give the following ones to every node. A written scenario may test how a node refuses
+     * such a request, so they bind the shrinker, but excuse no failure. */
+    GUARANTEE_SOME_VOTER,
+    GUARANTEE_WORKING_VOTERS,
+    GUARANTEE_PENDING_READS, /* A read is repeated only while it is pending. */
     GUARANTEE_COUNT
 };
 typedef uint32_t guarantee_set; /* Bit i is guarantee i. */
 
 static inline guarantee_set guarantee_bit(enum guarantee g) { return (guarantee_set)1 << g; }
+enum { GUARANTEES_OF_REQUESTS = (1 << GUARANTEE_COUNT) - (1 << GUARANTEE_SOME_VOTER) };
 
+/* The next three functions leave out GUARANTEES_OF_REQUESTS. */
 guarantee_set guarantees_in_force(const struct cluster *c);
 /* The guarantees that the size or the options of the cluster break. */
 guarantee_set guarantees_broken_by_config(const struct cluster *c);
 /* The guarantees that the action would break if it were performed now. */
 guarantee_set guarantees_broken_by(const struct cluster *c, const struct action *a);
+/* The GUARANTEES_OF_REQUESTS that the action would break, as far as the cluster shows that. It does not
+ * know the reads of a scenario. */
+guarantee_set guarantees_broken_by_request(const struct cluster *c, const struct action *a);
 /* Names what the first guarantee of the set rules out, as a literal that completes "needs ...".
  * REQUIRES: the set is not empty. */
 const char *guarantees_rule_out(guarantee_set set);
