@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "hash.h"
+#include "panic_limit.h"
 
 enum {
     CALLS_MAX = 1 << 20, /* In one event. A node that makes more is in an endless loop. */
@@ -282,7 +283,7 @@ static void panic(struct host *host, const char *kind, const char *text) {
         return;
     }
     if (c->limit != NULL && text != NULL) {
-        snprintf(explained, sizeof explained, "at raftsim's limit of %s: %s", c->limit, text);
+        snprintf(explained, sizeof explained, PANIC_AT_FILE_LIMIT "%s: %s", c->limit, text);
         text = explained;
     }
     if (!add_text(c, kind, &call.u.text.kind_at) || !add_text(c, text, &call.u.text.at)) return;

@@ -6,6 +6,7 @@
 
 #include "clock.h"
 #include "node_cost.h"
+#include "panic_limit.h"
 
 /* ---- work ---- */
 
@@ -84,9 +85,16 @@ static void start(struct trials *t, const struct trial_series *s, size_t index, 
     trial_workers_start(t->workers, trial, s->wanted);
 }
 
+/* A node panics over a limit of its files as over any other error. All other limits of raftsim leave
+ * a run undecided, or have a signature of their own. */
+static bool is_at_file_limit(const struct signature *f) {
+    return strstr(f->sentence, PANIC_AT_FILE_LIMIT) != NULL;
+}
+
 static bool is_accepted(struct trials *t, const struct trial_series *s, const struct started *c) {
     if (*place_of(t, c->hash) != 0) return false; /* An equal candidate was in the window. */
-    bool is_wanted = signature_matches(&c->trial->failure, s->wanted);
+    bool is_wanted = signature_matches(&c->trial->failure, s->wanted) &&
+                     (!is_at_file_limit(&c->trial->failure) || is_at_file_limit(s->wanted));
     bool is_best = is_wanted && s->accept(s->context, c->trial);
     if (!is_best) reject(t, c->hash);
     count_trial(t, c->trial);

@@ -10,12 +10,16 @@
 #include <unistd.h>
 
 #include "nodes.h"
+#include "panic_limit.h"
 #include "profile.h"
 #include "shared_memory.h"
 
 static struct simulator simulator;
 static struct trials trials;
 static struct violation passed, failed = {.is_found = true, .check = CHECK_ELECTION_SAFETY};
+static struct violation at_limit = {.is_found = true,
+                                    .check = CHECK_ELECTION_SAFETY,
+                                    .text = "n1 panicked: " PANIC_AT_FILE_LIMIT "256 open files"};
 static struct signature wanted;
 static struct {
     _Atomic uint32_t runs, kills;
@@ -36,6 +40,7 @@ static const struct violation *run(struct simulator *s, void *data) {
     if (letter == 'K' && shared->kills++ == 0) raise(SIGKILL);
     if (letter == 'p') is_poisoned = true;
     if (letter == 'V' && is_poisoned) abort();
+    if (letter == 'L') return &at_limit;
     return letter < 'a' ? &failed : &passed;
 }
 
@@ -104,6 +109,14 @@ Test(trial, the_death_of_a_worker_loses_nothing) {
         begin(workers);
         cr_expect_eq(search("pV"), 1, "%u workers", workers);
     }
+}
+
+Test(trial, a_limit_of_the_files_replaces_no_other_failure) {
+    begin(0);
+    cr_expect_eq(search("LT"), 1);
+    begin(0);
+    wanted = signature_of(&simulator, &at_limit, 0, NULL);
+    cr_expect_eq(search("LT"), 0);
 }
 
 Test(trial, a_worker_that_hangs_is_replaced) {
