@@ -107,7 +107,12 @@ static struct pending_sync {
     bool is_awaited; /* It lives on the stack of the thread that waits, and has no node_token. */
 } *pending, **pending_end = &pending;
 
-bool proxy_has_pending_sync(void) { return pending != NULL; }
+bool proxy_has_delay(void) {
+    if (pending != NULL) return true;
+    for (const struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+        if (t->state == THREAD_WAITING && t->wait.reason == WAIT_STALL) return true;
+    return false;
+}
 
 static void add_pending(struct pending_sync *sync) {
     *pending_end = sync;

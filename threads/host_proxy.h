@@ -23,7 +23,8 @@ void proxy_end_event(void);
 void proxy_report_failure(void);
 void proxy_wake_timer_has_fired(void);
 
-bool proxy_has_pending_sync(void);
+/* True while a sync is pending, or raftsim stalls a thread. */
+bool proxy_has_delay(void);
 /* Wakes the threads whose syncs are complete. Returns true, and the last token of the node, if the
  * node has started any of those syncs with sync_async(). */
 bool proxy_complete_syncs(uint64_t token, uint64_t *node_token);

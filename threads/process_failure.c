@@ -69,8 +69,8 @@ void failure_raise(enum failure_site site, const char *kind, const char *message
     scheduler_halt();
 }
 
-void failure_report(const char *kind, const char *message) {
-    record(SITE_NONE, kind, message);
+void failure_report(enum failure_site site, const char *kind, const char *message) {
+    record(site, kind, message);
     if (scheduler_is_in_thread()) scheduler_halt();
 }
 

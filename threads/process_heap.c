@@ -165,8 +165,9 @@ REPLACES void *calloc(size_t count, size_t size) {
 /* The scheduler frees the record of an ended thread outside any thread, where it cannot be halted. */
 static void refuse_free(const struct block_header *header) {
     if (!scheduler_is_in_thread() && memory_current != NULL)
-        failure_report("corrupt heap", "a buffer overflow or a use after free has overwritten the "
-                                       "record of a thread");
+        failure_report(SITE_NONE, "corrupt heap",
+                       "a buffer overflow or a use after free has overwritten the "
+                       "record of a thread");
     else if (header->state == BLOCK_FREE) threaded_panic("double free", "a block is freed twice");
     else threaded_panic("invalid free", "free() gets no block, or one after a buffer overflow");
 }

@@ -121,8 +121,9 @@ bool simulated_process_call(void (*function)(void *), void *argument) {
     for (uint32_t skips = 0; thread->state != THREAD_DONE && !failure_has_occurred(); skips++) {
         if (skips < SKIPS_MAX && skip_to_next_deadline(limit_us)) scheduler_run();
         else
-            failure_report("call blocks", "start(), or a call of a state machine, does not return "
-                                          "within a minute of simulated time");
+            failure_report(SITE_NONE, "call blocks",
+                           "start(), or a call of a state machine, does not return "
+                           "within a minute of simulated time");
     }
     if (failure_has_occurred()) return false;
     free(thread);

@@ -98,7 +98,7 @@ uintptr_t pointer_create(uint32_t stack_index) {
     for (; copy_count <= stack_index; copy_count++) {
         copies[copy_count] = runtime_pages_take(below + whole.end - real);
         if (copies[copy_count] == NULL)
-            threaded_panic("out of memory", "the mappings leave no room for another thread");
+            threaded_panic("too many threads", "the mappings leave no room for another thread");
     }
     const uintptr_t pointer = (uintptr_t)copies[stack_index] + below;
     copy(pointer, record);

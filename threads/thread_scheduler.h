@@ -45,6 +45,7 @@ struct thread {
     struct thread *next_in_queue; /* Of the ready threads, or of the waiting ones. */
     enum thread_state state;
     struct wait wait;
+    uint64_t waiting_since_us;
     bool has_timed_out, is_detached, is_in_deadlock;
     int id;
     uint32_t quiet_depth;
@@ -79,6 +80,13 @@ struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t
 void scheduler_run(void);
 uint64_t scheduler_next_deadline(void); /* On the monotonic clock. */
 void scheduler_wake_expired(void);
+
+/* True if the threads are about to reach their limit. */
+bool scheduler_is_nearly_full(void);
+/* Fails the process with a deadlock if most of its threads wait for a lock whose holder has ended, or
+ * has waited for `patience_us` without a timeout.
+ * REQUIRES: all threads wait, and raftsim delays none. */
+void scheduler_check_pile_up(uint64_t patience_us);
 
 /* Makes a traced run log spurious wake-ups. The log of a state machine is no trace. */
 void scheduler_log_wake_ups(void);

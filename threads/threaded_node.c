@@ -119,6 +119,8 @@ static void spawn_event(struct event event, const void *bytes) {
 static void run(void) {
     scheduler_run();
     threaded_status_end_event();
+    if (scheduler_is_nearly_full() && !proxy_has_delay())
+        scheduler_check_pile_up(config.election_max_us);
     proxy_end_event();
 }
 

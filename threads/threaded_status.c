@@ -46,15 +46,8 @@ void threaded_status_start(const struct host_config *config, void *started) {
 
 /* ---- time ---- */
 
-static bool has_delay(void) {
-    if (proxy_has_pending_sync()) return true;
-    for (const struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
-        if (t->state == THREAD_WAITING && t->wait.reason == WAIT_STALL) return true;
-    return false;
-}
-
 static bool may_defer(uint64_t limit_us) {
-    return has_had_event && (locked_us < limit_us || has_delay());
+    return has_had_event && (locked_us < limit_us || proxy_has_delay());
 }
 
 /* A longer gap between two events means that the whole node was paused. */
@@ -120,7 +113,7 @@ void threaded_status_read(struct host_status *out) {
         locked_us = 0;
         return;
     }
-    is_delayed = has_delay();
+    is_delayed = proxy_has_delay();
     if (scheduler_observer_waits() || may_defer(patience_us)) out->is_deferred = true;
 }
 

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "outline.h"
+#include "raftsim/threaded.h"
 #include "simplify.h"
 
 /* ---- kinds ---- */
@@ -151,6 +152,30 @@ static size_t with_beginning(struct shrinker *k, const void *context, size_t dou
 void drop_end(struct shrinker *k) {
     enum { DOUBLINGS_MAX = 16 };
     shrink_search(k, with_beginning, NULL, 0, DOUBLINGS_MAX);
+}
+
+/* Keeps the first `kept` statements, and then floods the node of the last one, at its time. */
+static bool try_flood(struct shrinker *k, size_t kept) {
+    const struct statement last = k->scenario.statements[k->scenario.statement_count - 1];
+    shrink_copy(k);
+    k->candidate[kept] = (struct statement){.form = FORM_LOAD,
+                                            .clause = last.clause,
+                                            .clause_us = last.clause_us,
+                                            .node = last.node,
+                                            .count = THREADED_THREADS_MAX};
+    return shrink_try(k, kept + 1);
+}
+
+/* Such a deadlock shows only after a thousand events, each of which the failure needs unless one load
+ * or the liveness phase provides them all. It lasts once it has formed, so bisection finds the statement
+ * that completes it. */
+void drop_pile_up(struct shrinker *k) {
+    if (strstr(k->failure.name, "/deadlock-behind-a-lock") == NULL) return;
+    if (scenario_find(&k->scenario, FORM_LIVENESS) != NULL) return;
+    for (size_t too_few = 0; too_few + 2 < k->scenario.statement_count && !shrink_is_over(k);) {
+        const size_t middle = too_few + (k->scenario.statement_count - 1 - too_few) / 2;
+        if (!try_flood(k, middle)) too_few = middle;
+    }
 }
 
 /* ---- spans ---- */

@@ -21,6 +21,8 @@ void drop_refused(struct shrinker *k);
 void drop_beginning(struct shrinker *k);
 /* Keeps only the first few actions before the liveness phase. */
 void drop_end(struct shrinker *k);
+/* If threads pile up behind a lock, replaces all that follows the deadlock by one `load`. */
+void drop_pile_up(struct shrinker *k);
 /* Removes or replaces each span of that size. Each direction removes some that the other cannot. */
 void drop_spans_backward(struct shrinker *k, size_t size);
 void drop_spans_forward(struct shrinker *k, size_t size);

@@ -99,6 +99,7 @@ void shrink_run(struct shrinker *k) {
     enum { COARSE_PARTS_MAX = 12 };
     size_t before;
     simplify_machine(k);
+    drop_pile_up(k);
     take_shortcuts(k);
     if (shrink_has_own_timers(k) && shrink_is_long(k))
         drop_all(k, 1, COARSE_PARTS_MAX, k->starts_forward);

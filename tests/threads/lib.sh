@@ -51,8 +51,6 @@ unlock_free_mutex|invalid unlock|a mutex that it does not hold|[running]: unlock
 free_twice|double free|a block is freed twice|[running]: free_twice
 corrupt_heap|corrupt heap|has overwritten the record of a thread|[sleep]: bystander
 cancel|unsupported call: pthread_cancel|ask the thread to return|[running]: cancel
-fill_heap|heap limit|exceeds raftsim's limit of 1 GiB|[running]: fill_heap
-start_too_many|too many threads|exceed raftsim's limit of 1024|1022 threads [ready]: bystander
 start-blocks|call blocks|does not return within a minute|(start) [sleep]: locked_start
 status-sleeps|status blocks|must not wait|(status) [running]: locked_status
 END

@@ -120,6 +120,53 @@ static void start_too_many(void) {
     for (int i = 0; i < THREADED_THREADS_MAX; i++) start_thread(bystander);
 }
 
+static void *pass_lock(void *unused) {
+    for (int i = 0; i < 30; i++) {
+        pthread_mutex_lock(&first);
+        pthread_mutex_lock(&second);
+        pthread_mutex_unlock(&second);
+        pthread_mutex_unlock(&first);
+    }
+    return unused;
+}
+
+/* Threads queue up for the lock over two seconds, which is longer than an election timeout. */
+static void pile_up_behind(void *(*holder)(void *)) {
+    if (is_inside++ > 0) return;
+    start_thread(holder);
+    for (int i = 0; i < THREADED_THREADS_MAX; i++) {
+        usleep(2000);
+        start_thread(pass_lock);
+    }
+}
+
+static void *keep_lock(void *unused) {
+    pthread_mutex_lock(&first);
+    return unused;
+}
+
+static void *await_nobody(void *unused) {
+    static pthread_cond_t never = PTHREAD_COND_INITIALIZER;
+    keep_lock(unused);
+    pthread_mutex_lock(&second);
+    for (;;) pthread_cond_wait(&never, &second);
+}
+
+static void *sleep_with_lock(void *unused) { return bystander(keep_lock(unused)); }
+
+static void holder_ends(void) { pile_up_behind(keep_lock); }
+static void holder_waits(void) { pile_up_behind(await_nobody); }
+static void holder_sleeps(void) { pile_up_behind(sleep_with_lock); }
+
+/* The threads that have piled up all want the lock at once. */
+static void release_herd(void) {
+    if (is_inside++ > 0) return;
+    pthread_mutex_lock(&first);
+    for (int i = 0; i < THREADED_THREADS_MAX - 50; i++) start_thread(pass_lock);
+    usleep(1000);
+    pthread_mutex_unlock(&first);
+}
+
 /* Each of these is just within its limit. */
 static void approach_limits(void) {
     volatile char frame[THREADED_STACK_SIZE - (16 << 10)];
@@ -156,6 +203,10 @@ void exercise(const char *name) {
                  CASE(free_twice),
                  CASE(fill_heap),
                  CASE(start_too_many),
+                 CASE(holder_ends),
+                 CASE(holder_waits),
+                 CASE(holder_sleeps),
+                 CASE(release_herd),
                  CASE(approach_limits),
                  CASE(smash_stack),
                  CASE(corrupt_heap),
