@@ -44,7 +44,7 @@
 extern "C" {
 #endif
 
-/* A node that exceeds a limit gets a finding that names it. */
+/* A stack overflow is a finding. A node that exceeds another limit leaves the run undecided. */
 enum {
     THREADED_VERSION = 1,
     THREADED_THREADS_MAX = 1024,   /* Including those of events that have not returned. */

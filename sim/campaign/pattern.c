@@ -106,9 +106,13 @@ bool pattern_is_ignorable(const char *pattern) {
     return has_match;
 }
 
-/* Stalls that wait for replies were split from these kinds, whose patterns still match them. */
+/* Stalls that wait for replies were split from these kinds, and a deadlock behind a lock from the limit
+ * of threads. The patterns of those still match them. */
 static bool matches_former(const char *pattern, const char *signature) {
     static const char *const kinds[] = {"replication", "clients"};
+    static const char pile_up[] = "panic/panicked/deadlock-behind-a-lock";
+    if (strncmp(signature, pile_up, strlen(pile_up)) == 0)
+        return glob(pattern, strlen(pattern), "panic/panicked/too-many-threads");
     const char *kind = strrchr(signature, '/');
     if (strncmp(signature, "progress/", strlen("progress/")) != 0 || strcmp(kind, "/replies") != 0)
         return false;

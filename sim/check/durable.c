@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "failure_report.h"
+#include "panic_limit.h"
 #include "probe.h"
 
 /* The shadow of a disk follows a recovery exactly. Otherwise only the world knows when its end is
@@ -38,8 +39,10 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
         return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, NULL};
     const struct probe *p = probe_durable(c, id);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
-    if (p->is_too_long) {
-        findings_reach_limit(&k->found, "a durable log that is longer than the simulator can hold");
+    const char *limit = p->is_too_long ? "a durable log that is longer than the simulator can hold"
+                                       : panic_limit_reason(p->kind);
+    if (limit != NULL) {
+        findings_reach_limit(&k->found, limit);
         return (struct answer){&everything, NULL};
     }
     failure_report_probe(k, id, p);

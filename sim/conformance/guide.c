@@ -39,8 +39,9 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
     enum wording wording = wording_of(impl->name);
     uint32_t count = 0;
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
-        bool is_feature =
-            flag->kind == FLAG_CAPABILITY && !flag->is_fault && flag->mixing != MIXING_OWN;
+        bool is_feature = flag->kind == FLAG_CAPABILITY && !flag->is_fault &&
+                          flag->mixing != MIXING_OWN &&
+                          host_flag_fits(flag, node_declarations(impl)->variations);
         /* A requirement on pre-vote implies the capability. */
         bool is_implied = flag->supports & impl->supports;
         if (!is_feature || is_implied || host_flag_is_declared(flag, node_declarations(impl)))

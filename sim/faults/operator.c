@@ -89,9 +89,7 @@ static node_id choose_leader(struct cluster *c) {
 /* An operator never asks for a configuration that could elect nobody now, nor for one that breaks a
  * guarantee. */
 static bool is_allowed(const struct cluster *c, const struct action *request) {
-    struct node_members wanted = {.voters = request->u.wanted.voters};
-    return cluster_is_working_quorum(c, &wanted, cluster_electors(c)) &&
-           guarantees_broken_by(c, request) == 0;
+    return (guarantees_broken_by_request(c, request) | guarantees_broken_by(c, request)) == 0;
 }
 
 static void choose_change(struct cluster *c, node_id leader) {

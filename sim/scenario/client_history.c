@@ -14,6 +14,7 @@ void client_history_begin(struct client_history *l) {
     l->is_change_refused = l->is_transfer_refused = false;
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
+    memset(l->ended_reads, 0, sizeof l->ended_reads);
     l->opened_count = 0;
 }
 
@@ -341,6 +342,10 @@ static struct client_history_read *read_of_handle(struct client_history *l, uint
     return NULL;
 }
 
+bool client_history_has_ended(const struct client_history *l, uint64_t read) {
+    return client_of(read) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(read)] == read;
+}
+
 static void note_served(struct client_history *l, const struct fact *fact) {
     struct client_history_read *read = read_of_handle(l, fact->u.read.handle);
     if (read == NULL) return;
@@ -348,9 +353,12 @@ static void note_served(struct client_history *l, const struct fact *fact) {
     read->index = fact->u.read.index;
 }
 
-static void note_refused_reads(struct client_history *l, const struct node_effects *effects) {
+static void note_ended_reads(struct client_history *l, const struct node_effects *effects) {
     for (uint32_t i = 0; i < effects->read_count; i++) {
-        struct client_history_read *read = read_of_handle(l, effects->reads[i].handle);
+        const uint64_t handle = effects->reads[i].handle;
+        if (client_of(handle) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(handle)] < handle)
+            l->ended_reads[client_of(handle)] = handle;
+        struct client_history_read *read = read_of_handle(l, handle);
         if (read != NULL && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
     }
 }
@@ -365,7 +373,7 @@ void client_history_observe(struct client_history *l, const struct cluster *c) {
         if (fact->type == FACT_ANSWER) note_answer(l, fact);
         if (fact->type == FACT_SERVE) note_served(l, fact);
     }
-    if (record->has_answers) note_refused_reads(l, record->effects);
+    if (record->has_answers) note_ended_reads(l, record->effects);
     node_id lost = record->effects != NULL ? record->effects->lost_peer : 0;
     if (lost != 0) l->lost_disks |= node_bit(lost);
 }

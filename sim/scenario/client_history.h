@@ -58,6 +58,7 @@ struct client_history {
     struct {
         uint64_t number, session, serial;
     } recorded[CONFIG_CLIENTS_MAX + 1];
+    uint64_t ended_reads[CONFIG_CLIENTS_MAX + 1]; /* The newest one of each client; 0: none. */
     /* The sessions that recorded operations have opened, which go by their names. */
     uint32_t opened_count;
     struct client_history_opened {
@@ -92,6 +93,9 @@ const struct client_history_command *client_history_command(const struct client_
                                                             const struct scenario *s, text_id name);
 const struct client_history_read *client_history_find_read(const struct client_history *l,
                                                            const struct scenario *s, text_id name);
+
+/* True if this is the newest read of its client that has been served or refused. */
+bool client_history_has_ended(const struct client_history *l, uint64_t read);
 
 /* The recorded operation that is written "c1.3"; 0: the text is a name. */
 uint64_t client_history_recorded(const char *text);

@@ -105,12 +105,21 @@ void player_observe(struct player *p) {
                    checks_undecided(p->simulator->checks) != NULL || c->events >= events_max;
 }
 
+guarantee_set player_broken_by(const struct player *p, const struct action *a) {
+    const struct cluster *c = p->simulator->cluster;
+    guarantee_set broken = guarantees_broken_by(c, a);
+    if (!p->options->checks_requests) return broken;
+    if (a->type == ACTION_READ && client_history_has_ended(&p->history, a->u.request.command))
+        broken |= guarantee_bit(GUARANTEE_PENDING_READS);
+    return broken | guarantees_broken_by_request(c, a);
+}
+
 /* A broken guarantee is noted first, because the node may end the process in this action. */
 static enum action_status perform(struct player *p, struct action *a) {
     struct cluster *c = p->simulator->cluster;
     guarantee_set broken_before = p->result->broken;
     if (broken_before == 0) p->result->broken_at = p->result->statement;
-    p->result->broken |= guarantees_broken_by(c, a);
+    p->result->broken |= player_broken_by(p, a);
     a->at_us = c->clock_us;
     enum action_status status = cluster_perform(c, a);
     if (status == ACTION_OK) client_history_note_request(&p->history, c, a);

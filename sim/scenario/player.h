@@ -39,6 +39,7 @@ struct play_options {
     uint64_t events_max;    /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
     uint32_t observe;       /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
+    bool checks_requests;   /* GUARANTEES_OF_REQUESTS can be broken, too. */
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 
@@ -86,6 +87,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
 /* Resolves a node that a statement names. Returns 0 for `leader` if no node leads. */
 node_id player_node(const struct player *p, node_id id);
 node_set player_set(const struct player *p, node_set set);
+/* The guarantees that the action would break if it were performed now. */
+guarantee_set player_broken_by(const struct player *p, const struct action *a);
 /* Converts a time of the scenario. All times stretch with the election timeout of a node that declares
  * its own. */
 uint64_t player_us(const struct player *p, uint64_t us);

@@ -149,7 +149,7 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (s->form == FORM_RECONFIGURE ? a.node == 0 : has_nobody) return no_leader;
     const char *problem = set_operand(p, s, &a);
     if (problem != NULL) return problem;
-    if (guarantees_broken_by(p->simulator->cluster, &a) & p->enforced)
+    if (player_broken_by(p, &a) & p->enforced)
         return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);

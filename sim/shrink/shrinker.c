@@ -27,6 +27,7 @@ static struct play_options options_of(const struct shrinker *k, const struct sce
                                       struct played *played) {
     return (struct play_options){.seed = setup_seed(s),
                                  .is_lenient = true,
+                                 .checks_requests = true,
                                  .played = played,
                                  .enforced = played != NULL ? ~k->broken : 0};
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "history_cite.h"
+#include "panic_limit.h"
 #include "text.h"
 
 void failure_report_breach(struct checks *k, const struct observation *o) {
@@ -17,7 +18,11 @@ void failure_report_breach(struct checks *k, const struct observation *o) {
 }
 
 void failure_report_panic(struct checks *k, const struct observation *o) {
-    const char *text = o->fact->u.panic.text;
+    const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
+    if (limit != NULL) {
+        findings_reach_limit(&k->found, limit);
+        return;
+    }
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
