@@ -3,36 +3,60 @@
 
 #include <string.h>
 
-#define MESSAGES(...) ((const enum message_id[]){__VA_ARGS__})
-#define X(id, name, node, argument, ...)                                                           \
-    {name, node, argument, MESSAGES(__VA_ARGS__),                                                  \
-     sizeof MESSAGES(__VA_ARGS__) / sizeof(enum message_id)},
+#define COUNT_OF(...) (sizeof((enum message_id[]){__VA_ARGS__}) / sizeof(enum message_id))
+#define X(id, name, effect, node, argument, ...)                                                   \
+    {name, node, argument, EFFECT_##effect, COUNT_OF(__VA_ARGS__), {__VA_ARGS__}},
 const struct exemption exemption_table[EXEMPTION_COUNT] = {EXEMPTION_TABLE(X)};
 #undef X
 
 enum exemption_id exemption_disabled = EXEMPTION_COUNT;
 
+/* Returns `message_count` if the row does not list the message. */
+static uint32_t find_message(const struct exemption *e, enum message_id message) {
+    uint32_t position = 0;
+    while (position < e->message_count && e->messages[position] != message) position++;
+    return position;
+}
+
+void exemption_count_use(struct exemption_counts *counts, enum exemption_id exemption,
+                         enum message_id message) {
+    uint32_t position = find_message(&exemption_table[exemption], message);
+    assert(position < exemption_table[exemption].message_count);
+    counts->uses[exemption][position]++;
+}
+
 void exemption_counts_add(struct exemption_counts *sum, const struct exemption_counts *counts) {
-    for (int i = 0; i < EXEMPTION_COUNT; i++) sum->uses[i] += counts->uses[i];
+    for (int i = 0; i < EXEMPTION_COUNT; i++)
+        for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) sum->uses[i][m] += counts->uses[i][m];
     for (int i = 0; i < MESSAGE_COUNT; i++) sum->cases[i] += counts->cases[i];
 }
 
-uint64_t exemption_uses_for(const struct exemption_counts *counts, enum message_id message) {
-    uint64_t uses = 0;
+void exemption_counts_remove(struct exemption_counts *sum, const struct exemption_counts *counts) {
     for (int i = 0; i < EXEMPTION_COUNT; i++)
-        if (exemption_table[i].messages[0] == message) uses += counts->uses[i];
+        for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) sum->uses[i][m] -= counts->uses[i][m];
+    for (int i = 0; i < MESSAGE_COUNT; i++) sum->cases[i] -= counts->cases[i];
+}
+
+uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption) {
+    uint64_t uses = 0;
+    for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) uses += counts->uses[exemption][m];
     return uses;
 }
 
-const struct exemption *exemption_most_used_for(const struct exemption_counts *counts,
-                                                enum message_id message) {
-    int most = -1;
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        if (exemption_table[i].messages[0] == message &&
-            (most < 0 || counts->uses[i] > counts->uses[most]))
-            most = i;
-    assert(most >= 0);
-    return &exemption_table[most];
+struct exempted_cases exemption_cases_of(const struct exemption_counts *counts,
+                                         enum message_id message, enum exemption_effect least) {
+    struct exempted_cases cases = {0};
+    uint64_t most = 0;
+    for (int i = 0; i < EXEMPTION_COUNT; i++) {
+        const struct exemption *e = &exemption_table[i];
+        uint32_t position = find_message(e, message);
+        if (position == e->message_count || e->effect < least) continue;
+        cases.count += counts->uses[i][position];
+        if (counts->uses[i][position] <= most) continue;
+        most = counts->uses[i][position];
+        cases.most_used = e;
+    }
+    return cases;
 }
 
 bool exemption_disable(const char *name) {

@@ -9,24 +9,45 @@
 enum exemption_id { EXEMPTION_TABLE(X) EXEMPTION_COUNT };
 #undef X
 
+/* What becomes of a case that is exempted. An exemption for something that raftsim has not seen is
+ * never of the first kind. */
+enum exemption_effect {
+    EFFECT_SAFE,      /* The facts show that the case is safe. */
+    EFFECT_POSTPONED, /* A probe or a later step settles it, as the argument says. */
+    EFFECT_OFF        /* Nothing settles it, so the summary of a campaign names the rule as off. */
+};
+
+enum { EXEMPTION_MESSAGES_MAX = 6 };
+
 struct exemption {
     const char *name, *node, *argument;
-    const enum message_id *messages;
+    enum exemption_effect effect;
     uint32_t message_count;
+    enum message_id messages[EXEMPTION_MESSAGES_MAX];
 };
 extern const struct exemption exemption_table[EXEMPTION_COUNT];
 
-/* Cases are counted only for the rules that some exemption names first. */
+/* Cases are counted only for the rules that have an exemption. */
 struct exemption_counts {
-    uint64_t uses[EXEMPTION_COUNT];
+    uint64_t uses[EXEMPTION_COUNT][EXEMPTION_MESSAGES_MAX]; /* In the order of `messages`. */
     uint64_t cases[MESSAGE_COUNT];
 };
+/* REQUIRES: the row of the exemption lists the message. */
+void exemption_count_use(struct exemption_counts *counts, enum exemption_id exemption,
+                         enum message_id message);
 void exemption_counts_add(struct exemption_counts *sum, const struct exemption_counts *counts);
-/* The uses of the exemptions that name this message first. */
-uint64_t exemption_uses_for(const struct exemption_counts *counts, enum message_id message);
-/* The most frequent of these. REQUIRES: one was used. */
-const struct exemption *exemption_most_used_for(const struct exemption_counts *counts,
-                                                enum message_id message);
+void exemption_counts_remove(struct exemption_counts *sum, const struct exemption_counts *counts);
+/* The uses of the exemption for all of its messages. */
+uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption);
+
+/* The cases of one rule that were exempted. */
+struct exempted_cases {
+    uint64_t count;
+    const struct exemption *most_used; /* NULL if the count is 0. */
+};
+/* Counts the uses of the exemptions whose effect is `least` or a later one. */
+struct exempted_cases exemption_cases_of(const struct exemption_counts *counts,
+                                         enum message_id message, enum exemption_effect least);
 
 /* The exemption that no run of this process gets, so that a test can show that a dialect needs it.
  * EXEMPTION_COUNT: there is none. */

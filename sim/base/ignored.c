@@ -15,7 +15,8 @@ bool ignored_allows(unsigned message) {
     return message_is_minor(message) || message == MESSAGE_TOO_FEW_VOTES ||
            message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
            message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||
-           message == MESSAGE_LEADER_NOT_VOTER;
+           message == MESSAGE_LEADER_NOT_VOTER || message == MESSAGE_EARLY_ELECTION ||
+           message == MESSAGE_COMMIT_DECREASED;
 }
 
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {

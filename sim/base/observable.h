@@ -51,7 +51,9 @@ enum observable {
     SEES_READS_END = 1 << 26,
     SEES_TRANSFERS_END = 1 << 27,
     SEES_CHANGES_END = 1 << 28,
-    SEES_RECONNECTS = 1 << 29 /* As leader, it never waits for a follower that has restarted. */
+    SEES_RECONNECTS = 1 << 29, /* As leader, it never waits for a follower that has restarted. */
+    /* It executes a command at most once even without a session, whether or not it forwards it. */
+    SEES_SINGLE_EXECUTION = 1 << 30
 };
 
 typedef uint32_t observable_set;

@@ -16,7 +16,8 @@
 const struct check check_table[CHECK_COUNT] = {VIOLATION_TABLE(X, VIOLATION_SKIP)};
 #undef X
 
-#define X(check, symbol, id, needs, template) {CHECK_##check, needs, id, template},
+#define X(check, symbol, id, class, needs, template)                                               \
+    {CHECK_##check, CLASS_##class, needs, id, template},
 const struct violation_message message_table[MESSAGE_COUNT] = {VIOLATION_TABLE(VIOLATION_SKIP, X)};
 #undef X
 
@@ -320,6 +321,17 @@ static void put_unless_zero(struct json_writer *w, const char *key, uint64_t val
     else json_put_string(w, key, NULL);
 }
 
+static void put_consequence(struct json_writer *w, const struct violation *v) {
+    char line[sizeof CONSEQUENCE_LABEL + sizeof v->consequence];
+    struct text t = text_begin(line, sizeof line);
+    text_add(&t, CONSEQUENCE_LABEL "%s", v->consequence);
+    json_begin_object(w, NULL);
+    json_put_string(w, "step", NULL);
+    json_put_string(w, "node", NULL);
+    json_put_string(w, "text", line);
+    json_close(w);
+}
+
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v) {
     json_begin_array(w, key);
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
@@ -330,5 +342,6 @@ void violation_put_evidence(struct json_writer *w, const char *key, const struct
         if (e->packet.source != 0) json_put_string(w, "packet", e->packet.label);
         json_close(w);
     }
+    if (v->witness != WITNESS_UNKNOWN) put_consequence(w, v);
     json_close(w);
 }

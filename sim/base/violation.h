@@ -83,8 +83,18 @@ check_set check_group_set(enum check_group group);
 enum message_id { VIOLATION_TABLE(VIOLATION_SKIP, X) MESSAGE_COUNT };
 #undef X
 
+/* What a violation with the message means for the users of a cluster. */
+enum message_class {
+    CLASS_OUTCOME,       /* The harm has happened: a wrong result, a second leader or an outage. */
+    CLASS_EARLY_WARNING, /* The step is unsafe, but may not have harmed any client yet. */
+    CLASS_AVAILABILITY,  /* Raft is safe without the rule, which protects availability or speed. */
+    CLASS_INTERFACE,     /* The node has broken a contract with raftsim. */
+    CLASS_RETIRED        /* No rule reports it any more, but stored files may name it. */
+};
+
 struct violation_message {
     enum check_id check;
+    enum message_class class;
     observable_set needs;
     const char *id, *template;
 };
@@ -135,6 +145,15 @@ struct evidence {
     struct evidence_packet packet;
 };
 
+/* A witness is a node that could be elected in the step of a violation, and would then do harm. A later
+ * value makes a more convincing report. */
+enum witness_kind {
+    WITNESS_UNKNOWN, /* The message has no witnesses, or the nodes reveal too little. */
+    WITNESS_NONE,
+    WITNESS_OF_ENTRY, /* It would erase a committed entry, but no command. */
+    WITNESS_OF_HARM   /* It would erase a command, make a read stale, or be a second leader. */
+};
+
 struct violation {
     bool is_found;
     enum check_id check;
@@ -152,6 +171,8 @@ struct violation {
     /* It rests on a status of that node and step, which was taken while a task waited; 0: on none. */
     uint64_t half_done_step;
     uint32_t half_done_node;
+    enum witness_kind witness;
+    char consequence[EVIDENCE_TEXT_SIZE]; /* The witness in words; empty for WITNESS_UNKNOWN. */
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };
@@ -169,6 +190,9 @@ violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const 
 void evidence_add_line(struct text *t, const struct evidence *e);
 /* Adds "packet from n2, sent in step N: LABEL", or nothing if the item has no packet. */
 void evidence_add_packet(struct text *t, const struct evidence *e);
+
+/* The words before the consequence, where it follows the evidence. */
+#define CONSEQUENCE_LABEL "consequence: "
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -191,7 +215,7 @@ void violation_put_fields(struct json_writer *w, const char *key, const struct v
 /* Writes the nodes among the fields as an array. */
 void violation_put_nodes(struct json_writer *w, const char *key, const struct violation *v);
 /* Writes the evidence as an array of objects. An unknown step or node is null. An item
- * with a packet has its label. */
+ * with a packet has its label. The last item is the consequence, if there is one. */
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
 
 #endif

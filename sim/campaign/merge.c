@@ -222,12 +222,19 @@ static void add_capabilities(struct merge *m, const char *line) {
     }
 }
 
-/* Released versions have neither object, and both omit what is 0. */
+/* The earliest versions have none of these objects, and all omit what is 0. Before "exempted_cases"
+ * existed, each use counted against the first message of its exemption. */
 static void add_exemptions(const char *line, struct exemption_counts *counts) {
     const char *uses = json_member(line, "exemptions"), *cases = json_member(line, "rule_cases");
+    const char *exempted = json_member(line, "exempted_cases");
     if (uses == NULL || cases == NULL) return;
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        counts->uses[i] += number_member(uses, exemption_table[i].name);
+    for (int i = 0; i < EXEMPTION_COUNT; i++) {
+        const struct exemption *e = &exemption_table[i];
+        const char *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
+        if (exempted == NULL) counts->uses[i][0] += number_member(uses, e->name);
+        for (uint32_t m = 0; of_rules != NULL && m < e->message_count; m++)
+            counts->uses[i][m] += number_member(of_rules, message_signature(e->messages[m]).text);
+    }
     for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
         counts->cases[i] += number_member(cases, message_signature(i).text);
 }

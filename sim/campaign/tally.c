@@ -28,10 +28,7 @@ void tally_remove_failure(struct tally *tally, const struct run_result *result) 
     tally->digest -= digest_of(result, true);
     tally->early_stalls -= result->is_early;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] -= result->counts[i];
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        tally->exemptions.uses[i] -= result->exemptions.uses[i];
-    for (int i = 0; i < MESSAGE_COUNT; i++)
-        tally->exemptions.cases[i] -= result->exemptions.cases[i];
+    exemption_counts_remove(&tally->exemptions, &result->exemptions);
     tally->failures--;
     tally->steps_to_failure -= result->steps;
 }

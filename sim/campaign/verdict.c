@@ -71,18 +71,13 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts) {
     enum { CASES_MIN = 100, PERCENT_MIN = 95 };
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
-        uint64_t cases = counts->cases[m], uses = exemption_uses_for(counts, m);
-        if (cases < CASES_MIN || uses < cases / 100 * PERCENT_MIN) continue;
-        const struct exemption *e = exemption_most_used_for(counts, m);
-        char others[512];
-        struct text t = text_begin(others, sizeof others);
-        for (uint32_t i = 1; i < e->message_count; i++)
-            text_add(&t, "%s%s", i == 1 ? ", which also turns off " : ", ",
-                     message_signature(e->messages[i]).text);
+        const uint64_t cases = counts->cases[m];
+        const struct exempted_cases exempted = exemption_cases_of(counts, m, EFFECT_SAFE);
+        if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;
         verdict_add(v, EXIT_PASSED, "exemption",
                     "%s was exempted in nearly all of its %" PRIu64
-                    " cases, most often by %s%s; see 'raftsim list exemptions'",
-                    message_signature(m).text, cases, e->name, others);
+                    " cases, most often by %s; see 'raftsim list exemptions'",
+                    message_signature(m).text, cases, exempted.most_used->name);
     }
 }
 

@@ -45,7 +45,7 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
     if (index <= log->base || chain_record_in(&k->chain, log, index) ==
                                   chain_record_in(&k->chain, &k->nodes[leader].memory, index))
         return false;
-    return !is_exempt(k, EXEMPTION_FULL_LOG,
+    return !is_exempt(k, EXEMPTION_FULL_LOG, MESSAGE_SLOW_CATCH_UP,
                       log->last - log->base > k->cluster->log_max[peer] / 4 * 3);
 }
 

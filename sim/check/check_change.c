@@ -1,4 +1,5 @@
-/* check_change.c - configuration (D 4.1): a membership change is appended only when that is safe. */
+/* check_change.c - configuration (D 4.1): a membership change is appended only when that is safe,
+ * and no election ignores two of them. */
 #include "rules.h"
 
 #include "config_report.h"
@@ -63,9 +64,12 @@ static bool may_be_committed(struct checks *k, const struct observation *o, uint
     if (pending <= k->chain.last ||
         (is_own && sees(k, SEES_COMMIT) && unseen_may_have_deferred_commit(k, o, pending)))
         return false;
-    if (!sees(k, SEES_COMMIT))
-        return inferred_commit_is_possible(k, (struct inferred_commit){o->node, pending, index});
-    return unseen_may_have_committed(k, o, pending, &term);
+    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, MESSAGE_CONCURRENT_CHANGE, unseen_is_creation(k, o)))
+        return true;
+    return (!sees(k, SEES_COMMIT) ||
+            is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_CONCURRENT_CHANGE,
+                      unseen_may_have_committed(k, o, pending, &term))) &&
+           inferred_commit_is_possible(k, (struct inferred_commit){o->node, pending, index});
 }
 
 /* "A leader must not append a configuration before the last one is committed" (D 4.1). A follower
@@ -76,7 +80,7 @@ static void check_one_at_a_time(struct checks *k, const struct observation *o, u
     count_case(k, MESSAGE_CONCURRENT_CHANGE);
     if (is_committed(k, log, past)) return;
     uint64_t pending = last_change_of_voters(k, log, past);
-    if (is_exempt(k, EXEMPTION_LEARNER_CHANGE,
+    if (is_exempt(k, EXEMPTION_LEARNER_CHANGE, MESSAGE_CONCURRENT_CHANGE,
                   !changes_voters(k, log, index) || is_committed(k, log, pending)))
         return;
     if (!may_be_committed(k, o, pending, index)) config_report_concurrent(k, o, index, pending);
@@ -107,7 +111,8 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
     if (has_committed_in_term(k, o, index)) return;
     bool is_safe = now->members.outgoing != 0 || before->outgoing != 0 ||
                    shadow_acts_on_apply(&k->nodes[o->node]) || before->voters == node_bit(o->node);
-    if (!is_exempt(k, EXEMPTION_SAFE_EARLY_CHANGE, is_safe)) config_report_early(k, o, index);
+    if (!is_exempt(k, EXEMPTION_SAFE_EARLY_CHANGE, MESSAGE_EARLY_CHANGE, is_safe))
+        config_report_early(k, o, index);
 }
 
 static void check_overlap(struct checks *k, const struct observation *o, uint64_t index,
@@ -117,7 +122,7 @@ static void check_overlap(struct checks *k, const struct observation *o, uint64_
                      &record_of(k, shadow_at(log, index))->members))
         return;
     /* Any other entry was checked before it was committed. */
-    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES,
+    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, MESSAGE_DISJOINT_QUORUMS,
                   !sees(k, SEES_EVERY_STEP) && is_committed(k, log, index)))
         return;
     config_report_disjoint(k, o, index, past);
@@ -126,7 +131,8 @@ static void check_overlap(struct checks *k, const struct observation *o, uint64_
 static void forget_peers(struct checks *k, struct node_shadow *n,
                          const struct node_members *members) {
     FOR_EACH_NODE (peer, cluster_ids(k->cluster) & ~node_members_all(members))
-        if (is_exempt(k, EXEMPTION_READDED_PEER, n->match[peer] != 0)) n->match[peer] = 0;
+        if (is_exempt(k, EXEMPTION_READDED_PEER, MESSAGE_MATCH_DECREASED, n->match[peer] != 0))
+            n->match[peer] = 0;
 }
 
 /* The new entries that hold configurations are visited from the last one back. A snapshot may already
@@ -143,5 +149,24 @@ void check_change_step(struct checks *k, const struct observation *o) {
         check_right_to_change(k, o, index);
         forget_peers(k, n, &record_of(k, shadow_at(log, index))->members);
         index = past;
+    }
+}
+
+/* ---- elections by an applied configuration ---- */
+
+/* Such a node has not applied the later configurations of its log, but others may have. One change is
+ * harmless, because consecutive quorums overlap. After two, its quorum can miss that of the leader. */
+void check_change_election(struct checks *k, const struct observation *o) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    if (!shadow_acts_on_apply(n)) return;
+    const struct log_shadow *log = &n->memory;
+    uint64_t index = record_of(k, shadow_at(log, log->last))->members_index;
+    while (index > log->base && index > shadow_config_index(n)) {
+        const struct node_members *later = &record_of(k, shadow_at(log, index))->members;
+        if (!quorums_meet(o->cluster, shadow_acting(k, o->node), later)) {
+            config_report_election(k, o, index);
+            return;
+        }
+        index = record_of(k, shadow_at(log, index - 1))->members_index;
     }
 }

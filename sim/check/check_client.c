@@ -42,7 +42,7 @@ void check_client_proposal(struct checks *k, const struct observation *o) {
 /* A node that has led one term since before it got the command has had nobody to forward it to. */
 static bool may_be_forwarded_twice(struct checks *k, const struct node_entry *entry) {
     const struct proposal *p = proposal_of(k, entry->command);
-    if (sees(k, SEES_LOCAL_PROPOSALS) || (entry->session != 0 && sees(k, SEES_REPETITIONS)))
+    if (sees(k, SEES_SINGLE_EXECUTION) || (entry->session != 0 && sees(k, SEES_REPETITIONS)))
         return false;
     return p->command != entry->command || !unseen_still_leads(k, p->leader, p->term);
 }
@@ -64,8 +64,8 @@ static void check_executed(struct checks *k, const struct observation *o) {
     /* Where commands may be reordered, one before the window may be late instead of repeated. */
     if (is_far && !sees(k, SEES_CLIENT_ORDER))
         is_again = chain_find_execution(&k->chain, command, fact->u.applied.index) != 0;
-    if (is_again &&
-        !is_exempt(k, EXEMPTION_FORWARDED_TWICE, may_be_forwarded_twice(k, &fact->u.applied.entry)))
+    if (is_again && !is_exempt(k, EXEMPTION_FORWARDED_TWICE, MESSAGE_EXECUTED_TWICE,
+                               may_be_forwarded_twice(k, &fact->u.applied.entry)))
         client_report_command(k, o, MESSAGE_EXECUTED_TWICE, number);
     note_executed(s, number);
 }

@@ -3,6 +3,7 @@
 #include "rules.h"
 
 #include "completeness_report.h"
+#include "durable.h"
 
 void check_completeness_candidacy(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *asked = &k->nodes[o->node].prevote;
@@ -22,6 +23,14 @@ static bool is_behind_view(struct log_key log, const struct node_view *v) {
     return is_below(log, (struct log_key){v->last_term, v->last});
 }
 
+/* The proof compares the candidate's log only with the entries that the voter has acknowledged. These
+ * are durable, and it acknowledges no further ones of an earlier term. */
+static bool is_behind_durable_log(const struct checks *k, node_id voter, struct log_key log) {
+    const struct node_view *durable =
+        sees(k, SEES_REPORTS) ? durable_view(k->cluster, voter) : NULL;
+    return durable == NULL || is_behind_view(log, durable);
+}
+
 /* "The voter denies its vote if its own log is more up-to-date than that of the candidate" (5.4.1).
  * Only the log of a candidate's latest election is known. A vote in an earlier one is skipped, since
  * the candidate has left that term and cannot win it. */
@@ -33,14 +42,21 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
     if (c->term != o->after->term || o->is_first_of_incarnation) return;
     count_case(k, MESSAGE_VOTE_FOR_STALE_LOG);
     if (!is_behind_view(log, o->after)) return;
-    if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, !is_behind_view(log, o->before))) return;
+    if (sees(k, SEES_REPORTS) &&
+        unseen_excuses_vote(k, MESSAGE_VOTE_FOR_STALE_LOG, o->node, candidate, c->term))
+        return;
+    if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, MESSAGE_VOTE_FOR_STALE_LOG,
+                  !is_behind_view(log, o->before)))
+        return;
     if (!sees(k, SEES_EVERY_STEP)) log = c->best;
     bool has_caught_up = is_below(c->first, log) &&
                          (!is_behind_view(log, o->after) || !is_behind_view(log, o->before));
-    if (is_exempt(k, EXEMPTION_LATE_VOTE_REQUEST, has_caught_up)) return;
-    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, unseen_may_have_acted(k, candidate, c->term)))
+    if (is_exempt(k, EXEMPTION_LATE_VOTE_REQUEST, MESSAGE_VOTE_FOR_STALE_LOG, has_caught_up))
         return;
-    completeness_report_vote(k, o, log);
+    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, MESSAGE_VOTE_FOR_STALE_LOG,
+                  unseen_may_have_acted(k, candidate, c->term)))
+        return;
+    if (is_behind_durable_log(k, o->node, log)) completeness_report_vote(k, o, log);
 }
 
 void check_completeness_leader(struct checks *k, const struct observation *o) {

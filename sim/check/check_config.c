@@ -20,7 +20,8 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     bool exits = o->fact->type == FACT_STEP && o->step->effects->shut_down;
-    if (is_exempt(k, EXEMPTION_LATE_STEP_DOWN, exits || cluster_may_stall(o->cluster, o->node)))
+    if (is_exempt(k, EXEMPTION_LATE_STEP_DOWN, MESSAGE_LEADER_NOT_VOTER,
+                  exits || cluster_may_stall(o->cluster, o->node)))
         return;
     config_report_outsider(k, o, index);
 }
@@ -42,10 +43,12 @@ void check_config_compare(struct checks *k, const struct observation *o) {
     if (k->found.undecided != NULL) return;
     struct node_members members = cluster_members(o->cluster, o->node);
     bool may_differ = sees(k, SEES_REPORTS) && may_lack_members(k, o, &members);
-    count_case(k, MESSAGE_MEMBERS_NOT_OF_LOG);
+    enum message_id message = shadow_acts_on_apply(&k->nodes[o->node]) ? MESSAGE_MEMBERS_NOT_APPLIED
+                                                                       : MESSAGE_MEMBERS_NOT_OF_LOG;
+    count_case(k, message);
     if (same_members(&members, shadow_acting(k, o->node)) || stored_members_allow(k, o, &members))
         return;
-    if (is_exempt(k, EXEMPTION_FIRST_CONFIGURATION, may_differ)) return;
+    if (is_exempt(k, EXEMPTION_FIRST_CONFIGURATION, message, may_differ)) return;
     config_report_members(k, o, &members);
 }
 

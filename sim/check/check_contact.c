@@ -27,10 +27,12 @@ static void check_follower(struct checks *k, const struct observation *o) {
     uint64_t since_us = o->step->cause.now_us - last->at_us;
     uint64_t ticks = config->election_us_min / config->heartbeat_us;
     if (since_us >= config->election_us_min) return;
-    if (is_exempt(k, EXEMPTION_TIMEOUT_IN_TICKS, since_us / config->heartbeat_us + 1 >= ticks))
+    if (is_exempt(k, EXEMPTION_TIMEOUT_IN_TICKS, MESSAGE_TIMER_NOT_RESET,
+                  since_us / config->heartbeat_us + 1 >= ticks))
         return;
-    if (is_exempt(k, EXEMPTION_REQUEST_OF_WINNER, last->is_request)) return;
-    if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
+    if (is_exempt(k, EXEMPTION_REQUEST_OF_WINNER, MESSAGE_TIMER_NOT_RESET, last->is_request))
+        return;
+    if (is_exempt(k, EXEMPTION_DELAYED_TASK, MESSAGE_TIMER_NOT_RESET, last->is_delayed)) return;
     contact_report_timeout(k, o, last->leader);
 }
 
@@ -53,10 +55,13 @@ static void check_leader(struct checks *k, const struct observation *o) {
     if (last->answered != 0 && o->step->cause.now_us - last->at_us >= c->config.election_us_min)
         return;
     if (!node_set_has(m->voters, o->node) || !cluster_is_working_quorum(c, m, heard)) return;
-    if (is_exempt(k, EXEMPTION_HUNG_DISK, may_wait_for_disk(c, o->node))) return;
-    if (is_exempt(k, EXEMPTION_DELAYED_TASK, last->is_delayed)) return;
+    if (is_exempt(k, EXEMPTION_HUNG_DISK, MESSAGE_NEEDLESS_STEP_DOWN,
+                  may_wait_for_disk(c, o->node)))
+        return;
+    if (is_exempt(k, EXEMPTION_DELAYED_TASK, MESSAGE_NEEDLESS_STEP_DOWN, last->is_delayed)) return;
     node_set certain = heard & (last->certain | node_bit(o->node));
-    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, !cluster_is_working_quorum(c, m, certain)))
+    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, MESSAGE_NEEDLESS_STEP_DOWN,
+                  !cluster_is_working_quorum(c, m, certain)))
         return;
     contact_report_step_down(k, o, heard);
 }
@@ -71,7 +76,9 @@ static void note_reply(struct checks *k, const struct observation *o) {
     if (!sees(k, SEES_REPORTS) || cause->sent_step != k->nodes[cause->source].term_step)
         last->certain |= node_bit(cause->source);
     if (node_set_has(last->answered, cause->source)) return;
-    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[cause->source].corrupted_in != 0)) return;
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_NEEDLESS_STEP_DOWN,
+                  k->nodes[cause->source].corrupted_in != 0))
+        return;
     if (last->answered == 0) last->at_us = cause->now_us;
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
 }

@@ -60,7 +60,7 @@ static bool was_voter(const struct checks *k, const struct observation *o, node_
     if (index < log->base) index = log->base;
     if (index > log->last) index = log->last;
     return node_set_has(members_voting(shadow_acting(k, o->node)), id) ||
-           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION,
+           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION, MESSAGE_TRANSFER_TO_NON_VOTER,
                      node_set_has(members_voting(shadow_members_at(k, o->node, log, index)), id));
 }
 

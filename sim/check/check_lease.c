@@ -30,22 +30,25 @@ static bool is_released(const struct checks *k, const struct leader_record *l, n
            n->prevote.requested_term >= term;
 }
 
-/* The node supports `candidate` for `term`. */
+/* The node supports `candidate` for `term`. A node may ignore the lease in its configuration, so nobody
+ * relies on a promise until some leader has served a read under its lease. */
 static void check_support(struct checks *k, const struct observation *o, enum message_id message,
                           node_id candidate, uint64_t term) {
     const struct read_shadow *r = &k->nodes[o->node].read;
     const struct leader_record *l = leader_of(k, r->replied_term);
     if (r->replied_term == 0 || l == NULL || term <= l->term || candidate == o->node) return;
     if (candidate == l->leader) return;
-    if (is_exempt(k, EXEMPTION_UNUSED_LEASE, !k->has_lease_read)) return;
-    count_case(k, MESSAGE_VOTE_WITHIN_LEASE);
+    if (!k->has_lease_read) return;
+    count_case(k, message);
     bool is_late = !r->is_prompt ||
                    (message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate));
-    if (is_exempt(k, EXEMPTION_LATE_REPLY, is_late)) return;
     if (o->step->cause.now_us - r->replied_us >= o->cluster->config.lease_us) return;
-    if (is_exempt(k, EXEMPTION_RELEASED_LEASE, is_released(k, l, candidate, term))) return;
-    if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, l->term, 0))) return;
-    if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER,
+    if (is_exempt(k, EXEMPTION_RELEASED_LEASE, message, is_released(k, l, candidate, term))) return;
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, message, is_late)) return;
+    if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, message,
+                  unseen_may_have_transferred(k, l->term, 0)))
+        return;
+    if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, message,
                   sees(k, SEES_REPORTS) && leaders_has(k, term, candidate)))
         return;
     read_report_support(k, o, message, candidate, term);

@@ -51,8 +51,8 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
         k->found.reach |=
             REACH_PARTS; /* A checkpoint names the records of other logs by their order. */
     if (record == 0) findings_reach_limit(&k->found, "the entry tree is full");
-    else if (rival != 0 &&
-             !is_exempt(k, EXEMPTION_REPLACED_LOST_ENTRY, replaces_lost_entry(k, record, rival)))
+    else if (rival != 0 && !is_exempt(k, EXEMPTION_REPLACED_LOST_ENTRY, MESSAGE_LOGS_DIFFER,
+                                      replaces_lost_entry(k, record, rival)))
         log_report_mismatch(k, o, record, rival);
     return record;
 }

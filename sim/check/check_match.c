@@ -23,13 +23,15 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     if (peer > k->node_count) return;
     count_case(k, MESSAGE_MATCH_NOT_DURABLE);
     bool is_gone = !sees(k, SEES_DISK) && node_set_has(c->unrecoverable, peer);
-    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER,
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_MATCH_NOT_DURABLE,
                   is_gone || (n->is_recovering && n->corrupted_in == term)))
         return;
     if (is_durable_match(k, id, peer, k->nodes[id].match[peer])) return;
-    if (is_exempt(k, EXEMPTION_PEER_IN_LATER_TERM, durable_has_term(k, c, peer, term + 1))) return;
+    if (is_exempt(k, EXEMPTION_PEER_IN_LATER_TERM, MESSAGE_MATCH_NOT_DURABLE,
+                  durable_has_term(k, c, peer, term + 1)))
+        return;
     bool is_from_before_wipe = c->wipe.node == peer && k->nodes[id].match[peer] <= c->wipe.index;
-    if (is_exempt(k, EXEMPTION_WIPED_PEER, is_from_before_wipe)) return;
+    if (is_exempt(k, EXEMPTION_WIPED_PEER, MESSAGE_MATCH_NOT_DURABLE, is_from_before_wipe)) return;
     match_report_untrue(k, id, peer);
 }
 
@@ -68,11 +70,14 @@ void check_match_note_doubt(struct checks *k, const struct observation *o) {
 static void check_lowered(struct checks *k, const struct observation *o, node_id peer,
                           uint64_t match) {
     k->found.reach |= REACH_PROJECTIONS;
-    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, k->nodes[peer].corrupted_in >= o->after->term))
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_MATCH_DECREASED,
+                  k->nodes[peer].corrupted_in >= o->after->term))
         return;
     bool is_doubted =
         node_set_has(k->nodes[o->node].doubted, peer) || o->cluster->wipe.node == peer;
-    if (is_exempt(k, EXEMPTION_WIPED_PEER, is_doubted && wipe_is_declared(o->cluster))) return;
+    if (is_exempt(k, EXEMPTION_WIPED_PEER, MESSAGE_MATCH_DECREASED,
+                  is_doubted && wipe_is_declared(o->cluster)))
+        return;
     match_report_lowered(k, o, peer, match);
 }
 

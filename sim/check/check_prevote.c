@@ -63,7 +63,8 @@ void check_prevote_grant(struct checks *k, const struct observation *o) {
         note_request(asker, p->term, unknown_log);
     if (p->term != asker->term) return;
     if (is_willing(k, o, p, asker->best) ||
-        is_exempt(k, EXEMPTION_EARLIER_PREVOTE, has_unseen_grounds(k, o, p->candidate)))
+        is_exempt(k, EXEMPTION_EARLIER_PREVOTE, MESSAGE_TOO_FEW_PREVOTES,
+                  has_unseen_grounds(k, o, p->candidate)))
         asker->granted |= node_bit(o->node);
 }
 
@@ -99,9 +100,10 @@ static bool is_transfer(const struct checks *k, const struct observation *o) {
 
 static bool may_be_transfer(const struct checks *k, const struct observation *o) {
     uint64_t term = o->before->term;
-    return is_exempt(k, EXEMPTION_DELAYED_TRANSFER,
+    return is_exempt(k, EXEMPTION_DELAYED_TRANSFER, MESSAGE_TOO_FEW_PREVOTES,
                      k->nodes[o->node].prevote.requested_term > term) ||
-           is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, unseen_may_have_transferred(k, term, o->node));
+           is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, MESSAGE_TOO_FEW_PREVOTES,
+                     unseen_may_have_transferred(k, term, o->node));
 }
 
 /* ---- the asker starts an election ---- */
@@ -116,23 +118,27 @@ static bool needs_prevotes(const struct checks *k, const struct observation *o) 
 /* If pre-votes are not marked, any packet that is new enough may be one. */
 static bool may_have_unmarked_quorum(const struct checks *k, const struct observation *o) {
     if (k->has_prevote || !sees(k, SEES_REPORTS)) return false;
-    if (k->has_promise && !unseen_spans_events(k, o->node)) return false;
     node_set heard = node_bit(o->node);
     for (node_id id = 1; id <= k->node_count; id++)
         if (o->cluster->stamps.newest_step[o->node][id] > k->nodes[o->node].prevote.first_step)
             heard |= node_bit(id);
-    return shadow_is_quorum(k, o, QUORUM_ELECTION, heard);
+    return shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, heard);
 }
 
 static void check_election(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
     node_set valid =
         node_bit(o->node) | (p->term == o->before->term ? p->granted & p->received : 0);
-    if (shadow_is_quorum(k, o, QUORUM_ELECTION, node_bit(o->node)) || is_transfer(k, o)) return;
+    if (shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, node_bit(o->node)) || is_transfer(k, o))
+        return;
     count_case(k, MESSAGE_TOO_FEW_PREVOTES);
-    if (shadow_is_quorum(k, o, QUORUM_ELECTION, valid) || may_be_transfer(k, o)) return;
-    if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, p->term > o->before->term)) return;
-    if (is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, may_have_unmarked_quorum(k, o))) return;
+    if (shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, valid) || may_be_transfer(k, o)) return;
+    if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, MESSAGE_TOO_FEW_PREVOTES,
+                  p->term > o->before->term))
+        return;
+    if (is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_TOO_FEW_PREVOTES,
+                  may_have_unmarked_quorum(k, o)))
+        return;
     prevote_report_election(k, o, valid);
 }
 

@@ -16,10 +16,9 @@ static bool may_have_withdrawn(const struct checks *k, const struct observation 
 }
 
 static bool is_for_winner(const struct checks *k, const struct observation *o,
-                          const struct promise *p) {
-    return is_exempt(k, EXEMPTION_VOTE_FOR_WINNER,
-                     sees(k, SEES_REPORTS) && p->candidate != o->node &&
-                         unseen_may_have_won_without(k, p->candidate, p->term, o->node));
+                          enum message_id message, node_id candidate, uint64_t term) {
+    return sees(k, SEES_REPORTS) && candidate != o->node &&
+           unseen_excuses_vote(k, message, o->node, candidate, term);
 }
 
 /* "Each server will vote for at most one candidate in a given term" (5.2). A request for votes promises
@@ -29,8 +28,8 @@ static void check_only_vote(struct checks *k, const struct observation *o,
     struct node_shadow *n = &k->nodes[o->node];
     if (p->term == n->promised_term && p->candidate != n->promised_candidate) {
         bool is_own = p->candidate == o->node || n->promised_candidate == o->node;
-        if (is_for_winner(k, o, p)) return;
-        if (!is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY,
+        if (is_for_winner(k, o, MESSAGE_SECOND_VOTE_SENT, p->candidate, p->term)) return;
+        if (!is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY, MESSAGE_SECOND_VOTE_SENT,
                        is_own && may_have_withdrawn(k, o, p->term)))
             promise_report_second_vote(k, o->node, p);
         else if (p->candidate != o->node) n->promised_candidate = p->candidate;
@@ -45,7 +44,7 @@ static bool has_stored_winner(struct checks *k, const struct observation *o, uin
     const struct node_view *durable =
         sees(k, SEES_REPORTS) ? durable_view(o->cluster, o->node) : NULL;
     return durable != NULL && durable->term == term && durable->vote != 0 &&
-           durable->vote != o->node && unseen_may_have_won_without(k, durable->vote, term, o->node);
+           is_for_winner(k, o, MESSAGE_VOTE_NOT_DURABLE, durable->vote, term);
 }
 
 /* A packet may wait for a write that a later one replaces, once the election is decided or the node has
@@ -55,11 +54,11 @@ static void check_durable_vote(struct checks *k, const struct observation *o,
     if (durable_has_vote(k, o->cluster, o->node, p->term, p->candidate, PROOF_ANY)) return;
     if (durable_has_term(k, o->cluster, o->node, p->term)) {
         bool is_request = p->candidate == o->node;
-        if (is_for_winner(k, o, p)) return;
-        if (is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY,
+        if (is_for_winner(k, o, MESSAGE_VOTE_NOT_DURABLE, p->candidate, p->term)) return;
+        if (is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY, MESSAGE_VOTE_NOT_DURABLE,
                       is_request && may_have_withdrawn(k, o, p->term)))
             return;
-        if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, has_stored_winner(k, o, p->term))) return;
+        if (has_stored_winner(k, o, p->term)) return;
     }
     promise_report_vote(k, o, p);
 }
@@ -84,19 +83,22 @@ static bool has_entry(struct checks *k, const struct observation *o, const struc
     const struct cluster *c = o->cluster;
     count_case(k, MESSAGE_ENTRY_NOT_DURABLE);
     if (durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY)) return true;
-    return is_exempt(k, EXEMPTION_OVERTAKEN_ACKNOWLEDGEMENT,
+    return is_exempt(k, EXEMPTION_OVERTAKEN_ACKNOWLEDGEMENT, MESSAGE_ENTRY_NOT_DURABLE,
                      !sees(k, SEES_PROMPT_STEPS) && durable_has_term(k, c, o->node, p->term + 1));
 }
 
+/* A leader commits only by the acknowledgements of its own entries (5.4.2), so only these need a term
+ * that keeps an earlier leader from replacing them. node.h requires it of all. */
 static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
-    if (!durable_has_term(k, o->cluster, o->node, p->term)) promise_report_term(k, o, p);
+    bool needs_term = p->index_term >= p->term || sees(k, SEES_EFFECTS);
+    if (needs_term && !durable_has_term(k, o->cluster, o->node, p->term))
+        promise_report_term(k, o, p);
     else if (!has_entry(k, o, p)) promise_report_entry(k, o, p);
     else if (!is_of_leader(k, o, p)) promise_report_foreign_entry(k, o, p);
 }
 
 void check_promise_leave(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
-    k->has_promise = true;
     if (p->type == PROMISE_APPEND) {
         check_append(k, o, p);
         return;
@@ -118,6 +120,8 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
     count_case(k, MESSAGE_LEADER_TERM_NOT_DURABLE);
     bool has_crashed = !k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term ||
                        node_set_has(c->unrecoverable, r->leader);
-    if (is_exempt(k, EXEMPTION_CRASHED_SENDER, has_crashed)) return;
-    if (!durable_has_term(k, c, r->leader, term)) promise_report_leader_term(k, o, r);
+    if (!node_set_has(c->unrecoverable, r->leader) && durable_has_term(k, c, r->leader, term))
+        return;
+    if (!is_exempt(k, EXEMPTION_CRASHED_SENDER, MESSAGE_LEADER_TERM_NOT_DURABLE, has_crashed))
+        promise_report_leader_term(k, o, r);
 }

@@ -8,6 +8,7 @@
 #include "command.h"
 #include "read_report.h"
 #include "round_trips.h"
+#include "witness_search.h"
 
 /* Returns NULL for a handle that no client can have. */
 static struct read_record *record_of_read(struct checks *k, uint64_t handle) {
@@ -28,42 +29,30 @@ void check_read_begin(struct checks *k, const struct observation *o) {
                                  .step = k->found.step,
                                  .asked = id,
                                  .floor = k->shown};
-    if (sees(k, SEES_EVERY_STEP)) return;
+    if (!sees(k, SEES_LOG)) return;
     read->leader = cluster_view(o->cluster, id)->role == NODE_LEADER ? id : 0;
-    read->members = *shadow_acting(k, id);
-    read->config_index = shadow_config_index(&k->nodes[id]);
-}
-
-/* A quorum of any configuration since the read began rules out a leader that was elected before. The
- * log may no longer hold the first of these. */
-static bool is_confirmed_late(const struct checks *k, const struct observation *o,
-                              const struct read_record *read) {
-    bool has_led = read->leader == o->node;
-    /* A node that has led may also have got the read from the node that was asked. */
-    bool may_have_led = has_led || o->after->role == NODE_LEADER ||
-                        (read->asked != o->node && leaders_last_victory(k, o->node) != NULL);
-    if (sees(k, SEES_EVERY_STEP) || !may_have_led) return false;
-    node_set replied = shadow_replied_since(k, o->node, read->stamp);
-    return (has_led && cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, replied)) ||
-           shadow_is_quorum_since(k, o->node, read->config_index, QUORUM_COMMIT, replied);
+    read->members = read->leader != 0
+                        ? *shadow_acting(k, id)
+                        : record_of(k, chain_at(&k->chain, k->chain.last)->record)->members;
 }
 
 /* "The leader needs to make sure it hasn't been superseded by a newer leader of which it is unaware.
  * It issues a new round of heartbeats and waits for their acknowledgments from a majority of the
- * cluster" (D 6.4). A lease that was valid at some time since the read began is as good. */
-static bool is_confirmed(const struct checks *k, const struct observation *o,
+ * cluster" (D 6.4). The proof needs only that the other nodes cannot have elected a leader, whatever
+ * the role of the server is by now. The first two conditions imply that, and need no probes. */
+static bool is_confirmed(struct checks *k, const struct observation *o,
                          const struct read_record *read) {
-    const struct read_shadow *r = &k->nodes[o->node].read;
-    count_case(k, MESSAGE_LEADER_UNCONFIRMED);
-    if (r->confirmed_stamp >= read->stamp) return true;
-    if (is_exempt(k, EXEMPTION_LATE_CONFIRMATION, is_confirmed_late(k, o, read))) return true;
-    return is_exempt(k, EXEMPTION_UNSEEN_CONFIGURATION,
-                     r->doubtful_stamp >= read->stamp || unseen_may_have_reconfigured(k, o->node));
+    if (k->nodes[o->node].read.confirmed_stamp >= read->stamp) return true;
+    const node_set confirming = round_trips_confirming(k, o, read->stamp);
+    if (cluster_is_quorum(o->cluster, QUORUM_COMMIT, &read->members, confirming)) return true;
+    const struct witness_query others = {.voters = cluster_ids(o->cluster) & ~confirming};
+    return witness_find(k, others).node == 0;
 }
 
 /* True if the read may have been decided before that step. A node of node.h serves it at once. */
-static bool may_precede(const struct checks *k, const struct read_record *read, uint64_t step) {
-    return is_exempt(k, EXEMPTION_LATE_LEASE_REPLY,
+static bool may_precede(const struct checks *k, enum message_id message,
+                        const struct read_record *read, uint64_t step) {
+    return is_exempt(k, EXEMPTION_LATE_LEASE_REPLY, message,
                      !sees(k, SEES_EVERY_STEP) && (read == NULL || read->step <= step));
 }
 
@@ -76,7 +65,8 @@ static void check_lease(struct checks *k, const struct observation *o,
     if (o->cluster->config.lease_us == 0) read_report_lease_disabled(k, o, read);
     else if (sees(k, SEES_DIRECT_REPLIES) && !is_confirmed(k, o, read))
         read_report_lease_expired(k, o, read);
-    else if (has_successor && !may_precede(k, read, r->succeeded_step))
+    else if (has_successor &&
+             !may_precede(k, MESSAGE_LEASE_AFTER_TRANSFER, read, r->succeeded_step))
         read_report_lease_after_transfer(k, o, read);
 }
 
@@ -86,7 +76,8 @@ static void check_newer_leader(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     const struct leader_record *newest = leader_of(k, k->term_max);
     count_case(k, MESSAGE_STALE_LEASE);
-    if (newest == NULL || newest->term <= o->after->term || may_precede(k, read, newest->step))
+    if (newest == NULL || newest->term <= o->after->term ||
+        may_precede(k, MESSAGE_STALE_LEASE, read, newest->step))
         return;
     read_report_stale_lease(k, o, newest);
 }

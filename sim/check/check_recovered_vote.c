@@ -24,7 +24,9 @@ static void check_term(struct checks *k, const struct observation *o) {
     uint64_t term = k->nodes[o->node].votes.durable_term;
     count_case(k, MESSAGE_DURABLE_TERM_LOST);
     if (o->after->term >= term) return;
-    if (is_exempt(k, EXEMPTION_CORRUPTED_TERM, o->cluster->config.file_corruption != 0)) return;
+    if (is_exempt(k, EXEMPTION_CORRUPTED_TERM, MESSAGE_DURABLE_TERM_LOST,
+                  o->cluster->config.file_corruption != 0))
+        return;
     vote_report_lost_term(k, o, term);
 }
 
@@ -36,7 +38,8 @@ static void check_vote(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     if (v->term == 0 || v->term != k->nodes[o->node].votes.voteless_term) return;
     if (unseen_may_have_stood(k, v->vote, v->term)) return;
-    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, unseen_may_have_acted(k, v->vote, v->term)))
+    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, MESSAGE_VOTE_NEVER_CAST,
+                  unseen_may_have_acted(k, v->vote, v->term)))
         return;
     vote_report_unasked(k, o);
 }
@@ -68,7 +71,7 @@ static bool must_refuse(const struct checks *k, node_id voter, node_id candidate
     struct log_key log = {v->last_term, v->last};
     const struct vote_history *votes = &k->nodes[voter].votes;
     return log.term < term && is_below(candidacy->best, log) &&
-           !is_exempt(k, EXEMPTION_RESTORED_ENTRIES,
+           !is_exempt(k, EXEMPTION_RESTORED_ENTRIES, MESSAGE_VOTE_NEVER_CAST,
                       votes->recovered_term == term &&
                           !is_below(candidacy->best, votes->compared_log));
 }
@@ -79,7 +82,8 @@ void check_recovered_vote_grant(struct checks *k, const struct observation *o) {
     const struct promise *p = &o->fact->u.promise;
     if (p->type != PROMISE_VOTE || k->term_max >= p->term) return;
     if (!must_refuse(k, o->node, p->candidate, p->term)) return;
-    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, unseen_may_have_acted(k, p->candidate, p->term)))
+    if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, MESSAGE_VOTE_NEVER_CAST,
+                  unseen_may_have_acted(k, p->candidate, p->term)))
         return;
     vote_report_stale_grant(k, o->node, p->candidate, p->term);
 }
@@ -89,12 +93,12 @@ void check_recovered_vote_grant(struct checks *k, const struct observation *o) {
 void check_recovered_vote_victory(struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
     node_set votes = unseen_may_have_voted(k, o->node, term);
-    if (!shadow_is_quorum(k, o, QUORUM_ELECTION, votes)) return;
-    votes |= durable_excused(k, o->cluster);
+    if (!shadow_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) return;
+    votes |= durable_excused(k, MESSAGE_VOTE_NEVER_CAST);
     FOR_EACH_NODE (id, votes) {
         if (!must_refuse(k, id, o->node, term)) continue;
         votes &= ~node_bit(id);
-        if (shadow_is_quorum(k, o, QUORUM_ELECTION, votes)) continue;
+        if (shadow_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) continue;
         vote_report_stale_grant(k, id, o->node, term);
         return;
     }

@@ -13,7 +13,7 @@ static void note_rollback(struct checks *k, const struct observation *o, uint64_
     uint64_t executed_at = chain_at(&k->chain, applied)->executed_at;
     count_case(k, MESSAGE_SNAPSHOT_ROLLBACK);
     if (index >= executed_at || n->rollback.from != 0) return;
-    if (!is_exempt(k, EXEMPTION_BRIEF_ROLLBACK, true))
+    if (!is_exempt(k, EXEMPTION_BRIEF_ROLLBACK, MESSAGE_SNAPSHOT_ROLLBACK, true))
         apply_report_rollback(k, o, &n->provenance.restore, executed_at);
     n->rollback = (struct rollback){.from = executed_at, .restore = n->provenance.restore};
     idle_time_step(&n->rollback.idle, o->cluster, o->node);

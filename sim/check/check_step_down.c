@@ -27,7 +27,9 @@ static void restart_if_changed(struct checks *k, const struct observation *o) {
     bool has_changed = is_transfer || !same_members(&contact->members, members);
     contact->term = o->after->term;
     contact->members = *members;
-    if (is_same_term && !is_exempt(k, EXEMPTION_RESTARTED_WAIT, has_changed)) return;
+    if (is_same_term &&
+        !is_exempt(k, EXEMPTION_RESTARTED_WAIT, MESSAGE_LEADS_WITHOUT_QUORUM, has_changed))
+        return;
     contact->idle = (struct idle_time){0};
     for (node_id id = 1; id <= k->node_count; id++) contact->heard_us[id] = 0;
 }
@@ -51,6 +53,8 @@ void check_step_down(struct checks *k, const struct observation *o) {
         cluster_is_quorum(c, QUORUM_ELECTION, &contact->members, heard) ||
         !node_options(c, o->node).check_quorum)
         return;
-    if (is_exempt(k, EXEMPTION_UNKNOWN_VOTERS, !shadow_knows_voters(k))) return;
+    if (is_exempt(k, EXEMPTION_UNKNOWN_VOTERS, MESSAGE_LEADS_WITHOUT_QUORUM,
+                  !shadow_knows_voters(k)))
+        return;
     contact_report_no_quorum(k, o, heard, limit_us(&c->config));
 }

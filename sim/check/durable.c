@@ -9,12 +9,18 @@
 
 /* The shadow of a disk follows a recovery exactly. Otherwise only the world knows when its end is
  * durable. */
-node_set durable_excused(const struct checks *k, const struct cluster *c) {
+node_set durable_corrupted(const struct checks *k) {
+    const struct cluster *c = k->cluster;
     node_set set = sees(k, SEES_DISK) ? 0 : c->unrecoverable;
     for (node_id id = 1; id <= k->node_count; id++)
         if (k->nodes[id].is_recovering || (!sees(k, SEES_DISK) && c->disks[id].is_recovering))
             set |= node_bit(id);
-    return is_exempt(k, EXEMPTION_CORRUPTED_COPY, set != 0) ? set : 0;
+    return set;
+}
+
+node_set durable_excused(const struct checks *k, enum message_id message) {
+    node_set set = durable_corrupted(k);
+    return is_exempt(k, EXEMPTION_CORRUPTED_COPY, message, set != 0) ? set : 0;
 }
 
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index) {
@@ -108,7 +114,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
 
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record) {
     const struct tree_record *r = record_of(k, record);
-    node_set set = nodes & durable_excused(k, k->cluster);
+    node_set set = nodes & durable_excused(k, MESSAGE_TOO_FEW_COPIES);
     FOR_EACH_NODE (id, nodes & ~set & cluster_ids(k->cluster)) {
         bool has_entry = sees(k, SEES_DISK)
                              ? chain_record_in(&k->chain, &k->nodes[id].disk, r->index) == record

@@ -11,8 +11,10 @@
 
 enum proof { PROOF_ANY, PROOF_PROBE };
 
-/* The nodes whose disks the world has corrupted. They count as if they had lost nothing. */
-node_set durable_excused(const struct checks *k, const struct cluster *c);
+/* The nodes whose disks the world has corrupted. They take no part in elections. */
+node_set durable_corrupted(const struct checks *k);
+/* The same nodes, which the rule of that message counts as if they had lost nothing. */
+node_set durable_excused(const struct checks *k, enum message_id message);
 /* Those of the nodes that have synced what they wrote along with their entry at `index`. */
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index);
 /* True if the node's durable term is at least `term`. */

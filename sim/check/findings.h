@@ -48,6 +48,12 @@ __attribute__((cold)) void findings_report(struct findings *f, enum message_id m
 /* Records the pending violation, unless it is ignored. It is called before the result of a step is read. */
 __attribute__((cold)) void findings_settle(struct findings *f);
 
+/* True if the last check_fail() of this step was of that check, and is ignored. */
+static inline bool findings_ignore_latest(const struct findings *f, enum check_id check) {
+    return f->pending.is_found && f->pending.check == check &&
+           ignored_has(&f->ignored, &f->pending);
+}
+
 /* The run has met no other violation, so the minor one counts. */
 __attribute__((cold)) void findings_report_minor(struct findings *f);
 

@@ -36,6 +36,13 @@ static observable_set of_capabilities(const struct node_impl *impl) {
     return set | SEES_CONTACT;
 }
 
+/* Ordered links duplicate no forwarded proposal. */
+static bool executes_once(const struct node_impl *impl) {
+    return !(node_declarations(impl)->variations & HOST_FORWARDS) ||
+           (node_declarations(impl)->requirements & HOST_ORDERED_LINKS) ||
+           (node_declarations(impl)->capabilities & HOST_AT_MOST_ONCE);
+}
+
 /* A variation widens what is legal, and so takes a fact away. */
 static observable_set of_variations(const struct node_impl *impl) {
     uint32_t variations = node_declarations(impl)->variations;
@@ -43,7 +50,8 @@ static observable_set of_variations(const struct node_impl *impl) {
     if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
     if (!(impl->supports & NODE_HAS_STORE)) set |= SEES_VOLATILE_MACHINE;
     if (!(impl->supports & NODE_STORES_MEMBERS)) set |= SEES_PROMPT_MEMBERS;
-    if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS | SEES_REPETITIONS;
+    if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS;
+    if (executes_once(impl)) set |= SEES_SINGLE_EXECUTION | SEES_REPETITIONS;
     if (!(variations & HOST_TASKS)) set |= SEES_WHOLE_EVENTS;
     if (!(variations & (HOST_FORWARDS | HOST_TASKS))) set |= SEES_CLIENT_ORDER;
     if (!(variations & HOST_UNKNOWN_COMMIT)) set |= SEES_COMMIT;
@@ -85,7 +93,7 @@ static const struct source declarations[] = {
     {SEES_CHECK_QUORUM, "HOST_CHECK_QUORUM, and no HOST_RELAYS"},
     {SEES_DIRECT_REPLIES, "no HOST_RELAYS"},
     {SEES_CLIENT_ORDER, "no HOST_FORWARDS or HOST_TASKS"},
-    {SEES_REPETITIONS, "level 1, HOST_SESSIONS or no HOST_FORWARDS"},
+    {SEES_REPETITIONS, "level 1, HOST_SESSIONS, HOST_AT_MOST_ONCE or no HOST_FORWARDS"},
     {SEES_WHOLE_EVENTS, "no HOST_TASKS"}};
 
 enum level message_level(enum message_id message) {

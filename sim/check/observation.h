@@ -29,6 +29,7 @@ struct observation {
     bool is_same_election;        /* The term, the vote and the role are unchanged. */
     bool is_first_of_incarnation; /* The step shows what the node has recovered. */
     bool is_first_of_run;         /* It shows what the node was created with. */
+    bool has_compacted_commit;    /* Its snapshot covers a commit that no view has shown. */
 };
 
 static inline const void *observed_node(const struct observation *o) {

@@ -89,8 +89,6 @@ void check_election_unique(struct checks *k, const struct observation *o);
 /* It has won an election for that. */
 void check_election_sent_votes(struct checks *k, const struct observation *o);
 void check_election_durable_votes(struct checks *k, const struct observation *o);
-/* The step has changed the leader that the node reports. */
-void check_election_sender(struct checks *k, const struct observation *o);
 
 /* ---- check_completeness.c: leader-completeness (5.4) ---- */
 
@@ -118,8 +116,7 @@ void check_match_rewritten(struct checks *k, const struct observation *o);
 
 /* ---- check_commit.c: commit-quorum (5.4.2), and commit indexes that agree with the chain ---- */
 
-/* A leader that advances its commit index extends the chain. Returns true if it did so, and the chain
- * has room. */
+/* A commit index beyond the chain extends it. Returns true if that was a leader's commit. */
 bool check_commit_step(struct checks *k, const struct observation *o);
 /* After the chain was extended: the commit index of the node is a prefix of the chain. */
 void check_commit_prefix(struct checks *k, const struct observation *o);
@@ -132,12 +129,16 @@ void check_durability_memory(struct checks *k, const struct observation *o);
 void check_durability_disk(struct checks *k, const struct observation *o, struct log_key before);
 /* The chain has grown, or a node has lost entries. */
 void check_durability_all(struct checks *k);
+/* The same by probes, which also see the nodes that are down, and what a power loss would leave. */
+void check_durability_probed(struct checks *k);
 
 /* ---- check_change.c, check_config.c: configuration (6, D 4) ---- */
 
 /* The step has changed the log. Call this after its commit: a leader that commits and appends a
  * configuration in one step does so in that order. */
 void check_change_step(struct checks *k, const struct observation *o);
+/* The node has started an election. */
+void check_change_election(struct checks *k, const struct observation *o);
 /* A step that is not quiet. */
 void check_config_step(struct checks *k, const struct observation *o);
 /* The node acts on the configuration that its log says. */
@@ -172,19 +173,24 @@ void check_promise_leave(struct checks *k, const struct observation *o);
 /* The log of a node that reports has changed. */
 void check_promise_replicated(struct checks *k, const struct observation *o);
 
-/* ---- check_apply.c, declared/check_entry.c: state-machine-safety (5.4.3), acknowledged (8) ---- */
+/* ---- check_apply.c, declared/check_entry.c: state-machine-safety (5.4.3) ---- */
 
 /* FACT_APPLY. Each returns true if no state machine has applied the entry before. */
 bool check_apply_command(struct checks *k, const struct observation *o);
 bool check_entry_apply(struct checks *k, const struct observation *o);
-/* FACT_ANSWER. Each returns the index that the answer shows to its client; 0: none. */
-uint64_t check_apply_answer(struct checks *k, const struct observation *o);
-uint64_t check_entry_answer(struct checks *k, const struct observation *o);
 /* The state machine of a node that reports has become `state`, which should be that of `index`. */
 void check_apply_state(struct checks *k, const struct observation *o, uint64_t index,
                        uint64_t state);
 /* Compares what nodes that report have applied or skipped with what is committed at those indexes. */
 void check_apply_committed(struct checks *k);
+
+/* ---- check_acknowledged.c, declared/check_entry.c: acknowledged (8) ---- */
+
+/* FACT_ANSWER. Each returns the index that the answer shows to its client; 0: none is known. */
+uint64_t check_acknowledged_answer(struct checks *k, const struct observation *o);
+uint64_t check_entry_answer(struct checks *k, const struct observation *o);
+/* The end of a step after which some acknowledgement is open. */
+void check_acknowledged_open(struct checks *k);
 
 /* ---- check_rollback.c: snapshots that move a state machine back (state-machine-safety) ---- */
 

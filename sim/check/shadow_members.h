@@ -44,6 +44,15 @@ static inline const struct node_members *shadow_acting(const struct checks *k, n
     return shadow_members_at(k, id, &k->nodes[id].memory, shadow_config_index(&k->nodes[id]));
 }
 
+/* The last configuration of that log which the node applies before it starts an election. It stores
+ * its commit index: after a start it applies again what it had applied. */
+static inline const struct node_members *shadow_applied_members(const struct checks *k, node_id id,
+                                                                const struct log_shadow *log) {
+    uint64_t index = k->nodes[id].election_config_index;
+    if (index > log->last) index = log->last;
+    return shadow_members_at(k, id, log, index > log->base ? index : log->base);
+}
+
 /* True if the set is a quorum of the configuration at `newest` in the node's log, or of an earlier one,
  * back to that at `oldest`. Of those that a snapshot has replaced, only one is known. */
 static inline bool shadow_is_quorum_between(const struct checks *k, node_id id, uint64_t oldest,
@@ -72,17 +81,20 @@ static inline bool shadow_is_quorum_since(const struct checks *k, node_id id, ui
     }
     return shadow_is_quorum_between(k, id, oldest, newest, kind, set);
 }
-/* True if the set is a quorum of the configuration in force, or of one since `oldest`. */
-static inline bool shadow_has_decided_by(const struct checks *k, node_id id, uint64_t oldest,
-                                         enum quorum kind, node_set set) {
-    return cluster_is_quorum(k->cluster, kind, shadow_acting(k, id), set) ||
-           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION,
-                     shadow_is_quorum_since(k, id, oldest, kind, set));
+/* True if the votes are a quorum of a configuration that was in force during the step. Otherwise the
+ * caller would report that message. */
+static inline bool shadow_has_votes(const struct checks *k, const struct observation *o,
+                                    enum message_id message, node_set votes) {
+    return cluster_is_quorum(k->cluster, QUORUM_ELECTION, shadow_acting(k, o->node), votes) ||
+           is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION, message,
+                     shadow_is_quorum_since(k, o->node, o->previous_config_index, QUORUM_ELECTION,
+                                            votes));
 }
-/* True if the set is a quorum of a configuration that was in force during the step. */
-static inline bool shadow_is_quorum(const struct checks *k, const struct observation *o,
-                                    enum quorum kind, node_set set) {
-    return shadow_has_decided_by(k, o->node, o->previous_config_index, kind, set);
+/* The same for a report, which uses no exemption. */
+static inline bool shadow_would_have_votes(const struct checks *k, const struct observation *o,
+                                           node_set votes) {
+    return cluster_is_quorum(k->cluster, QUORUM_ELECTION, shadow_acting(k, o->node), votes) ||
+           shadow_is_quorum_since(k, o->node, o->previous_config_index, QUORUM_ELECTION, votes);
 }
 
 /* True if the set would have a majority of each half of the configuration if its non-voters counted. */

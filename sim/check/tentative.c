@@ -58,7 +58,7 @@ void tentative_crash(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     uint64_t disk_term = o->cluster->disks[o->node].term;
     bool is_lost = disk_term < n->tentative.term;
-    if (is_exempt(k, EXEMPTION_LOST_LEADERSHIP, is_lost)) {
+    if (is_exempt(k, EXEMPTION_LOST_LEADERSHIP, MESSAGE_LOGS_DIFFER, is_lost)) {
         for (uint64_t term = n->first_tentative.term; term < n->tentative.term; term++)
             if (term > disk_term && leaders_has(k, term, o->node))
                 undo_term(k, o, term, &n->first_tentative);

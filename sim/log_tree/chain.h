@@ -1,6 +1,6 @@
-/* chain.h - the committed chain: every entry that any leader has committed, by index.
+/* chain.h - the committed chain: every entry that is committed, by index.
  *
- * Only a leader that advances its commit index extends the chain. A commit index, a snapshot or an
+ * The first node whose commit index covers an entry extends the chain. A commit index, a snapshot or an
  * applied entry of any node must agree with it, at any time and across compaction. Nodes that report
  * little have no known commit index, so `applied` may exceed `last` for them. Like the entry
  * tree, the chain forgets what is below the tree's base. */
@@ -15,7 +15,8 @@ struct chain_entry {
     bool is_skipped; /* Up to `applied`: the first node to pass it has applied nothing here. */
     /* Between `applied` and `last`: a node that reports has acknowledged the entry's command. */
     bool is_acknowledged;
-    uint64_t term;  /* The lowest term in which this entry, or a later one, was committed. */
+    uint64_t
+        term; /* The lowest term in which this entry, or a later one, is known to be committed. */
     uint64_t state; /* Up to `applied`: the state machine after it. */
     /* Up to `applied`: the command that was executed here, or 0, and the last index up to here that
      * has one. Checkpoints lack both, because only nodes that report need them. */

@@ -32,3 +32,17 @@ const char *explanation_lab_causes(const char *signature) {
     if (e == NULL) return NULL;
     return e->lab != NULL ? e->lab : e->implementation;
 }
+
+const char *explanation_of_class(enum message_class class) {
+    switch (class) {
+    case CLASS_EARLY_WARNING:
+        return "this is an early warning: the step is unsafe, even if no client was harmed yet";
+    case CLASS_AVAILABILITY:
+        return "this rule protects availability or speed; Raft is safe without it";
+    case CLASS_RETIRED: return "this version no longer has that rule, but files may still name it";
+    case CLASS_OUTCOME:
+    case CLASS_INTERFACE: return NULL;
+    }
+    assert(false);
+    return NULL;
+}

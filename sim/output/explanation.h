@@ -12,12 +12,7 @@ struct explanation {
     const char *implementation; /* The usual causes in the Raft implementation. */
     const char *adapter;        /* The usual causes in the code that connects it to raftsim. */
     const char *lab;            /* The usual causes in the words of the course's Raft lab. */
-    /* The check forbids a step that is only a risk, so a reader should not search for lost data. */
-    bool precedes_harm;
 };
-
-#define EXPLANATION_NO_HARM                                                                        \
-    "the check fails at the first wrong step, even if no client has been harmed yet"
 
 /* Every check has causes in an implementation and in an adapter. */
 extern const struct explanation *const check_explanations[CHECK_COUNT];
@@ -32,6 +27,8 @@ bool explanation_is_within(const char *signature, const char *name);
 const struct explanation *explanation_of_kind(const char *signature);
 /* Returns the rule of the signature or of its kind, or NULL if that of its check applies. */
 const char *explanation_rule(const char *signature);
+/* Returns what a violation with a message of that class means, or NULL if its text says that. */
+const char *explanation_of_class(enum message_class class);
 /* Returns the most specific causes for a student of the lab, or NULL if the signature is unknown. */
 const char *explanation_lab_causes(const char *signature);
 

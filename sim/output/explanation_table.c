@@ -43,7 +43,6 @@ static const struct explanation of_ELECTION_SAFETY = {
     .lab =
         "A reply of an earlier term is counted, or votedFor is reset although the term is the "
         "same, for example in a new leader.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_LEADER_APPEND_ONLY = {
@@ -58,7 +57,6 @@ static const struct explanation of_LEADER_APPEND_ONLY = {
     .lab =
         "A leader handles AppendEntries or InstallSnapshot without becoming a follower, or "
         "Snapshot cuts the log at the wrong position.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_LOG_MATCHING = {
@@ -77,7 +75,6 @@ static const struct explanation of_LOG_MATCHING = {
         "Conflicting entries survive an AppendEntries or a snapshot, or PrevLogTerm is not "
         "checked.\n"
         "The last term is wrong after a snapshot.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_LEADER_COMPLETENESS = {
@@ -95,7 +92,6 @@ static const struct explanation of_LEADER_COMPLETENESS = {
         "RequestVote must compare the last terms first, and the lengths only if these are equal. "
         "The last term may also be wrong after a snapshot.\n"
         "A late AppendEntries truncates the log, although its entries do not conflict with it.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_STATE_MACHINE_SAFETY = {
@@ -116,6 +112,7 @@ static const struct explanation of_STATE_MACHINE_SAFETY = {
         "does not follow an installed snapshot.\n",
     .adapter =
         "apply() gets the wrong index, or is called for an entry without a command.\n"
+        "The node skips a command that it discards, instead of applying it with HOST_EXPIRED.\n"
         "restore() is not called after a restart or after an installed snapshot.\n"
         "snapshot() is called later than the library chose the index of the snapshot.\n",
     .lab =
@@ -128,6 +125,12 @@ static const struct explanation of_COMMIT_QUORUM = {
         "This is the rule of figure 8 of the paper. A quorum is a majority, unless the node "
         "declares other sizes. The check fails at the unsafe commit, whether or not the entry is "
         "lost later.\n"
+        "Any node may adopt an index that is committed already, or commit an entry that a quorum "
+        "has accepted in its term. The configuration may be any one from that before the entry "
+        "onwards.\n"
+        "If a leader knows of commits that its status cannot show, declare HOST_UNKNOWN_COMMIT. "
+        "If your design is safe for another reason, use --ignore with the signature: raftsim "
+        "then still fails if a node that lacks the entry could be elected.\n"
         "With HOST_MEMBERS_ON_APPLY, a configuration must be committed by the one before it.\n",
     .implementation =
         "The leader commits an entry of an earlier term by counting its copies.\n"
@@ -140,7 +143,6 @@ static const struct explanation of_COMMIT_QUORUM = {
         "library's messages before it has stored its entries.\n"
         "status() or entry() reports a stale copy of the state, or a log whose indexes are off by "
         "one.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_COMMITTED_DURABILITY = {
@@ -160,7 +162,6 @@ static const struct explanation of_COMMITTED_DURABILITY = {
     .lab =
         "A late AppendEntries truncates the log, although its entries do not conflict with it.\n"
         "An entry is not persisted before the reply, or the last term is wrong after a snapshot.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_VOTE_ONCE = {
@@ -174,7 +175,6 @@ static const struct explanation of_VOTE_ONCE = {
     .lab =
         "votedFor is reset although the term is the same, for example in a new leader, or it is "
         "not persisted.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_PROMISE_DURABLE = {
@@ -201,7 +201,6 @@ static const struct explanation of_PROMISE_DURABLE = {
         "A packet is marked with the wrong promise.\n",
     .lab =
         "A vote or an entry is not persisted before the reply, or Make does not restore it.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_MONOTONIC = {
@@ -221,7 +220,6 @@ static const struct explanation of_MONOTONIC = {
         "commitIndex or currentTerm is set from a late RPC or an old snapshot, without a test "
         "that the new value is higher.\n"
         "If the term falls in a restart, it was not persisted.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_NEXT_ABOVE_MATCH = {
@@ -232,7 +230,6 @@ static const struct explanation of_NEXT_ABOVE_MATCH = {
     .adapter =
         "The node declares HOST_NEXT_INDEXES although its library does not keep this invariant, "
         "or it reports the last index sent as the next one.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_MATCH_TRUTH = {
@@ -245,7 +242,6 @@ static const struct explanation of_MATCH_TRUTH = {
     .adapter =
         "status() reports the match indexes under the wrong node ids, or the log store does not "
         "sync.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_CONFIGURATION = {
@@ -262,7 +258,6 @@ static const struct explanation of_CONFIGURATION = {
     .adapter =
         "entry() reports the change itself, and not the configuration that results from it.\n"
         "The library acts on applied configurations, but the node does not declare that.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_RECOVERY = {
@@ -273,13 +268,14 @@ static const struct explanation of_RECOVERY = {
         "A file is renamed or deleted before the file that replaces it is durable.\n",
     .adapter =
         "The effects of a step do not describe what the node has written.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_ACKNOWLEDGED = {
     .details =
         "A node also must not refuse a command that takes effect. If it cannot know, it replies "
-        "that the outcome is unknown, or does not reply.\n",
+        "that the outcome is unknown, or does not reply.\n"
+        "From level 2, a node may acknowledge a command before its status shows the commit. "
+        "raftsim then verifies that the command is on a quorum, and is executed later.\n",
     .implementation =
         "A command is acknowledged when its index is applied, although another leader has put a "
         "different entry there.\n"
@@ -302,6 +298,11 @@ static const struct explanation of_CLIENT_ORDER = {
 };
 
 static const struct explanation of_EXACTLY_ONCE = {
+    .details =
+        "A node that declares HOST_FORWARDS may execute a command without a session twice, unless "
+        "it also declares HOST_ORDERED_LINKS or HOST_AT_MOST_ONCE.\n"
+        "HOST_DUPLICATE means that an earlier entry has executed the command. Apply any other "
+        "entry that is void with HOST_EXPIRED.\n",
     .implementation =
         "Snapshots lack the table of sessions, or nodes expire sessions at different points of "
         "the log.\n"
@@ -341,7 +342,6 @@ static const struct explanation of_PREVOTE = {
     .adapter =
         "The node ignores the setting pre-vote of its configuration.\n"
         "The promise of a pre-vote has the next term, and not the present term of its candidate.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_MACHINE_REPLY = {
@@ -395,7 +395,6 @@ static const struct explanation of_CONTACT = {
         "The node declares HOST_TIMER_RESETS, although it handles packets in a later event.\n"
         "The library gets ticks too often, or has a shorter election timeout than the configured "
         "one.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_TRANSFER = {
@@ -468,9 +467,9 @@ static const struct explanation of_READ_QUORUM = {
     .details =
         "A client sees a stale read only after a rare sequence of events, so this check looks for "
         "the cause, even if the value is not stale.\n"
-        "A leader without a lease needs replies from a quorum to packets that it sent since the "
-        "read began. Another node serves the read only after hearing from such a leader, or from "
-        "one with a valid lease. A retried read begins with its first request.\n"
+        "A node confirms the term by replying to a packet that the server of the read, or its "
+        "leader, has sent since the read began, or by granting a lease that is still valid. The "
+        "other nodes must be unable to elect a leader. A retried read begins with its first request.\n"
         "The check does not look into packets: any packet that a node sends after receiving one "
         "counts as its reply, unless the node was in a later term than the leader and so had to reject it. Reads that go through the log therefore pass too.\n",
     .implementation =
@@ -480,7 +479,6 @@ static const struct explanation of_READ_QUORUM = {
     .adapter =
         "The library serves reads under a lease, but the adapter does not say so in its reply.\n"
         "Followers relay heartbeats, but the node does not declare HOST_RELAYS.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_LEADER_LEASE = {
@@ -497,7 +495,6 @@ static const struct explanation of_LEADER_LEASE = {
     .adapter =
         "The library gets a longer lease than the configured one, or a read is marked as served "
         "under a lease although leases are off.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_LEASE_PROMISE = {
@@ -516,7 +513,6 @@ static const struct explanation of_LEASE_PROMISE = {
     .adapter =
         "The library's leases are on, but the option that makes followers stay with their leader "
         "is off.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_READ_COMPLETION = {
@@ -564,7 +560,6 @@ static const struct explanation of_CHECK_QUORUM = {
         "counted.\n",
     .adapter =
         "The node declares HOST_CHECK_QUORUM, but does not pass the setting to its library.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_REQUEST_COMPLETION = {
@@ -608,7 +603,6 @@ static const struct explanation of_LOG_RETENTION = {
         "A late AppendEntries truncates the log, although its entries do not conflict with it.\n"
         "InstallSnapshot discards the whole log, although the snapshot covers only a prefix of "
         "it.\n",
-    .precedes_harm = true,
 };
 
 static const struct explanation of_SHADOW = {
@@ -619,7 +613,6 @@ static const struct explanation of_SHADOW = {
         "The log changes in a step that saves nothing.\n",
     .adapter =
         "save_from is above the first entry that the step has changed.\n",
-    .precedes_harm = true,
 };
 
 /* A new check does not compile until it has an explanation. */
@@ -684,6 +677,8 @@ const struct explanation kind_explanations[] = {
             "Such a run has neither passed nor failed. Its message names the limit or the "
             "assumption.\n",
         .implementation =
+            "A leader appends a no-op at each heartbeat, so the cluster is never seen to converge. "
+            "Append them less often, or run with --level 1.\n"
             "The log is never compacted, or the node sends or writes far more than it needs to.\n"
             "Its heartbeat interval is about as long as its least election timeout, so a stall "
             "need not be a bug. It can be one, so read what the cluster waits for.\n",
@@ -732,13 +727,14 @@ const struct explanation signature_explanations[] = {
             "no other.\n",
     },
     {
-        .name = "election-safety/follows-unelected-node",
+        .name = "configuration/election-before-apply",
         .details =
-            "A node that handles a packet, and then reports its sender as its new leader, must "
-            "name the winner of its term. This finds appends without entries from a node that is "
-            "not the leader.\n",
+            "With HOST_MEMBERS_ON_APPLY, a node must not start an election while its log has a "
+            "configuration whose quorums need not overlap with those of its own. That takes two "
+            "changes, of which the first is committed.\n",
         .implementation =
-            "A deposed leader sends an append in its successor's term.\n",
+            "The node starts an election although it has not applied a committed change, for "
+            "example after a TimeoutNow, or after a restart that has lost its commit index.\n",
     },
     {
         .name = "state-machine-safety/commit-wrong-entry",

@@ -227,8 +227,9 @@ static void print_topic(const struct topic *topic) {
     if (is_signature) print_message(topic->message);
     if (topic->variant != NULL)
         output_wrapped(stdout, "Variant: ", variant_meaning(topic->message, topic->variant));
-    if (check_explanations[topic->check]->precedes_harm)
-        output_wrapped(stdout, "Note: ", EXPLANATION_NO_HARM);
+    const char *note =
+        is_signature ? explanation_of_class(message_table[topic->message].class) : NULL;
+    if (note != NULL) output_wrapped(stdout, "Note: ", note);
     print_parts(topic->name, check_explanations[topic->check]);
     if (!is_signature) print_signatures(topic->check);
     else if (topic->variant == NULL) print_variants(topic->message);

@@ -31,6 +31,8 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
         evidence_add_packet(&t, e);
         if (t.length > 0) advice_print_line(wording, "      ", line);
     }
+    if (v->witness != WITNESS_UNKNOWN)
+        advice_print_line(wording, "  " CONSEQUENCE_LABEL, v->consequence);
 }
 
 static void print_lab_causes(const char *signature) {
@@ -57,13 +59,38 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
+/* A commit rule may reject a design that is safe for a reason which raftsim does not know. */
+static void print_way_out(enum wording wording, const struct violation *v) {
+    char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
+    snprintf(words, sizeof words,
+             "if such a commit is always safe in your design, %srun with --ignore %s; an entry "
+             "that could be lost is then still a finding",
+             v->message == MESSAGE_TOO_FEW_COPIES ? "declare its quorum sizes in commit_quorum, or "
+                                                  : "",
+             message_signature(v->message).text);
+    struct text t = text_begin(note, sizeof note);
+    wording_add(&t, wording, words);
+    output_wrapped(stdout, "  note: ", note);
+}
+
+/* A witness says more than the class of the message. */
+static void print_class(enum wording wording, const struct violation *v, const char *at_level_0) {
+    const enum message_class class = message_table[v->message].class;
+    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL) return;
+    if (class == CLASS_EARLY_WARNING && at_level_0 != NULL && wording != WORDING_LAB)
+        output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
+                    at_level_0);
+    else printf("  note: %s\n", explanation_of_class(class));
+    if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && wording != WORDING_LAB)
+        print_way_out(wording, v);
+}
+
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       uint32_t nodes) {
+                       uint32_t nodes, const char *at_level_0) {
     const char *rule = explanation_rule(signature);
     if (rule != NULL) printf("  rule: %s\n", rule);
     else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
-    if (rule == NULL && v->is_found && check_explanations[v->check]->precedes_harm)
-        puts("  note: " EXPLANATION_NO_HARM);
+    if (v->is_found) print_class(wording, v, at_level_0);
     if (wording != WORDING_LAB) {
         if (v->is_found && v->half_done_node != 0) print_half_done(wording, v);
         return;

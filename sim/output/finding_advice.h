@@ -15,7 +15,7 @@ void advice_print_evidence(enum wording wording, const struct violation *v);
 /* Prints the rule that the finding has broken, and notes if that need not have done any harm, or may
  * stem from a status that was half done. A student also gets the usual causes. `v` may be empty, and `nodes` is the size of the cluster. */
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       uint32_t nodes);
+                       uint32_t nodes, const char *at_level_0);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */
 void advice_print_logs(enum wording wording, const char *logs);
 /* Tells a student how the names in scenarios, traces and reports relate to the peers. */

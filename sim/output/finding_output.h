@@ -21,7 +21,8 @@ struct finding_context {
     const struct signature *scenario_failure; /* Its failure, with its nodes, indexes and steps. */
     bool has_other_scenario;                  /* It was shrunk from another run. */
     const char *shrink_again;                 /* The command that resumes an unfinished shrink. */
-    const char *again;                     /* The command that reproduces the run from its seed. */
+    const char *again;      /* The command that reproduces the run from its seed. */
+    const char *at_level_0; /* That of its campaign, with only the checks that clients can see. */
     const struct description *description; /* The final state of the cluster; may be empty. */
     bool is_verbose;                /* The text includes the last actions and the node states. */
     const struct trace_ring *trace; /* The last actions; may be empty. */

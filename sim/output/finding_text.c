@@ -103,6 +103,7 @@ void finding_add_evidence(struct text *t, const struct violation *v) {
         if (v->evidence[i].packet.source != 0) text_add(t, "\n    ");
         evidence_add_packet(t, &v->evidence[i]);
     }
+    if (v->witness != WITNESS_UNKNOWN) text_add(t, "\n  " CONSEQUENCE_LABEL "%s", v->consequence);
 }
 
 void finding_relate(const struct known_list *list, const char *signature,
@@ -245,7 +246,8 @@ static void print_failure(const struct finding *f, const struct finding_context 
     if (shrunk != NULL) {
         advice_print_line(wording, "  ", shrunk->sentence);
         advice_print_evidence(wording, &shrunk->violation);
-        advice_print_rule(wording, signature, &shrunk->violation, shrunk->nodes);
+        advice_print_rule(wording, signature, &shrunk->violation, shrunk->nodes,
+                          context->at_level_0);
         advice_print_peer_names(wording);
         print_actions(context->scenario_text);
         advice_print_logs(wording, shrunk->logs);
@@ -253,7 +255,7 @@ static void print_failure(const struct finding *f, const struct finding_context 
     }
     advice_print_line(wording, "  ", finding_describe(f).message);
     advice_print_evidence(wording, &f->result.violation);
-    advice_print_rule(wording, signature, &f->result.violation, f->nodes);
+    advice_print_rule(wording, signature, &f->result.violation, f->nodes, context->at_level_0);
     advice_print_peer_names(wording);
     if (context->description != NULL) advice_print_logs(wording, context->description->logs);
 }

@@ -21,6 +21,8 @@ static const struct field finding_rows[] = {
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"early", "whether it is a stall that was decided early"},
+    {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
+                "which the last item of `evidence` then names"},
     {"waits_for, state",
      "the unmet conditions of a stall, and the state of each node, as lists of sentences"},
     {"backtrace", "the lines of a panic's backtrace, if it has one"},
@@ -163,6 +165,8 @@ static const struct field summary_rows[] = {
                   "the order of `list coverage`"},
     {"exemptions, rule_cases",
      "the uses of each exemption, and the cases of the rules that have one; both omit what is 0"},
+    {"exempted_cases", "the same uses, by the signature that each one has suppressed"},
+    {"signatures_partly_off", "the rules that an exemption has turned off for some cases"},
     {"level, checks_off", "the level of the checks, and those that it leaves off; absent if a node "
                           "of `node.h` reveals everything"},
     {"signatures_off",

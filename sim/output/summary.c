@@ -42,9 +42,23 @@ static void print_coverage(FILE *out, const struct tally *t) {
 
 static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
     fprintf(out, "\nexemptions that were used\n");
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        if (counts->uses[i] > 0)
-            fprintf(out, "  %-36s%14" PRIu64 "\n", exemption_table[i].name, counts->uses[i]);
+    for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
+        if (exemption_uses(counts, i) > 0)
+            fprintf(out, "  %-36s%14" PRIu64 "\n", exemption_table[i].name,
+                    exemption_uses(counts, i));
+}
+
+/* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
+static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
+    const char *before = "off in some cases: ";
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        const struct exempted_cases off = exemption_cases_of(counts, m, EFFECT_OFF);
+        if (off.count == 0) continue;
+        fprintf(out, "%s%s (%" PRIu64 " x %s)", before, message_signature(m).text, off.count,
+                off.most_used->name);
+        before = ", ";
+    }
+    if (before[0] == ',') fputc('\n', out);
 }
 
 /* For a sequence that never completed, the table shows the first step that was not reached. */
@@ -304,6 +318,7 @@ static void print_totals(FILE *out, const struct summary *s) {
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     summary_print_off(out, c, s->is_verbose);
+    print_partly_off(out, &s->result->tally.exemptions);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);

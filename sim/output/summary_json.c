@@ -38,11 +38,32 @@ static void put_coverage(struct json_writer *w, const struct campaign *c, const 
     json_close(w);
 }
 
+static void put_exempted_cases(struct json_writer *w, const struct exemption_counts *counts) {
+    json_begin_object(w, "exempted_cases");
+    for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++) {
+        const struct exemption *e = &exemption_table[i];
+        if (exemption_uses(counts, i) == 0) continue;
+        json_begin_object(w, e->name);
+        for (uint32_t m = 0; m < e->message_count; m++)
+            if (counts->uses[i][m] > 0)
+                json_put_uint(w, message_signature(e->messages[m]).text, counts->uses[i][m]);
+        json_close(w);
+    }
+    json_close(w);
+    json_begin_array(w, "signatures_partly_off");
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+        if (exemption_cases_of(counts, i, EFFECT_OFF).count > 0)
+            json_put_string(w, NULL, message_signature(i).text);
+    json_close(w);
+}
+
 static void put_exemptions(struct json_writer *w, const struct exemption_counts *counts) {
     json_begin_object(w, "exemptions");
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        if (counts->uses[i] > 0) json_put_uint(w, exemption_table[i].name, counts->uses[i]);
+    for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
+        if (exemption_uses(counts, i) > 0)
+            json_put_uint(w, exemption_table[i].name, exemption_uses(counts, i));
     json_close(w);
+    put_exempted_cases(w, counts);
     json_begin_object(w, "rule_cases");
     for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
         if (counts->cases[i] > 0) json_put_uint(w, message_signature(i).text, counts->cases[i]);

@@ -73,7 +73,7 @@ finds crowded /os
 # Prints each line in the tree $1 that reads a coverage counter where clusters decide or are judged. Only
 # cluster_cover() in cluster.h touches a counter there; a reset clears them all.
 counter_reads() {
-    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] driver/*/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] check/declared/*.[ch] check/evidence/*.[ch] |
+    (cd "$1" && grep -nE '(->|\.)counts\>' world/*.[ch] driver/*/*.[ch] faults/*.[ch] liveness/*.[ch] engine/*.[ch] check/*.[ch] check/declared/*.[ch] check/evidence/*.[ch] check/reported/*.[ch] |
         grep -vE '^world/cluster\.h:[0-9]+: *c->counts\[event\]\+\+;$|: *memset\(c->counts, 0, ') || true
 }
 

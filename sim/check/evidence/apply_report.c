@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "consequence.h"
 #include "history_cite.h"
 #include "provenance.h"
 #include "text.h"
@@ -281,15 +282,14 @@ void apply_report_wrong_state(struct checks *k, const struct observation *o, uin
 
 /* ---- answers ---- */
 
-static void cite_answer(struct checks *k, const struct observation *o) {
-    cite_origin(k, origin_now(k, o), "acknowledged %s to its client",
-                operation_text(k, o->fact->u.applied.entry.command).text);
+static void cite_answer(struct checks *k, uint64_t command, struct origin answer) {
+    cite_origin(k, answer, "acknowledged %s to its client", operation_text(k, command).text);
 }
 
 void apply_report_uncommitted_answer(struct checks *k, const struct observation *o) {
     fail_uncommitted(k, MESSAGE_ACK_UNCOMMITTED, o->node, o->fact->u.applied.index,
                      &o->fact->u.applied.entry, 0);
-    cite_answer(k, o);
+    cite_answer(k, o->fact->u.applied.entry.command, origin_now(k, o));
 }
 
 /* Returns the newest record of the command, or 0. */
@@ -302,18 +302,20 @@ static tree_id find_record(const struct checks *k, uint64_t command) {
 
 /* The usual causes are an answer before the commit, and an answer by the index alone, after another
  * entry has replaced the command. Without logs, the node's last applied index is the only hint. */
-void apply_report_unexecuted_answer(struct checks *k, const struct observation *o) {
-    uint64_t command = o->fact->u.applied.entry.command, applied = k->nodes[o->node].applied;
+void apply_report_unexecuted_answer(struct checks *k, uint64_t command, struct origin answer) {
+    const node_id id = answer.node;
+    const uint64_t applied = k->nodes[id].applied;
     tree_id record = find_record(k, command);
     uint64_t index = record != 0 ? record_of(k, record)->index : 0;
     const struct chain_entry *e = committed_at(k, index);
-    check_fail(&k->found, MESSAGE_ACK_UNEXECUTED, .node = o->node,
+    check_fail(&k->found, MESSAGE_ACK_UNEXECUTED, .node = id,
                .entry = operation_text(k, command).text, .index = index,
                .other_entry = e != NULL ? record_text(k, e->record).text : NULL,
                .leader_commit = k->chain.last);
     cite_created(k, record);
     cite_committed(k, index);
-    if (record != 0) cite_copy(k, o->node, index, record);
-    else if (applied != 0) cite_machine_move(k, o->node, applied);
-    cite_answer(k, o);
+    if (record != 0) cite_copy(k, id, index, record);
+    else if (applied != 0) cite_machine_move(k, id, applied);
+    cite_answer(k, command, answer);
+    if (e == NULL) consequence_of_answer(k, command);
 }

@@ -1,4 +1,4 @@
-/* apply_report.h - reports the violations that check_apply.c finds, with their evidence.
+/* apply_report.h - reports the violations of check_apply.c and check_acknowledged.c, with their evidence.
  *
  * Without logs, the first node to reach an index defines what is there, and it may be the one that is
  * wrong. A message therefore accuses the later node only if a commit or the node's own past proves that. */
@@ -35,6 +35,7 @@ void apply_report_wrong_state(struct checks *k, const struct observation *o, uin
 /* ---- FACT_ANSWER ---- */
 
 void apply_report_uncommitted_answer(struct checks *k, const struct observation *o);
-void apply_report_unexecuted_answer(struct checks *k, const struct observation *o);
+/* The acknowledgement may be of an earlier step. */
+void apply_report_unexecuted_answer(struct checks *k, uint64_t command, struct origin answer);
 
 #endif

@@ -19,6 +19,9 @@ static void cite_execution(struct checks *k, uint64_t index) {
 void client_report_command(struct checks *k, const struct observation *o, enum message_id message,
                            uint64_t earlier) {
     uint64_t command = o->fact->u.applied.entry.command, index = o->fact->u.applied.index;
+    static const char forwarding[] =
+        "with HOST_ORDERED_LINKS or HOST_AT_MOST_ONCE, forwarding must not repeat a command";
+    bool is_forwarded = sees(k, SEES_SINGLE_EXECUTION) && !sees(k, SEES_LOCAL_PROPOSALS);
     uint64_t earlier_command = command_of(client_of(command), earlier);
     uint64_t first = earlier != 0 ? chain_find_execution(&k->chain, earlier_command, index) : 0;
     struct origin executed = first != 0 ? chain_at(&k->chain, first)->applied : (struct origin){0};
@@ -26,7 +29,8 @@ void client_report_command(struct checks *k, const struct observation *o, enum m
                .client = client_of(command), .entry = operation_text(k, command).text,
                .index = index, .previous = earlier,
                .other_entry = operation_text(k, earlier_command).text, .first = first,
-               .other = executed.node, .other_step = executed.step);
+               .other = executed.node, .other_step = executed.step,
+               .rule = is_forwarded ? forwarding : NULL);
     cite_execution(k, first);
     if (executed.step != 0) history_cite_crash(k, o->node, executed.step);
     if (first != 0) cite_restore(k, o->node, first, index);

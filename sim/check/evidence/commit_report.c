@@ -1,6 +1,7 @@
 /* commit_report.c - builds the findings of commit-quorum and of commit indexes, with their evidence. */
 #include "commit_report.h"
 
+#include "consequence.h"
 #include "history_cite.h"
 #include "provenance.h"
 #include "shadow_members.h"
@@ -20,16 +21,19 @@ static void cite_commit(struct checks *k, const struct observation *o) {
                 (ull)cluster_own_index(k->cluster, o->after->commit));
 }
 
-/* The node that is blamed for a commit. If commit indexes are inferred, a follower may be the first to
- * show what its leader has decided. */
+/* The node that is blamed for a commit. A follower may be the first to show what its leader has
+ * decided. */
 struct committer {
-    node_id id, witness; /* `witness` is that follower, or 0. */
+    node_id id, follower; /* `follower` is that node, or 0. */
     uint64_t term;
 };
 
 static struct committer find_committer(const struct checks *k, const struct observation *o,
                                        tree_id record) {
-    if (sees(k, SEES_COMMIT)) return (struct committer){o->node, 0, observed_commit_term(o)};
+    const uint64_t own_term = observed_commit_term(o);
+    bool has_led = o->after->role == NODE_LEADER || leaders_has(k, own_term, o->node);
+    if (sees(k, SEES_COMMIT) && has_led && record_of(k, record)->term <= own_term)
+        return (struct committer){o->node, 0, own_term};
     for (uint64_t term = o->after->term; term > 0 && term >= record_of(k, record)->term; term--) {
         const struct leader_record *l = leader_of(k, term);
         if (l != NULL)
@@ -38,27 +42,15 @@ static struct committer find_committer(const struct checks *k, const struct obse
     return (struct committer){o->node, 0, o->after->term};
 }
 
-/* The commit breaks the rule even if it is harmless, and a reader should not search for lost data. */
-static void cite_earlier_commit(struct checks *k, node_id leader, tree_id record) {
-    uint64_t index = record_of(k, record)->index;
-    if (index <= k->tree.base || index > k->chain.last) return;
-    const struct chain_entry *e = chain_at(&k->chain, index);
-    if (e->record != record || e->committed.step == 0 || e->committed.step >= k->found.step) return;
-    check_cite(&k->found, 0, e->committed.node,
-               "no harm in this run: the entry is safe, because n%u had already committed it in "
-               "step %llu; n%u broke the rule all the same",
-               e->committed.node, (ull)e->committed.step, leader);
-}
-
 void commit_report_old_term(struct checks *k, const struct observation *o, tree_id record) {
     const struct tree_record *r = record_of(k, record);
     struct committer by = find_committer(k, o, record);
     check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = by.id, .term = by.term,
-               .other = by.witness, .index = r->index, .entry_term = r->term);
+               .other = by.follower, .index = r->index, .entry_term = r->term);
     cite_created(k, record);
     history_cite_victory(k, by.id, by.term);
     cite_commit(k, o);
-    cite_earlier_commit(k, o->node, record);
+    consequence_of_commit(k, record, o->before->commit);
 }
 
 /* A packet from before the entry was created cannot have acknowledged it. */
@@ -93,9 +85,9 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     struct minority lacking = shadow_minority(members, durable);
     node_set voters = members_voting(members), missing = voters & ~durable;
     struct committer by = find_committer(k, o, record);
-    node_id source = by.witness == 0 ? origin_now(k, o).source : 0;
+    node_id source = by.follower == 0 ? origin_now(k, o).source : 0;
     check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = by.id, .term = by.term,
-               .other = by.witness, .index = index, .entry = record_text(k, record).text,
+               .other = by.follower, .index = index, .entry = record_text(k, record).text,
                .peer = source, .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .reason = missing_copies_text(k, missing, index, record).text);
     check_variant(&k->found, classify_copies(k, index, record, members, durable));
@@ -109,6 +101,7 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
         if (id != source) cite_missing_copy(k, id, index, record);
     FOR_EACH_NODE (id, missing & ~node_bit(by.id))
         if (id != source) cite_last_packet(k, by.id, id, record);
+    consequence_of_commit(k, record, o->before->commit);
 }
 
 void commit_report_decrease(struct checks *k, const struct observation *o) {
@@ -128,9 +121,10 @@ void commit_report_ahead(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_COMMIT_AHEAD, .node = o->node, .index = index,
                .leader_commit = k->chain.last);
     cite_committed(k, index);
-    if (index > log->base && index <= log->last)
-        cite_appended(k, o->node, index, shadow_at(log, index));
     cite_commit(k, o);
+    if (index <= log->base || index > log->last) return;
+    cite_appended(k, o->node, index, shadow_at(log, index));
+    consequence_of_commit(k, shadow_at(log, index), o->before->commit);
 }
 
 static enum variant_id classify_wrong_entry(const struct observation *o, uint64_t index,

@@ -1,6 +1,7 @@
 /* completeness_report.c - builds the findings of leader-completeness, with their evidence. */
 #include "completeness_report.h"
 
+#include "consequence.h"
 #include "history_cite.h"
 #include "provenance.h"
 #include "text.h"
@@ -16,6 +17,7 @@ void completeness_report_vote(struct checks *k, const struct observation *o, str
     if (own->last > own->base) cite_appended(k, o->node, own->last, shadow_at(own, own->last));
     history_cite_cause(k, o);
     history_cite(k, o->node, history_vote(k, o->node, after->term, candidate));
+    consequence_of_stale_vote(k, o->node, candidate);
 }
 
 /* The other nodes that are known to have voted for the leader of that term. */

@@ -40,6 +40,17 @@ void config_report_disjoint(struct checks *k, const struct observation *o, uint6
     cite_configuration(k, id, index);
 }
 
+void config_report_election(struct checks *k, const struct observation *o, uint64_t index) {
+    const node_id id = o->node;
+    const struct log_shadow *log = &k->nodes[id].memory;
+    check_fail(&k->found, MESSAGE_EARLY_ELECTION, .node = id, .term = o->after->term,
+               .members = members_text(shadow_acting(k, id)).text, .index = index,
+               .other_members = members_at(k, id, index).text);
+    cite_configuration(k, id, record_of(k, shadow_at(log, index - 1))->members_index);
+    cite_configuration(k, id, index);
+    history_cite_candidacy(k, id, o->after->term, shadow_key(&k->tree, log));
+}
+
 void config_report_early(struct checks *k, const struct observation *o, uint64_t index) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
     const struct node_view *view = o->after;

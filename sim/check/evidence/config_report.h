@@ -9,6 +9,7 @@ REPORTER void config_report_concurrent(struct checks *k, const struct observatio
 REPORTER void config_report_disjoint(struct checks *k, const struct observation *o, uint64_t index,
                                      uint64_t past);
 REPORTER void config_report_early(struct checks *k, const struct observation *o, uint64_t index);
+REPORTER void config_report_election(struct checks *k, const struct observation *o, uint64_t index);
 REPORTER void config_report_outsider(struct checks *k, const struct observation *o, uint64_t index);
 REPORTER void config_report_members(struct checks *k, const struct observation *o,
                                     const struct node_members *used);

@@ -1,6 +1,7 @@
 /* durability_report.c - builds the findings of committed-durability and log-retention, with their evidence. */
 #include "durability_report.h"
 
+#include "consequence.h"
 #include "durable.h"
 #include "history_cite.h"
 #include "provenance.h"
@@ -59,6 +60,21 @@ void durability_report_electable(struct checks *k, node_id id, const struct log_
     FOR_EACH_NODE (voter, losers) cite_missing_copy(k, voter, index, e->record);
     FOR_EACH_NODE (voter, missing & ~losers) cite_missing_copy(k, voter, index, e->record);
     if (!node_set_has(missing, id)) cite_copy(k, id, index, e->record);
+}
+
+void durability_report_witness(struct checks *k, struct witness w) {
+    uint64_t index = k->chain.last;
+    const struct chain_entry *e = chain_at(&k->chain, index);
+    node_set missing = w.voters & ~durable_copies(k, w.voters, e->record);
+    check_fail(&k->found, MESSAGE_ELECTABLE, .node = w.node, .index = index, .last = w.log.index,
+               .last_term = w.log.term, .entry = record_text(k, e->record).text,
+               .other = e->committed.node, .other_step = e->committed.step,
+               .reason = missing_copies_text(k, missing | node_bit(w.node), index, e->record).text);
+    check_variant(&k->found, classify_copies(k, missing, index));
+    cite_created(k, e->record);
+    cite_committed(k, index);
+    FOR_EACH_NODE (voter, missing) cite_missing_copy(k, voter, index, e->record);
+    consequence_of_commit(k, e->record, k->tree.base);
 }
 
 void durability_report_deletion(struct checks *k, const struct observation *o, uint64_t index) {

@@ -1,6 +1,7 @@
 /* election_report.c - builds the findings of election-safety, with their evidence. */
 #include "election_report.h"
 
+#include "consequence.h"
 #include "durable.h"
 #include "durable_gap.h"
 #include "history_cite.h"
@@ -51,7 +52,7 @@ static node_id find_forgetful_voter(const struct checks *k, const struct observa
             lost |= node_bit(id);
     const struct node_members *m = shadow_acting(k, o->node);
     lost = arrived_votes(k, o, lost & members_voting(m));
-    bool is_enough = shadow_is_quorum(k, o, QUORUM_ELECTION, votes | lost);
+    bool is_enough = shadow_would_have_votes(k, o, votes | lost);
     return lost != 0 && is_enough ? node_set_first(lost) : 0;
 }
 
@@ -132,6 +133,7 @@ void election_report_too_few(struct checks *k, const struct observation *o, node
     if (voter != 0) cite_voter(k, o, voter, false);
     cite_election(k, o);
     cite_voters(k, o, ~node_bit(voter), votes);
+    consequence_of_victory(k, o->node, o->after->term);
 }
 
 /* A voter that is still writing its vote, and has not sent it, has done nothing wrong. */
@@ -147,6 +149,7 @@ static void report_early_victory(struct checks *k, const struct observation *o, 
     FOR_EACH_NODE (id, possible & ~arrived & members_voting(m))
         check_cite(&k->found, 0, id, "no packet that could hold a vote of n%u has reached n%u", id,
                    o->node);
+    consequence_of_victory(k, o->node, o->after->term);
 }
 
 /* The message names one of the nodes whose vote is not durable: another one than the leader, if there
@@ -178,15 +181,14 @@ static void report_volatile(struct checks *k, const struct observation *o, node_
         durable_cite_vote(k, id, gaps[id]);
     }
     cite_voters(k, o, ~lost, durable);
+    consequence_of_victory(k, o->node, term);
 }
 
 void election_report_undurable(struct checks *k, const struct observation *o, node_set possible,
                                node_set durable) {
     node_set arrived = arrived_votes(k, o, possible | durable);
-    if (!shadow_is_quorum(k, o, QUORUM_ELECTION, possible | durable))
-        election_report_too_few(k, o, possible);
-    else if (shadow_is_quorum(k, o, QUORUM_ELECTION, arrived))
-        report_volatile(k, o, arrived, durable);
+    if (!shadow_would_have_votes(k, o, possible | durable)) election_report_too_few(k, o, possible);
+    else if (shadow_would_have_votes(k, o, arrived)) report_volatile(k, o, arrived, durable);
     else report_early_victory(k, o, possible | durable, durable, arrived);
 }
 
@@ -221,8 +223,7 @@ static bool lacks_votes(const struct checks *k, const struct observation *o) {
     for (node_id id = 1; id <= k->node_count; id++)
         if (history_vote(k, id, term, o->node) != NULL || unseen_may_have_acted(k, id, term))
             votes |= node_bit(id);
-    return k->has_history && shadow_knows_voters(k) &&
-           !shadow_is_quorum(k, o, QUORUM_ELECTION, votes);
+    return k->has_history && shadow_knows_voters(k) && !shadow_would_have_votes(k, o, votes);
 }
 
 void election_report_two_leaders(struct checks *k, const struct observation *o, node_id first) {
@@ -244,15 +245,4 @@ void election_report_two_leaders(struct checks *k, const struct observation *o, 
     const struct history_event *a = history_vote(k, voter, term, first);
     const struct history_event *b = history_vote(k, voter, term, o->node);
     history_cite_from(k, voter, a->step <= b->step ? a : b);
-}
-
-void election_report_sender(struct checks *k, const struct observation *o) {
-    node_id sender = o->after->leader;
-    uint64_t term = o->after->term;
-    const struct leader_record *r = leader_of(k, term);
-    check_fail(&k->found, MESSAGE_UNELECTED_LEADER, .node = o->node, .peer = sender, .term = term,
-               .leader = r != NULL ? r->leader : 0);
-    if (r != NULL) history_cite_victory(k, r->leader, term);
-    history_cite_packet(k, o);
-    history_cite_state(k, sender);
 }

@@ -10,6 +10,5 @@ REPORTER void election_report_undurable(struct checks *k, const struct observati
                                         node_set possible, node_set durable);
 REPORTER void election_report_two_leaders(struct checks *k, const struct observation *o,
                                           node_id first);
-REPORTER void election_report_sender(struct checks *k, const struct observation *o);
 
 #endif

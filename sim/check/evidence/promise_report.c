@@ -1,6 +1,7 @@
 /* promise_report.c - builds the findings of promises in packets, with their evidence. */
 #include "promise_report.h"
 
+#include "consequence.h"
 #include "durable.h"
 #include "durable_gap.h"
 #include "history_cite.h"
@@ -12,6 +13,7 @@ void promise_report_second_vote(struct checks *k, node_id id, const struct promi
                .term = p->term, .previous_vote = n->promised_candidate);
     check_variant(&k->found, history_revote_variant(k, id, p->term, n->promised_candidate));
     history_cite_from(k, id, history_vote(k, id, p->term, n->promised_candidate));
+    consequence_of_lost_vote(k, id, n->promised_candidate, p->term);
 }
 
 static void add_gap_variant(struct checks *k, enum durable_gap gap) {
@@ -81,6 +83,7 @@ void promise_report_vote(struct checks *k, const struct observation *o, const st
     history_cite_packet(k, o);
     history_cite_from(k, o->node, history_vote(k, o->node, p->term, p->candidate));
     durable_cite_vote(k, o->node, gap);
+    consequence_of_lost_vote(k, o->node, p->candidate, p->term);
 }
 
 void promise_report_leader_term(struct checks *k, const struct observation *o,

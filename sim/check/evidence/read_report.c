@@ -2,8 +2,10 @@
 #include "read_report.h"
 
 #include "command.h"
+#include "consequence.h"
 #include "history_cite.h"
 #include "leaders.h"
+#include "round_trips.h"
 #include "shadow_members.h"
 
 static void cite_read(struct checks *k, const struct observation *o,
@@ -51,6 +53,7 @@ void read_report_lease_expired(struct checks *k, const struct observation *o,
     cite_read(k, o, read);
     history_cite_members(k, o->node);
     FOR_EACH_NODE (peer, peers_of(k, o->node)) cite_lease_reply(k, o->node, peer);
+    consequence_of_read(k, round_trips_confirming(k, o, read->stamp));
 }
 
 void read_report_lease_after_transfer(struct checks *k, const struct observation *o,
@@ -167,13 +170,9 @@ static void report_follower(struct checks *k, const struct observation *o,
     cite_read(k, o, read);
 }
 
-void read_report_unconfirmed(struct checks *k, const struct observation *o,
-                             const struct read_record *read) {
+static void report_leader(struct checks *k, const struct observation *o,
+                          const struct read_record *read) {
     uint32_t client = client_of(read->handle);
-    if (o->after->role != NODE_LEADER) {
-        report_follower(k, o, read);
-        return;
-    }
     node_set replied = shadow_replied_since(k, o->node, read->stamp);
     struct minority m = shadow_minority(shadow_acting(k, o->node), replied);
     check_fail(&k->found, MESSAGE_LEADER_UNCONFIRMED, .node = o->node, .client = client,
@@ -181,6 +180,13 @@ void read_report_unconfirmed(struct checks *k, const struct observation *o,
     check_variant(&k->found, classify_replies(k, o->node, read));
     cite_replies(k, o->node, read);
     cite_read(k, o, read);
+}
+
+void read_report_unconfirmed(struct checks *k, const struct observation *o,
+                             const struct read_record *read) {
+    if (o->after->role == NODE_LEADER) report_leader(k, o, read);
+    else report_follower(k, o, read);
+    consequence_of_read(k, round_trips_confirming(k, o, read->stamp));
 }
 
 void read_report_support(struct checks *k, const struct observation *o, enum message_id message,

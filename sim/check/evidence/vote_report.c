@@ -1,6 +1,7 @@
 /* vote_report.c - builds the findings of vote-once and monotonic in views, with their evidence. */
 #include "vote_report.h"
 
+#include "consequence.h"
 #include "history_cite.h"
 
 /* The vote that the node has recovered is probably its last one for that candidate. */
@@ -17,6 +18,7 @@ void vote_report_stale_grant(struct checks *k, node_id voter, node_id candidate,
     cite_recovered_vote(k, voter, candidate, term);
     history_cite_candidacy(k, candidate, term, offered);
     history_cite_state(k, voter);
+    consequence_of_stale_vote(k, voter, candidate);
 }
 
 void vote_report_unasked(struct checks *k, const struct observation *o) {
@@ -40,6 +42,7 @@ static void cite_previous_vote(struct checks *k, const struct observation *o) {
     const struct history_event *vote = history_vote(k, o->node, o->before->term, o->before->vote);
     history_cite_from(k, o->node, vote != NULL ? vote : history_term(k, o->node, o->before->term));
     history_cite_cause(k, o);
+    consequence_of_lost_vote(k, o->node, o->before->vote, o->before->term);
 }
 
 void vote_report_changed(struct checks *k, const struct observation *o) {

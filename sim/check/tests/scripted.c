@@ -63,6 +63,9 @@ static void call(struct object *o, const struct op *op) {
     case OP_APPLY:
         h->apply(h, op->a, commands[op->b].bytes, commands[op->b].size - op->c, HOST_EXECUTED);
         return;
+    case OP_APPLY_VOID:
+        h->apply(h, op->a, commands[op->b].bytes, commands[op->b].size, HOST_EXPIRED);
+        return;
     case OP_SNAPSHOT: memcpy(snapshot, h->snapshot(h, &size), sizeof snapshot); return;
     case OP_RESTORE: h->restore(h, op->a, snapshot, sizeof snapshot - op->b); return;
     case OP_REPLY: h->reply(h, op->a, (enum host_outcome)op->b, 0); return;
@@ -154,8 +157,11 @@ struct host_impl *declare(uint32_t level) {
     return &declared;
 }
 
-void begin(uint32_t nodes) {
+void begin(uint32_t nodes) { begin_ignoring(nodes, NULL); }
+
+void begin_ignoring(uint32_t nodes, const char *signature) {
     struct cluster_config config = setting_defaults().config;
+    if (signature != NULL) cr_assert_null(ignored_parse(&config.ignored, signature));
     config.nodes = nodes;
     cluster_free(cluster);
     checks_free(checks);

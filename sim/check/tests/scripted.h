@@ -25,6 +25,7 @@ enum op_type {
     OP_GRANT,
     OP_PRE_VOTE,
     OP_APPLY,
+    OP_APPLY_VOID,
     OP_SNAPSHOT,
     OP_RESTORE,
     OP_REPLY,
@@ -49,6 +50,7 @@ struct op {
 #define PRE_VOTE(candidate, term) {OP_PRE_VOTE, candidate, term, 0}
 #define APPLY(index, command) {OP_APPLY, index, command, 0}
 #define APPLY_CUT(index, command) {OP_APPLY, index, command, 1}
+#define APPLY_VOID(index, command) {OP_APPLY_VOID, index, command, 0}
 #define SNAPSHOT {OP_SNAPSHOT, 0, 0, 0}
 #define RESTORE(index) {OP_RESTORE, index, 0, 0}
 #define RESTORE_CUT(index) {OP_RESTORE, index, 1, 0}
@@ -76,6 +78,8 @@ extern struct cluster *cluster;
 struct host_impl *declare(uint32_t level);
 /* Starts the cluster. Client 0 has proposed the commands 1 to 3, which no node has acted on. */
 void begin(uint32_t nodes);
+/* The same, in a run that ignores the signature unless it is NULL. */
+void begin_ignoring(uint32_t nodes, const char *signature);
 struct scripted *node(node_id id);
 
 /* Performs the action, in which the node makes these calls if it handles an event. */

@@ -90,43 +90,53 @@ Test(deferred, a_write_counts_for_the_next_status) {
     cr_assert(finds("log-matching/"), "%s", finding());
 }
 
-Test(deferred, a_follower_may_show_a_commit_first_only_while_its_leader_defers) {
-    for (node_id deferring = 4; deferring > 0; deferring--) {
-        begin_with(DEFERS);
-        elect(2);
-        replicate(2, 1);
-        if (deferring <= 3) defer(deferring);
-        node(2)->status.commit = 1;
-        EVENT(2, NOTHING);
-        cr_assert_eq(finds("state-machine-safety/commit-ahead"), deferring != 1, "%s", finding());
-    }
-    commit(1);
-    EXPECT("");
+/* Only n2 has the entry on its disk, so the finding shows who is blamed for its commit. */
+static void commit_with_one_copy(void) {
+    append(2, 1);
+    node(2)->status.commit = 1;
+    store(2);
 }
 
-Test(deferred, a_crash_loses_what_a_leader_has_committed_unseen) {
+Test(deferred, a_commit_that_a_follower_shows_first_is_its_leaders_only_while_that_defers) {
+    for (node_id deferring = 4; deferring > 0; deferring--) {
+        if (deferring == 2) continue;
+        begin_with(DEFERS);
+        elect(2);
+        if (deferring <= 3) defer(deferring);
+        commit_with_one_copy();
+        cr_assert(finds(deferring == 1 ? "commit-quorum/too-few-copies"
+                                       : "state-machine-safety/commit-ahead"),
+                  "%s", finding());
+    }
+}
+
+Test(deferred, a_crash_hides_what_a_leader_has_committed_unseen) {
     for (int has_deferred = 0; has_deferred <= 1; has_deferred++) {
         begin_with(DEFERS);
         elect(2);
-        replicate(2, 1);
         if (has_deferred) defer(1);
         crash(1, 0);
         restart(1);
         node(2)->status.commit = 1;
-        EVENT(2, NOTHING);
-        cr_assert_eq(finds("state-machine-safety/commit-ahead"), !has_deferred, "%s", finding());
+        node(2)->status.base = node(2)->status.last = node(2)->status.base_term = 1;
+        store(2);
+        cr_assert(finds(has_deferred ? "committed-durability/"
+                                     : "state-machine-safety/snapshot-wrong-state"),
+                  "%s", finding());
     }
 }
 
 Test(deferred, such_a_commit_still_needs_a_quorum) {
-    declare(2)->variations = DEFERS;
-    begin(5);
-    elect(3);
-    replicate(2, 1);
-    defer(1);
-    node(2)->status.commit = 1;
-    EVENT(2, NOTHING);
-    cr_assert(finds("committed-durability/"), "%s", finding());
+    for (node_id copies = 2; copies <= 3; copies++) {
+        declare(2)->variations = DEFERS;
+        begin(5);
+        elect(3);
+        replicate(copies, 1);
+        defer(1);
+        node(2)->status.commit = 1;
+        EVENT(2, NOTHING);
+        EXPECT(copies == 3 ? "" : "commit-quorum/too-few-copies@never-stored");
+    }
 }
 
 Test(deferred, a_leader_still_needs_a_quorum) {

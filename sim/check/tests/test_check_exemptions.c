@@ -7,7 +7,7 @@
 enum { MS = 1000, LEASE_US = 100 * MS, DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS };
 
 static uint64_t uses(enum exemption_id exemption) {
-    return checks_exemptions(scripted_checks())->uses[exemption];
+    return exemption_uses(checks_exemptions(scripted_checks()), exemption);
 }
 
 static void begin_with(uint32_t capabilities, uint32_t variations) {
@@ -65,56 +65,6 @@ Test(votes, a_reply_may_wait_until_the_winner_has_replaced_its_vote) {
         if (has_won) lead(1);
         EVENT(4, GRANT(5));
         cr_assert_eq(finding()[0] == 0, has_won, "%s", finding());
-    }
-}
-
-/* n1 has led term 1, and n2 leads term 2. n3 then names n1 as its leader, on a packet of n1. */
-Test(votes, an_old_leader_is_a_hint_only_when_the_term_or_the_role_changes) {
-    for (int has_moved = 0; has_moved <= 1; has_moved++) {
-        begin_at(1);
-        elect(3);
-        for (node_id id = 1; id <= (has_moved ? 2 : 3); id++) {
-            vote(id, 2, 2);
-            store(id);
-        }
-        lead(2);
-        EVENT(1, SEND(3));
-        vote(3, 2, has_moved ? 0 : 2);
-        node(3)->status.leader = 1;
-        deliver(1, 3);
-        EXPECT(has_moved ? "" : "election-safety/follows-unelected-node");
-    }
-}
-
-/* n1 leads term 1. n3 names n2, which has never led, on a packet of n2. */
-Test(votes, any_sender_is_a_hint_only_when_the_term_changes) {
-    for (int has_term = 0; has_term <= 1; has_term++) {
-        begin_at(1);
-        elect(2);
-        vote(3, has_term, 0);
-        store(3);
-        EVENT(2, SEND(3));
-        vote(3, 1, 0);
-        node(3)->status.leader = 2;
-        deliver(2, 3);
-        EXPECT(has_term ? "election-safety/follows-unelected-node" : "");
-        cr_assert_eq(uses(EXEMPTION_SENDER_AS_HINT), !has_term);
-    }
-}
-
-/* The candidate n3 becomes a follower of n1, which has sent its packet as the leader of term 1, or later. */
-Test(votes, a_candidate_does_not_yield_to_a_deposed_leader) {
-    for (int still_leads = 0; still_leads <= 1; still_leads++) {
-        begin_at(1);
-        elect(3);
-        if (!still_leads) vote(1, 2, 0);
-        EVENT(1, SEND(3));
-        vote(3, 2, 3);
-        store(3);
-        node(3)->status.role = HOST_FOLLOWER;
-        node(3)->status.leader = 1;
-        deliver(1, 3);
-        EXPECT(still_leads ? "election-safety/follows-unelected-node" : "");
     }
 }
 

@@ -234,53 +234,6 @@ Test(members, a_node_that_has_known_the_first_voters_keeps_them_with_its_log) {
     }
 }
 
-/* ---- the sender of an append ---- */
-
-/* n3 gets a packet, and then reports that leader. */
-static void hear_of_leader(node_id sender, node_id leader) {
-    EVENT(sender, SEND(3));
-    node(3)->status.leader = leader;
-    RECEIVE(sender, 3, NOTHING);
-}
-
-Test(sender, a_node_follows_only_the_winner_of_its_term) {
-    enum { WINNER, LOSER, THIRD_NODE, OWN_VOTE, VARIANTS };
-    for (int variant = WINNER; variant < VARIANTS; variant++) {
-        begin_at(1);
-        elect(2);
-        vote(3, 1, variant == OWN_VOTE ? 2 : 0);
-        store(3);
-        hear_of_leader(variant == WINNER || variant == THIRD_NODE ? 1 : 2,
-                       variant == WINNER ? 1 : 2);
-        EXPECT(variant == LOSER ? "election-safety/follows-unelected-node" : "");
-    }
-}
-
-Test(sender, a_node_may_keep_the_leader_of_an_earlier_term) {
-    begin_at(1);
-    elect(3);
-    hear_of_leader(1, 1);
-    vote(3, 2, 0);
-    hear_of_leader(1, 1);
-    EXPECT("");
-}
-
-Test(sender, a_term_without_a_known_winner_has_only_a_hidden_one) {
-    enum { FOLLOWER, HAS_STOOD, HAS_MOVED_ON, IS_BLOCKED, VARIANTS };
-    for (int variant = FOLLOWER; variant < VARIANTS; variant++) {
-        begin_at(1);
-        vote(3, 1, 0);
-        store(3);
-        vote(2, variant == HAS_MOVED_ON ? 2 : 1, variant == HAS_STOOD ? 2 : 0);
-        store(2);
-        if (variant == IS_BLOCKED) EVENT(2, SEND(3), SAVE, SYNC);
-        else EVENT(2, SEND(3));
-        node(3)->status.leader = 2;
-        RECEIVE(2, 3, NOTHING);
-        EXPECT(variant == FOLLOWER ? "election-safety/follows-unelected-node" : "");
-    }
-}
-
 /* ---- terms that are lost ---- */
 
 Test(restart, a_node_keeps_the_term_of_a_durable_vote) {

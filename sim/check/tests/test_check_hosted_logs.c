@@ -155,16 +155,13 @@ Test(log, a_deleted_copy_is_remembered_after_many_deletions_of_earlier_entries) 
     }
 }
 
-Test(log, tasks_may_count_by_the_previous_configuration_up_to_the_newest) {
+Test(log, the_previous_configuration_commits_only_up_to_the_newest) {
     const uint64_t without_n2 = 0xa;
-    begin_change(HOST_TASKS, without_n2, 2);
+    begin_change(0, without_n2, 2);
     commit(2);
     EXPECT("");
     replicate(2, 0);
     commit(3);
-    EXPECT("commit-quorum/too-few-copies@never-stored");
-    begin_change(0, without_n2, 2);
-    commit(2);
     EXPECT("commit-quorum/too-few-copies@never-stored");
 }
 
@@ -266,16 +263,17 @@ Test(log, a_node_may_commit_and_apply_in_the_event_in_which_it_panics) {
 }
 
 Test(log, a_follower_may_commit_before_the_view_of_its_blocked_leader) {
-    for (int is_committed = 0; is_committed <= 1; is_committed++) {
-        begin_at(2);
-        elect(2);
-        replicate(2, 1);
-        node(1)->status.commit = (uint64_t)is_committed;
+    for (node_id copies = 2; copies <= 3; copies++) {
+        declare(2);
+        begin(5);
+        elect(3);
+        replicate(copies, 1);
+        node(1)->status.commit = 1;
         EVENT(1, SEND(2), SAVE, SYNC);
         crash(1, 0);
         node(2)->status.commit = 1;
         EVENT(2, NOTHING);
-        cr_assert_eq(finding()[0] == 0, is_committed, "%s", finding());
+        EXPECT(copies == 3 ? "" : "commit-quorum/too-few-copies@never-stored");
     }
 }
 

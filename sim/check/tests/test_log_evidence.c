@@ -294,7 +294,7 @@ static void follower_applies_its_own_entry(void) {
 static void follower_commits_first(void) {
     begin_committed(2);
     append(1, 2);
-    store(1);
+    EVENT(1, NOTHING);
     append(2, 2);
     store(2);
     mark('f');
@@ -593,7 +593,7 @@ static const struct evidence_case cases[] = {
     {leader_passes_a_command,
      "state-machine-safety/committed-command-not-applied\n"
      "n1 passed index 1 in step $z without applying c0.1 of term 1, which was committed there "
-     "by n1 in step $c\n"
+     "by n1 in step $c; if the entry is void, apply it with HOST_EXPIRED\n"
      "step $a: n1 appended c0.1 of term 1 at index 1 (as leader in term 1)\n"
      "step $c: n1 committed c0.1 of term 1 at index 1 (as leader in term 1)\n"
      "step $z: n1 passed index 1 without a command (as leader in term 1)\n"},

@@ -82,7 +82,7 @@ Test(observables, each_rule_that_a_variation_disables_is_named) {
     cr_assert_not(off.is_off[MESSAGE_LEADER_UNCONFIRMED] || off.is_off[MESSAGE_TOO_FEW_PREVOTES] ||
                   off.is_off[MESSAGE_VOTE_WITHIN_LEASE] || off.is_off[MESSAGE_STALE_LEASE]);
     expect_off(off_for(LEVEL_CALLS, 0, HOST_FORWARDS), MESSAGE_EXECUTED_TWICE,
-               "level 1, HOST_SESSIONS or no HOST_FORWARDS");
+               "level 1, HOST_SESSIONS, HOST_AT_MOST_ONCE or no HOST_FORWARDS");
     cr_assert_not(off_for(LEVEL_ROLE, 0, HOST_FORWARDS).is_off[MESSAGE_EXECUTED_TWICE]);
 }
 

@@ -264,9 +264,10 @@ static void stale_reply_confirms_a_read(void) {
     RECEIVE(3, 1, SERVE);
 }
 
-/* n1 gives n2 a read index without asking anybody. */
+/* n1 gives n2 a read index without asking anybody, and the two are no quorum. */
 static void follower_trusts_an_unconfirmed_leader(void) {
-    begin_at(2);
+    declare(2);
+    begin(5);
     elect(3);
     struct action read = {.type = ACTION_READ, .node = 2, .u.request.command = command_of(1, 1)};
     cr_assert(perform_with(read, OPS(SEND(1))));
@@ -513,14 +514,16 @@ static const struct evidence_case cases[] = {
      "n1 has received no packet from n4\n"
      "n1 has received no packet from n5\n"},
     {follower_trusts_an_unconfirmed_leader,
-     "read-quorum/follower-not-confirmed@old-replies\n"
+     "read-quorum/follower-not-confirmed@replies-missing\n"
      "n2 served a read of client 1 in term 1 after hearing from leader n1, which no quorum had "
      "confirmed since the read began\n"
      "step $r: the read began at n2\n"
      "step $a: n1 received its last packet from n2, which is no reply: not counted\n"
      "step $z: n2 received its last packet from leader n1, sent in step $a\n"
      "step $z: n2 served the read\n"
-     "n1 has received no packet from n3\n"},
+     "n1 has received no packet from n3\n"
+     "n1 has received no packet from n4\n"
+     "n1 has received no packet from n5\n"},
     {lease_has_expired,
      "leader-lease/expired\n"
      "leader n1 of term 1 served a read under its lease, but no quorum has replied to a "

@@ -71,8 +71,13 @@ static void list_ignorable(void) {
 }
 
 static void list_exemptions(void) {
+    static const char *const effects[] = {
+        [EFFECT_SAFE] = "none, because the case is safe",
+        [EFFECT_POSTPONED] = "the check is postponed",
+        [EFFECT_OFF] = "the rule is off for that case, and a campaign's summary says so"};
     for (const struct exemption *e = exemption_table; e < exemption_table + EXEMPTION_COUNT; e++) {
-        printf("%s: %s\n  needed by: %s\n  signatures:", e->name, e->argument, e->node);
+        printf("%s: %s\n  effect: %s\n  needed by: %s\n  signatures:", e->name, e->argument,
+               effects[e->effect], e->node);
         for (uint32_t i = 0; i < e->message_count; i++)
             printf(" %s", message_signature(e->messages[i]).text);
         putchar('\n');

@@ -62,10 +62,10 @@ static inline bool unseen_may_have_stood(const struct checks *k, node_id id, uin
 }
 /* The nodes that have voted for the candidate, or may have. */
 node_set unseen_may_have_voted(const struct checks *k, node_id candidate, uint64_t term);
-/* True if the node has won that term, or may have. */
-bool unseen_may_have_led(const struct checks *k, node_id id, uint64_t term);
-/* The same, only if it can have won without the vote of `voter`. */
-bool unseen_may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter);
+/* True if the vote is exempt from that rule, because the candidate has won the term, or may have won it
+ * without this vote. */
+bool unseen_excuses_vote(const struct checks *k, enum message_id message, node_id voter,
+                         node_id candidate, uint64_t term);
 
 /* ---- leaders ---- */
 
@@ -82,10 +82,6 @@ node_set unseen_successors(const struct checks *k, node_id id);
 /* True if a leader of that term may have transferred leadership while it deferred its status. No
  * leader transfers to itself, so the target, if it is not 0, cannot excuse its own election. */
 bool unseen_may_have_transferred(const struct checks *k, uint64_t term, node_id target);
-/* True if the node may be a leader, and may act on a configuration that its view lacks. */
-static inline bool unseen_may_have_reconfigured(const struct checks *k, node_id id) {
-    return k->cluster->has_changed && k->cluster->processes[id].is_behind && unseen_may_lead(k, id);
-}
 
 /* True if the node is a follower, and has replied to a packet of the leader of its term. A leader that
  * defers its status may have sent that packet after stepping down. */
@@ -110,9 +106,13 @@ static inline bool unseen_may_hide_commit(const struct checks *k, const struct o
     return !sees(k, SEES_COMMIT) || unseen_may_have_deferred_commit(k, o, index);
 }
 /* True if `index` may be committed although no leader's view has shown that. `term` is then the term
- * of that commit. */
+ * of that commit. That proves no commit, so the caller must verify it. REQUIRES: the logs are known. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                uint64_t *term);
+/* True if the view shows the entries with which the cluster was created, before any election. */
+static inline bool unseen_is_creation(const struct checks *k, const struct observation *o) {
+    return o->is_first_of_run && k->term_max == 0;
+}
 /* The view shows a commit that is new to the cluster, and the one before shows no leader of this term.
  * Returns true if the node cannot have learned of that commit, and so has decided it. */
 bool unseen_is_own_commit(const struct checks *k, const struct observation *o);

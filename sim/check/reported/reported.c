@@ -69,7 +69,7 @@ static inline __attribute__((always_inline)) void follow_status(struct checks *k
     if (!o->is_same_election) unseen_follow_election(k, o);
     if (!sees(k, SEES_LOG)) return;
     if (!o->is_quiet) reported_log_step(k, o);
-    if (!sees(k, SEES_COMMIT)) inferred_commit_follow(k, o);
+    inferred_commit_follow(k, o);
     if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
 }
 
@@ -78,6 +78,7 @@ static inline __attribute__((always_inline)) void follow_step(struct checks *k,
     const struct node_shadow *n = &k->nodes[o->node];
     unseen_follow_step(k, o);
     o->is_quiet = o->is_same_election = true;
+    o->has_compacted_commit = false;
     o->previous_config_index = shadow_acts_on_apply(n) ? n->config_index : o->before->last;
     if (sees(k, SEES_ROLE) && unseen_has_view(k, o->node)) follow_status(k, o);
 }

@@ -122,23 +122,22 @@ node_set unseen_may_have_voted(const struct checks *k, node_id candidate, uint64
     return set;
 }
 
-/* One view may cover both a victory and the end of that leadership. The node has then stood in the
- * term, or has left it. */
-bool unseen_may_have_led(const struct checks *k, node_id id, uint64_t term) {
-    if (leader_of(k, term) != NULL) return leaders_has(k, term, id);
-    return unseen_may_have_acted(k, id, term) || unseen_may_have_stood(k, id, term) ||
-           cluster_view(k->cluster, id)->term > term;
-}
-
 /* After a membership change, the voters of a node without a view are unknown. */
-bool unseen_may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter) {
-    assert(id != 0 && voter != 0);
-    if (leader_of(k, term) != NULL) return leaders_has(k, term, id);
+static bool may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter) {
     if (!unseen_may_have_acted(k, id, term)) return false;
     if (k->cluster->has_changed) return true;
     struct node_members first = {.voters = cluster_voters(k->cluster)};
     return cluster_is_quorum(k->cluster, QUORUM_ELECTION, &first,
                              unseen_may_have_voted(k, id, term) & ~node_bit(voter));
+}
+
+bool unseen_excuses_vote(const struct checks *k, enum message_id message, node_id voter,
+                         node_id candidate, uint64_t term) {
+    assert(candidate != 0 && voter != 0);
+    if (leader_of(k, term) != NULL)
+        return is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, message, leaders_has(k, term, candidate));
+    return is_exempt(k, EXEMPTION_UNSEEN_WINNER, message,
+                     may_have_won_without(k, candidate, term, voter));
 }
 
 /* ---- leaders ---- */
@@ -217,18 +216,15 @@ bool unseen_may_have_deferred_commit(const struct checks *k, const struct observ
            may_have_led_between(k, o->node, first, last);
 }
 
-/* Only the first view of a node, before any election, can show the entries with which the cluster was
- * created. The status of a blocked leader bounds its commit. Without such a bound, any node may be the
- * first to show a commit, which is of its own term or an earlier one. */
+/* The status of a blocked leader bounds its commit. Without such a bound, any node may be the first to
+ * show a commit, which is of its own term or an earlier one. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                uint64_t *term) {
-    *term = 0;
-    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, o->is_first_of_run && k->term_max == 0)) return true;
-    bool is_bounded = !sees(k, SEES_LOG) || !unseen_may_hide_commit(k, o, index);
-    uint64_t passing = is_bounded && sees(k, SEES_LOG) ? find_passing_term(k, o, index) : 0;
-    *term = passing != 0 ? passing : is_bounded ? k->unseen.commit_term : o->after->term;
-    return is_exempt(k, EXEMPTION_UNSEEN_COMMIT,
-                     passing != 0 || !is_bounded || index <= k->unseen.commit);
+    *term = o->after->term;
+    if (unseen_may_hide_commit(k, o, index)) return true;
+    uint64_t passing = find_passing_term(k, o, index);
+    *term = passing != 0 ? passing : k->unseen.commit_term;
+    return passing != 0 || index <= k->unseen.commit;
 }
 
 /* One view may show an election and its first commit. A leader that has stepped down may show its

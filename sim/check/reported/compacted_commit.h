@@ -8,6 +8,6 @@
 /* Extends the chain up to the node's new snapshot, if a leader may have committed that far. An entry
  * that no view has shown gets a record without contents. The run ends undecided if the entries are in
  * doubt. REQUIRES: the snapshot is beyond the chain. */
-void compacted_commit_follow(struct checks *k, const struct observation *o);
+void compacted_commit_follow(struct checks *k, struct observation *o);
 
 #endif

@@ -6,9 +6,10 @@
 
 /* One view may show both an entry and a later term, so the term of the view before decides. */
 void inferred_commit_follow(struct checks *k, const struct observation *o) {
-    struct log_key *accepted = &k->nodes[o->node].accepted;
+    struct node_shadow *n = &k->nodes[o->node];
     struct log_key last = {o->after->last_term, o->after->last};
-    if (last.term >= o->before->term && is_below(*accepted, last)) *accepted = last;
+    if (last.term >= n->viewed_term && is_below(n->accepted, last)) n->accepted = last;
+    n->viewed_term = o->after->term;
 }
 
 static tree_id record_of_commit(const struct checks *k, struct inferred_commit commit) {
@@ -46,7 +47,7 @@ bool inferred_commit_was_accepted(struct checks *k, struct inferred_commit commi
         if (!is_below(k->nodes[id].accepted, entry) || unseen_lacks_view(k, id))
             accepted |= node_bit(id);
     return inferred_commit_is_quorum(k, commit, accepted) ||
-           is_exempt(k, EXEMPTION_OLD_ENTRY_EVERYWHERE,
+           is_exempt(k, EXEMPTION_OLD_ENTRY_EVERYWHERE, MESSAGE_OLD_TERM_ENTRY,
                      durable_copies(k, voters, record) == voters);
 }
 

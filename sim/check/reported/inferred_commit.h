@@ -1,9 +1,9 @@
-/* inferred_commit.h - whether an entry can be committed, for nodes that do not report their commit index.
+/* inferred_commit.h - whether an entry can be committed, if no leader's view has shown that decision.
  *
- * The commit index of such a view is a lower bound, from what the node has applied. The commit itself
- * may be much older, and may have been that of a later entry, by a leader that has applied nothing. So
- * the rules ask for what every correct commit leaves behind: a quorum has the entry on its disks, and a
- * quorum has accepted it, or a later entry, in that entry's own term (5.4.2). */
+ * A node may hide its commit index, a leader's view may be behind, and a follower may draw the conclusion
+ * by itself. The commit may be much older, and may have been that of a later entry. So the rules ask for
+ * what every correct commit leaves behind: a quorum has the entry on its disks, and a quorum has
+ * accepted it, or a later entry, in that entry's own term (5.4.2). */
 #ifndef INFERRED_COMMIT_H
 #define INFERRED_COMMIT_H
 

@@ -8,7 +8,7 @@
 #include "shadow_members.h"
 
 /* Entries that stay behind a snapshot of another log get new records, which shows the mismatch. */
-static void follow_base(struct checks *k, const struct observation *o) {
+static void follow_base(struct checks *k, struct observation *o) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
     struct log_shadow *log = &k->nodes[o->node].memory;
     if (!o->is_first_of_incarnation)

@@ -114,16 +114,23 @@ static void extend_chain(struct checks *k, tree_id last, uint64_t term, struct o
 
 /* A leader may have stepped down in the event in which it has committed. If a commit may be hidden,
  * it may also have learned of this one from its successor. */
-void compacted_commit_follow(struct checks *k, const struct observation *o) {
-    assert(o->after->snapshot.index > k->chain.last);
+void compacted_commit_follow(struct checks *k, struct observation *o) {
+    const uint64_t index = o->after->snapshot.index;
+    assert(index > k->chain.last);
     bool may_have_left = o->after->role != NODE_LEADER && !unseen_spans_events(k, o->node) &&
-                         !unseen_may_hide_commit(k, o, o->after->snapshot.index);
+                         !unseen_may_hide_commit(k, o, index);
     const struct node_view *committer = may_have_left ? o->before : o->after;
     bool is_leader = committer->role == NODE_LEADER;
-    uint64_t term = committer->term;
-    count_case(k, MESSAGE_TOO_FEW_COPIES);
-    if (!is_leader && !unseen_may_have_committed(k, o, o->after->snapshot.index, &term)) return;
+    bool is_creation =
+        !is_leader && is_exempt(k, EXEMPTION_FIRST_ENTRIES, MESSAGE_SNAPSHOT_UNCOMMITTED,
+                                unseen_is_creation(k, o));
+    uint64_t term = is_creation ? 0 : committer->term;
+    if (!is_leader && !is_creation &&
+        !is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_SNAPSHOT_UNCOMMITTED,
+                   unseen_may_have_committed(k, o, index, &term)))
+        return;
     tree_id last = find_last_entry(k, o, is_leader);
-    if (last != 0)
-        extend_chain(k, last, term, is_leader ? origin_now(k, o) : origin_of_leader(k, term));
+    if (last == 0) return;
+    extend_chain(k, last, term, is_leader ? origin_now(k, o) : origin_of_leader(k, term));
+    o->has_compacted_commit = !unseen_is_creation(k, o);
 }
