@@ -14,6 +14,14 @@ void repro_command(const struct campaign *campaign, const char *program, uint64_
     option_print_repro(campaign, out);
 }
 
+/* A later option replaces an earlier setting of `observe`. */
+void repro_at_level_0(const struct campaign *campaign, const char *program, struct text *out) {
+    text_add_quoted(out, program);
+    text_add(out, " run");
+    option_print_repro(campaign, out);
+    text_add(out, " --level 0");
+}
+
 const char *repro_options(const struct campaign *campaign) {
     static char options[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(options, sizeof options);

@@ -40,7 +40,7 @@ static void shrink_finding(struct run_session *s, bool may_be_other, struct show
     struct shrink_input run = repetition_input(c, finding->seed);
     run.reference = shrink_reference_for(c->impl);
     run.workers = s->options->shrink_workers;
-    run.may_use_other_runs = may_be_other;
+    run.campaign = may_be_other ? c : NULL;
     run.seed = finding->seed;
     shrink_input_expect(&run, finding);
     const double start = clock_seconds();
@@ -73,6 +73,10 @@ static void describe_finding(struct run_session *s, struct shown_finding *out) {
                                           .description = &r->description,
                                           .trace = tracing_of_finding(&s->tracing, s->options),
                                           .known = c->known};
+    struct text at_level_0 = text_begin(out->at_level_0, sizeof out->at_level_0);
+    repro_at_level_0(&s->options->campaign, s->options->program, &at_level_0);
+    if (campaign_level(c) > LEVEL_CALLS && !at_level_0.is_cut)
+        out->about.at_level_0 = out->at_level_0;
     if (r->finding.divergence.is_found) out->about.nondeterminism = &r->nondeterminism;
     out->files = (struct failure_files){0};
 }

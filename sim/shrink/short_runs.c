@@ -17,12 +17,6 @@ void short_runs_draw(const struct short_runs *runs, struct short_run run,
 
 /* ---- seeds as trials ---- */
 
-struct candidate {
-    struct cluster_config config;
-    struct choices choices;
-    struct run_result result;
-};
-
 struct search {
     const struct short_runs *runs;
     uint32_t steps;
@@ -30,15 +24,15 @@ struct search {
 
 static uint64_t prepare_seed(void *context, size_t seed, struct trial *trial) {
     const struct search *search = context;
-    struct candidate *c = trial->data;
+    struct seed_trial *c = trial->data;
     short_runs_draw(search->runs, (struct short_run){seed, search->steps}, &c->config, &c->choices);
     if (config_problem(&c->config) != NULL) return 0;
     trial->skips_liveness = !search->runs->has_ended_faults;
     return hash_words(0, (uint64_t[]){seed, search->steps}, 2) | 1;
 }
 
-static const struct violation *run_seed(struct simulator *s, void *data) {
-    struct candidate *c = data;
+const struct violation *seed_trial_run(struct simulator *s, void *data) {
+    struct seed_trial *c = data;
     struct choices choices = c->choices; /* The run consumes them, and it may be repeated. */
     run_execute(s, &c->config, &choices, &c->result);
     return &c->result.violation;
@@ -58,11 +52,11 @@ static struct short_run search_seeds(struct short_runs *runs, struct trials *t, 
     enum { SEED_END = 100000 }; /* A seed whose settings are invalid takes no work. */
     struct search search = {runs, steps};
     const struct trial_series series = {.wanted = runs->failure,
-                                        .data_size = sizeof(struct candidate),
+                                        .data_size = sizeof(struct seed_trial),
                                         .events = runs->events,
                                         .context = &search,
                                         .prepare = prepare_seed,
-                                        .run = run_seed,
+                                        .run = seed_trial_run,
                                         .accept = accept_seed};
     const uint64_t replays = t->replays;
     const size_t seed = trials_search(t, &series, runs->tried + 1, SEED_END);

@@ -33,4 +33,12 @@ struct short_run short_runs_next(struct short_runs *runs, struct trials *t);
 void short_runs_draw(const struct short_runs *runs, struct short_run run,
                      struct cluster_config *config, struct choices *choices);
 
+/* The data of a trial that runs a seed, and the `run` of its series. */
+struct seed_trial {
+    struct cluster_config config;
+    struct choices choices;
+    struct run_result result;
+};
+const struct violation *seed_trial_run(struct simulator *s, void *data);
+
 #endif

@@ -18,6 +18,7 @@
 #include "scenario_print.h"
 #include "short_runs.h"
 #include "shrink.h"
+#include "witness_seeds.h"
 
 enum { USUAL_VOTERS = 3 };
 
@@ -28,7 +29,8 @@ struct source {
 };
 
 struct session {
-    const struct shrink_input *input;
+    const struct shrink_input *input; /* The caller's, or `later_input`. */
+    struct shrink_input later_input;  /* A later seed of the campaign, which has a witness. */
     struct shrink_state *state;
     struct simulator simulator, *reference;
     struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
@@ -72,6 +74,9 @@ static void publish(struct session *a, const struct scenario *s, const struct si
                 "# Shrunk from another run: the settings of seed %" PRIu64
                 ", %u steps, and random seed %" PRIu64 ".\n",
                 a->input->seed, source.steps, source.seed);
+    else if (a->input == &a->later_input)
+        fprintf(out, "# Shrunk from seed %" PRIu64 ", in which this finding has a witness.\n",
+                a->input->seed);
     bool is_written = fflush(out) == 0;
     long size = ftell(out);
     fclose(out);
@@ -79,7 +84,7 @@ static void publish(struct session *a, const struct scenario *s, const struct si
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
-    state->is_of_other_run[next % 2] = source.steps != 0;
+    state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
     state->length = shrink_length(s);
     state->cost = cost_of(s);
     state->version = next;
@@ -274,6 +279,28 @@ static bool finish(struct session *a) {
     return is_valid;
 }
 
+/* Replaces the input by a later seed whose finding has a more convincing witness, if there is one. */
+static void prefer_witness(struct session *a, struct recording *recorded) {
+    const struct shrink_input *input = a->input;
+    struct recording later;
+    a->state->is_searching = true;
+    const uint64_t seed =
+        witness_seeds_find(input->campaign, input->seed, &a->failure, &a->shrinker.trials);
+    a->state->is_searching = false;
+    if (seed == input->seed) return;
+    a->later_input = *input;
+    a->later_input.seed = seed;
+    campaign_draw(input->campaign, seed, NULL, &a->later_input.config, &a->later_input.choices);
+    a->input = &a->later_input;
+    record(a, &later);
+    const bool is_same = signature_matches(&later.failure, &a->failure);
+    scenario_free(is_same ? &recorded->scenario : &later.scenario);
+    if (is_same) *recorded = later;
+    else a->input = input;
+    a->failure = recorded->failure;
+    a->failure.known = input->known;
+}
+
 static void shrink_input(struct session *a, struct recording *recorded) {
     const struct shrink_input *input = a->input;
     struct trials *t = &a->shrinker.trials;
@@ -289,14 +316,15 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     t->work_max = input->budget;
     t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
     t->stops = &a->state->stops;
+    const bool has_other_runs = input->campaign != NULL && input->budget > 0;
+    if (has_other_runs) prefer_witness(a, recorded);
     bool is_stall = may_stall(&recorded->scenario);
-    a->runs = (struct short_runs){.config = &input->config,
-                                  .choices = &input->choices,
+    a->runs = (struct short_runs){.config = &a->input->config,
+                                  .choices = &a->input->choices,
                                   .failure = &a->failure,
                                   .events = recorded->events,
                                   .has_ended_faults = recorded->has_ended_faults,
                                   .work_max = input->budget / 4};
-    const bool has_other_runs = input->may_use_other_runs && input->budget > 0;
     a->may_give_up = has_other_runs;
     a->simulator.screens_stalls = true;
     search(a, recorded);

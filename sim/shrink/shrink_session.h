@@ -3,6 +3,7 @@
 #ifndef SHRINK_SESSION_H
 #define SHRINK_SESSION_H
 
+#include "campaign_plan.h"
 #include "scenario.h"
 #include "signature.h"
 #include "supervisor.h"
@@ -23,9 +24,10 @@ struct shrink_input {
     /* SUSPICION_END for a stall that has reached its limit at a high cost. It applies only if the
      * suspicion has the signature that the limit had. */
     enum on_suspicion on_suspicion;
-    /* The run is that of a campaign's `seed`. If it hardly shrinks within a budget, the scenario may
-     * come from another run (short_runs.h), which has the same signature but perhaps another cause. */
-    bool may_use_other_runs;
+    /* Unless this is NULL, the run is that of its `seed`, and the scenario may come from another run with
+     * the same signature but perhaps another cause: one that shrinks better (short_runs.h), or that has
+     * a witness (witness_seeds.h). */
+    const struct campaign *campaign;
     uint32_t seconds;           /* The time limit; 0: none. */
     uint64_t budget;            /* The limit of work (trial.h); 0: none. */
     uint32_t workers;           /* 0: one for each CPU. */

@@ -37,7 +37,8 @@ bool signature_is_known(const struct signature *f, const struct known_list *know
 bool signature_involves_machine(const struct signature *f, const struct node_impl *impl);
 /* True if `a` has the signature of `b`. Three further conditions keep one bug from shrinking into
  * another one with the same signature: a crash keeps its position within the site, a stall `a` waits
- * for nothing that `b` did not wait for, and `a` is not among the known findings of `b`. */
+ * for nothing that `b` did not wait for, and `a` is not among the known findings of `b`. If `b` has a
+ * witness, `a` needs one that is as convincing. */
 bool signature_matches(const struct signature *a, const struct signature *b);
 /* Calls crash_trap_play() for a trial that is expected to end in that way. */
 int signature_trap(const struct signature *expected, struct simulator *s,
