@@ -11,7 +11,7 @@
 void client_history_begin(struct client_history *l) {
     l->command_count = l->session_count = l->read_count = l->executed_count = 0;
     l->applied = 0;
-    l->is_change_refused = l->is_transfer_refused = false;
+    l->change = l->transfer = (struct client_history_request){0};
     l->lost_disks = 0;
     memset(l->recorded, 0, sizeof l->recorded);
     memset(l->ended_reads, 0, sizeof l->ended_reads);
@@ -267,8 +267,9 @@ void client_history_note_request(struct client_history *l, const struct cluster 
                                  const struct action *a) {
     bool is_refused = record_is_refusal(&c->record);
     if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
-    if (a->type == ACTION_RECONFIGURE) l->is_change_refused = is_refused;
-    if (a->type == ACTION_TRANSFER) l->is_transfer_refused = is_refused;
+    const struct client_history_request request = {c->record.number, is_refused};
+    if (a->type == ACTION_RECONFIGURE) l->change = request;
+    if (a->type == ACTION_TRANSFER) l->transfer = request;
 }
 
 /* A hosted node may show the entry of a command several steps after the request. */
@@ -290,6 +291,11 @@ static void note_late_refusal(struct client_history *l, const struct refusal *re
     struct client_history_command *command = command_of_number(l, refusal->operation);
     bool is_last = command != NULL && command->command == refusal->operation;
     if (is_last && refusal->is_late && refusal->is_definite) command->is_refused = true;
+}
+
+static void note_late_refusal_of_operator(struct client_history *l, uint64_t step) {
+    if (step == l->change.step) l->change.is_refused = true;
+    if (step == l->transfer.step) l->transfer.is_refused = true;
 }
 
 static void note_executed(struct client_history *l, uint64_t index, text_id name) {
@@ -374,6 +380,7 @@ void client_history_observe(struct client_history *l, const struct cluster *c) {
         if (fact->type == FACT_SERVE) note_served(l, fact);
     }
     if (record->has_answers) note_ended_reads(l, record->effects);
+    if (c->reports.refused_step != 0) note_late_refusal_of_operator(l, c->reports.refused_step);
     node_id lost = record->effects != NULL ? record->effects->lost_peer : 0;
     if (lost != 0) l->lost_disks |= node_bit(lost);
 }

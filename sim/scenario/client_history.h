@@ -52,7 +52,10 @@ struct client_history {
         text_id name;
     } executed[CLIENT_HISTORY_EXECUTED_MAX];
     uint64_t applied; /* The highest index that any state machine has applied. */
-    bool is_change_refused, is_transfer_refused;
+    struct client_history_request {
+        uint64_t step; /* 0: there was none. */
+        bool is_refused;
+    } change, transfer;  /* The last request of each kind. */
     node_set lost_disks; /* Nodes of which a leader has reported that they lost their disk. */
     /* The last recorded operation of each client; the session is that of a command, or 0. */
     struct {

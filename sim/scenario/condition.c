@@ -276,7 +276,7 @@ static bool has_become(const struct query *q) {
 static bool is_request_refused(const struct query *q) {
     const struct client_history *l = &q->player->history;
     bool is_refused =
-        q->statement->form == FORM_REFUSED_CHANGE ? l->is_change_refused : l->is_transfer_refused;
+        q->statement->form == FORM_REFUSED_CHANGE ? l->change.is_refused : l->transfer.is_refused;
     SAY(q, "the last request was %s", is_refused ? "refused" : "accepted");
     return is_refused;
 }

@@ -93,6 +93,7 @@ struct gathered_reports {
     /* The last membership change that was not refused at once, as a joint configuration. */
     struct node_members requested_members;
     uint64_t command_index; /* The last committed command that every member must apply. */
+    uint64_t refused_step;  /* The step that requested the change or transfer refused last. */
     struct misdirected_reply {
         node_id node, asked; /* 0: there is none. */
         uint64_t at_us, step;

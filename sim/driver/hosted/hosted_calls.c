@@ -159,7 +159,10 @@ static void reply(struct cluster *c, node_id id, const struct call *call,
         c->effects.refused = true;
         c->effects.leader = leader;
     }
-    if (type == REQUEST_OPERATOR) return;
+    if (type == REQUEST_OPERATOR) {
+        if (outcome == HOST_REFUSED) c->reports.refused_step = operation;
+        return;
+    }
     if (outcome == HOST_REFUSED || outcome == HOST_UNKNOWN) {
         record_add(c, FACT_REFUSE, id)->u.refusal =
             (struct refusal){operation, leader, outcome == HOST_REFUSED, !is_refused_at_once};
