@@ -10,7 +10,8 @@
  *
  * The verdict is inconclusive if the node never reaches one of these conditions, lacks a capability,
  * or has too low a level. So a scenario must state a condition of the level that shows its bug, and
- * name in `assumes` a feature that no capability declares, such as leases. */
+ * name in `assumes` a feature that no capability declares, such as leases. Like a conformance test
+ * (node_suite.h), it assumes no no-op. */
 #ifndef KNOWN_BUG_H
 #define KNOWN_BUG_H
 

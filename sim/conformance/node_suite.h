@@ -7,6 +7,9 @@
  *   - It gets its leader from `elect`. A node may ignore candidates after each start, or start an
  *     election at once, so no request is pending when a node restarts.
  *   - It awaits results in timed mode, because some nodes work only on their ticks.
+ *   - It assumes no no-op. After an election, it proposes a command before it awaits a commit, and
+ *     before it makes another kind of request.
+ *   - A request that a correct leader may always refuse, such as a promotion, is part of a set-up.
  *   - It avoids `leader` if it can, which a node of level 0 does not reveal.
  *   - What it needs, but Raft does not require, lies between `setup` and `end setup`.
  *
