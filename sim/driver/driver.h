@@ -21,6 +21,9 @@ struct action;
 struct cluster;
 struct probe;
 
+/* What the copy of a node starts from: the durable part of its disk, all of it, or nothing. */
+enum probe_disk { PROBE_DURABLE, PROBE_WRITTEN, PROBE_EMPTY };
+
 struct driver {
     /* Allocates c->driver_state for the life of the cluster. False: there is no memory. close() is
      * called even then. */
@@ -35,9 +38,8 @@ struct driver {
     void (*step)(struct cluster *, node_id, const struct node_event *);
     /* Frees the memory of an incarnation. The id 0 stands for the probe. */
     void (*stop)(const struct cluster *, node_id);
-    /* Starts a copy of the node under the id 0, on its whole disk or on the durable part. It sets
-     * the view and the failure of `out`. */
-    void (*start_probe)(const struct cluster *, node_id, bool is_durable, struct probe *out);
+    /* Starts a copy of the node under the id 0. It sets the view and the failure of `out`. */
+    void (*start_probe)(const struct cluster *, node_id, enum probe_disk, struct probe *out);
     /* Performs an action of a live node's timers, snapshots or tasks, as action_perform() does. */
     enum action_status (*perform)(struct cluster *, const struct action *);
     /* Cancels the faults that are planned for the node. */

@@ -80,6 +80,8 @@ void fault_end_shutdowns(struct cluster *c);
 
 /* Chooses whether a node that is due to restart has lost its disk. True: it has, and restarts soon. */
 bool fault_wipe(struct cluster *c, node_id id) __attribute__((cold));
+/* Wipes the node if it is down, and if that is safe (wipe.h). False: it has kept its disk. */
+bool fault_wipe_if_safe(struct cluster *c, node_id id);
 /* Chooses a follower that crashes and loses its disk as the faults end. */
 void fault_wipe_finally(struct cluster *c);
 

@@ -8,9 +8,11 @@
 
 /* The new machine has none of the old one's connections. A node may rely on that, because it keeps on
  * its disk the counter that distinguishes its requests from those of earlier incarnations. */
-static void wipe(struct cluster *c, node_id id, bool is_safe) {
-    FOR_EACH_NODE (peer, is_safe ? cluster_ids(c) : 0) fault_drop_between(c, id, peer);
+bool fault_wipe_if_safe(struct cluster *c, node_id id) {
+    if (c->processes[id].is_alive || !wipe_is_safe(c, id)) return false;
+    FOR_EACH_NODE (peer, cluster_ids(c)) fault_drop_between(c, id, peer);
     action_perform(c, &(struct action){.type = ACTION_WIPE, .node = id});
+    return true;
 }
 
 /* A wipe is an event of its own, because the checks of the step of a crash have yet to probe the disk.
@@ -20,9 +22,10 @@ bool fault_wipe(struct cluster *c, node_id id) {
     bool is_unlimited = c->config.wipe_same_id != 0;
     if (!is_unlimited && !node_set_has(wipe_candidates(c), id)) return false;
     if (choice_take(c->choices, CHOICE_WIPE, id, 2) == 0) return false;
-    bool is_safe = wipe_is_safe(c, id);
-    if (!is_safe && !is_unlimited) return false;
-    wipe(c, id, is_safe);
+    if (!fault_wipe_if_safe(c, id)) {
+        if (!is_unlimited) return false;
+        action_perform(c, &(struct action){.type = ACTION_WIPE, .node = id});
+    }
     schedule_again(c, id, EVENT_RESTART, AGAIN_US);
     return true;
 }
@@ -36,7 +39,7 @@ void fault_wipe_finally(struct cluster *c) {
         if (!wipe_is_safe(c, id)) continue;
         fault_crash(c, id);
         /* The crash may leave more than the node has shown, or a corrupt disk. */
-        if (wipe_is_safe(c, id)) wipe(c, id, true);
+        fault_wipe_if_safe(c, id);
         return;
     }
 }

@@ -328,7 +328,7 @@ static inline node_set cluster_ids(const struct cluster *c) {
 }
 /* The nodes that take part in elections: they are not gone, and have not lost entries. */
 static inline node_set cluster_electors(const struct cluster *c) {
-    node_set set = cluster_ids(c) & ~c->gone;
+    node_set set = cluster_ids(c) & ~c->gone & ~c->wipe.behind;
     for (node_id id = 1; id <= cluster_count(c); id++)
         if (c->disks[id].is_recovering) set &= ~node_bit(id);
     return set;

@@ -30,6 +30,8 @@ const struct probe *probe_durable(const struct cluster *c, node_id id);
 /* The node after a crash that loses none of its writes, not even those that its present event has yet
  * to carry out. Borrowed until the next call of any probe. */
 const struct probe *probe_written(const struct cluster *c, node_id id);
+/* The node after a wipe. Borrowed until the next call of any probe. */
+const struct probe *probe_empty(const struct cluster *c, node_id id);
 /* The last probe_durable() that has failed, if that was since the last step; else NULL. */
 const struct probe *probe_last_failure(const struct cluster *c);
 /* Adds the writes that probe_durable() leaves out, in the words of files_lost(). */

@@ -1,13 +1,10 @@
 /* wipe.h - when a follower may return under its id with an empty disk (HOST_WIPES).
  *
- * Raft forbids that in general, and the node cannot know that it has happened. A wipe is safe if no
- * promise of the follower F matters any more. Its leader is of term T.
+ * Raft forbids that in general. A wipe is safe if no promise of the follower F matters any more. T is the
+ * last term of which another voter has an entry, and the other voters are a quorum.
  *
- *   Entries. Every other voter durably holds the leader's log up to the last entry of F, and these voters
- *     are a quorum. So each acknowledgement of F, counted or not, is true of a quorum without F, and each
- *     election includes a voter that refuses a log without those entries.
- *   Votes. F has seen no term above T, and every other voter has an entry of T. None of them can count a
- *     second vote of F in a term up to T.
+ *   Terms. F has seen no term above T, and every other voter has durably reached T. So no leader of an
+ *     earlier term can use F, and no election up to T is open to a second vote of F.
  *   Candidacies. F may go through the terms up to T again, and a vote that it was once granted would elect
  *     it with an empty log. So it has started no election from T on, no packet to it is in flight, and no
  *     voter is paused or stalled, which could hold such a vote back.
@@ -16,9 +13,19 @@
  *     ones, in one of which it could be a quorum, alone or with nodes that were removed.
  *   Corruption. No other voter lacks entries because of it. F has never had any, since it may have lost
  *     entries that it has acknowledged, and its leader may count its corruptions.
+ *   Entries. T has a live leader, and every other voter durably holds its log up to the last entry of F.
+ *     So each acknowledgement of F, counted or not, is true of a quorum without F, and each election
+ *     includes a voter that refuses a log without those entries.
+ *
+ * The last condition is dropped if F reports is_recovering on an empty disk. It then takes no part in
+ * elections, and the wipe is no worse than a corruption that takes all its entries. The two flags alone do
+ * not promise that: HOST_RECOVERY may be about corruption only.
  *
  * Until F durably has those entries again, the members do not change and no disk is corrupted. A second
- * wipe has to wait, too, because F is then one of its other voters. All other faults are harmless. */
+ * wipe has to wait, too, because F is then one of its other voters. All other faults are harmless.
+ *
+ * Whatever it declares, a wiped node may withhold its vote until it has caught up. Until then it is
+ * `behind`, and no fault or live quorum counts on it. */
 #ifndef WIPE_H
 #define WIPE_H
 
@@ -27,6 +34,26 @@
 /* A mixed cluster has the capability only if all its builds have it. */
 static inline bool wipe_is_declared(const struct cluster *c) {
     return (node_declarations(c->impl)->capabilities & HOST_WIPES) != 0;
+}
+
+/* True if a wiped node can report is_recovering. */
+static inline bool wipe_may_be_reported(const struct cluster *c) {
+    return (node_declarations(c->impl)->capabilities & HOST_RECOVERY) != 0;
+}
+
+static inline bool wipe_is_behind(const struct cluster *c, node_id id) {
+    return node_set_has(c->wipe.behind, id);
+}
+
+/* True if the node may be withholding its vote, and has no way to say so. */
+static inline bool wipe_may_abstain_unseen(const struct cluster *c, node_id id) {
+    return wipe_is_behind(c, id) && !wipe_may_be_reported(c);
+}
+
+/* A first voter tells a wipe from the start of a new cluster by its monotonic clock, which is 0 only at
+ * that start. A wipe therefore takes this much time, even in a scenario in which no other time passes. */
+static inline uint64_t wipe_clock_jump_us(const struct cluster *c, node_id id) {
+    return cluster_node_us(c, id) == 0 ? 1 : 0;
 }
 
 /* The node may have started an election in that term. */
@@ -43,6 +70,8 @@ bool wipe_is_safe(const struct cluster *c, node_id id);
 bool wipe_has_old_votes(const struct cluster *c, node_id id);
 /* The node is about to be wiped. If that is safe, c->wipe says what it loses. */
 void wipe_note(struct cluster *c, node_id id);
+/* A node that is behind has ended a step, in which it may have caught up. */
+void wipe_follow(struct cluster *c, node_id id);
 /* True if a node that was wiped safely does not durably have its term and entries again. */
 bool wipe_is_unrepaired(const struct cluster *c);
 

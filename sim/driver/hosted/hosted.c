@@ -148,6 +148,7 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
     p->may_stall = in->calls.host.now_us < in->stall_end_us;
     p->has_only_ticked = in->has_only_ticked;
     if (wipe_is_declared(c)) note_elections(c, id, &in->status.given);
+    if (wipe_is_behind(c, id)) wipe_follow(c, id);
 }
 
 /* ---- starts ---- */

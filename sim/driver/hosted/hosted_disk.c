@@ -4,12 +4,17 @@
 #include "downtime.h"
 #include "probe.h"
 #include "sectors.h"
+#include "wipe.h"
 
 static struct files *files(const struct cluster *c, node_id id) {
     return hosted_instance(c, id)->calls.files;
 }
 
-static void clear(struct cluster *c, node_id id) { instance_wipe(hosted_instance(c, id)); }
+/* A wiped node may recover as from a corruption. Its first status shows whether it does. */
+static void clear(struct cluster *c, node_id id) {
+    instance_wipe(hosted_instance(c, id));
+    c->disks[id].is_recovering = wipe_is_behind(c, id) && wipe_may_be_reported(c);
+}
 
 /* ---- syncs ---- */
 

@@ -6,6 +6,7 @@
 
 #include "hosted_options.h"
 #include "node_options.h"
+#include "wipe.h"
 
 static void note_failure(struct probe *out, const char *kind, const char *reason) {
     const char *end = strchr(reason, '\n');
@@ -34,11 +35,14 @@ static void read_report(struct instance *in, struct probe *out) {
                      calls_text(&in->calls, last->u.text.at));
 }
 
-void hosted_probe_start(const struct cluster *c, node_id id, bool is_durable, struct probe *out) {
+void hosted_probe_start(const struct cluster *c, node_id id, enum probe_disk disk,
+                        struct probe *out) {
     struct instance *in = hosted_instance(c, 0);
     const struct node_config options = node_options(c, id);
-    files_copy(in->calls.files, hosted_instance(c, id)->calls.files, is_durable);
+    if (disk == PROBE_EMPTY) instance_wipe(in);
+    else files_copy(in->calls.files, hosted_instance(c, id)->calls.files, disk == PROBE_DURABLE);
     hosted_options_set(c, &options, in);
+    if (disk == PROBE_EMPTY) in->clock_us += wipe_clock_jump_us(c, id);
     in->config.is_probe = true;
     in->config.is_tracing = false;
     instance_start(in);

@@ -5,6 +5,7 @@
 #include "hosted_state.h"
 #include "probe.h"
 
-void hosted_probe_start(const struct cluster *c, node_id id, bool is_durable, struct probe *out);
+void hosted_probe_start(const struct cluster *c, node_id id, enum probe_disk disk,
+                        struct probe *out);
 
 #endif

@@ -33,8 +33,8 @@ static void note_commands(struct cluster *c, const struct status *r, uint64_t fr
 }
 
 /* Until the end is durable, a crash may bring the recovery back, so no further voter may be corrupted
- * on the strength of this one. A node whose files were never corrupted gets no allowance for a
- * recovery, whatever it reports. */
+ * on the strength of this one. A node whose files were never corrupted or wiped gets no allowance
+ * for a recovery, whatever it reports. */
 static void follow_recovery(struct cluster *c, node_id id) {
     struct node_view *view = &c->processes[id].view;
     struct disk *disk = &c->disks[id];

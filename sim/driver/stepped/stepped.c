@@ -153,9 +153,12 @@ static void step(struct cluster *c, node_id id, const struct node_event *event) 
 
 static void stop(const struct cluster *c, node_id id) { c->impl->stop(cluster_node(c, id)); }
 
-/* Pending writes are invisible to a start, so the copy always gets the durable part. */
-static void start_probe(const struct cluster *c, node_id id, bool is_durable, struct probe *out) {
-    (void)is_durable;
+/* Pending writes are invisible to a start, so the copy always gets the durable part. A node of node.h
+ * cannot declare wipes. */
+static void start_probe(const struct cluster *c, node_id id, enum probe_disk disk,
+                        struct probe *out) {
+    assert(disk != PROBE_EMPTY);
+    (void)disk;
     static _Thread_local struct node_effects ignored;
     const struct node_config config = node_options(c, id);
     node_prepare(c->impl, id, c->memory);
