@@ -237,7 +237,9 @@ enum host_capability {
     HOST_ENDS_TRANSFERS = 1 << 21,
     HOST_ENDS_CHANGES = 1 << 22,
     /* A leader repairs a follower that returns under its id with an empty disk. Campaigns wipe one
-     * follower at a time, and only when the others hold all that it has promised. Needs level 2. */
+     * follower at a time, and only when the others hold all that it has promised. With HOST_RECOVERY,
+     * a node that reports is_recovering after a wipe also loses entries that the others lack. A first
+     * voter was wiped if it starts with an empty disk and now_us > 0. Needs level 2. */
     HOST_WIPES = 1 << 23,
     HOST_DISCONNECTS = 1 << 24, /* It has disconnected(). */
     HOST_SHUTDOWNS = 1 << 25,   /* It has shutdown(). */

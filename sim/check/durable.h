@@ -8,6 +8,7 @@
 #define DURABLE_H
 
 #include "unseen.h"
+#include "wipe.h"
 
 enum proof { PROOF_ANY, PROOF_PROBE };
 
@@ -33,7 +34,7 @@ const struct node_view *durable_view(const struct cluster *c, node_id id);
  * node that reports is unknown, but it votes by the log of a current view. */
 static inline const struct log_shadow *durable_log_of_voter(const struct checks *k, node_id id) {
     const struct node_shadow *n = &k->nodes[id];
-    if (n->is_recovering) return NULL;
+    if (n->is_recovering || wipe_may_abstain_unseen(k->cluster, id)) return NULL;
     if (sees(k, SEES_DISK)) return &n->disk;
     return unseen_has_view(k, id) ? &n->memory : NULL;
 }

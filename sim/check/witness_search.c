@@ -77,6 +77,7 @@ static void collect(const struct checks *k, node_id id, const struct witness_que
                     struct state out[STATES]) {
     const struct node_shadow *n = &k->nodes[id];
     out[PRESENT] = out[DURABLE] = (struct state){0};
+    if (wipe_may_abstain_unseen(k->cluster, id)) return;
     if (unseen_has_view(k, id)) {
         out[PRESENT] = state_of_log(k, id, &n->memory, q);
         out[PRESENT].term = cluster_view(k->cluster, id)->term;

@@ -85,7 +85,9 @@ const struct host_flag host_flags[] = {
                .meaning = "The same holds for every request for a membership change."),
     CAPABILITY(WIPES, "wipes", OPTIONAL, LEVEL(2, "wiped disks, which need"),
                .meaning = "A leader repairs a follower that returns with an empty disk. Campaigns "
-                          "then wipe one follower at a time, when that is safe. Needs level 2."),
+                          "then wipe one follower at a time, when that is safe. Its vote is "
+                          "tested only if it reports is_recovering until it has caught up, which "
+                          "needs HOST_RECOVERY. Needs level 2."),
     CAPABILITY(
         DISCONNECTS, "disconnects", OPTIONAL,
         .meaning =

@@ -158,7 +158,9 @@ static const struct explanation of_COMMITTED_DURABILITY = {
         "The entry was committed too early.\n",
     .adapter =
         "The log store deletes entries before the snapshot that replaces them is durable, or does "
-        "not restore all entries.\n",
+        "not restore all entries.\n"
+        "A node with HOST_RECOVERY withholds its vote after a wipe, but does not report "
+        "is_recovering.\n",
     .lab =
         "A late AppendEntries truncates the log, although its entries do not conflict with it.\n"
         "An entry is not persisted before the reply, or the last term is wrong after a snapshot.\n",
