@@ -6,26 +6,28 @@ shift 2
 [ -n "$build" ]
 declarations='' rows=''
 for patch; do
-    is_hosted=true
+    is_stepped=true is_hosted=true
     while read -r key value && [ "$key" != --- ]; do
         case $key in
         id:) id=$value ;;
         title:) title=$value ;;
         checks:) checks=$value ;;
         node.h-only:) is_hosted=false ;;
+        host.h-only:) is_stepped=false ;;
         esac
     done <"$patch"
     suffix=$(printf '%.8s' "${id}________") # As in link.sh.
     # The hash covers only the part of a patch that is applied, since its head changes no run.
     hash=$(sed -n '/^---/,$p' "$patch" | sha256sum | cut -c1-8)
-    host=NULL
+    impl=NULL host=NULL
+    if $is_stepped; then impl="&node_mutant_$suffix"; fi
     if $is_hosted; then host="HOSTED(host_mutant_$suffix)"; fi
     declarations="$declarations
 extern const struct node_impl node_mutant_$suffix;
 extern const struct host_impl host_mutant_$suffix;
 const char mutant_name_${suffix}[] = \"mutant:$id\";"
     rows="$rows
-    {\"$id\", \"$title\", \"$checks\", &node_mutant_$suffix, $host, \"$build-$hash\"},"
+    {\"$id\", \"$title\", \"$checks\", $impl, $host, \"$build-$hash\"},"
 done
 cat >"$output" <<END
 #include "nodes.h"

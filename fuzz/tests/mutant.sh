@@ -7,9 +7,11 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 field() { sed -n "/^---/q; s/^$1: *//p" "$patch"; }
 id=$(field id) expected=$(field checks)
+node=mutant:$id
+[ -z "$(field host.h-only)" ] || node=hosted:$id
 
 found=0
-"$raftsim" run --node "mutant:$id" --seeds 1..40000 --nodes 3..5 --profile "$profile" --no-shrink \
+"$raftsim" run --node "$node" --seeds 1..40000 --nodes 3..5 --profile "$profile" --no-shrink \
     --out "$out" --format json >"$out/found" || found=$?
 [ "$found" -eq 1 ] || [ "$found" -eq 3 ] || { echo "$id: exit $found, not 1 or 3"; exit 1; }
 finding() { jq -r "select(.type == \"finding\").$1" "$out/found"; }

@@ -3,8 +3,8 @@
 # that it causes. No check fires when the correct node plays the same story.
 set -eu
 raftsim=$1 dir=$2
-for id in $("$raftsim" list mutants | sed -n 's/^mutant:\([^ ]*\) .*/\1/p'); do
-    grep -qx "node mutant:$id" "$dir/$id.scn" || { echo "$dir/$id.scn does not play mutant:$id"; exit 1; }
+for node in $("$raftsim" list mutants | cut -d ' ' -f 1); do
+    grep -qx "node $node" "$dir/${node#*:}.scn" || { echo "$dir/${node#*:}.scn does not play $node"; exit 1; }
 done
 "$raftsim" fmt --check "$dir"
 "$raftsim" replay "$dir"

@@ -315,7 +315,7 @@ static bool set_mutants(struct options *o, const char *value) {
         size_t i = 0;
         if (!copy_name(value, ",", name)) return false;
         while (i < mutant_count && strcmp(mutant_table[i].id, name) != 0 &&
-               strcmp(mutant_table[i].impl->name, name) != 0)
+               strcmp(mutant_name(&mutant_table[i]), name) != 0)
             i++;
         if (i == mutant_count) return false;
         o->has_mutants = o->mutants[i] = true;

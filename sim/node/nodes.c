@@ -27,6 +27,10 @@ const struct node_impl *mutant_hosted(const struct mutant *mutant) {
     return &impls[row];
 }
 
+const char *mutant_name(const struct mutant *mutant) {
+    return mutant->impl != NULL ? mutant->impl->name : mutant_hosted(mutant)->name;
+}
+
 /* Dialects may follow the id. */
 static bool is_hosted_name(const char *name, const struct mutant *mutant) {
     if (mutant->host == NULL || strncmp(name, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) != 0)
@@ -38,7 +42,8 @@ static bool is_hosted_name(const char *name, const struct mutant *mutant) {
 
 const struct mutant *mutant_find(const char *name) {
     for (const struct mutant *m = mutant_table; m < mutant_table + mutant_count; m++)
-        if (strcmp(name, m->impl->name) == 0 || is_hosted_name(name, m)) return m;
+        if ((m->impl != NULL && strcmp(name, m->impl->name) == 0) || is_hosted_name(name, m))
+            return m;
     return NULL;
 }
 

@@ -13,7 +13,7 @@ enum { MUTANTS_MAX = 256 };
 struct mutant {
     const char *id, *title;
     const char *checks;           /* The checks that may fire first, separated by blanks. */
-    const struct node_impl *impl; /* "mutant:ID", on node.h. */
+    const struct node_impl *impl; /* "mutant:ID", on node.h; NULL: the bug needs host.h. */
     const struct host_impl *host; /* "hosted:ID"; NULL: the bug needs node.h. */
     const char *build;            /* build_id, followed by a hash of the patch. */
 };
@@ -25,6 +25,8 @@ extern const struct node_impl node_naive; /* node_naive.c */
 
 /* Returns the row of mutant_table as a node of host.h, or NULL if its bug needs node.h. */
 const struct node_impl *mutant_hosted(const struct mutant *mutant);
+/* Returns "mutant:ID", or "hosted:ID" if the bug needs host.h. */
+const char *mutant_name(const struct mutant *mutant);
 /* Returns the mutant that is called "mutant:ID" or "hosted:ID", in any dialects, or NULL. */
 const struct mutant *mutant_find(const char *name);
 

@@ -7,7 +7,7 @@
 
 exits 0 list nodes
 sed -n 's/^mutant:\([^ ]*\) .*/\1/p' out | sort >mutants
-sed -n 's/^hosted:\([^ ]*\) .*/\1/p' out | sort | comm -12 - mutants >hosted
+sed -n 's/^hosted:\([^ ]*\) .*/\1/p' out | grep -vx raft | sort >hosted
 sed -n '/^### Mutants that run only through node.h$/,/^## /s/^| \([A-Z][^|]*\) |.*/\1/p' "$root/docs/evidence/benchmarks.md" |
     tr -s ', ' '\n' | sort >listed
 comm -23 mutants hosted | diff listed - || fail "the mutants without hosted:ID: < is documented, > is built"

@@ -14,8 +14,10 @@ static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
                          struct detect_plan *rows, uint32_t count) {
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
+        if (method == METHOD_EXPLORE && mutant->impl == NULL) continue;
         struct detect_plan *row = &rows[count++];
-        bool is_hosted = method != METHOD_EXPLORE && !o->is_node_h && mutant_hosted(mutant) != NULL;
+        bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
+        bool is_hosted = mutant->impl == NULL || (prefers_hosted && mutant_hosted(mutant) != NULL);
         *row = (struct detect_plan){.mutant = mutant, .method = method, .campaign = o->campaign};
         campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
@@ -103,6 +105,10 @@ static enum exit_code detection_exit_code(const struct detection *d) {
 }
 
 static enum exit_code run_benchmark(const struct options *o, struct detection *d) {
+    if (d->row_count == 0) {
+        fprintf(stderr, "raftsim: --method explore needs node.h, but these mutants need host.h\n");
+        return EXIT_USAGE;
+    }
     struct watch watch = {.is_quiet = o->is_quiet};
     d->progress = show_progress;
     d->context = &watch;

@@ -88,10 +88,10 @@ static void list_nodes(void) {
     printf("%-14s %s\n", node_raft.name, "the built-in Raft core");
     printf("%-14s %s\n", node_naive.name, "a second built-in Raft, simple and slow");
     for (size_t i = 0; i < mutant_count; i++)
-        printf("%-14s %s\n", mutant_table[i].impl->name, mutant_table[i].title);
+        printf("%-14s %s\n", mutant_name(&mutant_table[i]), mutant_table[i].title);
     for (size_t i = 0; i <= mutant_count; i++) {
         const struct node_impl *hosted = mutant_hosted(&mutant_table[i]);
-        if (hosted != NULL)
+        if (hosted != NULL && mutant_table[i].impl != NULL)
             printf("%-14s %s as a node of host.h\n", hosted->name, mutant_table[i].impl->name);
     }
 }
@@ -104,7 +104,7 @@ static void list_machines(void) {
 /* Before its title, each line has the checks that may find the mutant. */
 static void list_mutants(void) {
     for (size_t i = 0; i < mutant_count; i++)
-        printf("%-11s %s - %s\n", mutant_table[i].impl->name, mutant_table[i].checks,
+        printf("%-11s %s - %s\n", mutant_name(&mutant_table[i]), mutant_table[i].checks,
                mutant_table[i].title);
 }
 

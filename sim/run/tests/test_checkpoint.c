@@ -191,6 +191,7 @@ Test(checkpoint, goes_on_as_before, .timeout = 280) {
 Test(slow, checkpoints_of_the_mutants, .timeout = 280) {
     struct tally t = {0};
     for (size_t i = 0; i < mutant_count; i++) {
+        if (mutant_table[i].impl == NULL) continue;
         if (strcmp(mutant_table[i].impl->name, "mutant:R17") == 0) continue;
         if (mutant_table[i].impl->supports & NODE_NEEDS_SECTORS) continue;
         open_simulators(mutant_table[i].impl);

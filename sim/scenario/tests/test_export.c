@@ -182,6 +182,7 @@ Test(export, later_jumps_do_not_change_the_start, .fini = close_both) {
 Test(slow, exported_violations_fire_again) {
     for (size_t i = 0; i < mutant_count; i++) {
         uint32_t found = 0;
+        if (mutant_table[i].impl == NULL) continue;
         open_both(mutant_table[i].impl);
         for (uint64_t seed = 1; seed <= 200 && found < 5; seed++) {
             struct scenario s;
