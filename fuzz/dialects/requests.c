@@ -19,7 +19,7 @@ static void forget(struct layer *l, uint64_t id) {
     l->buffer.size = kept * sizeof(struct pending);
 }
 
-/* The timeout is longer than the time that a read gets while the leader stays, so it hides no mutant. */
+/* The timeout is longer than the time that a read gets while the leader stays, so it hides no lost read. */
 static bool note_request(struct layer *l, struct item *item) {
     enum { TIMEOUT_ELECTIONS = 8 };
     if (item->type == CALL_REPLY) forget(l, item->id);

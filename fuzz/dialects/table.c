@@ -267,7 +267,7 @@ const struct dialect dialect_table[] = {
     {"ends-requests",
      "It replies HOST_UNKNOWN to a request that has had no reply for long, and declares that it "
      "ends all requests.",
-     .conflicts = "idle-sole-leader", .hooks = &ends_requests},
+     .conflicts = "idle-sole-leader", .repairs = "CS05", .hooks = &ends_requests},
     {"always-pre-vote", "It cannot disable pre-votes.", .conflicts = "no-pre-vote",
      .requirements = HOST_ALWAYS_PRE_VOTE},
     {"equal-options", "It needs check-quorum at all nodes, and pre-votes at all or none.",

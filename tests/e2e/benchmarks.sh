@@ -16,6 +16,10 @@ expect_json 0 "$rows"' == ["mutant:D04 swarm node.h mutant:D04", "mutant:P01 swa
     detect --mutants D04,P01 --trials 1 --method swarm -q
 expect_json 0 "$rows"' == ["mutant:P01 swarm node.h mutant:P01"]' detect --mutants P01 --trials 1 --method swarm --interface node.h -q
 rejects "expected one of 'raftsim list nodes'" run --node hosted:D04
+# A bug that node.h cannot show always runs through host.h.
+expect_json 0 "$rows"' == ["hosted:CS03 swarm host.h hosted:CS03"]' detect --mutants CS03 --trials 1 --method swarm --interface node.h -q
+rejects "these mutants need host.h" detect --mutants hosted:CS03 --method explore
+rejects "expected one of 'raftsim list nodes'" run --node mutant:CS03
 # `run` repeats a trial, and `replay` its saved run.
 exits 0 detect --mutants E02 --level 1 --trials 1 --method mixed -q --format json
 seed=$(query '.[0].tries[0].seed' out)
