@@ -119,16 +119,33 @@ static void add_lacks(struct text *t, const struct dialect *d) {
     if (impl.requirements & (HOST_NO_CRASHES | HOST_NO_POWER_LOSS)) text_add(t, " power-loss");
 }
 
+/* The checks know a node only by its calls, and by what it declares and reports. */
+static void add_changes(struct text *t, const struct dialect *d) {
+    bool declares = false, reports = false;
+    for (const struct dialect *e = dialect_table; e < dialect_table + dialect_count; e++) {
+        if (!implies(d, e)) continue;
+        declares |= (e->removes | e->requirements | e->variations) != 0;
+        if (e->hooks == NULL) continue;
+        declares |= e->hooks->declare != NULL;
+        reports |= e->hooks->status != NULL || e->hooks->entry != NULL;
+    }
+    if (declares) text_add(t, " declarations");
+    if (reports) text_add(t, " reports");
+}
+
 void dialects_print(FILE *out) {
     for (const struct dialect *d = dialect_table; d < dialect_table + dialect_count; d++) {
-        char conflicts[1024], lacks[256];
+        char conflicts[1024], lacks[256], changes[32];
         struct text t = text_begin(conflicts, sizeof conflicts);
         add_conflicts(&t, d);
         t = text_begin(lacks, sizeof lacks);
         add_lacks(&t, d);
+        t = text_begin(changes, sizeof changes);
+        add_changes(&t, d);
         fprintf(out, "%s\n  does: %s\n", d->name, d->sentence);
         print_list(out, "includes", d->includes);
         print_list(out, "conflicts", conflicts);
+        print_list(out, "changes", changes);
         print_list(out, "lacks", lacks);
         print_list(out, "repairs", d->repairs);
         if (d->level_min > 0) fprintf(out, "  level: %u\n", d->level_min);

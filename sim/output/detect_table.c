@@ -141,7 +141,7 @@ static void print_json(const struct detection *d, uint32_t row, enum detect_orac
     detect_summarize(d, row, oracle, &s);
     if (s.trials == 0) return;
     struct json_writer w = json_begin_line(stdout, "detection");
-    json_put_string(&w, "node", d->rows[row].mutant->impl->name);
+    json_put_string(&w, "node", mutant_name(d->rows[row].mutant));
     json_put_string(&w, "interface", interface_name(detect_plan_is_hosted(&d->rows[row])));
     json_put_string(&w, "run_as", d->rows[row].campaign.impl->name);
     json_put_string(&w, "method", method_name(d->rows[row].method));
