@@ -65,6 +65,21 @@ static bool hide_refusal(struct layer *l, struct item *item) {
 }
 const struct hooks unknown_outcomes = {.take = hide_refusal};
 
+/* The core has one outcome for an overtaken command and an expired session. `flag` is set if the last
+ * command that it has applied was void, although its session is alive. */
+static bool hide_overtaken(struct layer *l, struct item *item) {
+    if (item->type == CALL_APPLY && l->wrapper->core != NULL) {
+        const uint64_t session = raftsim_command_header(item->bytes).session;
+        l->flag = false;
+        for (uint32_t i = 0; i < RAFT_SESSIONS_MAX && item->value == HOST_EXPIRED; i++)
+            l->flag |= session != 0 && raft_of(l)->sessions[i].id == session;
+    }
+    if (item->type == CALL_REPLY && item->outcome == HOST_NO_SESSION && l->flag)
+        item->outcome = HOST_UNKNOWN;
+    return false;
+}
+const struct hooks forgets_overtaken = {.take = hide_overtaken};
+
 static bool refuse_read(struct layer *l, struct item *item) {
     if (item->type != EVENT_READ || raft_of(l)->role == RAFT_LEADER) return false;
     layer_pass(l, &(struct item){CALL_REPLY, .id = item->id, .value = raft_of(l)->leader,

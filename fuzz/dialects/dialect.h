@@ -60,7 +60,7 @@ struct item {
 };
 
 /* The packets of dialects, which the core ignores. What they carry follows their header. */
-enum { PACKET_PROPOSAL = 64, PACKET_READ, PACKET_RELAY };
+enum { PACKET_PROPOSAL = 64, PACKET_READ, PACKET_RELAY, PACKET_COMMIT };
 
 /* ---- the table ---- */
 
@@ -170,6 +170,10 @@ void layer_wake_leader(struct layer *l);
 void layer_inject_append(struct layer *l, struct raft_message message);
 void layer_commit(struct layer *l, raft_index index);
 bool layer_drops_injected(struct layer *l, struct item *item);
+
+/* Returns the index of the last configuration up to `index`, or that of the snapshot. */
+raft_index layer_find_members(const struct raft *r, raft_index index);
+struct raft_members layer_members_at(const struct raft *r, raft_index index);
 
 /* A note is one record in a file of that name. Loading returns false if there is none of that size.
  * Storing needs an earlier load, and blocks until the note is durable. Both panic at a file error. */

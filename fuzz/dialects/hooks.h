@@ -6,7 +6,11 @@
 
 /* clients.c */
 extern const struct hooks late_apply, replies_at_commit, drops_retries, late_replies,
-    late_lease_replies, replies_everywhere, unknown_outcomes, leader_reads, finishes_reads;
+    late_lease_replies, replies_everywhere, unknown_outcomes, forgets_overtaken, leader_reads,
+    finishes_reads;
+
+/* commits.c */
+extern const struct hooks follower_commits, adopts_commit, quorum_per_entry;
 
 /* elections.c */
 extern const struct hooks quiet_start, eager_start, sole_voter_start, vote_for_winner,
@@ -19,7 +23,7 @@ extern const struct hooks overlapping_learners, applied_members;
 
 /* network.c */
 extern const struct hooks forwards, forwards_reads, relays, duplicates, replicates_at_heartbeats,
-    no_promises, no_labels;
+    no_promises, unmarked_pre_votes, no_labels;
 
 /* outages.c */
 extern const struct hooks hears_resets, shuts_down, repairs_wipes;

@@ -96,6 +96,20 @@ void layer_wake_leader(struct layer *l) {
     layer_inject(l, (struct raft_message){RAFT_READ_REPLY, any_peer(r), .term = r->term});
 }
 
+/* ---- configurations ---- */
+
+raft_index layer_find_members(const struct raft *r, raft_index index) {
+    while (index > r->snapshot.index && r->log[index - r->snapshot.index - 1].type != RAFT_MEMBERS)
+        index--;
+    return index;
+}
+
+struct raft_members layer_members_at(const struct raft *r, raft_index index) {
+    index = layer_find_members(r, index);
+    return index > r->snapshot.index ? r->log[index - r->snapshot.index - 1].members
+                                     : r->snapshot.members;
+}
+
 /* ---- holding ---- */
 
 struct held_item {

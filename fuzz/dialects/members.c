@@ -7,19 +7,6 @@ static raft_set all_of(const struct raft_members *m) {
     return m->voters | m->outgoing | m->learners;
 }
 
-/* Returns the index of the last configuration up to `index`, or that of the snapshot. */
-static raft_index find_members(const struct raft *r, raft_index index) {
-    while (index > r->snapshot.index && r->log[index - r->snapshot.index - 1].type != RAFT_MEMBERS)
-        index--;
-    return index;
-}
-
-static struct raft_members members_at(const struct raft *r, raft_index index) {
-    index = find_members(r, index);
-    return index > r->snapshot.index ? r->log[index - r->snapshot.index - 1].members
-                                     : r->snapshot.members;
-}
-
 /* A leader begins to send to its new peers, and counts by the new quorums. */
 static void put_in_force(struct layer *l, struct raft_members members) {
     struct raft *r = raft_of(l);
@@ -119,7 +106,7 @@ static bool begin_change(struct layer *l, struct item *item) {
 static void commit_earlier_members(struct layer *l) {
     const struct raft *r = raft_of(l);
     if (r->members_index <= r->snapshot.index) return;
-    raft_index index = find_members(r, r->members_index - 1);
+    raft_index index = layer_find_members(r, r->members_index - 1);
     if (index > r->commit) layer_commit(l, index);
 }
 
@@ -135,10 +122,10 @@ static void step_down_if_removed(struct raft *r) {
 /* The leader ends a joint configuration before the core's next step, in which the core would. */
 static void apply_members(struct layer *l, const struct item *event) {
     struct raft *r = raft_of(l);
-    if (r->members_index == UINT64_MAX) r->members_index = find_members(r, r->last);
+    if (r->members_index == UINT64_MAX) r->members_index = layer_find_members(r, r->last);
     if (event->type == EVENT_START) commit_earlier_members(l);
     for (bool is_due = true; is_due && !l->wrapper->has_exited;) {
-        const struct raft_members applied = members_at(r, r->commit);
+        const struct raft_members applied = layer_members_at(r, r->commit);
         is_due = memcmp(&applied, &r->members, sizeof applied) != 0;
         if (r->role == RAFT_LEADER && applied.outgoing != 0 && r->members_index <= r->commit) {
             append_members(
@@ -152,7 +139,7 @@ static void apply_members(struct layer *l, const struct item *event) {
 
 /* A node may exit within an event, before apply_members(). */
 static void report_applied(const struct layer *l, struct host_status *out) {
-    const struct raft_members applied = members_at(raft_of(l), raft_of(l)->commit);
+    const struct raft_members applied = layer_members_at(raft_of(l), raft_of(l)->commit);
     out->members = (struct host_members){applied.voters, applied.outgoing, applied.learners};
 }
 const struct hooks applied_members = {

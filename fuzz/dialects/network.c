@@ -107,6 +107,11 @@ static bool hide_promise(struct layer *l, struct item *item) {
 }
 const struct hooks no_promises = {.take = hide_promise};
 
+static bool hide_pre_vote(struct layer *l, struct item *item) {
+    return message_of(item, CALL_SEND, RAFT_PREVOTE_REPLY) != NULL && hide_promise(l, item);
+}
+const struct hooks unmarked_pre_votes = {.take = hide_pre_vote};
+
 static bool hide_label(struct layer *l, struct item *item) {
     (void)l;
     item->hides_label = true;

@@ -16,6 +16,17 @@ const struct dialect dialect_table[] = {
     {"commits-everywhere",
      "A leader commits an entry of an earlier term once every node stores it (5.4.2).",
      .conflicts = "late-matches", .removes = HOST_MEMBERSHIP, .hooks = &commits_everywhere},
+    {"follower-commits",
+     "A follower commits an entry of its term if it and the leader are a quorum, and both have "
+     "synced it. It shows that entry to no client.",
+     .includes = "durable-appends leader-reads", .conflicts = "replies-everywhere",
+     .removes = HOST_MEMBERSHIP, .hooks = &follower_commits},
+    {"adopts-commit", "A leader adopts the commit index of a follower that is ahead of it.",
+     .hooks = &adopts_commit},
+    {"quorum-per-entry",
+     "A leader commits an entry by the configuration at that entry, as if it had appended the next "
+     "one later.",
+     .conflicts = "no-membership applied-members", .hooks = &quorum_per_entry},
     {"applied-members",
      "A configuration counts once it is applied, and a leader appends the next one only then, but "
      "even before its first commit.",
@@ -152,6 +163,9 @@ const struct dialect dialect_table[] = {
      .conflicts = "no-reads", .repairs = "RD14 RD15", .hooks = &leader_reads},
     {"unknown-outcomes", "It replies HOST_UNKNOWN to half of the commands that it refuses.",
      .hooks = &unknown_outcomes},
+    {"forgets-overtaken",
+     "It replies HOST_UNKNOWN to a command that a later one of its session has overtaken.",
+     .conflicts = "no-sessions", .hooks = &forgets_overtaken},
     {"forwards",
      "A follower forwards proposals to its leader, which never refuses one for good, because a "
      "copy may follow.",
@@ -195,6 +209,9 @@ const struct dialect dialect_table[] = {
      .conflicts = "forwards", .hooks = &duplicates},
     {"no-promises", "It marks no packet as a promise, which host.h leaves optional.",
      .hooks = &no_promises},
+    {"unmarked-pre-votes",
+     "It marks its votes and acknowledgements as promises, but not its pre-votes.",
+     .conflicts = "no-pre-vote", .hooks = &unmarked_pre_votes},
     {"no-labels", "Its packets have no labels, which host.h leaves optional.", .hooks = &no_labels},
 
     /* ---- time ---- */

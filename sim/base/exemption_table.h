@@ -49,7 +49,7 @@ EXEMPTION(UNSEEN_CANDIDATE, "unseen-candidate", POSTPONED, "hosted:raft+repeats-
 EXEMPTION(LATE_VOTE_REQUEST, "late-vote-request", SAFE, "hosted:raft+repeats-vote-requests", \
     "A candidate may build a request after its log has grown. That happens only once the term has another leader, so the vote elects nobody.", \
     MESSAGE_VOTE_FOR_STALE_LOG) \
-EXEMPTION(VOTE_BEFORE_APPEND, "vote-before-append", POSTPONED, "hosted:raft+tasks", \
+EXEMPTION(VOTE_BEFORE_APPEND, "vote-before-append", POSTPONED, "hosted:raft+blocking-syncs+tasks", \
     "One status may show a vote and then an append, so the candidate may be behind the voter's new log. It is compared with the old one, and its log is checked if it wins.", \
     MESSAGE_VOTE_FOR_STALE_LOG) \
 EXEMPTION(RESTORED_ENTRIES, "restored-entries", POSTPONED, "hosted:raft+separate-vote", \
@@ -57,7 +57,7 @@ EXEMPTION(RESTORED_ENTRIES, "restored-entries", POSTPONED, "hosted:raft+separate
     MESSAGE_VOTE_NEVER_CAST) \
 EXEMPTION(CORRUPTED_TERM, "corrupted-term", OFF, "hosted:raft+early-vote-requests", \
     "A node may take a corrupt last record for a torn one, and so lose a term. The rules about votes still apply.", \
-    MESSAGE_DURABLE_TERM_LOST) \
+    MESSAGE_DURABLE_TERM_LOST, MESSAGE_LEADER_TERM_NOT_DURABLE) \
 /* ---- pre-votes ---- */ \
 EXEMPTION(DELAYED_TRANSFER, "delayed-transfer", SAFE, "hosted:raft+late-packets", \
     "The target of a leadership transfer needs no pre-votes, and may start its election in a later event than that of the request.", \
@@ -81,9 +81,6 @@ EXEMPTION(REPLACED_LOST_ENTRY, "replaced-lost-entry", POSTPONED, "hosted:raft+re
 EXEMPTION(OVERTAKEN_ACKNOWLEDGEMENT, "overtaken-acknowledgement", SAFE, "hosted:raft+ordered-links", \
     "A later leader may replace an entry before its acknowledgement leaves. The later term is then durable, so the node no longer helps the earlier leader.", \
     MESSAGE_ENTRY_NOT_DURABLE) \
-EXEMPTION(CRASHED_SENDER, "crashed-sender", OFF, "hosted:raft", \
-    "Corruption may take a term that was durable when its leader sent an entry. Sending before the sync needs no crash, and shows in other runs.", \
-    MESSAGE_LEADER_TERM_NOT_DURABLE) \
 EXEMPTION(PEER_IN_LATER_TERM, "peer-in-later-term", SAFE, "hosted:raft+late-matches", \
     "A peer that has reached a later term may replace what it has acknowledged to the old leader.", \
     MESSAGE_MATCH_NOT_DURABLE) \
@@ -99,15 +96,15 @@ EXEMPTION(CORRUPTED_COPY, "corrupted-copy", SAFE, "raft", \
 EXEMPTION(OLD_ENTRY_EVERYWHERE, "old-entry-everywhere", SAFE, "hosted:raft+commits-everywhere", \
     "An entry of an earlier term is safe once the leader knows that every voter stores it (5.4.2).", \
     MESSAGE_OLD_TERM_ENTRY) \
-EXEMPTION(FIRST_ENTRIES, "first-entries", SAFE, "hosted:raft+bootstrap-entry", \
+EXEMPTION(FIRST_ENTRIES, "first-entries", SAFE, "hosted:raft+two-writes+bootstrap-entry", \
     "A cluster may be created with committed entries and configurations. All nodes must agree on them.", \
     MESSAGE_TOO_FEW_COPIES, MESSAGE_COMMIT_AHEAD, MESSAGE_DISJOINT_QUORUMS, MESSAGE_SNAPSHOT_UNCOMMITTED, MESSAGE_CONCURRENT_CHANGE) \
-EXEMPTION(UNSEEN_COMMIT, "unseen-commit", POSTPONED, "hosted:raft+deferred-status", \
+EXEMPTION(UNSEEN_COMMIT, "unseen-commit", POSTPONED, "hosted:raft+replies-at-commit+unknown-commit", \
     "A leader may act on a commit before its status shows it, and a sole voter's whole term may pass in one event. Probes verify that each such entry is safe, and it must be committed and applied later.", \
     MESSAGE_ACK_UNEXECUTED, MESSAGE_APPLY_BEFORE_COMMIT, MESSAGE_SNAPSHOT_UNCOMMITTED, MESSAGE_CONCURRENT_CHANGE, \
     MESSAGE_TOO_FEW_COPIES) \
 /* ---- configurations ---- */ \
-EXEMPTION(EARLIER_CONFIGURATION, "earlier-configuration", SAFE, "hosted:raft+deferred-status", \
+EXEMPTION(EARLIER_CONFIGURATION, "earlier-configuration", SAFE, "hosted:raft+locked-syncs", \
     "A node may decide by a configuration that it replaces before its status shows the decision. Consecutive quorums overlap.", \
     MESSAGE_TOO_FEW_VOTES, MESSAGE_VOTES_NOT_DURABLE, MESSAGE_TOO_FEW_PREVOTES, MESSAGE_VOTE_NEVER_CAST, MESSAGE_TRANSFER_TO_NON_VOTER) \
 EXEMPTION(READDED_PEER, "re-added-peer", SAFE, "hosted:raft", \
@@ -138,9 +135,6 @@ EXEMPTION(BRIEF_ROLLBACK, "brief-rollback", POSTPONED, "hosted:raft+restores-aga
 EXEMPTION(FORWARDED_TWICE, "forwarded-twice", OFF, "hosted:raft+forwards", \
     "The network may duplicate a forwarded proposal, unless the node declares HOST_ORDERED_LINKS or HOST_AT_MOST_ONCE. A command that a leader got, and executes in that term, was never forwarded.", \
     MESSAGE_EXECUTED_TWICE) \
-EXEMPTION(LATE_LEASE_REPLY, "late-lease-reply", SAFE, "hosted:raft+late-lease-replies", \
-    "A node may reply to a read after its lease has ended, if the read began before that.", \
-    MESSAGE_STALE_LEASE, MESSAGE_LEASE_AFTER_TRANSFER) \
 EXEMPTION(LATE_REPLY, "late-reply", OFF, "hosted:raft+late-sends", \
     "An acknowledgement or a pre-vote that leaves in a later event than its cause has an unknown age. A broken promise then shows as a read under a stale lease.", \
     MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \

@@ -155,7 +155,8 @@ void check_change_step(struct checks *k, const struct observation *o) {
 /* ---- elections by an applied configuration ---- */
 
 /* Such a node has not applied the later configurations of its log, but others may have. One change is
- * harmless, because consecutive quorums overlap. After two, its quorum can miss that of the leader. */
+ * harmless, because consecutive quorums overlap. After two, its quorum can miss that of the leader.
+ * If the log has its configuration more than once, the last occurrence counts. */
 void check_change_election(struct checks *k, const struct observation *o) {
     const struct node_shadow *n = &k->nodes[o->node];
     if (!shadow_acts_on_apply(n)) return;
@@ -163,6 +164,7 @@ void check_change_election(struct checks *k, const struct observation *o) {
     uint64_t index = record_of(k, shadow_at(log, log->last))->members_index;
     while (index > log->base && index > shadow_config_index(n)) {
         const struct node_members *later = &record_of(k, shadow_at(log, index))->members;
+        if (same_members(shadow_acting(k, o->node), later)) return;
         if (!quorums_meet(o->cluster, shadow_acting(k, o->node), later)) {
             config_report_election(k, o, index);
             return;

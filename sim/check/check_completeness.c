@@ -56,7 +56,7 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
     if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, MESSAGE_VOTE_FOR_STALE_LOG,
                   unseen_may_have_acted(k, candidate, c->term)))
         return;
-    if (is_behind_durable_log(k, o->node, log)) completeness_report_vote(k, o, log);
+    if (is_behind_durable_log(k, o->node, c->first)) completeness_report_vote(k, o, log);
 }
 
 void check_completeness_leader(struct checks *k, const struct observation *o) {

@@ -59,6 +59,11 @@ static void check_leader(struct checks *k, const struct observation *o) {
                   may_wait_for_disk(c, o->node)))
         return;
     if (is_exempt(k, EXEMPTION_DELAYED_TASK, MESSAGE_NEEDLESS_STEP_DOWN, last->is_delayed)) return;
+    FOR_EACH_NODE (peer, last->answered)
+        if (k->nodes[peer].corrupted_in != 0) heard &= ~node_bit(peer);
+    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_NEEDLESS_STEP_DOWN,
+                  !cluster_is_working_quorum(c, m, heard)))
+        return;
     node_set certain = heard & (last->certain | node_bit(o->node));
     if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, MESSAGE_NEEDLESS_STEP_DOWN,
                   !cluster_is_working_quorum(c, m, certain)))
@@ -76,9 +81,6 @@ static void note_reply(struct checks *k, const struct observation *o) {
     if (!sees(k, SEES_REPORTS) || cause->sent_step != k->nodes[cause->source].term_step)
         last->certain |= node_bit(cause->source);
     if (node_set_has(last->answered, cause->source)) return;
-    if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_NEEDLESS_STEP_DOWN,
-                  k->nodes[cause->source].corrupted_in != 0))
-        return;
     if (last->answered == 0) last->at_us = cause->now_us;
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
 }

@@ -110,18 +110,20 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
 /* A leader that forgets its term can win it again, because voters repeat their votes, and then append
  * other entries under the same indexes and term. A node that declares its writes promises its own vote
  * with each request, but one that reports may ask for votes while its own is being written. The rule
- * applies when a follower gets its first entry of that term. */
+ * applies when a follower gets its first entry of that term, unless it has left the term before. */
 void check_promise_replicated(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     uint64_t term = o->after->last_term;
-    if (term == o->before->last_term || o->is_first_of_incarnation) return;
+    if (term == o->before->last_term || term < o->before->term || o->is_first_of_incarnation)
+        return;
     const struct leader_record *r = leader_of(k, term);
     if (r == NULL || r->leader == o->node) return;
     count_case(k, MESSAGE_LEADER_TERM_NOT_DURABLE);
-    bool has_crashed = !k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term ||
-                       node_set_has(c->unrecoverable, r->leader);
-    if (!node_set_has(c->unrecoverable, r->leader) && durable_has_term(k, c, r->leader, term))
+    /* A node that cannot recover leads no term again. */
+    if (node_set_has(c->unrecoverable, r->leader) || durable_has_term(k, c, r->leader, term))
         return;
-    if (!is_exempt(k, EXEMPTION_CRASHED_SENDER, MESSAGE_LEADER_TERM_NOT_DURABLE, has_crashed))
+    bool has_crashed = !k->nodes[r->leader].is_alive || cluster_view(c, r->leader)->term < term;
+    if (!is_exempt(k, EXEMPTION_CORRUPTED_TERM, MESSAGE_LEADER_TERM_NOT_DURABLE,
+                   has_crashed && c->config.file_corruption != 0))
         promise_report_leader_term(k, o, r);
 }

@@ -31,9 +31,8 @@ void check_read_begin(struct checks *k, const struct observation *o) {
                                  .floor = k->shown};
     if (!sees(k, SEES_LOG)) return;
     read->leader = cluster_view(o->cluster, id)->role == NODE_LEADER ? id : 0;
-    read->members = read->leader != 0
-                        ? *shadow_acting(k, id)
-                        : record_of(k, chain_at(&k->chain, k->chain.last)->record)->members;
+    const struct tree_record *committed = record_of(k, chain_at(&k->chain, k->chain.last)->record);
+    read->members = read->leader != 0 ? *shadow_acting(k, id) : committed->members;
 }
 
 /* "The leader needs to make sure it hasn't been superseded by a newer leader of which it is unaware.
@@ -49,11 +48,10 @@ static bool is_confirmed(struct checks *k, const struct observation *o,
     return witness_find(k, others).node == 0;
 }
 
-/* True if the read may have been decided before that step. A node of node.h serves it at once. */
-static bool may_precede(const struct checks *k, enum message_id message,
-                        const struct read_record *read, uint64_t step) {
-    return is_exempt(k, EXEMPTION_LATE_LEASE_REPLY, message,
-                     !sees(k, SEES_EVERY_STEP) && (read == NULL || read->step <= step));
+/* A read is linearizable if it was valid at any time since it began. A node of node.h decides and serves
+ * it in one step. */
+static bool has_begun_after(const struct checks *k, const struct read_record *read, uint64_t step) {
+    return sees(k, SEES_EVERY_STEP) || (read != NULL && read->step > step);
 }
 
 /* The target of a leadership transfer is elected without waiting for any timeout (D 3.10). */
@@ -65,21 +63,18 @@ static void check_lease(struct checks *k, const struct observation *o,
     if (o->cluster->config.lease_us == 0) read_report_lease_disabled(k, o, read);
     else if (sees(k, SEES_DIRECT_REPLIES) && !is_confirmed(k, o, read))
         read_report_lease_expired(k, o, read);
-    else if (has_successor &&
-             !may_precede(k, MESSAGE_LEASE_AFTER_TRANSFER, read, r->succeeded_step))
+    else if (has_successor && has_begun_after(k, read, r->succeeded_step))
         read_report_lease_after_transfer(k, o, read);
 }
 
-/* While the replies of a quorum give a leader its lease, nobody else is elected (D 6.4.1). A read
- * that it serves by its lease after that may miss what the new leader commits. */
+/* While the replies of a quorum give a leader its lease, nobody else is elected (D 6.4.1). A read that it
+ * serves by its lease after that may miss what the new leader commits. The proof would also allow a new
+ * leader that waits for the end of the lease, but a broken promise seldom leads to a commit that early. */
 static void check_newer_leader(struct checks *k, const struct observation *o,
                                const struct read_record *read) {
     const struct leader_record *newest = leader_of(k, k->term_max);
-    count_case(k, MESSAGE_STALE_LEASE);
-    if (newest == NULL || newest->term <= o->after->term ||
-        may_precede(k, MESSAGE_STALE_LEASE, read, newest->step))
-        return;
-    read_report_stale_lease(k, o, newest);
+    if (newest != NULL && newest->term > o->after->term && has_begun_after(k, read, newest->step))
+        read_report_stale_lease(k, o, newest);
 }
 
 /* The read index covers all that was committed before the read began (D 6.4). One that does not makes

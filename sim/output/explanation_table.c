@@ -388,7 +388,9 @@ static const struct explanation of_MACHINE_INVARIANT = {
 static const struct explanation of_CONTACT = {
     .details =
         "A message of the leader and a reply to it are signs of life, even if the reply is a "
-        "rejection. Time is measured on each node's own clock.\n",
+        "rejection. Time is measured on each node's own clock.\n"
+        "No lease may outlast an election. If your new leader waits for the end of the lease "
+        "instead, use --ignore contact/stale-lease.\n",
     .implementation =
         "The election timer is reset only by a successful append, and not by a rejected one or a "
         "snapshot.\n"
@@ -505,6 +507,8 @@ static const struct explanation of_LEASE_PROMISE = {
         "other node a vote or a pre-vote, even if it restarts in between. A reply that leaves "
         "later than the event of the leader's packet does not count, because its age is unknown. "
         "A broken promise then shows less often, as contact/stale-lease.\n"
+        "If your new leader waits for the end of the lease instead, use --ignore for this check's "
+        "signatures and for contact/stale-lease. A stale read is then still a finding.\n"
         "Without HOST_TIMER_RESETS, only an acknowledgement with a promise counts as a reply. For "
         "a node of node.h the promise also ends when its timer fires, because a scenario can do "
         "that without advancing the clock.\n",

@@ -76,6 +76,9 @@ static void print_way_out(enum wording wording, const struct violation *v) {
 /* A witness says more than the class of the message. */
 static void print_class(enum wording wording, const struct violation *v, const char *at_level_0) {
     const enum message_class class = message_table[v->message].class;
+    if (v->message == MESSAGE_STALE_LEASE)
+        puts("  note: if a new leader waits for the end of the old lease, run with --ignore "
+             "contact/stale-lease");
     if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL) return;
     if (class == CLASS_EARLY_WARNING && at_level_0 != NULL && wording != WORDING_LAB)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",

@@ -2,6 +2,7 @@
 #include "witness_seeds.h"
 
 #include "hash.h"
+#include "node_cost.h"
 #include "short_runs.h"
 
 struct search {
@@ -27,9 +28,16 @@ static bool accept_seed(void *context, const struct trial *trial) {
     return true;
 }
 
+/* About three seconds, but no more than some 700 seeds of a fast node. */
+static uint64_t choose_work(const struct node_impl *impl) {
+    enum { WORK_MAX = 3 * 1000 * 1000, EVENTS_MAX = 1000 * 1000 };
+    const uint64_t of_events = (uint64_t)EVENTS_MAX * node_event_cost_us(impl);
+    return of_events < WORK_MAX ? of_events : WORK_MAX;
+}
+
 uint64_t witness_seeds_find(const struct campaign *campaign, uint64_t seed,
                             const struct signature *failure, struct trials *t) {
-    enum { WORK_MAX = 2 * 1000 * 1000, SEEDS_MAX = 10000 /* An invalid seed takes no work. */ };
+    enum { SEEDS_MAX = 10000 /* An invalid seed takes no work. */ };
     static struct signature wanted;
     if (failure->violation.witness == WITNESS_UNKNOWN) return seed;
     wanted = *failure;
@@ -44,7 +52,7 @@ uint64_t witness_seeds_find(const struct campaign *campaign, uint64_t seed,
     const uint64_t work = t->work, work_max = t->work_max;
     size_t best = 0;
     t->work = 0;
-    t->work_max = WORK_MAX;
+    t->work_max = choose_work(campaign->impl);
     while (wanted.violation.witness <= WITNESS_OF_HARM) {
         const size_t index = trials_search(t, &series, best + 1, SEEDS_MAX);
         if (index == SEEDS_MAX) break;

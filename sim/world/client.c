@@ -269,6 +269,8 @@ static void hear_refusal(struct cluster *c, const struct fact *fact) {
     cluster_cover(c, COVERAGE_REFUSED);
     follow(c, client, refusal->leader);
     if (number != 0) client->retry_us = 0;
+    /* A session that has moved on may never know what has become of an earlier serial number. */
+    if (client->wait == CLIENT_OVERTAKEN && !refusal->is_definite) stop_waiting(client);
 }
 
 static void hear_read_end(struct cluster *c, node_id id, const struct node_read *read) {

@@ -33,8 +33,15 @@ done
 expect 0 "$count passed, 0 failed (" replay "$scenarios"
 exits 0 fmt --check "$scenarios"/*.scn
 
+# The rules themselves accept these correct nodes.
+exits 0 replay "$root/tests/dialects/safe"
+
 command_exits 2 env RAFTSIM_WITHOUT_EXEMPTION=nothing "$raftsim" run --seed 1
 prints RAFTSIM_WITHOUT_EXEMPTION nothing
+
+# An exemption for something unseen is settled later, or the summary names its rule as off.
+exits 0 list exemptions
+equal "$(grep -A 1 '^unseen' out | grep -c 'effect: none')" 0 "the number of unseen cases that count as safe"
 
 # ---- counts and warnings ----
 
@@ -46,9 +53,16 @@ set -- run --node hosted:raft --nodes 1 --set spares=0 --profile crashy --steps 
 warns="$warnings | any(.text | contains(\"most often by sole-voter\"))"
 expect_json 0 "$warns" "$@" --warnings-as-errors
 holds 'summary | .exemptions["sole-voter"] >= 100 and .exemptions["sole-voter"] == .rule_cases["promise-durable/elected-by-volatile-votes"]'
-counts=$(query 'summary | [.exemptions, .rule_cases]')
+holds 'summary | .exempted_cases["sole-voter"]["promise-durable/elected-by-volatile-votes"] == .exemptions["sole-voter"]'
+holds 'summary | .signatures_partly_off == []'
+counts=$(query 'summary | [.exemptions, .exempted_cases, .rule_cases]')
 
 for shard in 1 2; do "$raftsim" "$@" --shard "$shard/2" --format json >"part-$shard.json" 2>err; done
 expect_json 0 "$warns" merge part-1.json part-2.json
-equal "$(query 'summary | [.exemptions, .rule_cases]')" "$counts" "the merged counts"
+equal "$(query 'summary | [.exemptions, .exempted_cases, .rule_cases]')" "$counts" "the merged counts"
+
+set -- run --node hosted:raft+unmarked-pre-votes --seeds 1..20
+expect 0 "off in some cases: " "$@"
+matches out 'pre-vote/too-few-pre-votes \([0-9]+ x pre-votes-without-promises\)'
+expect_json 0 'summary | .signatures_partly_off | index("pre-vote/too-few-pre-votes") != null' "$@"
 finish

@@ -39,6 +39,34 @@ finds ./twice.so exactly-once
 finds ./twice.so exactly-once --level 1 --nodes 1
 expect_json 0 'summary.signatures_off | any(. == "exactly-once/executed-twice")' run --node ./twice.so --level 0 --seeds 1..5
 
+# Only the network can duplicate a forwarded proposal, so a second execution is the node's own over ordered links.
+set -- 's/APPEND_REPLY, SNAPSHOT };/APPEND_REPLY, SNAPSHOT, FORWARD };/' \
+    's/^    memcpy(&m, bytes, sizeof m);/&\n    if (m.type == FORWARD) {\
+        struct entry e = {.term = n->term, .size = size - sizeof m};\
+        memcpy(e.command, (const char *)bytes + sizeof m, e.size);\
+        if (n->role == HOST_LEADER \&\& last(n) - n->base < LOG_MAX) append(n, \&e);\
+        return;\
+    }/' \
+    's/^    \/\* No-ops may fill.*/    if (n->role != HOST_LEADER \&\& n->leader != 0) {\
+        raftsim_buffer_set(\&n->scratch, \&(struct message){.type = FORWARD}, sizeof(struct message));\
+        raftsim_buffer_add(\&n->scratch, command, size);\
+        for (int i = 0; i < COPIES; i++) raftsim_send(\&n->sim, n->leader, n->scratch.bytes, n->scratch.size, "forward");\
+        return;\
+    }/' 's/^    \.start = start,/& .variations = HOST_FORWARDS, .requirements = LINKS,/'
+template once "$@" 's/COPIES/1/' 's/LINKS/HOST_ORDERED_&/'
+exits 0 run --node ./once.so --seeds 1..200
+template repeats "$@" 's/COPIES/2/' 's/LINKS/HOST_ORDERED_&/'
+finds ./repeats.so exactly-once
+finds ./repeats.so exactly-once --level 0
+template unordered "$@" 's/COPIES/1/' 's/LINKS/0/'
+expect 0 "off in some cases: exactly-once/executed-twice" run --node ./unordered.so --seeds 1..200
+template promises "$@" 's/COPIES/1/' 's/LINKS/0/' 's/capabilities = /&HOST_AT_MOST_ONCE | /'
+finds ./promises.so exactly-once
+
+# ---- commits that no status has shown ----
+
+for dialects in locked-syncs unknown-commit+syncs-last; do finds "hosted:CS03+$dialects" acknowledged --level 2; done
+
 # ---- slow catch-up ----
 
 # A follower of S10 never catches up, and one of R14 only at each heartbeat.

@@ -72,9 +72,9 @@ wrong never_commits_alone progress/ '/^static void append(/,/^}/{/advance_commit
 # A stale next index makes the leader send what lies beyond the end of its log, which has many consequences.
 wrong keeps_next 'commit-quorum/|state-machine-safety/|log-|progress/|aborted/' '/n->next\[peer\] = last(n) + 1;/d'
 wrong keeps_match 'commit-quorum/|progress/' '/n->match\[peer\] = 0;/d'
-# A deposed leader sends one more heartbeat, in the new term and without entries.
-wrong last_heartbeat election-safety/follows-unelected-node \
-    's/^        if (was_leader) reset_timer(n);/&\n        for (uint32_t i = 1; was_leader \&\& i <= n->sim.config.node_count; i++)\n            if (i != n->sim.config.id) send_message(n, i, (struct message){.type = APPEND}, 0);/'
+# A deposed leader sends its entries once more, in the new term.
+wrong last_append 'commit-quorum/|committed-durability/|state-machine-safety/|log-|leader-append-only/' \
+    's/^        if (was_leader) reset_timer(n);/&\n        if (was_leader) replicate_to_all(n);/'
 wrong ignores_check_quorum check-quorum/ 's/capabilities = /&HOST_CHECK_QUORUM | /'
 shrinks check-quorum
 

@@ -295,7 +295,8 @@ struct host_impl {
     void (*receive)(void *node, uint32_t from, const void *bytes, size_t size);
     void (*timer)(void *node, uint64_t timer);
     /* A command starts with three little-endian 64-bit numbers: its id, which is also that of the
-     * request and is below 2^53; its session, or 0; and its serial number in that session. */
+     * request and is below 2^53; its session, or 0; and its serial number in that session. A
+     * serial number may arrive after a higher one, and is then no duplicate. */
     void (*propose)(void *node, uint64_t request, const void *command, size_t size);
 
     /* The others may be NULL, unless the level, a capability or sync_async() needs them. */

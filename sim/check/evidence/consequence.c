@@ -102,6 +102,24 @@ void consequence_of_read(struct checks *k, node_set confirming) {
              nodes_text(w.voters).text, w.node);
 }
 
+void consequence_of_transfer(struct checks *k, node_id successor) {
+    if (!is_wanted(k)) return;
+    const struct witness w = witness_find(
+        k, (struct witness_query){.voters = cluster_ids(k->cluster), .candidate = successor});
+    if (w.node == 0) conclude(k, WITNESS_NONE, "n%u could not be elected now", successor);
+    else
+        conclude(k, WITNESS_OF_HARM,
+                 "%s could elect n%u in spite of the lease, and the read would miss its writes",
+                 nodes_text(w.voters).text, successor);
+}
+
+void consequence_of_newer_leader(struct checks *k, const struct leader_record *newer) {
+    if (is_wanted(k))
+        conclude(k, WITNESS_OF_HARM,
+                 "such a read misses the writes that n%u commits in term %" PRIu64, newer->leader,
+                 newer->term);
+}
+
 static void name_second_leader(struct checks *k, struct witness_query query) {
     query.voters = cluster_ids(k->cluster);
     const struct witness w = witness_find(k, query);

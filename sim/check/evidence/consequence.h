@@ -11,6 +11,9 @@ void consequence_of_commit(struct checks *k, tree_id record, uint64_t after);
 void consequence_of_answer(struct checks *k, uint64_t command);
 /* A read was served, although only those nodes had confirmed the term. */
 void consequence_of_read(struct checks *k, node_set confirming);
+/* A read was served under a lease, although that node was asked to take over, or has been elected. */
+void consequence_of_transfer(struct checks *k, node_id successor);
+void consequence_of_newer_leader(struct checks *k, const struct leader_record *newer);
 /* The node has become a leader without a quorum of durable votes. */
 void consequence_of_victory(struct checks *k, node_id leader, uint64_t term);
 /* The voter has forgotten or changed its vote for the candidate, or could forget it. */

@@ -67,6 +67,7 @@ void read_report_lease_after_transfer(struct checks *k, const struct observation
     check_cite(&k->found, r->succeeded_step, r->successor,
                "n%u started an election in term %" PRIu64 ", on a packet from n%u", r->successor,
                term + 1, o->node);
+    consequence_of_transfer(k, r->successor);
 }
 
 void read_report_stale_lease(struct checks *k, const struct observation *o,
@@ -82,6 +83,7 @@ void read_report_stale_lease(struct checks *k, const struct observation *o,
         history_cite(k, id, vote);
         history_cite_contact(k, o->node, id);
     }
+    consequence_of_newer_leader(k, newest);
 }
 
 /* True if the peer has replied to a packet that is new enough, and yet has not echoed it. */

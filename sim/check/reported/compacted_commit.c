@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "inferred_commit.h"
 #include "provenance.h"
 #include "shadow_members.h"
 
@@ -112,6 +113,30 @@ static void extend_chain(struct checks *k, tree_id last, uint64_t term, struct o
     chain_extend(&k->chain, &path, path.last, term, origin);
 }
 
+/* A follower may conclude by itself that an entry is committed, and compact it in the same event. */
+static bool is_safe_to_commit(struct checks *k, const struct node_snapshot *snapshot) {
+    FOR_EACH_NODE (id, cluster_ids(k->cluster)) {
+        const struct log_shadow *log = &k->nodes[id].memory;
+        if (shadow_holds(log, snapshot->index) &&
+            record_of(k, shadow_at(log, snapshot->index))->term == snapshot->term)
+            return inferred_commit_is_possible(k, (struct inferred_commit){id, snapshot->index, 0});
+    }
+    return false;
+}
+
+/* Returns false if no node can have committed what the snapshot of this follower covers. */
+static bool find_commit_term(struct checks *k, const struct observation *o, uint64_t *term) {
+    *term = 0;
+    if (is_exempt(k, EXEMPTION_FIRST_ENTRIES, MESSAGE_SNAPSHOT_UNCOMMITTED,
+                  unseen_is_creation(k, o)))
+        return true;
+    if (is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_SNAPSHOT_UNCOMMITTED,
+                  unseen_may_have_committed(k, o, o->after->snapshot.index, term)))
+        return true;
+    *term = o->after->term;
+    return is_safe_to_commit(k, &o->after->snapshot);
+}
+
 /* A leader may have stepped down in the event in which it has committed. If a commit may be hidden,
  * it may also have learned of this one from its successor. */
 void compacted_commit_follow(struct checks *k, struct observation *o) {
@@ -121,14 +146,8 @@ void compacted_commit_follow(struct checks *k, struct observation *o) {
                          !unseen_may_hide_commit(k, o, index);
     const struct node_view *committer = may_have_left ? o->before : o->after;
     bool is_leader = committer->role == NODE_LEADER;
-    bool is_creation =
-        !is_leader && is_exempt(k, EXEMPTION_FIRST_ENTRIES, MESSAGE_SNAPSHOT_UNCOMMITTED,
-                                unseen_is_creation(k, o));
-    uint64_t term = is_creation ? 0 : committer->term;
-    if (!is_leader && !is_creation &&
-        !is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_SNAPSHOT_UNCOMMITTED,
-                   unseen_may_have_committed(k, o, index, &term)))
-        return;
+    uint64_t term = committer->term;
+    if (!is_leader && !find_commit_term(k, o, &term)) return;
     tree_id last = find_last_entry(k, o, is_leader);
     if (last == 0) return;
     extend_chain(k, last, term, is_leader ? origin_now(k, o) : origin_of_leader(k, term));

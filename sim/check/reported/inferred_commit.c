@@ -16,11 +16,15 @@ static tree_id record_of_commit(const struct checks *k, struct inferred_commit c
     return shadow_at(&k->nodes[commit.node].memory, commit.index);
 }
 
+uint64_t inferred_commit_oldest_config(const struct checks *k, node_id id) {
+    return shadow_acts_on_apply(&k->nodes[id]) ? 0 : k->chain.last;
+}
+
 /* The leader may have had a later configuration than this node, even one that no view shows. */
 bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit commit,
                                node_set set) {
     const struct cluster *c = k->cluster;
-    uint64_t oldest = shadow_acts_on_apply(&k->nodes[commit.node]) ? 0 : k->chain.last;
+    uint64_t oldest = inferred_commit_oldest_config(k, commit.node);
     /* A node that has joined does not know the first configuration, but the chain does. */
     tree_id committed = chain_at(&k->chain, k->chain.last)->record;
     if (cluster_is_quorum(c, QUORUM_COMMIT, &record_of(k, committed)->members, set)) return true;

@@ -68,8 +68,8 @@ static inline __attribute__((always_inline)) void follow_status(struct checks *k
     n->is_recovering = o->after->is_recovering;
     if (!o->is_same_election) unseen_follow_election(k, o);
     if (!sees(k, SEES_LOG)) return;
-    if (!o->is_quiet) reported_log_step(k, o);
     inferred_commit_follow(k, o);
+    if (!o->is_quiet) reported_log_step(k, o);
     if (k->found.undecided == NULL && shadow_acts_on_apply(n)) follow_applied(k, o);
 }
 

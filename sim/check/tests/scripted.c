@@ -95,6 +95,7 @@ static void *start(struct host *h, const struct host_config *config) {
         o->state.status.role = HOST_FOLLOWER;
         o->state.status.commit = 0;
     }
+    if (config->is_probe) o->state.status.is_deferred = false;
     if (config->is_probe && has_long_probe) o->state.status.last = NODE_LOG_MAX + 1;
     if (config->is_probe && has_panicking_probe) h->panic(h, "Corrupt", "bad record");
     if (!config->is_probe) objects[config->id] = o;

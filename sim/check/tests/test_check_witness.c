@@ -64,6 +64,33 @@ Test(commit, an_entry_may_be_committed_by_its_own_configuration) {
     EXPECT("");
 }
 
+/* The voters change from n1 alone to n2 alone, and n2 shows both entries and their commit at once. */
+Test(commit, an_outdated_configuration_does_not_end_the_count_of_copies) {
+    const struct host_members joint = {.voters = 0x4, .outgoing = 0x2}, last = {.voters = 0x4};
+    begin_change(HOST_TASKS | HOST_DEFERRED_STATUS, 0x2 | 0x4, 2);
+    commit(2);
+    node(1)->status.members = node(2)->status.members = (struct host_members){.voters = 0x2};
+    for (node_id id = 1; id <= 2; id++) {
+        append(id, 0);
+        node(id)->log[3].members = node(id)->status.members;
+        store(id);
+    }
+    commit(3);
+    node(2)->status.is_deferred = true;
+    for (uint64_t index = 4; index <= 5; index++) {
+        for (node_id id = 1; id <= 2; id++) {
+            append(id, 0);
+            node(id)->log[index].members = node(id)->status.members = index == 4 ? joint : last;
+            store(id);
+        }
+        if (index == 4) commit(4);
+    }
+    node(2)->status.is_deferred = false;
+    node(2)->status.commit = 5;
+    EVENT(2, NOTHING);
+    EXPECT("");
+}
+
 Test(commit, a_finding_names_the_nodes_that_could_erase_the_entry) {
     for (uint64_t command = 0; command <= 1; command++) {
         begin_five(2);
@@ -229,4 +256,22 @@ Test(election, a_node_must_not_ignore_two_changes) {
         store(2);
         EXPECT(has_applied ? "" : "configuration/election-before-apply");
     }
+}
+
+/* n1 removes n2 and n3, and adds them again. n2 has applied none of that, and so acts on the last one. */
+Test(election, a_configuration_counts_at_its_last_occurrence) {
+    static const uint64_t voters[] = {[2] = 0x6, [3] = 0x2, [4] = 0x6, [5] = 0xe};
+    begin_change(HOST_MEMBERS_ON_APPLY, 0xe, 0);
+    for (uint64_t index = 2; index <= 5; index++) {
+        for (node_id id = 1; id <= 3; id++) {
+            append(id, 0);
+            node(id)->log[index].members.voters = voters[index];
+            store(id);
+        }
+        node(1)->status.members.voters = voters[index];
+        commit(index);
+    }
+    vote(2, 2, 2);
+    store(2);
+    EXPECT("");
 }
