@@ -7,7 +7,7 @@
 # fingerprint NODE - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
 fingerprint() {
     "$raftsim" run --node "$1" --seeds 1..12 --check contract --format json |
-        jq -c 'select(.type == "summary") | [.digest, .checks_off, .signatures_off]'
+        jq -c 'select(.type == "summary") | [.digest, .checks_off, .signatures_off, .signatures_partly_off]'
 }
 
 # differs DIALECT STATEMENT... - the last statement is an expectation that holds in the dialect, and not in the core.
@@ -23,6 +23,7 @@ differs() {
 differs late-matches 'timeout n1' settle 'propose n1 "x"' 'deliver n1 -> n2 all' 'deliver n2 -> n1 all' 'expect match n1 -> n2 1'
 differs knows-first-members 'spare n4' 'expect config n4 {n1 n2 n3}'
 differs exits-when-removed 'timeout n1' settle 'remove n1' settle 'expect down n1'
+differs quorum-per-entry 'timeout n1' settle 'propose n1 "x"' 'remove n1' 'deliver n1 -> n2' 'deliver n2 -> n1' 'expect commit n1 2'
 exits 0 run --node hosted:raft+no-labels --seed 3 --trace
 lacks out " entries commit "
 expect 0 " entries commit " run --node hosted:raft --seed 3 --trace
