@@ -25,7 +25,7 @@ static inline bool round_trips_are_known(const struct checks *k) {
 /* Any step. It updates the node's struct read_shadow. REQUIRES: round_trips_are_known(). */
 void round_trips_step(struct checks *k, const struct observation *o);
 /* The nodes that have confirmed the term of the observed node since that stamp: itself, the peers that
- * have replied to it, and those that have replied to its leader, if that is among them. */
+ * have replied to it, and those that have replied to such a peer, if that has led since then. */
 node_set round_trips_confirming(const struct checks *k, const struct observation *o,
                                 uint64_t stamp);
 

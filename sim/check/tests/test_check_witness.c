@@ -187,6 +187,24 @@ Test(read, replies_still_count_after_the_leader_has_stepped_down) {
     }
 }
 
+/* The server learns of the later term from the answer of its former leader. */
+Test(read, replies_still_count_after_the_leader_has_entered_a_later_term) {
+    for (node_id last = 3; last <= 4; last++) {
+        begin_five(2);
+        read_at(2, OPS(SEND(1)));
+        RECEIVE(2, 1, SEND(3), SEND(4));
+        node(1)->status.role = HOST_FOLLOWER;
+        vote(1, 2, 0);
+        store(1);
+        if (last == 4) RECEIVE(1, 4, SEND(1));
+        if (last == 4) RECEIVE(4, 1, NOTHING);
+        EVENT(1, SEND(2));
+        vote(2, 2, 0);
+        RECEIVE(1, 2, SERVE);
+        cr_assert_eq(finding()[0] == 0, last == 4, "%s", finding());
+    }
+}
+
 /* ---- votes ---- */
 
 Test(vote, a_leader_without_a_quorum_could_have_a_rival) {
