@@ -19,10 +19,16 @@
 
 /* ---- timers ---- */
 
+/* A node may report the role of a candidate later than its vote for itself. */
+static bool is_follower(const struct observation *o) {
+    const bool has_begun_election = o->after->term > o->before->term && o->after->vote == o->node;
+    return o->after->role == NODE_FOLLOWER && !has_begun_election;
+}
+
 static void check_follower(struct checks *k, const struct observation *o) {
     const struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cluster_config *config = &o->cluster->config;
-    if (last->leader == 0 || o->after->role == NODE_FOLLOWER) return;
+    if (last->leader == 0 || is_follower(o)) return;
     count_case(k, MESSAGE_TIMER_NOT_RESET);
     uint64_t since_us = o->step->cause.now_us - last->at_us;
     uint64_t ticks = config->election_us_min / config->heartbeat_us;
@@ -119,7 +125,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
         if (is_timer || !observed_same_leader(o))
             *last = (struct last_contact){.is_delayed = is_delayed};
         if (cause->source != 0) note_reply(k, o);
-    } else if (o->after->role != NODE_FOLLOWER || o->step->effects->timer != NODE_TIMER_KEEP) {
+    } else if (!is_follower(o) || o->step->effects->timer != NODE_TIMER_KEEP) {
         last->leader = 0;
     } else if (unseen_is_reply_to_leader(k, o)) {
         *last = (struct last_contact){.leader = cause->source,

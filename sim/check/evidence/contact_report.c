@@ -11,7 +11,8 @@ void contact_report_timeout(struct checks *k, const struct observation *o, node_
     check_cite(&k->found, k->nodes[o->node].last_contact.step, o->node,
                "n%u received a packet from leader n%u, and replied to it", o->node, leader);
     check_cite(&k->found, k->found.step, o->node, "a timer made n%u a %s in term %" PRIu64, o->node,
-               role_text(o->after->role), o->after->term);
+               role_text(o->after->role == NODE_FOLLOWER ? NODE_CANDIDATE : o->after->role),
+               o->after->term);
     check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
                seconds_text(o->cluster->config.election_us_min).text);
 }

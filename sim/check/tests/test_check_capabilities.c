@@ -67,6 +67,20 @@ Test(contact, a_reply_to_the_leader_resets_the_election_timer) {
     }
 }
 
+/* n2 reports its vote for itself at once, but its role only with its next timer. */
+Test(contact, an_election_begins_with_the_own_vote) {
+    for (int is_requested = 0; is_requested <= 1; is_requested++) {
+        begin_with(HOST_TIMER_RESETS);
+        EVENT(1, SEND(2), SEND(2));
+        RECEIVE(1, 2, SEND(1), TIMER(0, MS));
+        node(2)->status.term = node(2)->status.vote = 2;
+        if (is_requested) RECEIVE(1, 2, NOTHING);
+        if (is_requested) node(2)->status.role = HOST_CANDIDATE;
+        ACT(TIMER, 2, NOTHING);
+        EXPECT(is_requested ? "" : "contact/election-timer-not-reset");
+    }
+}
+
 Test(contact, a_leader_that_hears_from_a_quorum_stays) {
     enum { HEARD, NO_REPLY, EARLIER, LONG_AGO, IN_INBOX, HUNG_DISK, UNDECLARED, VARIANTS };
     for (int variant = HEARD; variant < VARIANTS; variant++) {
