@@ -72,8 +72,8 @@ EXEMPTION(FORGOTTEN_PREVOTES, "forgotten-pre-votes", OFF, "hosted:raft+quiet-sta
     "Only the pre-votes of a node's highest term are known, so an election after an earlier term is not checked.", \
     MESSAGE_TOO_FEW_PREVOTES) \
 EXEMPTION(PREVOTES_WITHOUT_PROMISES, "pre-votes-without-promises", OFF, "hosted:raft+no-promises", \
-    "A node need not mark its pre-votes with HOST_PROMISE_PRE_VOTE. Until one is marked, any new packet counts as a pre-vote.", \
-    MESSAGE_TOO_FEW_PREVOTES) \
+    "A node need not mark its pre-votes with HOST_PROMISE_PRE_VOTE. Until one is marked, any new packet counts as a pre-vote, and none breaks a lease.", \
+    MESSAGE_TOO_FEW_PREVOTES, MESSAGE_PREVOTE_WITHIN_LEASE) \
 /* ---- logs and commits ---- */ \
 EXEMPTION(REPLACED_LOST_ENTRY, "replaced-lost-entry", POSTPONED, "hosted:raft+resumes-term", \
     "A leader that resumes its term may replace entries that it has lost, while no log has them. They conflict if they still arrive.", \

@@ -136,10 +136,13 @@ static void check_election(struct checks *k, const struct observation *o) {
     if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, MESSAGE_TOO_FEW_PREVOTES,
                   p->term > o->before->term))
         return;
-    if (is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_TOO_FEW_PREVOTES,
-                  may_have_unmarked_quorum(k, o)))
-        return;
-    prevote_report_election(k, o, valid);
+    if (!is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_TOO_FEW_PREVOTES,
+                   may_have_unmarked_quorum(k, o))) {
+        prevote_report_election(k, o, valid);
+    } else if (k->has_lease_read) { /* Nor has lease-promise seen these pre-votes. */
+        count_case(k, MESSAGE_PREVOTE_WITHIN_LEASE);
+        is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_PREVOTE_WITHIN_LEASE, true);
+    }
 }
 
 void check_prevote_step(struct checks *k, const struct observation *o) {

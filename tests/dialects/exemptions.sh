@@ -65,4 +65,5 @@ set -- run --node hosted:raft+unmarked-pre-votes --seeds 1..20
 expect 0 "off in some cases: " "$@"
 matches out 'pre-vote/too-few-pre-votes \([0-9]+ x pre-votes-without-promises\)'
 expect_json 0 'summary | .signatures_partly_off | index("pre-vote/too-few-pre-votes") != null' "$@"
+expect 0 "lease-promise/pre-vote-within-lease (" run --node hosted:raft+unmarked-pre-votes --seeds 1..100 --profile reads
 finish
