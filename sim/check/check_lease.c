@@ -40,11 +40,13 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (candidate == l->leader) return;
     if (!k->has_lease_read) return;
     count_case(k, message);
-    bool is_late = !r->is_prompt ||
-                   (message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate));
+    /* A late pre-vote may have been granted within the lease, even if it leaves after it. */
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, message,
+                  message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate)))
+        return;
     if (o->step->cause.now_us - r->replied_us >= o->cluster->config.lease_us) return;
     if (is_exempt(k, EXEMPTION_RELEASED_LEASE, message, is_released(k, l, candidate, term))) return;
-    if (is_exempt(k, EXEMPTION_LATE_REPLY, message, is_late)) return;
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, message, !r->is_prompt)) return;
     if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, message,
                   unseen_may_have_transferred(k, l->term, 0)))
         return;
