@@ -77,7 +77,7 @@ public final class Declaration {
         SLOW_READS,
         /** The reply to a served read has its read index as its value. */
         READ_INDEXES,
-        /** With {@link Variation#FORWARDS}, no command is executed twice, even without a session. */
+        /** With {@link Variation#FORWARDS}, not even a command without a session runs twice. */
         AT_MOST_ONCE
     }
 
