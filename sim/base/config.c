@@ -112,13 +112,16 @@ uint64_t config_least_election_us(const struct cluster_config *c) {
     return mean > 6 * fastest ? mean : 6 * fastest;
 }
 
-/* A snapshot may need a round trip for each chunk, and several attempts. With these bounds one attempt
- * takes a small part of the time (goal.c) and of the events (run.h) that the liveness phase has. */
+uint64_t config_snapshot_us(const struct cluster_config *c) {
+    return c->snapshot / c->chunk * (2 * (uint64_t)c->latency_us_max + c->sync_us_max);
+}
+
+/* A snapshot may need several attempts. With these bounds one attempt takes a small part of the time
+ * (goal.c) and of the events (stall.h) that the liveness phase has. */
 static bool has_timely_snapshots(const struct cluster_config *c) {
     enum { CHUNKS_MAX = 2000, ELECTIONS_MAX = 100 };
-    uint64_t chunks = c->snapshot / c->chunk,
-             trip_us = 2 * (uint64_t)c->latency_us_max + c->sync_us_max;
-    return chunks <= CHUNKS_MAX && chunks * trip_us <= (uint64_t)ELECTIONS_MAX * c->election_us_max;
+    return c->snapshot / c->chunk <= CHUNKS_MAX &&
+           config_snapshot_us(c) <= (uint64_t)ELECTIONS_MAX * c->election_us_max;
 }
 
 const char *config_liveness_problem(const struct cluster_config *config) {

@@ -93,6 +93,8 @@ const char *config_problem(const struct cluster_config *config);
 
 /* The shortest election timeout that the latency and the disks allow. */
 uint64_t config_least_election_us(const struct cluster_config *c);
+/* The time that a snapshot takes to arrive, with the slowest round trip for each chunk. */
+uint64_t config_snapshot_us(const struct cluster_config *config);
 
 /* Returns NULL if a correct cluster with this configuration must make progress. Otherwise it returns
  * the reason, a literal: Raft stays safe with any timing, but is live only if heartbeats and round

@@ -113,7 +113,9 @@
     ROW("byte-time", byte_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
         "Time for which each byte of snapshot(), or of a long pread(), blocks a node of host.h") \
     ROW("large-sectors", large_sectors, WORDS(switch_words), 0, \
-        "Give the files of a node of host.h, and of a store, sectors of 4,096 bytes instead of 512")
+        "Give the files of a node of host.h, and of a store, sectors of 4,096 bytes instead of 512") \
+    ROW("stall-limit", stall_limit, NUMBER(0, 6000), 0, \
+        "Election timeouts without progress that are a stall under a stable leader; 0 means 60. Elections get six times as many")
 /* clang-format on */
 
 #endif

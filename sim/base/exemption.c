@@ -31,12 +31,6 @@ void exemption_counts_add(struct exemption_counts *sum, const struct exemption_c
     for (int i = 0; i < MESSAGE_COUNT; i++) sum->cases[i] += counts->cases[i];
 }
 
-void exemption_counts_remove(struct exemption_counts *sum, const struct exemption_counts *counts) {
-    for (int i = 0; i < EXEMPTION_COUNT; i++)
-        for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) sum->uses[i][m] -= counts->uses[i][m];
-    for (int i = 0; i < MESSAGE_COUNT; i++) sum->cases[i] -= counts->cases[i];
-}
-
 uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption) {
     uint64_t uses = 0;
     for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) uses += counts->uses[exemption][m];

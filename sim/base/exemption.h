@@ -36,7 +36,6 @@ struct exemption_counts {
 void exemption_count_use(struct exemption_counts *counts, enum exemption_id exemption,
                          enum message_id message);
 void exemption_counts_add(struct exemption_counts *sum, const struct exemption_counts *counts);
-void exemption_counts_remove(struct exemption_counts *sum, const struct exemption_counts *counts);
 /* The uses of the exemption for all of its messages. */
 uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption);
 

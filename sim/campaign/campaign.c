@@ -10,10 +10,8 @@
 #include "chunk.h"
 #include "clock.h"
 #include "coverage.h"
-#include "finding_table.h"
 #include "interrupt.h"
 #include "known.h"
-#include "single_run.h"
 #include "worker_pool.h"
 
 struct campaign_state {
@@ -24,8 +22,7 @@ struct campaign_state {
     uint64_t chunk_seeds; /* The most seeds in a chunk. */
     double run_seconds;   /* The time of the merged runs. */
     bool is_out_of_seeds;
-    struct coverage coverage;       /* That of the merged chunks, if until_covered is set. */
-    struct finding_table confirmed; /* The signatures that were rightly suspected. */
+    struct coverage coverage; /* That of the merged chunks, if until_covered is set. */
     double start_time, progress_time;
     double cut_time; /* When the runs in progress were cut off. */
 };
@@ -90,20 +87,6 @@ static bool next_chunk(void *context, void *state) {
     return fit_chunk(s, chunk);
 }
 
-/* A worker stops at a finding that would end the campaign. If the campaign has continued, that was a
- * suspected stall with another result at its limit, and the later seeds of the chunk remain. */
-static bool resume_chunk(void *context, void *state) {
-    const struct campaign_state *s = context;
-    struct chunk *chunk = state;
-    uint64_t first = chunk->seed + s->campaign->shards, last = chunk->last;
-    if (chunk->seed == last) return false;
-    memset(chunk, 0, sizeof *chunk);
-    chunk->first = chunk->seed = first;
-    chunk->last = last;
-    chunk->is_timed = s->watcher->time_use != NULL;
-    return true;
-}
-
 /* ---- workers ---- */
 
 static void run_chunk(void *context, void *state) {
@@ -129,6 +112,11 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     chunk->place = (struct cluster_place){0};
     chunk_add_run(chunk, true, NULL);
     return chunk_advance(c, chunk, finding);
+}
+
+/* A stall takes far longer than other runs, so a time limit would cut off stalls above all. */
+static bool may_stall(const void *state) {
+    return ((const volatile struct chunk *)state)->place.is_waiting;
 }
 
 /* A seed whose first run has failed is a finding, even if its second run was cut off. */
@@ -159,92 +147,6 @@ static void show_progress(void *context, const struct pool_task *oldest) {
     s->watcher->progress(s->watcher->context, s->campaign, &sum, now - s->start_time);
 }
 
-/* ---- suspected stalls ---- */
-
-/* A correct node may need the whole limit, so no campaign fails for a mere suspicion. One that keeps
- * going has already failed for a confirmed signature. A stall that lacks the conditions of its entry is
- * not trusted either, because it may meet them by its limit. */
-static bool needs_confirmation(const struct campaign_state *s, const struct finding *finding) {
-    const struct campaign *c = s->campaign;
-    char signature[FINDING_SIGNATURE_MAX];
-    if (!finding->result.is_early || finding->divergence.is_found || c->is_survey) return false;
-    if (known_find(c->known, finding) != NULL) return false;
-    finding_signature(finding, signature);
-    return !c->keep_going || !finding_table_has(&s->confirmed, signature) ||
-           known_lacks_conditions(c->known, finding);
-}
-
-static bool run_to_limit(const struct campaign_state *s, const struct finding *suspected,
-                         struct finding *out, bool *has_failed) {
-    const struct campaign_watcher *w = s->watcher;
-    if (w->confirm != NULL) return w->confirm(w->context, s->campaign, suspected, out, has_failed);
-    struct single_run run = single_run_of_seed(s->campaign, suspected->seed, NULL);
-    run.config.ignored = suspected->ignored;
-    run.on_suspicion = SUSPICION_NOTE;
-    return single_run_execute(&run, out, has_failed);
-}
-
-/* Continues past harmless findings, as the worker would have. `harmless` has those that it has met. */
-static bool decide_suspected(struct campaign_state *s, struct finding suspected,
-                             struct chunk_harmless harmless, struct finding *out,
-                             bool *has_failed) {
-    const struct campaign *c = s->campaign;
-    const uint32_t counted = harmless.count;
-    do {
-        if (interrupt_signal || !run_to_limit(s, &suspected, out, has_failed)) return false;
-    } while (*has_failed && chunk_ignore_if_harmless(c, out, &suspected.ignored, &harmless));
-    out->seed = suspected.seed;
-    out->ignored = suspected.ignored;
-    s->result->continued += counted == 0 && harmless.count > 0;
-    for (uint32_t i = counted; i < harmless.count; i++)
-        known_count(&c->known->entries[harmless.entries[i]], out->seed);
-    return true;
-}
-
-/* The run neither passes nor fails, like one that is cut off in a worker. */
-static void abandon_suspected(struct campaign_result *r, const struct finding *suspected,
-                              double seconds) {
-    r->gaps++;
-    if (r->seed_next > suspected->seed) r->seed_next = suspected->seed;
-    if (!interrupt_signal) {
-        r->is_failed = true;
-        r->error = os_error;
-    } else if (r->slow_seed_count < CAMPAIGN_SLOW_SEEDS_MAX) {
-        r->slow_seeds[r->slow_seed_count++] = (struct slow_seed){
-            suspected->seed, suspected->result.steps, seconds, .is_suspected = true};
-    }
-}
-
-/* Replaces the suspected stall by the result of its whole run, also in the tally. Returns false if
- * that is no finding. Both runs must be the same up to the suspicion. */
-static bool confirm(struct campaign_state *s, const struct chunk *chunk, struct finding *finding) {
-    struct campaign_result *r = s->result;
-    const struct chunk_harmless *harmless =
-        &chunk->harmless[(finding->seed - chunk->first) / s->campaign->shards];
-    const double start = clock_seconds();
-    char signature[FINDING_SIGNATURE_MAX];
-    struct finding whole;
-    bool has_failed;
-    tally_remove_failure(&r->tally, &finding->result);
-    const bool is_decided = decide_suspected(s, *finding, *harmless, &whole, &has_failed);
-    const double seconds = clock_seconds() - start;
-    if (s->watcher->time_use != NULL) s->watcher->time_use->seconds[TIME_STALLS] += seconds;
-    if (!is_decided) {
-        abandon_suspected(r, finding, seconds);
-        return false;
-    }
-    bool is_same_run = whole.result.suspicion_digest == finding->result.suspicion_digest ||
-                       whole.ignored.count != finding->ignored.count;
-    finding_signature(finding, signature);
-    if (is_same_run && whole.result.is_confirmation &&
-        stall_kind_equals(whole.result.stall, finding->result.stall))
-        finding_table_add(&s->confirmed, signature, finding->seed);
-    if (is_same_run) *finding = whole;
-    else finding_diverge(finding, true, &whole, has_failed);
-    tally_add_run(&r->tally, &finding->result, has_failed || !is_same_run);
-    return has_failed || !is_same_run;
-}
-
 /* ---- merging ---- */
 
 static void count_harmless(struct campaign_state *s, const struct chunk *chunk) {
@@ -268,8 +170,7 @@ static void count_undecided(struct campaign_result *r, const struct finding *fin
 /* Returns false if the finding ends the campaign. */
 static bool merge_finding(struct campaign_state *s, const struct chunk *chunk, uint32_t index) {
     static struct finding_origin origin;
-    struct finding decided = chunk->findings[index], *finding = &decided;
-    if (needs_confirmation(s, finding) && !confirm(s, chunk, finding)) return !s->result->is_failed;
+    const struct finding *finding = &chunk->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
         if (known != NULL) known_count(known, finding->seed);
@@ -316,7 +217,7 @@ static void keep_slow_seeds(const struct campaign_state *s) {
     double mean = r->tally.runs > 0 ? s->run_seconds / (double)r->tally.runs : 0;
     uint32_t kept = 0;
     for (uint32_t i = 0; i < r->slow_seed_count; i++)
-        if (r->slow_seeds[i].is_suspected || r->slow_seeds[i].seconds >= slow_factor * mean)
+        if (r->slow_seeds[i].seconds >= slow_factor * mean)
             r->slow_seeds[kept++] = r->slow_seeds[i];
     r->slow_seed_count = kept;
 }
@@ -367,7 +268,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                      .crashed = record_crash,
                                      .killed = report_kill,
                                      .merge = merge_chunk,
-                                     .resume = resume_chunk,
+                                     .must_finish = may_stall,
                                      .cut = cut_chunk,
                                      .progress = show_progress};
     signal(SIGPIPE, SIG_IGN);
@@ -377,5 +278,4 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
     }
     out->is_interrupted = interrupt_is_external();
     keep_slow_seeds(&s);
-    finding_table_free(&s.confirmed);
 }

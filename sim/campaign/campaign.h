@@ -5,12 +5,9 @@
  * and a new worker replaces it. If a signal from outside kills a worker, there is no finding: its
  * chunk of seeds is run again.
  *
- * A worker ends a stall as soon as it is suspected (suspicion.h). If that verdict needs a confirmation,
- * the parent has the seed run to its limit, and takes the result of that run instead. The first stall of
- * each signature needs one, unless it is a known finding. "First" is by seed, not by time.
- *
- * The time limit and an interrupt cut off the runs in progress, which neither pass nor fail. All
- * finished runs count, so with several workers the seeds of the result may have gaps. */
+ * The time limit and an interrupt cut off the runs in progress, which neither pass nor fail. The time
+ * limit waits for a run that has stopped making progress. All finished runs count, so with several
+ * workers the seeds of the result may have gaps. */
 #ifndef CAMPAIGN_H
 #define CAMPAIGN_H
 
@@ -25,7 +22,6 @@
 struct slow_seed {
     uint64_t seed, steps;
     double seconds;
-    bool is_suspected; /* It was being confirmed as a stall, however briefly. */
 };
 enum { CAMPAIGN_SLOW_SEEDS_MAX = 8 };
 
@@ -54,21 +50,16 @@ struct campaign_result {
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each
- * stall that needs a confirmation; for each run that has ignored signatures; for each worker that was killed from outside; and several times a
+ * run that has ignored signatures; for each worker that was killed from outside; and several times a
  * second with the progress. All but the first may be NULL. */
 struct campaign_watcher {
     void (*finding)(void *context, const struct campaign *, const struct finding *,
                     const struct finding_origin *);
-    /* Runs the seed of a suspected stall in a child, with SUSPICION_NOTE, and returns as
-     * single_run_execute() does. If the result is a new finding, finding() gets it next, so one
-     * execution can both confirm and record it. */
-    bool (*confirm)(void *context, const struct campaign *, const struct finding *suspected,
-                    struct finding *out, bool *has_failed);
     void (*ignored)(void *context, uint64_t seed, const struct ignored *);
     void (*killed)(void *context, uint64_t seed, int signal_number);
     void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
     void *context;
-    struct time_use *time_use; /* Gets the time of the workers and of confirm(); may be NULL. */
+    struct time_use *time_use; /* Gets the time of the workers; may be NULL. */
 };
 
 /* Stops early if interrupt_signal is set. */

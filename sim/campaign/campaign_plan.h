@@ -30,7 +30,7 @@ struct campaign {
     bool check_determinism; /* Each seed is run twice. */
     bool has_known_bugs;    /* check-node: runs known bugs instead of the conformance tests. */
     /* The campaign only lists the signatures of its seeds: a run continues past every finding that
-     * it can ignore, and a stall ends as soon as it is suspected. */
+     * it can ignore. */
     bool is_survey;
     /* Unless it is NULL, seed i of the campaign stands for the run of the seed picks[i]. */
     const uint64_t *picks;

@@ -22,6 +22,8 @@ void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_w
     *next = *chunk_results(chunk);
     chunk_current(chunk)->ignored = chunk->harmless[next->tally.runs].ignored = chunk->ignored;
     tally_add_run(&next->tally, &chunk_current(chunk)->result, has_failed);
+    if (!has_failed)
+        recovery_times_add(&next->tally.recovery, chunk->seed, &chunk_current(chunk)->result);
     if (sequences != NULL)
         tally_add_sequences(&next->tally, sequences->completions, sequences->most);
     next->finding_count += has_failed;
@@ -147,10 +149,11 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     return true;
 }
 
-/* To start again repeats the beginning of the run, but it is then exactly the run that a later finding
+/* Returns true if the finding is harmless, so that its seed must run again without it. `ignored` then
+ * has its signature, and `h` its entry. To start again repeats the beginning of the run, but it is then exactly the run that a later finding
  * reproduces. */
-bool chunk_ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
-                              struct ignored *ignored, struct chunk_harmless *h) {
+static bool ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
+                               struct ignored *ignored, struct chunk_harmless *h) {
     if (campaign->is_survey)
         return finding->kind == FINDING_VIOLATED &&
                ignored_add(ignored, &finding->result.violation);
@@ -177,12 +180,11 @@ static bool decide_seed(const struct campaign *campaign, struct simulator *s,
         begin_timing(chunk);
         run_seed(campaign, s, chunk->seed, &chunk->ignored, finding);
         bool has_failed = finding_classify(finding);
-        if (has_failed && chunk_ignore_if_harmless(campaign, finding, &chunk->ignored, harmless)) {
+        if (has_failed && ignore_if_harmless(campaign, finding, &chunk->ignored, harmless)) {
             end_timing(chunk, TIME_REPETITIONS);
             continue;
         }
-        bool is_stall = finding->result.is_early || finding->result.outcome == RUN_STALLED;
-        end_timing(chunk, is_stall ? TIME_STALLS : TIME_RUNS);
+        end_timing(chunk, finding->result.outcome == RUN_STALLED ? TIME_STALLS : TIME_RUNS);
         return has_failed;
     }
 }
@@ -207,7 +209,6 @@ static const struct finding *add_run(const struct campaign *campaign, struct sim
 
 void chunk_run_after(const struct campaign *campaign, struct simulator *s, uint64_t *seed) {
     uint64_t count = seed_list_count(&campaign->after);
-    s->on_suspicion = SUSPICION_END; /* As when a worker ran these seeds. */
     for (uint64_t i = 0; i < count; i++) {
         struct finding unused;
         *seed = seed_list_at(&campaign->after, i);
@@ -231,7 +232,6 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
         chunk_run_after(campaign, &s, &chunk->early_seed);
         chunk->is_before_first = false;
         earlier = campaign->after;
-        s.on_suspicion = SUSPICION_END;
         if (chunk->is_timed) probes_watch(s.cluster, time_probe);
         s.watch = campaign->check_determinism ? &watch : campaign->watch;
         if (campaign->has_sequences) s.cluster->observer = &sequences.observer;

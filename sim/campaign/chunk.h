@@ -62,11 +62,6 @@ struct finding *chunk_current(struct chunk *chunk);
 /* Adds that result to the finished runs. `sequences` has observed the run; it may be NULL. */
 void chunk_add_run(struct chunk *chunk, bool has_failed, const struct sequence_watch *sequences);
 
-/* Returns true if the finding is harmless, so that its seed must run again without it. `ignored` then
- * has its signature, and `h` its entry. */
-bool chunk_ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
-                              struct ignored *ignored, struct chunk_harmless *h);
-
 /* Fills in what the worker knew of findings[index]. The description may be empty. */
 void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, uint32_t index,
                    struct finding_origin *out);

@@ -333,15 +333,15 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     struct campaign_result *r = &m->result;
     const char *line = summary->line;
     char *digest = json_member_string(line, "digest"), *ended = json_member_string(line, "ended");
-    bool is_whole =
-        digest != NULL && ended != NULL && add_counts(line, &r->tally) && add_known(m, line);
+    bool is_whole = digest != NULL && ended != NULL && add_counts(line, &r->tally) &&
+                    add_known(m, line) &&
+                    recovery_times_add_json(&r->tally.recovery, json_member(line, "recovery"));
     if (is_whole) {
         r->tally.runs += summary->runs;
         r->tally.steps += number_member(line, "steps");
         r->tally.events += number_member(line, "events");
         r->tally.failures += summary->failures;
         r->tally.digest += strtoull(digest, NULL, 16);
-        r->tally.early_stalls += number_member(line, "early_stalls");
         r->gaps += summary->gaps;
         r->continued += number_member(line, "continued");
         add_undecided(r, line);

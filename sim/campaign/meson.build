@@ -15,6 +15,7 @@ module_sources = files(
   'merge.c',
   'merge_read.c',
   'pattern.c',
+  'recovery_times.c',
   'resume_file.c',
   'scenario_batch.c',
   'scenario_job.c',

@@ -28,7 +28,6 @@ struct scenario_job {
     bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
     bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
     bool screens_stalls; /* As in struct simulator. */
-    enum on_suspicion on_suspicion; /* Likewise. */
     bool is_unforked; /* Set by scenario_job_run_unforked(): even an expected crash has no child. */
     const struct trace *trace; /* Observes the runs; may be NULL. */
     struct observer *observer; /* Observes them if there is no trace (single_run.h); may be NULL. */

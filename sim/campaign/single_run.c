@@ -25,10 +25,7 @@ static void execute(const struct single_run *run, struct simulator *s, struct ru
         trace = *run->trace;
         trace.observer.next = run->observer;
         s->cluster->observer = &trace.observer;
-        if (run->has_tail) s->tail = &trace;
     }
-    s->on_suspicion = run->on_suspicion;
-    s->news = run->news;
     run_execute(s, &run->config, &choices, out);
     if (run->trace != NULL && s->description != NULL)
         trace_explain(&trace, s->cluster, &out->violation, s->description);

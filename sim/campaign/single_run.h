@@ -17,9 +17,6 @@ struct single_run {
     const struct campaign *campaign; /* The child first runs its seeds `after`; may be NULL. */
     struct description *description; /* As in struct simulator; may be NULL. */
     const struct trace *trace;       /* Observes the run; may be NULL. */
-    bool has_tail;                   /* That trace is the `tail` of struct simulator. */
-    enum on_suspicion on_suspicion;
-    struct stall_news *news; /* As in struct simulator; in shared memory, or NULL. */
     /* Observes the run too; may be NULL. It is called in the child, so its results must reach the
      * caller through shared memory or a file. */
     struct observer *observer;

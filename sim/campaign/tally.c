@@ -1,16 +1,11 @@
 /* tally.c - adds runs to a tally, and merges tallies. */
 #include "tally.h"
 
-static uint64_t digest_of(const struct run_result *result, bool has_failed) {
-    return has_failed && result->suspicion_digest != 0 ? result->suspicion_digest : result->digest;
-}
-
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
     tally->runs++;
     tally->steps += result->steps;
     tally->events += result->events;
-    tally->digest += digest_of(result, has_failed);
-    tally->early_stalls += result->is_early;
+    tally->digest += result->digest;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
     exemption_counts_add(&tally->exemptions, &result->exemptions);
     /* A run that failed may have ended before an attempt could succeed. */
@@ -19,18 +14,6 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     if (!has_failed) return;
     tally->failures++;
     tally->steps_to_failure += result->steps;
-}
-
-void tally_remove_failure(struct tally *tally, const struct run_result *result) {
-    tally->runs--;
-    tally->steps -= result->steps;
-    tally->events -= result->events;
-    tally->digest -= digest_of(result, true);
-    tally->early_stalls -= result->is_early;
-    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] -= result->counts[i];
-    exemption_counts_remove(&tally->exemptions, &result->exemptions);
-    tally->failures--;
-    tally->steps_to_failure -= result->steps;
 }
 
 void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_COUNT],
@@ -46,11 +29,11 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->steps += tally->steps;
     sum->events += tally->events;
     sum->digest += tally->digest;
-    sum->early_stalls += tally->early_stalls;
     sum->failures += tally->failures;
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     exemption_counts_add(&sum->exemptions, &tally->exemptions);
+    recovery_times_merge(&sum->recovery, &tally->recovery);
     tally_add_sequences(sum, tally->completions, tally->most);
 }

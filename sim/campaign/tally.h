@@ -4,26 +4,23 @@
 #define TALLY_H
 
 #include "capability.h"
+#include "recovery_times.h"
 #include "run.h"
 #include "sequence.h"
 
 struct tally {
     uint64_t runs, steps, events;
-    /* The sum over all runs: the same however the seeds are split. A failed run counts only up to
-     * its first suspicion, because each shard runs other stalls to their limit. */
-    uint64_t digest;
-    uint64_t early_stalls; /* Runs that ended at the suspicion of a stall. */
+    uint64_t digest; /* The sum over all runs: the same however the seeds are split. */
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct exemption_counts exemptions;
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */
     uint64_t most[SEQUENCE_COUNT];        /* The longest prefix of each sequence in one run. */
     uint64_t failures, steps_to_failure;  /* Runs that failed, and the sum of their steps. */
+    struct recovery_times recovery;       /* Of the runs that passed. The caller adds to it. */
 };
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed);
-/* Undoes tally_add_run() for a run that has failed. */
-void tally_remove_failure(struct tally *tally, const struct run_result *result);
 /* Adds the sequence counts of one or more runs. */
 void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_COUNT],
                          const uint64_t longest[SEQUENCE_COUNT]);

@@ -6,7 +6,7 @@
 enum time_purpose {
     TIME_RUNS,        /* Everything else in the workers. */
     TIME_PROBES,      /* See probe.h. */
-    TIME_STALLS,      /* Runs that have ended as stalls, and confirmations. */
+    TIME_STALLS,      /* Runs that have ended as stalls. */
     TIME_REPETITIONS, /* Other runs of a seed than that which has decided it, and saving. */
     TIME_SHRINKING,   /* With the HTML reports. */
     TIME_PURPOSE_COUNT

@@ -128,24 +128,9 @@ static uint32_t count_busy(const struct dispatcher *d) {
     return count;
 }
 
-/* Only the oldest task can wait. It takes the first worker that becomes idle. */
-static bool resume_oldest(struct dispatcher *d) {
-    struct pool_task *task = d->oldest;
-    if (task == NULL || !task->is_waiting) return true;
-    for (struct worker *w = d->workers; w < d->workers + d->pool->workers; w++) {
-        if (w->task != NULL || w->shared == NULL) continue;
-        task->is_waiting = false;
-        task->worker = w;
-        w->task = task;
-        return begin_task(w);
-    }
-    return true;
-}
-
 /* Starts tasks until `busy_max` workers have one. `extra_tasks` raises the limit of unmerged ones. */
 static bool dispatch(struct dispatcher *d, uint32_t busy_max, uint32_t extra_tasks) {
     const struct worker_pool *pool = d->pool;
-    if (!resume_oldest(d)) return false;
     uint32_t busy = count_busy(d);
     for (struct worker *w = d->workers; w < d->workers + pool->workers && busy < busy_max; w++) {
         if (w->task != NULL) continue;
@@ -226,28 +211,30 @@ static bool merge_oldest(struct dispatcher *d, bool is_last) {
     return continues && !d->has_failed;
 }
 
-/* Returns false if the pool must stop. The last merge takes a waiting task as it is. */
+/* Returns false if the pool must stop. */
 static bool merge(struct dispatcher *d, bool is_last) {
     const struct worker_pool *pool = d->pool;
     for (; d->oldest != NULL; remove_oldest(d)) {
         if (interrupt_signal && pool->cut == NULL) break;
         struct pool_task *task = d->oldest;
         if (pool->is_obsolete != NULL && pool->is_obsolete(pool->context, task->state)) continue;
-        if (task->worker != NULL || (task->is_waiting && !is_last)) break;
+        if (task->worker != NULL) break;
         if (!merge_oldest(d, is_last)) return false;
-        task->is_waiting =
-            !is_last && pool->resume != NULL && pool->resume(pool->context, task->copy);
-        if (task->is_waiting) break;
     }
     return true;
 }
 
 /* A worker without a heartbeat may hang, which is a finding. It gets the time to show that, because a
  * short time limit would otherwise hide every endless loop. */
-static void await_heartbeat(struct worker *w) {
+static bool must_continue(struct worker *w) {
     static const double suspicious_seconds = 0.5;
+    return subprocess_silent_seconds(&w->process) > suspicious_seconds ||
+           (w->pool->must_finish != NULL && w->pool->must_finish(w->task->state));
+}
+
+static void await_verdict(struct worker *w) {
     struct pollfd reply = {w->socket, POLLIN, 0};
-    while (!interrupt_is_external() && subprocess_silent_seconds(&w->process) > suspicious_seconds)
+    while (!interrupt_is_external() && must_continue(w))
         if (poll(&reply, 1, POLL_MS) > 0 || subprocess_poll(&w->process) != SUBPROCESS_RUNNING)
             return;
 }
@@ -257,7 +244,7 @@ static bool cut_tasks(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
     for (struct worker *w = d->workers; w < d->workers + pool->workers; w++) {
         if (w->task == NULL) continue;
-        await_heartbeat(w);
+        await_verdict(w);
         bool has_died = subprocess_poll(&w->process) != SUBPROCESS_RUNNING &&
                         !supervisor_was_killed_externally(&w->process);
         if (has_died && !handle_death(w)) return false;

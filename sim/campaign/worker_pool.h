@@ -11,7 +11,8 @@
  * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
  * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
  *
- * An interrupt stops all workers at once. So does the deadline, except for one that may hang. */
+ * An interrupt stops all workers at once. So does the deadline, except for one that may hang or
+ * must finish. */
 #ifndef WORKER_POOL_H
 #define WORKER_POOL_H
 
@@ -22,8 +23,7 @@ struct pool_task {
     struct pool_task *next;
     void *state; /* Its input and its results so far. */
     /* The rest is private. */
-    struct worker *worker; /* NULL: the task is done, or waits. */
-    bool is_waiting;       /* It was resumed, and has no worker yet. */
+    struct worker *worker; /* NULL: the task is done. */
     uint32_t kills;
     max_align_t copy[]; /* The state before and after the task runs. */
 };
@@ -51,9 +51,8 @@ struct worker_pool {
     bool (*is_obsolete)(void *context, const void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
-    /* Follows a merge. Returns true if it has turned the state into a task for the remaining work,
-     * which is merged before all others. May be NULL. */
-    bool (*resume)(void *context, void *state);
+    /* Returns true while the deadline must not stop the worker; may be NULL. */
+    bool (*must_finish)(const void *state);
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
      * remaining tasks are then merged. If it is NULL, they are dropped. */
     void (*cut)(void *context, void *state);

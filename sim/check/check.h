@@ -56,12 +56,9 @@ void checks_compare(struct checks *k, const struct cluster *c);
 void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
 /* The liveness phase has reached its goal. A minor violation becomes the result only now. */
 void checks_conclude(struct checks *k, const struct cluster *c);
-/* The liveness phase did not reach its goal. */
+/* The liveness phase did not reach its goal. The stall replaces a limit of raftsim that the run has
+ * reached. */
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall);
-/* Returns the message and the variant that checks_stalled() would report now, and records nothing.
- * MESSAGE_COUNT: no violation would end the run. */
-enum message_id checks_predict_stall(struct checks *k, const struct cluster *c,
-                                     const struct stall_report *stall, enum variant_id *variant);
 
 /* Tells how far the checks have looked since the last call. */
 enum check_reach checks_reach(struct checks *k);

@@ -71,7 +71,6 @@ static void drop_records(struct repetition *r) {
     run_record_free(r->choices);
     scenario_record_free(&r->actions);
     r->choices = NULL;
-    r->is_kept = false;
 }
 
 /* ---- executing ---- */
@@ -100,17 +99,16 @@ static bool is_of_machine(const struct finding *f) {
 /* A finding shows only its last actions, and the text of all others would take most of the time of a
  * message storm. A crash or a failure of a state machine may recur at any step. */
 static uint64_t first_traced_step(const struct repetition *r, const struct finding *earlier) {
-    if (earlier == NULL || r->options->has_trace) return 0;
+    if (r->options->has_trace) return 0;
     if (!earlier->result.violation.is_found || is_of_machine(earlier)) return 0;
     return earlier->result.steps > TRACE_LAST_MAX ? earlier->result.steps - TRACE_LAST_MAX : 0;
 }
 
-/* `earlier` is the run that this one repeats or continues; it may be NULL. A saved run is replayed in
- * a fresh process, so nothing is recorded after the seeds of --after. */
-static bool execute(struct repetition *r, uint64_t seed, const struct finding *earlier,
-                    bool may_record, struct finding *out, bool *has_failed) {
+/* A saved run is replayed in a fresh process, so nothing is recorded after the seeds of --after. */
+static bool execute(struct repetition *r, const struct finding *earlier, bool may_record,
+                    struct finding *out, bool *has_failed) {
+    const uint64_t seed = earlier->seed;
     const struct campaign *c = &r->options->campaign;
-    drop_records(r);
     if (interrupt_signal) return false;
     if (may_record && c->after.range_count == 0) {
         r->choices = new_record(c);
@@ -118,11 +116,8 @@ static bool execute(struct repetition *r, uint64_t seed, const struct finding *e
     }
     if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
     struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
-    run.on_suspicion = SUSPICION_NOTE;
-    run.news = r->news;
-    run.has_tail = earlier == NULL || earlier->result.is_early;
     /* The recorder of the actions would die with a crash. */
-    if (r->choices != NULL && (earlier == NULL || earlier->result.violation.is_found))
+    if (r->choices != NULL && earlier->result.violation.is_found)
         scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
     if (!single_run_execute(&run, out, has_failed)) return false;
     out->seed = seed;
@@ -130,22 +125,6 @@ static bool execute(struct repetition *r, uint64_t seed, const struct finding *e
     if (out->kills > 0)
         output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", seed);
     return true;
-}
-
-/* The trace is paused during a stall, so a run that then fails in another way must be repeated. */
-static bool has_whole_trace(const struct trace_ring *ring, const struct run_result *result) {
-    if (ring != NULL && ring->count == 0) return false;
-    return result->suspicion_digest == 0 || result->is_confirmation ||
-           result->outcome == RUN_STALLED;
-}
-
-bool repetition_decide(struct repetition *r, uint64_t seed, const struct finding *suspected,
-                       struct finding *out, bool *has_failed) {
-    bool has_run = execute(r, seed, suspected, true, out, has_failed);
-    r->is_kept = has_run && *has_failed && has_whole_trace(r->tracing->ring, &out->result);
-    if (r->is_kept) r->finding = *out;
-    else drop_records(r);
-    return has_run;
 }
 
 /* ---- repeating ---- */
@@ -156,7 +135,6 @@ static bool is_same_failure(const struct finding *a, const struct finding *b) {
     /* A state machine whose answers do not follow from its commands fails elsewhere each time. */
     if (is_of_machine(a) && is_of_machine(b)) return true;
     const struct run_end a_end = finding_run_end(a, true), b_end = finding_run_end(b, true);
-    if (a->result.is_early) return strcmp(a_end.signature, b_end.signature) == 0;
     return run_end_equals(&a_end, &b_end);
 }
 
@@ -185,7 +163,7 @@ static bool explain_unrepeated(const struct repetition *r) {
 static bool repeat(struct repetition *r, const struct finding_origin *origin, bool may_save) {
     struct finding again, *finding = &r->finding;
     bool has_failed;
-    if (!execute(r, finding->seed, finding, may_save, &again, &has_failed)) {
+    if (!execute(r, finding, may_save, &again, &has_failed)) {
         show_worker_run(r, origin);
         return explain_unrepeated(r);
     }
@@ -195,7 +173,6 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin, bo
         return r->choices == NULL || save_run(r);
     }
     show_worker_run(r, origin);
-    if (finding->result.is_early) return true; /* It may end differently at its limit. */
     finding->is_unrepeated =
         finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
     if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
@@ -229,23 +206,12 @@ static void diagnose(struct repetition *r, const struct finding_origin *origin) 
     trial_process_diagnose(&subject, &r->nondeterminism);
 }
 
-static bool is_kept(const struct repetition *r, const struct finding *finding) {
-    if (!r->is_kept || r->finding.seed != finding->seed) return false;
-    const struct run_end kept = finding_run_end(&r->finding, true);
-    const struct run_end end = finding_run_end(finding, true);
-    return run_end_equals(&kept, &end);
-}
-
-/* The repetition of a stall that was decided early takes the whole limit, so only saving is worth it. */
 bool repetition_run(struct repetition *r, const struct finding *finding,
                     const struct finding_origin *origin, bool may_save) {
-    const bool has_execution = is_kept(r, finding);
-    const bool is_doubtful = r->divergences > 0 && !finding->result.is_early;
     bool is_done = true;
     r->finding = *finding;
     r->path[0] = 0;
-    if (has_execution) is_done = !may_save || r->choices == NULL || save_run(r);
-    else if (finding->divergence.is_found || (!may_save && !is_doubtful))
+    if (finding->divergence.is_found || (!may_save && r->divergences == 0))
         show_worker_run(r, origin);
     else is_done = repeat(r, origin, may_save);
     drop_records(r);
@@ -253,10 +219,7 @@ bool repetition_run(struct repetition *r, const struct finding *finding,
     return is_done;
 }
 
-void repetition_free(struct repetition *r) {
-    drop_records(r);
-    finding_table_free(&r->diagnosed);
-}
+void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
 
 /* ---- a trial ---- */
 

@@ -1,10 +1,7 @@
 /* repetition.h - runs the seed of a campaign's finding again, with a trace and a record.
  *
  * Workers record nothing. If the repetition ends as the worker's run did, it is saved. Otherwise the
- * finding becomes one of nondeterminism, which keeps the worker's failure and is diagnosed.
- *
- * A seed whose result is still open, like that of a suspected stall, is decided by the same kind of
- * execution. The repetition then keeps it, and does not run the seed once more. */
+ * finding becomes one of nondeterminism, which keeps the worker's failure and is diagnosed. */
 #ifndef REPETITION_H
 #define REPETITION_H
 
@@ -22,8 +19,6 @@ struct repetition {
     struct tracing *tracing; /* Its ring gets the last actions of the finding, or is emptied. */
     double start_time;       /* Of the campaign. */
 
-    struct stall_news *news; /* As in struct single_run; the caller may change it. */
-
     /* The last finding, as it is reported. */
     struct finding finding;
     struct description description;       /* May be empty. */
@@ -36,16 +31,10 @@ struct repetition {
     /* Private: the records of the last execution. */
     struct choice_list *choices; /* NULL: there is none. */
     struct scenario_record actions;
-    bool is_kept; /* That execution has decided its seed, with the result `finding`. */
 };
 
-/* Runs the seed to its verdict. `suspected` is its earlier run up to the suspicion of a stall, or
- * NULL. Returns as single_run_execute() does. */
-bool repetition_decide(struct repetition *r, uint64_t seed, const struct finding *suspected,
-                       struct finding *out, bool *has_failed);
-/* Takes a finding of a worker or of repetition_decide(). It is repeated and saved only if `may_save`;
- * otherwise it is repeated only after the node has shown nondeterminism. Returns false after printing
- * an error. */
+/* Takes a finding of a worker. It is repeated and saved only if `may_save`; otherwise it is repeated
+ * only after the node has shown nondeterminism. Returns false after printing an error. */
 bool repetition_run(struct repetition *r, const struct finding *finding,
                     const struct finding_origin *origin, bool may_save);
 void repetition_free(struct repetition *r);

@@ -11,6 +11,8 @@
 #include "interrupt.h"
 #include "os_error.h"
 #include "scenario_file.h"
+#include "shrink_output.h"
+#include "store.h"
 
 bool run_base_accepts(const struct options *o) {
     static const char one_run[] = "it needs no base; use the command that a finding prints",
@@ -112,7 +114,7 @@ static void judge(struct comparer *c, struct occurrence *o, const struct finding
     if (row->is_shown) show(c, about);
 }
 
-/* The survey has only suspected a stall, which may still recover, or end with another signature. */
+/* The repetition of a crash may have another site, and so another signature. */
 static void examine(struct comparer *c, struct occurrence *o) {
     struct run_session *s = c->session;
     struct shown_finding shown;
@@ -121,11 +123,10 @@ static void examine(struct comparer *c, struct occurrence *o) {
     if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
         c->has_failed = true;
     } else if (!has_finding) {
-        if (!o->is_suspected)
-            verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
-                        "seed %" PRIu64 " failed, and passed when it was run again; run the "
-                        "campaign without --base to find the cause",
-                        o->seed);
+        verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
+                    "seed %" PRIu64 " failed, and passed when it was run again; run the "
+                    "campaign without --base to find the cause",
+                    o->seed);
         survey_correct(c->survey, o, NULL);
     } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
         c->nondeterministic++;
@@ -170,6 +171,26 @@ static struct occurrence *next_to_examine(struct survey *v, bool is_final) {
 static void examine_all(struct comparer *c, bool is_final) {
     struct occurrence *o;
     while (!has_ended(c) && (o = next_to_examine(c->survey, is_final)) != NULL) examine(c, o);
+}
+
+/* ---- a slower recovery ---- */
+
+/* The run violates no rule, so there is nothing by which it could be shrunk. */
+static void save_slowest_run(const struct options *o, struct survey *v) {
+    const struct recovery_times *times = &v->result.tally.recovery;
+    if (recovery_times_find_slowdown(times, &v->differential.base_recovery) == 0) return;
+    struct campaign campaign = o->campaign;
+    if (v->slowest.seed == times->worst_seed) campaign.ignored = v->slowest.ignored;
+    struct shrink_input run = repetition_input(&campaign, times->worst_seed);
+    struct shrink_result recorded;
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/seed-%" PRIu64 "-slow-recovery.scn", o->out_dir,
+             times->worst_seed);
+    if (!store_make_directories(path)) return;
+    run.is_recorded_only = run.is_explained = true;
+    if (shrink_and_save(&run, path, &recorded) && recorded.text != NULL)
+        v->differential.slow_scenario = copy(path);
+    shrink_result_free(&recorded);
 }
 
 /* ---- rounds ---- */
@@ -234,6 +255,7 @@ void run_base(struct run_session *s, const struct campaign_watcher *watcher, str
         if (is_complete && !o->campaign.keep_going) examine_all(&c, false);
     }
     if (is_complete) examine_all(&c, true);
+    if (is_complete && !has_ended(&c)) save_slowest_run(o, out);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;
     differential_count_runs(&out->differential, c.nondeterministic, &out->result);

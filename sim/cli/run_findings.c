@@ -10,7 +10,7 @@
 #include "known_option.h"
 #include "nodes.h"
 #include "repro_command.h"
-#include "stall_notice.h"
+#include "single_run.h"
 #include "summary.h"
 
 /* A node's panic messages could make every signature distinct. */
@@ -103,29 +103,6 @@ static void repeat_finding(struct run_session *s, const struct finding *finding,
 
 /* ---- the findings of the campaign ---- */
 
-static void select_seed(struct run_session *s, const struct campaign *c,
-                        const struct finding *finding) {
-    progress_line_clear(&s->line);
-    s->of_seed.campaign = *c;
-    s->of_seed.campaign.ignored = finding->ignored;
-}
-
-static bool confirm_stall(void *context, const struct campaign *c, const struct finding *suspected,
-                          struct finding *out, bool *has_failed) {
-    struct run_session *s = context;
-    struct repetition *r = &s->repetition;
-    struct stall_notice notice;
-    select_seed(s, c, suspected);
-    if (s->options->is_quiet || !stall_notice_is_due(suspected, c->impl))
-        return repetition_decide(r, suspected->seed, suspected, out, has_failed);
-    stall_notice_begin(&notice, suspected, c->impl->name);
-    r->news = notice.news;
-    bool has_run = repetition_decide(r, suspected->seed, suspected, out, has_failed);
-    r->news = NULL;
-    stall_notice_end(&notice, has_run && !*has_failed);
-    return has_run;
-}
-
 /* The later findings of a signature are most likely the same bug. The repetition of a crash may have
  * another site, and then stands for both signatures. */
 void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
@@ -134,7 +111,9 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
     struct repetition *r = &s->repetition;
     struct shown_finding shown;
     char signature[FINDING_SIGNATURE_MAX];
-    select_seed(s, c, finding);
+    progress_line_clear(&s->line);
+    s->of_seed.campaign = *c;
+    s->of_seed.campaign.ignored = finding->ignored;
     s->findings++;
     add_to_table(&s->groups, finding);
     finding_signature(finding, signature);
@@ -151,7 +130,6 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
 
 void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher) {
     watcher->finding = run_findings_take;
-    watcher->confirm = confirm_stall;
     watcher->time_use = s->options->is_verbose ? &s->time_use : NULL;
     watcher->context = s;
 }
@@ -166,10 +144,12 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     bool has_failed;
     s->of_seed.campaign.ignored = *ignored;
     const double start = clock_seconds();
-    bool has_run = repetition_decide(r, seed, NULL, &finding, &has_failed);
-    count_time(s, has_run && finding.result.suspicion_digest != 0 ? TIME_STALLS : TIME_REPETITIONS,
-               start);
+    const struct single_run run = single_run_of_seed(&s->of_seed.campaign, seed, NULL);
+    const bool has_run = single_run_execute(&run, &finding, &has_failed);
+    count_time(s, TIME_REPETITIONS, start);
     if (!has_run || !has_failed) return false;
+    finding.seed = seed;
+    finding.ignored = *ignored;
     repeat_finding(s, &finding, &unknown, true);
     describe_finding(s, out);
     if (r->path[0] != 0 && !interrupt_signal && can_shrink(&r->finding))

@@ -40,8 +40,8 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
                        const struct finding_origin *of_worker);
 
 /* Runs the seed to its verdict, and saves and shrinks its finding, which becomes that of the
- * repetition. Shows nothing. Returns false if the run passes, as a suspected stall may, or is
- * interrupted. Otherwise the caller frees out->files. */
+ * repetition. Shows nothing. Returns false if the run passes, or is interrupted.
+ * Otherwise the caller frees out->files. */
 bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
                           struct shown_finding *out);
 /* Shows the finding of the repetition, and adds it to the verdict. */

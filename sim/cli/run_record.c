@@ -81,7 +81,7 @@ void scenario_record_attach(struct scenario_record *a, const char *title, struct
     run->conclude = write_actions;
 }
 
-/* The run has already confirmed its stall, so a suspicion is enough here. */
+/* The run has already reached the limit of its stall, so screening is enough here. */
 static bool reproduces(const char *text, const struct campaign *c, const struct finding *finding) {
     static struct scenario_errors errors;
     static struct scenario_job_result result;

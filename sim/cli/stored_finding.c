@@ -31,7 +31,7 @@ static bool play(struct stored_finding *f, const struct scenario_job *job) {
     return true;
 }
 
-/* Any other failure after a suspicion is a new finding only at the full limit. */
+/* Any other failure that screening shows is a new finding only at the full limit. */
 static bool play_to_verdict(struct stored_finding *f, struct scenario_job job) {
     job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != NULL;
     if (!play(f, &job)) return false;

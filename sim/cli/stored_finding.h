@@ -13,7 +13,7 @@ struct stored_finding {
     struct scenario *scenario; /* Gets a line `ignore` for each harmless finding that is passed. */
     const struct node_impl *impl;
     const struct known_list *known;
-    bool trusts_entry; /* A stall that `entry` accepts ends as soon as it is suspected. */
+    bool trusts_entry; /* A stall that `entry` accepts is only screened (run.h). */
     /* These may be NULL. */
     const struct known_entry *entry; /* Its findings end the replay, even if they are harmless. */
     struct ignored *ignored;         /* Also gets the harmless findings. */

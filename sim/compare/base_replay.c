@@ -80,8 +80,7 @@ struct trial {
     char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
 };
 
-/* The run continues past other checks, since the base may have other bugs on the way. As in a survey, a
- * stall ends when it is suspected. */
+/* The run continues past other checks, since the base may have other bugs on the way. */
 static void run_trial(void *context, void *state) {
     static struct simulator s;
     static struct player player;
@@ -93,7 +92,6 @@ static void run_trial(void *context, void *state) {
     if (s.cluster == NULL) {
         supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
         s.cluster->place = s.place;
-        s.on_suspicion = SUSPICION_END;
         varied.statements =
             exit_if_null(calloc(r->scenario->statement_count + 1, sizeof varied.statements[0]));
     }

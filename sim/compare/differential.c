@@ -25,7 +25,7 @@ size_t differential_row(struct differential *d, const char *signature, enum find
 
 void differential_free(struct differential *d) {
     for (size_t i = 0; i < d->count; i++) free(d->rows[i].again), free(d->rows[i].scenario);
-    free(d->rows), free(d->base), free(d->build);
+    free(d->rows), free(d->base), free(d->build), free(d->slow_scenario);
 }
 
 const char *diff_status_name(enum diff_status status) {
@@ -143,6 +143,5 @@ void differential_count_runs(const struct differential *d, uint64_t nondetermini
     for (const struct compared *row = d->rows; row != differential_end(d); row++)
         if (differential_status(d, row) == DIFF_NEW) runs += row->runs > 0 ? row->runs : 1;
     result->tally.failures = runs + nondeterministic;
-    result->tally.early_stalls = 0; /* Their note would claim that one has reached its limit. */
     result->known = d->affected > runs ? d->affected - runs : 0;
 }

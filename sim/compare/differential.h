@@ -39,6 +39,8 @@ struct differential {
     uint64_t affected;  /* The seeds in which the node has any finding. */
     size_t count;
     struct compared *rows; /* Owned. */
+    struct recovery_times base_recovery;
+    char *slow_scenario; /* The path of the node's slowest recovery; owned, or NULL. */
 };
 
 /* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */
@@ -59,7 +61,7 @@ bool differential_is_ripe(const struct differential *d, const struct compared *r
 /* True if an old bug could miss its scenario on the base merely because the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row);
 
-/* True if neither build has the signature any more, because its suspected stalls have recovered. */
+/* True if neither build has the signature any more, because its findings did not repeat. */
 bool differential_is_empty(const struct compared *row);
 
 /* Counts the runs with a new finding and the nondeterministic ones as failures, and those with any other

@@ -35,6 +35,7 @@ void differential_put(struct json_writer *w, const struct differential *d) {
     json_put_string(w, "build", d->build);
     json_put_uint(w, "runs", d->base_runs);
     json_put_uint(w, "affected", d->affected);
+    recovery_times_put(w, &d->base_recovery);
     json_begin_array(w, "signatures");
     for (size_t i = 0; i < d->count; i++)
         if (!differential_is_empty(&d->rows[i])) put_row(w, d, &d->rows[i]);
@@ -110,6 +111,7 @@ bool differential_add_json(struct differential *d, const char *member) {
     if (d->base == NULL || d->build == NULL || rows == NULL || rows[0] != '[') return false;
     for (const char *at = json_first_element(rows); at != NULL; at = json_next_element(at))
         if (!add_row(d, at)) return false;
-    return add_number(member, "runs", &d->base_runs) &&
+    return recovery_times_add_json(&d->base_recovery, json_member(member, "recovery")) &&
+           add_number(member, "runs", &d->base_runs) &&
            add_number(member, "affected", &d->affected);
 }

@@ -119,19 +119,21 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     struct pass *p = context;
     struct survey *s = p->survey;
     (void)c;
-    if (finding->kind == FINDING_NONDETERMINISTIC) {
+    if (finding->kind == FINDING_NONDETERMINISTIC)
         s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
-    } else {
-        struct occurrence *o = note(p, finding->seed, row_of(s, finding));
-        o->ignored = finding->ignored;
-        o->is_suspected = finding->result.is_early;
-    }
+    else note(p, finding->seed, row_of(s, finding))->ignored = finding->ignored;
 }
 
 /* The list begins with the signatures that the user has ignored. */
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
     struct pass *p = context;
     struct ignored earlier = p->survey->campaign->ignored;
+    const struct recovery_times *round = &p->result.tally.recovery;
+    if (p->picks == NULL && seed == round->worst_seed &&
+        round->worst > p->survey->result.tally.recovery.worst) {
+        p->survey->slowest.seed = seed;
+        p->survey->slowest.ignored = *ignored;
+    }
     while (earlier.count < ignored->count) {
         char signature[FINDING_SIGNATURE_MAX];
         struct text t = text_begin(signature, sizeof signature);
@@ -210,6 +212,9 @@ static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_need
     c.check_determinism = false;
     struct pass pass = {.survey = s, .picks = picks};
     bool is_done = picked == 0 || run_pass(&pass, c);
+    struct recovery_times *times = &pass.result.tally.recovery;
+    if (times->runs > 0) times->worst_seed = picks[times->worst_seed];
+    if (is_done) recovery_times_merge(&s->differential.base_recovery, times);
     free(picks);
     *runs += picked;
     return is_done;
@@ -236,7 +241,11 @@ bool survey_run(struct survey *s, uint64_t seeds) {
     struct pass node = {.survey = s};
     uint64_t base_runs = 0;
     bool is_done = run_pass(&node, c) && run_base(s, s->seeds, end, true, &base_runs);
-    if (is_done && (count(s) || s->base_seeds > 0)) {
+    struct recovery_times times = s->result.tally.recovery;
+    recovery_times_merge(&times, &node.result.tally.recovery);
+    const bool is_slower =
+        recovery_times_find_slowdown(&times, &s->differential.base_recovery) != 0;
+    if (is_done && (count(s) || is_slower || s->base_seeds > 0)) {
         is_done = run_base(s, s->base_seeds, end, false, &base_runs);
         s->base_seeds = end;
     }

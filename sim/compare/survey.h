@@ -2,8 +2,8 @@
  *
  * A run continues past every finding that it can ignore, so a seed may have several. While the builds
  * agree, the base runs only the seeds in which the node has a finding, and a sample that shows frequent
- * bugs that the node has lost. After the first difference it runs all seeds, so that the counts of the
- * two builds can be compared. */
+ * bugs that the node has lost. After the first difference, or once the node seems to recover more slowly,
+ * it runs all seeds, so that the counts of the two builds can be compared. */
 #ifndef SURVEY_H
 #define SURVEY_H
 
@@ -15,7 +15,6 @@ struct occurrence {
     uint64_t seed;
     size_t row;
     struct ignored ignored; /* The earlier signatures of the run. */
-    bool is_suspected;      /* It is a stall that has not run to its limit. */
     bool is_unmatched;      /* The other build lacks it in this seed. */
     bool is_examined;       /* For the caller. */
 };
@@ -38,6 +37,11 @@ struct survey {
     struct occurrences of_node, of_base;
     uint64_t seeds;      /* The number of seeds that both builds are done with. */
     uint64_t base_seeds; /* The base has run every one of this many seeds. */
+    /* What a seed has ignored that had the node's slowest recovery so far. */
+    struct {
+        uint64_t seed;
+        struct ignored ignored;
+    } slowest;
 };
 
 /* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.

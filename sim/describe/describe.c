@@ -81,12 +81,12 @@ static void add_log(struct text *t, const struct cluster *c, uint64_t last, uint
                  (ull)snapshot->term);
 }
 
-static void add_members(struct text *t, const struct node_members *m) {
+void describe_members(struct text *t, const struct node_members *m) {
     if (node_members_all(m) == 0) {
-        text_add(t, ", no configuration");
+        text_add(t, "no configuration");
         return;
     }
-    text_add(t, ", voters ");
+    text_add(t, "voters ");
     add_set(t, m->voters);
     if (m->outgoing != 0) {
         text_add(t, " and outgoing ");
@@ -121,7 +121,8 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     text_add(t, ", commit %llu, applied %llu", (ull)cluster_own_index(c, v->commit),
              (ull)cluster_own_index(c, p->applied));
     add_log(t, c, v->last, v->last_term, &v->snapshot);
-    add_members(t, &members);
+    text_add(t, ", ");
+    describe_members(t, &members);
 }
 
 static void add_down(struct text *t, const struct cluster *c, node_id id) {

@@ -50,5 +50,7 @@ uint32_t describe_waits(const struct cluster *c);
 /* True if the node is a learner in its leader's configuration or, if no node leads, in its own. A
  * learner that has never been served does not know that it is one. */
 bool describe_is_learner(const struct cluster *c, node_id id);
+/* "voters {n1 n2 n3}, learners {n4}" */
+void describe_members(struct text *t, const struct node_members *m);
 
 #endif

@@ -1,4 +1,4 @@
-/* exchange.c - counts the packets and requests of a stall by their kinds. */
+/* exchange.c - counts the packets, requests and log lines of a stall by their kinds. */
 #include "exchange.h"
 
 #include <stdio.h>
@@ -93,6 +93,16 @@ static void add_request(struct exchange *e, const struct cluster *c, enum exchan
     if (!count_again(e, &event)) add_kind(e, &event);
 }
 
+static void add_log_line(struct exchange *e, const struct cluster *c, const char *line) {
+    struct exchange_kind event = event_of(c, EXCHANGE_LOG);
+    struct text label = text_begin(event.label, sizeof event.label);
+    char first[sizeof event.label];
+    snprintf(first, sizeof first, "%.*s", (int)strcspn(line, "\n"), line);
+    text_add_printable(&label, first);
+    event.label_hash = hash_without_numbers(event.label);
+    if (!count_again(e, &event)) add_kind(e, &event);
+}
+
 void exchange_observe(struct exchange *e, const struct cluster *c) {
     const struct step_record *r = &c->record;
     if (r->effects == NULL || !node_set_has(c->reach, r->node)) return;
@@ -101,7 +111,8 @@ void exchange_observe(struct exchange *e, const struct cluster *c) {
     if (r->source != 0) add_packet(e, c);
     if (r->event == NODE_PROPOSE || r->event == NODE_READ)
         add_request(e, c, r->effects->refused ? EXCHANGE_REFUSED : EXCHANGE_TAKEN);
-    for (uint32_t i = 0; i < r->fact_count; i++)
-        if (r->facts[i].type == FACT_REFUSE && r->facts[i].u.refusal.is_late)
-            add_request(e, c, EXCHANGE_REFUSED);
+    for (const struct fact *f = r->facts; f < r->facts + r->fact_count; f++) {
+        if (f->type == FACT_REFUSE && f->u.refusal.is_late) add_request(e, c, EXCHANGE_REFUSED);
+        if (f->type == FACT_LOG) add_log_line(e, c, f->u.text);
+    }
 }

@@ -1,8 +1,8 @@
 /* exchange.h - what keeps happening in a liveness phase that makes no progress: the kinds of packets
- * and requests that the nodes get, with one example and a count of each.
+ * and requests that the nodes get, and of the lines that they log, with one example and a count of each.
  *
  * Two packets are of one kind if they take the same link, and their labels differ only in numbers.
- * Only an observed run has labels; in any other, a link has one kind. */
+ * Only an observed run has labels and log lines; in any other, a link has one kind. */
 #ifndef EXCHANGE_H
 #define EXCHANGE_H
 
@@ -13,13 +13,14 @@ enum exchange_type {
     EXCHANGE_PACKET,
     EXCHANGE_TAKEN,   /* The node gets a request of a client, and does not refuse it at once. */
     EXCHANGE_REFUSED, /* It refuses a request, or gives up one that it had taken. */
+    EXCHANGE_LOG      /* It logs the label. */
 };
 
 enum { EXCHANGE_KINDS_MAX = 256, EXCHANGE_LABEL_SIZE = EVIDENCE_LABEL_SIZE };
 
 struct exchange_kind {
     enum exchange_type type;
-    node_id source, target; /* A request has no source. */
+    node_id source, target; /* Only a packet has a source. */
     uint64_t label_hash;
     uint64_t count, last_step; /* The count includes the example. */
     uint64_t step, action;     /* When the example arrived; `action` is as in network.h. */

@@ -137,8 +137,8 @@ static void add_candidates(struct text *t, const struct stall *s) {
 
 /* Followers are right to refuse requests, so only the leader counts if there is one. */
 static bool is_request(const struct stall *s, const struct exchange_kind *kind) {
-    return kind->type != EXCHANGE_PACKET && (s->leader == 0 || kind->target == s->leader) &&
-           repeats(s, kind);
+    return (kind->type == EXCHANGE_TAKEN || kind->type == EXCHANGE_REFUSED) &&
+           (s->leader == 0 || kind->target == s->leader) && repeats(s, kind);
 }
 
 static const char *request_verb(enum exchange_type type) {
@@ -242,7 +242,7 @@ static void add_silence(struct text *t, const struct stall *s) {
         if (is_of_lagging(s, kind) && kind->last_step > step) step = kind->last_step;
     if (node_set_count(s->c->reach) < 2) return;
     if (s->c->network.used == 0) text_add(t, "no node has sent a packet in the whole run");
-    else if (s->watch->parts == 0 || is_recent(s, step)) return;
+    else if (!stall_has_lasted(s->watch, 1) || is_recent(s, step)) return;
     else if (lagging == 0) text_add(t, "no packet has arrived since step %llu", (ull)step);
     else text_add(t, "no packet to or from n%u has arrived since step %llu", lagging, (ull)step);
 }
@@ -289,8 +289,51 @@ static void cite_kind(const struct stall *s, const struct exchange_kind *kind) {
     struct text t = cite(s->out, kind->step, kind->target);
     if (kind->type == EXCHANGE_PACKET)
         text_add(&t, "n%u -> n%u %s", kind->source, kind->target, kind->label);
+    else if (kind->type == EXCHANGE_LOG) text_add(&t, "n%u logs: %s", kind->target, kind->label);
     else text_add(&t, "n%u has %s a request", kind->target, request_verb(kind->type));
     text_add(&t, " (%llu more like it)", (ull)kind->count - 1);
+}
+
+/* Nodes that disagree about the members explain many stalls. Equal configurations share a line. */
+static void cite_configurations(const struct stall *s) {
+    enum { LINES_MAX = 4 };
+    const struct cluster *c = s->c;
+    node_set rest = 0;
+    FOR_EACH_NODE (id, c->live_quorum)
+        if (c->processes[id].is_alive) rest |= node_bit(id);
+    for (int lines = 0; rest != 0 && lines < LINES_MAX && c->has_changed; lines++) {
+        const struct node_members first = cluster_members(c, node_set_first(rest));
+        node_set same = 0;
+        FOR_EACH_NODE (id, rest) {
+            const struct node_members m = cluster_members(c, id);
+            if (memcmp(&m, &first, sizeof m) == 0) same |= node_bit(id);
+        }
+        rest &= ~same;
+        struct text t = cite(s->out, 0, 0);
+        add_nodes(&t, same);
+        text_add(&t, " %s ", has_or_have(same));
+        describe_members(&t, &first);
+    }
+}
+
+/* A node often logs why it does not advance. The lines of the node that is stuck come first, and a line
+ * that several nodes repeat is cited once. */
+static void cite_log_lines(const struct stall *s) {
+    enum { LINES_MAX = 3 };
+    const struct exchange *e = s->exchange;
+    const node_id stuck = s->out->lagging != 0 ? s->out->lagging : s->leader;
+    uint64_t cited[LINES_MAX];
+    uint32_t count = 0;
+    for (int is_other = 0; is_other <= 1; is_other++) {
+        for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++) {
+            if (kind->type != EXCHANGE_LOG || (kind->target != stuck) != is_other) continue;
+            uint32_t i = 0;
+            while (i < count && cited[i] != kind->label_hash) i++;
+            if (i < count || count == LINES_MAX || !repeats(s, kind)) continue;
+            cited[count++] = kind->label_hash;
+            cite_kind(s, kind);
+        }
+    }
 }
 
 static void cite_term(const struct stall *s) {
@@ -334,45 +377,32 @@ static node_id find_ahead(const struct cluster *c, node_id leader) {
     return ahead;
 }
 
-static struct stall begin(const struct cluster *c, const struct stall_watch *w,
-                          const struct exchange *e, enum stall_limit limit,
-                          struct stall_report *out) {
-    enum { PARTS_MIN = 4 }; /* Half of them span an election timeout, and a few heartbeats. */
+void stall_report_write(const struct cluster *c, const struct stall_watch *w,
+                        const struct exchange *e, enum stall_limit limit, const char *full,
+                        struct stall_report *out) {
+    enum { ELECTIONS_MIN = 4 }; /* Half of them span an election timeout, and a few heartbeats. */
     struct stall s = {
         .c = c, .watch = w, .exchange = e, .waiting_for = describe_waiting(c), .out = out};
     if (c->level >= LEVEL_ROLE) s.leader = cluster_leader(c, c->live_quorum);
     s.ahead = find_ahead(c, s.leader);
+    /* Elections may have preceded the time under a stable leader, and are then no part of the stall. */
+    const bool is_stable = s.leader != 0 && w->stable_waited_us > w->stable_limit_us / 4;
+    const uint64_t from = is_stable && w->stable.step > e->step ? w->stable.step : e->step;
     out->is_storm = limit == STALL_EVENT_LIMIT;
     out->node_events = stall_node_events(w, c);
-    out->middle_step = (e->step + c->steps) / 2;
-    /* Only an event ends a part, and a cluster without timers and clients may have none. */
-    uint64_t since_us = c->clock_us - w->ends[0].clock_us;
-    out->is_advancing =
-        w->parts < PARTS_MIN && since_us < w->search_us + STALL_PARTS / 2 * w->part_us;
+    out->middle_step = (from + c->steps) / 2;
+    out->is_advancing = !stall_has_lasted(w, ELECTIONS_MIN);
     out->is_refusing = is_recent(&s, e->refusal_steps[s.leader]);
     out->lagging = waits_for_clients(&s) ? 0 : find_lagging(&s);
     out->stuck[0] = out->cycle[0] = 0;
     out->evidence_count = 0;
-    return s;
-}
-
-void stall_report_predict(const struct cluster *c, const struct stall_watch *w,
-                          const struct exchange *e, enum stall_limit limit,
-                          struct stall_report *out) {
-    begin(c, w, e, limit, out);
-    out->is_prediction = true;
-}
-
-void stall_report_write(const struct cluster *c, const struct stall_watch *w,
-                        const struct exchange *e, enum stall_limit limit, bool is_early,
-                        struct stall_report *out) {
-    struct stall s = begin(c, w, e, limit, out);
-    out->is_prediction = false;
-    if (is_early) {
+    if (full != NULL) {
         struct text t = cite(out, 0, 0);
-        text_add(&t, "this stall was decided early; on its own, the run continues to the limit");
+        text_add(&t, "the run ends before the limit of a stall: %s", full);
     }
     write_stuck(&s);
     write_cycle(&s);
+    cite_configurations(&s);
+    cite_log_lines(&s);
     cite_cycle(&s);
 }

@@ -14,23 +14,17 @@ struct stall_report {
     uint64_t middle_step; /* What happens after this step is in the second half of the stall. */
     bool is_advancing;    /* The last progress is too recent to show what repeats. */
     bool is_refusing;     /* The leader has refused a request in that second half. */
-    bool is_prediction;   /* The run continues, and the members below are empty. */
     char stuck[176];      /* "n2 has not advanced beyond log index 30 since step 812, while ..." */
     char cycle[200];      /* "9600 packets since step 950 repeat: n1 -> n2 append, n2 -> n1 ..." */
-    /* One turn of the cycle, the most important events first. */
+    /* The configurations, repeated log lines, and one turn of the cycle. */
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX];
 };
 
-/* Fills in only what decides the signature of the stall. */
-void stall_report_predict(const struct cluster *c, const struct stall_watch *w,
-                          const struct exchange *e, enum stall_limit limit,
-                          struct stall_report *out);
-
-/* `e` covers the steps since the last progress, apart from the first ones. `is_early`: the stall has
- * not reached its limit. */
+/* `e` covers the steps since the last progress, apart from the first ones. `full` names the limit of
+ * raftsim that has ended the run before that of the stall; NULL: none has. */
 void stall_report_write(const struct cluster *c, const struct stall_watch *w,
-                        const struct exchange *e, enum stall_limit limit, bool is_early,
+                        const struct exchange *e, enum stall_limit limit, const char *full,
                         struct stall_report *out);
 
 #endif

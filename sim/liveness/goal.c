@@ -117,11 +117,6 @@ bool stage_has_more(const struct goal *g) {
 /* A limit that is too short gives false positives, while a generous one only costs time in runs that
  * stall. Elections are counted in the longest election timeouts. */
 enum {
-    /* A node with an outdated configuration and no pre-vote may start elections again and again, and
-     * depose the only node that can win. In the worst run measured, the latter had a chance of 7 %
-     * per timeout. It then needs more than 120 timeouts in 2 of 10^4 runs, and more than 360 in 5 of
-     * 10^12. */
-    SETTLE_ELECTIONS = 360,
     /* A client may time out on the request that was pending when the faults ended, and then on its
      * session, its command and its read. */
     SETTLE_RETRIES = 4,
@@ -149,13 +144,31 @@ uint64_t goal_clients_us(const struct cluster *c) {
     return retries_us + (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
 }
 
+static uint32_t stable_elections(const struct cluster *c) {
+    return c->config.stall_limit != 0 ? c->config.stall_limit : GOAL_STABLE_ELECTIONS;
+}
+
+uint32_t goal_deadline_elections(const struct cluster *c) {
+    return stable_elections(c) * (GOAL_ELECTIONS / GOAL_STABLE_ELECTIONS);
+}
+
+/* An event of the fault phase may still be on its way: its packet was delayed, and its node was paused
+ * or blocked by its disk. */
+static uint64_t late_us(const struct cluster_config *config) {
+    return (uint64_t)config->latency_us_max + config->delay_us_max + config->pause_us_max +
+           config->hang_us_max;
+}
+
+/* A snapshot shows no progress until it is installed, and a follower may need a few of them. */
+uint64_t goal_stable_limit_us(const struct cluster *c) {
+    enum { SNAPSHOTS = 4 };
+    return stage_elections_us(c, stable_elections(c)) + goal_clients_us(c) + late_us(&c->config) +
+           SNAPSHOTS * (config_snapshot_us(&c->config) + c->config.install_us);
+}
+
 static uint64_t settle_us(const struct cluster *c) {
-    const struct cluster_config *config = &c->config;
-    /* An event of the fault phase may still be on its way: its packet was delayed, and its node was
-     * paused or blocked by its disk. */
-    uint64_t late_us = (uint64_t)config->latency_us_max + config->delay_us_max +
-                       config->pause_us_max + config->hang_us_max;
-    return stage_elections_us(c, SETTLE_ELECTIONS) + goal_clients_us(c) + late_us;
+    return stage_elections_us(c, goal_deadline_elections(c)) + goal_clients_us(c) +
+           late_us(&c->config);
 }
 
 static uint64_t stay_us(const struct cluster *c) { return stage_elections_us(c, STAY_ELECTIONS); }

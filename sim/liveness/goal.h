@@ -16,6 +16,20 @@
 
 #include "cluster.h"
 
+/* The default limits, in election timeouts. The setting `stall-limit` scales both. */
+enum {
+    /* The time without progress under a stable leader. */
+    GOAL_STABLE_ELECTIONS = 60,
+    /* The deadline of a stage. A node with an outdated configuration and no pre-vote may start elections
+     * again and again, and depose the only node that can win. In the worst run measured, the latter had
+     * a chance of 7 % per timeout. It then needs more than 120 timeouts in 2 of 10^4 runs, and more than
+     * 360 in 5 of 10^12. */
+    GOAL_ELECTIONS = 360
+};
+uint32_t goal_deadline_elections(const struct cluster *c);
+/* The first limit, with the time that clients, late events and snapshots may add to it. */
+uint64_t goal_stable_limit_us(const struct cluster *c);
+
 /* The units of the time limit: the longest election timeout, and the time that clients get for their
  * retries and for two searches of the leader. */
 uint64_t goal_election_us(const struct cluster *c);

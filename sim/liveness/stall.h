@@ -1,10 +1,13 @@
-/* stall.h - measures for how long the liveness phase has made no progress, and projects which of its
- * limits it will reach. A watch only reads the cluster, so it changes no run.
+/* stall.h - measures for how long the liveness phase has made no progress, and decides when that is a
+ * stall. A watch only reads the cluster, so it changes no run.
  *
  * Progress is what brings the live quorum nearer to its goal: a new stage, a client that is served,
  * or a node that stores, commits or applies more of the entries that existed when the stage began,
  * or the first one after them. Later entries and new terms do not count, because a stalled cluster
- * may elect leaders and append entries for ever. */
+ * may elect leaders and append entries for ever.
+ *
+ * Under a stable leader nothing is left to chance, so the limit is short. Elections succeed by
+ * chance, and have until the deadline of the stage (goal.c). So do nodes that show no roles. */
 #ifndef STALL_H
 #define STALL_H
 
@@ -12,18 +15,13 @@
 
 /* The nodes may cause this many events each in the liveness phase, apart from `excused_events`. More
  * are a storm of messages, which could run for hours before its virtual time is over. Correct nodes
- * take up to 820 events (20,000 seeds of 1 to 9 nodes); nodes that stall until their time is over
- * take 11,000 (mutant T03). */
+ * take up to 820 events (20,000 seeds of 1 to 9 nodes); nodes that stall until the deadline take
+ * 11,000 (mutant T03). In a storm, a share of these events counts as that share of the deadline. */
 enum { STALL_STORM_EVENTS = 50000 };
-
-/* The time without progress is counted in parts. A part lasts for one election timeout, or in a storm
- * for this fraction of the limit of events, so that a stall reaches either limit after about as many
- * parts. The first part also lasts for as long as a client needs to find the leader. */
-enum { STALL_PARTS = 360 };
 
 enum stall_limit {
     STALL_NO_LIMIT,
-    STALL_TIME_LIMIT, /* The stage is overdue. */
+    STALL_TIME_LIMIT,
     STALL_EVENT_LIMIT /* There is a storm. */
 };
 
@@ -42,27 +40,41 @@ struct stall_marks {
 struct stall_watch {
     uint64_t node_events; /* The limit of events for each node. */
     uint64_t idle_steps;  /* Those of the fault phase. */
+    uint64_t event_ns;    /* The time for which one event counts. */
+    uint64_t timeout_us;  /* The longest election timeout. */
+    uint64_t search_us;   /* The time that a client needs to find the leader. */
+    /* The limits of the time without progress: under a stable leader, and in any case. */
+    uint64_t stable_limit_us, limit_us;
 
-    uint64_t due_us;    /* That of the stage, which it identifies. */
+    enum goal_stage stage;
+    uint64_t due_us;    /* That of the stage. It changes whenever the goal does. */
     uint64_t index_max; /* Marks that rise from here on are no progress. */
     struct stall_marks marks[NODE_MAX + 1];
+    uint64_t terms[NODE_MAX + 1];
     uint32_t served_clients;
 
-    uint64_t part_us, search_us;
-    uint32_t parts; /* The parts that have ended since the last progress. */
-    struct stall_point ends[STALL_PARTS + 1]; /* The ends of those parts; 0 is that progress. */
+    struct stall_point progress; /* The last one. */
+    struct stall_point stable;   /* Since then there has been no progress, and no election. */
+    struct stall_point middle;   /* The last event in the first half of `stable_limit_us`. */
+    uint64_t waited_us, stable_waited_us; /* Since `progress`, and since `stable`. */
 };
 
-/* REQUIRES: the liveness phase has begun. */
-void stall_begin(struct stall_watch *w, const struct cluster *c);
-/* Follows one event, after goal_advance(). Returns true if a part ends with it. */
-bool stall_observe(struct stall_watch *w, const struct cluster *c);
+/* `is_screening`: the limits are so short that a few correct runs in a thousand exceed them.
+ * REQUIRES: the liveness phase has begun. */
+void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screening);
+/* Follows one event, after goal_advance(). */
+void stall_observe(struct stall_watch *w, const struct cluster *c);
+
+/* True if there has been no progress for that many election timeouts, apart from the time that a
+ * client needs to find the leader. */
+static inline bool stall_has_lasted(const struct stall_watch *w, uint32_t timeouts) {
+    return w->waited_us >= w->search_us + timeouts * w->timeout_us;
+}
 
 /* The events that count toward a storm so far, for each node. */
 uint64_t stall_node_events(const struct stall_watch *w, const struct cluster *c);
 enum stall_limit stall_reached_limit(const struct stall_watch *w, const struct cluster *c);
-/* The limit that the stage will reach if the cluster continues as it has since its last progress.
- * There is none if the operator will intervene, if the stage ends by itself, or if it is unclear. */
-enum stall_limit stall_expected_limit(const struct stall_watch *w, const struct cluster *c);
+/* The limit of which the run has reached a quarter. That decides a run that cannot continue. */
+enum stall_limit stall_near_limit(const struct stall_watch *w, const struct cluster *c);
 
 #endif

@@ -59,8 +59,23 @@ static void add_evidence(struct text *t, const struct compared *row) {
     else text_add(t, "; see seed %" PRIu64, row->seed);
 }
 
-void differential_add_notices(const struct differential *d, bool warnings_are_errors,
-                              struct verdict *v) {
+static void check_recovery(const struct differential *d, const struct recovery_times *times,
+                           enum exit_code code, struct verdict *v) {
+    const uint32_t percent = recovery_times_find_slowdown(times, &d->base_recovery);
+    if (percent == 0) return;
+    verdict_add(v, code, "slow-recovery",
+                "recovery has become much slower: %u %% of the runs need at least %.1f election "
+                "timeouts, against %.1f in the base; the slowest is seed %" PRIu64 "%s%s",
+                percent, recovery_times_of_slowest(times, percent),
+                recovery_times_of_slowest(&d->base_recovery, percent), times->worst_seed,
+                d->slow_scenario != NULL ? "; see " : "",
+                d->slow_scenario != NULL ? d->slow_scenario : "");
+}
+
+void differential_add_notices(const struct differential *d, const struct recovery_times *times,
+                              bool warnings_are_errors, struct verdict *v) {
+    const enum exit_code warning = warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED;
+    check_recovery(d, times, warning, v);
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         char evidence[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(evidence, sizeof evidence);
@@ -69,7 +84,7 @@ void differential_add_notices(const struct differential *d, bool warnings_are_er
         if (status == DIFF_NEW && !row->is_shown)
             verdict_add(v, exit_code_of(row->kind), "new-finding", "new finding: %s", evidence);
         else if (status == DIFF_UNDECIDED)
-            verdict_add(v, warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED, "undecided-finding",
-                        "this finding may be new or old: %s", evidence);
+            verdict_add(v, warning, "undecided-finding", "this finding may be new or old: %s",
+                        evidence);
     }
 }

@@ -11,7 +11,7 @@
 void differential_print(FILE *out, const struct differential *d);
 
 /* Adds an error for each new signature that no finding has shown, and a notice for each undecided one. */
-void differential_add_notices(const struct differential *d, bool warnings_are_errors,
-                              struct verdict *v);
+void differential_add_notices(const struct differential *d, const struct recovery_times *times,
+                              bool warnings_are_errors, struct verdict *v);
 
 #endif

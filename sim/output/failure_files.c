@@ -26,7 +26,6 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     struct html_report report = {.run = {.run = *run, .program = program, .file = path},
                                  .shrunk = files->result.text,
                                  .shrunk_file = about->scenario};
-    if (is_shrunk) report.run.run.on_suspicion = files->result.state->on_suspicion;
     if (!interrupt_signal && html_report_save(&report, files->report))
         about->report = files->report;
 }

@@ -65,7 +65,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_uint(&w, "nodes", f->nodes);
     json_put_uint(&w, "step", f->result.steps);
     json_put_digest(&w, "digest", f->result.digest);
-    json_put_bool(&w, "early", f->result.is_early);
+    json_put_bool(&w, "early", false);
     if (v->witness != WITNESS_UNKNOWN) json_put_bool(&w, "witness", v->witness != WITNESS_NONE);
     if (f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG) put_crash(&w, f);
     put_original(&w, f);

@@ -20,7 +20,7 @@ static const struct field finding_rows[] = {
                  "`null`"},
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
-    {"early", "whether it is a stall that was decided early"},
+    {"early", "always `false`"},
     {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
                 "which the last item of `evidence` then names"},
     {"waits_for, state",
@@ -146,13 +146,18 @@ static const struct field summary_rows[] = {
                                    "the `seed` and `reason` of the first, or `null`"},
     {"rate_options", "the options of this campaign on which a rate depends"},
     {"time_use", "with -v: the seconds of runs, probes, stalls, repetitions and shrinking"},
-    {"early_stalls", "runs whose stall was decided early, known or not"},
+    {"early_stalls", "always 0"},
+    {"recovery",
+     "the recovery times of the runs that passed, in election timeouts, or `null`: their `runs`, "
+     "`median`, `worst` and `worst_seed`; `distribution` has a pair for each range of times, with "
+     "its lower end and its runs; `timeouts_us` is the sum of the runs' election timeouts"},
     {"digest", "the digest of all runs, which equals the sum of the shards' digests"},
     {"interrupted, seconds, killed", "whether a signal stopped the campaign; its duration; the "
                                      "number of workers that were killed externally"},
     {"profile, node, set", "the options that change the runs"},
     {"base",
-     "with `--base`: its `node`, `build` and `runs`, the runs of the node that any finding "
+     "with `--base`: its `node`, `build`, `runs` and `recovery`, the runs of the node that any "
+     "finding "
      "has `affected`, and the `signatures`. `known` then counts the runs whose findings are "
      "all old or undecided"},
     {"covered", "whether `--until-covered` was satisfied"},

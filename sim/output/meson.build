@@ -26,7 +26,6 @@ module_sources = files(
   'report_run.c',
   'scenario_report.c',
   'shrink_output.c',
-  'stall_notice.c',
   'summary.c',
   'summary_json.c',
 )

@@ -82,7 +82,6 @@ static bool replay_scenario(struct report_run *r, struct observer *observer,
                                .last = r->run.seed,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                .is_quiet = true,
-                               .on_suspicion = r->run.on_suspicion,
                                .observer = observer,
                                .machines = about->machines};
     if (!scenario_job_run_shared(&job, r->result)) return false;

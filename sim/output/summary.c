@@ -282,6 +282,13 @@ static void print_time_use(FILE *out, const struct time_use *use) {
     fputc('\n', out);
 }
 
+static void print_recovery(FILE *out, const struct recovery_times *r) {
+    if (r->runs == 0) return;
+    fputs("recovery, in election timeouts: ", out);
+    if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_of_slowest(r, 50));
+    fprintf(out, "%.1f (seed %" PRIu64 ")\n", (double)r->worst / RECOVERY_UNITS, r->worst_seed);
+}
+
 static void print_totals(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
@@ -317,6 +324,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
+    print_recovery(out, &t->recovery);
     summary_print_off(out, c, s->is_verbose);
     print_partly_off(out, &s->result->tally.exemptions);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
@@ -328,12 +336,6 @@ static void print_totals(FILE *out, const struct summary *s) {
         fprintf(out,
                 "note: %" PRIu64 " of these seeds did not finish, and neither passed nor failed\n",
                 r->gaps);
-    if (t->early_stalls > 0)
-        fprintf(out,
-                "note: %" PRIu64
-                " stall%s decided early, as known or because one with the same signature had "
-                "reached the limit\n",
-                t->early_stalls, t->early_stalls == 1 ? " was" : "s were");
     if (r->kills > 0)
         fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
                 r->kills, r->kills == 1 ? " was" : "s were");

@@ -165,7 +165,8 @@ void summary_print_json(const struct summary *s) {
     put_known(&w, c->known, r->known);
     json_put_uint(&w, "continued", r->continued);
     put_undecided(&w, r);
-    json_put_uint(&w, "early_stalls", t->early_stalls);
+    json_put_uint(&w, "early_stalls", 0);
+    recovery_times_put(&w, &t->recovery);
     json_put_uint(&w, "steps_per_failure", t->failures > 0 ? t->steps / t->failures : 0);
     json_put_digest(&w, "digest", t->digest);
     json_put_bool(&w, "interrupted", r->is_interrupted);

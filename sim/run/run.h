@@ -7,7 +7,6 @@
 
 #include "check.h"
 #include "describe.h"
-#include "suspicion.h"
 
 enum run_outcome {
     RUN_PASSED,    /* Every check held, and the liveness phase reached its goal. */
@@ -22,12 +21,11 @@ struct run_result {
     struct violation violation; /* RUN_VIOLATED, RUN_STALLED */
     char reason[128];           /* RUN_UNDECIDED, RUN_DIVERGED */
     bool is_at_limit;           /* RUN_UNDECIDED: the reason is a limit of raftsim. */
-    bool is_early;              /* The violation is a stall that has not reached its limit. */
-    bool is_confirmation;       /* It is one that was rightly suspected, and has reached it. */
-    struct stall_kind stall;    /* The kind of that stall. */
-    uint64_t suspicion_digest;  /* The digest at the first suspicion of a stall; 0: none. */
     uint64_t steps, events, digest;
     uint64_t liveness_us; /* The length of the liveness phase, in virtual time. */
+    /* The time from the end of the faults until a command was answered, and every member had what was
+     * committed before; and the election timeout in which it is reported. 0, 0: that did not happen. */
+    uint64_t recovery_us, timeout_us;
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct exemption_counts exemptions;
     struct circumstances circumstances;
@@ -47,22 +45,6 @@ struct run_watch {
     uint64_t digests[RUN_WATCH_MAX];
 };
 
-/* What a run does if it is suspected of a stall, with the patience of a campaign. */
-enum on_suspicion {
-    SUSPICION_OFF,  /* Nothing is predicted. */
-    SUSPICION_NOTE, /* The result describes the suspicion, and the run continues to its limit. */
-    SUSPICION_END   /* The run ends early. */
-};
-
-/* What a run shows of its stall to another process, while it continues. It begins as all zeros. */
-struct stall_news {
-    _Atomic uint32_t parts;     /* Those without progress (stall.h). */
-    _Atomic bool has_report;    /* From then on, the report does not change. */
-    struct stall_report report; /* That of the first suspicion. */
-};
-
-struct trace;
-
 /* The memory that a run needs, built once for many runs. */
 struct simulator {
     struct cluster *cluster;
@@ -73,15 +55,10 @@ struct simulator {
     struct cluster_place *place; /* Gets the last call of a node; may be NULL. */
     /* The cluster at the end of a liveness phase that is given up, otherwise empty; may be NULL. */
     struct description *description;
-    /* A stall ends as soon as it is suspected, with the violation that its limit would most likely
-     * give. A correct node may need the full limit, so such a result is no verdict. */
+    /* A stall ends after a fraction of its limit (stall.h), which is enough to search for a shorter
+     * scenario. Such a result is no verdict. */
     bool screens_stalls;
-    enum on_suspicion on_suspicion; /* Applies unless it screens stalls. */
     bool skips_liveness; /* A run ends with its faults, so passing proves nothing about progress. */
-    struct stall_news *news; /* May be NULL. */
-    /* A trace of which only the last entries are wanted; may be NULL. It is paused while a stall is
-     * far from its limit, because its text would take most of the time. */
-    struct trace *tail;
     /* The run ends undecided once the cluster has had this many events; may be NULL. Another process
      * may lower it. */
     const _Atomic uint64_t *events_max;

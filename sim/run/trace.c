@@ -287,7 +287,6 @@ static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct trace *t = (struct trace *)self;
     apply_history_add(&t->history, c, p);
-    if (t->from == TRACE_PAUSED) return;
     packet_history_add(&t->packets, c, p);
     if (c->steps < t->from || (t->until != 0 && c->steps > t->until)) return;
     if (!is_about(t, c, p->action)) return;

@@ -49,9 +49,6 @@ void trace_ring_print(const struct trace_ring *ring, FILE *out);
 /* Writes the entries as an array. REQUIRES: their format is TRACE_JSON. */
 void trace_ring_put(const struct trace_ring *ring, struct json_writer *w, const char *key);
 
-/* As `from`: the trace does not even keep the packets for the evidence of a violation. */
-#define TRACE_PAUSED UINT64_MAX
-
 struct trace {
     struct observer observer; /* First: the observer is the trace. */
     enum trace_format format;

@@ -6,7 +6,6 @@
 #include "clock.h"
 #include "cpu_count.h"
 #include "interrupt.h"
-#include "node_cost.h"
 #include "nodes.h"
 #include "shared_memory.h"
 
@@ -116,14 +115,7 @@ void shrink_result_free(struct shrink_result *r) {
     *r = (struct shrink_result){0};
 }
 
-/* Once a suspicion has proved right at the limit, a campaign trusts the later ones of its signature, and
- * so does the shrinker. It still uses the limit if that costs less than about a second. */
 void shrink_input_expect(struct shrink_input *input, const struct finding *finding) {
-    enum { CHEAP_WORK = 1000 * 1000 };
-    const struct run_result *r = &finding->result;
-    bool is_confirmed = r->outcome == RUN_STALLED && r->suspicion_digest != 0 && !r->is_early;
-    if (is_confirmed && r->events * node_event_cost_us(input->impl) > CHEAP_WORK)
-        input->on_suspicion = SUSPICION_END;
     struct text t = text_begin(input->signature, sizeof input->signature);
     const struct violation *violation = finding_violation(finding);
     if (violation->is_found) violation_add_signature(&t, violation);
@@ -140,6 +132,5 @@ struct single_run shrink_input_run(const struct shrink_input *input) {
                                .choices = input->choices,
                                .enabled = input->enabled,
                                .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .on_suspicion = input->on_suspicion,
                                .is_quiet = true};
 }

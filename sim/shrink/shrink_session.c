@@ -1,8 +1,7 @@
 /* shrink_session.c - decides which searches run, and what is published.
  *
- * All searches end a stall as soon as it is suspected (run.h), so a scenario with a liveness phase is
- * published only after a replay with the full limit, or with the patience of a campaign if the input
- * allows that. */
+ * All searches only screen for stalls (run.h), so a scenario with a liveness phase is published only
+ * after a replay with the full limit. */
 #include "shrink_session.h"
 
 #include <inttypes.h>
@@ -146,21 +145,14 @@ static void record(struct session *a, struct recording *out) {
     trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
 }
 
-/* A suspected stall is the failure of the input only if the caller already knows that. Otherwise the
- * run is repeated with more patience. */
+/* A stall that screening shows is the failure of the input only if the caller already knows that. */
 static void record_input(struct session *a, struct recording *out) {
-    struct simulator *s = &a->simulator;
-    s->screens_stalls = a->input->signature[0] != 0;
-    s->on_suspicion = a->input->on_suspicion;
+    a->simulator.screens_stalls = a->input->signature[0] != 0;
     record(a, out);
-    while ((s->screens_stalls || s->on_suspicion == SUSPICION_END) &&
-           strcmp(out->failure.name, a->input->signature) != 0) {
-        if (!s->screens_stalls) s->on_suspicion = SUSPICION_OFF;
-        s->screens_stalls = false;
-        scenario_free(&out->scenario);
-        record(a, out);
-    }
-    a->state->on_suspicion = s->on_suspicion;
+    if (!a->simulator.screens_stalls || strcmp(out->failure.name, a->input->signature) == 0) return;
+    a->simulator.screens_stalls = false;
+    scenario_free(&out->scenario);
+    record(a, out);
 }
 
 static void explain(struct simulator *simulator, struct scenario *s) {

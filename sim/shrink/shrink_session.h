@@ -21,9 +21,6 @@ struct shrink_input {
     uint64_t seed;       /* The seed of the scenario, or that of a campaign's run. */
     char title[96];      /* The title for a recorded run. */
     char signature[160]; /* That of the violation, if it is known. It saves time for a stall. */
-    /* SUSPICION_END for a stall that has reached its limit at a high cost. It applies only if the
-     * suspicion has the signature that the limit had. */
-    enum on_suspicion on_suspicion;
     /* Unless this is NULL, the run is that of its `seed`, and the scenario may come from another run with
      * the same signature but perhaps another cause: one that shrinks better (short_runs.h), or that has
      * a witness (witness_seeds.h). */
@@ -49,11 +46,10 @@ struct shrink_state {
     _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
                                  is none yet. */
     _Atomic uint64_t replays, work;
-    _Atomic bool is_confirming;     /* The best scenario is being replayed to confirm its stall. */
-    _Atomic bool is_searching;      /* The replays are those of short_runs.h. */
-    enum on_suspicion on_suspicion; /* With this, the text has the failure of the input. */
-    size_t length_first, length;    /* Statements of the input or its recording, and now. */
-    size_t cost;                    /* The rank of the text; see cost_of() in shrink_session.c. */
+    _Atomic bool is_confirming;  /* The best scenario is being replayed to confirm its stall. */
+    _Atomic bool is_searching;   /* The replays are those of short_runs.h. */
+    size_t length_first, length; /* Statements of the input or its recording, and now. */
+    size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
     bool is_too_long; /* A text did not fit into SHRINK_TEXT_MAX bytes. */
     bool

@@ -75,7 +75,7 @@ static inline bool shrink_has_own_timers(const struct shrinker *k) {
 bool shrink_is_frame(const struct statement *s);
 /* True if the statement is `set NAME ...`. */
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name);
-/* Replays the current scenario without screening, so a stall ends as `on_suspicion` says.
+/* Replays the current scenario without screening, so a stall has its full limit.
  * `broken` receives the guarantees that it breaks. */
 struct signature shrink_replay(struct shrinker *k, guarantee_set *broken);
 /* Replays the current scenario in this process, so that the caller can read the checks. */

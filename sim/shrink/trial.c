@@ -80,7 +80,6 @@ static void start(struct trials *t, const struct trial_series *s, size_t index, 
     if (hash == 0 || *place_of(t, hash) != 0) return;
     trial->run = s->run;
     trial->screens_stalls = t->simulator->screens_stalls;
-    trial->on_suspicion = t->simulator->on_suspicion;
     w->items[w->count++] = (struct started){trial, index, hash};
     trial_workers_start(t->workers, trial, s->wanted);
 }

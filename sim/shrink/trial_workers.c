@@ -61,7 +61,6 @@ static void execute(void *context) {
     struct simulator *s = e->simulator;
     struct trial *t = e->trial;
     s->screens_stalls = t->screens_stalls;
-    s->on_suspicion = t->on_suspicion;
     s->events_max = &t->events_max;
     t->place = (struct cluster_place){0};
     s->place = s->cluster->place = &t->place;

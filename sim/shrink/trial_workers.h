@@ -14,9 +14,8 @@ struct trial {
     /* Runs the candidate, and returns its violation, which may be empty. It may be repeated. */
     const struct violation *(*run)(struct simulator *s, void *data);
     void *data;
-    bool screens_stalls, skips_liveness; /* These three are as in struct simulator. */
-    enum on_suspicion on_suspicion;
-    _Atomic uint64_t events_max; /* The run is abandoned there; 0 cancels it. */
+    bool screens_stalls, skips_liveness; /* These are as in struct simulator. */
+    _Atomic uint64_t events_max;         /* The run is abandoned there; 0 cancels it. */
 
     _Atomic bool has_begun, has_ended;
     struct signature failure;

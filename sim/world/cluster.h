@@ -58,6 +58,7 @@ struct cluster_place {
     node_id source;   /* The sender of a packet; 0: no packet. */
     bool is_probe;    /* The node is a copy that starts as after a power loss (probe.h). */
     char losses[128]; /* If so, what that power loss would lose. */
+    bool is_waiting;  /* The run has long made no progress, and may end as a stall. */
     struct circumstances circumstances; /* A copy of those of the cluster. */
 };
 enum {

@@ -1,13 +1,12 @@
 #!/bin/sh
-# executions.sh RAFTSIM - a finding is executed as seldom as possible, the other workers continue meanwhile, and a suspected stall
-# that recovers is no finding.
+# executions.sh RAFTSIM - a finding is executed as seldom as possible, and the other workers continue meanwhile.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
 
-# The node notes in `log` each execution, and each one that lasts for 200 election timeouts: a stall is suspected sooner, and reaches
-# its limit later. $BUG makes it panic, or start no election for $DEAF timeouts. With `wait`, the repetition of the first panic lasts
+# The node notes in `log` each execution, and each one that lasts for 200 election timeouts: screening ends a stall sooner, and its
+# limit is later. $BUG makes it panic, or start no election for $DEAF timeouts. With `wait`, the repetition of the first panic lasts
 # until 40 runs have begun. With `once`, only the first execution stalls, and with `seeded`, no scenario does.
 cat >counted.h <<'END'
 #include <raftsim/sdk.h>
@@ -27,8 +26,8 @@ static long count_runs(void) {
     struct stat status;
     return stat("log", &status) == 0 ? status.st_size / 4 : 0;
 }
-/* The log has the worker, the confirmation and its end, a replay, a dry run and a recording. */
-static bool is_seeded(long run) { return run < 6 && run != 3; }
+/* The log has the worker and the repetition with their ends, a replay, a dry run and a recording. */
+static bool is_seeded(long run) { return run < 7 && run != 4; }
 static void begin(struct host *host, const struct host_config *config) {
     char name[32];
     if (config->id != 1 || host->now_us != 0) return;
@@ -78,12 +77,12 @@ expect_json 1 '[findings[] | .seed] == [range(1; 61)] and (findings | all(.kind 
 # ---- stalls ----
 
 BUG=stall DEAF=100000
-expect_json 3 'finding | (.early | not) and .artefact != null and (.trace | length) == 20' "$@" --seeds 1..5 --keep-going -j 2
-equal "$(logged end)" 1 "runs to the limit"
+expect_json 3 'finding | .artefact != null and (.trace | length) == 20' "$@" --seeds 1..5 --keep-going -j 2
+equal "$(logged end)" 6 "runs to the limit"
 step=$(query finding.step) last=$(query 'finding.trace[-1]')
 expect_json 3 "finding | .step == $step and .trace[-1] == $last" replay raftsim-out/*-progress.run
 
-# The worker's run, its confirmation, and one replay of the recorded actions.
+# The worker's run, its repetition, and one replay of the recorded actions.
 : >log
 exits 3 "$@" --seed 1 --level 0 --out once
 equal "$(logged run)" 3 "executions"
@@ -94,24 +93,18 @@ exits 3 "$@" --seed 1 --level 0 --out once
 [ "$(logged run)" -le 25 ] || fail "saving a stall takes too many executions"
 BUG=stall
 
-# A known stall never reaches it, in its scenario or in the campaign, unless the user asks.
+# The scenario of a known stall reaches the limit only if the user asks.
 exits 0 shrink raftsim-out/*-progress.run -o stall.scn
 echo 'progress/* | deaf | stall.scn' >known
 : >log
 expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known
-equal "$(logged end)" 0 "runs to the limit"
+equal "$(logged end)" 5 "runs to the limit"
 expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known --warnings-as-errors
-equal "$(logged end)" 1 "runs to the limit"
-
-# The suspicion is wrong in every seed. The campaign continues within its chunks, and counts the whole runs.
+equal "$(logged end)" 6 "runs to the limit"
 DEAF=150
-expect_json 0 'summary | .runs == 32 and .early_stalls == 0 and .failures == 0' "$@" --seeds 1..32 -j 1
-totals='(summary | [.digest, .steps, .events, .sometimes, .rule_cases])'
-cp out recovered.json
-expect_json 0 "$totals == $(query "$totals" recovered.json)" "$@" --seeds 1..32 -j 3 --keep-going
 expect 2 "stale entry" "$@" --seeds 1..1 --known known --warnings-as-errors
 
-# A run that differs before the suspicion has not recovered.
+# A stall that does not repeat is nondeterminism.
 BUG=once DEAF=100000
 : >log
 expect_json 4 'finding | .kind == "nondeterminism" and .original.kind == "stalled"' "$@" --seed 1

@@ -13,7 +13,7 @@ edit "$root/sdk/c/template/node.c" node.c \
     's/if (n->role == HOST_LEADER && e->term == n->term)/if (!has("no-reply") \&\& n->role == HOST_LEADER \&\& e->term == n->term)/' \
     's/^    memcpy(&m, bytes, sizeof m);/&\n    if (has("deaf") \&\& n->sim.config.id == 3) { reset_timer(n); return; }/' \
     's/const bool grants = /&!has("no-vote") \&\& /' \
-    's/^    (void)id;/    if (has("skeleton")) return;\n    if (has("late") \&\& n->sim.host->now_us < 200ull * n->sim.config.election_max_us) { reset_timer(n); return; }/' \
+    's/^    (void)id;/    if (has("skeleton")) return;/' \
     's/ | HOST_PROMPT_REPLICATION//'
 library node.c node.so -I"$root/sdk/c/include"
 
@@ -34,7 +34,7 @@ stalls loop message-storm/replication@missing-entries \
     --set compact-after=4
 matches text 'n[12] -> n3 snapshot'
 holds 'finding.evidence | length == 4 and (map(.node == 3) | . == [true, false, true, false] or . == [false, true, false, true])'
-holds 'finding.evidence | any(.text | test("^n3 -> n[12] append-reply refused .*[(][0-9]{4,} more like it[)]$"))'
+holds 'finding.evidence | any(.text | test("^n3 -> n[12] append-reply refused .*[(][0-9]{3,} more like it[)]$"))'
 
 for case in 0: 1:@no-replies; do
     stalls deaf "not-applied/replication${case#*:}" \
@@ -60,9 +60,5 @@ for case in replication:0 clients:0 election:3; do
     echo "progress/not-converged/${case%:*} | A test" >known.txt
     exits "${case#*:}" run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink --seed "$seed" --known known.txt
 done
-
-# Nodes that wait for 200 timeouts are suspected in every run. They recover within the limit, which confirms nothing.
-export BUG=late
-expect_json 0 'summary | .runs == 8 and .early_stalls == 0' run --node ./node.so --nodes 3 --profile calm --steps 50 --seeds 1..8 --keep-going
 
 finish

@@ -1,7 +1,7 @@
 /* stall_variant.c - reads the variant of a stall from the state of the nodes and their recent history.
  *
- * A stall is classified when it is suspected, and again at its limit. Both must agree, so only what
- * lasts or repeats counts: an event is "recent" if it is in the second half of the stall. */
+ * The variant must not depend on the moment at which the limit ends the run, so only what lasts or
+ * repeats counts: an event is "recent" if it is in the second half of the stall. */
 #include "stall_variant.h"
 
 #include <string.h>
@@ -195,8 +195,7 @@ void stall_variant_add(struct checks *k, const struct stall_report *stall) {
     node_id leader = cluster_leader(k->cluster, k->cluster->live_quorum);
     enum variant_id variant = classify(k, stall, leader);
     check_variant(&k->found, variant);
-    if (!stall->is_prediction)
-        stall_variant_add_blocked_call(k, find_suspect(variant, leader, stall->lagging));
+    stall_variant_add_blocked_call(k, find_suspect(variant, leader, stall->lagging));
 }
 
 void stall_variant_add_blocked_call(struct checks *k, node_id id) {

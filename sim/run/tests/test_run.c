@@ -263,14 +263,13 @@ Test(run, a_storm_of_messages_is_bounded) {
     cr_expect_eq(result.outcome, RUN_STALLED);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
     cr_expect_lt(result.events, 2 * 3 * STALL_STORM_EVENTS);
-    cr_expect_not(result.is_early);
+    const uint64_t events = result.events;
 
     s.screens_stalls = true;
     choices_random(&choices, 1, &probabilities, NULL);
     run_execute(&s, &config, &choices, &result);
-    cr_expect(result.is_early);
     cr_expect(result.violation.message == MESSAGE_STORM, "%s", result.violation.text);
-    cr_expect_lt(result.events, 3 * STALL_STORM_EVENTS / 20);
+    cr_expect_lt(result.events, events / 3);
     simulator_free(&s);
 }
 
