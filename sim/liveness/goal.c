@@ -144,12 +144,12 @@ uint64_t goal_clients_us(const struct cluster *c) {
     return retries_us + (uint64_t)SEARCH_INTERVALS * cluster_count(c) * config->client_us;
 }
 
-static uint32_t stable_elections(const struct cluster *c) {
+uint32_t goal_stable_elections(const struct cluster *c) {
     return c->config.stall_limit != 0 ? c->config.stall_limit : GOAL_STABLE_ELECTIONS;
 }
 
 uint32_t goal_deadline_elections(const struct cluster *c) {
-    return stable_elections(c) * (GOAL_ELECTIONS / GOAL_STABLE_ELECTIONS);
+    return goal_stable_elections(c) * (GOAL_ELECTIONS / GOAL_STABLE_ELECTIONS);
 }
 
 /* An event of the fault phase may still be on its way: its packet was delayed, and its node was paused
@@ -162,7 +162,8 @@ static uint64_t late_us(const struct cluster_config *config) {
 /* A snapshot shows no progress until it is installed, and a follower may need a few of them. */
 uint64_t goal_stable_limit_us(const struct cluster *c) {
     enum { SNAPSHOTS = 4 };
-    return stage_elections_us(c, stable_elections(c)) + goal_clients_us(c) + late_us(&c->config) +
+    return stage_elections_us(c, goal_stable_elections(c)) + goal_clients_us(c) +
+           late_us(&c->config) +
            SNAPSHOTS * (config_snapshot_us(&c->config) + c->config.install_us);
 }
 

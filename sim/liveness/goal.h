@@ -26,6 +26,7 @@ enum {
      * 360 in 5 of 10^12. */
     GOAL_ELECTIONS = 360
 };
+uint32_t goal_stable_elections(const struct cluster *c);
 uint32_t goal_deadline_elections(const struct cluster *c);
 /* The first limit, with the time that clients, late events and snapshots may add to it. */
 uint64_t goal_stable_limit_us(const struct cluster *c);

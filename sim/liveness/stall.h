@@ -45,6 +45,8 @@ struct stall_watch {
     uint64_t search_us;   /* The time that a client needs to find the leader. */
     /* The limits of the time without progress: under a stable leader, and in any case. */
     uint64_t stable_limit_us, limit_us;
+    /* A storm reaches the first limit once its events are this many timeouts ahead of the clock. */
+    uint32_t storm_elections;
 
     enum goal_stage stage;
     uint64_t due_us;    /* That of the stage. It changes whenever the goal does. */
