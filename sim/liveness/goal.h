@@ -18,7 +18,8 @@
 
 /* The default limits, in election timeouts. The setting `stall-limit` scales both. */
 enum {
-    /* The time without progress under a stable leader. */
+    /* The time without progress under a stable leader. The runs of the dialects and of nine libraries
+     * that pass need at most 6 more than goal_stable_limit_us() adds (35,000 runs). */
     GOAL_STABLE_ELECTIONS = 60,
     /* The deadline of a stage. A node with an outdated configuration and no pre-vote may start elections
      * again and again, and depose the only node that can win. In the worst run measured, the latter had
