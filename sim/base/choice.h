@@ -152,5 +152,9 @@ void choices_bytes(struct choices *c, const uint8_t *data, size_t size);
 /* A stream of random numbers, for values that are drawn before a run begins. Any state is a
  * valid start. */
 uint64_t random_next(uint64_t *state);
+/* The next number of the stream, reduced to [0, bound). REQUIRES: the bound is at most 2^32. */
+static inline uint32_t random_below(uint64_t *state, uint64_t bound) {
+    return (uint32_t)((random_next(state) >> 32) * bound >> 32);
+}
 
 #endif

@@ -26,7 +26,7 @@ struct choice_range {
 };
 
 /* A probability is that of an answer other than 0, in percent. Profiles with a special subject
- * override some of them (profile.c). */
+ * override some of them (profile_NAME.c). */
 struct choice_row {
     const char *name; /* Saved runs and scenarios contain it. */
     enum choice_kind kind;

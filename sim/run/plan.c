@@ -198,20 +198,13 @@ void plan_apply(const struct plan *plan, const struct plan_limits *limits,
 
 /* ---- random plans ---- */
 
-static uint32_t below(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
+static uint8_t draw_byte(uint64_t *random) { return (uint8_t)(1 + random_below(random, KNOB_MAX)); }
 
-static uint8_t draw_byte(uint64_t *random) { return (uint8_t)(1 + below(random, KNOB_MAX)); }
-
-/* Each byte has a stream of its own, so that a new knob changes no other one. */
 void plan_draw_knobs(struct plan *plan, uint64_t *random) {
-    uint64_t base = random_next(random);
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
-        plan->settings[i] = plan_has_setting(i) ? draw_byte(&(uint64_t){base + i}) : 0;
+        plan->settings[i] = plan_has_setting(i) ? draw_byte(random) : 0;
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
-        plan->rates[i] =
-            plan_has_rate(i) ? draw_byte(&(uint64_t){base + PLAN_SETTINGS_MAX + i}) : 0;
+        plan->rates[i] = plan_has_rate(i) ? draw_byte(random) : 0;
 }
 
 void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uint64_t *random) {
@@ -219,9 +212,8 @@ void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uin
     struct plan_phase *phase = &plan->phases[plan->phase_count++];
     *phase = (struct plan_phase){.step = step, .seed = (uint32_t)random_next(random)};
     for (uint32_t i = 0; i < change_count; i++) {
-        /* The bound is fixed, so that a new label changes only the seeds that draw it. */
-        uint32_t label = below(random, CHOICE_LABELS_MAX);
-        while (!plan_has_rate(label)) label = below(random, CHOICE_LABELS_MAX);
+        uint32_t label = random_below(random, CHOICE_LABEL_COUNT);
+        while (!plan_has_rate(label)) label = random_below(random, CHOICE_LABEL_COUNT);
         phase->changes[i].label = (uint8_t)label;
         phase->changes[i].knob = draw_byte(random);
     }

@@ -69,11 +69,10 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
 void profile_draw(const struct profile_request *request, uint64_t seed,
                   struct cluster_config *config, struct choice_probabilities *probabilities);
 
+/* The probabilities that the rows of choice_table give to a profile, without their ranges. */
+void profile_fixed(enum profile profile, struct choice_probabilities *probabilities);
 /* Probabilities without faults: latencies, timeouts and the like vary. */
 void profile_uniform(struct choice_probabilities *probabilities);
-/* Draws the probability of each label whose row has a range, and leaves the others. Each label has a
- * random stream of its own, so a new row changes no other value that a seed draws. */
-void profile_draw_ranges(uint64_t seed, struct choice_probabilities *probabilities);
 
 /* The request of a campaign without options. */
 #define PROFILE_REQUEST_DEFAULT                                                                    \

@@ -5,10 +5,6 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 /* The same probabilities for all labels. */
 static struct choice_probabilities all_probabilities(uint32_t probabilities) {
     struct choice_probabilities result = {0};
@@ -20,7 +16,8 @@ static struct choice_probabilities all_probabilities(uint32_t probabilities) {
 static struct choice_probabilities mixed_probabilities(uint64_t *random) {
     struct choice_probabilities result = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
-        uint32_t kind = roll(random, 3), fraction = 1 + roll(random, UINT32_MAX - 1);
+        uint32_t kind = random_below(random, 3),
+                 fraction = 1 + random_below(random, UINT32_MAX - 1);
         result.by_label[i] = kind == 0 ? CHOICE_NEVER : kind == 1 ? CHOICE_UNIFORM : fraction;
     }
     return result;
@@ -31,9 +28,9 @@ static struct choice any_choice(uint64_t *random) {
     static const uint32_t bounds[] = {0,   1,   2,     3,     7,     33,        255,
                                       256, 257, 65535, 65536, 65537, UINT32_MAX};
     return (struct choice){
-        .label = (uint16_t)roll(random, CHOICE_LABEL_COUNT),
-        .subject = (uint16_t)roll(random, 4096),
-        .bound = bounds[roll(random, sizeof bounds / sizeof bounds[0])],
+        .label = (uint16_t)random_below(random, CHOICE_LABEL_COUNT),
+        .subject = (uint16_t)random_below(random, 4096),
+        .bound = bounds[random_below(random, sizeof bounds / sizeof bounds[0])],
     };
 }
 
@@ -305,7 +302,7 @@ Test(choice, replay_answers_as_recorded) {
         uint64_t random = seed;
         struct choice_probabilities probabilities = mixed_probabilities(&random);
         uint8_t bytes[REPLAYED];
-        for (uint32_t i = 0; i < REPLAYED; i++) bytes[i] = (uint8_t)roll(&random, 256);
+        for (uint32_t i = 0; i < REPLAYED; i++) bytes[i] = (uint8_t)random_below(&random, 256);
         struct choices c;
         choices_random(&c, seed, &probabilities, NULL);
         choice_ask_all(&c); /* A source that records asks for every label, too. */
@@ -350,9 +347,9 @@ Test(choice, bytes_stay_in_range) {
     uint64_t random = 1;
     static uint8_t data[4096];
     for (uint32_t round = 0; round < 500; round++) {
-        for (size_t i = 0; i < sizeof data; i++) data[i] = (uint8_t)roll(&random, 256);
+        for (size_t i = 0; i < sizeof data; i++) data[i] = (uint8_t)random_below(&random, 256);
         struct choices c;
-        choices_bytes(&c, data, roll(&random, sizeof data + 1));
+        choices_bytes(&c, data, random_below(&random, sizeof data + 1));
         for (uint32_t i = 0; i < 2000; i++) {
             struct choice choice = any_choice(&random);
             uint32_t value = ask(&c, &choice);
@@ -466,8 +463,8 @@ struct path {
 static bool tree_bound(const struct tree *tree, const struct path *path, uint32_t *bound) {
     uint64_t state = tree->seed;
     for (uint32_t i = 0; i < path->count; i++) state = random_next(&state) + path->answers[i];
-    bool has_more = path->count < TREE_CHOICES_MAX && roll(&state, 8) != 0;
-    *bound = roll(&state, 5);
+    bool has_more = path->count < TREE_CHOICES_MAX && random_below(&state, 8) != 0;
+    *bound = random_below(&state, 5);
     return has_more;
 }
 

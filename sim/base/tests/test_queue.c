@@ -5,10 +5,6 @@
 
 #include "choice.h"
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 /* The naive twin: an unordered array of notes, each with its sequence number. */
 struct note {
     uint64_t sequence;
@@ -104,13 +100,13 @@ static struct event any_event(uint64_t *random, const struct weather *w, bool is
     static uint32_t item;
     return (struct event){
         .due_us = random_next(random) % w->due_range,
-        .key = is_timer ? TIMERS_FROM + roll(random, TIMERS) : roll(random, 4),
+        .key = is_timer ? TIMERS_FROM + random_below(random, TIMERS) : random_below(random, 4),
         .item = ++item,
     };
 }
 
 static uint32_t any_slack(uint64_t *random, const struct weather *w) {
-    switch (roll(random, 4)) {
+    switch (random_below(random, 4)) {
     case 0: return 0;
     case 1: return UINT32_MAX;
     case 2: return UINT32_MAX - 1;
@@ -125,7 +121,7 @@ static void push_both(struct event event) {
 
 static void take_both(uint64_t *random) {
     if (twin.count == 0) return;
-    uint32_t position = roll(random, 2) == 0 ? 0 : roll(random, twin.count);
+    uint32_t position = random_below(random, 2) == 0 ? 0 : random_below(random, twin.count);
     struct event expected = twin_take_at(twin_find_position(position));
     struct event taken = queue_take(&queue, position);
     cr_assert(is_same(taken, expected), "position %u: item %u, expected %u", position, taken.item,
@@ -134,10 +130,10 @@ static void take_both(uint64_t *random) {
 
 static void operate(uint64_t *random, const struct weather *w) {
     struct event timer = any_event(random, w, true);
-    switch (roll(random, 6)) {
+    switch (random_below(random, 6)) {
     case 0:
     case 1:
-        if (twin.count < w->size_max) push_both(any_event(random, w, roll(random, 4) == 0));
+        if (twin.count < w->size_max) push_both(any_event(random, w, random_below(random, 4) == 0));
         return;
     case 2: take_both(random); return;
     case 3: cr_assert(queue_remove(&queue, timer.key) == twin_remove(timer.key)); return;
@@ -173,7 +169,7 @@ Test(queue, does_as_the_twin) {
             cr_assert(queue.count == twin.count, "weather %u, operation %u", i, n);
             for (uint32_t k = 1; k < queue.count; k++)
                 cr_assert(queue_at(&queue, k - 1).due_us <= queue_at(&queue, k).due_us);
-            if (roll(&random, 2000) == 0) drain_both();
+            if (random_below(&random, 2000) == 0) drain_both();
         }
         drain_both();
     }

@@ -7,10 +7,6 @@
 
 #include "choice.h"
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 static struct entry_tree tree;
 
 /* Commands from here on stand for configurations. */
@@ -141,7 +137,7 @@ static void add_both(const struct path *parent, uint64_t term, uint64_t command)
 }
 
 static void check_ancestors(uint64_t *random) {
-    const struct path *path = &twin.live[roll(random, twin.count)];
+    const struct path *path = &twin.live[random_below(random, twin.count)];
     for (uint32_t index = twin.base; index <= twin.top + 1; index++) {
         const struct path *expected = index <= path->length ? twin_find(path, index) : NULL;
         tree_id id = tree_ancestor(&tree, path->id, index);
@@ -151,14 +147,14 @@ static void check_ancestors(uint64_t *random) {
 }
 
 static void add_any(uint64_t *random) {
-    const struct path *parent = &twin.live[roll(random, twin.count)];
+    const struct path *parent = &twin.live[random_below(random, twin.count)];
     if (twin.count == LIVE_MAX || parent->length == PATH_MAX_LENGTH) return;
     const uint64_t commands[] = {0, 0, 0, 1, 1, 1, CHANGES_FROM, CHANGES_FROM + 1};
-    add_both(parent, 1 + roll(random, 3), commands[roll(random, 8)]);
+    add_both(parent, 1 + random_below(random, 3), commands[random_below(random, 8)]);
 }
 
 static void forget_any(uint64_t *random) {
-    uint32_t base = twin.base + roll(random, 3);
+    uint32_t base = twin.base + random_below(random, 3);
     if (base > twin.top) return;
     tree_forget(&tree, base);
     twin_forget(base);
@@ -172,11 +168,11 @@ Test(entry_tree, does_as_the_twin) {
     uint64_t random = 1;
     for (uint32_t round = 0; round < 300; round++) {
         reset_both();
-        uint32_t forget_probabilities = 5 + roll(&random, 100);
+        uint32_t forget_probabilities = 5 + random_below(&random, 100);
         for (uint32_t n = 0; n < 1500; n++) {
             add_any(&random);
             if (n % 8 == 0) check_ancestors(&random);
-            if (roll(&random, forget_probabilities) == 0) forget_any(&random);
+            if (random_below(&random, forget_probabilities) == 0) forget_any(&random);
         }
     }
 }
@@ -295,8 +291,8 @@ static uint32_t run_script(tree_id *ids) {
     uint32_t count = 0;
     ids[count++] = TREE_ROOT;
     while (count < 2000) {
-        tree_id parent = ids[count - 1 - roll(&random, count < 20 ? count : 20)];
-        ids[count] = add(parent, 1 + roll(&random, 3), roll(&random, 2));
+        tree_id parent = ids[count - 1 - random_below(&random, count < 20 ? count : 20)];
+        ids[count] = add(parent, 1 + random_below(&random, 3), random_below(&random, 2));
         cr_assert(ids[count] != 0);
         count++;
     }

@@ -6,10 +6,6 @@
 
 #include "choice.h"
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 static struct disk disk;
 
 /* ---- the naive twin ---- */
@@ -87,8 +83,8 @@ static void fill_slot(const struct disk_write *w) {
 static void add_snapshot(uint64_t *random, const struct model *m, struct disk_write *w) {
     uint64_t length = m->last - m->snapshot.index;
     w->has_snapshot = true;
-    w->snapshot.index = m->snapshot.index + roll(random, (uint32_t)length + 1);
-    if (roll(random, 4) == 0) w->snapshot.index = m->last + 1 + roll(random, 30);
+    w->snapshot.index = m->snapshot.index + random_below(random, (uint32_t)length + 1);
+    if (random_below(random, 4) == 0) w->snapshot.index = m->last + 1 + random_below(random, 30);
     w->snapshot.term = random_next(random);
     w->snapshot.state = random_next(random);
     w->image.size = random_next(random);
@@ -101,14 +97,15 @@ static void add_snapshot(uint64_t *random, const struct model *m, struct disk_wr
 static void add_entries(uint64_t *random, const struct model *m, struct disk_write *w) {
     uint64_t base = w->has_snapshot ? w->snapshot.index : m->snapshot.index;
     uint64_t last = m->last > base ? m->last : base;
-    uint32_t length = (uint32_t)(last - base), back = roll(random, length < 5 ? length + 1 : 5);
-    if (roll(random, 8) == 0) back = roll(random, length + 1);
+    uint32_t length = (uint32_t)(last - base),
+             back = random_below(random, length < 5 ? length + 1 : 5);
+    if (random_below(random, 8) == 0) back = random_below(random, length + 1);
     w->from = last + 1 - back;
-    w->entry_count = roll(random, NODE_WRITE_MAX + 1);
+    w->entry_count = random_below(random, NODE_WRITE_MAX + 1);
     if (w->from - base - 1 + w->entry_count > NODE_LOG_MAX) w->entry_count = 0;
     for (uint32_t i = 0; i < w->entry_count; i++)
         w->entries[i] = (struct node_entry){.term = random_next(random),
-                                            .type = roll(random, 4),
+                                            .type = random_below(random, 4),
                                             .members = {random_next(random), 0, 1}};
 }
 
@@ -116,13 +113,13 @@ static void add_entries(uint64_t *random, const struct model *m, struct disk_wri
 static struct disk_write any_write(uint64_t *random, const struct model *m) {
     static uint64_t sequence;
     struct disk_write w = {.sequence = ++sequence};
-    w.has_vote = roll(random, 2) == 0;
+    w.has_vote = random_below(random, 2) == 0;
     w.term = random_next(random);
-    w.vote = (node_id)roll(random, NODE_MAX + 1);
-    w.has_words = roll(random, 2) == 0;
+    w.vote = (node_id)random_below(random, NODE_MAX + 1);
+    w.has_words = random_below(random, 2) == 0;
     for (uint32_t i = 0; i < NODE_WORDS_MAX; i++) w.words[i] = random_next(random);
-    if (roll(random, 8) == 0) add_snapshot(random, m, &w);
-    if (roll(random, 4) != 0) add_entries(random, m, &w);
+    if (random_below(random, 8) == 0) add_snapshot(random, m, &w);
+    if (random_below(random, 4) != 0) add_entries(random, m, &w);
     return w;
 }
 
@@ -147,7 +144,7 @@ static void sync_one(void) {
 
 /* A crash that keeps some of the pending writes. */
 static void crash(uint64_t *random) {
-    uint32_t kept = roll(random, disk.pending + 1);
+    uint32_t kept = random_below(random, disk.pending + 1);
     for (uint32_t i = 0; i < kept; i++) sync_one();
     disk_lose(&disk);
     write_count = durable_count;
@@ -160,11 +157,11 @@ Test(disk, does_as_the_twin) {
     static struct model model;
     for (uint64_t seed = 0; seed < 200; seed++) {
         uint64_t random = seed;
-        uint32_t burst = 2 + roll(&random, 6);
+        uint32_t burst = 2 + random_below(&random, 6);
         disk_clear(&disk);
         write_count = durable_count = 0;
         while (write_count < MODEL_WRITES_MAX) {
-            uint32_t kind = roll(&random, 2 * burst);
+            uint32_t kind = random_below(&random, 2 * burst);
             if (kind == 0) crash(&random);
             else if (kind < burst && disk.pending > 0) sync_one();
             else if (disk.pending < DISK_WRITES_MAX) write_one(&random);

@@ -23,10 +23,6 @@ struct image {
 static struct image one, two;
 static struct simulator saved, loaded;
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 static void open_simulators(const struct node_impl *impl) {
     /* A checkpoint does not say which signs of life and round trips there were: see shadow.h. */
     const check_set checks = CHECK_ALL & ~check_bit(CHECK_CONTACT) &
@@ -153,7 +149,7 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     run_execute(&saved, &config, &choices, &whole);
     uint64_t random = seed;
     choices_random(&choices, seed, &probabilities, NULL);
-    if (!run_to(&saved, &config, &choices, roll(&random, (uint32_t)whole.events))) return;
+    if (!run_to(&saved, &config, &choices, random_below(&random, (uint32_t)whole.events))) return;
     t->runs++;
     bool is_in_liveness_phase = saved.cluster->is_liveness_phase;
     t->liveness += is_in_liveness_phase;
@@ -258,10 +254,11 @@ static bool perform(struct simulator *s, const struct action *action) {
 
 /* A packet in flight; none where there is none. */
 static struct action random_delivery(struct network *n, uint64_t *random) {
-    struct action a = {.type = ACTION_DELIVER, .node = (node_id)(1 + roll(random, small.nodes))};
+    struct action a = {.type = ACTION_DELIVER,
+                       .node = (node_id)(1 + random_below(random, small.nodes))};
     for (uint32_t slot = 1, seen = 0; slot <= n->used; slot++) {
         const struct packet *p = network_packet(n, slot);
-        if (p->order == 0 || roll(random, ++seen) != 0) continue;
+        if (p->order == 0 || random_below(random, ++seen) != 0) continue;
         a.source = p->source;
         a.node = p->target;
         a.nth = network_age(n, slot);
@@ -273,8 +270,8 @@ static struct action random_delivery(struct network *n, uint64_t *random) {
 static struct action random_action(struct network *n, uint64_t *random, uint64_t number) {
     struct action deliver = random_delivery(n, random);
     struct action other = {.type = ACTION_RESTART,
-                           .node = (node_id)(1 + roll(random, small.nodes))};
-    uint32_t kind = roll(random, 64);
+                           .node = (node_id)(1 + random_below(random, small.nodes))};
+    uint32_t kind = random_below(random, 64);
     if (kind < 40) return deliver;
     if (kind < 52) {
         other.type = ACTION_SYNC;
@@ -388,7 +385,7 @@ static void run_some(uint64_t seed, struct cluster_config *config, struct choice
     uint64_t random = seed;
     profile_draw(&request, seed, config, &probabilities);
     choices_random(choices, seed, &probabilities, NULL);
-    cr_assert(run_to(&saved, config, choices, 100 + roll(&random, 900)));
+    cr_assert(run_to(&saved, config, choices, 100 + random_below(&random, 900)));
     save_image(&saved, seed % 2 != 0 ? CHECKPOINT_EXACT : CHECKPOINT_STATE, &one);
 }
 
@@ -431,10 +428,10 @@ Test(checkpoint, that_is_overwritten_does_no_harm, .timeout = 280) {
         run_some(seed, &config, &choices);
         uint32_t size = (uint32_t)(one.cluster_size + one.checks_size);
         for (uint32_t i = 0; i < 300; i++) {
-            uint32_t at[8], count = 1 + roll(&random, 8);
+            uint32_t at[8], count = 1 + random_below(&random, 8);
             unsigned char before[8];
             for (uint32_t j = 0; j < count; j++) {
-                at[j] = roll(&random, i % 2 != 0 ? size : 200);
+                at[j] = random_below(&random, i % 2 != 0 ? size : 200);
                 before[j] = one.data[at[j]];
                 one.data[at[j]] = (unsigned char)random_next(&random);
             }

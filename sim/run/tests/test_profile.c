@@ -1,6 +1,6 @@
 /* test_profile.c - seeds give valid configurations and all kinds of faults; and the table of
  * configuration fields. */
-#include "profile.h"
+#include "profile_draw.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
@@ -305,19 +305,18 @@ static bool is_level(const struct choice_range *range, uint32_t probability) {
 }
 
 /* Goal: the row of a label is all that its probability needs. Method: each label with a range is on
- * as often as the row says, at one of its levels, and independently of the label `loss`; the other
- * labels keep their probabilities. */
+ * as often as the row says, at one of its levels, and independently of the label `loss`. */
 Test(profile, ranges_follow_their_rows) {
-    enum { UNTOUCHED = 7 };
     uint32_t on[CHOICE_LABEL_COUNT] = {0}, with_loss[CHOICE_LABEL_COUNT] = {0};
     for (uint32_t seed = 0; seed < SEEDS; seed++) {
-        struct choice_probabilities probabilities;
-        for (int i = 0; i < CHOICE_LABEL_COUNT; i++) probabilities.by_label[i] = UNTOUCHED;
-        profile_draw_ranges(seed, &probabilities);
+        struct choice_probabilities probabilities = {0};
+        struct draw d = {.random = (uint64_t)seed << 32, .probabilities = &probabilities};
+        for (int i = 0; i < CHOICE_LABEL_COUNT; i++)
+            if (choice_table[i].range.one_in != 0) draw_rate(&d, (enum choice_label)i);
         for (int i = 0; i < CHOICE_LABEL_COUNT; i++) {
             const struct choice_range *range = &choice_table[i].range;
             uint32_t drawn = probabilities.by_label[i];
-            if (range->one_in == 0 ? drawn != UNTOUCHED : drawn != 0 && !is_level(range, drawn))
+            if (drawn != 0 && !is_level(range, drawn))
                 cr_assert_fail("%s, seed %u: %u", choice_table[i].name, seed, drawn);
             on[i] += drawn != 0;
             with_loss[i] += drawn != 0 && probabilities.by_label[CHOICE_LOSS] != 0;

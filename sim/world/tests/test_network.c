@@ -8,10 +8,6 @@
 
 #include "choice.h"
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 static struct network network;
 
 /* ---- partitions ---- */
@@ -62,11 +58,11 @@ static bool cuts(const struct shape *p, uint32_t source, uint32_t target) {
 /* Draws a partition, whose side may contain unknown nodes. */
 static struct shape any_partition(uint64_t *random, enum partition_shape shape, uint32_t nodes) {
     struct shape p = {.shape = shape, .nodes = nodes};
-    p.first = 1 + roll(random, nodes);
-    p.second = 1 + roll(random, nodes);
-    uint32_t kind = roll(random, 8);
+    p.first = 1 + random_below(random, nodes);
+    p.second = 1 + random_below(random, nodes);
+    uint32_t kind = random_below(random, 8);
     for (uint32_t id = 0; id <= NODE_MAX; id++)
-        p.side[id] = kind == 0 || (kind != 1 && roll(random, 2) != 0);
+        p.side[id] = kind == 0 || (kind != 1 && random_below(random, 2) != 0);
     return p;
 }
 
@@ -128,10 +124,11 @@ Test(network, partitions_pile_up_until_healed) {
     uint64_t random = 2;
     network_clear(&network);
     for (uint32_t round = 0; round < 1000; round++) {
-        uint32_t n = 1 + roll(&random, NODE_MAX);
+        uint32_t n = 1 + random_below(&random, NODE_MAX);
         struct shape pile[PILE];
         for (uint32_t i = 0; i < PILE; i++) {
-            enum partition_shape shape = (enum partition_shape)roll(&random, PARTITION_SHAPE_COUNT);
+            enum partition_shape shape =
+                (enum partition_shape)random_below(&random, PARTITION_SHAPE_COUNT);
             pile[i] = any_partition(&random, shape, n);
             apply(&pile[i]);
         }
@@ -249,22 +246,23 @@ static void forget_both(node_id source) {
 }
 
 static void free_any(uint64_t *random) {
-    uint32_t slot = 1 + roll(random, network.used);
+    uint32_t slot = 1 + random_below(random, network.used);
     if (twin.states[slot] == SLOT_TRAVELS) free_both(slot);
 }
 
 /* Puts a packet, and holds back every second one, mostly until a later write than those before. */
 static void put_any(uint64_t *random, uint32_t sources, uint64_t *after) {
-    node_id source = (node_id)(1 + roll(random, sources));
-    uint32_t slot = put_both(source, (node_id)(1 + roll(random, NODE_MAX)),
-                             (uint16_t)(8 * roll(random, NODE_PACKET_MAX / 8 + 1)));
-    if (slot == 0 || roll(random, 2) == 0) return;
-    *after += roll(random, 3);
-    hold_both(slot, roll(random, 8) != 0 ? *after : roll(random, (uint32_t)*after + 1));
+    node_id source = (node_id)(1 + random_below(random, sources));
+    uint32_t slot = put_both(source, (node_id)(1 + random_below(random, NODE_MAX)),
+                             (uint16_t)(8 * random_below(random, NODE_PACKET_MAX / 8 + 1)));
+    if (slot == 0 || random_below(random, 2) == 0) return;
+    *after += random_below(random, 3);
+    hold_both(slot,
+              random_below(random, 8) != 0 ? *after : random_below(random, (uint32_t)*after + 1));
 }
 
 static void release_some(uint64_t *random, node_id source, uint64_t after) {
-    uint32_t lag = roll(random, 40);
+    uint32_t lag = random_below(random, 40);
     uint64_t durable = after < lag ? 0 : after - lag;
     for (uint32_t slot = 1; slot != 0;) slot = release_both(source, durable);
 }
@@ -278,11 +276,11 @@ Test(network, does_as_the_twin) {
         uint64_t after = 1;
         clear_both();
         for (uint32_t n = 0; n < 100000; n++) {
-            node_id source = (node_id)(1 + roll(&random, sources));
-            uint32_t kind = roll(&random, put_weight + 4);
+            node_id source = (node_id)(1 + random_below(&random, sources));
+            uint32_t kind = random_below(&random, put_weight + 4);
             if (kind < put_weight) put_any(&random, sources, &after);
             else if (kind == put_weight) release_some(&random, source, after);
-            else if (roll(&random, 400) == 0) forget_both(source);
+            else if (random_below(&random, 400) == 0) forget_both(source);
             else free_any(&random);
         }
         for (uint32_t slot = 1; slot <= NETWORK_PACKETS_MAX; slot++)
@@ -301,7 +299,7 @@ Test(network, full_gives_no_slot) {
         cr_assert(put_both(1, 2, 8) == 0);
         uint32_t freed = 0;
         for (uint32_t i = 0; i < 20; i++) {
-            uint32_t slot = 1 + roll(&random, NETWORK_PACKETS_MAX);
+            uint32_t slot = 1 + random_below(&random, NETWORK_PACKETS_MAX);
             if (twin.states[slot] == SLOT_FREE) continue;
             free_both(slot);
             freed++;

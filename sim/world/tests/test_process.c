@@ -7,10 +7,6 @@
 #include "hash.h"
 #include "world_fixture.h"
 
-static uint32_t roll(uint64_t *random, uint32_t bound) {
-    return (uint32_t)((random_next(random) >> 32) * bound >> 32);
-}
-
 /* ---- effects ---- */
 
 /* The effects of a step, and the one before which the node crashes (0: none). */
@@ -285,8 +281,8 @@ static void write_some(struct flow *f, uint64_t *random) {
     add_word(&t, "step", 0);
     if (f->written - f->durable == DISK_WRITES_MAX) tell_durable(f, &t);
     add_word(&t, "write", ++f->written);
-    for (uint32_t i = roll(random, 3); i > 0; i--) {
-        bool waits = roll(random, 2) == 0;
+    for (uint32_t i = random_below(random, 3); i > 0; i--) {
+        bool waits = random_below(random, 2) == 0;
         order_packet(1, 2, ++f->word, waits ? f->written : 0);
         if (!waits) add_word(&t, "leave", f->word);
         if (waits) f->held[f->count].word = f->word;
@@ -298,7 +294,7 @@ static void write_some(struct flow *f, uint64_t *random) {
 /* Handles the next event: a sync that leaves some writes pending, or the arrival of a packet. */
 static void sync_some(struct flow *f, uint64_t *random) {
     bool is_sync = pending(EVENT_SYNC, 1) != 0 && pending(EVENT_SYNC, 1) == next_due();
-    uint64_t waiting = f->written - f->durable, left = roll(random, 4);
+    uint64_t waiting = f->written - f->durable, left = random_below(random, 4);
     forced[CHOICE_SYNC_LEFT] = (uint32_t)left;
     if (next_due() >= QUIET_US) return;
     const struct step_record *record = cluster_step(world);
@@ -327,7 +323,7 @@ Test(cluster, packets_wait_for_their_writes) {
         flow = (struct flow){0};
         for (uint32_t n = 0; n < 1500; n++) {
             full += flow.written - flow.durable == DISK_WRITES_MAX;
-            if (roll(&random, burst) != 0) write_some(&flow, &random);
+            if (random_below(&random, burst) != 0) write_some(&flow, &random);
             else sync_some(&flow, &random);
         }
         forced[CHOICE_SYNC_LEFT] = 0;
