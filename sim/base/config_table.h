@@ -115,7 +115,9 @@
     ROW("large-sectors", large_sectors, WORDS(switch_words), 0, \
         "Give the files of a node of host.h, and of a store, sectors of 4,096 bytes instead of 512") \
     ROW("stall-limit", stall_limit, NUMBER(0, 6000), 0, \
-        "Election timeouts without progress that are a stall under a stable leader; 0 means 60. Elections get six times as many")
+        "Election timeouts without progress that are a stall under a stable leader; 0 means 60. Elections get six times as many") \
+    ROW("creation-crash", creation_crash, NODES, 0, \
+        "Nodes of host.h whose first start takes steps like a restart, so that a crash can interrupt it")
 /* clang-format on */
 
 #endif

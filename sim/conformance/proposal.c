@@ -48,6 +48,7 @@ static const struct candidate capabilities[] = {
 static const struct candidate concessions[] = {
     {FLAG_VARIATION, HOST_MEMBERS_ON_APPLY, .needs = HOST_MEMBERSHIP},
     {FLAG_VARIATION, HOST_FORWARDS, .level = LEVEL_CALLS},
+    {FLAG_REQUIREMENT, HOST_NO_CREATION_CRASH, .excluded_by = HOST_NO_CRASHES},
     {FLAG_REQUIREMENT, HOST_TWO_VOTERS, .level = LEVEL_CALLS},
     {FLAG_REQUIREMENT, HOST_FRESH_IDS, .needs = HOST_MEMBERSHIP},
     {FLAG_REQUIREMENT, HOST_EQUAL_OPTIONS, .needs = HOST_CHECK_QUORUM},

@@ -87,7 +87,7 @@ struct disk_driver {
      * FACT_CRASH. */
     void (*crash)(struct cluster *, node_id, uint32_t kept);
     /* Each may let a node crash while it reads its disk. The first is called at each tick of the
-     * faults, and the second when the node has just restarted. */
+     * faults, and the second when the node has just started. */
     void (*interrupt_starts)(struct cluster *);
     void (*interrupt_recovery)(struct cluster *, node_id);
 

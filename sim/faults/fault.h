@@ -53,6 +53,8 @@ static inline bool fault_has_lasting_errors(const struct cluster *c) {
 void fault_schedule(struct cluster *c, node_id id);
 /* A sync of the node ends. True: a write has failed, and none becomes durable. */
 bool fault_sync(struct cluster *c, node_id id);
+/* The cluster has just booted the node, which may crash as it creates its files. */
+void fault_first_start(struct cluster *c, node_id id);
 /* The node is due to restart. Its disk may be corrupted first, or it may crash as it recovers. */
 void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 

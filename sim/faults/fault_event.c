@@ -1,5 +1,5 @@
 /* fault_event.c - chooses the faults that belong to an event of a node: to its tasks, a sync or a
- * restart. */
+ * start. */
 #include "fault.h"
 
 #include "downtime.h"
@@ -75,7 +75,12 @@ bool fault_sync(struct cluster *c, node_id id) {
     return false;
 }
 
-/* ---- restarts ---- */
+/* ---- starts ---- */
+
+void fault_first_start(struct cluster *c, node_id id) {
+    if (c->config.creation_crash != 0 && c->processes[id].is_alive && node_may_crash(c->impl))
+        c->disk_driver->interrupt_recovery(c, id);
+}
 
 /* Each corruption is an event of its own, because the checks compare the disk after each one. */
 void fault_restart(struct cluster *c, node_id id) {

@@ -132,6 +132,8 @@ const struct host_flag host_flags[] = {
     REQUIREMENT(ALWAYS_PRE_VOTE, "always_pre_vote", .supports = NODE_HAS_PRE_VOTE,
                 .meaning = "Pre-vote is on at every node, even if a scenario or --set turns it "
                            "off. It implies HOST_PRE_VOTE."),
+    REQUIREMENT(NO_CREATION_CRASH, "no_creation_crash",
+                .meaning = "No crash interrupts the file calls of a start on an empty disk."),
 
     VARIATION(MEMBERS_ON_APPLY, "members_on_apply", .supports = NODE_APPLIES_MEMBERS,
               .meaning =

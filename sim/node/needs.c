@@ -40,6 +40,11 @@ bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *
  * pays for file-corruption with slower writes, which are wasted in a seed that corrupts nothing. */
 void needs_draw_faults(const struct node_impl *impl, uint64_t seed, bool corrupts,
                        struct cluster_config *config) {
+    /* A node with HOST_WIPES may take an empty disk at a later time for a wiped one (wipe.h). Crashes
+     * interrupt its start after a wipe instead. */
+    if (impl->host == NULL || (impl->host->capabilities & HOST_WIPES) ||
+        node_requires(impl, HOST_NO_CREATION_CRASH | HOST_NO_CRASHES))
+        config->creation_crash = 0;
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (!needs_allow_fault(impl, fault) || !(impl->host->capabilities & fault->capability))
             continue;

@@ -194,6 +194,12 @@ void profile_plan(const struct profile_request *request, uint64_t seed, struct p
     if (between(&d, 0, 3) < quarters) draw_phases(&d, plan);
 }
 
+/* Only one node has the fault, because a start that takes steps lengthens every scenario. */
+static void draw_creation_crash(struct draw *d) {
+    if (d->probabilities->by_label[CHOICE_CRASH] == CHOICE_NEVER || coin(d)) return;
+    d->config->creation_crash = 1u << between(d, 1, d->config->nodes + d->config->spares) % 8;
+}
+
 /* Such a seed costs as much as about twenty others, and more with many nodes. Slow clients would add many
  * heartbeats to each command, and slow snapshots would depose the leader. */
 static void draw_warm_up(struct draw *d, uint64_t seed) {
@@ -216,6 +222,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     struct draw d = {.request = request, .config = config, .probabilities = probabilities};
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
+    draw_creation_crash(&d);
     draw_warm_up(&d, plan->seed);
     assert(config_problem(config) == NULL);
 }

@@ -29,7 +29,8 @@ struct violation;
     ROW(DISK_ERROR, "disk-error")                                                                  \
     ROW(CORRUPTION, "corruption")                                                                  \
     ROW(CLOCK_FAULT, "clock-fault")                                                                \
-    ROW(TASK_DELAY, "task-delay")
+    ROW(TASK_DELAY, "task-delay")                                                                  \
+    ROW(CREATION_CRASH, "creation-crash")
 
 #define MET_ID(id, name) MET_##id,
 enum met_event { MET_ROWS(MET_ID) MET_COUNT };

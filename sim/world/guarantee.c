@@ -18,6 +18,7 @@ guarantee_set guarantees_in_force(const struct cluster *c) {
            bit_if(required & HOST_NO_CRASHES, GUARANTEE_NO_CRASHES) |
            bit_if(required & HOST_EQUAL_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |
            bit_if(required & HOST_ALWAYS_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE) |
+           bit_if(required & HOST_NO_CREATION_CRASH, GUARANTEE_NO_CREATION_CRASH) |
            bit_if(wipe_is_declared(c) && c->config.wipe_same_id == 0, GUARANTEE_SAFE_WIPES);
 }
 
@@ -37,6 +38,7 @@ guarantee_set guarantees_broken_by_config(const struct cluster *c) {
         bit_if(c->config.nodes < c->config.voters_min, GUARANTEE_VOTERS_MIN) |
         bit_if(nodes_with(c, c->config.check_quorum) != all, GUARANTEE_CHECK_QUORUM) |
         bit_if(pre_vote != all && pre_vote != 0, GUARANTEE_EQUAL_PRE_VOTE) |
+        bit_if(nodes_with(c, c->config.creation_crash) != 0, GUARANTEE_NO_CREATION_CRASH) |
         bit_if(pre_vote != all, GUARANTEE_ALWAYS_PRE_VOTE);
     return broken & guarantees_in_force(c);
 }
@@ -135,6 +137,7 @@ const char *guarantees_rule_out(guarantee_set set) {
         [GUARANTEE_EQUAL_PRE_VOTE] = "pre-vote on some nodes only",
         [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote",
         [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe",
+        [GUARANTEE_NO_CREATION_CRASH] = "a crash during a first start",
         [GUARANTEE_SOME_VOTER] = "a configuration without voters",
         [GUARANTEE_WORKING_VOTERS] = "a configuration that can elect no leader",
         [GUARANTEE_PENDING_READS] = "a repetition of a read that has ended"};

@@ -18,6 +18,7 @@ enum guarantee {
     GUARANTEE_EQUAL_PRE_VOTE,
     GUARANTEE_ALWAYS_PRE_VOTE,
     GUARANTEE_SAFE_WIPES,
+    GUARANTEE_NO_CREATION_CRASH,
     /* Campaigns give the following ones to every node. A written scenario may test how a node refuses
      * such a request, so they bind the shrinker, but excuse no failure. */
     GUARANTEE_SOME_VOTER,

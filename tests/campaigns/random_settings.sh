@@ -55,6 +55,7 @@ garbage on off
 large-sectors on off
 file-errors on off
 file-corruption on off
+creation-crash on off n1 n2,n3
 compact-late on off n1 n2,n3
 install-time 0 1us 1s
 warm-up 0 1 100

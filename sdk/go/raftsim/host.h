@@ -263,8 +263,11 @@ enum host_requirement {
     HOST_NO_POWER_LOSS = 16, /* Only processes crash, so unsynced writes survive. */
     HOST_NO_CRASHES = 32,    /* Nodes never crash or restart, so they need not store anything. */
     /* Each of these two implies HOST_PRE_VOTE. */
-    HOST_EQUAL_PRE_VOTE = 64,  /* config.pre_vote is the same at all nodes, throughout a run. */
-    HOST_ALWAYS_PRE_VOTE = 128 /* config.pre_vote is always true: the node cannot disable it. */
+    HOST_EQUAL_PRE_VOTE = 64,   /* config.pre_vote is the same at all nodes, throughout a run. */
+    HOST_ALWAYS_PRE_VOTE = 128, /* config.pre_vote is always true: the node cannot disable it. */
+    /* No crash interrupts the file calls of a start() on an empty disk. That call must still make what
+     * it creates durable, by syncs that block. */
+    HOST_NO_CREATION_CRASH = 256
 };
 enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */

@@ -162,16 +162,13 @@ pub enum Capability {
 }
 
 /// In an [`Extension`], the flag of a requirement is shifted above those of the capabilities.
-pub(crate) const REQUIREMENT_SHIFT: u32 = 24;
-/// The bits that those requirements take. All others are capabilities.
-pub(crate) const REQUIREMENT_BITS: u32 =
-    Extension::EqualPreVote as u32 | Extension::AlwaysPreVote as u32;
+pub(crate) const REQUIREMENT_SHIFT: u32 = 32;
 
 /// A capability or a requirement that a node declares in [`Node::EXTENSIONS`]. [`Capability`] and
 /// [`Requirement`] cannot grow, because their users may match them exhaustively.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-#[repr(u32)]
+#[repr(u64)]
 pub enum Extension {
     /// A leader sends the entries that a follower lacks at once, not at its next heartbeat.
     PromptReplication = 256,
@@ -226,6 +223,8 @@ pub enum Extension {
     EqualPreVote = 64 << REQUIREMENT_SHIFT,
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.
     AlwaysPreVote = 128 << REQUIREMENT_SHIFT,
+    /// No crash interrupts the file calls of a start on an empty disk.
+    NoCreationCrash = 256 << REQUIREMENT_SHIFT,
 }
 
 /// A limit on the faults and requests that a node gets.

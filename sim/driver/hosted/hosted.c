@@ -1,5 +1,6 @@
 /* hosted.c - the driver of host.h: divides the events of a node into steps. */
 #include <stdlib.h>
+#include <string.h>
 
 #include "count.h"
 #include "crash_point.h"
@@ -89,14 +90,13 @@ static uint32_t find_crash(struct cluster *c, node_id id, const struct instance 
     struct hosted_node *h = hosted_node(c, id);
     struct action *plan = &p->crash_plan;
     uint32_t counts[CRASH_END] = {0}, total = 0;
-    if (p->crash_before == 0 && plan->u.crash.point == CRASH_NONE && h->recovery_calls == 0)
-        return end;
+    if (p->crash_before == 0 && plan->u.crash.point == CRASH_NONE && h->crash_call == 0) return end;
     for (uint32_t i = in->next; i < end; i++) {
         enum crash_point point = point_of(&in->calls.items[i]);
         if (point == CRASH_NONE) continue;
         counts[point]++;
         total++;
-        if (point == CRASH_SAVE && h->recovery_calls > 0 && --h->recovery_calls == 0)
+        if (point == CRASH_SAVE && h->crash_call > 0 && --h->crash_call == 0)
             p->crash_before = total;
         bool is_named = point == plan->u.crash.point && counts[point] == plan->nth;
         if (p->crash_before > 0 ? total != p->crash_before : !is_named) continue;
@@ -153,32 +153,40 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
 
 /* ---- starts ---- */
 
-/* A cluster begins with its files in place, as one of node.h begins with its disks. */
+/* Most nodes begin with their files in place, as one of node.h begins with its disk. For a node that
+ * relies on that, the file calls also overtake its other calls. */
 static void create_files(struct cluster *c, node_id id, struct instance *in) {
-    while (in->next < in->calls.count) {
-        const struct call *call = &in->calls.items[in->next];
-        if (call->type == CALL_SYNC && call->u.sync.is_blocking) {
-            files_complete(in->calls.files, &call->u.sync.what);
-            in->next++;
-        } else if (call->type == CALL_FILE || call->type == CALL_LOG) {
-            hosted_calls_carry_out(c, id, in, NULL);
-        } else {
+    const bool is_required = node_requires(c->impl, HOST_NO_CREATION_CRASH);
+    const bool is_exposed =
+        c->processes[id].start_count > 1 || (c->config.creation_crash >> id % 8 & 1);
+    if (is_exposed && !is_required) return;
+    struct call *calls = in->calls.items;
+    for (uint32_t i = 0; i < in->calls.count; i++) {
+        const struct call call = calls[i];
+        const bool blocks = call.type == CALL_SYNC && call.u.sync.is_blocking;
+        if (!blocks && call.type != CALL_FILE && call.type != CALL_LOG) {
+            if (is_required) continue;
             return;
         }
+        memmove(&calls[in->next + 1], &calls[in->next], (i - in->next) * sizeof call);
+        calls[in->next] = call;
+        if (blocks) files_complete(in->calls.files, &calls[in->next++].u.sync.what);
+        else hosted_calls_carry_out(c, id, in, NULL);
     }
 }
 
 static void start(struct cluster *c, node_id id, const struct node_config *options) {
     struct process *p = &c->processes[id];
     struct instance *in = hosted_instance(c, id);
-    *hosted_node(c, id) = (struct hosted_node){.timer_due_us = UINT64_MAX};
+    *hosted_node(c, id) = (struct hosted_node){.is_new = files_last(in->calls.files) == 0,
+                                               .timer_due_us = UINT64_MAX};
     hosted_options_set(c, options, in);
     hosted_disk_prepare(c, id);
     instance_start(in);
     node_effects_begin(&c->effects);
     p->is_behind = true;
     record_add(c, FACT_START, id);
-    if (p->start_count == 1) create_files(c, id, in);
+    if (hosted_node(c, id)->is_new) create_files(c, id, in);
     while (in->next < in->calls.count && in->calls.items[in->next].type == CALL_LOG)
         hosted_calls_carry_out(c, id, in, NULL);
     if (in->next == in->calls.count) hosted_view_show(c, id, in);
@@ -318,7 +326,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
 }
 
 static void end_faults(struct cluster *c, node_id id) {
-    hosted_node(c, id)->recovery_calls = 0;
+    hosted_node(c, id)->crash_call = 0;
     hosted_instance(c, id)->schedule = (struct host_schedule){0};
 }
 

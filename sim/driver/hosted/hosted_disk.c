@@ -87,9 +87,20 @@ static struct files_loss choose_loss(struct cluster *c, node_id id) {
     return files_choose_loss(in->calls.files, in->issued, c->choices, id);
 }
 
+/* Those of the node's last event that have not been carried out. */
+static uint32_t count_file_calls(const struct instance *in) {
+    uint32_t count = 0;
+    for (uint32_t i = in->next; i < in->calls.count; i++)
+        count += in->calls.items[i].type == CALL_FILE || in->calls.items[i].type == CALL_SYNC;
+    return count;
+}
+
 static void crash(struct cluster *c, node_id id, uint32_t kept) {
     struct instance *in = hosted_instance(c, id);
     if (files_has_tears(in->calls.files)) cluster_cover(c, COVERAGE_WRITE_TORN);
+    if (hosted_node(c, id)->is_new && !c->processes[id].has_started &&
+        (in->awaited != 0 || count_file_calls(in) > 0))
+        cluster_meet(c, MET_CREATION_CRASH, node_bit(id));
     const uint32_t lost = is_writing(in) ? files_crash_writing(in->calls.files, in->issued, kept)
                                          : files_crash(in->calls.files, in->issued, kept);
     in->issued = files_last(in->calls.files);
@@ -104,11 +115,8 @@ static void interrupt_starts(struct cluster *c) { (void)c; }
 
 /* A recovery is over so soon that the crashes at ticks would seldom hit it. */
 static void interrupt_recovery(struct cluster *c, node_id id) {
-    const struct instance *in = hosted_instance(c, id);
-    uint32_t count = 0;
-    for (uint32_t i = in->next; i < in->calls.count; i++)
-        count += in->calls.items[i].type == CALL_FILE || in->calls.items[i].type == CALL_SYNC;
-    hosted_node(c, id)->recovery_calls = choice_take(c->choices, CHOICE_INTERRUPT, id, count + 1);
+    const uint32_t count = count_file_calls(hosted_instance(c, id));
+    hosted_node(c, id)->crash_call = choice_take(c->choices, CHOICE_INTERRUPT, id, count + 1);
 }
 
 /* ---- corruption ---- */

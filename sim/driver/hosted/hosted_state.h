@@ -12,12 +12,13 @@
 
 /* Each incarnation begins with all fields at 0. */
 struct hosted_node {
-    bool wants_exit;         /* It stops at the end of its event. */
-    uint32_t recovery_calls; /* It crashes before this file call from now on, from 1; 0: no. */
-    uint64_t timer_due_us;   /* The timer in the queue, on its own clock; UINT64_MAX: none. */
-    uint64_t install_index;  /* The snapshot of its last slow restore. */
-    uint32_t install_count;  /* The different ones in the liveness phase. */
-    uint64_t install_order;  /* network_newest() at the start of its last slow restore; 0: none. */
+    bool wants_exit;        /* It stops at the end of its event. */
+    bool is_new;            /* It has started on an empty disk. */
+    uint32_t crash_call;    /* It crashes before this file call from now on, from 1; 0: no. */
+    uint64_t timer_due_us;  /* The timer in the queue, on its own clock; UINT64_MAX: none. */
+    uint64_t install_index; /* The snapshot of its last slow restore. */
+    uint32_t install_count; /* The different ones in the liveness phase. */
+    uint64_t install_order; /* network_newest() at the start of its last slow restore; 0: none. */
 };
 
 /* A request of a client, and the nodes that have received it (replies.h). */

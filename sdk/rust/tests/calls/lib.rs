@@ -40,7 +40,7 @@ impl Node for Calls {
                 EndsReads, EndsTransfers, EndsChanges, Wipes, Disconnects, Shutdowns, LastingErrors,
                 SlowReads, ReadIndexes, AtMostOnce;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
-                EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24;
+                EqualPreVote as u64 >> 32, AlwaysPreVote as u64 >> 32, NoCreationCrash as u64 >> 32;
             "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;

@@ -98,7 +98,9 @@ public final class Declaration {
         /** {@link Config#preVote} is the same at all nodes. This implies the capability. */
         EQUAL_PRE_VOTE,
         /** {@link Config#preVote} is always true, because the node cannot disable it. */
-        ALWAYS_PRE_VOTE
+        ALWAYS_PRE_VOTE,
+        /** No crash interrupts the file calls of a start on an empty disk. */
+        NO_CREATION_CRASH
     }
 
     /** A design that the checks must allow for. */
