@@ -287,7 +287,10 @@ struct choice_row {
     /* The member that misses these rounds, and returns after them (none). */                      \
     ROW(FINAL_AWAY, "final-away", PARAMETER, .percent = 75, .is_scripted = true)                   \
     /* 1: in these rounds, all nodes get requests of all kinds. */                                 \
-    ROW(FINAL_BURSTS, "final-bursts", PARAMETER, .percent = 40, .is_scripted = true)
+    ROW(FINAL_BURSTS, "final-bursts", PARAMETER, .percent = 40, .is_scripted = true)               \
+    /* The file call before which a node crashes in an event with many writes (none). */           \
+    ROW(INTERRUPT_WRITES, "interrupt-writes", DISTURBANCE, .crashy = 30,                           \
+        .range = {3, {20, 40, 60, 80}}, .is_scripted = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -10,6 +10,7 @@ static void draw_full_logs(struct draw *d) {
     set_percent(d, CHOICE_STORE, 90);
     set_percent(d, CHOICE_SNAPSHOT_FAULT, between(d, 30, 70));
     set_percent(d, CHOICE_CRASH, between(d, 15, 40));
+    set_percent(d, CHOICE_INTERRUPT_WRITES, 30);
     set_percent(d, CHOICE_VICTIM, 80);
     set_percent(d, CHOICE_STOP, 3);
     enum { SELDOM = 10 }; /* A gap in the log would shorten it again. */

@@ -33,7 +33,8 @@ static void close_driver(struct cluster *c) {
 
 static const struct disk_driver *reset(struct cluster *c) {
     replies_clear(c);
-    for (node_id id = 1; id <= cluster_count(c); id++) hosted_instance(c, id)->ahead_us = 0;
+    for (node_id id = 1; id <= cluster_count(c); id++)
+        hosted_instance(c, id)->ahead_us = hosted_state(c)->writes_max[id] = 0;
     return &hosted_disk_driver;
 }
 
@@ -285,6 +286,7 @@ static void step(struct cluster *c, node_id id, const struct node_event *event) 
     hosted_disk_prepare(c, id);
     replies_note_request(c, id, event);
     instance_step(in, event);
+    hosted_disk_interrupt_writes(c, id);
     bool is_whole = carry_out_step(c, id, event, was_busy);
     c->steps++;
     if (!is_whole) {

@@ -119,6 +119,19 @@ static void interrupt_recovery(struct cluster *c, node_id id) {
     hosted_node(c, id)->crash_call = choice_take(c->choices, CHOICE_INTERRUPT, id, count + 1);
 }
 
+/* Work such as the compaction of a log is rare, and crashes at ticks hit only its first few calls. What
+ * counts as many writes depends on the node, so each event with more than any earlier one has a chance. */
+void hosted_disk_interrupt_writes(struct cluster *c, node_id id) {
+    enum { WRITES_MIN = 3 };
+    const struct instance *in = hosted_instance(c, id);
+    uint64_t writes = in->calls.recorded - in->issued, *most = &hosted_state(c)->writes_max[id];
+    if (writes < WRITES_MIN || writes <= *most || !c->processes[id].has_started) return;
+    *most = writes;
+    if (c->is_liveness_phase || !node_may_crash(c->impl)) return;
+    hosted_node(c, id)->crash_call =
+        choice_take(c->choices, CHOICE_INTERRUPT_WRITES, id, count_file_calls(in) + 1);
+}
+
 /* ---- corruption ---- */
 
 static uint32_t count_sectors(const struct cluster *c, node_id id) {

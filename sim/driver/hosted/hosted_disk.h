@@ -6,5 +6,7 @@
 
 /* Prepares the files for the node's next event. */
 void hosted_disk_prepare(struct cluster *c, node_id id);
+/* Chooses whether the node crashes within the event that it has just handled, if that has many writes. */
+void hosted_disk_interrupt_writes(struct cluster *c, node_id id);
 
 #endif

@@ -30,6 +30,7 @@ enum { HOSTED_REQUESTS_MAX = 1024 };
 
 struct hosted {
     struct hosted_node nodes[NODE_MAX + 1];
+    uint64_t writes_max[NODE_MAX + 1]; /* The most writes of each node in one event of this run. */
     struct request_record requests[HOSTED_REQUESTS_MAX];
 };
 
