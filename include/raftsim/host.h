@@ -113,7 +113,8 @@ struct host {
      * one for each index and also the void ones, and skip other entries. */
     void (*apply)(struct host *, uint64_t index, const void *command, size_t size,
                   enum host_verdict);
-    /* Returns the present state of the state machine, borrowed until the next snapshot(). */
+    /* Returns the present state of the state machine, borrowed until the next snapshot(). It may have up
+     * to 8 MB. A packet may exceed HOST_BYTES_MAX up to five times its size. */
     const void *(*snapshot)(struct host *, size_t *size);
     /* Replaces the state machine by a snapshot, from any node, of the log up to `index`. */
     void (*restore)(struct host *, uint64_t index, const void *bytes, size_t size);

@@ -68,6 +68,7 @@ enum {
     CONFIG_NODES_MAX = 63,
     CONFIG_CLIENTS_MAX = 8,
     CONFIG_BYTES_MAX = 1000 * 1000,
+    CONFIG_SNAPSHOT_MAX = 8 * CONFIG_BYTES_MAX, /* It fits into a line of the pipe protocol. */
     CONFIG_TIME_MAX_US = 60 * 1000 * 1000,
     CONFIG_OPTION_ALL = 255 /* The mask of all nodes. */
 };

@@ -52,7 +52,7 @@
         "Maximum number of entries in flight to one peer") \
     ROW("chunk", chunk, SIZE(1, CONFIG_BYTES_MAX), 1000, \
         "Maximum amount of snapshot data in one message") \
-    ROW("snapshot", snapshot, SIZE(1, CONFIG_BYTES_MAX), 1000, \
+    ROW("snapshot", snapshot, SIZE(1, CONFIG_SNAPSHOT_MAX), 1000, \
         "Size of a snapshot of the state machine") \
     ROW("clients", clients, NUMBER(0, CONFIG_CLIENTS_MAX), 0, \
         "Number of clients with a session, in addition to one client without") \

@@ -105,12 +105,18 @@ static bool check_promise(struct calls *c, const struct host_promise *p) {
                    "promise.candidate", p->candidate, MESSAGE_HOST_INVALID_NODE);
 }
 
+/* A node may send a snapshot in one packet, and its encoding may take several times its size. */
+static bool fits_packet(const struct calls *c, size_t size) {
+    enum { EXPANSION_MAX = 5 };
+    return size <= HOST_BYTES_MAX || size <= (size_t)EXPANSION_MAX * c->sizes.snapshot;
+}
+
 static void send(struct host *host, uint32_t to, const void *bytes, size_t size, const char *label,
                  const struct host_promise *promise) {
     struct calls *c = enter(host, "send");
     if (c == NULL || (promise != NULL && !check_promise(c, promise))) return;
     if (!require(c, is_node(c, to) && to != c->id, "send.to", to, MESSAGE_HOST_INVALID_PEER) ||
-        !require(c, size <= HOST_BYTES_MAX, "send.size", size, MESSAGE_HOST_PACKET_TOO_LONG))
+        !require(c, fits_packet(c, size), "send.size", size, MESSAGE_HOST_PACKET_TOO_LONG))
         return;
     size_t label_length = label != NULL && c->is_tracing ? strnlen(label, LABEL_SIZE_MAX - 1) : 0;
     struct envelope e = {.size = (uint32_t)size,

@@ -70,6 +70,10 @@ void config_fit(struct cluster_config *c, const struct cluster_config *drawn, ui
     fit_range(&c->sync_us_min, IS_SET(sync_us_min), &c->sync_us_max, IS_SET(sync_us_max));
     fit_elections(c, drawn, set);
     if (!IS_SET(client_us)) limit(&c->client_us, c->election_us_max);
+    /* Small chunks, slow reads or frequent compactions would make a run with a large snapshot endless. */
+    if (!IS_SET(snapshot) && c->snapshot > CONFIG_BYTES_MAX &&
+        (IS_SET(chunk) || IS_SET(byte_us) || IS_SET(compact_after)))
+        c->snapshot = c->chunk;
     if (c->snapshot > drawn->snapshot && !IS_SET(chunk) && c->chunk < c->snapshot / 100)
         c->chunk = c->snapshot / 8;
     if (!IS_SET(spares) && c->nodes + c->spares > CONFIG_NODES_MAX)

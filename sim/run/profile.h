@@ -35,6 +35,8 @@ bool profile_find(const char *name, enum profile *out);
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
 /* The period is prime, so that long runs are spread evenly over profiles and shards. */
 enum { PROFILE_WARM_UP_EVERY = 199, PROFILE_WARM_UP_FIRST = 150 };
+/* Within that range, one seed in so many has a snapshot of megabytes. This period is prime, too. */
+enum { PROFILE_LARGE_SNAPSHOT_EVERY = 1999, PROFILE_LARGE_SNAPSHOT_FIRST = 900 };
 
 /* One in so many runs has a state machine that nobody has asked for: see `has_node_seed`. */
 enum { PROFILE_MACHINE_EVERY = 3 };

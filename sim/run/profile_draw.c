@@ -212,6 +212,33 @@ static void draw_warm_up(struct draw *d, uint64_t seed) {
     limit(&config->client_us, 10 * MS);
 }
 
+/* Each copy of such a snapshot costs as much as a whole other run, so this one replaces all that its plan
+ * has drawn. It is short, and its only fault leaves a follower behind. The network and the disks are
+ * fast enough for a node that ignores `chunk`, and sends thousands of chunks one at a time. */
+static void draw_large_snapshot(struct draw *d, uint64_t seed) {
+    enum { STEPS = 120, CHUNKS = 16, SIZE_MIN = (4 << 20) + 1, SIZE_MOST = 4500 * 1000 };
+    struct cluster_config *config = d->config;
+    if (seed % PROFILE_LARGE_SNAPSHOT_EVERY != PROFILE_LARGE_SNAPSHOT_FIRST) return;
+    if (!has_default_steps(d->request) || !d->request->has_slow_installs) return;
+    if (d->request->profile != PROFILE_MIXED && d->request->profile != PROFILE_LOAD) return;
+    if (profile_usual_nodes(d->request) != PLAN_USUAL_NODES) return;
+    const uint32_t node_seed = config->node_seed;
+    draw_plain(d);
+    config->nodes = PLAN_USUAL_NODES;
+    config->node_seed = node_seed;
+    config->steps = STEPS;
+    config->snapshot = between(d, SIZE_MIN, SIZE_MOST);
+    config->chunk = config->snapshot / CHUNKS;
+    config->clients = 0;
+    limit(&config->compact_after, 4);
+    config->latency_us_min = config->latency_us_max = config->sync_us_min = config->sync_us_max =
+        10;
+    *d->probabilities = (struct choice_probabilities){0};
+    d->probabilities->by_label[CHOICE_TIMEOUT] = CHOICE_UNIFORM;
+    set_percent(d, CHOICE_ISOLATION, 100);
+    set_percent(d, CHOICE_ISOLATION_LOGS, 100); /* The leader does not compact after each commit. */
+}
+
 void profile_expand(const struct profile_request *request, const struct plan *plan,
                     struct cluster_config *config, struct choice_probabilities *probabilities) {
     struct plan_limits limits = {.nodes_min = request->nodes_min,
@@ -224,6 +251,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);
     draw_warm_up(&d, plan->seed);
+    draw_large_snapshot(&d, plan->seed);
     assert(config_problem(config) == NULL);
 }
 

@@ -31,7 +31,7 @@ pause-max 1us 10ms 5s 60s
 spares 0 1 6 40
 window 1 2 512
 chunk 1 100 1MB
-snapshot 1 10KB 1MB
+snapshot 1 10KB 1MB 8MB
 clients 0 1 8
 retry 100us 5ms 2s 60s
 operator 0 200us 10ms 60s
