@@ -520,6 +520,21 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
     cr_assert(count > SEEDS / 20 && count < SEEDS / 12, "%u", count);
 }
 
+/* Goal: large snapshots are rare, and need a node that sends their bytes. Method: they are counted. */
+Test(profile, about_one_seed_in_2000_has_a_large_snapshot) {
+    struct profile_request r = PROFILE_REQUEST_DEFAULT;
+    struct choice_probabilities probabilities;
+    struct cluster_config config;
+    uint32_t counts[2] = {0};
+    r.log_max = 256;
+    for (uint32_t i = 0; i < 2 * SEEDS; i++) {
+        r.has_slow_installs = i >= SEEDS;
+        profile_draw(&r, i % SEEDS, &config, &probabilities);
+        counts[r.has_slow_installs] += config.snapshot > 4 << 20;
+    }
+    cr_expect(counts[0] == 0 && counts[1] == 5, "%u and %u seeds", counts[0], counts[1]);
+}
+
 /* Goal: few seeds are long, and none if the user sets the length. Method: they are counted. */
 Test(profile, about_one_seed_in_200_has_a_warm_up) {
     struct profile_request usual = PROFILE_REQUEST_DEFAULT, fixed = request(PROFILE_MIXED, 1, 5);
