@@ -53,8 +53,8 @@ expect 0 "The creation is not atomic" run --node ./fragile.so --seeds 1..300 --p
 expect 0 "HOST_NO_CREATION_CRASH: it would hide " check-node ./fragile.so --propose --seeds 1..1000
 
 # A scenario without the setting begins with the files in place. The requirement also covers the start after a wipe.
-printf '%s\n' 'mode manual' 'crash n1' 'restart n1' settle 'crash n1' 'wipe n1' 'restart n1' 'crash n1 before save nth 2 keep 1' settle \
-    'expect down n1' 'restart n1' >wiped.scn
+printf '%s\n' 'mode manual' 'set disk manual' 'crash n1' 'restart n1' settle 'crash n1' 'wipe n1' 'restart n1' \
+    'crash n1 before save nth 2 keep 1' settle 'expect down n1' 'restart n1' settle >wiped.scn
 expect 1 "no magic number" replay wiped.scn --node ./fragile.so
 prints HOST_NO_CREATION_CRASH
 expect 1 "expect down n1" replay wiped.scn --node ./spared.so
