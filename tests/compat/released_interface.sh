@@ -18,13 +18,19 @@ for file in "$released"/*/options; do
     done <"$file"
 done
 
+# A finding lists only the events of its own run, which differs between versions. This error lists all of them.
+echo 'panic/* | A reason | | when no-such-event' >known.txt
+exits 2 run --known known.txt
+events=$(sed 's/.* crash,/crash,/; s/ //g' err)
+
 # A file `json` has pairs of lines: a command, and the names of the fields that it printed.
 cp "$released"/f9b74b4/P01.scn .
 for file in "$released"/*/json; do
     while read -r command && read -r names; do
         # shellcheck disable=SC2086 # The command is a list of words.
         "$raftsim" $command --format json >out 2>err </dev/null
-        equal "$(query "(\"$names\" | split(\",\")) - [.. | objects | keys[]]")" "[]" "the missing fields of raftsim $command"
+        equal "$(query "(\"$names\" | split(\",\")) - [.. | objects | keys[]] - (\"$events\" | split(\",\"))")" "[]" \
+            "the missing fields of raftsim $command"
     done <"$file"
 done
 finish
