@@ -35,8 +35,8 @@ has_at_most 32 16
 lacks out "last actions"
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"
-# The first message is that of the scenario, whose nodes and indexes differ from those of the run.
-equal "$(sed -n '/^violation/{n;s/^  //p;}' out)" "$(sed -n 's/^title "\(.*\)"$/\1/p' a/b/*.scn)" "the message"
+# The first message is that of the scenario, whose nodes and indexes differ from those of the run. A title has no double quotes.
+equal "$(sed -n '/^violation/{n;s/^  //p;}' out | tr '"' "'")" "$(sed -n 's/^title "\(.*\)"$/\1/p' a/b/*.scn)" "the message"
 matches out "^  before shrinking \(other node numbers\): seed [0-9]+, "
 expect 1 "last actions" "$@" -v --no-shrink
 prints "state:"
