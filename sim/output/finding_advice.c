@@ -106,6 +106,13 @@ void advice_print_rule(enum wording wording, const char *signature, const struct
     print_lab_causes(signature);
 }
 
+void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {
+    if (run->met[MET_CREATION_CRASH] == 0 || wording == WORDING_LAB) return;
+    advice_print_line(wording, "  note: ",
+                      "a crash interrupted a start on an empty disk; make that start atomic, or "
+                      "declare HOST_NO_CREATION_CRASH");
+}
+
 /* "peer 0" is four columns wider than "n1", so the rows that begin otherwise need as much room. */
 void advice_print_logs(enum wording wording, const char *logs) {
     if (wording != WORDING_LAB || logs == NULL) {

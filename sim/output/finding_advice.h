@@ -3,6 +3,7 @@
 #ifndef FINDING_ADVICE_H
 #define FINDING_ADVICE_H
 
+#include "circumstances.h"
 #include "violation.h"
 #include "wording.h"
 
@@ -17,6 +18,8 @@ void advice_print_evidence(enum wording wording, const struct violation *v);
  * is the size of the cluster, and `at_level_0` is as in struct finding_context. */
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        uint32_t nodes, const char *at_level_0);
+/* Notes that the run had a crash which a requirement could rule out. */
+void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */
 void advice_print_logs(enum wording wording, const char *logs);
 /* Tells a student how the names in scenarios, traces and reports relate to the peers. */

@@ -248,6 +248,7 @@ static void print_failure(const struct finding *f, const struct finding_context 
         advice_print_evidence(wording, &shrunk->violation);
         advice_print_rule(wording, signature, &shrunk->violation, shrunk->nodes,
                           context->at_level_0);
+        advice_print_creation_crash(wording, &shrunk->circumstances);
         advice_print_peer_names(wording);
         print_actions(context->scenario_text);
         advice_print_logs(wording, shrunk->logs);
@@ -256,6 +257,7 @@ static void print_failure(const struct finding *f, const struct finding_context 
     advice_print_line(wording, "  ", finding_describe(f).message);
     advice_print_evidence(wording, &f->result.violation);
     advice_print_rule(wording, signature, &f->result.violation, f->nodes, context->at_level_0);
+    advice_print_creation_crash(wording, &f->result.circumstances);
     advice_print_peer_names(wording);
     if (context->description != NULL) advice_print_logs(wording, context->description->logs);
 }

@@ -153,6 +153,7 @@ static void print_failure(const struct scenario_report *report) {
     if (r->has_died || r->play.outcome == PLAY_VIOLATED)
         advice_print_rule(wording, topic, v,
                           setup_read(report->job->scenario, r->seed).settings.config.nodes, NULL);
+    advice_print_creation_crash(wording, &r->place.circumstances);
     advice_print_peer_names(wording);
     advice_print_logs(wording, report->logs);
     finding_print_backtrace(r->description.backtrace, report->is_verbose);

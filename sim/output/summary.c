@@ -323,6 +323,7 @@ static void print_totals(FILE *out, const struct summary *s) {
                     setting_show(config_find(need->field), need->value));
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
+    if (node_requires(c->impl, HOST_NO_CREATION_CRASH)) fputs(", creation-crash off", out);
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     print_recovery(out, &t->recovery);
     summary_print_off(out, c, s->is_verbose);

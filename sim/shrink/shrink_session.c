@@ -305,7 +305,8 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     a->failure.known = input->known;
     t->worker_count = node_is_external(input->impl) ? input->workers : 0;
     t->work = 0;
-    t->work_max = input->budget;
+    enum { EVENT_BYTES = 32 << 10 }; /* So much of a snapshot costs about as much as an event. */
+    t->work_max = input->budget / (1 + input->config.snapshot / EVENT_BYTES);
     t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
     t->stops = &a->state->stops;
     const bool has_other_runs = input->campaign != NULL && input->budget > 0;
@@ -316,7 +317,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
                                   .failure = &a->failure,
                                   .events = recorded->events,
                                   .has_ended_faults = recorded->has_ended_faults,
-                                  .work_max = input->budget / 4};
+                                  .work_max = t->work_max / 4};
     a->may_give_up = has_other_runs;
     a->simulator.screens_stalls = true;
     search(a, recorded);
