@@ -11,18 +11,6 @@
 
 /* ---- faults that aim at reads ---- */
 
-/* A leader whose successor starts is deposed by the first packet that it gets. Until then it may
- * serve reads that it must not serve any more (D 6.4.1), and only if it is cut off at once does that
- * take long enough for the successor to commit something. */
-static void handle_succession(struct cluster *c, node_id id) {
-    uint64_t term = cluster_view(c, id)->term;
-    node_id leader = c->record.source;
-    if (term == c->record.before->term || term != c->processes[id].transfer_term) return;
-    if (choice_take(c->choices, CHOICE_SUCCESSION, leader, 2) == 0) return;
-    cluster_cover(c, COVERAGE_SUCCESSION);
-    fault_isolate(c, leader);
-}
-
 /* A voter must keep its promise to the leader across a restart (D 6.4.1). A broken promise shows only
  * if the voter is asked for its vote before the leader's next heartbeat arrives, so the voters that
  * both nodes reach restart while the requests are in flight. */
@@ -46,22 +34,6 @@ static void handle_election(struct cluster *c, node_id id) {
 static void rush_to_old_leader(struct cluster *c, node_id successor) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(successor));
     if (old != 0 && choice_take(c->choices, CHOICE_RUSH_BACK, old, 2) != 0) client_rush(c, old);
-}
-
-/* Lets packets arrive soon that would stay in flight for long. They may be replies from an earlier
- * term in which the node led, too. Such a reply is dangerous when the node has just become leader
- * again, or when its log has grown to the length that it had in that term. */
-static void expedite_packets(struct cluster *c, node_id id) {
-    uint64_t soon_us = c->clock_us + c->config.latency_us_max;
-    for (uint32_t i = 0; i < c->queue.count; i++) {
-        struct event event = queue_at(&c->queue, i);
-        if (event.key != event_key(EVENT_PACKET, id) || event.due_us <= soon_us) continue;
-        queue_take(&c->queue, i);
-        event.due_us = soon_us;
-        bool has_room = queue_push(&c->queue, event);
-        assert(has_room);
-        cluster_cover(c, COVERAGE_EXPEDITED);
-    }
 }
 
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
@@ -90,40 +62,7 @@ static void echo_old_packets(struct cluster *c, node_id id) {
 static void handle_read(struct cluster *c, node_id id) {
     if (cluster_view(c, id)->role != NODE_LEADER) return;
     if (c->config.links != LINKS_TCP) echo_old_packets(c, id);
-    if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) expedite_packets(c, id);
-}
-
-/* ---- faults that aim at a re-elected leader ---- */
-
-/* True if the replies to the node are held until it leads again. */
-static bool awaits_reelection(const struct cluster *c, node_id id) {
-    return fault_awaits_reelection(c) && c->hold.leader == id;
-}
-
-static bool helps_reelection(struct cluster *c, node_id id) {
-    return awaits_reelection(c, id) || choice_take(c->choices, CHOICE_REELECT, id, 2) != 0;
-}
-
-/* What a leader knows of its peers is wrong in a later term if its log was truncated in between. That
- * shows only if it leads again before its log has regained its length, which takes two steps:
- *   1. When its successor is elected, the link between the two is healed. The followers that the old
- *      leader still reaches keep the entries that it is about to lose.
- *   2. When its log is truncated, the successor is isolated and all other links are healed. No other
- *      node times out until the old leader has had an election timeout and a round trip. */
-static void handle_successor(struct cluster *c, node_id id) {
-    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(id));
-    if (old == 0 || !helps_reelection(c, old)) return;
-    action_perform(c, &(struct action){.type = ACTION_JOIN, .source = id, .node = old});
-    if (awaits_reelection(c, old)) client_pause(c, c->config.fault_us);
-}
-
-static void handle_truncation(struct cluster *c, node_id id) {
-    const struct process *p = &c->processes[id];
-    if (!p->has_led || p->view.last >= c->record.before->last) return;
-    node_id successor = cluster_leader(c, cluster_ids(c));
-    if (successor == 0 || !helps_reelection(c, id)) return;
-    cluster_cover(c, COVERAGE_REELECT);
-    fault_favour_candidate(c, id, successor);
+    if (choice_take(c->choices, CHOICE_LATE_AT_READ, id, 2) != 0) fault_expedite(c, id);
 }
 
 /* ---- faults that aim at compaction ---- */
@@ -140,21 +79,6 @@ static void handle_snapshot(struct cluster *c, node_id id) {
     if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
     struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
     action_perform(c, &tear);
-}
-
-/* A follower gets a second snapshot while it writes the first only if its disk hangs, and its leader
- * meanwhile compacts the entries that follow the first. */
-static void handle_slow_install(struct cluster *c, node_id id) {
-    if (c->driver->has_received_snapshot(c, id)) {
-        if (choice_take(c->choices, CHOICE_SLOW_INSTALL, id, 2) != 0) fault_hang(c, id);
-        return;
-    }
-    if (!fault_has_committed_all(c)) return;
-    FOR_EACH_NODE (peer, cluster_ids(c) & ~node_bit(id)) {
-        if (!c->processes[peer].is_alive || c->processes[peer].hung_us <= c->clock_us) continue;
-        if (choice_take(c->choices, CHOICE_SLOW_INSTALL, id, 2) != 0) fault_compact(c, id);
-        return;
-    }
 }
 
 /* True if the last step shows that a snapshot has replaced the whole log of a follower. That may be
@@ -243,10 +167,6 @@ static void choose_fault(struct cluster *c, enum moment moment, node_id id) {
 
 /* Returns true if the new leader crashes. */
 static bool handle_new_leader(struct cluster *c, node_id id) {
-    if (awaits_reelection(c, id)) {
-        c->hold.until_us = 0;
-        expedite_packets(c, id);
-    }
     /* Its first entry is on its way to the followers, but it cannot commit it. */
     if (choice_take(c->choices, CHOICE_CRASH_NEW_LEADER, id, 2) != 0) {
         inject(c, MOMENT_OFFICE, HIT_CRASH, id);
@@ -254,20 +174,21 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     }
     /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
      * for it seldom arrive that early. */
-    if (!fault_awaits_reelection(c) && choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
+    if (choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
         cluster_cover(c, COVERAGE_RUSH);
         client_rush(c, id);
     } else if (c->config.lease_us > 0) {
         rush_to_old_leader(c, id);
     }
-    if (c->level >= LEVEL_LOG) handle_successor(c, id);
     return false;
 }
 
+/* A late reply from an earlier term of the same leader is dangerous when that node has just become leader
+ * again, or when its log has grown to the length that it had in that term. */
 static void handle_moment(struct cluster *c, enum moment moment, node_id id) {
     if (moment == MOMENT_OFFICE && handle_new_leader(c, id)) return;
     bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
-    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) expedite_packets(c, id);
+    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) fault_expedite(c, id);
     choose_fault(c, moment, id);
 }
 
@@ -277,13 +198,8 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
     node_id id = c->record.node;
     if (!c->processes[id].is_alive) return;
     if (c->level >= LEVEL_ROLE) {
-        handle_succession(c, id);
         if (type == EVENT_TIMER && c->config.lease_us > 0) handle_election(c, id);
         if (c->record.facts[0].type == FACT_READ) handle_read(c, id);
-    }
-    if (c->level >= LEVEL_LOG) {
-        handle_truncation(c, id);
-        handle_slow_install(c, id);
     }
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
@@ -295,11 +211,10 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
  * choice of every fault in this file. */
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     static const enum choice_label labels[] = {
-        CHOICE_SUCCESSION, CHOICE_RESTART_VOTERS, CHOICE_ECHO,         CHOICE_LATE_AT_READ,
-        CHOICE_REELECT,    CHOICE_SNAPSHOT_FAULT, CHOICE_SLOW_INSTALL, CHOICE_CRASH_NEW_LEADER,
-        CHOICE_RUSH,       CHOICE_LATE,           CHOICE_MOMENT};
+        CHOICE_RESTART_VOTERS,   CHOICE_ECHO, CHOICE_LATE_AT_READ, CHOICE_SNAPSHOT_FAULT,
+        CHOICE_CRASH_NEW_LEADER, CHOICE_RUSH, CHOICE_LATE,         CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
-    if (fault_awaits_reelection(c) || c->config.lease_us > 0 ||
+    if (c->config.lease_us > 0 ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }

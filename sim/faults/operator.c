@@ -138,6 +138,14 @@ static void request_change(struct cluster *c, node_id leader) {
     }
 }
 
+void operator_demote(struct cluster *c, node_id leader, node_id id) {
+    if (!operator_exists(c) || !(c->impl->supports & NODE_HAS_CHANGES)) return;
+    struct node_members m = cluster_members(c, leader);
+    c->operator.request = change_of(c, CHANGE_LEARNER, &m, node_bit(id));
+    c->operator.tries = 1;
+    request_change(c, leader);
+}
+
 /* Returns false if no transfer was chosen. */
 static bool request_transfer(struct cluster *c, node_id leader) {
     if (!(c->impl->supports & NODE_HAS_TRANSFERS)) return false;
@@ -193,7 +201,6 @@ bool operator_exists(const struct cluster *c) {
 /* During a long isolation the operator asks only for the planned change, which others would undo. */
 void operator_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
-    if (fault_awaits_reelection(c)) return;
     if (c->isolation.node != 0) {
         node_id leader = c->operator.tries> 0 ? choose_leader(c) : 0;
         if (leader != 0) request_change(c, leader);

@@ -8,6 +8,8 @@
 void operator_tick(struct cluster *c);
 /* Chooses a change of that node's role in the leader's configuration, or none, to request next. */
 void operator_plan_change(struct cluster *c, node_id leader, node_id id);
+/* Asks the leader at once to make that voter a learner, if the run has membership changes. */
+void operator_demote(struct cluster *c, node_id leader, node_id id);
 /* True if the nodes accept requests of an operator, and the run has one. */
 bool operator_exists(const struct cluster *c);
 /* The leader has advanced its commit index, which may complete the change that it has accepted. */

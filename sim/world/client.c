@@ -54,7 +54,7 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
  * Clients also wait for a hosted node that is slower than they are, because its heartbeats queue up
  * behind their requests. A leader without an entry of its term gets one in spite of uncommitted
  * entries, since it can commit nothing else (5.4.2). */
-static bool has_room(const struct cluster *c, node_id id) {
+bool client_may_ask(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
     if (cluster_backlog(c, id) > BACKLOG_MAX || cluster_reserves_log(c, id)) return false;
     const struct node_view *v = cluster_view(c, id);
@@ -77,7 +77,7 @@ static bool find_target(struct cluster *c, uint32_t number, node_id *out) {
     if (chosen != 0) client->leader = (node_id)chosen;
     if (!client->is_named) client->turn = client->leader;
     *out = client->leader;
-    if (cluster_listens(c, *out) && !is_stuck(c, *out)) return has_room(c, *out);
+    if (cluster_listens(c, *out) && !is_stuck(c, *out)) return client_may_ask(c, *out);
     cluster_cover(c, COVERAGE_UNHEARD);
     follow(c, client, 0);
     return false;
@@ -385,7 +385,8 @@ void client_occasion(struct cluster *c, uint32_t number) {
     if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.load_index != 0;
     bool is_asked = is_load || (number == 0 && c->is_liveness_phase && needs_proposal(c));
-    if ((!client_is_done(c, number) && !c->goal.is_idle) || is_asked) {
+    bool is_idle = c->goal.is_idle || c->episode.pauses_clients;
+    if ((!client_is_done(c, number) && !is_idle) || is_asked) {
         if (number == 0) propose_next(c);
         else pursue(c, number);
     }

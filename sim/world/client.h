@@ -15,6 +15,8 @@
 void client_begin(struct cluster *c);
 /* Lets the client send a request or repeat one, and schedules its next event. */
 void client_occasion(struct cluster *c, uint32_t number);
+/* False: the node has too many pending requests or uncommitted entries for another command. */
+bool client_may_ask(const struct cluster *c, node_id id);
 /* Delays the next event of each client, except one that is being handled. */
 void client_pause(struct cluster *c, uint64_t more_us);
 /* All clients stop waiting, and send their next request or retry to that node at once. */

@@ -170,7 +170,6 @@ struct cluster {
 
     /* Faults that last (sim/faults). */
     struct isolation isolation;
-    struct reply_hold hold;
     struct episode episode;
     node_set rolling; /* The nodes that a rolling restart has yet to shut down. */
     struct wipe wipe;

@@ -40,7 +40,6 @@ struct process {
     uint32_t capabilities; /* Those of host.h that the build of this incarnation declares. */
     enum shutdown shutdown;
     uint64_t crashed_us; /* The time at which this incarnation has ended. */
-    bool has_led;        /* This incarnation has been a leader. */
     uint64_t resume_us;  /* Paused until then; UINT64_MAX: for ever. */
     /* The term in which it has accepted a membership change of the operator, unless it has committed
      * that change in the same term; 0: none (operator.c). */

@@ -69,7 +69,7 @@ static bool may_stop(const struct twin *t, uint32_t id) {
 /* Reads all choices of one EVENT_FAULT. REQUIRES: all nodes were alive before it. */
 static void read_occasion(struct twin *t) {
     read_partition(t);
-    cr_assert(answer(t, CHOICE_HOLD) == 0 && answer(t, CHOICE_ISOLATION) == 0);
+    cr_assert(answer(t, CHOICE_ISOLATION) == 0);
     t->paused = victim(t, CHOICE_PAUSE);
     if (t->paused != 0) t->pause_us = 1 + answer(t, CHOICE_PAUSE_TIME);
     t->hung = victim(t, CHOICE_HANG);
@@ -116,7 +116,7 @@ Test(cluster, faults_hit_as_chosen) {
     struct choice_probabilities odds = {0};
     for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) odds.by_label[i] = CHOICE_UNIFORM;
     odds.by_label[CHOICE_STOP] = odds.by_label[CHOICE_CORRUPT] = CHOICE_NEVER;
-    odds.by_label[CHOICE_HOLD] = odds.by_label[CHOICE_ISOLATION] = CHOICE_NEVER;
+    odds.by_label[CHOICE_ISOLATION] = CHOICE_NEVER;
     for (uint64_t seed = 0; seed < 3000; seed++) {
         struct cluster_config config = quiet(3 + (uint32_t)(seed % 7));
         config.spares = (uint32_t)(seed / 7 % 3);

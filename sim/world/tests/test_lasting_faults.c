@@ -1,14 +1,12 @@
-/* test_lasting_faults.c - long isolations, early snapshots, and replies that are held back. */
+/* test_lasting_faults.c - long isolations, and the early snapshots that they lead to. */
 #include <criterion/criterion.h>
-#include <string.h>
 
 #include "short_actions.h"
 #include "world_fixture.h"
 
-/* The answers to CHOICE_ISOLATION_CHANGE for a voter, to CHOICE_ISOLATION_LOGS, and to CHOICE_HOLD. */
+/* The answers to CHOICE_ISOLATION_CHANGE for a voter, and to CHOICE_ISOLATION_LOGS. */
 enum { NO_CHANGE, DEMOTE, REMOVE };
 enum { LEADER_COMPACTS, ISOLATED_COMPACTS, NOBODY_COMPACTS };
-enum { ONE = 1, ALL_BUT_ONE, UNTIL_REELECTED };
 
 static void show(node_id id, enum node_role role, uint64_t term) {
     scripts[id].view.role = role;
@@ -124,87 +122,4 @@ Test(cluster, a_leader_compacts_its_whole_log_during_an_isolation) {
             cr_assert_eq(scripts[3].event.type == NODE_COMPACT,
                          is_allowed && logs == ISOLATED_COMPACTS);
         }
-}
-
-Test(cluster, a_leader_compacts_while_a_disk_hangs_over_its_snapshot) {
-    for (uint32_t is_chosen = 0; is_chosen <= 1; is_chosen++) {
-        begin(8);
-        forced[CHOICE_SLOW_INSTALL] = is_chosen;
-        forced[CHOICE_HANG_TIME] = QUIET_US;
-        commit_next(1, 1);
-        cr_assert(!world->processes[1].is_compacting);
-        order_packet(1, 2, 0, 0);
-        poke(1);
-        scripts[2].effects.save_chunk = true;
-        scripts[2].effects.chunk.size = scripts[2].effects.chunk.length = 10;
-        run_for(LATENCY_US);
-        cr_assert_eq(world->processes[2].hung_us > world->clock_us, is_chosen);
-        commit_next(1, 2);
-        cr_assert_eq(world->processes[1].is_compacting, is_chosen);
-    }
-}
-
-/* ---- replies ---- */
-
-/* The hold is about n2. */
-static void hold(uint32_t kind) {
-    forced[CHOICE_HOLD] = kind;
-    forced[CHOICE_HOLD_NODE] = 1;
-    forced[CHOICE_HOLD_TIME] = 10 * LATENCY_US - 1;
-    fault_now();
-    forced[CHOICE_HOLD] = 0;
-}
-
-static void send_word(node_id source, node_id target, uint64_t word) {
-    order_packet(source, target, word, 0);
-    poke(source);
-    run_for(LATENCY_US);
-}
-
-Test(cluster, held_replies_arrive_together_and_in_order) {
-    for (uint32_t kind = ONE; kind <= ALL_BUT_ONE; kind++) {
-        node_id slow = kind == ONE ? 2 : 3, fast = kind == ONE ? 3 : 2;
-        begin(8);
-        hold(kind);
-        send_word(slow, 1, 1);
-        send_word(slow, 1, 2);
-        send_word(fast, 1, 3);
-        send_word(slow, 4, 4);
-        cr_assert_str_eq(heard_by(1), "receive:3");
-        cr_assert_str_eq(heard_by(4), "receive:4");
-        heard_count = 0;
-        run_for(6 * LATENCY_US);
-        cr_assert_str_eq(heard_by(1), "receive:1 receive:2");
-        cr_assert_eq(heard[0].at_us, heard[1].at_us);
-    }
-}
-
-Test(cluster, a_reply_is_held_until_its_leader_is_elected_again) {
-    begin(8);
-    hold(UNTIL_REELECTED);
-    cr_assert_eq(world->network.cut[1], node_bit(3) | node_bit(4));
-    send_word(2, 1, 7);
-    show(3, NODE_LEADER, 2);
-    cr_assert_eq(world->network.cut[1], node_bit(4));
-    show(1, NODE_FOLLOWER, 2);
-    run_for(100 * LATENCY_US);
-    cr_assert_null(strstr(heard_by(1), "receive"));
-    show(1, NODE_LEADER, 3);
-    run_for(world->config.latency_us_max);
-    cr_assert_not_null(strstr(heard_by(1), "receive:7"));
-}
-
-Test(cluster, nothing_keeps_a_leader_with_held_replies_from_winning_again) {
-    begin(8);
-    hold(UNTIL_REELECTED);
-    cr_assert_eq(pending(EVENT_CLIENT, 0), world->clock_us);
-    forced[CHOICE_HEAL] = forced[CHOICE_TRANSFER] = 1;
-    show(3, NODE_LEADER, 2);
-    uint64_t due_us = pending(EVENT_CLIENT, 0);
-    heard_count = 0;
-    fault_now();
-    happen_now(EVENT_OPERATOR, 0);
-    cr_assert_eq(heard_count, 0);
-    cr_assert_eq(world->network.cut[1], node_bit(4));
-    cr_assert_eq(pending(EVENT_CLIENT, 0) - due_us, world->config.fault_us);
 }

@@ -273,28 +273,6 @@ Test(cluster, nobody_is_hurt_where_nobody_is_concerned) {
         }
 }
 
-/* ---- successors ---- */
-
-/* Goal: a leader can be cut off as its successor starts. Method: node 1 starts an election on a
- * packet of its leader, node 3, which hands over to it, to another node or to nobody; with and
- * without the choice. */
-Test(cluster, leader_is_cut_off_as_its_successor_starts) {
-    for (uint32_t bits = 0; bits < 6; bits++) {
-        bool is_chosen = bits & 1, is_successor = bits / 2 == 1;
-        begin();
-        forced[CHOICE_SUCCESSION] = is_chosen;
-        leads(3, 4);
-        world->processes[3].view.transfer = (node_id)(bits / 2);
-        world->processes[1].view.term = 4;
-        scripts[1].view.term = 5;
-        scripts[1].view.role = NODE_CANDIDATE;
-        receive(1, 3);
-        cr_assert(asked[CHOICE_SUCCESSION] == is_successor);
-        cr_assert(isolated() == (is_chosen && is_successor ? 3 : 0));
-        cr_assert(world->counts[COVERAGE_SUCCESSION] == (is_chosen && is_successor));
-    }
-}
-
 /* ---- late packets ---- */
 
 /* Sends a packet to the node, which is due at that time. */
