@@ -38,7 +38,7 @@ struct choice_row {
 };
 
 /* ROW(label, name, kind, other fields of struct choice_row). The numbers of the labels are in stored
- * data, so a new row comes last. */
+ * data, so a new row comes last, and a retired one, which nothing asks, stays. */
 #define CHOICE_ROWS(ROW)                                                                           \
     /* The event within the slack that happens next (the first due). */                            \
     ROW(EVENT, "event", PARAMETER, .is_uniform = true)                                             \
@@ -129,8 +129,8 @@ struct choice_row {
     ROW(CLIENT_AHEAD, "client-ahead", PARAMETER)                                                   \
     /* 1: no client asks for anything for a while. */                                              \
     ROW(CLIENT_PAUSE, "client-pause", DISTURBANCE, .range = {1, {0, 0, 1, 3}})                     \
-    /* 1: a leader is cut off as the successor that it has asked starts. */                        \
-    ROW(SUCCESSION, "succession", DISTURBANCE, .range = {2, {3, 10, 20, 40}})                      \
+    /* Retired. */                                                                                 \
+    ROW(SUCCESSION, "succession", DISTURBANCE)                                                     \
     /* 1: the sync fails; 2: so do all while the disk is full (it works). */                       \
     ROW(FAIL, "fail", FAULT, .crashy = 1, .range = {4, {1, 1, 3, 10}})                             \
     /* The client that asks for its read again (none). */                                          \
@@ -179,8 +179,8 @@ struct choice_row {
     ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})                                   \
     /* The sector before which a crash ends a write (it does not). */                              \
     ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true)                 \
-    /* 1: a step towards re-electing a deposed leader soon after its log is truncated. */          \
-    ROW(REELECT, "re-elect", DISTURBANCE, .range = {2, {40, 60, 80, 90}})                          \
+    /* Retired. */                                                                                 \
+    ROW(REELECT, "re-elect", DISTURBANCE)                                                          \
     /* How a crash hits the files of a hosted node (a power loss without tears). */                \
     ROW(CRASH_KIND, "crash-kind", PARAMETER, .percent = 50, .is_scripted = true)                   \
     /* The number of newest writes that a power loss with tears loses as a whole (none). */        \
@@ -241,16 +241,13 @@ struct choice_row {
     ROW(ISOLATION_SHIFT, "isolation-shift", PARAMETER, .is_uniform = true)                         \
     /* The change of the isolated node's role that the operator asks for (none). */                \
     ROW(ISOLATION_CHANGE, "isolation-change", PARAMETER, .is_uniform = true)                       \
-    /* 1: a disk hangs as it gets a snapshot, or a leader compacts while a peer's disk hangs. */   \
-    ROW(SLOW_INSTALL, "slow-install", DISTURBANCE, .range = {4, {30, 60, 90, 90}})                 \
-    /* The way in which replies to the leader are held back (they are not). */                     \
-    ROW(HOLD, "hold", DISTURBANCE, .range = {4, {10, 20, 40, 80}})                                 \
-    /* The follower that this is about. */                                                         \
+    /* These four are retired. */                                                                  \
+    ROW(SLOW_INSTALL, "slow-install", DISTURBANCE)                                                 \
+    ROW(HOLD, "hold", DISTURBANCE)                                                                 \
     ROW(HOLD_NODE, "hold-node", PARAMETER, .is_uniform = true)                                     \
-    /* Microseconds (1). */                                                                        \
     ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)                                     \
-    /* 1: a node that was deposed during a change leads again at the end, and removes a voter. */  \
-    ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 50, .is_scripted = true)               \
+    /* 1: a leader that was once deposed during a change must remove a voter at the end. */        \
+    ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 90, .is_scripted = true)               \
     /* 1: with leases, the clients turn to the old leader as its successor wins. */                \
     ROW(RUSH_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                     \
     /* The episode that ends the fault phase (none). */                                            \

@@ -1,6 +1,8 @@
 /* fault.c - injects one fault into a given node, and chooses its details. */
 #include "fault.h"
 
+#include <assert.h>
+
 #include "perform.h"
 #include "schedule.h"
 #include "sectors.h"
@@ -29,9 +31,21 @@ static void delay_other_timers(struct cluster *c, node_id id, uint64_t due_us) {
 }
 
 void fault_favour_candidate(struct cluster *c, node_id id, node_id leader) {
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
     fault_isolate(c, leader);
     delay_other_timers(c, id, c->clock_us + c->config.election_us_max + c->config.heartbeat_us);
+}
+
+void fault_expedite(struct cluster *c, node_id id) {
+    uint64_t soon_us = c->clock_us + c->config.latency_us_max;
+    for (uint32_t i = 0; i < c->queue.count; i++) {
+        struct event event = queue_at(&c->queue, i);
+        if (event.key != event_key(EVENT_PACKET, id) || event.due_us <= soon_us) continue;
+        queue_take(&c->queue, i);
+        event.due_us = soon_us;
+        bool has_room = queue_push(&c->queue, event);
+        assert(has_room);
+        cluster_cover(c, COVERAGE_EXPEDITED);
+    }
 }
 
 /* Plans the tears of a crash that follows at once, and returns how many writes it keeps. */
@@ -79,7 +93,7 @@ void fault_hang(struct cluster *c, node_id id) {
     action_perform(c, &hang);
 }
 
-static bool may_take_snapshot(const struct cluster *c, node_id id) {
+bool fault_may_compact(const struct cluster *c, node_id id) {
     if (node_traits(c->impl)->has_own_snapshots)
         return (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
     return cluster_may_compact(c, id) &&
@@ -90,7 +104,7 @@ void fault_compact(struct cluster *c, node_id id) {
     enum { COMPACT_AFTER_MAX = 32 }; /* The highest value in profiles that do not fill logs. */
     struct process *p = &c->processes[id];
     if (p->is_compacting || c->config.compact_after > COMPACT_AFTER_MAX) return;
-    if (!may_take_snapshot(c, id)) return;
+    if (!fault_may_compact(c, id)) return;
     cluster_cover(c, COVERAGE_EARLY_SNAPSHOT);
     p->is_compacting = true;
     schedule_event(c, id, EVENT_COMPACT, 0);

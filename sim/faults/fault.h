@@ -27,15 +27,14 @@ void fault_pause(struct cluster *c, node_id id);
 void fault_stop(struct cluster *c, node_id id);
 /* The disk hangs for a chosen time. */
 void fault_hang(struct cluster *c, node_id id);
+/* True if the node takes snapshots, and may have applied something since its last one. */
+bool fault_may_compact(const struct cluster *c, node_id id);
 /* The node is offered a snapshot in its next event, unless `compact-after` is high. */
 void fault_compact(struct cluster *c, node_id id);
 /* True if the last step has made a leader commit or apply, and its whole log is committed. */
 bool fault_has_committed_all(const struct cluster *c);
-/* True while replies are held until their leader is elected again. Heals, leadership transfers and
- * commands at its successor would keep it from winning. */
-static inline bool fault_awaits_reelection(const struct cluster *c) {
-    return c->hold.awaits_reelection && c->hold.until_us > c->clock_us;
-}
+/* The packets to the node that would stay in flight for long arrive soon. */
+void fault_expedite(struct cluster *c, node_id id);
 
 /* ---- fault_tick.c ---- */
 

@@ -33,7 +33,6 @@ static node_id choose_victim(struct cluster *c, enum choice_label label) {
 /* ---- links ---- */
 
 static void heal(struct cluster *c) {
-    if (fault_awaits_reelection(c)) return;
     if (choice_take(c->choices, CHOICE_HEAL, 0, 2) == 0) return;
     cluster_cover(c, COVERAGE_HEAL);
     action_perform(c, &(struct action){.type = ACTION_HEAL});
@@ -59,42 +58,6 @@ static void reset(struct cluster *c) {
     if (!(node_declarations(c->impl)->capabilities & HOST_DISCONNECTS)) return;
     node_id id = choose_victim(c, CHOICE_RESET);
     if (id != 0) fault_reset(c, id);
-}
-
-/* A leader gets the replies of one follower late and together, or those of all other followers, so
- * that one runs ahead. A reply of an earlier term needs a leader that sends entries to one follower
- * only, loses them, and is elected again; moment.c helps with that. */
-static void hold_replies(struct cluster *c) {
-    enum { NONE, ONE, ALL_BUT_ONE, UNTIL_REELECTED, KIND_COUNT, REELECTION_TIMEOUTS = 8 };
-    if (c->hold.until_us > c->clock_us) return;
-    uint32_t kind = choice_take(c->choices, CHOICE_HOLD, 0, KIND_COUNT);
-    node_id leader = kind != NONE ? cluster_presumed_leader(c, cluster_ids(c)) : 0;
-    if (leader == 0) return;
-    node_set one = node_bit(choose_node(c, CHOICE_HOLD_NODE, leader));
-    node_set others = cluster_ids(c) & ~one & ~node_bit(leader);
-    if (one == node_bit(leader) || (kind != ONE && others == 0)) return;
-    cluster_cover(c, COVERAGE_REPLIES_HELD);
-    c->hold = (struct reply_hold){.leader = leader,
-                                  .sources = kind == ALL_BUT_ONE ? others : one,
-                                  .until_us = c->clock_us,
-                                  .awaits_reelection = kind == UNTIL_REELECTED};
-    if (kind != UNTIL_REELECTED) {
-        c->hold.until_us +=
-            1 + choice_take(c->choices, CHOICE_HOLD_TIME, leader, c->config.election_us_min);
-        return;
-    }
-    c->hold.until_us += (uint64_t)REELECTION_TIMEOUTS * c->config.election_us_max;
-    action_perform(c, &(struct action){.type = ACTION_HEAL});
-    action_perform(
-        c, &(struct action){.type = ACTION_PARTITION, .u.links = {node_bit(leader), others}});
-}
-
-/* The old leader's log must be longer than its successor's, so only the old one gets commands. */
-static void steer_clients(struct cluster *c) {
-    node_id old = c->hold.leader;
-    if (!fault_awaits_reelection(c) || c->level < LEVEL_LOG) return;
-    if (cluster_leader(c, cluster_ids(c)) == old) client_rush(c, old);
-    else client_pause(c, c->config.fault_us);
 }
 
 /* ---- nodes ---- */
@@ -179,8 +142,6 @@ void fault_tick(struct cluster *c) {
     heal(c);
     partition(c);
     reset(c);
-    hold_replies(c);
-    steer_clients(c);
     isolation_tick(c);
     pause(c);
     hang(c);

@@ -45,19 +45,10 @@ void goal_begin(struct cluster *c) {
 }
 
 /* A leader that is deposed during a membership change must forget that change. Whether it has shows only
- * if it leads again, and is asked for another one. */
-static void plan_return(struct cluster *c) {
-    struct goal *g = &c->goal;
-    node_id leader = cluster_leader(c, c->live_quorum);
-    FOR_EACH_NODE (id, c->live_quorum) {
-        const struct process *p = &c->processes[id];
-        if (!p->is_alive || p->change_term == 0 || p->change_term == p->view.term) continue;
-        if (choice_take(c->choices, CHOICE_FINAL_RETURN, id, 2) == 0) continue;
-        g->has_transfer = id != leader && (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
-        g->plan.target = g->has_transfer ? id : 0;
-        if (g->plan.removals == 0) g->plan.removals = 1;
-        return;
-    }
+ * if it leads again, as after an episode, and is asked for another one. */
+static bool has_abandoned_change(const struct cluster *c) {
+    const struct process *p = &c->processes[cluster_leader(c, c->live_quorum)];
+    return p->change_term != 0 && p->change_term != p->view.term;
 }
 
 static bool can_remove(const struct cluster *c) {
@@ -90,7 +81,8 @@ void goal_plan_maintenance(struct cluster *c) {
     if (g->has_stay && may_restart) g->plan.follower = choose_node(c, CHOICE_FINAL_RESTART);
     if (can_remove(c)) {
         g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
-        plan_return(c);
+        if (g->plan.removals == 0 && has_abandoned_change(c))
+            g->plan.removals = choice_take(c->choices, CHOICE_FINAL_RETURN, 0, 2);
         g->plan.removes_leader = choice_take(c->choices, CHOICE_FINAL_LEADER_REMOVAL, 0, 2) != 0;
     }
     if (g->has_stay && cluster_has_clients(c)) g->plan.slow = choose_node(c, CHOICE_FINAL_SLOW);

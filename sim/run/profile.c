@@ -15,7 +15,7 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
                                 "quarter of the seeds each add membership changes, restarts of "
                                 "voters, or late and duplicated packets without leases"},
     [PROFILE_CHANGES] = {"changes", "membership changes overlap with frequent leader changes and "
-                                    "snapshots, long isolations or held replies"},
+                                    "snapshots or long isolations"},
     [PROFILE_LOAD] = {"load",
                       "fast clients fill logs, in runs four times as long, while nodes crash or "
                       "hang as they write snapshots; in a quarter of the seeds, a snapshot of 100 "

@@ -25,15 +25,9 @@ static void draw_short_terms(struct draw *d) {
 }
 
 /* The profile `changes` has the operator that a long isolation needs. Other partitions would keep
- * the remaining nodes from committing, or a leader whose replies are held from winning again. */
-static void draw_lasting_faults(struct draw *d) {
-    enum { REELECTION_VOTERS = 5 }; /* A quorum must remain without a leader and one follower. */
-    draw_rate(d, CHOICE_HOLD);
-    uint32_t third = between(d, 0, 2);
-    if (third == 0) set_percent(d, CHOICE_ISOLATION, between(d, 20, 60));
-    else if (third == 1 && d->config->nodes >= REELECTION_VOTERS)
-        set_percent(d, CHOICE_HOLD, between(d, 40, 80));
-    else return;
+ * the remaining nodes from committing. */
+static void draw_isolations(struct draw *d) {
+    set_percent(d, CHOICE_ISOLATION, between(d, 20, 60));
     set_percent(d, CHOICE_PARTITION, 0);
     set_percent(d, CHOICE_MOMENT, 0);
 }
@@ -43,6 +37,5 @@ void draw_changes(struct draw *d) {
     draw_rate(d, CHOICE_CORRUPT);
     draw_rate(d, CHOICE_CORRUPT_AGAIN);
     draw_rate(d, CHOICE_RELAPSE);
-    draw_rate(d, CHOICE_REELECT);
-    draw_lasting_faults(d);
+    if (between(d, 0, 2) == 0) draw_isolations(d);
 }

@@ -153,7 +153,7 @@ static void draw_base(struct draw *d, enum profile profile, uint64_t seed) {
     if (profile == PROFILE_LOAD) draw_load(d);
     draw_snapshots(d, profile);
     if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(d->request))
-        set_percent(d, CHOICE_EPISODE, 25);
+        set_percent(d, CHOICE_EPISODE, 35);
     set_percent(d, CHOICE_UPGRADE, 20); /* Asked only if there are two builds. */
     set_percent(d, CHOICE_OPTION, 50);
     draw_for_node(d, profile, seed);

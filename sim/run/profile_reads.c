@@ -29,7 +29,6 @@ static void draw_stale_leases(struct draw *d) {
     if (between(d, 0, 2) != 0) return;
     d->config->operator_us = between(d, 50 * MS, 400 * MS);
     set_percent(d, CHOICE_TRANSFER, 80);
-    set_percent(d, CHOICE_SUCCESSION, 80);
 }
 
 /* Each read needs a round trip here, while requests and replies come late or twice, even from an
@@ -43,7 +42,6 @@ static void draw_late_replies(struct draw *d) {
     d->config->snapshot = 3 * d->config->chunk;
     set_percent(d, CHOICE_TRANSFER, 90);
     set_percent(d, CHOICE_ECHO, 90);
-    set_percent(d, CHOICE_SUCCESSION, 0);
     set_percent(d, CHOICE_SNAPSHOT_TIME, 0);
     set_percent(d, CHOICE_DELAY, between(d, 20, 35));
     set_percent(d, CHOICE_DUPLICATE, between(d, 0, 10));
@@ -62,7 +60,6 @@ static void draw_late_replies(struct draw *d) {
 void draw_reads(struct draw *d) {
     enum { STEP_DOWN, LATE_REPLIES, RESTARTS, PLAIN };
     draw_stale_leases(d);
-    draw_rate(d, CHOICE_REELECT);
     uint32_t aim = between(d, 0, PLAIN);
     if (aim == STEP_DOWN) { /* A leader that removes itself steps down while its lease is valid. */
         d->config->operator_us = between(d, 20 * MS, 100 * MS);

@@ -99,7 +99,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
     const struct process *p = &c->processes[id];
     uint64_t base = p->view.snapshot.index;
     bytes_put(w, p->is_syncing | (uint32_t)p->is_compacting << 1 | (uint32_t)p->has_more << 2 |
-                     (uint32_t)p->has_led << 3 | (uint32_t)p->is_timer_late << 4);
+                     (uint32_t)p->is_timer_late << 3);
     bytes_put(w, p->change_term);
     bytes_put(w, p->taken.index);
     if (p->taken.index != 0) bytes_put_word(w, p->taken.state);
@@ -130,12 +130,11 @@ static void load_node(struct cluster *c, node_id id, struct bytes_reader *r) {
 
 static void load_alive(struct cluster *c, node_id id, struct bytes_reader *r) {
     struct process *p = &c->processes[id];
-    uint64_t flags = bytes_get(r, 31);
+    uint64_t flags = bytes_get(r, 15);
     p->is_syncing = flags & 1;
     p->is_compacting = flags & 2;
     p->has_more = flags & 4;
-    p->has_led = flags & 8;
-    p->is_timer_late = flags & 16;
+    p->is_timer_late = flags & 8;
     p->change_term = bytes_get(r, NODE_BYTES_MAX);
     p->taken.index = bytes_get(r, NODE_BYTES_MAX);
     if (p->taken.index != 0) p->taken.state = bytes_get_word(r);
@@ -257,11 +256,6 @@ static void save_faults(const struct cluster *c, struct bytes_writer *w) {
         put_time(c, i->until_us, w);
         bytes_put(w, i->pauses_clients | (uint32_t)i->compacts << 1 | (uint32_t)i->may_shift << 2);
     }
-    put_time(c, c->hold.until_us, w);
-    if (c->hold.until_us <= c->clock_us) return;
-    bytes_put(w, c->hold.leader);
-    bytes_put(w, c->hold.sources);
-    bytes_put(w, c->hold.awaits_reelection);
 }
 
 static void load_faults(struct cluster *c, struct bytes_reader *r) {
@@ -274,11 +268,6 @@ static void load_faults(struct cluster *c, struct bytes_reader *r) {
         i->compacts = flags & 2;
         i->may_shift = flags & 4;
     }
-    c->hold.until_us = get_time(c, r);
-    if (c->hold.until_us <= c->clock_us) return;
-    c->hold.leader = (node_id)bytes_get(r, cluster_count(c));
-    c->hold.sources = bytes_get(r, UINT64_MAX);
-    c->hold.awaits_reelection = bytes_get_bool(r);
 }
 
 static void save_disturbances(const struct goal *g, struct bytes_writer *w) {
@@ -527,7 +516,6 @@ static void clear_state(struct cluster *c) {
     c->goal = (struct goal){0};
     c->operator.tries = 0;
     c->isolation = (struct isolation){0};
-    c->hold = (struct reply_hold){0};
     c->record.node = 0;
     c->record.effects = NULL;
     c->record.source = 0;

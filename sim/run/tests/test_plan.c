@@ -141,8 +141,10 @@ Test(plan, a_phase_keeps_the_start_and_replays) {
         cr_assert_neq(with, without);
         cr_assert_eq(record(&s, &plan, &config, NULL).digest, with);
 
-        size_t count = 0; /* The liveness phase begins with the choice `stay`. */
-        while (count < start.count && items[0][count].label != CHOICE_STAY) count++;
+        size_t count = 0; /* After the random faults comes an episode, or the liveness phase. */
+        while (count < start.count && items[0][count].label != CHOICE_EPISODE &&
+               items[0][count].label != CHOICE_STAY)
+            count++;
         cr_assert_gt(count, 300);
         cr_assert_arr_eq(items[0], items[1], count * sizeof items[0][0]);
 

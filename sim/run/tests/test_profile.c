@@ -114,8 +114,7 @@ static uint64_t crashy(void) {
 }
 static uint64_t swarm(void) {
     return lossy() | crashy() |
-           SET(CHOICE_PARTITION, CHOICE_MOMENT, CHOICE_LATE, CHOICE_SUCCESSION,
-               CHOICE_CLIENT_TARGET);
+           SET(CHOICE_PARTITION, CHOICE_MOMENT, CHOICE_LATE, CHOICE_CLIENT_TARGET);
 }
 static uint64_t requests(void) {
     return SET(CHOICE_CHANGE, CHOICE_TRANSFER, CHOICE_OPERATOR_TARGET, CHOICE_CLIENT_FORGET,
@@ -152,7 +151,9 @@ Test(profile, faults_are_those_of_the_name) {
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) {
                 if (i < SET_LABELS && (all >> i & 1))
                     cr_assert(probabilities.by_label[i] <= 1u << 31, "label %u", i);
-                else if (i == CHOICE_EPISODE) cr_assert_eq(probabilities.by_label[i], CHOICE_NEVER);
+                else if (choice_table[i].kind == CHOICE_KIND_DISTURBANCE &&
+                         choice_table[i].range.one_in == 0 && choice_table[i].percent == 0)
+                    cr_assert_eq(probabilities.by_label[i], CHOICE_NEVER);
                 else if (choice_table[i].range.one_in == 0)
                     cr_assert(probabilities.by_label[i] != CHOICE_NEVER, "label %u", i);
             }
