@@ -109,7 +109,8 @@ struct message_signature message_signature(enum message_id message);
 /* A minor rule is about speed. Its violation may be the first symptom of a stall or of lost data, so
  * the run continues, and reports it only if it then reaches its goal without another one. */
 static inline bool message_is_minor(enum message_id message) {
-    return message == MESSAGE_SLOW_CATCH_UP || message == MESSAGE_REPLICATION_IDLE;
+    return message == MESSAGE_SLOW_CATCH_UP || message == MESSAGE_REPLICATION_IDLE ||
+           message == MESSAGE_ELECTION_STORM;
 }
 
 /* The arguments of a message. Only the fields that its template names are read. */

@@ -484,6 +484,8 @@ MESSAGE(STABILITY, ELECTION_AFTER_TRANSFER, "election-after-transfer", AVAILABIL
     "{node} entered term {term}, although the leadership had just been transferred to {leader}, which was a healthy leader in term {leader_term}") \
 MESSAGE(STABILITY, ELECTION_AFTER_REMOVAL, "election-after-removal", AVAILABILITY, SEES_LOG, \
     "{node} entered term {term} after the request to remove {target}, although {leader} was a healthy leader in term {leader_term}") \
+MESSAGE(STABILITY, ELECTION_STORM, "election-storm", AVAILABILITY, SEES_LOG, \
+    "without any fault, {count} leaders in a row were deposed after all nodes had followed them; the last was {leader} in term {leader_term}, when {node} entered term {term}") \
 \
 CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
     NEEDS_TIMING, \

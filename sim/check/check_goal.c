@@ -37,6 +37,16 @@ static void check_budget(struct checks *k, const struct observation *o) {
     if (node_set_has(o->cluster->live_quorum, o->node)) goal_report_needless_election(k, o);
 }
 
+/* An established leader may be deposed by a timer or a request from before its election, but each of
+ * these acts only once. Leaders that are deposed for ever are a stall, so this message is minor. */
+static void check_storm(struct checks *k, const struct observation *o) {
+    enum { DEPOSED_MIN = 16 };
+    const struct established *e = &o->cluster->goal.established;
+    if (e->count >= DEPOSED_MIN && o->after->term > e->term &&
+        node_set_has(o->cluster->live_quorum, o->node))
+        goal_report_election_storm(k, o);
+}
+
 /* ---- transfer (D 3.10) ---- */
 
 /* Only the target may start an election, and only in the next term. */
@@ -79,6 +89,7 @@ void check_goal_step(struct checks *k, const struct observation *o) {
     if (g->stage == GOAL_STAY || g->stage == GOAL_MATCH) check_stability(k, o);
     if (g->stage == GOAL_TRANSFER) check_final_transfer(k, o);
     if (o->cluster->clock_us < g->no_election_us) check_budget(k, o);
+    check_storm(k, o);
 }
 
 /* ---- progress ---- */

@@ -268,7 +268,8 @@ void check_growth_step(struct checks *k, const struct observation *o, uint64_t l
 void check_goal_step(struct checks *k, const struct observation *o);
 /* False if check_goal_step() would do nothing, as in most steps. */
 static inline bool check_goal_is_due(const struct observation *o) {
-    return o->after->transfer != 0 || o->cluster->goal.stage != GOAL_SETTLE;
+    const struct goal *g = &o->cluster->goal;
+    return o->after->transfer != 0 || g->stage != GOAL_SETTLE || g->established.count != 0;
 }
 /* The liveness phase did not reach its goal. `storm_events` is the exceeded limit of events per node,
  * or 0 if the time ran out. */

@@ -329,6 +329,7 @@ void stage_extend(struct cluster *c) { c->goal.due_us = c->clock_us + stage_of(c
 
 void stage_enter(struct cluster *c, enum goal_stage stage) {
     c->goal.stage = stage;
+    c->goal.established.count = 0;
     stage_extend(c);
     if (stage_of(c)->begin != NULL) stage_of(c)->begin(c);
 }

@@ -37,10 +37,30 @@ static void count_unanswered(struct cluster *c) {
     }
 }
 
+/* A node with an entry of the leader's term has heard that leader, so split votes and outdated
+ * configurations are over. But a node may be blocked or exit, one outside the live quorum may bring a
+ * later term, and a round asks for transfers. */
+static void count_established(struct cluster *c) {
+    struct established *e = &c->goal.established;
+    node_id id = c->record.node;
+    if (c->level < LEVEL_LOG || c->goal.stage == GOAL_ROUND || id == 0) return;
+    if (!c->processes[id].is_alive || c->processes[id].resume_us > c->clock_us) e->count = 0;
+    uint64_t term = cluster_view(c, id)->last_term;
+    if (term <= e->term) return;
+    FOR_EACH_NODE (other, c->live_quorum) {
+        const struct node_view *v = cluster_view(c, other);
+        if (!c->processes[other].is_alive || v->term != term || v->last_term != term) return;
+    }
+    node_id leader = cluster_leader(c, c->live_quorum);
+    if (leader != 0 && !stage_hears_outside(c, c->live_quorum))
+        *e = (struct established){e->count + 1, leader, term};
+}
+
 /* The operator intervenes only at the deadline, so that it cannot hide a stall that the nodes should
  * have ended by themselves in that time. */
 void settle_observe(struct cluster *c) {
     count_unanswered(c);
+    count_established(c);
     stage_observe_read(c);
     if (c->clock_us <= c->goal.due_us || !liveness_is_blocked(c)) return;
     stage_extend(c);

@@ -845,6 +845,19 @@ const struct explanation signature_explanations[] = {
             "restarted node no heartbeat.\n",
     },
     {
+        .name = "stability/election-storm",
+        .details =
+            "Without faults, 16 leaders in a row were deposed although every node of the live "
+            "quorum had an entry of their term. Split votes do not count, and neither do elections "
+            "while a node is blocked or a node outside the live quorum has a link to it.\n"
+            "The run continues, and reports this signature only if the storm ends. Otherwise it "
+            "is a stall.\n",
+        .implementation =
+            "A deposed leader keeps a timer or a flag of its term, which starts further "
+            "elections.\n"
+            "Nodes with the same priority take the leadership from each other.\n",
+    },
+    {
         .name = "progress/catch-up-waits-for-heartbeats",
         .details =
             "Raft allows a leader to send one batch for each heartbeat. A node that declares "

@@ -93,6 +93,12 @@ struct goal {
     /* The budget of elections of a transfer or a removal is used up. Invariant: until this time, or the
      * end of the next quiet time, no node of the live quorum enters a term after `term`. */
     uint64_t no_election_us;
+    /* The leaders of this stage that the whole live quorum has followed, and the last of them. */
+    struct established {
+        uint32_t count;
+        node_id leader;
+        uint64_t term;
+    } established;
 
     /* The requests that the operator has yet to send (stage_burst.c). */
     struct burst {

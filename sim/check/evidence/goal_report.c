@@ -12,15 +12,15 @@
 /* ---- stability ---- */
 
 /* The time since the last packet shows whether the leader was silent, or the node too impatient. */
-static void cite_disruption(struct checks *k, const struct observation *o) {
-    const struct goal *g = &o->cluster->goal;
-    history_cite_victory(k, g->leader, g->term);
+static void cite_disruption(struct checks *k, const struct observation *o, node_id leader,
+                            uint64_t term) {
+    history_cite_victory(k, leader, term);
     history_cite_cause(k, o);
     check_cite(&k->found, 0, 0, "the shortest election timeout is %s",
                seconds_text(o->cluster->config.election_us_min).text);
     node_id source = o->step->effects != NULL ? o->step->cause.source : 0;
     if (source != 0) history_cite_state(k, source);
-    if (o->node != g->leader) history_cite_contact(k, o->node, g->leader);
+    if (o->node != leader) history_cite_contact(k, o->node, leader);
     else if (source == 0)
         FOR_EACH_NODE (id, o->cluster->live_quorum & ~node_bit(o->node))
             history_cite_contact(k, o->node, id);
@@ -37,7 +37,7 @@ void goal_report_disruption(struct checks *k, const struct observation *o) {
         check_cite(&k->found, 0, g->stay.slowed, "the disk of n%u was slow%s", g->stay.slowed,
                    g->stay.is_silent ? ", but the leader did not need that node"
                                      : " for much less than an election timeout");
-    cite_disruption(k, o);
+    cite_disruption(k, o, g->leader, g->term);
 }
 
 void goal_report_restart_disruption(struct checks *k, const struct observation *o) {
@@ -47,7 +47,7 @@ void goal_report_restart_disruption(struct checks *k, const struct observation *
                .leader = g->leader, .leader_term = g->term);
     check_variant(&k->found, v->term > g->term ? VARIANT_RESTARTED_LATER : VARIANT_RESTARTED_OLD);
     history_cite_restart(k, o->node, 0);
-    cite_disruption(k, o);
+    cite_disruption(k, o, g->leader, g->term);
 }
 
 void goal_report_needless_election(struct checks *k, const struct observation *o) {
@@ -58,7 +58,14 @@ void goal_report_needless_election(struct checks *k, const struct observation *o
                .node = o->node, .term = o->after->term, .leader = g->leader, .leader_term = g->term,
                .target = removed);
     if (removed != 0 && o->cluster->processes[removed].is_alive) history_cite_state(k, removed);
-    cite_disruption(k, o);
+    cite_disruption(k, o, g->leader, g->term);
+}
+
+void goal_report_election_storm(struct checks *k, const struct observation *o) {
+    const struct established *e = &o->cluster->goal.established;
+    check_fail(&k->found, MESSAGE_ELECTION_STORM, .count = e->count, .node = o->node,
+               .term = o->after->term, .leader = e->leader, .leader_term = e->term);
+    cite_disruption(k, o, e->leader, e->term);
 }
 
 /* ---- requests ---- */
