@@ -295,7 +295,7 @@ static const struct stage {
     enum message_id overdue; /* MESSAGE_COUNT: the deadline is the end of the stage. */
 } stages[GOAL_REACHED] = {
     /* clang-format off */
-    [GOAL_LOAD]       = {NULL,             settle_observe,  settle_tick,   load_is_done,
+    [GOAL_LOAD]       = {NULL,             load_observe,    settle_tick,   load_is_done,
                          end_load,         settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_SETTLE]     = {NULL,             settle_observe,  settle_tick,   settle_is_done,
                          end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},

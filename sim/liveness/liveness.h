@@ -36,8 +36,6 @@ bool liveness_all_have_option(const struct cluster *c, enum node_support feature
 node_set liveness_members(const struct cluster *c);
 /* The node's commit index or, if it does not reveal that, its applied index. */
 uint64_t liveness_progress(const struct cluster *c, node_id id);
-/* Those of the members whose progress has not reached goal.load_index. */
-node_set liveness_behind_load(const struct cluster *c, node_set members);
 
 /* True if the leader has an entry of its own term, or will have one. Without such an entry a leader
  * commits nothing (5.4.2), and no node removes what it has in excess. A leader that appends none by

@@ -55,6 +55,7 @@ void stage_slow_disk(struct cluster *c, node_id id, uint64_t delay_us);
 
 /* ---- stage_settle.c ---- */
 
+void load_observe(struct cluster *c);
 bool load_is_done(const struct cluster *c);
 
 void settle_observe(struct cluster *c);

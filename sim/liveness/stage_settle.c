@@ -11,11 +11,34 @@
 
 /* ---- the load ---- */
 
+static bool has_just_applied(const struct cluster *c, node_id id) {
+    for (const struct fact *f = c->record.facts; f < c->record.facts + c->record.fact_count; f++)
+        if (f->type == FACT_APPLY && f->node == id) return true;
+    return false;
+}
+
+/* A leader that compacts its log at once may have only snapshots for a follower that is close behind. */
+static bool is_close_behind(const struct cluster *c, node_id id) {
+    FOR_EACH_NODE (other, c->live_quorum)
+        if (liveness_progress(c, other) > liveness_progress(c, id) + GOAL_LOAD_RATE) return false;
+    return true;
+}
+
+/* If the leader compacts its log during each transfer, a follower installs one snapshot after the other,
+ * and never gets an entry. Its commit index rises, but it does not catch up. */
+void load_observe(struct cluster *c) {
+    settle_observe(c);
+    FOR_EACH_NODE (id, c->live_quorum & ~c->goal.caught_up)
+        if (liveness_progress(c, id) >= c->goal.load_index &&
+            (has_just_applied(c, id) || is_close_behind(c, id)))
+            c->goal.caught_up |= node_bit(id);
+}
+
 /* Some nodes only catch up once the writes stop, for example because each new snapshot restarts
- * their transfer. The load therefore ends only when all have advanced. */
+ * their transfer. The load therefore ends only when all have caught up. */
 bool load_is_done(const struct cluster *c) {
     node_set members = liveness_members(c);
-    return members != 0 && liveness_behind_load(c, members) == 0;
+    return members != 0 && (members & ~c->goal.caught_up) == 0;
 }
 
 /* ---- settling ---- */

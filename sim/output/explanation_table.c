@@ -858,6 +858,17 @@ const struct explanation signature_explanations[] = {
             "Nodes with the same priority take the leadership from each other.\n",
     },
     {
+        .name = "progress/starved-under-load",
+        .details =
+            "With liveness-load, a client keeps writing until every member has applied a new "
+            "entry. A snapshot counts instead only if it brings the member within 32 entries of "
+            "the leader.\n",
+        .implementation =
+            "Each compaction restarts the transfer of a snapshot.\n"
+            "During a transfer, the leader discards the entries that follow the snapshot, so the "
+            "follower needs another one.\n",
+    },
+    {
         .name = "progress/catch-up-waits-for-heartbeats",
         .details =
             "Raft allows a leader to send one batch for each heartbeat. A node that declares "

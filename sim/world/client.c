@@ -330,8 +330,7 @@ static void write_again_if_unsettled(struct cluster *c) {
 /* The additional wait between two commands of the load in the liveness phase. The phase may last 360
  * election timeouts, and at this rate the checks can still remember all of its entries. */
 static uint64_t load_wait_us(const struct cluster *c) {
-    enum { COMMANDS_PER_TIMEOUT = 32 };
-    uint32_t least_us = c->config.election_us_max / COMMANDS_PER_TIMEOUT;
+    uint32_t least_us = c->config.election_us_max / GOAL_LOAD_RATE;
     return least_us > c->config.client_us ? least_us - c->config.client_us : 0;
 }
 

@@ -9,7 +9,7 @@
 enum goal_stage {
     /* Goal: the live quorum converges (liveness.h). This is also the value in the fault phase. */
     GOAL_SETTLE,
-    /* Goal: every member commits `load_index`. Invariant: client 0 keeps writing. */
+    /* Goal: every member has `caught_up`. Invariant: client 0 keeps writing. */
     GOAL_LOAD,
     /* Goal: the live quorum is still converged at `quiet_us`, and no removed node runs. */
     GOAL_QUIET,
@@ -42,6 +42,9 @@ enum round_kind {
     ROUND_KIND_COUNT
 };
 enum { GOAL_ROUNDS_MAX = 4, GOAL_BURST_REQUESTS = 13 /* For a leader. */ };
+
+/* The commands of GOAL_LOAD in the longest election timeout, at most. */
+enum { GOAL_LOAD_RATE = 32 };
 
 /* What a run has chosen to do once the live quorum has converged. It does not change. */
 struct goal_plan {
@@ -117,6 +120,7 @@ struct goal {
 
     /* GOAL_LOAD: an index that no node had committed when the faults ended; 0 in other stages. */
     uint64_t load_index;
+    node_set caught_up; /* They have reached that index, and no longer depend on snapshots. */
     /* GOAL_QUIET: the end of the quiet time. */
     uint64_t quiet_us;
     struct {
