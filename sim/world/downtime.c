@@ -82,6 +82,9 @@ void downtime_begin(struct cluster *c, node_id id) {
     store_if_chosen(c, id);
     if (!node_set_has(c->gone, id)) corrupt_if_chosen(c, id);
     if (node_set_has(c->gone, id)) return;
+    /* A restart would repair a disk that hangs for ever. The node could then lead from outside the live
+     * quorum, to which it has links. */
+    if (c->is_liveness_phase && node_set_has(c->reach & ~c->live_quorum, id)) return;
     uint32_t down_us = choice_take(c->choices, CHOICE_DOWN_TIME, id, c->config.down_us_max);
     schedule_event(c, id, EVENT_RESTART, DOWN_US_MIN + down_us);
 }
