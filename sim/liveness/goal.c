@@ -97,11 +97,15 @@ static bool has_removal(const struct goal *g) {
     return g->removals_left != 0 || g->has_leader_removal;
 }
 
+static bool has_return(const struct goal *g) {
+    if (g->rounds_left == 0 && g->absent != 0) return true;
+    return g->rounds_left + g->rounds_begun != 0 && !g->has_recalled;
+}
+
 /* A budget of elections needs a quiet time, in which every timer expires. */
 bool stage_has_more(const struct goal *g) {
     return g->has_stay || g->has_transfer || has_removal(g) || g->rounds_left != 0 ||
-           g->absent != 0 || (g->rounds_begun != 0 && !g->has_recalled) ||
-           g->no_election_us == UINT64_MAX;
+           has_return(g) || g->no_election_us == UINT64_MAX;
 }
 
 /* ---- time limits ---- */
@@ -176,11 +180,15 @@ static uint64_t replies_us(const struct cluster *c) {
 
 /* ---- the order of the stages ---- */
 
-/* The live quorum may have converged in the very step that ends the load. */
-static void end_load(struct cluster *c) {
-    c->goal.load_index = 0;
+/* The live quorum may have converged already. */
+static void settle_again(struct cluster *c) {
     stage_enter(c, GOAL_SETTLE);
     goal_advance(c);
+}
+
+static void end_load(struct cluster *c) {
+    c->goal.load_index = 0;
+    settle_again(c);
 }
 
 static void finish(struct cluster *c) {
@@ -201,33 +209,20 @@ static void end_settling(struct cluster *c) {
     quiet_begin(c);
 }
 
-/* Without a transfer the leader is the same as before, so the later stages need no new quiet time. They
- * wait at the end of the last one until the live quorum is converged. */
-static void transfer_if_possible(struct cluster *c) {
-    struct goal *g = &c->goal;
-    g->transfer.target = g->has_transfer ? transfer_find_target(c) : 0;
-    g->has_transfer = false;
-    if (g->transfer.target != 0) {
-        stage_enter(c, GOAL_MATCH);
-    } else if (stage_has_more(g)) {
-        g->stage = GOAL_QUIET;
-        stage_extend(c);
-    } else {
-        finish(c);
-    }
+static bool can_transfer(const struct cluster *c) {
+    return c->goal.has_transfer && transfer_find_target(c) != 0;
 }
 
-/* A round could make a node forget the replies that it owes. A node with a full log cannot append the
- * no-op of its term. */
-static void begin_round_or_return(struct cluster *c) {
-    struct goal *g = &c->goal;
-    if (!stage_has_log_space(c)) g->rounds_left = 0;
-    bool is_recall = (g->rounds_left != 0 || g->rounds_begun != 0) && !g->has_recalled;
-    if (is_recall) g->absent |= return_find_outside(c);
-    g->has_recalled = true;
-    if (g->absent != 0 && (is_recall || g->rounds_left == 0)) stage_enter(c, GOAL_RETURN);
-    else if (g->rounds_left != 0 && !stage_awaits_replies(c)) stage_enter(c, GOAL_ROUND);
-    else finish(c);
+static void begin_transfer(struct cluster *c) {
+    c->goal.transfer.target = transfer_find_target(c);
+    c->goal.has_transfer = false;
+    stage_enter(c, GOAL_MATCH);
+}
+
+static void begin_return(struct cluster *c) {
+    if (!c->goal.has_recalled) c->goal.absent |= return_find_outside(c);
+    c->goal.has_recalled = true;
+    stage_enter(c, GOAL_RETURN);
 }
 
 static void note_leader(struct cluster *c, node_id leader) {
@@ -235,22 +230,28 @@ static void note_leader(struct cluster *c, node_id leader) {
     c->goal.term = cluster_view(c, leader)->term;
 }
 
+/* A round could make a node forget the replies that it owes. A node with a full log cannot append the
+ * no-op of its term. */
 static void end_quiet(struct cluster *c) {
     struct goal *g = &c->goal;
     note_leader(c, cluster_leader(c, c->live_quorum));
     g->no_election_us = 0;
+    g->has_transfer = can_transfer(c);
+    if (!stage_has_log_space(c)) g->rounds_left = 0;
     if (g->has_stay) stage_enter(c, GOAL_STAY);
-    else if (g->has_transfer) transfer_if_possible(c);
+    else if (g->has_transfer) begin_transfer(c);
     else if (has_removal(g)) stage_enter(c, GOAL_REMOVAL);
-    else begin_round_or_return(c);
+    else if (has_return(g)) begin_return(c);
+    else if (g->rounds_left != 0 && !stage_awaits_replies(c)) stage_enter(c, GOAL_ROUND);
+    else finish(c);
 }
-
-static void settle_again(struct cluster *c) { stage_enter(c, GOAL_SETTLE); }
 
 static void end_stay(struct cluster *c) {
     cluster_cover(c, COVERAGE_STAY);
     if (c->goal.stay.restarted != 0 || c->goal.stay.slowed != 0) settle_again(c);
-    else transfer_if_possible(c);
+    else if (can_transfer(c)) begin_transfer(c);
+    else if (stage_has_more(&c->goal)) settle_again(c);
+    else finish(c);
 }
 
 /* A follower that was not asked for its vote may have heard the old leader one heartbeat interval before
@@ -273,7 +274,8 @@ static void end_removal(struct cluster *c) {
 static void end_round(struct cluster *c) {
     bool has_equal_logs = round_has_equal_logs(c);
     note_leader(c, cluster_leader(c, c->live_quorum));
-    stage_enter(c, has_equal_logs ? GOAL_NEW_LEADER : GOAL_SETTLE);
+    if (has_equal_logs) stage_enter(c, GOAL_NEW_LEADER);
+    else settle_again(c);
 }
 
 static void end_replies(struct cluster *c) {
