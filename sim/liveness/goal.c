@@ -41,7 +41,8 @@ void goal_begin(struct cluster *c) {
                             .has_transfer = plan.target != 0,
                             .unanswered.number = c->clients[0].number};
     choose_workload(c);
-    stage_enter(c, c->goal.load_index != 0 ? GOAL_LOAD : GOAL_SETTLE);
+    c->goal.stage = c->goal.load_index != 0 ? GOAL_LOAD : GOAL_SETTLE;
+    stage_extend(c);
 }
 
 /* A leader that is deposed during a membership change must forget that change. Whether it has shows only
@@ -91,21 +92,6 @@ void goal_plan_maintenance(struct cluster *c) {
     g->has_leader_removal = g->plan.removes_leader;
     /* A node whose disk hangs for ever is harmless only until it has been deposed once. */
     g->rounds_left = c->reach == c->live_quorum ? g->plan.round_count : 0;
-}
-
-static bool has_removal(const struct goal *g) {
-    return g->removals_left != 0 || g->has_leader_removal;
-}
-
-static bool has_return(const struct goal *g) {
-    if (g->rounds_left == 0 && g->absent != 0) return true;
-    return g->rounds_left + g->rounds_begun != 0 && !g->has_recalled;
-}
-
-/* A budget of elections needs a quiet time, in which every timer expires. */
-bool stage_has_more(const struct goal *g) {
-    return g->has_stay || g->has_transfer || has_removal(g) || g->rounds_left != 0 ||
-           has_return(g) || g->no_election_us == UINT64_MAX;
 }
 
 /* ---- time limits ---- */
@@ -180,145 +166,115 @@ static uint64_t replies_us(const struct cluster *c) {
 
 /* ---- the order of the stages ---- */
 
-/* The live quorum may have converged already. */
-static void settle_again(struct cluster *c) {
-    stage_enter(c, GOAL_SETTLE);
-    goal_advance(c);
+static bool has_stay(const struct cluster *c) { return c->goal.has_stay; }
+
+static bool has_removal(const struct cluster *c) {
+    return c->goal.removals_left != 0 || c->goal.has_leader_removal;
 }
 
-static void end_load(struct cluster *c) {
-    c->goal.load_index = 0;
-    settle_again(c);
+/* The members outside the live quorum return before the rounds, and the absent ones after them. */
+static bool has_return(const struct cluster *c) {
+    const struct goal *g = &c->goal;
+    if (g->rounds_left == 0 && g->absent != 0) return true;
+    return g->rounds_left + g->rounds_begun != 0 && !g->has_recalled;
 }
 
-static void finish(struct cluster *c) {
-    if (stage_awaits_replies(c)) stage_enter(c, GOAL_REPLIES);
-    else c->goal.stage = GOAL_REACHED;
+/* A round could make a node forget the replies that it owes. */
+static bool can_begin_round(const struct cluster *c) {
+    return c->goal.rounds_left != 0 && !stage_awaits_replies(c);
 }
 
-/* The quiet time belongs to the wait for convergence, and keeps its deadline. Otherwise a cluster that
- * is disturbed in every quiet time would never be overdue. But a sole voter may have no timer. If no event
- * is left, the clock has jumped past the deadline, although the cluster was converged all the time. */
-static void end_settling(struct cluster *c) {
-    if (!stage_has_more(&c->goal)) {
-        finish(c);
-        return;
+/* A budget of elections needs a quiet time, in which every timer expires. */
+bool stage_has_more(const struct cluster *c) {
+    const struct goal *g = &c->goal;
+    return g->has_stay || g->has_transfer || has_removal(c) || has_return(c) ||
+           g->rounds_left != 0 || g->no_election_us == UINT64_MAX;
+}
+
+static bool is_unsettled(const struct cluster *c) { return !liveness_has_converged(c); }
+
+/* A stage that ends is followed by the first of its rows that applies. If none does, GOAL_REPLIES follows
+ * if a node owes a reply, and otherwise the goal is reached.
+ *
+ * The quiet time shares its deadline with the wait for convergence. Otherwise a cluster that is disturbed
+ * in every quiet time would never be overdue. */
+static const struct transition {
+    enum goal_stage from, to;
+    bool (*applies)(const struct cluster *c); /* NULL: always. */
+    enum { NEW_DEADLINE, SAME_DEADLINE } deadline;
+} transitions[] = {
+    /* clang-format off */
+    {GOAL_LOAD,       GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_SETTLE,     GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
+    {GOAL_QUIET,      GOAL_SETTLE,     is_unsettled,         SAME_DEADLINE},
+    {GOAL_QUIET,      GOAL_STAY,       has_stay,             NEW_DEADLINE},
+    {GOAL_QUIET,      GOAL_MATCH,      transfer_is_possible, NEW_DEADLINE},
+    {GOAL_QUIET,      GOAL_REMOVAL,    has_removal,          NEW_DEADLINE},
+    {GOAL_QUIET,      GOAL_RETURN,     has_return,           NEW_DEADLINE},
+    {GOAL_QUIET,      GOAL_ROUND,      can_begin_round,      NEW_DEADLINE},
+    {GOAL_STAY,       GOAL_SETTLE,     stay_has_disturbance, NEW_DEADLINE},
+    {GOAL_STAY,       GOAL_MATCH,      transfer_is_possible, NEW_DEADLINE},
+    {GOAL_STAY,       GOAL_SETTLE,     stage_has_more,       NEW_DEADLINE},
+    {GOAL_MATCH,      GOAL_TRANSFER,   NULL,                 NEW_DEADLINE},
+    {GOAL_TRANSFER,   GOAL_NEW_LEADER, NULL,                 NEW_DEADLINE},
+    {GOAL_NEW_LEADER, GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
+    {GOAL_REMOVAL,    GOAL_QUIET,      stage_has_more,       SAME_DEADLINE},
+    {GOAL_RETURN,     GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_ROUND,      GOAL_NEW_LEADER, round_has_equal_logs, NEW_DEADLINE},
+    {GOAL_ROUND,      GOAL_SETTLE,     NULL,                 NEW_DEADLINE},
+    {GOAL_REPLIES,    GOAL_REACHED,    stage_awaits_replies, SAME_DEADLINE},
+    {GOAL_REPLIES,    GOAL_SETTLE,     stage_has_more,       NEW_DEADLINE},
+    /* clang-format on */
+};
+
+static struct transition find_transition(const struct cluster *c) {
+    for (size_t i = 0; i < sizeof transitions / sizeof transitions[0]; i++) {
+        const struct transition *t = &transitions[i];
+        if (t->from == c->goal.stage && (t->applies == NULL || t->applies(c))) return *t;
     }
-    c->goal.stage = GOAL_QUIET;
-    if (c->clock_us > c->goal.due_us && c->queue.count == 0) stage_extend(c);
-    quiet_begin(c);
+    return (struct transition){.to = stage_awaits_replies(c) ? GOAL_REPLIES : GOAL_REACHED};
 }
 
-static bool can_transfer(const struct cluster *c) {
-    return c->goal.has_transfer && transfer_find_target(c) != 0;
-}
+/* ---- the stages ---- */
 
-static void begin_transfer(struct cluster *c) {
-    c->goal.transfer.target = transfer_find_target(c);
-    c->goal.has_transfer = false;
-    stage_enter(c, GOAL_MATCH);
-}
-
-static void begin_return(struct cluster *c) {
+static void recall(struct cluster *c) {
     if (!c->goal.has_recalled) c->goal.absent |= return_find_outside(c);
     c->goal.has_recalled = true;
-    stage_enter(c, GOAL_RETURN);
+    return_begin(c);
 }
-
-static void note_leader(struct cluster *c, node_id leader) {
-    c->goal.leader = leader;
-    c->goal.term = cluster_view(c, leader)->term;
-}
-
-/* A round could make a node forget the replies that it owes. A node with a full log cannot append the
- * no-op of its term. */
-static void end_quiet(struct cluster *c) {
-    struct goal *g = &c->goal;
-    note_leader(c, cluster_leader(c, c->live_quorum));
-    g->no_election_us = 0;
-    g->has_transfer = can_transfer(c);
-    if (!stage_has_log_space(c)) g->rounds_left = 0;
-    if (g->has_stay) stage_enter(c, GOAL_STAY);
-    else if (g->has_transfer) begin_transfer(c);
-    else if (has_removal(g)) stage_enter(c, GOAL_REMOVAL);
-    else if (has_return(g)) begin_return(c);
-    else if (g->rounds_left != 0 && !stage_awaits_replies(c)) stage_enter(c, GOAL_ROUND);
-    else finish(c);
-}
-
-static void end_stay(struct cluster *c) {
-    cluster_cover(c, COVERAGE_STAY);
-    if (c->goal.stay.restarted != 0 || c->goal.stay.slowed != 0) settle_again(c);
-    else if (can_transfer(c)) begin_transfer(c);
-    else if (stage_has_more(&c->goal)) settle_again(c);
-    else finish(c);
-}
-
-/* A follower that was not asked for its vote may have heard the old leader one heartbeat interval before
- * the election, and may hear the new one only one interval after it. A node outside the live quorum may
- * have a later term, which only the new leader gets to see. */
-static void end_transfer(struct cluster *c) {
-    cluster_cover(c, COVERAGE_FINAL_TRANSFER);
-    note_leader(c, c->goal.transfer.target);
-    if (stage_spare_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
-        c->goal.no_election_us = UINT64_MAX;
-    stage_enter(c, GOAL_NEW_LEADER);
-}
-
-static void end_removal(struct cluster *c) {
-    note_leader(c, cluster_leader(c, c->live_quorum));
-    removal_end(c);
-    end_settling(c);
-}
-
-static void end_round(struct cluster *c) {
-    bool has_equal_logs = round_has_equal_logs(c);
-    note_leader(c, cluster_leader(c, c->live_quorum));
-    if (has_equal_logs) stage_enter(c, GOAL_NEW_LEADER);
-    else settle_again(c);
-}
-
-static void end_replies(struct cluster *c) {
-    struct goal *g = &c->goal;
-    g->has_missed_replies = stage_awaits_replies(c);
-    if (stage_has_more(g) && !g->has_missed_replies) settle_again(c);
-    else g->stage = GOAL_REACHED;
-}
-
-/* ---- the table ---- */
 
 static const struct stage {
     void (*begin)(struct cluster *c);         /* NULL: there is nothing to prepare. */
     void (*observe)(struct cluster *c);       /* Follows each step; may be NULL. */
     void (*tick)(struct cluster *c);          /* Acts as the operator; may be NULL. */
     bool (*is_done)(const struct cluster *c); /* NULL: a tick ends the stage. */
-    void (*end)(struct cluster *c);           /* Begins the next stage. */
+    void (*end)(struct cluster *c); /* Precedes the choice of the next stage; may be NULL. */
     uint64_t (*limit_us)(const struct cluster *c);
     enum message_id overdue; /* MESSAGE_COUNT: the deadline is the end of the stage. */
 } stages[GOAL_REACHED] = {
     /* clang-format off */
     [GOAL_LOAD]       = {NULL,             load_observe,    settle_tick,   load_is_done,
-                         end_load,         settle_us,       MESSAGE_NOT_CONVERGED},
+                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_SETTLE]     = {NULL,             settle_observe,  settle_tick,   settle_is_done,
-                         end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
+                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_QUIET]      = {quiet_begin,      quiet_observe,   quiet_tick,    quiet_is_done,
-                         end_quiet,        settle_us,       MESSAGE_NOT_CONVERGED},
+                         quiet_end,        settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_STAY]       = {stay_begin,       NULL,            stay_tick,     stay_is_done,
-                         end_stay,         stay_us,         MESSAGE_COUNT},
+                         stay_end,         stay_us,         MESSAGE_COUNT},
     [GOAL_MATCH]      = {match_begin,      NULL,            match_tick,    NULL,
                          NULL,             transfer_us,     MESSAGE_MATCH_UNKNOWN},
     [GOAL_TRANSFER]   = {transfer_begin,   NULL,            transfer_tick, transfer_is_done,
-                         end_transfer,     transfer_us,     MESSAGE_TRANSFER_TIMED_OUT},
+                         transfer_end,     transfer_us,     MESSAGE_TRANSFER_TIMED_OUT},
     [GOAL_NEW_LEADER] = {new_leader_begin, settle_observe,  settle_tick,   settle_is_done,
-                         end_settling,     settle_us,       MESSAGE_NOT_CONVERGED},
+                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REMOVAL]    = {removal_begin,    removal_observe, removal_tick,  removal_is_done,
-                         end_removal,      settle_us,       MESSAGE_REMOVAL_NOT_MADE},
-    [GOAL_RETURN]     = {return_begin,     NULL,            return_tick,   return_is_done,
-                         settle_again,     settle_us,       MESSAGE_NOT_CONVERGED},
+                         removal_end,      settle_us,       MESSAGE_REMOVAL_NOT_MADE},
+    [GOAL_RETURN]     = {recall,           NULL,            return_tick,   return_is_done,
+                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_ROUND]      = {round_begin,      round_observe,   round_tick,    round_is_done,
-                         end_round,        settle_us,       MESSAGE_NOT_CONVERGED},
+                         NULL,             settle_us,       MESSAGE_NOT_CONVERGED},
     [GOAL_REPLIES]    = {NULL,             NULL,            NULL,          replies_is_done,
-                         end_replies,      replies_us,      MESSAGE_COUNT},
+                         replies_end,      replies_us,      MESSAGE_COUNT},
     /* clang-format on */
 };
 
@@ -329,10 +285,15 @@ static const struct stage *stage_of(const struct cluster *c) {
 
 void stage_extend(struct cluster *c) { c->goal.due_us = c->clock_us + stage_of(c)->limit_us(c); }
 
-void stage_enter(struct cluster *c, enum goal_stage stage) {
-    c->goal.stage = stage;
-    c->goal.established.count = 0;
-    stage_extend(c);
+void stage_end(struct cluster *c) {
+    if (stage_of(c)->end != NULL) stage_of(c)->end(c);
+    struct transition t = find_transition(c);
+    c->goal.stage = t.to;
+    if (t.to == GOAL_REACHED) return;
+    if (t.deadline == NEW_DEADLINE) {
+        stage_extend(c);
+        c->goal.established.count = 0;
+    }
     if (stage_of(c)->begin != NULL) stage_of(c)->begin(c);
 }
 
@@ -340,7 +301,9 @@ void goal_advance(struct cluster *c) {
     if (c->goal.stage == GOAL_REACHED) return;
     const struct stage *stage = stage_of(c);
     if (stage->observe != NULL) stage->observe(c);
-    if (stage->is_done != NULL && stage->is_done(c)) stage->end(c);
+    if (stage->is_done == NULL || !stage->is_done(c)) return;
+    stage_end(c);
+    if (c->goal.stage == GOAL_SETTLE) goal_advance(c); /* It may have converged already. */
 }
 
 void goal_operator_tick(struct cluster *c) {

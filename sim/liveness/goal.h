@@ -1,16 +1,10 @@
 /* goal.h - the stages of the liveness phase, each of which has a goal and a deadline (goal_state.h).
  * The checks report a broken invariant, and a goal that is missed.
  *
- *     load --> settle --> quiet --> stay --> match --> transfer --> new leader
- *                           ^  |--> removal                             |
- *                           |  |--> return                              |
- *                           |  |--> round                               |
- *                           |  `--> replies                             |
- *                           `---------'---------------------------------'
- *
  * Each seed chooses whether it has the load, the stay, the transfer, removals and rounds, which come in
  * this order. The live quorum converges after each of them, and the goal is reached when none is left.
- * The stage `replies` precedes each round and the end, if a node owes a reply. */
+ * The stage `replies` precedes each round and the end, if a node owes a reply. The table
+ * `transitions` in goal.c has the exact order. */
 #ifndef GOAL_H
 #define GOAL_H
 

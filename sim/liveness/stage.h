@@ -12,12 +12,12 @@ enum { STAY_ELECTIONS = 8 };
 
 /* That many of the longest election timeouts, on the slowest clock. */
 uint64_t stage_elections_us(const struct cluster *c, uint32_t count);
-/* Begins the stage, and sets its deadline. */
-void stage_enter(struct cluster *c, enum goal_stage stage);
+/* Ends the present stage, and begins the next one. */
+void stage_end(struct cluster *c);
 /* Gives the present stage its full time again. */
 void stage_extend(struct cluster *c);
 /* True if the plan has a part that has yet to begin. */
-bool stage_has_more(const struct goal *g);
+bool stage_has_more(const struct cluster *c);
 
 /* ---- stage_read.c ---- */
 
@@ -66,7 +66,10 @@ void quiet_begin(struct cluster *c);
 void quiet_observe(struct cluster *c);
 void quiet_tick(struct cluster *c);
 bool quiet_is_done(const struct cluster *c);
+void quiet_end(struct cluster *c);
 
+/* Makes the leader of the live quorum goal.leader. */
+void stage_note_leader(struct cluster *c);
 /* Those of the nodes whose last configuration is not in force yet, because they have not applied it. */
 node_set stage_find_unapplied(const struct cluster *c, node_set nodes);
 /* True if the leader's log is at most half full, so that the nodes can append what the stage needs. */
@@ -77,11 +80,13 @@ bool stage_has_log_space(const struct cluster *c);
 void stay_begin(struct cluster *c);
 void stay_tick(struct cluster *c);
 bool stay_is_done(const struct cluster *c);
+void stay_end(struct cluster *c);
+bool stay_has_disturbance(const struct cluster *c);
 
 /* ---- stage_transfer.c ---- */
 
-/* Returns the planned target, or another one if that cannot win; 0: no transfer can be required. */
-node_id transfer_find_target(const struct cluster *c);
+/* True if the plan still has its transfer, and some node can be required to win. */
+bool transfer_is_possible(const struct cluster *c);
 
 void match_begin(struct cluster *c);
 void match_tick(struct cluster *c);
@@ -89,6 +94,7 @@ void match_tick(struct cluster *c);
 void transfer_begin(struct cluster *c);
 void transfer_tick(struct cluster *c);
 bool transfer_is_done(const struct cluster *c);
+void transfer_end(struct cluster *c);
 
 void new_leader_begin(struct cluster *c);
 
@@ -124,5 +130,6 @@ bool round_has_equal_logs(const struct cluster *c);
 
 bool stage_awaits_replies(const struct cluster *c);
 bool replies_is_done(const struct cluster *c);
+void replies_end(struct cluster *c);
 
 #endif

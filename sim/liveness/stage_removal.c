@@ -29,9 +29,9 @@ void removal_begin(struct cluster *c) {
 /* The first read comes just before the request, because most leaders act on a change at once. */
 static void send_first_read(struct cluster *c) {
     struct goal *g = &c->goal;
-    g->leader = cluster_leader(c, c->live_quorum);
-    if (cluster_view(c, g->leader)->term != g->term) g->removal.requests = 0;
-    g->term = cluster_view(c, g->leader)->term;
+    uint64_t term = g->term;
+    stage_note_leader(c);
+    if (g->term != term) g->removal.requests = 0;
     g->removal.step = REMOVAL_REQUEST;
     schedule_again(c, 0, EVENT_OPERATOR, 0);
     if (!stage_has_reads(c)) return;
@@ -79,7 +79,7 @@ static void begin_removal(struct cluster *c, node_id leaving) {
     bool promises_replies = (node_declarations(c->impl)->capabilities &
                              (HOST_ENDS_COMMANDS | HOST_ENDS_READS | HOST_ENDS_CHANGES)) != 0;
     r->keeps_voter =
-        !stage_has_more(g) && (stage_has_sticky_leader(c) || (r->is_of_leader && promises_replies));
+        !stage_has_more(c) && (stage_has_sticky_leader(c) || (r->is_of_leader && promises_replies));
     if (!r->is_of_leader) g->no_election_us = find_no_election_us(c, leaving);
     stage_extend(c);
 }
@@ -185,6 +185,7 @@ bool removal_is_done(const struct cluster *c) {
 
 void removal_end(struct cluster *c) {
     struct goal *g = &c->goal;
+    stage_note_leader(c);
     if (!g->removal.is_of_leader || g->removal.voter == 0 || has_voter(c, g->leader)) return;
     if (stage_has_sticky_leader(c) && stage_spare_us(c, 1) != 0) g->no_election_us = UINT64_MAX;
 }

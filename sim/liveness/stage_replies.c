@@ -35,3 +35,5 @@ bool stage_awaits_replies(const struct cluster *c) {
 bool replies_is_done(const struct cluster *c) {
     return !stage_awaits_replies(c) || c->clock_us > c->goal.due_us;
 }
+
+void replies_end(struct cluster *c) { c->goal.has_missed_replies = stage_awaits_replies(c); }

@@ -107,7 +107,7 @@ static bool has_late_heartbeat(const struct cluster *c) {
 
 bool settle_is_done(const struct cluster *c) {
     if (stage_awaits_read(c) || !liveness_has_converged(c)) return false;
-    return !stage_has_more(&c->goal) || !has_late_heartbeat(c);
+    return !stage_has_more(c) || !has_late_heartbeat(c);
 }
 
 /* ---- the quiet time ---- */
@@ -116,6 +116,9 @@ bool settle_is_done(const struct cluster *c) {
  * nodes, and the live quorum must remain converged for one timeout, in which every timer that was
  * set before it converged expires. */
 void quiet_begin(struct cluster *c) {
+    /* A sole voter may have no timer. If no event is left, the clock has jumped past the deadline,
+     * although the cluster was converged all the time. */
+    if (c->clock_us > c->goal.due_us && c->queue.count == 0) stage_extend(c);
     c->goal.read = 0;
     c->goal.quiet_us = c->clock_us + stage_elections_us(c, 1);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
@@ -125,12 +128,8 @@ void quiet_begin(struct cluster *c) {
  * it settles again, within the same deadline. */
 void quiet_tick(struct cluster *c) {
     liveness_unblock(c);
-    if (liveness_has_converged(c)) {
-        liveness_retire_others(c);
-        return;
-    }
-    c->goal.stage = GOAL_SETTLE;
-    c->goal.no_election_us = 0; /* Snapshots may be slow again. */
+    if (liveness_has_converged(c)) liveness_retire_others(c);
+    else stage_end(c);
 }
 
 /* A node may carry out a membership change in several steps, between which the cluster converges. So a
@@ -161,7 +160,22 @@ bool quiet_is_done(const struct cluster *c) {
     return true;
 }
 
+/* A budget of elections ends here even if the live quorum has to settle again, because snapshots may then
+ * be slow. A node with a full log could not append the no-op of its term after a round. */
+void quiet_end(struct cluster *c) {
+    c->goal.no_election_us = 0;
+    if (!liveness_has_converged(c)) return;
+    stage_note_leader(c);
+    c->goal.has_transfer = transfer_is_possible(c);
+    if (!stage_has_log_space(c)) c->goal.rounds_left = 0;
+}
+
 /* ---- what the later stages need to know ---- */
+
+void stage_note_leader(struct cluster *c) {
+    c->goal.leader = cluster_leader(c, c->live_quorum);
+    c->goal.term = cluster_view(c, c->goal.leader)->term;
+}
 
 node_set stage_find_unapplied(const struct cluster *c, node_set nodes) {
     node_set unapplied = 0;

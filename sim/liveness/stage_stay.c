@@ -47,6 +47,10 @@ static void restart_follower(struct cluster *c) {
 
 /* ---- the stage ---- */
 
+bool stay_has_disturbance(const struct cluster *c) {
+    return c->goal.stay.restarted != 0 || c->goal.stay.slowed != 0;
+}
+
 static void choose_disturbance(struct cluster *c, node_set members) {
     struct goal *g = &c->goal;
     if (g->plan.slow == 0) {
@@ -55,7 +59,7 @@ static void choose_disturbance(struct cluster *c, node_set members) {
         g->stay.slowed = node_set_has(members, g->plan.slow) ? g->plan.slow : g->leader;
         g->stay.is_silent = may_be_silent(c, g->stay.slowed);
     }
-    g->stay.must_disturb = g->stay.restarted != 0 || g->stay.slowed != 0;
+    g->stay.must_disturb = stay_has_disturbance(c);
 }
 
 /* Clients read where they have written, at the leader. Each member therefore gets one read here. With a
@@ -84,3 +88,5 @@ void stay_tick(struct cluster *c) {
 }
 
 bool stay_is_done(const struct cluster *c) { return c->clock_us > c->goal.due_us; }
+
+void stay_end(struct cluster *c) { cluster_cover(c, COVERAGE_STAY); }

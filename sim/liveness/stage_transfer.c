@@ -8,7 +8,7 @@
 /* Only a voter of the live quorum can win. A node that acts only on applied configurations may not know
  * yet that it votes, or may refuse to start an election while a change waits for its state machine. A
  * node with a full log cannot append the no-op of its term. */
-node_id transfer_find_target(const struct cluster *c) {
+static node_id find_target(const struct cluster *c) {
     const struct goal *g = &c->goal;
     node_set voters = cluster_members(c, g->leader).voters;
     node_set eligible = voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
@@ -17,9 +17,17 @@ node_id transfer_find_target(const struct cluster *c) {
     return node_set_has(eligible, g->plan.target) ? g->plan.target : node_set_first(eligible);
 }
 
+bool transfer_is_possible(const struct cluster *c) {
+    return c->goal.has_transfer && find_target(c) != 0;
+}
+
 /* ---- the leader learns that the target is up to date ---- */
 
-void match_begin(struct cluster *c) { schedule_again(c, 0, EVENT_OPERATOR, 0); }
+void match_begin(struct cluster *c) {
+    c->goal.transfer.target = find_target(c);
+    c->goal.has_transfer = false;
+    schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
 
 /* A leader may refuse a target that it believes to be behind, so the request waits for its match
  * index, if the node reveals that. */
@@ -31,7 +39,7 @@ void match_tick(struct cluster *c) {
     bool reveals_match = node_level(c->impl) >= LEVEL_REPLICATION;
     if (reveals_match && c->impl->progress(node, g->transfer.target).match < v->last)
         schedule_event(c, 0, EVENT_OPERATOR, c->config.heartbeat_us);
-    else stage_enter(c, GOAL_TRANSFER);
+    else stage_end(c);
 }
 
 /* ---- the transfer ---- */
@@ -70,11 +78,21 @@ bool transfer_is_done(const struct cluster *c) {
     return cluster_view(c, c->goal.transfer.target)->role == NODE_LEADER;
 }
 
+/* A follower that was not asked for its vote may have heard the old leader one heartbeat interval before
+ * the election, and may hear the new one only one interval after it. A node outside the live quorum may
+ * have a later term, which only the new leader gets to see. */
+void transfer_end(struct cluster *c) {
+    cluster_cover(c, COVERAGE_FINAL_TRANSFER);
+    if (stage_spare_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
+        c->goal.no_election_us = UINT64_MAX;
+}
+
 /* ---- the new leader ---- */
 
 /* As soon as a node has won, it gets a read, before it has committed an entry of its term. It must
  * keep that read or refuse it (D 6.4). */
 void new_leader_begin(struct cluster *c) {
+    stage_note_leader(c);
     /* Without logs, client 0 writes again if convergence takes long. That time counts from now. */
     if (c->level < LEVEL_LOG) c->clients[0].retry_us = c->clock_us;
     if (!stage_has_reads(c)) return;

@@ -382,7 +382,7 @@ void client_occasion(struct cluster *c, uint32_t number) {
         return;
     }
     if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
-    bool is_load = number == 0 && c->goal.load_index != 0;
+    bool is_load = number == 0 && c->goal.stage == GOAL_LOAD;
     bool is_asked = is_load || (number == 0 && c->is_liveness_phase && needs_proposal(c));
     bool is_idle = c->goal.is_idle || c->episode.pauses_clients;
     if ((!client_is_done(c, number) && !is_idle) || is_asked) {

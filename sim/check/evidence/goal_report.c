@@ -189,7 +189,7 @@ static void report_not_converged(struct checks *k, const struct cluster *c,
         return;
     }
     const struct node_view *v = cluster_view(c, leader);
-    node_set behind = c->goal.load_index != 0 ? liveness_members(c) & ~c->goal.caught_up : 0;
+    node_set behind = c->goal.stage == GOAL_LOAD ? liveness_members(c) & ~c->goal.caught_up : 0;
     if (behind != 0 && !node_set_has(behind, leader)) {
         node_id id = node_set_has(behind, stall->lagging) ? stall->lagging : node_set_first(behind);
         check_fail(&k->found, MESSAGE_STARVED, .node = id, .commit = cluster_view(c, id)->commit,
