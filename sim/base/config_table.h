@@ -109,7 +109,7 @@
     ROW("schedules", schedules, WORDS(schedules_words), SCHEDULES_ON, \
         "Shuffle and delay the tasks of a node at random; with off, they run first in, first out") \
     ROW("warm-up", warm_up, NUMBER(0, 20000), 0, \
-        "Entries that the cluster applies before the fault phase; a scenario ignores it") \
+        "Entries that the cluster applies before or after the fault phase; a scenario ignores it") \
     ROW("byte-time", byte_us, TIME(0, CONFIG_TIME_MAX_US), 0, \
         "Time for which each byte of snapshot(), or of a long pread(), blocks a node of host.h") \
     ROW("large-sectors", large_sectors, WORDS(switch_words), 0, \

@@ -30,8 +30,8 @@ extern const struct profile_info profile_table[PROFILE_COUNT];
 bool profile_find(const char *name, enum profile *out);
 
 /* The default range of the steps of a run. Within that range, the seeds of the profile `load` that
- * fill the log run PROFILE_LOAD_LENGTH times as long, and one seed in PROFILE_WARM_UP_EVERY begins with
- * a warm-up. Any other request is followed exactly. */
+ * fill the log run PROFILE_LOAD_LENGTH times as long, and one seed in PROFILE_WARM_UP_EVERY has a
+ * warm-up, in turn before and after its faults. Any other request is followed exactly. */
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
 /* The period is prime, so that long runs are spread evenly over profiles and shards. */
 enum { PROFILE_WARM_UP_EVERY = 199, PROFILE_WARM_UP_FIRST = 150 };

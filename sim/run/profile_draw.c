@@ -200,9 +200,26 @@ static void draw_creation_crash(struct draw *d) {
     d->config->creation_crash = 1u << between(d, 1, d->config->nodes + d->config->spares) % 8;
 }
 
+/* A restart ends most leaks, and often only a leader's do harm. So there are partitions instead of
+ * crashes, which depose each of three nodes and make it need a snapshot. A bare live quorum may need a
+ * follower to lead afterwards. */
+static void draw_late_warm_up(struct draw *d) {
+    struct cluster_config *config = d->config;
+    profile_fixed(PROFILE_SPLIT, d->probabilities);
+    set_percent(d, CHOICE_PARTITION, 70);
+    set_percent(d, CHOICE_HEAL, 100);
+    set_percent(d, CHOICE_LIVE_QUORUM, 60);
+    if (d->request->nodes_min <= 3 && d->request->nodes_max >= 3) config->nodes = 3;
+    config->steps = PROFILE_STEPS_MAX * PROFILE_LOAD_LENGTH;
+    config->fault_us = config->election_us_max;
+    config->compact_late = 0;
+    limit(&config->compact_after, 8);
+}
+
 /* Such a seed costs as much as about twenty others, and more with many nodes. Slow clients would add many
  * heartbeats to each command, and slow snapshots would depose the leader. */
-static void draw_warm_up(struct draw *d, uint64_t seed) {
+static void draw_warm_up(struct draw *d, const struct plan *plan) {
+    const uint64_t seed = plan->seed;
     struct cluster_config *config = d->config;
     enum { NODES_MAX = 7, ENTRIES_MIN = 1100, ENTRIES_MAX = 4 * ENTRIES_MIN - 1 };
     if (seed % PROFILE_WARM_UP_EVERY != PROFILE_WARM_UP_FIRST || !has_default_steps(d->request))
@@ -210,6 +227,9 @@ static void draw_warm_up(struct draw *d, uint64_t seed) {
     if (config->nodes > NODES_MAX || config->spares > SPARES_MAX || config->byte_us != 0) return;
     config->warm_up = scaled(d, ENTRIES_MIN, ENTRIES_MAX);
     limit(&config->client_us, 10 * MS);
+    if (seed / PROFILE_WARM_UP_EVERY % 2 == 0) return;
+    if (plan->profile >= PROFILE_SWARM) draw_late_warm_up(d);
+    set_percent(d, CHOICE_LATE_WARM_UP, 100);
 }
 
 /* Each copy of such a snapshot costs as much as a whole other run, so this one replaces all that its plan
@@ -252,7 +272,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);
-    draw_warm_up(&d, plan->seed);
+    draw_warm_up(&d, plan);
     draw_large_snapshot(&d, plan->seed);
     assert(config_problem(config) == NULL);
 }

@@ -2,6 +2,16 @@
 #include "warm_up.h"
 
 #include "goal.h"
+#include "perform.h"
+
+/* Only a choice heals a partition, while the other faults end by themselves. */
+struct warm_up warm_up_begin(struct cluster *c, bool is_late) {
+    uint64_t applied = 0;
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (c->processes[id].applied > applied) applied = c->processes[id].applied;
+    if (is_late) action_perform(c, &(struct action){.type = ACTION_HEAL});
+    return (struct warm_up){applied + c->config.warm_up, applied, c->clock_us, c->events};
+}
 
 /* A node that never compacts, or applies late, must keep room in its log for the fault phase. Others are
  * offered a snapshot at half of their log, or earlier. */
@@ -23,6 +33,6 @@ enum warm_up_state warm_up_observe(struct warm_up *w, const struct cluster *c) {
     if (id != 0 && lacks_room(c, id)) return WARM_UP_DONE;
     if (id == 0 || c->processes[id].applied <= w->applied)
         return has_stalled(w, c) ? WARM_UP_STALLED : WARM_UP_CONTINUES;
-    *w = (struct warm_up){c->processes[id].applied, c->clock_us, c->events};
-    return w->applied >= c->config.warm_up ? WARM_UP_DONE : WARM_UP_CONTINUES;
+    *w = (struct warm_up){w->end, c->processes[id].applied, c->clock_us, c->events};
+    return w->applied >= w->end ? WARM_UP_DONE : WARM_UP_CONTINUES;
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# long_runs.sh RAFTSIM - some default seeds begin with a warm-up, which shows leaks and narrow counters. Its findings shrink to a `load`.
+# long_runs.sh RAFTSIM - some default seeds have a warm-up before or after their faults, which shows leaks and narrow counters. Its findings shrink to a `load`.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -38,6 +38,12 @@ exits 0 run --node ./exact.so --seeds 1..400
 template narrow 's/^        memcpy(&saved, record.bytes, sizeof saved);/&\n        if (saved.is_snapshot) saved.index %= 1024;/' \
     's/^            replace_from(n, saved.index, /            if (saved.index > last(n) + 1) return;\n&/'
 found narrow 1
+
+# A node that has installed a snapshot takes none of its own, so its log fills up after the faults.
+template hoards 's/^struct node {/&\n    bool has_installed;/' 's/^            persist_snapshot(n);/&\n            n->has_installed = true;/' \
+    's/^    if (n->commit == n->base/& || n->has_installed/'
+exits 3 run --node ./hoards.so --seeds 1..6000 --out hoards
+exits 0 replay hoards/*.scn --node ./hoards.so
 
 # ---- the length of a run ----
 

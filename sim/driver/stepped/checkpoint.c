@@ -336,7 +336,11 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->unread);
     bytes_put(w, g->read);
     bytes_put(w, g->read_due_us);
+    bytes_put(w, g->established.count);
+    bytes_put(w, g->established.leader);
+    bytes_put(w, g->established.term);
     bytes_put(w, g->load_index);
+    bytes_put(w, g->caught_up);
     bytes_put(w, g->quiet_us);
     bytes_put(w, g->stay.restarted);
     bytes_put(w, g->transfer.target);
@@ -370,7 +374,11 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->unread = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->read = bytes_get(r, UINT64_MAX);
     g->read_due_us = bytes_get(r, UINT64_MAX);
+    g->established.count = (uint32_t)bytes_get(r, UINT32_MAX);
+    g->established.leader = (node_id)bytes_get(r, cluster_count(c));
+    g->established.term = bytes_get(r, NODE_BYTES_MAX);
     g->load_index = bytes_get(r, NODE_BYTES_MAX);
+    g->caught_up = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->quiet_us = bytes_get(r, UINT64_MAX);
     g->stay.restarted = (node_id)bytes_get(r, cluster_count(c));
     g->transfer.target = (node_id)bytes_get(r, cluster_count(c));

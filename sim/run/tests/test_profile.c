@@ -64,9 +64,9 @@ Test(profile, every_length_comes) {
         struct cluster_config drawn, fixed;
         struct choice_probabilities probabilities;
         profile_draw(&range, seed, &drawn, &probabilities);
-        bool is_load = seed % 8 == 4;
+        bool is_long = seed % 8 == 4 || drawn.warm_up != 0;
         cr_assert_geq(drawn.steps, range.steps_min);
-        cr_assert_leq(drawn.steps, range.steps * (is_load ? PROFILE_LOAD_LENGTH : 1));
+        cr_assert_leq(drawn.steps, range.steps * (is_long ? PROFILE_LOAD_LENGTH : 1));
         hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
         if (drawn.warm_up != 0) continue; /* A fixed length has none. */
         one.steps = drawn.steps;
@@ -154,7 +154,7 @@ Test(profile, faults_are_those_of_the_name) {
                 else if (choice_table[i].kind == CHOICE_KIND_DISTURBANCE &&
                          choice_table[i].range.one_in == 0 && choice_table[i].percent == 0)
                     cr_assert_eq(probabilities.by_label[i], CHOICE_NEVER);
-                else if (choice_table[i].range.one_in == 0)
+                else if (choice_table[i].range.one_in == 0 && i != CHOICE_LATE_WARM_UP)
                     cr_assert(probabilities.by_label[i] != CHOICE_NEVER, "label %u", i);
             }
         }
