@@ -42,11 +42,29 @@ func (n *node) sync(ready raft.Ready, isTermDurable bool) {
 		return
 	}
 	n.isBusy = true
-	raftsim.Must(n.AfterSync(n.disk, func() {
+	n.syncInBackground(func() {
 		n.isBusy = false
 		n.finish(ready)
 		n.handleReadys()
+	})
+}
+
+func (n *node) syncInBackground(done func()) {
+	n.pendingSyncs++
+	raftsim.Must(n.AfterSync(n.disk, func() {
+		n.pendingSyncs, n.hungTicks = n.pendingSyncs-1, 0
+		done()
 	}))
+}
+
+// isDiskHung is a watchdog, which each tick calls. With asynchronous storage writes, the library keeps
+// sending heartbeats however long a write takes, so only the server can end such a leadership.
+func (n *node) isDiskHung() bool {
+	const hungTicksMax = 8 * electionTicks
+	if n.pendingSyncs > 0 {
+		n.hungTicks++
+	}
+	return n.hungTicks > hungTicksMax
 }
 
 // finish handles a Ready whose writes are durable. Like etcd's server, it calls Advance before the state

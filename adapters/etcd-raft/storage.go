@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io"
 	"math"
 	"time"
 
@@ -18,6 +19,35 @@ type storage struct {
 }
 
 func (s *storage) InitialState() (hardState, confState, error) { return s.node.hard, s.node.conf, nil }
+
+// Entries returns the error of the disk to the library, which panics. That ends the process.
+func (s *storage) Entries(from, to, sizeMax uint64) ([]entry, error) {
+	entries, err := s.MemoryStorage.Entries(from, to, sizeMax)
+	if err == nil && s.node.readsDisk {
+		err = s.node.readAsMuchAs(entries)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return entries, nil
+}
+
+// readAsMuchAs discards what it reads, because the record log has no index of its entries.
+func (n *node) readAsMuchAs(entries []entry) error {
+	size := 0
+	for _, e := range entries {
+		size += len(e.Data)
+	}
+	file, err := n.host.Open("wal", 0)
+	if err != nil {
+		return err
+	}
+	defer file.Close()
+	if _, err = file.ReadAt(make([]byte, size), 0); err == io.EOF {
+		return nil
+	}
+	return err
+}
 
 // Snapshot returns the stored snapshot only while its configuration is in force, because a follower
 // refuses one that lacks it (etcd issue 13741).

@@ -4,8 +4,12 @@
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-known_bugs 41
+known_bugs 44
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/unapplied-removal.scn" --node "$node"
+"$raftsim" replay "$here/unreadable-log.scn" --node "$node"
+# With asynchronous writes, only the watchdog ends the leadership of a node whose disk hangs.
+sed '/^cluster/a set option async-storage-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
+expect 0 '1 passed' replay hung.scn --node "$node"
 # The target of a transfer is replaced if it has not applied the configuration.
 expect 0 'transfers leadership to n1' replay "$here/unapplied-target.scn" --node "$node" --trace
 expect 0 'transfers leadership to n4' replay "$here/late-change.scn" --node "$node" --trace

@@ -6,10 +6,10 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-known_bugs 40 R12
-# A hung disk blocks the default server. With asynchronous writes, its node keeps leading.
+known_bugs 43 R12
+# A hung disk blocks the default server. With asynchronous writes, the watchdog ends its leadership.
 sed '/^cluster/a set option async-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
-expect 3 'whose disk hangs' replay hung.scn --node "$node"
+expect 0 '1 passed' replay hung.scn --node "$node"
 "$raftsim" replay "$here"/*.scn --node "$node" # These legal runs must give no finding.
 expect 1 'expected waiting n1 -> n2 snapshot 0' replay "$here/findings/0.7.0/late-rejection.scn" --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism

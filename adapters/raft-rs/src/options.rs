@@ -47,6 +47,8 @@ pub const DECLARED: &[NodeOption] = &[
     NodeOption { name: "forward-transfers", values: &[0, 1] },
     // A reset connection causes `report_unreachable`, fails a snapshot in flight, and causes `ping`.
     NodeOption { name: "report-disconnects", values: &[0, 1] },
+    // The storage reads entries from the disk, which can fail or take time, instead of from a cache.
+    NodeOption { name: "uncached-entries", values: &[0, 1] },
 ];
 
 /// When and how the transport reports a snapshot that it has sent.
@@ -79,6 +81,7 @@ pub struct Options {
     pub redundant_changes: bool,
     pub forward_transfers: bool,
     pub report_disconnects: bool,
+    pub uncached_entries: bool,
 }
 
 impl Options {
@@ -110,6 +113,7 @@ impl Options {
             redundant_changes: is_on("redundant-changes"),
             forward_transfers: is_on("forward-transfers"),
             report_disconnects: is_on("report-disconnects"),
+            uncached_entries: is_on("uncached-entries"),
         }
     }
 

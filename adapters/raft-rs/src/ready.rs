@@ -1,5 +1,5 @@
 //! Carries out each `Ready`: it writes, sends and applies, in either of the two documented ways.
-use crate::options::SnapshotReport;
+use crate::options::{SnapshotReport, ELECTION_TICKS};
 use crate::{report, Server, APPLY_TIMER, READY_TIMER};
 use protobuf::Message as _;
 use raft::prelude::*;
@@ -16,6 +16,7 @@ pub struct Pending {
     is_ready_timer_set: bool,
     is_apply_timer_set: bool,
     unsynced: VecDeque<(u64, Packets)>, // The number of each Ready, and what waits for it.
+    hung_ticks: u32,                    // The ticks for which none of them has become durable.
     committed: Vec<Entry>,              // Those that are not applied yet.
     reads: Vec<ReadState>,              // Those whose entries are not applied yet.
     snapshots: NodeSet,                 // The receivers of those that are not reported yet.
@@ -93,12 +94,21 @@ impl Server {
 
     /// The asynchronous writes up to this `Ready` are durable.
     pub fn complete(&mut self, number: u64) {
+        self.pending.hung_ticks = 0;
         self.node.on_persist_ready(number);
         self.advance_apply();
         let unsynced = &mut self.pending.unsynced;
         let count = unsynced.partition_point(|(other, _)| *other <= number);
         let packets = unsynced.drain(..count).flat_map(|(_, packets)| packets).collect();
         self.send(packets);
+    }
+
+    /// A watchdog, which each tick calls. The library keeps sending heartbeats however long an
+    /// asynchronous write takes, so only the server can end such a leadership.
+    pub fn is_disk_hung(&mut self) -> bool {
+        const HUNG_TICKS_MAX: u32 = 8 * ELECTION_TICKS;
+        self.pending.hung_ticks += u32::from(!self.pending.unsynced.is_empty());
+        self.pending.hung_ticks > HUNG_TICKS_MAX
     }
 
     fn with_promises(&self, messages: Vec<Message>) -> Packets {

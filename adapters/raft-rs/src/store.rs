@@ -5,6 +5,8 @@ use raft::prelude::*;
 use raft::{GetEntriesContext, StorageError};
 use raftsim::{Host, NodeId, NodeSet, RecordLog};
 use std::cell::{Cell, RefCell};
+use std::io;
+use std::os::unix::fs::FileExt;
 
 /// With `fetch-delay-ms`, only this many of the last entries can be read at once.
 const CACHED_ENTRIES: u64 = 2;
@@ -101,6 +103,12 @@ impl Store {
         }
     }
 
+    /// Discards what it reads, because the record log has no index of its entries.
+    fn read_as_much_as(&self, entries: &[Entry]) -> io::Result<usize> {
+        let size = entries.iter().map(|entry| entry.data.len()).sum();
+        self.host.open("wal", &[])?.read_at(&mut vec![0; size], 0)
+    }
+
     fn present_state(&self) -> Snapshot {
         let mut snapshot = Snapshot { data: self.host.snapshot().into(), ..Default::default() };
         let at = snapshot.mut_metadata();
@@ -143,6 +151,9 @@ impl Storage for Store {
         }
         let mut entries = (low..high).map(|index| self.entry(index).clone()).collect();
         raft::util::limit_size(&mut entries, size_max.into());
+        if self.options.uncached_entries {
+            self.read_as_much_as(&entries)?;
+        }
         Ok(entries)
     }
 

@@ -8,6 +8,9 @@ use raftsim::NodeId;
 impl Server {
     pub fn tick(&mut self) {
         self.host.set_timer(TICK_TIMER, TICK);
+        if self.is_disk_hung() {
+            return self.host.exit();
+        }
         // In term 0 the library would panic when it refuses a pre-vote because of its priority.
         if self.options.priorities && self.node.raft.term > 0 {
             self.node.set_priority((self.node.raft.id % 3) as i64);
