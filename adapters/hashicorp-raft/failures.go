@@ -11,7 +11,7 @@ import (
 )
 
 // read is skipped during the start, where the library returns any error to its caller.
-func (n *node) read() error {
+func (n *node) read(size int) error {
 	if !n.failsReads || n.raft == nil {
 		return nil
 	}
@@ -20,7 +20,7 @@ func (n *node) read() error {
 		return err
 	}
 	defer file.Close()
-	if _, err = file.ReadAt(make([]byte, 1), 0); err == io.EOF {
+	if _, err = file.ReadAt(make([]byte, max(size, 1)), 0); err == io.EOF {
 		return nil
 	}
 	return err
@@ -29,14 +29,14 @@ func (n *node) read() error {
 func (n *node) isLeader() bool { return n.raft != nil && n.raft.State() == raft.Leader }
 
 func (n *node) Get(key []byte) ([]byte, error) {
-	if err := n.read(); err != nil {
+	if err := n.read(1); err != nil {
 		return nil, err
 	}
 	return n.store.Get(key)
 }
 
 func (n *node) GetUint64(key []byte) (uint64, error) {
-	if err := n.read(); err != nil {
+	if err := n.read(1); err != nil {
 		return 0, err
 	}
 	return n.store.GetUint64(key)
@@ -44,18 +44,18 @@ func (n *node) GetUint64(key []byte) (uint64, error) {
 
 // GetLog fails only for a leader's replication. The library panics if it cannot read an entry to apply.
 func (n *node) GetLog(index uint64, log *raft.Log) error {
-	if n.failsReads && n.isLeader() && index <= n.raft.AppliedIndex() {
-		if err := n.read(); err != nil {
-			return err
-		}
+	err := n.store.GetLog(index, log)
+	if err == nil && n.failsReads && n.isLeader() && index <= n.raft.AppliedIndex() {
+		return n.read(len(log.Data))
 	}
-	return n.store.GetLog(index, log)
+	return err
 }
 
 // Open fails only at a leader. The status of a follower already shows a snapshot that it has yet to open.
+// It does not read the whole snapshot: that would block all goroutines, and not only that of one follower.
 func (n *node) Open(id string) (*raft.SnapshotMeta, io.ReadCloser, error) {
 	if n.isLeader() {
-		if err := n.read(); err != nil {
+		if err := n.read(1); err != nil {
 			return nil, nil, err
 		}
 	}
