@@ -24,7 +24,8 @@ var names = map[string][]string{
 }
 
 // logShape is the only form of a log that reflection can read.
-const logShape = "one slice of structs, each with an integer term and a command of type interface{}"
+const logShape = "one slice of structs, each with an integer field whose name contains 'term', " +
+	"and a command of type interface{}"
 
 // meanings says what a field must hold.
 var meanings = map[string]string{

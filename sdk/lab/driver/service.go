@@ -153,7 +153,7 @@ func (s *service) takeSnapshot() {
 	if s.applied > s.snapshot {
 		s.snapshot = s.applied
 		s.host.Logf("the service calls Snapshot(%d)", s.applied)
-		s.raft.(snapshotter).Snapshot(s.applied, encodeSnapshot(s.rules, s.applied, s.host.Snapshot()))
+		s.callSnapshot(s.applied, encodeSnapshot(s.rules, s.applied, s.host.Snapshot()))
 	}
 }
 

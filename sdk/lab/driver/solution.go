@@ -20,17 +20,40 @@ type raft interface {
 	GetState() (term int, isLeader bool)
 }
 
-// snapshotter is the rest of the interface from 2021 on.
-type snapshotter interface {
-	Snapshot(index int, snapshot []byte)
+var intType, bytesType = reflect.TypeFor[int](), reflect.TypeFor[[]byte]()
+
+// accepts reports whether the course's tests could call the function with arguments of these types. They
+// leave out a variadic parameter.
+func accepts(function reflect.Type, arguments ...reflect.Type) bool {
+	count := function.NumIn()
+	if function.IsVariadic() {
+		count--
+	}
+	if count != len(arguments) {
+		return false
+	}
+	for i, argument := range arguments {
+		if !argument.AssignableTo(function.In(i)) {
+			return false
+		}
+	}
+	return true
+}
+
+func invoke(function reflect.Value, arguments ...any) []reflect.Value {
+	values := make([]reflect.Value, len(arguments))
+	for i, argument := range arguments {
+		values[i] = reflect.ValueOf(argument)
+	}
+	return function.Call(values)
 }
 
 // checkInterface returns an error message if the driver cannot call Make or read its ApplyMsg, as happens
 // with a course that has changed them.
 func checkInterface(makeRaft any) string {
 	function := reflect.TypeOf(makeRaft)
-	if function.NumIn() != 4 || function.NumOut() != 1 || function.In(0) != reflect.TypeFor[[]*labrpc.ClientEnd]() ||
-		function.In(1) != reflect.TypeFor[int]() || function.In(2) != reflect.TypeFor[*tester.Persister]() ||
+	if function.NumIn() < 4 || function.NumOut() != 1 ||
+		!accepts(function, reflect.TypeFor[[]*labrpc.ClientEnd](), intType, reflect.TypeFor[*tester.Persister](), function.In(3)) ||
 		function.In(3).Kind() != reflect.Chan || function.In(3).Elem().Kind() != reflect.Struct {
 		return fmt.Sprintf("cannot call Make, which is a %v: expected the parameters peers, me, persister and applyCh, and one result", function)
 	}
@@ -63,8 +86,7 @@ func (p *peer) callMake(makeRaft any, me, count int, persister *tester.Persister
 	for to := range ends {
 		ends[to] = labrpc.NewClientEnd(func(method string, args, reply any) bool { return call(to, method, args, reply) })
 	}
-	arguments := []reflect.Value{reflect.ValueOf(ends), reflect.ValueOf(me), reflect.ValueOf(persister), p.applyCh}
-	result := reflect.ValueOf(makeRaft).Call(arguments)[0].Interface()
+	result := invoke(reflect.ValueOf(makeRaft), ends, me, persister, p.applyCh.Interface())[0].Interface()
 	r, ok := result.(raft)
 	if !ok {
 		panic(fmt.Sprintf("Make returned %T, which lacks Start or GetState as the lab declares them", result))
@@ -77,10 +99,44 @@ func (p *peer) whyNoSnapshots(rules profile.Rules) string {
 	if rules.IsBeforeSnapshots {
 		return "snapshots are not part of this edition of the lab"
 	}
-	if _, ok := p.raft.(snapshotter); !ok {
+	if !p.value.MethodByName("Snapshot").IsValid() {
 		return "the solution has no method Snapshot(index int, snapshot []byte)"
 	}
 	return ""
+}
+
+// checkSnapshotMethods returns an error message if the solution has a method of part D that the course's
+// tests could not call. To treat it as missing would let the solution pass without that part.
+func (p *peer) checkSnapshotMethods(rules profile.Rules) string {
+	const format = "cannot call %s, which is a %v: expected %s; --part C tests the solution without snapshots"
+	if rules.IsBeforeSnapshots {
+		return ""
+	}
+	if m := p.value.MethodByName("Snapshot"); m.IsValid() && !accepts(m.Type(), intType, bytesType) {
+		return fmt.Sprintf(format, "Snapshot", m.Type(), "func(index int, snapshot []byte)")
+	}
+	if m, isCallable := p.installer(rules); m.IsValid() && !isCallable {
+		return fmt.Sprintf(format, "CondInstallSnapshot", m.Type(), "func(term, index int, snapshot []byte) bool")
+	}
+	return ""
+}
+
+// callSnapshot ignores any result, as the course's tests do.
+func (p *peer) callSnapshot(index int, snapshot []byte) {
+	invoke(p.value.MethodByName("Snapshot"), index, snapshot)
+}
+
+// installer returns CondInstallSnapshot, or the zero value. Later solutions may still have this method,
+// which their tester never calls.
+func (p *peer) installer(rules profile.Rules) (method reflect.Value, isCallable bool) {
+	if rules.AsksToInstall {
+		method = p.value.MethodByName("CondInstallSnapshot")
+	}
+	if !method.IsValid() {
+		return method, false
+	}
+	t := method.Type()
+	return method, accepts(t, intType, intType, bytesType) && t.NumOut() == 1 && t.Out(0).Kind() == reflect.Bool
 }
 
 // applyMsg is a message of applyCh. At most one of isCommand and isSnapshot is set.
@@ -119,10 +175,8 @@ func (p *peer) takes(m applyMsg, rules profile.Rules, applied int) bool {
 	if m.isCommand {
 		return m.index > applied || !rules.IgnoresOldCommands
 	}
-	// Later solutions may still have this method, which their tester never calls.
-	installer, ok := p.raft.(interface{ CondInstallSnapshot(int, int, []byte) bool })
-	if m.isSnapshot && ok && rules.AsksToInstall {
-		return installer.CondInstallSnapshot(m.term, m.index, m.snapshot)
+	if installer, isCallable := p.installer(rules); m.isSnapshot && isCallable {
+		return invoke(installer, m.term, m.index, m.snapshot)[0].Bool()
 	}
 	return m.isSnapshot
 }
@@ -130,7 +184,7 @@ func (p *peer) takes(m applyMsg, rules profile.Rules, applied int) bool {
 // commandID returns the command in an interface value. The driver's commands are positive ints, so
 // anything else is a no-op of the solution, for which it returns 0.
 func commandID(command reflect.Value) uint64 {
-	if v := command.Elem(); v.IsValid() && v.Type() == reflect.TypeFor[int]() && v.Int() > 0 {
+	if v := command.Elem(); v.IsValid() && v.Type() == intType && v.Int() > 0 {
 		return uint64(v.Int())
 	}
 	return 0

@@ -48,6 +48,9 @@ func TestAChangedInterfaceIsNamed(t *testing.T) {
 	}{
 		{makeOf[applyMsgOf2016, raft], ""},
 		{makeOf[applyMsgOf2018, *peer], ""},
+		{func([]*labrpc.ClientEnd, int, *tester.Persister, chan applyMsgOf2018, ...string) raft { return nil }, ""},
+		{func([]*labrpc.ClientEnd, int, *tester.Persister, chan applyMsgOf2018, string) raft { return nil }, "cannot call Make"},
+		{func([]*labrpc.ClientEnd, int, *tester.Persister, ...chan applyMsgOf2018) raft { return nil }, "cannot call Make"},
 		{func(int) raft { return nil }, "cannot call Make, which is a func(int)"},
 		{makeOf[applyMsgOf2016, *int], "lacks Start or GetState"},
 		{makeOf[struct{ Command any }, raft], "cannot read ApplyMsg"},
@@ -56,5 +59,43 @@ func TestAChangedInterfaceIsNamed(t *testing.T) {
 		if got := checkInterface(c.makeRaft); !strings.Contains(got, c.want) || c.want == "" && got != "" {
 			t.Errorf("%T: %q", c.makeRaft, got)
 		}
+	}
+}
+
+type (
+	snapshotWithResult  struct{}
+	snapshotWithTerm    struct{}
+	installerWithResult struct{}
+	installerWithoutOne struct{}
+)
+
+func (snapshotWithResult) Snapshot(int, []byte) error                          { return nil }
+func (snapshotWithTerm) Snapshot(int, int, []byte)                             {}
+func (installerWithResult) CondInstallSnapshot(int, int, []byte, ...bool) bool { return false }
+func (installerWithoutOne) CondInstallSnapshot(int, int, []byte)               {}
+
+func TestASnapshotMethodIsCalledOrRefused(t *testing.T) {
+	asks := profile.Rules{AsksToInstall: true}
+	for _, c := range []struct {
+		solution any
+		rules    profile.Rules
+		want     string
+	}{
+		{struct{}{}, asks, ""},
+		{snapshotWithResult{}, asks, ""},
+		{snapshotWithTerm{}, asks, "cannot call Snapshot, which is a func(int, int, []uint8)"},
+		{snapshotWithTerm{}, profile.Rules{IsBeforeSnapshots: true}, ""},
+		{installerWithResult{}, asks, ""},
+		{installerWithoutOne{}, asks, "cannot call CondInstallSnapshot"},
+		{installerWithoutOne{}, profile.Rules{}, ""},
+	} {
+		p := peer{value: reflect.ValueOf(c.solution)}
+		if got := p.checkSnapshotMethods(c.rules); !strings.Contains(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("%T: %q", c.solution, got)
+		}
+	}
+	p := peer{value: reflect.ValueOf(installerWithResult{})}
+	if p.takes(applyMsg{isSnapshot: true}, asks, 0) {
+		t.Error("the service installs a snapshot that CondInstallSnapshot refuses")
 	}
 }

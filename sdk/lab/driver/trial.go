@@ -57,6 +57,9 @@ func (t *trial) run() {
 	t.refuse(checkInterface(t.makeRaft))
 	t.startCluster()
 	t.refuse(t.id.check(t.choices.Fields))
+	if t.choices.Part == "" || t.choices.Part == profile.Snapshots {
+		t.refuse(t.members[0].checkSnapshotMethods(t.rules))
+	}
 	if reason := t.members[0].whyNoSnapshots(t.rules); reason != "" && t.choices.Part == profile.Snapshots {
 		t.refuse("cannot test part D, because " + reason)
 	}
@@ -100,23 +103,34 @@ func (t *trial) notePersistence() {
 func (t *trial) testParts() []string {
 	t.write("replicate commands")
 	if t.choices.Part == profile.Elections || t.choices.Part == "" && !t.acceptsCommands() {
-		t.result.Part = profile.Elections
+		t.endParts(profile.Elections, "Start returns no index")
 		return profile.FieldNames[:1]
 	}
 	first := t.replicate()
 	t.notePersistence()
-	canSnapshot := t.result.Part == profile.Persistence && t.members[0].whyNoSnapshots(t.rules) == ""
-	if t.choices.Part != profile.Snapshots && (t.choices.Part != "" || !canSnapshot) {
+	reason := t.members[0].whyNoSnapshots(t.rules)
+	if t.result.Part != profile.Persistence {
+		reason = "the solution saves no state"
+	}
+	if t.choices.Part != profile.Snapshots && (t.choices.Part != "" || reason != "") {
+		t.endParts(t.result.Part, reason)
 		return profile.FieldNames[:3]
 	}
 	t.result.Part = profile.Snapshots
 	t.write("take and install snapshots")
 	if t.snapshot(first); t.choices.Part == "" && t.members[0].persister.SnapshotSize() == 0 {
-		t.result.Part = profile.Persistence
+		t.endParts(profile.Persistence, "Snapshot saves no snapshot")
 		return profile.FieldNames[:3]
 	}
 	t.installSnapshots()
 	return profile.FieldNames
+}
+
+// endParts notes the last part, and why the next one is not tested, unless the user has chosen it.
+func (t *trial) endParts(last profile.Part, reason string) {
+	if t.result.Part = last; t.choices.Part == "" {
+		t.result.WhyLastPart = reason
+	}
 }
 
 // write prints the profile. `step` is what the solution must do next, or empty at the end.
@@ -310,7 +324,7 @@ func (t *trial) replicate() int {
 
 func (t *trial) snapshot(index int) {
 	for _, m := range t.connected() {
-		m.raft.(snapshotter).Snapshot(index, encodeSnapshot(t.rules, index, nil))
+		m.callSnapshot(index, encodeSnapshot(t.rules, index, nil))
 	}
 	time.Sleep(restTime)
 	for _, m := range t.connected() {

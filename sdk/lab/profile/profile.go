@@ -10,8 +10,9 @@ const Marker = "\nraftsim-lab-profile: "
 // Profile is the result of the trial run.
 type Profile struct {
 	Rules
-	GetStateWaits                       bool // It needs an answer from another goroutine.
-	Part                                Part // The last part of the lab that is tested.
+	GetStateWaits                       bool   // It needs an answer from another goroutine.
+	Part                                Part   // The last part of the lab that is tested.
+	WhyLastPart                         string // Why the next part was not detected, if that is known.
 	ElectionMin, ElectionMax, Heartbeat time.Duration
 	Level                               int
 	Fields                              map[string]string // The path of each of FieldNames that was identified.
