@@ -4,9 +4,11 @@
 #include "fit.h"
 #include "needs.h"
 #include "node_pair.h"
+#include "wording.h"
 
 void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->impl = impl;
+    c->is_lab = wording_of(impl->name) == WORDING_LAB;
     c->request.log_max = impl->log_max;
     c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
@@ -56,11 +58,18 @@ static void add_required_voters(struct cluster_config *config) {
     if (config->reserve > room) config->reserve = room;
 }
 
+/* The course's tests have only odd clusters, so an even one is used only if a range ends with it. */
+static void avoid_even_cluster(const struct profile_request *r, struct cluster_config *config) {
+    if (config->nodes % 2 == 0 && r->nodes_min < config->nodes && config->nodes < r->nodes_max)
+        config->nodes--;
+}
+
 void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
     struct choice_probabilities probabilities;
     profile_expand(&campaign->request, plan, config, &probabilities);
+    if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
     needs_scale(campaign->impl, config);
     bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
     needs_draw_faults(campaign->impl, plan->seed, corrupts, config);

@@ -17,6 +17,7 @@ struct known_list;
 
 struct campaign {
     const struct node_impl *impl;
+    bool is_lab; /* The node is a solution of the Raft lab. */
     struct profile_request request;
     check_set enabled;      /* Checks. */
     uint64_t first, last;   /* Seeds, both included. */

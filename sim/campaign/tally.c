@@ -11,6 +11,7 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
         tally->attempted[i] += result->counts[capability_table[i].attempt] > 0;
+    if (!has_failed) tally->opt_in_faults |= result->circumstances.opt_in_faults;
     if (!has_failed) return;
     tally->failures++;
     tally->steps_to_failure += result->steps;
@@ -33,6 +34,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->steps_to_failure += tally->steps_to_failure;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) sum->counts[i] += tally->counts[i];
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
+    sum->opt_in_faults |= tally->opt_in_faults;
     exemption_counts_add(&sum->exemptions, &tally->exemptions);
     recovery_times_merge(&sum->recovery, &tally->recovery);
     tally_add_sequences(sum, tally->completions, tally->most);

@@ -14,6 +14,7 @@ struct tally {
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct exemption_counts exemptions;
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
+    uint32_t opt_in_faults;               /* Those of any passing run (circumstances.h). */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */
     uint64_t most[SEQUENCE_COUNT];        /* The longest prefix of each sequence in one run. */
     uint64_t failures, steps_to_failure;  /* Runs that failed, and the sum of their steps. */

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "node_traits.h"
+
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
  * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */
 enum { ATTEMPTED_RUNS_MIN = 30 };
@@ -65,6 +67,18 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                     "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
                     c->name, tally->attempted[i]);
     }
+}
+
+/* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.
+ * The options may rule a fault out on purpose, so this is never an error. */
+void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally) {
+    enum { RUNS_MIN = 1000 };
+    if (tally->runs - tally->failures < RUNS_MIN || c->request.profile != PROFILE_DEFAULT) return;
+    const uint32_t missed = node_declarations(c->impl)->capabilities & ~tally->opt_in_faults;
+    for (const struct declared_fault *fault = declared_faults; fault->flag != 0; fault++)
+        if (missed & fault->flag)
+            verdict_add(v, EXIT_PASSED, "fault",
+                        "the node declares %s, but this fault never happened", fault->name);
 }
 
 /* A correct node may need an exemption in every case, so this is never an error. */

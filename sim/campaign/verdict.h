@@ -37,6 +37,8 @@ void verdict_check_undecided(struct verdict *v, const struct campaign_result *re
 /* Adds a notice for each capability in `supports` that was attempted often and never worked. */
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
                                 bool is_error);
+/* Warns of each fault that the node declares, and that a long campaign has never injected. */
+void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
 /* Warns of each rule that has decided almost none of its cases. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts);
 void verdict_free(struct verdict *v);

@@ -80,8 +80,11 @@ static void add_name(struct text *t, const struct stall *s, node_id id) {
     text_add(t, "n%u", id);
 }
 
+/* A mark is the highest index so far, which a restart or a truncation may have left behind. */
 static void add_mark(struct text *t, const struct cluster *c, const char *name,
-                     const struct stall_mark *mark) {
+                     const struct stall_mark *mark, uint64_t present) {
+    if (present < mark->index)
+        text_add(t, " is back at %s index %llu, and", name, (ull)cluster_own_index(c, present));
     text_add(t, " has not advanced beyond %s index %llu since step %llu, while ", name,
              (ull)cluster_own_index(c, mark->index), (ull)mark->step);
 }
@@ -97,9 +100,9 @@ static bool add_lag(struct text *t, const struct stall *s, node_id id) {
     if (lag == LAG_CONFLICT)
         text_add(t, " keeps an entry of term %llu at index %llu, while ", (ull)p->view.last_term,
                  (ull)cluster_own_index(s->c, p->view.last));
-    if (lag == LAG_MISSING_ENTRIES) add_mark(t, s->c, "log", &marks->last);
-    if (lag == LAG_COMMIT) add_mark(t, s->c, "commit", &marks->commit);
-    if (lag == LAG_APPLY) add_mark(t, s->c, "applied", &marks->applied);
+    if (lag == LAG_MISSING_ENTRIES) add_mark(t, s->c, "log", &marks->last, p->view.last);
+    if (lag == LAG_COMMIT) add_mark(t, s->c, "commit", &marks->commit, p->view.commit);
+    if (lag == LAG_APPLY) add_mark(t, s->c, "applied", &marks->applied, p->applied);
     if (id == s->ahead) text_add(t, "it");
     else add_name(t, s, s->ahead);
     if (lag == LAG_CONFLICT) text_add(t, " has one of term %llu", (ull)ahead->view.last_term);

@@ -108,6 +108,7 @@ static void keep_hung(struct cluster *c, node_id id) {
     struct action hang = {.type = ACTION_HANG, .node = id, .u.until_us = UINT64_MAX};
     action_perform(c, &hang);
     cluster_cover(c, COVERAGE_OUTSIDE_HUNG);
+    c->circumstances.opt_in_faults |= HOST_HUNG_DISKS;
 }
 
 /* The node stays cut off if a correct Raft could stall with it in the chosen place. */

@@ -89,21 +89,13 @@ static void print_class(enum wording wording, const struct violation *v, const c
 }
 
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       uint32_t nodes, const char *at_level_0) {
+                       const char *at_level_0) {
     const char *rule = explanation_rule(signature);
     if (rule != NULL) printf("  rule: %s\n", rule);
     else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
     if (v->is_found) print_class(wording, v, at_level_0);
-    if (wording != WORDING_LAB) {
-        if (v->is_found && v->half_done_node != 0) print_half_done(wording, v);
-        return;
-    }
-    if (nodes == 4)
-        output_wrapped(
-            stdout, "  note: ",
-            "this cluster has four peers, which never occurs in the course's Raft tests; "
-            "a majority of four is three");
-    print_lab_causes(signature);
+    if (wording == WORDING_LAB) print_lab_causes(signature);
+    else if (v->is_found && v->half_done_node != 0) print_half_done(wording, v);
 }
 
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {

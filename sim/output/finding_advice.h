@@ -14,10 +14,10 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
 /* Prints the rule that the finding has broken, and notes if that need not have done any harm, or may
- * stem from a status that was half done. A student also gets the usual causes. `v` may be empty, `nodes`
- * is the size of the cluster, and `at_level_0` is as in struct finding_context. */
+ * stem from a status that was half done. A student also gets the usual causes. `v` may be empty, and
+ * `at_level_0` is as in struct finding_context. */
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       uint32_t nodes, const char *at_level_0);
+                       const char *at_level_0);
 /* Notes that the run had a crash which a requirement could rule out. */
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */

@@ -246,8 +246,7 @@ static void print_failure(const struct finding *f, const struct finding_context 
     if (shrunk != NULL) {
         advice_print_line(wording, "  ", shrunk->sentence);
         advice_print_evidence(wording, &shrunk->violation);
-        advice_print_rule(wording, signature, &shrunk->violation, shrunk->nodes,
-                          context->at_level_0);
+        advice_print_rule(wording, signature, &shrunk->violation, context->at_level_0);
         advice_print_creation_crash(wording, &shrunk->circumstances);
         advice_print_peer_names(wording);
         print_actions(context->scenario_text);
@@ -256,7 +255,7 @@ static void print_failure(const struct finding *f, const struct finding_context 
     }
     advice_print_line(wording, "  ", finding_describe(f).message);
     advice_print_evidence(wording, &f->result.violation);
-    advice_print_rule(wording, signature, &f->result.violation, f->nodes, context->at_level_0);
+    advice_print_rule(wording, signature, &f->result.violation, context->at_level_0);
     advice_print_creation_crash(wording, &f->result.circumstances);
     advice_print_peer_names(wording);
     if (context->description != NULL) advice_print_logs(wording, context->description->logs);
@@ -270,7 +269,9 @@ static void print_run(FILE *out, const struct finding *f, const struct finding_c
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", context->origin,
             f->nodes, plural(f->nodes), context->node, context->build);
     print_node_options(out, context->node_options);
-    if (is_shrunk) {
+    /* A student reads about one run. The other one numbers its peers differently. */
+    bool is_described = !is_shrunk || wording != WORDING_LAB || context->is_verbose;
+    if (is_shrunk && is_described) {
         fputs("    ", out);
         if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
         advice_print_line(wording, "", finding_describe(f).message);
@@ -283,7 +284,7 @@ static void print_run(FILE *out, const struct finding *f, const struct finding_c
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(context->trace, out);
     }
-    if (context->description != NULL) {
+    if (context->description != NULL && is_described) {
         advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }

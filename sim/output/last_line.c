@@ -15,12 +15,13 @@ static void print_steps(uint64_t steps) {
 }
 
 void last_line_print(const struct last_line *l) {
-    bool has_failed = l->failed > 0 || l->errors > 0;
+    bool has_failed = l->failed > 0 || l->errors > 0 || l->is_interrupted;
     printf("%s%" PRIu64 " passed, %" PRIu64 " failed",
            output_style(stdout, has_failed ? STYLE_BAD : STYLE_GOOD), l->passed, l->failed);
     if (l->known > 0) printf(", %" PRIu64 " known", l->known);
     if (l->skipped > 0) printf(", %" PRIu64 " skipped", l->skipped);
     if (l->errors > 0) printf(", %" PRIu64 " error%s", l->errors, plural(l->errors));
+    if (l->is_interrupted) fputs(", interrupted", stdout);
     printf("%s (", output_style(stdout, STYLE_PLAIN));
     if (l->steps > 0) print_steps(l->steps);
     printf("%.1f s)\n", l->seconds);

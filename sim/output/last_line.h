@@ -4,6 +4,7 @@
 #ifndef LAST_LINE_H
 #define LAST_LINE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 
 struct last_line {
@@ -12,6 +13,7 @@ struct last_line {
     uint64_t errors;         /* Other causes of a nonzero exit code, such as a missing shard. */
     uint64_t steps;          /* Omitted if they were not counted. */
     double seconds;
+    bool is_interrupted;
 };
 
 void last_line_print(const struct last_line *line);

@@ -8,7 +8,6 @@
 #include "json_writer.h"
 #include "last_line.h"
 #include "scenario_print.h"
-#include "setup.h"
 
 enum { STATEMENT_MAX = 8300 };
 
@@ -150,9 +149,7 @@ static void print_failure(const struct scenario_report *report) {
     scenario_explain(report, &t);
     advice_print_line(wording, "  ", line);
     if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
-    if (r->has_died || r->play.outcome == PLAY_VIOLATED)
-        advice_print_rule(wording, topic, v,
-                          setup_read(report->job->scenario, r->seed).settings.config.nodes, NULL);
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_rule(wording, topic, v, NULL);
     advice_print_creation_crash(wording, &r->place.circumstances);
     advice_print_peer_names(wording);
     advice_print_logs(wording, report->logs);
@@ -269,11 +266,11 @@ void scenario_totals_print(enum output_format format, const struct scenario_tota
         json_end_line(&w);
         return;
     }
-    if (t->is_interrupted) puts("interrupted");
     last_line_print(&(struct last_line){.passed = t->files - t->failures,
                                         .failed = t->failures,
                                         .skipped = t->skipped,
-                                        .errors = t->unreadable + t->is_interrupted,
+                                        .errors = t->unreadable,
+                                        .is_interrupted = t->is_interrupted,
                                         .steps = t->steps,
                                         .seconds = t->seconds});
 }

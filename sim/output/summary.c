@@ -191,8 +191,18 @@ static void print_counts_off(FILE *out, const struct campaign *c, enum level lev
     fputs(" (-v lists them)\n", out);
 }
 
+static bool lacks_clients(const struct campaign *c) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == config_find("client")) return c->overrides[i].value == 0;
+    return false;
+}
+
 /* A solution of the lab reaches at most level 2, and its student can declare nothing. */
-static void print_off_in_lab(FILE *out, enum level level) {
+static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
+    if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
+        fprintf(out, "not tested: %s%ssnapshots (part D)\n",
+                lacks_clients(c) ? "commands (part B), " : "",
+                node_may_crash(c->impl) ? "" : "crashes (part C), ");
     if (level >= LEVEL_LOG) return;
     fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
             level, level == LEVEL_CALLS ? "votes and logs" : "logs");
@@ -204,7 +214,7 @@ void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose) {
     struct items_off checks, rules;
     list_off(&off, &checks, &rules);
     if (wording == WORDING_LAB) {
-        print_off_in_lab(out, off.level);
+        print_off_in_lab(out, c, off.level);
     } else if (!is_verbose) {
         print_counts_off(out, c, off.level, checks.count, rules.count);
     } else {
@@ -327,7 +337,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
     print_recovery(out, &t->recovery);
     summary_print_off(out, c, s->is_verbose);
-    print_partly_off(out, &s->result->tally.exemptions);
+    if (!c->is_lab) print_partly_off(out, &s->result->tally.exemptions);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
     summary_print_known(c->known);
     summary_print_disabled(out, c->enabled);
@@ -374,7 +384,7 @@ static void print_notices(const struct verdict *v, const struct summary_options 
         if (v->notices[i].code != EXIT_INTERRUPTED) print_notice(&v->notices[i], o);
 }
 
-/* The line shows a failure or an error if and only if the exit code is not 0. */
+/* The line shows a failure, an error or an interruption if and only if the exit code is not 0. */
 static void print_last_line(const struct verdict *v, const struct summary *s) {
     struct last_line line = {0};
     if (s != NULL) {
@@ -387,9 +397,11 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
                                   .steps = t->steps,
                                   .seconds = s->seconds};
     }
-    for (size_t i = 0; i < v->notice_count; i++) line.errors += v->notices[i].code != EXIT_PASSED;
-    if (v->code != EXIT_PASSED && line.failed + line.errors == 0) line.errors = 1;
-    if (v->code == EXIT_INTERRUPTED) puts("interrupted");
+    for (size_t i = 0; i < v->notice_count; i++)
+        line.errors += v->notices[i].code != EXIT_PASSED && v->notices[i].code != EXIT_INTERRUPTED;
+    line.is_interrupted = v->code == EXIT_INTERRUPTED;
+    if (v->code != EXIT_PASSED && !line.is_interrupted && line.failed + line.errors == 0)
+        line.errors = 1;
     last_line_print(&line);
 }
 

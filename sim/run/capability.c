@@ -23,6 +23,16 @@ const struct capability capability_table[CAPABILITY_COUNT] = {
      ONLY(COVERAGE_SNAPSHOT_TAKEN)},
 };
 
+const struct declared_fault declared_faults[] = {{HOST_FILE_ERRORS, "file errors"},
+                                                 {HOST_FILE_CORRUPTION, "file corruption"},
+                                                 {HOST_HUNG_DISKS, "hung disks"},
+                                                 {HOST_WIPES, "wipes"},
+                                                 {HOST_DISCONNECTS, "disconnects"},
+                                                 {HOST_SHUTDOWNS, "shutdowns"},
+                                                 {HOST_LASTING_ERRORS, "lasting errors"},
+                                                 {HOST_SLOW_READS, "slow reads"},
+                                                 {0}};
+
 uint32_t capability_declared(const struct node_impl *impl) {
     uint32_t declared = node_declarations(impl)->capabilities;
     return impl->supports | (declared & HOST_SNAPSHOTS ? CAPABILITY_SNAPSHOTS : 0) |

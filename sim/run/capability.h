@@ -23,6 +23,13 @@ struct capability {
 enum { CAPABILITY_COUNT = 8 };
 extern const struct capability capability_table[CAPABILITY_COUNT];
 
+/* A fault that only a node with this capability of host.h gets. The list ends with a 0. */
+struct declared_fault {
+    uint32_t flag;
+    const char *name;
+};
+extern const struct declared_fault declared_faults[];
+
 /* The flags of the capabilities that the node declares. */
 uint32_t capability_declared(const struct node_impl *impl);
 bool capability_has_worked(const struct capability *c, const uint64_t counts[COVERAGE_POINT_COUNT]);

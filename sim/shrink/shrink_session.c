@@ -18,6 +18,7 @@
 #include "short_runs.h"
 #include "shrink.h"
 #include "witness_seeds.h"
+#include "wording.h"
 
 enum { USUAL_VOTERS = 3 };
 
@@ -216,14 +217,15 @@ static void shrink(struct session *a, struct recording *recorded) {
 }
 
 /* Tries several strategies, which reach different local minima. Only the last one may use fewer than
- * the usual number of voters. */
+ * the usual number of voters. A solution of the lab keeps the cluster sizes of the course's tests. */
 static void search(struct session *a, struct recording *recorded) {
     enum { STRATEGIES = 5 };
     struct shrinker *k = &a->shrinker;
+    k->keeps_odd_voters = wording_of(a->input->impl->name) == WORDING_LAB;
     for (int strategy = 0; strategy == 0 || (strategy < STRATEGIES && may_improve(a)); strategy++) {
         k->counts_packets = strategy & 1;
         k->starts_forward = strategy & 2;
-        k->voters_min = strategy == STRATEGIES - 1 ? 1 : USUAL_VOTERS;
+        k->voters_min = strategy == STRATEGIES - 1 && !k->keeps_odd_voters ? 1 : USUAL_VOTERS;
         if (strategy > 0) record(a, recorded);
         shrink(a, recorded);
     }

@@ -30,9 +30,10 @@ struct shrinker {
     uint64_t liveness_events;    /* The part of them in its liveness phase. */
 
     /* The caller chooses the strategy. Different strategies reach different local minima. */
-    bool counts_packets; /* Identify a packet by its position in flight, not by its origin. */
-    bool starts_forward; /* Remove spans from the front first, and then from the back. */
-    uint32_t voters_min; /* A cluster of this many voters loses none. */
+    bool counts_packets;   /* Identify a packet by its position in flight, not by its origin. */
+    bool starts_forward;   /* Remove spans from the front first, and then from the back. */
+    uint32_t voters_min;   /* A cluster of this many voters loses none. */
+    bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
 
     uint32_t line_last;   /* The last line number given to a statement. */
     struct trials trials; /* The caller may set its workers and limits, and then closes it. */

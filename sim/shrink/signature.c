@@ -31,7 +31,6 @@ struct signature signature_of(const struct simulator *s, const struct violation 
     if (!f.is_found) return f;
     f.check = violation->check;
     f.violation = *violation;
-    f.nodes = cluster_count(s->cluster);
     f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
     struct text name = text_begin(f.name, sizeof f.name);
     violation_add_signature(&name, violation);

@@ -13,7 +13,6 @@ struct signature {
     struct crash crash;  /* Where that node crashed. */
     enum check_id check; /* The check that failed, if no node crashed. */
     char name[160];      /* The signature of that violation (violation_add_signature). */
-    uint32_t nodes;      /* For a violation, the size of the cluster; never compared. */
     uint32_t waits;      /* For a stall, describe_waits(). */
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
     struct violation violation;         /* For its evidence; empty if a node crashed. */

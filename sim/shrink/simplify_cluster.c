@@ -34,14 +34,17 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
     return !(had_set && s->set == 0) && !(is_links && had_other && s->other == 0);
 }
 
-static void drop_node(struct shrinker *k, node_id removed, bool is_voter) {
+/* `second` is a voter with a lower number, or 0. */
+static bool drop_nodes(struct shrinker *k, node_id first, bool is_voter, node_id second) {
     shrink_copy(k);
-    for (size_t i = 0; i < k->scenario.statement_count; i++) {
-        if (renumber_statement(&k->candidate[i], removed, is_voter)) continue;
-        if (k->candidate[i].form == FORM_CLUSTER) return;
-        k->candidate[i].form = FORM_REMOVED;
+    for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
+        if (renumber_statement(s, first, is_voter) &&
+            (second == 0 || renumber_statement(s, second, true)))
+            continue;
+        if (s->form == FORM_CLUSTER) return false;
+        s->form = FORM_REMOVED;
     }
-    shrink_try_copy(k);
+    return shrink_try_copy(k);
 }
 
 void simplify_nodes(struct shrinker *k) {
@@ -53,7 +56,13 @@ void simplify_nodes(struct shrinker *k) {
     for (uint32_t id = (uint32_t)cluster->count + spares; id > 0; id--) {
         cluster = scenario_find(&k->scenario, FORM_CLUSTER);
         bool is_voter = id <= cluster->count;
-        if (!is_voter || cluster->count > k->voters_min) drop_node(k, (node_id)id, is_voter);
+        if (is_voter && cluster->count <= k->voters_min) continue;
+        if (is_voter && k->keeps_odd_voters && cluster->count % 2 == 1) {
+            for (node_id second = 1; second < id; second++)
+                if (drop_nodes(k, (node_id)id, true, second)) return;
+        } else {
+            drop_nodes(k, (node_id)id, is_voter, 0);
+        }
     }
 }
 

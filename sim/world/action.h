@@ -14,6 +14,7 @@
 
 #include "directory.h"
 #include "files.h"
+#include "raftsim/host.h"
 #include "raftsim/node.h"
 
 struct cluster;
@@ -47,7 +48,7 @@ struct packet;
     /* The node crashes, if it is alive, and does not restart by itself. */                        \
     ROW(STOP, "stop NODE", KEPT)                                                                   \
     /* The disk loses all that it held. */                                                         \
-    ROW(WIPE, "wipe NODE", NONE, .needs_down = true, .fault = FAULT_WIPE)                          \
+    ROW(WIPE, "wipe NODE", NONE, .needs_down = true, .fault = FAULT_WIPE, .opt_in = HOST_WIPES)    \
     /* The node handles no event. */                                                               \
     ROW(PAUSE, "pause NODE", UNTIL, .needs_up = true, .fault = FAULT_PAUSE)                        \
     /* The disk completes no write. */                                                             \
@@ -82,7 +83,8 @@ struct packet;
     /* The state machine durably holds all that it had applied. */                                 \
     ROW(STORE, "store NODE", NONE, .needs_down = true)                                             \
     /* A record or a sector of the disk is corrupted. */                                           \
-    ROW(CORRUPT, "corrupt NODE", CORRUPTION, .needs_down = true, .fault = FAULT_CORRUPTION)        \
+    ROW(CORRUPT, "corrupt NODE", CORRUPTION, .needs_down = true, .fault = FAULT_CORRUPTION,        \
+        .opt_in = HOST_FILE_CORRUPTION)                                                            \
     /* The node starts next as its other build; `option` changes, too. */                          \
     ROW(UPGRADE, "upgrade NODE", OPTION, .needs_down = true, .fault = FAULT_UPGRADE)               \
     /* The node is killed or loses power after the nth write of a start, or of its last save. */   \
@@ -97,19 +99,24 @@ struct packet;
     /* The next crash loses the nth unsynced write to a file or a part of it; see files_tear(). */ \
     ROW(TEAR_FILE, "tear NODE write", TEAR, .fault = FAULT_TEAR)                                   \
     /* The next write or sync of a file returns an error. */                                       \
-    ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE, .fails = FILES_WRITE)      \
-    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE, .fails = FILES_SYNC)         \
+    ROW(FAIL_WRITE, "disk NODE fail write", NONE, .fault = FAULT_WRITE, .fails = FILES_WRITE,      \
+        .opt_in = HOST_FILE_ERRORS)                                                                \
+    ROW(FAIL_SYNC, "disk NODE fail sync", NONE, .fault = FAULT_WRITE, .fails = FILES_SYNC,         \
+        .opt_in = HOST_FILE_ERRORS)                                                                \
     /* The last crash hit the files of the state machine in this way. */                           \
     ROW(STORE_CRASH, "interrupt NODE store", STORE, .needs_down = true)                            \
     /* The nth read of a file from now on returns an error. */                                     \
-    ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ)          \
+    ROW(FAIL_READ, "disk NODE fail read", NTH, .fault = FAULT_WRITE, .fails = FILES_READ,          \
+        .opt_in = HOST_FILE_ERRORS)                                                                \
     /* So do that read and all later ones of its file, until the node restarts. */                 \
     ROW(FAIL_FILE, "disk NODE fail file", NTH, .needs_up = true, .fault = FAULT_WRITE,             \
-        .fails = FILES_LASTING_READ)                                                               \
+        .fails = FILES_LASTING_READ, .opt_in = HOST_LASTING_ERRORS)                                \
     /* The node learns that its connection to `source` was reset. No packet is dropped. */         \
-    ROW(DISCONNECT, "disconnect NODE from SOURCE", NONE, .needs_up = true, .fault = FAULT_RESET)   \
+    ROW(DISCONNECT, "disconnect NODE from SOURCE", NONE, .needs_up = true, .fault = FAULT_RESET,   \
+        .opt_in = HOST_DISCONNECTS)                                                                \
     /* The operator asks the node to exit. */                                                      \
-    ROW(SHUTDOWN, "shutdown NODE", NONE, .needs_up = true, .fault = FAULT_SHUTDOWN)
+    ROW(SHUTDOWN, "shutdown NODE", NONE, .needs_up = true, .fault = FAULT_SHUTDOWN,                \
+        .opt_in = HOST_SHUTDOWNS)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -173,6 +180,7 @@ struct action_row {
         fault; /* Some kinds are recognized by their effects instead (fault_summary.c). */
     bool needs_up, needs_down; /* The action is possible only while `node` is alive, or down. */
     enum files_call fails; /* It makes a file call of a hosted node fail: the `nth`, or the next. */
+    uint32_t opt_in;       /* The capability of host.h by which a node asks for this fault. */
 };
 extern const struct action_row action_table[ACTION_TYPE_COUNT];
 

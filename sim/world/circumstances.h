@@ -45,6 +45,8 @@ struct circumstances {
     node_set voters;         /* The nodes that were voters in some configuration. */
     node_set met[MET_COUNT]; /* The nodes that have met each event. */
     node_set involved;       /* The nodes that the finding names; 0 while there is no finding. */
+    uint32_t
+        opt_in_faults; /* The capabilities whose fault has happened. No condition tests them. */
 };
 
 /* Returns false if the node has no such option. */

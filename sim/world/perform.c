@@ -287,6 +287,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     if (row->needs_up && !p->is_alive) return ACTION_NODE_DOWN;
     if (row->needs_down && p->is_alive) return ACTION_NODE_UP;
     if (row->fault != FAULT_NONE) meet_fault(c, a, row->fault);
+    c->circumstances.opt_in_faults |= row->opt_in;
     switch (a->type) {
     case ACTION_DELIVER: return deliver(c, find_slot(c, a));
     case ACTION_TIMEOUT:

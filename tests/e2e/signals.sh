@@ -11,7 +11,7 @@ interrupts() {
     wait_for children "$pid" >/dev/null
     kill -INT "$pid"
     ends_with 130
-    has out interrupted
+    has out " 0 failed, interrupted ("
 }
 interrupts run --seeds 1..100000000 -j 2
 printf 'mode manual\ntimeout n1\n' >short.scn

@@ -66,7 +66,7 @@ lacks out HOST_
 
 sample lab ' Go buildinf: raftsimlab/driver.Register' 's/ && is_up_to_date;/;/'
 exits 1 run --node ./lab.so --nodes 4 --seeds 1..300 -j 1 --no-shrink -v
-prints "usual cause: RequestVote must compare the last terms first" "four peers" "n1 is peer 0"
+prints "usual cause: RequestVote must compare the last terms first" "n1 is peer 0"
 matches out '^  in term [0-9]+, peer [0-3] voted for peer [0-3],'
 matches out '^    peer [0-3] +t[0-9]'
 for text in HOST_ --known 'are off'; do lacks out "$text"; done

@@ -60,6 +60,14 @@ holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
+# The course's tests accept these signatures. What a solution prints appears only in traces.
+solution loose 2022 loose-signatures prints
+exits 0 lab loose -j 1 --seeds 1..10 --no-shrink
+prints "testing parts A to D"
+for text in "not tested" "a debug line"; do lacks out "$text" && lacks err "$text"; done
+exits 0 replay vote.scn --node build/lab/loose.so --trace
+prints "| a debug line on stdout" "| a debug line on stderr"
+
 solution loser 2025 drops-own-vote debug-log
 exits 0 lab loser -j 1 --seeds 1..30 --no-shrink --check-determinism --format json
 holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
@@ -128,6 +136,9 @@ matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go 
 equal "$(grep declares err)" \
     "raftsim: $work/broken/src/tester1/persister.go declares Persister.Store, but raftsim replaces or leaves out this file of the course" "the note"
 
+solution changed 2023 's/^func (rf \*Raft) Snapshot(index int,/& term int,/'
+expect 2 "cannot call Snapshot, which is a func(int, int, []uint8)" lab changed
+
 solution private 2024 's/persister.ReadRaftState()/append(persister.raftstate, persister.snapshot...)/'
 printf '%s\n' 'package raft' 'type Persister struct{ raftstate, snapshot []byte }' \
     'func (p *Persister) Save(a, b []byte) { p.raftstate = a; if b != nil { p.snapshot = b } }' >private/src/raft/persister.go
@@ -169,7 +180,8 @@ fails() {
     rm -rf part && solution part "$@"
     expect 1 "$_expected" lab part -j 1 --seeds 1..200 --no-shrink
 }
-fails "only 2 of 4 voters" 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
+rm -rf part && solution part 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
+expect 1 "only 2 of 4 voters" lab part -j 1 --nodes 4 --seeds 1..200 --no-shrink
 fails vote-once/vote-changed 2025 early-own-vote \
     's/^\tn.term, n.vote = n.term+1, n.config.ID$/\tif n.vote == 0 || n.vote == n.config.ID {\n\t\tn.term++\n\t}\n\tn.vote = n.config.ID/'
 # Without a field for the vote, the RPCs show these bugs.
@@ -195,18 +207,19 @@ for edition in 2018 2020 cos418 cs350; do fails promise-durable/ $edition persis
 expect 2 "cannot test part D, because snapshots are not part of this edition" lab part --part D
 rm -r part
 solution part 2023 's/^func (rf \*Raft) Snapshot(/func (rf *Raft) Compact(/'
-passes "parts A to C"
+passes "parts A to C, without snapshots, because the solution has no method Snapshot"
 expect 2 "cannot test part D, because the solution has no method Snapshot" lab part --part D
 solution part 2023 no-snapshots
-passes "parts A to C"
+passes "parts A to C, without snapshots, because Snapshot saves no snapshot"
+prints "not tested: snapshots (part D)"
 exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
-passes "parts A and B"
+passes "parts A and B, without crashes or snapshots, because the solution saves no state"
 expect 1 promise-durable lab part -j 1 --part C --no-shrink
 solution part 2023 no-snapshots no-persistence load-in-goroutine sleep-in-make
 expect 1 promise-durable lab part -j 1 --part C --no-shrink
 solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
-passes "part A,"
+passes "part A, without commands, crashes or snapshots, because Start returns no index"
 passes "reading the votes from the RPCs" --field vote=none
 solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/' 's/^\tOK  /\tFlag/'
 expect 2 "cannot test elections, because the RPCs do not show the votes" lab part --field vote=none

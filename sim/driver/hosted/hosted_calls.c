@@ -72,6 +72,7 @@ static void block_for_bytes(struct cluster *c, node_id id, const struct call *ca
     enum { ELECTIONS_MAX = 8 };
     bool is_avoidable = call->type == CALL_LONG_READ && cluster_view(c, id)->role == NODE_LEADER;
     if (!hosted_calls_is_slow(c, id, call) || (c->is_liveness_phase && !is_avoidable)) return;
+    c->circumstances.opt_in_faults |= HOST_SLOW_READS;
     uint64_t time_us = call->u.size * c->config.byte_us;
     uint64_t most_us = (uint64_t)ELECTIONS_MAX * c->config.election_us_max;
     block(c, id, time_us < most_us ? time_us : most_us,

@@ -77,6 +77,8 @@ func (p caller) description(descriptor int) (*description, error) {
 	case isOwn:
 	case descriptor == 0:
 		return &stateless[null], nil
+	case (descriptor == 1 || descriptor == 2) && p.host != nil && !p.usesDisk:
+		return &stateless[log], nil
 	case descriptor == 1 || descriptor == 2:
 		return &stateless[output], nil
 	case descriptor >= firstOwn:

@@ -30,7 +30,8 @@ type Process struct {
 	provided    map[string]bool // The initial directories that are known to be on the disk.
 }
 
-// NewProcess returns a process without open files. Unless it uses its disk, all its files are logs.
+// NewProcess returns a process without open files. Unless it uses its disk, all its files are logs,
+// and so are its standard output and error.
 func NewProcess(host *raftsim.Host, seed uint64, usesDisk bool) *Process {
 	return &Process{
 		host: host, seed: seed, usesDisk: usesDisk, directory: description{kind: directory, path: root},
