@@ -3,7 +3,7 @@
 //! Their safety rests on that header: `node` is what `start` returned, one event runs at a time,
 //! and the other pointers are valid during the call.
 use crate::host::c_text;
-use crate::node::REQUIREMENT_SHIFT;
+use crate::node::{REQUIREMENT_BITS, REQUIREMENT_SHIFT};
 use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, Node};
 use crate::{NodeOption, NODE_MAX};
 use std::ffi::CString;
@@ -24,13 +24,10 @@ macro_rules! export {
 
 /// Iterators are not available in constants.
 macro_rules! bits {
-    ($flags:expr) => {
-        bits!($flags, u32)
-    };
-    ($flags:expr, $word:ty) => {{
+    ($flags:expr) => {{
         let (mut bits, mut i) = (0, 0);
         while i < $flags.len() {
-            bits |= $flags[i] as $word;
+            bits |= $flags[i] as u32;
             i += 1;
         }
         bits
@@ -112,12 +109,13 @@ pub(crate) const fn declare(
     assert!(declared.level <= 3, "the level is 0, 1, 2 or 3");
     assert!(first_index >= 1 && first_index <= 1 << 52, "the first index is from 1 to 2^52");
     let implied = if declared_options.is_empty() { 0 } else { ffi::HAS_OPTIONS };
-    let extensions = bits!(extensions, u64);
+    let extensions = bits!(extensions) | implied;
     ffi::Impl {
         version: ffi::VERSION,
         level: declared.level,
-        capabilities: bits!(declared.capabilities) | extensions as u32 | implied,
-        requirements: bits!(declared.requirements) | (extensions >> REQUIREMENT_SHIFT) as u32,
+        capabilities: bits!(declared.capabilities) | extensions & !REQUIREMENT_BITS,
+        requirements: bits!(declared.requirements)
+            | (extensions & REQUIREMENT_BITS).rotate_right(REQUIREMENT_SHIFT),
         variations: bits!(declared.variations)
             | if first_index == 1 { 0 } else { ffi::HAS_FIRST_INDEX },
         command_max: declared.command_max,

@@ -161,14 +161,18 @@ pub enum Capability {
     RepeatedReads = 128,
 }
 
-/// In an [`Extension`], the flag of a requirement is shifted above those of the capabilities.
-pub(crate) const REQUIREMENT_SHIFT: u32 = 32;
+/// In an [`Extension`], the flag of a requirement is rotated to a bit that no capability there has.
+pub(crate) const REQUIREMENT_SHIFT: u32 = 24;
+/// The bits that those requirements take. All others are capabilities.
+pub(crate) const REQUIREMENT_BITS: u32 = Extension::EqualPreVote as u32
+    | Extension::AlwaysPreVote as u32
+    | Extension::NoCreationCrash as u32;
 
 /// A capability or a requirement that a node declares in [`Node::EXTENSIONS`]. [`Capability`] and
 /// [`Requirement`] cannot grow, because their users may match them exhaustively.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
-#[repr(u64)]
+#[repr(u32)]
 pub enum Extension {
     /// A leader sends the entries that a follower lacks at once, not at its next heartbeat.
     PromptReplication = 256,
@@ -224,7 +228,7 @@ pub enum Extension {
     /// [`Config::pre_vote`] is always true, because the node cannot disable it.
     AlwaysPreVote = 128 << REQUIREMENT_SHIFT,
     /// No crash interrupts the file calls of a start on an empty disk.
-    NoCreationCrash = 256 << REQUIREMENT_SHIFT,
+    NoCreationCrash = 256u32.rotate_left(REQUIREMENT_SHIFT),
 }
 
 /// A limit on the faults and requests that a node gets.

@@ -40,7 +40,8 @@ impl Node for Calls {
                 EndsReads, EndsTransfers, EndsChanges, Wipes, Disconnects, Shutdowns, LastingErrors,
                 SlowReads, ReadIndexes, AtMostOnce;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
-                EqualPreVote as u64 >> 32, AlwaysPreVote as u64 >> 32, NoCreationCrash as u64 >> 32;
+                EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24,
+                (NoCreationCrash as u32).rotate_right(24);
             "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;
