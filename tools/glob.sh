@@ -15,7 +15,7 @@ list() {
     find sdk -path 'sdk/*/tests/run.sh' | sort
     awk 'FNR == 1 { printf "%s%s", separator, FILENAME; separator = "\n" }
         /^# (suite|also): / { printf " %s%s", $2, $3 }
-        END { print "" }' tests/e2e/*.sh tests/hosted/*.sh tests/go/*.sh tests/threads/*.sh tests/campaigns/*.sh \
+        END { print "" }' tests/e2e/*.sh tests/hosted/*.sh tests/liveness/*.sh tests/go/*.sh tests/threads/*.sh tests/campaigns/*.sh \
         tests/dialects/*.sh tests/tools/*.sh tests/compat/*.sh tests/docs/*.sh |
         grep -v '/lib\.sh'
 }

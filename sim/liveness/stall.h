@@ -49,6 +49,7 @@ struct stall_watch {
     uint32_t storm_elections;
 
     enum goal_stage stage;
+    uint32_t requests;  /* Those for the present removal. */
     uint64_t due_us;    /* That of the stage. It changes whenever the goal does. */
     uint64_t index_max; /* Marks that rise from here on are no progress. */
     struct stall_marks marks[NODE_MAX + 1];
@@ -56,7 +57,7 @@ struct stall_watch {
     uint32_t served_clients;
 
     struct stall_point progress; /* The last one. */
-    struct stall_point stable;   /* Since then there has been no progress, and no election. */
+    struct stall_point stable;   /* Since then there has been no progress, election or request. */
     struct stall_point middle;   /* The last event in the first half of `stable_limit_us`. */
     uint64_t waited_us, stable_waited_us; /* Since `progress`, and since `stable`. */
 };

@@ -115,6 +115,8 @@ static const struct field kinds_rows[] = {
     {"new-finding, undecided-finding",
      "with --base: a signature is new by the counts of all shards (exit 1 or 3), or may be new or "
      "old (0, or 3 with --warnings-as-errors)"},
+    {"slow-recovery",
+     "exit 0, or 3 with --warnings-as-errors: with --base, recovery has become much slower"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},

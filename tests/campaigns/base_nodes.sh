@@ -14,7 +14,7 @@ adds_bug() {
     expect_json "$status" 'finding.scenario != null and (summary.base.signatures | any(.status == "new"))' \
         run --node "$_node" --base "$_base" "$@"
 }
-adds_bug 1 mutant:P02 raft --seeds 1..40 --steps 300
+adds_bug 1 mutant:P02 raft --seeds 1..400 --steps 300
 adds_bug 1 hosted:P01 hosted:raft --seeds 1..4 --steps 100 --machine bank
 holds 'summary.base.node == "hosted:raft+bank"'
 adds_bug 3 hosted:E06 hosted:raft --seeds 1..128

@@ -5,7 +5,7 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
-exits 0 run --seeds 1..5000 --nodes 3..7 --sometimes
+exits 0 run --seeds 1..30000 --until-covered 1000 --nodes 3..7 --sometimes
 has out "election won"
 ! grep -w never out || fail "the campaign misses coverage points"
 finish

@@ -53,6 +53,7 @@ wall-jump 0 1us 60s
 strict-names on off
 garbage on off
 large-sectors on off
+stall-limit 0 60 360
 file-errors on off
 file-corruption on off
 creation-crash on off n1 n2,n3

@@ -4,9 +4,9 @@
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
 
-# fingerprint NODE - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
+# fingerprint NODE [SEEDS] - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
 fingerprint() {
-    "$raftsim" run --node "$1" --seeds 1..12 --check contract --format json |
+    "$raftsim" run --node "$1" --seeds "1..${2:-12}" --check contract --format json |
         jq -c 'select(.type == "summary") | [.digest, .checks_off, .signatures_off, .signatures_partly_off]'
 }
 
@@ -48,6 +48,10 @@ while read -r dialect included; do
     base=$core
     [ -z "$included" ] || base=$(fingerprint "hosted:raft+$included")
     own=$(fingerprint "hosted:raft+$dialect")
+    # Some dialects differ only in rare situations.
+    if [ "$own" = "$base" ]; then
+        base=$(fingerprint "hosted:raft${included:++$included}" 200) own=$(fingerprint "hosted:raft+$dialect" 200)
+    fi
     if [ -z "$own" ] || [ "$own" = "$base" ]; then fail "$dialect changes nothing"; fi
 done <dialects
 finish

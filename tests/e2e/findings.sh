@@ -55,9 +55,9 @@ query 'finding | .waits_for[], .state[]' | while read -r line; do has stall.txt 
 
 # A node that keeps its id after its disk was wiped violates Raft. --keep-going counts the findings of each kind.
 expect_json 1 'finding.kind == "violation"' run --set wipe-same-id=1 --seeds 1..1000 --check all,-progress --no-shrink
-expect 1 "violation vote-once" run --set wipe-same-id=1 --seeds 1..60 --check vote-once --keep-going --no-shrink
+expect 1 "violation vote-once" run --set wipe-same-id=1 --seeds 1..300 --check vote-once --keep-going --no-shrink
 count=$(grep -c '^violation vote-once' out)
 [ "$count" -gt 1 ] || fail "--keep-going stops at the first finding"
 equal "$(awk '/^  vote-once.* +[0-9]+ +[0-9]+$/ { sum += $2 } END { print sum }' out)" "$count" "the findings in the table"
-exits 0 run --set wipe-same-id=0 --seeds 1..60
+exits 0 run --set wipe-same-id=0 --seeds 1..300
 finish

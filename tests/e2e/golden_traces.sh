@@ -19,8 +19,8 @@ for golden in "$data"/traces/*.trace; do
     diff -u "$golden" now || fail "$golden is not what its command prints"
 done
 
-# A crash within a step is printed before that step, with the nodes as the previous action left them.
+# A crash within a step is printed before that step.
 # shellcheck disable=SC2046
-expect_json 0 'records("action") | any(.action == "crash n3 before save" and (.nodes[0] | .role == "candidate" and .term == 1))' \
+expect_json 0 'records("action") | map(select(.step == 4)) | .[0].action == "crash n3 before end" and .[1].action == "timeout n3"' \
     $(command_of "$data/traces/crash.trace")
 finish

@@ -10,13 +10,13 @@ ends_in() {
     matches last "^$1 \(([0-9.]+[kM]? steps?, )?[0-9]+\.[0-9] s\)$"
 }
 
-# has_at_most LINES [EXPLANATION] - the evidence and the logs of a finding have a limit of their own.
+# has_at_most LINES [EXPLANATION] - the evidence, the scenario and the logs of a finding have a limit of their own.
 has_at_most() {
-    _explanation=$(awk '/^  [^ ]/ { section++; is_logs = $0 == "  logs:" } is_logs || (section == 1 && /^    /)' out | wc -l)
+    _explanation=$(awk '/^  [^ ]/ { section++; is_apart = /^  (logs|shrunk scenario):$/ } is_apart || (section == 1 && /^    /)' out | wc -l)
     [ $# -gt 1 ] || _explanation=0
     _lines=$(($(wc -l <out) - _explanation))
     [ "$_lines" -le "$1" ] || fail "the output has $_lines lines, more than $1"
-    [ "$_explanation" -le "${2:-0}" ] || fail "the evidence and the logs have $_explanation lines, more than $2"
+    [ "$_explanation" -le "${2:-0}" ] || fail "the evidence, the scenario and the logs have $_explanation lines, more than $2"
 }
 
 exits 0 run --seeds 1..300
@@ -31,7 +31,7 @@ lacks out --sometimes
 
 set -- run --node mutant:R01 --nodes 3 --check state-machine-safety
 expect 1 "shrunk scenario:" "$@" --out a/b
-has_at_most 32 16
+has_at_most 19 34
 lacks out "last actions"
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"

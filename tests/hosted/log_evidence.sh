@@ -15,6 +15,7 @@ confirmations='
     def shows($text):
         ($text | [scan("(?:index|entry) ([0-9]+)")[0] | tonumber] | last) as $index |
         if $text | test(" appended ") then covers("appends [0-9]+/(?<first>[0-9]+)(\\.\\.[0-9]+/(?<last>[0-9]+))?"; $index)
+        elif ($text | test("advanced its state")) and test("installs the snapshot at \($index)\\b") then true
         elif $text | test(" applied |advanced its state") then covers("applies (?<first>[0-9]+)(\\.\\.(?<last>[0-9]+))?"; $index)
         elif $text | test(" committed ") then any(numbers("commits (?<last>[0-9]+)"); $index <= .last)
         elif $text | test(" deleted ") then any(numbers("truncates from (?<first>[0-9]+)"); .first <= $index)

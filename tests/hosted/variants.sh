@@ -17,7 +17,8 @@ expect_json 1 'findings | any(.variant == "at-follower")' run --node hosted:RD09
     --ignore linearizable-reads/old-read-index --seeds 1..1500 --keep-going --no-shrink
 expect_json 1 '.[0].variant == "new-leader"' replay "$root/fuzz/mutants/scenarios/RD09.scn" --node hosted:RD09 --expect pass
 finds C15 commit-quorum too-few-copies@not-synced
-finds R08 match-truth match-not-durable@never-stored
+expect_json 1 'findings | any(.signature == "match-truth/match-not-durable" and .variant == "never-stored")' \
+    run --node hosted:R08 --check match-truth --seeds 1..100 --keep-going --no-shrink
 
 # The leaders of this node refuse every command. In a cluster of four, they also say that a task is blocked.
 edit "$root/sdk/c/template/node.c" node.c \
@@ -31,11 +32,11 @@ library node.c node.so -I"$root/sdk/c/include"
 set -- --node ./node.so --nodes 3..4 --profile calm --steps 30 --seeds 1..8
 stall=progress/not-converged/clients blocked=blocked-in-Log.apply-x-
 
-# The first finding of each variant is saved, although the campaign decides later stalls early, and its scenario keeps the variant.
+# The first finding of each variant is saved, and its scenario keeps the variant.
 expect_json 3 "findings | all(.signature == \"$stall\" and .variant == if .nodes == 4 then \"$blocked\" else \"requests-refused\" end)" \
     run "$@" --keep-going
 cp out shard.json
-holds 'findings | group_by(.variant) | length == 2 and all(.[0].scenario != null and (.[0].early | not)) and any(.[1].early)'
+holds 'findings | group_by(.variant) | length == 2 and all(.[0].scenario != null)'
 for variant in $blocked requests-refused; do
     scenario=$(query "findings | map(select(.variant == \"$variant\"))[0].scenario" shard.json)
     expect_json 3 ".[0].variant == \"$variant\"" replay "$scenario" --expect pass

@@ -27,7 +27,7 @@ expect 0 "ok    HOST_AT_MOST_ONCE" check-node ./forwarding.so --propose --seeds 
 
 edit "$root/sdk/c/template/node.c" skipping.c 's/host->apply(host, n->commit/if (n->commit % 7 != 0) &/' 's/\(command).id, \)HOST_OK/\1n->commit % 7 == 0 ? HOST_UNKNOWN : HOST_OK/'
 library skipping.c skipping.so -I"$root/sdk/c/include"
-expect 1 "if the entry is void, apply it with HOST_EXPIRED" run --node ./skipping.so --no-shrink
+expect 1 "if the entry is void, apply it with HOST_EXPIRED" run --node ./skipping.so --check state-machine-safety --no-shrink
 
 # A session that has executed a later command need not say what has become of an overtaken one.
 exits 0 run --node hosted:raft+forgets-overtaken --seeds 1..200

@@ -43,7 +43,7 @@ matches out 'thread [0-9]+ \(timer\) stalls for [0-9]+ us in trust_clock < exerc
 
 # The report of a liveness failure shows who waits for whom.
 export CASE=keeps-mutex
-expect 3 "[mutex of thread" run --node ./failing.so --seed 1 --nodes 1 --no-shrink
+expect 3 "[mutex of thread" run --node ./failing.so --seed 1 --nodes 1 --profile calm --steps 10 --no-shrink
 prints "]: locked_timer" "blocked in locked_"
 
 # ---- loading ----

@@ -91,7 +91,7 @@ Test(setting, wrong_units_and_values_out_of_range_are_rejected) {
         {"heartbeat", "20KB"},       {"heartbeat", "99us"},
         {"heartbeat", "60.000001s"}, {"heartbeat", "100.5us"},
         {"heartbeat", "1ms..2ms"},   {"snapshot", "20ms"},
-        {"snapshot", "1001KB"},      {"snapshot", "0KB"},
+        {"snapshot", "8001KB"},      {"snapshot", "0KB"},
         {"drift", "0.05%"},          {"drift", "11%"},
         {"window", "1KB"},           {"pre-vote", "n0"},
         {"pre-vote", "n9"},          {"pre-vote", "n1,"},

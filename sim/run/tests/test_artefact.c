@@ -323,6 +323,7 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "warm-up",
                                         "byte-time",
                                         "large-sectors",
+                                        "stall-limit",
                                         "creation-crash"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;

@@ -340,10 +340,10 @@ Test(profile, ranges_follow_their_rows) {
  * the slack is none, some and infinite. Times on which others depend stay. */
 Test(profile, swarm_moves_every_limit) {
     static const char *const fixed[] = {
-        "steps",        "sync-min",   "wipe-same-id", "links",           "excess-corruption",
-        "ids",          "voters-min", "disk",         "observe",         "command-size",
-        "strict-names", "garbage",    "file-errors",  "file-corruption", "schedules",
-        "warm-up",      "byte-time",  "large-sectors"};
+        "steps",        "sync-min",   "wipe-same-id",  "links",           "excess-corruption",
+        "ids",          "voters-min", "disk",          "observe",         "command-size",
+        "strict-names", "garbage",    "file-errors",   "file-corruption", "schedules",
+        "warm-up",      "byte-time",  "large-sectors", "stall-limit"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;
     uint32_t slack_none = 0, slack_all = 0;

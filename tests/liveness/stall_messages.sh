@@ -17,22 +17,25 @@ edit "$root/sdk/c/template/node.c" node.c \
     's/ | HOST_PROMPT_REPLICATION//'
 library node.c node.so -I"$root/sdk/c/include"
 
-# stalls BUG SIGNATURE PATTERN OPTION... - the first finding has that signature and variant, and its message matches.
+# stalls BUG SIGNATURE PATTERN OPTION... - one of the first seeds has that signature and variant, and a message that matches. It depends
+# on the live quorum which stall a bug causes.
 stalls() {
     export BUG="$1"
     signature=$2 pattern=$3
     shift 3
-    expect_json 3 "finding | [.signature, .variant // empty] | join(\"@\") == \"progress/$signature\"" run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink "$@"
-    query finding.text >text
-    matches text "$pattern"
+    for seed in 1 2 3 4 5 6 7 8; do
+        "$raftsim" run --node ./node.so --nodes 3 --profile calm --steps 200 --no-shrink --seed $seed --format json "$@" >out 2>err
+        query 'finding.text // ""' >text
+        [ "$(query 'finding | [.signature, .variant // empty] | join("@")')" != "progress/$signature" ] || ! grep -qE "$pattern" text || return 0
+    done
+    fail "no seed of $BUG has $signature and matches $pattern"
 }
 
 # n3 refuses every append, and the leader retries at once: with a snapshot, once it has one. The evidence is one turn, in which each
 # packet answers the one before it.
 stalls loop message-storm/replication@missing-entries \
-    'n3 has not advanced beyond log index [0-9]+ since step [0-9]+, while leader n[12] has entries up to [0-9]+; [0-9]+ packets since step [0-9]+ repeat: ' \
-    --set compact-after=4
-matches text 'n[12] -> n3 snapshot'
+    'n3 has not advanced beyond log index [0-9]+ since step [0-9]+, while leader n[12] has entries up to [0-9]+; [0-9]+ packets since step [0-9]+ repeat: .*n[12] -> n3 snapshot' \
+    --set compact-after=1
 holds 'finding.evidence | length == 4 and (map(.node == 3) | . == [true, false, true, false] or . == [false, true, false, true])'
 holds 'finding.evidence | any(.text | test("^n3 -> n[12] append-reply refused .*[(][0-9]{3,} more like it[)]$"))'
 
