@@ -264,7 +264,7 @@ static bool run_tasks(struct dispatcher *d) {
         if (d->oldest == NULL) return true;
         if (!wait_for_workers(d, POLL_MS)) return false;
         if (!merge(d, false)) return !d->has_failed;
-        pool->progress(pool->context, d->oldest);
+        if (pool->progress != NULL) pool->progress(pool->context, d->oldest);
     }
     return pool->cut == NULL || cut_tasks(d);
 }

@@ -56,7 +56,7 @@ struct worker_pool {
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
      * remaining tasks are then merged. If it is NULL, they are dropped. */
     void (*cut)(void *context, void *state);
-    /* Called several times a second, and after an interrupt. `oldest` may be NULL. */
+    /* Called several times a second, and after an interrupt; may be NULL, as may `oldest`. */
     void (*progress)(void *context, const struct pool_task *oldest);
 };
 

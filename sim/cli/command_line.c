@@ -12,6 +12,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "cpu_count.h"
 #include "dependencies.h"
 #include "detect_trial.h"
 #include "file_list.h"
@@ -304,9 +305,19 @@ static bool set_option(struct options *o, int key, const char *value) {
     return fail("--%s '%s': expected %" PRIu64 "..%" PRIu64, row->name, value, row->min, row->max);
 }
 
+/* `detect` measures times, which further workers would disturb, and the threads of `explore` each need
+ * memory for their states. */
+static void use_all_cpus(struct options *o) {
+    const char *name = o->command->name;
+    if (strcmp(name, "detect") == 0 || strcmp(name, "explore") == 0) return;
+    const uint32_t cpus = cpu_count();
+    o->campaign.workers = cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX;
+}
+
 static bool parse_command(struct options *o, int argc, char **argv) {
     const struct command_row *command = o->command;
     option_set_defaults(o, command->name);
+    use_all_cpus(o);
     struct getopt_tables tables;
     make_tables(command->name, &tables);
     int key;

@@ -152,10 +152,6 @@ static bool merge_trial(void *context, const void *state) {
     return s->outcome != BASE_FAILS;
 }
 
-static void show_nothing(void *context, const struct pool_task *oldest) {
-    (void)context, (void)oldest;
-}
-
 bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
     struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
     finding_signature(replay->finding, s.signature);
@@ -170,8 +166,7 @@ bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
                                      .next = next_trial,
                                      .run = run_trial,
                                      .crashed = record_crash,
-                                     .merge = merge_trial,
-                                     .progress = show_nothing};
+                                     .merge = merge_trial};
     bool is_done = worker_pool_run(&pool) && !interrupt_signal;
     *out = is_short || s.outcome == BASE_FAILS ? s.outcome : BASE_UNTESTED;
     return is_done;

@@ -1,8 +1,10 @@
 /* activity.c - collects the activity from the facts and the state after each action. */
 #include "activity.h"
 
+#include "interrupt.h"
 #include "node_set.h"
 #include "shared_memory.h"
+#include "worker_pool.h"
 
 static void note_apply(struct activity *a, const struct cluster *c, const struct fact *fact) {
     uint64_t command = fact->u.applied.entry.command;
@@ -89,4 +91,63 @@ bool activity_of_job(struct scenario_job job, struct scenario_job_result *result
     *out = *shared;
     shared_memory_free(shared, sizeof *shared);
     return is_done;
+}
+
+/* ---- a series ---- */
+
+struct series_state {
+    const struct job_series *series;
+    size_t started, finished;
+};
+
+struct series_task {
+    struct scenario_job job;
+    struct scenario_job_result result;
+    struct activity activity;
+};
+
+static bool next_task(void *context, void *state) {
+    struct series_state *s = context;
+    if (s->started == s->series->count) return false;
+    ((struct series_task *)state)->job = s->series->jobs[s->started++];
+    return true;
+}
+
+static void run_task(void *context, void *state) {
+    struct series_task *t = state;
+    (void)context;
+    if (t->job.scenario == NULL) return;
+    t->activity.observer.observe = observe;
+    t->job.observer = &t->activity.observer;
+    subprocess_set_quiet(t->job.is_quiet);
+    scenario_job_run_in_child(&t->job, &t->result);
+}
+
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    (void)context;
+    scenario_job_record_crash(worker, &((struct series_task *)state)->result);
+    return false;
+}
+
+static bool merge_task(void *context, const void *state) {
+    struct series_state *s = context;
+    const struct series_task *t = state;
+    if (!s->series->finished(s->series->context, s->finished, &t->result, &t->activity))
+        return false;
+    s->finished++;
+    return true;
+}
+
+bool activity_of_series(const struct job_series *series) {
+    struct series_state s = {.series = series};
+    const struct worker_pool pool = {.workers = series->workers,
+                                     .hang_seconds = CAMPAIGN_HANG_SECONDS,
+                                     .isolates_tasks = true,
+                                     .state_size = sizeof(struct series_task),
+                                     .context = &s,
+                                     .next = next_task,
+                                     .run = run_task,
+                                     .crashed = record_crash,
+                                     .merge = merge_task};
+    return worker_pool_run(&pool) && !interrupt_signal && s.finished == series->count;
 }

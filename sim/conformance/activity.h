@@ -31,4 +31,18 @@ struct activity {
 bool activity_of_job(struct scenario_job job, struct scenario_job_result *result,
                      struct activity *out);
 
+/* Jobs that each get a process of their own, several at a time. */
+struct job_series {
+    const struct scenario_job
+        *jobs; /* One without a scenario is not run, and has an empty result. */
+    size_t count;
+    uint32_t workers;
+    /* Called for each job, in their order. Returns false after Ctrl-C, or with os_error set. */
+    bool (*finished)(void *context, size_t index, const struct scenario_job_result *result,
+                     const struct activity *activity);
+    void *context;
+};
+/* Like activity_of_job(), for each job of the series. */
+bool activity_of_series(const struct job_series *series);
+
 #endif

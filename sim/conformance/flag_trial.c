@@ -70,23 +70,29 @@ static bool is_known(const struct flag_trial *t, const struct violation *v) {
     return known_has_signature(t->setup->campaign->known, signature);
 }
 
+static bool note_test(void *context, struct node_test *test) {
+    struct flag_trial *t = context;
+    uint64_t number = 0;
+    while (node_suite[number].name != test->name) number++;
+    if (test->verdict == NODE_TEST_FAILED && !is_known(t, &test->result.play.violation))
+        finding_table_add(&t->tests, test->description, number);
+    return true;
+}
+
 bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
-    static struct node_test test;
+    enum { TESTS_MAX = 64 };
+    struct embedded_text sources[TESTS_MAX + 1] = {0};
     const struct subject node = {.impl = node_redeclare(t->setup->campaign->impl, t->flags),
                                  .observe = t->setup->observe,
                                  .must_be_tested = true};
-    for (uint64_t i = 0; node_suite[i].name != NULL; i++) {
+    for (uint64_t i = 0, count = 0; node_suite[i].name != NULL; i++) {
         const char *name = node_suite[i].name;
         if (number != FLAG_TRIAL_ALL_TESTS && number != i) continue;
         if (strcmp(name, "memory") == 0 || strcmp(name, "determinism") == 0) continue;
-        bool is_done = node_test_run(&node_suite[i], &node, &test);
-        if (is_done && test.verdict == NODE_TEST_FAILED &&
-            !is_known(t, &test.result.play.violation))
-            finding_table_add(&t->tests, test.description, i);
-        scenario_free(&test.scenario);
-        if (!is_done) return false;
+        assert(count < TESTS_MAX);
+        sources[count++] = node_suite[i];
     }
-    return true;
+    return node_tests_run(sources, &node, t->setup->campaign->workers, note_test, t);
 }
 
 void flag_trial_free(struct flag_trial *t) {

@@ -35,13 +35,11 @@ static void classify_failure(const struct scenario *scenario, const struct subje
     else out->is_early = true;
 }
 
-bool known_bug_play(const struct scenario *scenario, const struct subject *node,
-                    struct known_bug_result *out) {
-    out->verdict = BUG_INCONCLUSIVE;
-    out->is_early = out->has_crashed = out->played.has_died = false;
-    out->assumption = NULL;
-    out->missing = requirement_missing(scenario, node);
-    if (out->missing != NULL) return true;
+void known_bug_prepare(const struct scenario *scenario, const struct subject *node,
+                       struct known_bug_result *out) {
+    *out = (struct known_bug_result){.verdict = BUG_INCONCLUSIVE,
+                                     .missing = requirement_missing(scenario, node)};
+    if (out->missing != NULL) return;
     out->job = (struct scenario_job){.scenario = scenario,
                                      .impl = node->impl,
                                      .observe = node->observe,
@@ -49,8 +47,12 @@ bool known_bug_play(const struct scenario *scenario, const struct subject *node,
                                      .last = setup_seed(scenario),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                      .is_quiet = true};
-    if (!scenario_job_run(&out->job, &out->played)) return false;
-    if (scenario_job_has_failed(&out->played)) classify_failure(scenario, node, out);
+}
+
+void known_bug_decide(const struct scenario_job_result *played, const struct subject *node,
+                      struct known_bug_result *out) {
+    if (out->missing != NULL) return;
+    out->played = *played;
+    if (scenario_job_has_failed(played)) classify_failure(out->job.scenario, node, out);
     else out->verdict = BUG_NOT_REPRODUCED;
-    return true;
 }

@@ -31,8 +31,11 @@ struct known_bug_result {
     struct scenario_job_result played;
 };
 
-/* Returns false after Ctrl-C, or with os_error set. `out` borrows the scenario. */
-bool known_bug_play(const struct scenario *scenario, const struct subject *node,
-                    struct known_bug_result *out);
+/* Sets up the job, which has no scenario if the node cannot run it. `out` borrows the scenario. */
+void known_bug_prepare(const struct scenario *scenario, const struct subject *node,
+                       struct known_bug_result *out);
+/* Derives the verdict from the result of that job. */
+void known_bug_decide(const struct scenario_job_result *played, const struct subject *node,
+                      struct known_bug_result *out);
 
 #endif

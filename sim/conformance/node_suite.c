@@ -4,9 +4,11 @@
 #include <assert.h>
 #include <errno.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
+#include "exit_code.h"
 #include "os_error.h"
 #include "programs.h"
 #include "scenario_parse.h"
@@ -94,14 +96,13 @@ static bool compare_runs(struct node_test *test) {
     return true;
 }
 
-/* ---- one test ---- */
+/* ---- running ---- */
 
-bool node_test_run(const struct embedded_text *source, const struct subject *node,
-                   struct node_test *out) {
+/* A test that the node cannot run gets no job. */
+static bool prepare_test(const struct embedded_text *source, const struct subject *node,
+                         struct node_test *out) {
     out->name = source->name;
     out->verdict = NODE_TEST_UNSUPPORTED;
-    out->setup = NODE_SETUP_NONE;
-    out->hint = out->difference = NULL;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
     if (is_test(out, "memory") && program_build(node->impl) != NULL)
@@ -115,7 +116,10 @@ bool node_test_run(const struct embedded_text *source, const struct subject *nod
                                      .finds_leaks = is_test(out, "memory"),
                                      .is_repeated = is_test(out, "determinism"),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS};
-    if (!activity_of_job(out->job, &out->result, &out->activity)) return false;
+    return true;
+}
+
+static bool decide_test(const struct subject *node, struct node_test *out) {
     if (out->job.is_repeated && !compare_runs(out)) return false;
     out->setup = outcome_of_setup(out);
     out->missing = reason_to_skip(out, node);
@@ -124,6 +128,42 @@ bool node_test_run(const struct embedded_text *source, const struct subject *nod
     bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
     out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
     return true;
+}
+
+struct suite_run {
+    struct node_test *tests;
+    const struct subject *node;
+    node_test_handler *handler;
+    void *context;
+};
+
+static bool finish_test(void *context, size_t index, const struct scenario_job_result *result,
+                        const struct activity *activity) {
+    const struct suite_run *r = context;
+    struct node_test *test = &r->tests[index];
+    test->result = *result;
+    test->activity = *activity;
+    if (test->missing == NULL && !decide_test(r->node, test)) return false;
+    return r->handler(r->context, test);
+}
+
+bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
+                    uint32_t workers, node_test_handler *handler, void *context) {
+    size_t count = 0;
+    while (sources[count].name != NULL) count++;
+    struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
+    struct scenario_job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
+    struct suite_run run = {tests, node, handler, context};
+    bool is_done = true;
+    for (size_t i = 0; i < count && is_done; i++) {
+        is_done = prepare_test(&sources[i], node, &tests[i]);
+        jobs[i] = tests[i].job;
+    }
+    is_done = is_done &&
+              activity_of_series(&(struct job_series){jobs, count, workers, finish_test, &run});
+    for (size_t i = 0; i < count; i++) scenario_free(&tests[i].scenario);
+    free(tests), free(jobs);
+    return is_done;
 }
 
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {

@@ -59,10 +59,11 @@ struct node_test {
     const char *difference; /* NODE_TEST_FAILED: which runs of one seed differ; NULL: none do. */
 };
 
-/* Runs one element of node_suite in a child process. Returns false after Ctrl-C, or with os_error
- * set. In either case the caller frees `out->scenario`. */
-bool node_test_run(const struct embedded_text *source, const struct subject *node,
-                   struct node_test *out);
+/* Gets each test with its verdict, in their order. Returns false after Ctrl-C, or with os_error set. */
+typedef bool node_test_handler(void *context, struct node_test *test);
+/* Runs elements of node_suite, up to one without a name. Returns false like the handler. */
+bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
+                    uint32_t workers, node_test_handler *handler, void *context);
 /* Saves the test as DIRECTORY/check-NAME.scn, which `raftsim replay` runs without further options. */
 bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size);
 

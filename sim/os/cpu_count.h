@@ -4,7 +4,13 @@
 
 #include <stdint.h>
 
-/* The CPUs on which this process may run; at least 1. */
+/* The memory that is set aside for each worker. A cluster in a JVM needs about that much. */
+enum { CPU_COUNT_WORKER_BYTES = 512 << 20 };
+
+/* The CPUs on which this process may run, within the CPU quota of its control group, and for whose
+ * workers there is memory; at least 1. */
 uint32_t cpu_count(void);
+/* The same for that many CPUs, with /proc and /sys below the directory `root`. */
+uint32_t cpu_count_below(const char *root, uint32_t cpus);
 
 #endif

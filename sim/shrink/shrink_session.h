@@ -27,7 +27,7 @@ struct shrink_input {
     const struct campaign *campaign;
     uint32_t seconds;           /* The time limit; 0: none. */
     uint64_t budget;            /* The limit of work (trial.h); 0: none. */
-    uint32_t workers;           /* 0: one for each CPU. */
+    uint32_t workers;           /* 0: cpu_count(). */
     bool is_recorded_only;      /* The run is recorded, and not shrunk; it need not fail. */
     bool is_explained;          /* The recording gets comments at its key events. */
     bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */

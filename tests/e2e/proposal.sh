@@ -83,7 +83,6 @@ proposes timer_resets true
 
 rejects "'naive' is no node of host.h" check-node naive --propose
 rejects "--seeds needs --propose" check-node ./bare.so --seeds 1..5
-rejects "--jobs needs --propose" check-node ./bare.so -j 2
 rejects "--known-bugs cannot be used with --propose" check-node ./bare.so --propose --known-bugs
 start env --default-signal=INT "$raftsim" check-node ./bare.so --propose --seeds 1..100000000
 wait_for children "$pid" >/dev/null

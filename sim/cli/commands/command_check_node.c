@@ -1,6 +1,7 @@
 /* command_check_node.c - raftsim check-node: runs the conformance tests or the scenarios of
  * known bugs against a node, or proposes its declaration. */
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "clock.h"
@@ -65,6 +66,7 @@ static enum exit_code report_untested(const struct options *o, struct last_line 
 /* ---- conformance tests ---- */
 
 struct test_totals {
+    const struct options *options;
     struct last_line line;
     uint32_t setups, failed_setups;
     char last_reason[TEXT_MAX];
@@ -126,9 +128,9 @@ static void print_failure(const struct options *o, const struct node_test *test,
     if (test->difference == NULL) print_known_line(o, &test->result);
 }
 
-/* Returns false after Ctrl-C, or with os_error set. */
-static bool report_test(const struct options *o, struct node_test *test,
-                        struct test_totals *totals) {
+static bool report_test(void *context, struct node_test *test) {
+    struct test_totals *totals = context;
+    const struct options *o = totals->options;
     static const struct {
         const char *label, *json;
         enum output_style style;
@@ -160,17 +162,16 @@ static bool report_test(const struct options *o, struct node_test *test,
         json_put_string(&w, "known", known != NULL ? known->reason : NULL);
         json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : NULL);
         json_end_line(&w);
-        return true;
-    }
-    if (known != NULL) {
+    } else if (known != NULL) {
         printf("known %s\n", test->description);
-        return true;
+    } else {
+        printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
+               verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
+        if (test->missing != NULL) printf(": needs %s", test->missing);
+        putchar('\n');
+        if (has_reason) print_failure(o, test, &f, totals);
     }
-    printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
-           verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
-    if (test->missing != NULL) printf(": needs %s", test->missing);
-    putchar('\n');
-    if (has_reason) print_failure(o, test, &f, totals);
+    fflush(stdout);
     return true;
 }
 
@@ -208,16 +209,12 @@ static enum exit_code conclude_tests(const struct options *o, struct test_totals
 }
 
 static enum exit_code check_conformance(const struct options *o, const struct node_impl *impl) {
-    static struct node_test test;
     const struct subject node = subject_of(o, impl);
-    struct test_totals totals = {0};
+    struct test_totals totals = {.options = o};
     double start = clock_seconds();
-    for (const struct embedded_text *source = node_suite; source->name != NULL; source++) {
-        bool is_done = node_test_run(source, &node, &test) && report_test(o, &test, &totals);
-        if (!is_done) os_error_print("run the conformance test");
-        fflush(stdout);
-        scenario_free(&test.scenario);
-        if (!is_done) return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
+    if (!node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals)) {
+        os_error_print("run the conformance test");
+        return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
     }
     totals.line.seconds = clock_seconds() - start;
     if (o->format == OUTPUT_TEXT) print_totals(o, impl, &totals);
@@ -316,50 +313,74 @@ static void print_bug_json(const struct options *o, const struct known_bug *bug)
     json_end_line(&w);
 }
 
-/* Returns false after Ctrl-C, or with os_error set. */
-static bool report_bug(const struct options *o, const struct node_impl *impl,
-                       struct known_bug *bug) {
-    const struct subject node = subject_of(o, impl);
-    if (!known_bug_play(&bug->scenario, &node, &bug->result)) return false;
+struct bug_totals {
+    const struct options *options;
+    struct subject node;
+    struct known_bug *bugs;
+    uint32_t counts[BUG_VERDICT_COUNT];
+    struct last_line line;
+    bool has_run;
+};
+
+static bool report_bug(void *context, size_t index, const struct scenario_job_result *played,
+                       const struct activity *activity) {
+    struct bug_totals *totals = context;
+    const struct options *o = totals->options;
+    struct known_bug *bug = &totals->bugs[index];
+    (void)activity;
+    known_bug_decide(played, &totals->node, &bug->result);
     bug->known = fails(bug) ? accept_known(o, &bug->result.played) : NULL;
     explain_bug(o, bug);
     if (o->format == OUTPUT_JSON) print_bug_json(o, bug);
     else print_bug(bug);
     fflush(stdout);
+    totals->counts[bug->result.verdict]++;
+    totals->has_run |= bug->result.missing == NULL;
+    if (bug->known != NULL) totals->line.known++;
+    else if (fails(bug)) totals->line.failed++;
+    else if (bug->result.verdict == BUG_INCONCLUSIVE) totals->line.skipped++;
+    else totals->line.passed++;
     return true;
+}
+
+static enum exit_code play_bugs(struct bug_totals *totals, const struct file_list *files) {
+    struct known_bug *bugs = totals->bugs = exit_if_null(calloc(files->count + 1, sizeof *bugs));
+    struct scenario_job *jobs = exit_if_null(calloc(files->count + 1, sizeof *jobs));
+    size_t count = 0;
+    for (; count < files->count; count++) {
+        struct known_bug *bug = &bugs[count];
+        bug->path = files->paths[count];
+        if (!scenario_load(bug->path, &bug->scenario, stderr)) break;
+        known_bug_prepare(&bug->scenario, &totals->node, &bug->result);
+        jobs[count] = bug->result.job;
+    }
+    const struct job_series series = {jobs, count, totals->options->campaign.workers, report_bug,
+                                      totals};
+    enum exit_code code = count < files->count ? EXIT_USAGE : EXIT_PASSED;
+    if (code == EXIT_PASSED && !activity_of_series(&series))
+        code = interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
+    for (size_t i = 0; i < count; i++) scenario_free(&bugs[i].scenario);
+    free(bugs), free(jobs);
+    return code;
 }
 
 static enum exit_code check_bugs(const struct options *o, const struct node_impl *impl,
                                  const struct file_list *files) {
-    static struct known_bug bug;
-    uint32_t counts[BUG_VERDICT_COUNT] = {0};
-    struct last_line line = {0};
-    bool has_run = false;
+    struct bug_totals totals = {.options = o, .node = subject_of(o, impl)};
+    struct last_line *line = &totals.line;
     double start = clock_seconds();
-    for (size_t i = 0; i < files->count; i++) {
-        bug.path = files->paths[i];
-        if (!scenario_load(bug.path, &bug.scenario, stderr)) return EXIT_USAGE;
-        bool is_done = report_bug(o, impl, &bug);
-        scenario_free(&bug.scenario);
-        if (interrupt_signal) return EXIT_INTERRUPTED;
-        if (!is_done) return EXIT_INTERNAL;
-        counts[bug.result.verdict]++;
-        has_run = has_run || bug.result.missing == NULL;
-        if (bug.known != NULL) line.known++;
-        else if (fails(&bug)) line.failed++;
-        else if (bug.result.verdict == BUG_INCONCLUSIVE) line.skipped++;
-        else line.passed++;
-    }
-    line.seconds = clock_seconds() - start;
-    enum exit_code code = line.failed > 0 ? EXIT_VIOLATED : EXIT_PASSED;
-    if (has_run && line.skipped == files->count)
+    enum exit_code code = play_bugs(&totals, files);
+    if (code != EXIT_PASSED) return code;
+    line->seconds = clock_seconds() - start;
+    if (line->failed > 0) code = EXIT_VIOLATED;
+    if (totals.has_run && line->skipped == files->count)
         code = report_untested(
-            o, &line, "no scenario reached the precondition of its bug, so the node is untested");
+            o, line, "no scenario reached the precondition of its bug, so the node is untested");
     if (o->format == OUTPUT_TEXT) {
         printf("\n%zu known bugs: %u reproduced, %u not reproduced, %u inconclusive\n",
-               files->count, counts[BUG_REPRODUCED], counts[BUG_NOT_REPRODUCED],
-               counts[BUG_INCONCLUSIVE]);
-        last_line_print(&line);
+               files->count, totals.counts[BUG_REPRODUCED], totals.counts[BUG_NOT_REPRODUCED],
+               totals.counts[BUG_INCONCLUSIVE]);
+        last_line_print(line);
     }
     return code;
 }
@@ -425,8 +446,7 @@ static enum exit_code propose(const struct options *o, const struct node_impl *i
 static bool check_options(const struct options *o) {
     if (o->proposes && o->campaign.has_known_bugs)
         return output_fail("--known-bugs cannot be used with --propose");
-    if (!o->proposes && (o->has_seeds || o->shrink_workers != 0))
-        return output_fail("%s needs --propose", o->has_seeds ? "--seeds" : "--jobs");
+    if (!o->proposes && o->has_seeds) return output_fail("--seeds needs --propose");
     return true;
 }
 

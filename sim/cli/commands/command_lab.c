@@ -11,7 +11,6 @@
 
 #include "build_script.h"
 #include "commands.h"
-#include "cpu_count.h"
 #include "option_table.h"
 #include "path.h"
 
@@ -72,8 +71,6 @@ static enum exit_code become_run(const struct options *o, char *output) {
     add(&w, "run");
     for (const char *line; (line = strsep(&output, "\n")) != NULL;)
         if (line[0] == '-') add(&w, "%s", line);
-    uint32_t cpus = cpu_count();
-    add(&w, "--jobs=%u", cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX);
     bool selects_seeds = false;
     for (size_t i = 0; i < o->given_count; i++) {
         selects_seeds = selects_seeds || is_among(&o->given[i], of_seeds);

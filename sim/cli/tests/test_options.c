@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "command_line.h"
+#include "cpu_count.h"
 #include "option_table.h"
 #include "play_page.h"
 
@@ -75,7 +76,8 @@ Test(options, defaults_belong_to_their_command) {
     struct options detect = parsed("detect"), explore = parsed("explore"), list = parsed("list");
     cr_expect(detect.trials == 30 && detect.campaign.seconds == 60);
     cr_expect(explore.explore_nodes == 3 && explore.bounds.most[BOUND_TIMEOUTS] == 2);
-    cr_expect(list.campaign.seconds == 0 && list.campaign.workers == 1);
+    cr_expect(list.campaign.seconds == 0 && list.campaign.workers == cpu_count());
+    cr_expect(detect.campaign.workers == 1 && explore.campaign.workers == 1);
     cr_expect_eq(list.campaign.hang_seconds, CAMPAIGN_HANG_SECONDS);
 }
 

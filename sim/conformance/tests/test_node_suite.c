@@ -7,15 +7,20 @@
 #include <stdio.h>
 #include <string.h>
 
+static bool keep_verdict(void *context, struct node_test *test) {
+    *(enum node_test_verdict *)context = test->verdict;
+    return true;
+}
+
 static enum node_test_verdict run_test(const char *name, const struct node_impl *impl) {
-    static struct node_test test;
+    enum node_test_verdict verdict = NODE_TEST_VERDICT_COUNT;
     const struct embedded_text *source = node_suite;
     while (source->name != NULL && strcmp(source->name, name) != 0) source++;
     cr_assert_not_null(source->name, "no test %s", name);
-    cr_assert(
-        node_test_run(source, &(struct subject){.impl = impl, .must_be_tested = true}, &test));
-    scenario_free(&test.scenario);
-    return test.verdict;
+    const struct embedded_text sources[] = {*source, {0}};
+    const struct subject node = {.impl = impl, .must_be_tested = true};
+    cr_assert(node_tests_run(sources, &node, 1, keep_verdict, &verdict));
+    return verdict;
 }
 
 /* Goal: no file is missing from the list in meson.build, and embedding changes no byte. */
