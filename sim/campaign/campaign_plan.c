@@ -20,6 +20,19 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.has_slow_reads = (declared & HOST_SLOW_READS) != 0;
 }
 
+const struct campaign_override *campaign_override_of(const struct campaign *c,
+                                                     const struct config_field *field) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == field) return &c->overrides[i];
+    return NULL;
+}
+
+bool campaign_turns_off(const struct campaign *c, const char *setting) {
+    if (c->override_count == 0) return false;
+    const struct campaign_override *set = campaign_override_of(c, config_find(setting));
+    return set != NULL && set->value == 0;
+}
+
 enum level campaign_level(const struct campaign *c) {
     struct cluster_config config = {0};
     for (uint32_t i = 0; i < c->override_count; i++)
@@ -33,10 +46,9 @@ struct rules_off campaign_rules_off(const struct campaign *c) {
 
 bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
     if (!needs_allow_fault(c->impl, fault)) return false;
-    bool is_on = (node_declarations(c->impl)->capabilities & fault->capability) != 0;
-    for (uint32_t i = 0; i < c->override_count; i++)
-        if (c->overrides[i].field == config_find(fault->field)) is_on = c->overrides[i].value != 0;
-    return !is_on;
+    const struct campaign_override *set = campaign_override_of(c, config_find(fault->field));
+    if (set != NULL) return set->value == 0;
+    return (node_declarations(c->impl)->capabilities & fault->capability) == 0;
 }
 
 uint64_t campaign_seeds(const struct campaign *c) {
@@ -68,7 +80,9 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
     struct choice_probabilities probabilities;
-    profile_expand(&campaign->request, plan, config, &probabilities);
+    struct profile_request request = campaign->request;
+    request.lacks_warm_ups = campaign_turns_off(campaign, "warm-up");
+    profile_expand(&request, plan, config, &probabilities);
     if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
     needs_scale(campaign->impl, config);
     bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;

@@ -57,6 +57,12 @@ enum {
 /* Sets the node, and the fields of the request that depend on it. */
 void campaign_set_node(struct campaign *campaign, const struct node_impl *impl);
 
+/* Returns NULL if the profile draws the field. */
+const struct campaign_override *campaign_override_of(const struct campaign *campaign,
+                                                     const struct config_field *field);
+/* True if the setting has the value 0 in every run. */
+bool campaign_turns_off(const struct campaign *campaign, const char *setting);
+
 /* The level of its runs: that of the node, unless a setting lowers it. */
 enum level campaign_level(const struct campaign *campaign);
 struct rules_off campaign_rules_off(const struct campaign *campaign);

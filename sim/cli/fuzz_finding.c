@@ -208,8 +208,10 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct options *o,
     }
     struct failure_files files = {0};
     bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
-    if (is_saved && can_shrink && !o->no_shrink)
-        failure_files_save(&files, &f->file.run, o->program, path, &about);
+    if (is_saved && can_shrink && !o->no_shrink) {
+        failure_files_shrink(&files, &f->file.run, o->program, path, &about);
+        failure_files_report(&files, &f->file.run, o->program, path, &about);
+    }
     finding_print(o->format, &f->finding, &about);
     failure_files_free(&files);
     return is_saved;

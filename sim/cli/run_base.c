@@ -9,6 +9,7 @@
 #include "base_replay.h"
 #include "clock.h"
 #include "interrupt.h"
+#include "node_cost.h"
 #include "os_error.h"
 #include "scenario_file.h"
 #include "shrink_output.h"
@@ -37,13 +38,49 @@ bool run_base_accepts(const struct options *o) {
     return true;
 }
 
+/* Only all shards together have the counts that justify a verdict. A warm-up costs as much as dozens of
+ * other seeds, and seldom shows what a small change has broken. */
+void run_base_adjust(struct campaign *c) {
+    const struct config_field *warm_up = config_find("warm-up");
+    if (c->shards > 1) c->keep_going = true;
+    if (campaign_override_of(c, warm_up) == NULL)
+        c->overrides[c->override_count++] = (struct campaign_override){warm_up, 0};
+}
+
 struct comparer {
     struct run_session *session;
     struct survey *survey;
     const struct campaign_watcher *outer;
     uint64_t nondeterministic; /* The findings of that kind that were shown. */
+    uint64_t work;             /* That of all examinations, as in trial.h. */
     bool has_failed;           /* An error has ended the examination. */
 };
+
+/* ---- the budget ---- */
+
+/* All examinations share one budget. Weak suspicions get only its first quarter, and a certain one, which
+ * will fail the job, does not depend on it. A budget of 0 means that the signature is not examined. */
+static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
+    enum { SHARED_BUDGET = 2 * SHRINK_BUDGET };
+    const struct differential *d = &c->survey->differential;
+    const enum diff_suspicion suspicion = differential_suspicion(d, row);
+    if (suspicion == SUSPICION_CERTAIN || differential_status(d, row) == DIFF_NEW)
+        return (struct shrink_effort){.budget = SHRINK_BUDGET};
+    const uint64_t limit = suspicion == SUSPICION_WEAK ? SHARED_BUDGET / 4 : SHARED_BUDGET;
+    const uint64_t left = limit > c->work ? limit - c->work : 0;
+    return (struct shrink_effort){left < SHRINK_BUDGET ? left : SHRINK_BUDGET,
+                                  .is_impatient = suspicion == SUSPICION_WEAK};
+}
+
+static void count_steps(struct comparer *c, uint64_t steps) {
+    c->work += steps * node_event_cost_us(c->survey->campaign->impl);
+}
+
+/* Besides the shrinker's replays, the seed has run to its verdict, to be saved and to be recorded. */
+static void count_examination(struct comparer *c, const struct shown_finding *shown) {
+    count_steps(c, 3 * c->session->repetition.finding.result.steps);
+    if (shown->files.result.state != NULL) c->work += shown->files.result.state->work;
+}
 
 /* ---- examining a seed ---- */
 
@@ -57,7 +94,9 @@ static enum base_outcome ask_base(struct comparer *c, const struct compared *row
         .scenario = &scenario,
         .finding = &c->session->repetition.finding,
         .tries_variations = differential_doubts_timing(&c->survey->differential, row)};
-    c->has_failed = !base_replay_run(&replay, &outcome);
+    uint64_t steps = 0;
+    c->has_failed = !base_replay_run(&replay, &outcome, &steps);
+    count_steps(c, steps);
     if (c->has_failed && !interrupt_signal) {
         os_error_print("replay %s on the base", path);
         c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
@@ -77,7 +116,7 @@ static void keep_example(struct compared *row, uint64_t seed, const struct findi
 
 /* Users would take the files of an old finding for those of a new one. */
 static void remove_files(const struct finding_context *about) {
-    const char *const paths[] = {about->saved_run, about->scenario, about->report};
+    const char *const paths[] = {about->saved_run, about->scenario};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
         if (paths[i] != NULL) unlink(paths[i]);
 }
@@ -87,31 +126,38 @@ static void show(struct comparer *c, const struct finding_context *about) {
     run_findings_show(c->session, about);
 }
 
-/* A signature may become new through the counts of later seeds. Its example is then examined again,
- * only to show it. */
-static void judge(struct comparer *c, struct occurrence *o, const struct finding_context *about) {
+/* Adds the base's answer to the evidence, once for each seed. Returns true if the base fails too. */
+static bool add_evidence(struct comparer *c, struct occurrence *o, const char *scenario) {
+    struct compared *row = &c->survey->differential.rows[o->row];
+    const bool is_evidence = !o->is_examined && o->is_unmatched;
+    o->is_examined = true;
+    if (!is_evidence) return false;
+    const enum base_outcome outcome = ask_base(c, row, scenario);
+    if (!c->has_failed) row->outcomes[outcome]++;
+    return outcome == BASE_FAILS;
+}
+
+/* The seed becomes the example of a new or undecided signature, unless an earlier example is better
+ * because the base fails this one. The example of a new signature is shown. */
+static void decide(struct comparer *c, struct occurrence *o, struct shown_finding *shown) {
     struct differential *d = &c->survey->differential;
     struct compared *row = &d->rows[o->row];
-    if (!o->is_examined && o->is_unmatched && !row->is_shown) {
-        enum base_outcome outcome = ask_base(c, row, about->scenario);
-        if (c->has_failed) return;
-        row->outcomes[outcome]++;
-        if (outcome == BASE_FAILS && row->again != NULL) {
-            o->is_examined = true;
-            remove_files(about);
-            return;
-        }
-    }
-    o->is_examined = true;
-    if (row->is_shown) return;
-    enum diff_status status = differential_status(d, row);
-    if (status == DIFF_OLD) {
-        remove_files(about);
+    if (row->is_shown) {
+        o->is_examined = true;
         return;
     }
-    keep_example(row, o->seed, about);
-    row->is_shown = status == DIFF_NEW;
-    if (row->is_shown) show(c, about);
+    const bool base_fails = add_evidence(c, o, shown->about.scenario);
+    if (c->has_failed) return;
+    const enum diff_status status = differential_status(d, row);
+    if (status == DIFF_OLD || (base_fails && row->again != NULL)) {
+        remove_files(&shown->about);
+        return;
+    }
+    keep_example(row, o->seed, &shown->about);
+    if (status != DIFF_NEW) return;
+    row->is_shown = true;
+    run_findings_write_report(c->session, shown);
+    show(c, &shown->about);
 }
 
 /* The repetition of a crash may have another site, and so another signature. */
@@ -119,7 +165,9 @@ static void examine(struct comparer *c, struct occurrence *o) {
     struct run_session *s = c->session;
     struct shown_finding shown;
     progress_line_clear(&s->line);
-    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, &shown);
+    const struct shrink_effort effort = effort_for(c, &c->survey->differential.rows[o->row]);
+    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort, &shown);
+    if (has_finding) count_examination(c, &shown);
     if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
         c->has_failed = true;
     } else if (!has_finding) {
@@ -134,7 +182,7 @@ static void examine(struct comparer *c, struct occurrence *o) {
         survey_correct(c->survey, o, NULL);
     } else {
         survey_correct(c->survey, o, &s->repetition.finding);
-        judge(c, o, &shown.about);
+        decide(c, o, &shown);
     }
     if (has_finding) failure_files_free(&shown.files);
 }
@@ -147,30 +195,42 @@ static bool has_ended(const struct comparer *c) {
     return s->verdict.code != EXIT_PASSED && !s->options->campaign.keep_going;
 }
 
-static bool is_wanted(const struct differential *d, const struct occurrence *o) {
+/* A signature may become new through the counts of later seeds. Its example is then examined again,
+ * only to show it. */
+static bool is_wanted(const struct comparer *c, const struct occurrence *o) {
+    const struct differential *d = &c->survey->differential;
     const struct compared *row = &d->rows[o->row];
     if (row->is_shown || !o->is_unmatched) return false;
-    if (differential_status(d, row) != DIFF_NEW)
-        return !o->is_examined && differential_wants_scenario(d, row);
-    return row->again == NULL || row->seed == o->seed;
+    if (differential_status(d, row) == DIFF_NEW) return row->again == NULL || row->seed == o->seed;
+    if (d->has_more_seeds && differential_suspicion(d, row) == SUSPICION_WEAK) return false;
+    return !o->is_examined && differential_wants_scenario(d, row) && effort_for(c, row).budget > 0;
 }
 
-/* The signature with the most seeds comes first, because the others often follow from its bug. */
-static struct occurrence *next_to_examine(struct survey *v, bool is_final) {
-    const struct differential *d = &v->differential;
+/* Among equal suspicions, the signature with the most seeds comes first, because the others often follow
+ * from its bug. */
+static bool precedes(const struct differential *d, const struct compared *a,
+                     const struct compared *b) {
+    const enum diff_suspicion of_a = differential_suspicion(d, a),
+                              of_b = differential_suspicion(d, b);
+    return of_a != of_b ? of_a > of_b : a->only_node > b->only_node;
+}
+
+static struct occurrence *next_to_examine(const struct comparer *c) {
+    const struct differential *d = &c->survey->differential;
+    const struct occurrences *list = &c->survey->of_node;
     struct occurrence *best = NULL;
-    for (size_t i = 0; i < v->of_node.count; i++) {
-        struct occurrence *o = &v->of_node.items[i];
-        const struct compared *row = &d->rows[o->row];
-        if (best != NULL && row->only_node <= d->rows[best->row].only_node) continue;
-        if (is_wanted(d, o) && (is_final || differential_is_ripe(d, row))) best = o;
+    for (size_t i = 0; i < list->count; i++) {
+        struct occurrence *o = &list->items[i];
+        if (!o->is_unmatched || (best != NULL && o->row == best->row)) continue;
+        if (best != NULL && !precedes(d, &d->rows[o->row], &d->rows[best->row])) continue;
+        if (is_wanted(c, o)) best = o;
     }
     return best;
 }
 
-static void examine_all(struct comparer *c, bool is_final) {
+static void examine_all(struct comparer *c) {
     struct occurrence *o;
-    while (!has_ended(c) && (o = next_to_examine(c->survey, is_final)) != NULL) examine(c, o);
+    while (!has_ended(c) && (o = next_to_examine(c)) != NULL) examine(c, o);
 }
 
 /* ---- a slower recovery ---- */
@@ -241,20 +301,25 @@ void run_base(struct run_session *s, const struct campaign_watcher *watcher, str
     struct comparer c = {.session = s, .survey = out, .outer = watcher};
     const struct campaign_watcher inner = {
         .finding = on_finding, .killed = on_killed, .progress = on_progress, .context = &c};
-    *out = (struct survey){
-        .campaign = &o->campaign,
-        .base_campaign = &base,
-        .watcher = &inner,
-        .differential = {.base = copy(o->base->name), .build = copy(node_build_id(o->base))},
-        .result.seed_last = o->campaign.first};
+    *out = (struct survey){.campaign = &o->campaign,
+                           .base_campaign = &base,
+                           .watcher = &inner,
+                           .differential = {.base = copy(o->base->name),
+                                            .build = copy(node_build_id(o->base)),
+                                            .has_more_seeds = true},
+                           .result.seed_last = o->campaign.first};
     const double start = clock_seconds();
     bool is_complete = true;
     for (uint64_t seeds; is_complete && !has_ended(&c) &&
                          (seeds = round_seeds(out, clock_seconds() - start)) > 0;) {
         is_complete = survey_run(out, seeds);
-        if (is_complete && !o->campaign.keep_going) examine_all(&c, false);
+        const bool is_last = out->seeds == campaign_seeds(&o->campaign);
+        if (is_complete && !is_last && !o->campaign.keep_going) examine_all(&c);
     }
-    if (is_complete) examine_all(&c, true);
+    if (is_complete && !has_ended(&c)) {
+        out->differential.has_more_seeds = false;
+        examine_all(&c);
+    }
     if (is_complete && !has_ended(&c)) save_slowest_run(o, out);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;

@@ -10,6 +10,8 @@
 
 /* Returns false after printing why --base cannot be used with the other options. */
 bool run_base_accepts(const struct options *o);
+/* Changes what a campaign with --base does differently from others. */
+void run_base_adjust(struct campaign *c);
 
 /* Runs the campaign, and shows its new findings. `out` gets the result and the status of each signature;
  * the caller frees it. The watcher gets the killed workers. */

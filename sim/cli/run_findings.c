@@ -32,19 +32,32 @@ static bool can_shrink(const struct finding *finding) {
     return finding->result.violation.is_found || finding->kind == FINDING_ABORTED;
 }
 
-/* Shrinks the run of the last repetition, and writes its HTML report. `may_be_other`: the scenario may
- * come from another run, which a caller that examines the cause of this one must not allow. */
-static void shrink_finding(struct run_session *s, bool may_be_other, struct shown_finding *shown) {
+/* Returns the run of the last repetition. */
+static struct shrink_input input_of(const struct run_session *s) {
     const struct campaign *c = &s->of_seed.campaign;
     const struct finding *finding = &s->repetition.finding;
     struct shrink_input run = repetition_input(c, finding->seed);
     run.reference = shrink_reference_for(c->impl);
     run.workers = s->options->shrink_workers;
-    run.campaign = may_be_other ? c : NULL;
     run.seed = finding->seed;
     shrink_input_expect(&run, finding);
+    return run;
+}
+
+static void shrink_finding(struct run_session *s, const struct shrink_input *run,
+                           struct shown_finding *shown) {
     const double start = clock_seconds();
-    failure_files_save(&shown->files, &run, s->options->program, s->repetition.path, &shown->about);
+    failure_files_shrink(&shown->files, run, s->options->program, s->repetition.path,
+                         &shown->about);
+    count_time(s, TIME_SHRINKING, start);
+}
+
+void run_findings_write_report(struct run_session *s, struct shown_finding *shown) {
+    if (shown->files.scenario[0] == 0) return;
+    const struct shrink_input run = input_of(s);
+    const double start = clock_seconds();
+    failure_files_report(&shown->files, &run, s->options->program, s->repetition.path,
+                         &shown->about);
     count_time(s, TIME_SHRINKING, start);
 }
 
@@ -122,8 +135,12 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
     if (r->path[0] != 0) add_to_table(&s->saved, finding);
     describe_finding(s, &shown);
     if (is_new && !s->options->no_shrink && !interrupt_signal && can_shrink(&r->finding) &&
-        s->saved.count <= SHRUNK_SIGNATURES_MAX)
-        shrink_finding(s, true, &shown);
+        s->saved.count <= SHRUNK_SIGNATURES_MAX) {
+        struct shrink_input run = input_of(s);
+        run.campaign = &s->of_seed.campaign;
+        shrink_finding(s, &run, &shown);
+        run_findings_write_report(s, &shown);
+    }
     run_findings_show(s, &shown.about);
     failure_files_free(&shown.files);
 }
@@ -137,7 +154,7 @@ void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher)
 /* ---- single seeds ---- */
 
 bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
-                          struct shown_finding *out) {
+                          struct shrink_effort effort, struct shown_finding *out) {
     static const struct finding_origin unknown;
     struct repetition *r = &s->repetition;
     struct finding finding;
@@ -152,8 +169,11 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     finding.ignored = *ignored;
     repeat_finding(s, &finding, &unknown, true);
     describe_finding(s, out);
-    if (r->path[0] != 0 && !interrupt_signal && can_shrink(&r->finding))
-        shrink_finding(s, false, out);
+    if (r->path[0] == 0 || interrupt_signal || !can_shrink(&r->finding)) return true;
+    struct shrink_input input = input_of(s);
+    input.budget = effort.budget;
+    input.is_impatient = effort.is_impatient;
+    shrink_finding(s, &input, out);
     return true;
 }
 
@@ -182,7 +202,9 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
         struct shown_finding shown;
         if (s->options->no_shrink || interrupt_signal) break;
         const struct ignored ignored = known_option_ignored(c, entry->seeds[i], entry);
-        if (!run_findings_examine(s, entry->seeds[i], &ignored, &shown)) continue;
+        const struct shrink_effort effort = {.budget = SHRINK_BUDGET};
+        if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &shown)) continue;
+        run_findings_write_report(s, &shown);
         if (shown.files.result.state != NULL) work += shown.files.result.state->work;
         bool is_other = entry->is_excessive && show_if_other_cause(s, &shown);
         if (shown.about.scenario != NULL) text_add(&scenarios, " %s", shown.about.scenario);

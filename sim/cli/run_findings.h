@@ -39,11 +39,18 @@ void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher)
 void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
                        const struct finding_origin *of_worker);
 
+/* As in struct shrink_input. */
+struct shrink_effort {
+    uint64_t budget;
+    bool is_impatient;
+};
 /* Runs the seed to its verdict, and saves and shrinks its finding, which becomes that of the
- * repetition. Shows nothing. Returns false if the run passes, or is interrupted.
- * Otherwise the caller frees out->files. */
+ * repetition. The scenario comes from this very run. Shows nothing. Returns false if the run passes, or is
+ * interrupted. Otherwise the caller frees out->files. */
 bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
-                          struct shown_finding *out);
+                          struct shrink_effort effort, struct shown_finding *out);
+/* Adds the HTML report of that finding, unless it could not be shrunk. */
+void run_findings_write_report(struct run_session *s, struct shown_finding *shown);
 /* Shows the finding of the repetition, and adds it to the verdict. */
 void run_findings_show(struct run_session *s, const struct finding_context *about);
 

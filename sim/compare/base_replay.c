@@ -71,11 +71,13 @@ struct search {
     size_t places[PLACES_MAX], place_count;
     size_t started; /* The number of variations, of which the first is the scenario itself. */
     enum base_outcome outcome;
+    uint64_t steps;
 };
 
 struct trial {
     struct variation variation;
     struct cluster_place place;
+    uint64_t steps;
     bool is_complete; /* Every action was possible, and nothing ended the run. */
     char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
 };
@@ -102,6 +104,7 @@ static void run_trial(void *context, void *state) {
                                    .is_lenient = true,
                                    .awaited = expected->is_found ? 1 + expected->check : 0};
     scenario_play(&player, &s, &varied, &options, &played);
+    t->steps = played.steps;
     t->is_complete = played.skipped == 0 && !player.has_ended;
     struct text name = text_begin(t->signature, sizeof t->signature);
     if (played.violation.is_found) violation_add_signature(&name, &played.violation);
@@ -147,12 +150,13 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
 static bool merge_trial(void *context, const void *state) {
     struct search *s = context;
     const struct trial *t = state;
+    s->steps += t->steps;
     if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) s->outcome = BASE_FAILS;
     else if (t->variation.edit == EDIT_NONE && t->is_complete) s->outcome = BASE_COMPLETES;
     return s->outcome != BASE_FAILS;
 }
 
-bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
+bool base_replay_run(const struct base_replay *replay, enum base_outcome *out, uint64_t *steps) {
     struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
     finding_signature(replay->finding, s.signature);
     const size_t actions = count_actions(replay->scenario);
@@ -169,5 +173,6 @@ bool base_replay_run(const struct base_replay *replay, enum base_outcome *out) {
                                      .merge = merge_trial};
     bool is_done = worker_pool_run(&pool) && !interrupt_signal;
     *out = is_short || s.outcome == BASE_FAILS ? s.outcome : BASE_UNTESTED;
+    *steps += s.steps;
     return is_done;
 }

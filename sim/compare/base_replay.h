@@ -16,7 +16,7 @@ struct base_replay {
     bool tries_variations;
 };
 
-/* Returns false after Ctrl-C, or with os_error set. */
-bool base_replay_run(const struct base_replay *replay, enum base_outcome *out);
+/* Adds the steps of its runs to `steps`. Returns false after Ctrl-C, or with os_error set. */
+bool base_replay_run(const struct base_replay *replay, enum base_outcome *out, uint64_t *steps);
 
 #endif

@@ -10,7 +10,8 @@
 
 enum {
     SCENARIOS_MAX = 4, /* For each signature. Each may take seconds to shrink. */
-    STEADY_RATIO = 8 /* The base keeps this many findings in their seeds for each that it loses. */
+    /* With the same timing, the base keeps this many findings in their seeds for each that it loses. */
+    KEPT_PER_MOVED = 8
 };
 
 size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind) {
@@ -52,10 +53,12 @@ static struct totals totals_of(const struct differential *d) {
     return t;
 }
 
-/* The change has left the base's findings in their seeds. That includes a base without findings. */
-static bool is_steady(const struct differential *d) {
-    struct totals t = totals_of(d);
-    return STEADY_RATIO * t.only_base <= t.both;
+/* The change has left the base's findings in their seeds. After the last seed, that includes a base
+ * without findings. */
+static bool has_same_timing(const struct differential *d) {
+    const struct totals t = totals_of(d);
+    if (d->has_more_seeds && t.both < KEPT_PER_MOVED) return false;
+    return KEPT_PER_MOVED * t.only_base <= t.both;
 }
 
 /* Compares the seeds in which only one build has a signature. As with the rates of known findings, all
@@ -83,23 +86,37 @@ static uint64_t scenarios_of(const struct compared *row) {
 static bool is_suspect(const struct differential *d, const struct compared *row) {
     if (row->only_node == 0) return false;
     return base_lacks(row) || is_frequent(d, row) ||
-           (is_steady(d) && row->only_node > 2 * row->only_base);
+           (has_same_timing(d) && row->only_node > 2 * row->only_base);
 }
 
 /* ---- verdicts ---- */
 
-/* Where the timing has changed, an old bug often cannot be replayed, and sometimes just fails to
- * occur. Otherwise only the change itself can make the base deviate. Any change can disturb a long run,
- * so one of those counts only against a base without findings, and two only if the base lacks their signature. */
-static bool has_proof(const struct differential *d, const struct compared *row) {
-    bool steady = is_steady(d);
-    uint64_t passes = row->outcomes[BASE_COMPLETES] + (steady ? row->outcomes[BASE_DEVIATES] : 0);
-    const struct totals t = totals_of(d);
-    if (t.both + t.only_base == 0) passes += row->outcomes[BASE_UNTESTED];
-    else if (steady && base_lacks(row)) passes += row->outcomes[BASE_UNTESTED] / 2;
-    uint64_t needed = steady && row->only_base == 0 ? 1 : 2;
-    if (base_lacks(row) && is_frequent(d, row)) return scenarios_of(row) > 0;
-    return passes >= needed && passes > row->outcomes[BASE_FAILS];
+/* With another timing, an old bug often cannot be replayed on the base, and sometimes just fails to occur
+ * there. Any change can disturb a long run, unless it has disturbed none of the base's findings. */
+static uint64_t count_passes(const struct differential *d, const struct compared *row) {
+    const uint64_t completed = row->outcomes[BASE_COMPLETES];
+    if (!has_same_timing(d)) return completed;
+    const bool counts_long_runs = base_lacks(row) && totals_of(d).only_base == 0;
+    return completed + row->outcomes[BASE_DEVIATES] +
+           (counts_long_runs ? row->outcomes[BASE_UNTESTED] : 0);
+}
+
+static uint64_t passes_needed(const struct differential *d, const struct compared *row) {
+    return has_same_timing(d) && row->only_base == 0 ? 1 : 2;
+}
+
+static bool is_proven_by_scenarios(const struct differential *d, const struct compared *row) {
+    const uint64_t passes = count_passes(d, row);
+    return passes >= passes_needed(d, row) && passes > row->outcomes[BASE_FAILS];
+}
+
+static bool is_proven_by_counts(const struct differential *d, const struct compared *row) {
+    return base_lacks(row) && is_frequent(d, row);
+}
+
+/* Even the counts need one seed that has been examined, so that the finding is known to repeat. */
+static bool is_proven(const struct differential *d, const struct compared *row) {
+    return is_proven_by_counts(d, row) ? scenarios_of(row) > 0 : is_proven_by_scenarios(d, row);
 }
 
 static bool is_fixed(const struct differential *d, const struct compared *row) {
@@ -111,7 +128,7 @@ enum diff_status differential_status(const struct differential *d, const struct 
     if (row->is_shown) return DIFF_NEW;
     if (is_fixed(d, row)) return DIFF_FIXED;
     if (!is_suspect(d, row)) return DIFF_OLD;
-    if (has_proof(d, row)) return DIFF_NEW;
+    if (is_proven(d, row)) return DIFF_NEW;
     return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
 }
 
@@ -122,14 +139,20 @@ bool differential_wants_scenario(const struct differential *d, const struct comp
     return status == DIFF_UNDECIDED || (status == DIFF_OLD && is_frequent(d, row));
 }
 
-bool differential_is_ripe(const struct differential *d, const struct compared *row) {
-    return (base_lacks(row) && is_frequent(d, row)) ||
-           (is_steady(d) && totals_of(d).both >= STEADY_RATIO);
+/* With another timing, one in four old signatures reaches two seeds of the node before it has one of the
+ * base. While further seeds can still show that, it therefore takes three. */
+enum diff_suspicion differential_suspicion(const struct differential *d,
+                                           const struct compared *row) {
+    if (is_proven_by_counts(d, row)) return SUSPICION_CERTAIN;
+    const uint64_t needed = passes_needed(d, row);
+    const uint64_t seeds_min = needed + (needed > 1 && d->has_more_seeds);
+    const bool is_strong = is_frequent(d, row) || (base_lacks(row) && row->only_node >= seeds_min);
+    return is_strong ? SUSPICION_STRONG : SUSPICION_WEAK;
 }
 
 /* Variations of a scenario could also reach an old bug that merely has the same signature. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row) {
-    return base_lacks(row) || !is_steady(d);
+    return base_lacks(row) || !has_same_timing(d);
 }
 
 bool differential_is_empty(const struct compared *row) {

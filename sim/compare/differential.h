@@ -12,6 +12,13 @@
 
 enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 
+/* How likely it is that the scenarios of a signature will show it to be new. */
+enum diff_suspicion {
+    SUSPICION_WEAK, /* It has gained only a few seeds. */
+    SUSPICION_STRONG, /* Its gain is significant, or the base lacks it and its seeds can prove that. */
+    SUSPICION_CERTAIN /* It is new, whatever the base does in its scenario. */
+};
+
 /* What the base does in the shrunk scenario of a finding of the node. */
 enum base_outcome {
     BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
@@ -34,9 +41,10 @@ struct compared {
 
 /* An empty comparison is all zeros. */
 struct differential {
-    char *base, *build; /* The name and the build of the base; owned. */
-    uint64_t base_runs; /* The seeds that the base has run. */
-    uint64_t affected;  /* The seeds in which the node has any finding. */
+    char *base, *build;  /* The name and the build of the base; owned. */
+    uint64_t base_runs;  /* The seeds that the base has run. */
+    uint64_t affected;   /* The seeds in which the node has any finding. */
+    bool has_more_seeds; /* The counts are not final. */
     size_t count;
     struct compared *rows; /* Owned. */
     struct recovery_times base_recovery;
@@ -56,8 +64,8 @@ const char *diff_status_name(enum diff_status status);
 enum diff_status differential_status(const struct differential *d, const struct compared *row);
 /* True if the scenario of another seed could change the status. */
 bool differential_wants_scenario(const struct differential *d, const struct compared *row);
-/* True if more seeds are unlikely to change how the row is judged. */
-bool differential_is_ripe(const struct differential *d, const struct compared *row);
+enum diff_suspicion differential_suspicion(const struct differential *d,
+                                           const struct compared *row);
 /* True if an old bug could miss its scenario on the base merely because the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row);
 

@@ -71,7 +71,7 @@ static void count_node(struct survey *s) {
 static bool count(struct survey *s) {
     struct differential *c = &s->differential;
     bool differs = false;
-    c->affected = 0;
+    c->affected = s->uncompared;
     for (struct compared *row = c->rows; row != differential_end(c); row++)
         row->both = row->only_node = row->only_base = row->runs = 0;
     count_node(s);
@@ -225,11 +225,22 @@ static void add_round(struct survey *s, const struct pass *node) {
     tally_merge(&r->tally, &node->result.tally);
     r->seed_last = node->result.seed_last;
     r->seed_next = node->result.seed_next;
+    r->gaps = node->result.gaps;
     if (r->undecided == 0) {
         r->undecided_seed = node->result.undecided_seed;
         memcpy(r->undecided_reason, node->result.undecided_reason, sizeof r->undecided_reason);
     }
     r->undecided += node->result.undecided;
+}
+
+/* Both builds must have run a seed before its findings can be compared. */
+static void drop_findings(struct survey *s, uint64_t first, bool keeps_seeds) {
+    const struct occurrences *list = &s->of_node;
+    const size_t kept = find_seed(list, first);
+    for (size_t i = kept; i < list->count && keeps_seeds; i++)
+        s->uncompared += i == kept || list->items[i - 1].seed != list->items[i].seed;
+    s->of_node.count = kept;
+    s->of_base.count = find_seed(&s->of_base, first);
 }
 
 bool survey_run(struct survey *s, uint64_t seeds) {
@@ -250,13 +261,12 @@ bool survey_run(struct survey *s, uint64_t seeds) {
         s->base_seeds = end;
     }
     if (is_done) {
-        add_round(s, &node);
         s->differential.base_runs += base_runs;
         s->seeds = end;
-    } else {
-        s->of_node.count = find_seed(&s->of_node, c.first);
-        s->of_base.count = find_seed(&s->of_base, c.first);
     }
+    const bool keeps_seeds = is_done || (interrupt_signal && node.result.tally.runs > 0);
+    if (keeps_seeds) add_round(s, &node);
+    if (!is_done) drop_findings(s, c.first, keeps_seeds);
     count(s);
     return is_done;
 }

@@ -37,6 +37,7 @@ struct survey {
     struct occurrences of_node, of_base;
     uint64_t seeds;      /* The number of seeds that both builds are done with. */
     uint64_t base_seeds; /* The base has run every one of this many seeds. */
+    uint64_t uncompared; /* The seeds with a finding of the node in an interrupted round. */
     /* What a seed has ignored that had the node's slowest recovery so far. */
     struct {
         uint64_t seed;
@@ -45,7 +46,7 @@ struct survey {
 };
 
 /* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.
- * The seeds of an incomplete round do not count. */
+ * Of an interrupted round, the seeds that the node has finished count, but their findings do not. */
 bool survey_run(struct survey *s, uint64_t seeds);
 /* Corrects an occurrence of the node after its seed has run again. NULL: the run has passed. */
 void survey_correct(struct survey *s, struct occurrence *o, const struct finding *actual);

@@ -24,23 +24,28 @@ static void print_status(FILE *out, const struct differential *d, enum diff_stat
     }
 }
 
-void differential_print(FILE *out, const struct differential *d) {
+void differential_print(FILE *out, const struct differential *d, bool lists_all) {
     int width = 24;
     size_t counts[DIFF_COUNT] = {0};
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (differential_is_empty(row)) continue;
-        if ((int)strlen(row->signature) > width) width = (int)strlen(row->signature);
-        counts[differential_status(d, row)]++;
+        const enum diff_status status = differential_status(d, row);
+        const int length = (int)strlen(row->signature);
+        if (length > width && (lists_all || status == DIFF_NEW)) width = length;
+        counts[status]++;
     }
     /* The lines that matter most come last, next to the verdict. */
-    for (int i = DIFF_COUNT - 1; i >= 0; i--) print_status(out, d, (enum diff_status)i, width);
+    for (int i = lists_all ? DIFF_COUNT - 1 : DIFF_NEW; i >= 0; i--)
+        print_status(out, d, (enum diff_status)i, width);
     fputs("\nbase ", out);
     output_printable(out, d->base);
     fprintf(out, ", %" PRIu64 " seed%s; signatures:", d->base_runs, plural(d->base_runs));
     for (int i = 0; i < DIFF_COUNT; i++)
         fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i],
                 diff_status_name((enum diff_status)i));
-    fputc('\n', out);
+    const bool has_more =
+        !lists_all && counts[DIFF_UNDECIDED] + counts[DIFF_FIXED] + counts[DIFF_OLD] > 0;
+    fputs(has_more ? " (-v lists them)\n" : "\n", out);
 }
 
 static void add_evidence(struct text *t, const struct compared *row) {

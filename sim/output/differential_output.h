@@ -7,8 +7,9 @@
 #include "differential.h"
 #include "verdict.h"
 
-/* Prints a table of the signatures of each status, with the number of seeds in each build. */
-void differential_print(FILE *out, const struct differential *d);
+/* Prints a table of the new signatures, or one for each status, with the number of seeds in each build.
+ * A line of counts follows. */
+void differential_print(FILE *out, const struct differential *d, bool lists_all);
 
 /* Adds an error for each new signature that no finding has shown, and a notice for each undecided one. */
 void differential_add_notices(const struct differential *d, const struct recovery_times *times,

@@ -5,12 +5,11 @@
 #include "interrupt.h"
 #include "report_html.h"
 
-void failure_files_save(struct failure_files *files, const struct shrink_input *run,
-                        const char *program, const char *path, struct finding_context *about) {
+void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about) {
     struct shrink_input shrunk = *run;
-    shrunk.budget = SHRINK_BUDGET;
+    if (shrunk.budget == 0) shrunk.budget = SHRINK_BUDGET;
     path_beside(path, ".scn", files->scenario, sizeof files->scenario);
-    path_beside(path, ".html", files->report, sizeof files->report);
     bool is_shrunk =
         shrink_and_save(&shrunk, files->scenario, &files->result) && files->result.text != NULL;
     if (is_shrunk) {
@@ -23,9 +22,14 @@ void failure_files_save(struct failure_files *files, const struct shrink_input *
     shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
     shrink_add_known(&again, run);
     if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;
+}
+
+void failure_files_report(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about) {
     struct html_report report = {.run = {.run = *run, .program = program, .file = path},
                                  .shrunk = files->result.text,
                                  .shrunk_file = about->scenario};
+    path_beside(path, ".html", files->report, sizeof files->report);
     if (!interrupt_signal && html_report_save(&report, files->report))
         about->report = files->report;
 }

@@ -14,10 +14,13 @@ struct failure_files {
     char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
-/* Shrinks the run within the budget, saves both files beside `path`, and names them in `about`,
- * which borrows from `files`. `program` is as it was typed. */
-void failure_files_save(struct failure_files *files, const struct shrink_input *run,
-                        const char *program, const char *path, struct finding_context *about);
+/* Shrinks the run within its budget, or the usual one, saves the scenario beside `path`, and names it in
+ * `about`, which borrows from `files`. `program` is as it was typed. */
+void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about);
+/* Then does the same for the report. */
+void failure_files_report(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about);
 /* Also accepts a struct that is all zeros. */
 void failure_files_free(struct failure_files *files);
 

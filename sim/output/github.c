@@ -168,7 +168,7 @@ void github_show_differential(const struct differential *d) {
     FILE *out = open_summary();
     if (out == NULL) return;
     FILE *text = exit_if_null(open_memstream(&tables, &size));
-    differential_print(text, d);
+    differential_print(text, d, true);
     if (fclose(text) != 0) exit_if_null(NULL);
     fputs("\n### Comparison with the base\n", out);
     write_block(out, "text", tables + 1); /* They begin with an empty line. */

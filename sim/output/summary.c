@@ -191,17 +191,11 @@ static void print_counts_off(FILE *out, const struct campaign *c, enum level lev
     fputs(" (-v lists them)\n", out);
 }
 
-static bool lacks_clients(const struct campaign *c) {
-    for (uint32_t i = 0; i < c->override_count; i++)
-        if (c->overrides[i].field == config_find("client")) return c->overrides[i].value == 0;
-    return false;
-}
-
 /* A solution of the lab reaches at most level 2, and its student can declare nothing. */
 static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
     if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
         fprintf(out, "not tested: %s%ssnapshots (part D)\n",
-                lacks_clients(c) ? "commands (part B), " : "",
+                campaign_turns_off(c, "client") ? "commands (part B), " : "",
                 node_may_crash(c->impl) ? "" : "crashes (part C), ");
     if (level >= LEVEL_LOG) return;
     fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
@@ -304,7 +298,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     const struct campaign_result *r = s->result;
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     const struct tally *t = &r->tally;
-    if (s->differential != NULL) differential_print(out, s->differential);
+    if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
     else if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
     if (t->runs == 0) {
         fputs("no seeds", out);

@@ -52,6 +52,7 @@ struct profile_request {
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
     bool has_slow_installs; /* It is one of host.h with snapshots, so `install-time` blocks it. */
+    bool lacks_warm_ups;    /* The seeds that would have one are like all others. */
     bool has_slow_reads;    /* It declares HOST_SLOW_READS. */
 };
 

@@ -272,7 +272,7 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);
-    draw_warm_up(&d, plan);
+    if (!request->lacks_warm_ups) draw_warm_up(&d, plan);
     draw_large_snapshot(&d, plan->seed);
     assert(config_problem(config) == NULL);
 }

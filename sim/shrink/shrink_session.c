@@ -113,6 +113,14 @@ static void give_up_if_stuck(struct session *a) {
         t->has_given_up = true;
 }
 
+static void give_up_if_impatient(struct session *a) {
+    enum { REPLAYS = 16 };
+    struct shrinker *k = &a->shrinker;
+    if (a->input->is_impatient && k->trials.replays >= REPLAYS && shrink_is_long(k) &&
+        10 * shrink_length(&k->scenario) > 9 * a->state->length_first)
+        k->trials.has_given_up = true;
+}
+
 /* These texts are for a process that is killed. finish() replaces them, so the clock decides nothing
  * about the result. */
 static void report_progress(void *context) {
@@ -124,6 +132,7 @@ static void report_progress(void *context) {
     if (!state->is_searching) state->work = a->shrinker.trials.work;
     state->progress.heartbeat++;
     if (a->is_shrinking) give_up_if_stuck(a);
+    if (a->is_shrinking) give_up_if_impatient(a);
     if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
     a->published_at = clock_seconds();
     if (shrink_length(s) < state->length) state->length = shrink_length(s);

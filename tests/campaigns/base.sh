@@ -82,12 +82,22 @@ set -- run --node ./worse.so --base ./old.so --steps 300 --nodes 3 --seeds 1..60
 command_exits 1 env GITHUB_STEP_SUMMARY=summary.md "$raftsim" "$@" --github --junit run.xml
 prints "::error title=violation leader-completeness" "base ./old.so, 60 seeds; signatures: "
 matches out '^new  +node +base +seed$'
-matches out '^old  +node +base +seed$'
+lacks out "old   "
+prints "old (-v lists them)" ", warm-up 0"
 matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0  [0-9]+$'
 has summary.md "### Comparison with the base"
+matches summary.md '^old  +node +base +seed$'
 valid_junit run.xml
 has run.xml '<failure type="leader-completeness"'
 has run.xml '<skipped message="old finding in '
+
+expect 0 "old   " run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40 -v
+exits 0 run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40
+[ "$(wc -l <out)" -le 10 ] || fail "a green job prints $(wc -l <out) lines"
+
+# Seed 150 has a warm-up only without a base.
+exits 0 run --node ./correct.so --seed 150 --format json
+expect_json 0 "summary.steps < $(query summary.steps) / 2" run --node ./correct.so --base ./correct.so --seed 150
 
 # ---- shards ----
 
@@ -127,6 +137,11 @@ wait_for children "$pid" >/dev/null
 kill -TERM "$pid"
 ends_with 130
 holds 'summary.ended == "interrupted" and findings == []'
+
+# The seeds of an interrupted round count. This node interrupts its campaign within the first one.
+node interrupts 's/^static void \*start(.*/& static int starts; if (++starts == 3000) kill(getppid(), SIGINT);/' \
+    's/^#include <inttypes.h>/&\n#include <signal.h>\n#include <unistd.h>\nint kill(pid_t, int);/'
+compare 130 'summary | .ended == "interrupted" and .runs > 0 and .runs < 128' interrupts correct --seeds 1..2000 -j 1
 
 rejects "--base './missing.so': No such file" run --base ./missing.so
 for option in '--known known.txt' --no-shrink --recheck '--continue next' '--until-covered 5' '--seed 1 --trace' '--upgrade raft'; do

@@ -39,8 +39,8 @@ Test(differential, one_scenario_decides_while_old_findings_stay_in_place) {
 Test(differential, a_run_that_does_not_shrink_is_weak_evidence) {
     cr_expect_eq(status(in_place, with(seeds(3, 1, 0), BASE_UNTESTED, 1)), DIFF_UNDECIDED);
     cr_expect_eq(status(in_place, with(seeds(3, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
-    cr_expect_eq(status(in_place, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_UNDECIDED);
-    cr_expect_eq(status(in_place, with(seeds(0, 2, 0), BASE_UNTESTED, 2)), DIFF_NEW);
+    cr_expect_eq(status(seeds(200, 1, 1), with(seeds(0, 2, 0), BASE_UNTESTED, 2)), DIFF_UNDECIDED);
+    cr_expect_eq(status(in_place, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_NEW);
     cr_expect_eq(status(moved, with(seeds(0, 4, 0), BASE_UNTESTED, 4)), DIFF_UNDECIDED);
     cr_expect_eq(status(none, with(seeds(0, 1, 0), BASE_UNTESTED, 1)), DIFF_NEW);
     cr_expect_eq(status(moved, with(seeds(0, 11, 0), BASE_UNTESTED, 1)), DIFF_NEW);
@@ -76,4 +76,33 @@ Test(differential, a_signature_is_fixed_only_if_chance_cannot_have_removed_it) {
     cr_expect_eq(status(moved, seeds(0, 0, 2)), DIFF_OLD);
     cr_expect_eq(status(moved, seeds(0, 0, 30)), DIFF_FIXED);
     cr_expect_eq(status(in_place, seeds(1, 0, 30)), DIFF_OLD);
+}
+
+static enum diff_suspicion suspicion(bool has_more_seeds, struct compared others,
+                                     struct compared row) {
+    struct compared rows[] = {row, others};
+    const struct differential d = {.has_more_seeds = has_more_seeds, .count = 2, .rows = rows};
+    return differential_suspicion(&d, &rows[0]);
+}
+
+Test(differential, a_suspicion_is_strong_once_its_seeds_could_prove_it) {
+    cr_expect_eq(suspicion(true, in_place, seeds(0, 1, 0)), SUSPICION_STRONG);
+    cr_expect_eq(suspicion(true, moved, seeds(0, 2, 0)), SUSPICION_WEAK);
+    cr_expect_eq(suspicion(true, moved, seeds(0, 3, 0)), SUSPICION_STRONG);
+    cr_expect_eq(suspicion(false, moved, seeds(0, 1, 0)), SUSPICION_WEAK);
+    cr_expect_eq(suspicion(false, moved, seeds(0, 2, 0)), SUSPICION_STRONG);
+    cr_expect_eq(suspicion(true, moved, seeds(0, 11, 0)), SUSPICION_CERTAIN);
+    cr_expect_eq(suspicion(false, in_place, seeds(1, 1, 0)), SUSPICION_WEAK);
+    cr_expect_eq(suspicion(true, moved, seeds(2, 90, 30)), SUSPICION_STRONG);
+}
+
+Test(differential, a_base_without_findings_shows_its_timing_only_after_the_last_seed) {
+    struct compared row = with(seeds(0, 3, 0), BASE_DEVIATES, 3);
+    struct differential d = {.has_more_seeds = true, .count = 1, .rows = &row};
+    cr_expect_eq(differential_status(&d, &row), DIFF_UNDECIDED);
+    row.outcomes[BASE_COMPLETES] = 2;
+    cr_expect_eq(differential_status(&d, &row), DIFF_NEW);
+    row.outcomes[BASE_COMPLETES] = 0;
+    d.has_more_seeds = false;
+    cr_expect_eq(differential_status(&d, &row), DIFF_NEW);
 }
