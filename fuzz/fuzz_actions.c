@@ -8,15 +8,19 @@
 #include "action_list.h"
 #include "behaviour.h"
 #include "check_list.h"
+#include "clock.h"
 #include "fuzz.h"
+#include "rare_features.h"
 #include "scenario_parse.h"
 #include "scenario_play.h"
 #include "target.h"
 
 static struct player player;
+static struct features features;
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     target_initialize(*argc, *argv);
+    features_begin(&features, target.simulator.cluster);
     return 0;
 }
 
@@ -58,11 +62,28 @@ static void play(const struct scenario *s, struct play_result *out) {
     }
 }
 
+/* Lists of actions try orders that timed runs lack, but find fewer bugs in the same time. So they get a
+ * small share of the time of the other fuzzers, which grows only while they reach new features. */
+static void keep_to_share(bool has_new_feature) {
+    static const double slice_seconds = 0.05, share_min = 1.0 / 32, share_max = 1.0 / 4;
+    static double share, slice_start;
+    static bool has_progress;
+    if (slice_start == 0) slice_start = clock_seconds();
+    has_progress |= has_new_feature;
+    const double seconds = clock_seconds() - slice_start;
+    if (target.other_fuzzers == 0 || seconds < slice_seconds) return;
+    share *= has_progress ? 1.25 : 0.5;
+    share = share < share_min ? share_min : share > share_max ? share_max : share;
+    target_sleep(seconds / (share * target.other_fuzzers) - seconds);
+    slice_start = clock_seconds();
+    has_progress = false;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static struct scenario_errors errors;
     static struct play_result result;
     struct scenario s;
-    target_begin_input();
+    target_begin_input(data, size);
     if (!scenario_parse((const char *)data, size, &s, &errors)) return REJECTED;
     bool is_played = is_fair(&s) && is_requested(&s);
     struct ignored ignored = {0};
@@ -72,5 +93,9 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
         play(&s, &result);
     scenario_free(&s);
     if (!is_played) return REJECTED;
-    return target_end_run(&result.violation, result.outcome != PLAY_PASSED, result.steps);
+    const int answer =
+        target_end_run(&result.violation, result.outcome != PLAY_PASSED, result.steps);
+    features_begin_run(&features);
+    keep_to_share(features_end_run(&features, true));
+    return answer;
 }

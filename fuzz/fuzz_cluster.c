@@ -2,17 +2,39 @@
  * target.h the options.
  *
  * An input runs exactly as `raftsim replay FILE` would run it. One that names another node or request
- * is therefore skipped. Inputs of other builds and older formats run, and are mutated into plans. */
+ * is therefore skipped. Inputs of other builds and older formats run, too. sim/fuzzing/search.h makes all
+ * new inputs, so libFuzzer only keeps the corpus and reports crashes. */
 #include <string.h>
 
 #include "build_id.h"
 #include "fuzz.h"
-#include "mutation.h"
+#include "node_cost.h"
+#include "search.h"
 #include "target.h"
 
 /* The first two lines of every new input. */
 static char head[NODE_NAME_SIZE + INPUT_REQUEST_SIZE + 128];
 static size_t head_size;
+
+static struct search search;
+static uint32_t poll_interval, events_until_poll;
+
+/* A branch of a run with a warm-up would repeat thousands of commands. */
+static void poll_features(const struct cluster *c) {
+    if (--events_until_poll != 0) return;
+    events_until_poll = poll_interval;
+    if (c->config.warm_up == 0) features_poll(&search.features, c);
+}
+
+/* A poll reads about 20,000 counters in a microsecond, and may take a hundredth of the time. */
+static void begin_search(void) {
+    enum { COUNTERS_PER_EVENT_US = 200 };
+    search_begin(&search, target.simulator.cluster);
+    const size_t per_event =
+        (size_t)COUNTERS_PER_EVENT_US * node_event_cost_us(target.campaign.impl);
+    events_until_poll = poll_interval = 2 + (uint32_t)(search.features.count / per_event);
+    target.simulator.after_event = poll_features;
+}
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     target_initialize(*argc, *argv);
@@ -20,6 +42,7 @@ int LLVMFuzzerInitialize(int *argc, char ***argv) {
     text_add(&t, "raftsim-bytes %d %s %s\n%s\n", SAVED_RUN_BYTES_VERSION, build_id, target.node,
              target.request);
     head_size = t.length;
+    begin_search();
     return 0;
 }
 
@@ -31,25 +54,9 @@ static bool open_input(const uint8_t *data, size_t size, struct input *out) {
            strcmp(out->request, target.request) == 0;
 }
 
-/* The first inputs are generated, like the seeds of a campaign, because otherwise nearly the whole
- * corpus would have the settings of its first plan. */
 size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t size_max, unsigned seed) {
-    enum { GENERATED_FIRST = 500, GENERATED_PERCENT = 20, BRANCH_PERCENT = 60 };
-    static uint64_t count;
-    uint64_t random = seed ^ count << 32; /* libFuzzer's seeds have only 31 bits. */
-    struct input input;
-    struct plan plan;
-    if (count++ < GENERATED_FIRST || target.is_unguided || !open_input(data, size, &input) ||
-        random_next(&random) % 100 < GENERATED_PERCENT) {
-        profile_plan(&target.campaign.request, random_next(&random), &plan);
-    } else {
-        uint32_t options = declared_options_count(node_declarations(target.campaign.impl));
-        input_plan_read(input.bytes, input.size, &plan);
-        if (random_next(&random) % 100 < BRANCH_PERCENT) mutation_branch(&plan, &random);
-        else mutation_turn_knobs(&plan, options, &random);
-    }
     uint8_t body[INPUT_PLAN_SIZE_MAX];
-    size_t body_size = input_plan_write(&plan, body);
+    size_t body_size = input_plan_write(search_next(&search, &target.campaign.request, seed), body);
     if (head_size + body_size > size_max) return size;
     memcpy(mempcpy(data, head, head_size), body, body_size);
     return head_size + body_size;
@@ -60,12 +67,20 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct input input;
     struct cluster_config config;
     struct choices choices;
-    target_begin_input();
+    struct plan plan;
+    target_begin_input(data, size);
     if (!open_input(data, size, &input)) return REJECTED;
     if (input_draw(&input, target.campaign.impl, NULL, &config, &choices) != NULL) return REJECTED;
+    features_begin_run(&search.features);
     do {
         struct choices copy = choices; /* A run uses them up. */
         run_execute(&target.simulator, &config, &copy, &result);
     } while (target_ignores(&result.violation, &config.ignored));
-    return target_end_run(&result.violation, result.outcome != RUN_PASSED, result.steps);
+    const bool is_plan = input.version == SAVED_RUN_BYTES_VERSION;
+    if (is_plan) input_plan_read(input.bytes, input.size, &plan);
+    const bool is_rare =
+        search_end_run(&search, is_plan ? &plan : NULL, result.steps, result.violation.is_found);
+    const int answer =
+        target_end_run(&result.violation, result.outcome != RUN_PASSED, result.steps);
+    return is_rare ? answer : REJECTED;
 }

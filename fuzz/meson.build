@@ -12,7 +12,7 @@ else # OSS-Fuzz names its engine, which may be written in C++, in the environmen
   fuzz_args = run_command('sh', '-c', 'echo "$LIB_FUZZING_ENGINE"', check: true).stdout().split()
 endif
 
-# The world and the checks are compiled once more for fuzz_cluster, and inlined across files. The option b_lto would take
+# The modules that take part in a step are compiled once more for fuzz_cluster, and inlined across files. The option b_lto would take
 # in files with counters, too, which GNU ld cannot link then.
 step_sources = []
 step_args = []
@@ -20,7 +20,8 @@ step_link_args = []
 lto_args = ['-flto', '-O3', '-Wl,-plugin-opt=-inline-threshold=1000']
 if (fuzzing_engine == 'libfuzzer' and not is_quick and
     cc.links('int main(void) { return 0; }', args: lto_args, name: 'link-time optimization'))
-  foreach module : ['base', 'world', 'describe', 'check', 'run']
+  foreach module : ['base', 'files', 'host', 'machine', 'driver', 'world', 'driver/stepped', 'driver/hosted', 'faults', 'liveness',
+                    'engine', 'describe', 'log_tree', 'check', 'run']
     step_sources += sim_sources[module]
   endforeach
   step_args = ['-flto', no_counters]

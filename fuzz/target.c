@@ -12,11 +12,12 @@
 #include "behaviour.h"
 #include "clock.h"
 #include "exit_code.h"
+#include "finding_table.h"
 #include "fuzzer.h"
 #include "known.h"
 #include "nodes.h"
-#include "process_group.h"
 #include "simulated_libc.h"
+#include "store.h"
 #include "threaded_library.h"
 
 struct target target;
@@ -24,6 +25,15 @@ struct target target;
 static struct known_entry *accepted;
 static size_t accepted_count;
 static struct fuzzer_totals totals;
+
+/* For --keep-going. */
+static bool keeps_going;
+static const char *finding_prefix = "";
+static struct finding_table reported;
+static struct {
+    const uint8_t *data;
+    size_t size;
+} current;
 
 /* ---- the time limit of an input ---- */
 
@@ -105,13 +115,16 @@ static void parse_option(char *argument, check_set *checks) {
         if (accepted_count == 0) reject("option", argument, "expected --accept before it");
         accepted[accepted_count - 1].is_harmless = true;
     }
-    if (strcmp(argument, "--unguided") == 0) target.is_unguided = true;
+    char *prefix = value_of(argument, "-artifact_prefix="),
+         *others = value_of(argument, "--beside=");
+    if (prefix != NULL) finding_prefix = prefix;
+    if (others != NULL) target.other_fuzzers = (uint32_t)strtoul(others, NULL, 10);
+    keeps_going |= strcmp(argument, "--keep-going") == 0;
 }
 
-/* The last field is the CPU time of the process, and of a node's program. */
 static void print_totals(void) {
-    fprintf(stderr, "raftsim-totals %" PRIu64 " %" PRIu64 " %" PRIu64 " %.3f\n", totals.passed,
-            totals.undecided, totals.steps, process_groups_cpu_seconds());
+    fprintf(stderr, "raftsim-totals %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", totals.passed,
+            totals.undecided, totals.steps);
 }
 
 void target_initialize(int argc, char **argv) {
@@ -133,9 +146,11 @@ void target_initialize(int argc, char **argv) {
 
 /* ---- runs ---- */
 
-void target_begin_input(void) {
+void target_begin_input(const uint8_t *data, size_t size) {
     static bool has_timer; /* A fork server would not inherit a timer from the initialisation. */
     ticks = 0;
+    current.data = data;
+    current.size = size;
     if (!has_timer) start_timer();
     has_timer = true;
     behaviour_note_input();
@@ -166,8 +181,24 @@ bool target_ignores(const struct violation *violation, struct ignored *ignored) 
 static bool is_accepted(const struct violation *violation) {
     char signature[FINDING_SIGNATURE_MAX];
     const struct known_entry *entry = find_accepted(violation, signature);
-    if (entry != NULL) fprintf(stderr, "raftsim-accepted %td %s\n", entry - accepted, signature);
-    return entry != NULL;
+    if (entry == NULL && !finding_table_has(&reported, signature)) return false;
+    fprintf(stderr, "raftsim-accepted %zu %s\n",
+            entry != NULL ? (size_t)(entry - accepted) : accepted_count, signature);
+    return true;
+}
+
+/* After abort(), a new process would have to run the whole corpus again. Returns false if the input cannot be
+ * saved. */
+static bool save_and_continue(const struct violation *violation) {
+    char signature[FINDING_SIGNATURE_MAX], path[PATH_MAX];
+    struct text name = text_begin(signature, sizeof signature), t = text_begin(path, sizeof path);
+    struct store_error error;
+    violation_add_signature(&name, violation);
+    text_add(&t, "%sviolation-%d-%zu", finding_prefix, (int)getpid(), reported.count);
+    if (t.is_cut || !store_file(path, (const char *)current.data, current.size, &error)) return false;
+    finding_table_add(&reported, signature, 0);
+    fprintf(stderr, "raftsim-saved %s\n", path);
+    return true;
 }
 
 /* If the replay of the input passes, nothing else describes the failure. */
@@ -196,7 +227,7 @@ int target_end_run(const struct violation *violation, bool is_undecided, uint64_
         print_totals();
         fprintf(stderr, "\n%s: %s\n", check_table[violation->check].name, violation->text);
         print_details(violation);
-        abort();
+        if (!keeps_going || !save_and_continue(violation)) abort();
     }
     /* The mutations of a failing input would mostly repeat its violation. */
     int result = violation->is_found ? REJECTED : 0;
@@ -208,4 +239,13 @@ int target_end_run(const struct violation *violation, bool is_undecided, uint64_
     report_due = clock_seconds() + report_seconds;
     print_totals();
     return result;
+}
+
+void target_sleep(double seconds) {
+    const double nap_seconds = 0.5, end = clock_seconds() + seconds;
+    for (double left; (left = end - clock_seconds()) > 0;) {
+        ticks = 0;
+        print_totals();
+        usleep((useconds_t)(1e6 * (left < nap_seconds ? left : nap_seconds)));
+    }
 }

@@ -7,7 +7,8 @@
  *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
  *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
  *     --harmless         lets a run continue past what the preceding --accept accepts
- *     --unguided         fuzz_cluster generates every input, as the control of a benchmark */
+ *     --keep-going       saves the input of a new signature beside libFuzzer's findings, and continues
+ *     --beside=COUNT     fuzz_actions takes only a share of the time of that many other fuzzers */
 #ifndef TARGET_H
 #define TARGET_H
 
@@ -23,18 +24,20 @@ struct target {
     const char *node, *request;
     struct campaign campaign;
     struct simulator simulator;
-    bool is_unguided;
+    uint32_t other_fuzzers; /* The value of --beside; 0: it was not given. */
 };
 extern struct target target;
 
 /* Exits with status 2 if an option is invalid. */
 void target_initialize(int argc, char **argv);
-/* Must be called first for every input. */
-void target_begin_input(void);
+/* Must be called first for every input, which is borrowed until its run ends. */
+void target_begin_input(const uint8_t *data, size_t size);
 /* Returns true if the violation is harmless, and was added to `ignored`. The input must run again. */
 bool target_ignores(const struct violation *violation, struct ignored *ignored);
-/* Counts the run, and returns the result for libFuzzer. Aborts at a violation that is not accepted,
- * so that libFuzzer saves the input. */
+/* Counts the run, and returns the result for libFuzzer. Without --keep-going, it aborts at a violation
+ * that is not accepted, so that libFuzzer saves the input. */
 int target_end_run(const struct violation *violation, bool is_undecided, uint64_t steps);
+/* Sleeps without looking like an input that hangs. */
+void target_sleep(double seconds);
 
 #endif

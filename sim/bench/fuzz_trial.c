@@ -25,7 +25,8 @@ static bool start_target(struct fuzz_trial *t, enum fuzzer_target target) {
 
 bool fuzz_trial_start(struct fuzz_trial *t, const struct campaign *campaign, uint32_t seed) {
     *t = (struct fuzz_trial){
-        .options = {.campaign = campaign, .corpus = t->directory, .seed = seed}};
+        .options = {
+            .campaign = campaign, .corpus = t->directory, .other_fuzzers = 1, .seed = seed}};
     return make_directory(t->directory) && start_target(t, FUZZER_PLANS);
 }
 
@@ -47,7 +48,10 @@ bool fuzz_trial_poll(struct fuzz_trial *t) {
 void fuzz_trial_stop(struct fuzz_trial *t) {
     enum { OPEN_DIRECTORIES_MAX = 8 };
     if (t->directory[0] == 0) return;
-    for (int i = 0; i < FUZZER_TARGETS; i++) fuzzer_stop(&t->fuzzers[i]);
+    for (int i = 0; i < FUZZER_TARGETS; i++) {
+        fuzzer_stop(&t->fuzzers[i]);
+        fuzzer_poll(&t->fuzzers[i]);
+    }
     nftw(t->directory, remove_entry, OPEN_DIRECTORIES_MAX, FTW_DEPTH | FTW_PHYS);
     t->directory[0] = 0;
 }

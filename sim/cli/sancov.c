@@ -6,21 +6,7 @@
  * in a fuzz target it would hide the real hooks. */
 #include <stdint.h>
 
-#include "counters.h"
-
 /* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): LLVM chose the names. */
-
-void __sanitizer_cov_8bit_counters_init(const char *start, const char *stop);
-__attribute__((used)) void __sanitizer_cov_8bit_counters_init(const char *start, const char *stop) {
-    if (start < stop) counters_register(start);
-}
-
-void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
-__attribute__((used, weak)) void __sanitizer_cov_pcs_init(const uintptr_t *begin,
-                                                          const uintptr_t *end) {
-    (void)begin;
-    (void)end;
-}
 
 /* Instrumented functions record the depth of the stack here. A sanitizer's runtime defines it, too. */
 __attribute__((used, weak)) _Thread_local uintptr_t __sancov_lowest_stack;
@@ -30,6 +16,8 @@ __attribute__((used, weak)) _Thread_local uintptr_t __sancov_lowest_stack;
     void __sanitizer_cov_##name(void);                                                             \
     __attribute__((used, weak)) void __sanitizer_cov_##name(void) {}
 
+HOOK(8bit_counters_init)
+HOOK(pcs_init)
 HOOK(trace_pc_indir)
 HOOK(trace_switch)
 HOOK(trace_gep)

@@ -1,12 +1,20 @@
-/* counters.h - records which loaded libraries have the coverage counters that guide libFuzzer. */
+/* counters.h - finds the coverage counters that a compiler has added to a library. */
 #ifndef COUNTERS_H
 #define COUNTERS_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
-/* Called while an instrumented library is loaded, with the address of its counters. */
-void counters_register(const void *counters);
-/* Returns true if the file is a loaded library that has registered counters. */
+/* Bytes that are 0 at the start of a run, and count how often it has reached something. */
+struct counters {
+    const uint8_t *bytes;
+    size_t count;
+};
+
 bool counters_are_in(const char *path);
+/* Lists those of the loaded libraries, or of the program if no library has any. Returns how many of
+ * the `count_max` places it has filled. */
+size_t counters_list(struct counters *out, size_t count_max);
 
 #endif

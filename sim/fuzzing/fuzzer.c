@@ -87,6 +87,8 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
     add(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
         if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+    if (options->keeps_going) add(a, "--keep-going");
+    if (options->target == FUZZER_ACTIONS) add(a, "--beside=%u", options->other_fuzzers);
     for (size_t i = 0; i < options->accepted_count; i++) {
         const struct fuzzer_accepted *accepted = &options->accepted[i];
         char conditions[2 * KNOWN_LINE_MAX];
@@ -122,8 +124,10 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     struct subprocess_program program = {.arguments = (const char *const *)a.items,
                                          .variable = "UBSAN_OPTIONS",
                                          .value = "symbolize=0"};
+    int output = -1;
     bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
-                      subprocess_start_program(&f->process, program, &f->output);
+                      subprocess_start_program(&f->process, program, &output);
+    if (is_started) f->output = exit_if_null(fdopen(output, "r"));
     for (size_t i = 0; i < a.count; i++) free(a.items[i]);
     free((void *)a.items);
     return is_started;
@@ -171,7 +175,8 @@ static void read_accepted(const struct fuzzer *f, const char *text, bool has_end
 static void read_line(struct fuzzer *f) {
     const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
     const char *accepted = after(f, "raftsim-accepted "), *harmless = after(f, "raftsim-harmless ");
-    const char *finding = after(f, "Test unit written to ");
+    const char *saved = after(f, "raftsim-saved ");
+    const char *finding = saved != NULL ? saved : after(f, "Test unit written to ");
     const char *signature = after(f, "raftsim-signature "), *detail = after(f, "raftsim-detail ");
     if (signature != NULL) snprintf(f->signature, sizeof f->signature, "%s", signature);
     if (detail != NULL) add_failure_line(f, detail);
@@ -180,43 +185,48 @@ static void read_line(struct fuzzer *f) {
     if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted, true);
     if (harmless != NULL && f->on_accepted != NULL) read_accepted(f, harmless, false);
     if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
+    f->has_continued = saved != NULL;
     read_check(f);
 }
 
 /* A line that is too long is truncated. */
-static void take_text(struct fuzzer *f, const char *text, size_t size) {
-    for (size_t i = 0; i < size; i++) {
-        if (text[i] == '\n') {
-            if (f->length == 0) continue;
-            f->line[f->length] = 0;
-            read_line(f);
-            f->length = 0;
-        } else if (f->length + 1 < sizeof f->line) {
-            f->line[f->length++] = text[i];
-        }
+static void take_byte(struct fuzzer *f, char byte) {
+    if (byte != '\n') {
+        if (f->length + 1 < sizeof f->line) f->line[f->length++] = byte;
+    } else if (f->length > 0) {
+        f->line[f->length] = 0;
+        read_line(f);
+        f->length = 0;
     }
 }
 
-/* The pipe is closed once the process has ended. The limit keeps a node that prints without pause from
- * blocking the caller; it is above the capacity of a pipe. */
+/* The limit keeps a node that prints without pause from blocking the caller; it is above the capacity of
+ * a pipe. */
 static void read_output(struct fuzzer *f) {
-    enum { READS_MAX = 512 };
-    char text[4096];
-    ssize_t count;
-    for (int i = 0; i < READS_MAX && (count = read(f->output, text, sizeof text)) > 0; i++)
-        take_text(f, text, (size_t)count);
-    if (f->process.state != SUBPROCESS_RUNNING) close(f->output);
+    enum { BYTES_MAX = 2 << 20 };
+    clearerr(f->output);
+    for (int i = 0, byte; i < BYTES_MAX && !f->has_continued && (byte = getc(f->output)) != EOF;
+         i++)
+        take_byte(f, (char)byte);
+}
+
+static void forget_finding(struct fuzzer *f) {
+    f->has_continued = false;
+    f->check = CHECK_COUNT;
+    f->finding[0] = f->signature[0] = f->failure[0] = 0;
 }
 
 bool fuzzer_poll(struct fuzzer *f) {
-    if (f->process.state != SUBPROCESS_RUNNING) return false;
-    subprocess_poll(&f->process);
+    if (f->output == NULL) return false;
+    if (f->has_continued) forget_finding(f);
+    if (f->process.state == SUBPROCESS_RUNNING) subprocess_poll(&f->process);
     read_output(f);
-    return f->process.state == SUBPROCESS_RUNNING;
+    if (f->has_continued || f->process.state == SUBPROCESS_RUNNING) return true;
+    fclose(f->output);
+    f->output = NULL;
+    return false;
 }
 
 void fuzzer_stop(struct fuzzer *f) {
-    if (f->process.state != SUBPROCESS_RUNNING) return;
-    subprocess_kill(&f->process);
-    read_output(f);
+    if (f->process.state == SUBPROCESS_RUNNING) subprocess_kill(&f->process);
 }

@@ -2,16 +2,18 @@
  * the other side.
  *
  *     #4096 pulse  cov: 1874 ft: 8540 corp: 698/270Kb ...     --> inputs
- *     raftsim-totals 4090 2 5120345 2.816                      --> totals
+ *     raftsim-totals 4090 2 5120345                            --> totals
  *     raftsim-accepted 0 vote-once/second-vote                 --> on_accepted
  *     vote-once: n2 votes for n3 in term 4, after n1           --> check, failure
  *     raftsim-signature vote-once/second-vote                  --> signature
  *     raftsim-detail step 31: n2 voted for n1                  --> failure
- *     Test unit written to corpus/failing/crash-0f3a...        --> finding */
+ *     Test unit written to corpus/failing/crash-0f3a...        --> finding
+ *     raftsim-saved corpus/failing/violation-512-0             --> finding, has_continued */
 #ifndef FUZZER_H
 #define FUZZER_H
 
 #include <limits.h>
+#include <stdio.h>
 
 #include "campaign_plan.h"
 #include "finding.h"
@@ -31,7 +33,11 @@ struct fuzzer_options {
     enum fuzzer_target target;
     const struct campaign *campaign; /* Supplies the node, the checks, --nodes and --set. */
     const char *corpus;              /* Fuzzers may share it; see corpus.h. */
-    uint32_t seed;                   /* 0: libFuzzer picks one. */
+    bool
+        keeps_going; /* The fuzzer continues after any violation, and reports each signature once. */
+    uint32_t
+        other_fuzzers; /* FUZZER_ACTIONS gets a share of the time of so many; 0: a whole CPU. */
+    uint32_t seed;     /* 0: libFuzzer picks one. */
     /* The fuzzer continues after a violation that one of these accepts, and fuzzer_poll() passes the
      * index of the first such one to `on_accepted`. */
     const struct fuzzer_accepted {
@@ -58,10 +64,11 @@ struct fuzzer {
     char signature[FINDING_SIGNATURE_MAX]; /* That of its violation; "": it is unknown. */
     char failure[8192];                    /* The lines of its message, evidence and backtrace. */
     char finding[PATH_MAX];                /* The path of the failing input; "": none. */
-    char line[3 * PATH_MAX];               /* The current or last line of its output. */
+    bool has_continued;      /* It has survived that finding, which the next poll forgets. */
+    char line[3 * PATH_MAX]; /* The current or last line of its output. */
     /* Private. */
     size_t length;
-    int output; /* A pipe from the process, open while it runs. */
+    FILE *output; /* A pipe from the process; NULL once all of it has been read. */
     void (*on_accepted)(void *context, size_t index, const char *signature, bool has_ended);
     void *context;
 };
@@ -73,9 +80,10 @@ bool fuzzer_is_built(void);
 
 /* Creates the directories and starts the target, which has no time limit. Returns false, with os_error set, on failure. */
 bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options);
-/* Parses new output without blocking. Returns true while the fuzzer is running. */
+/* Parses new output without blocking, up to a finding after which the fuzzer has continued. Returns false
+ * once it has ended, and all its output is parsed. */
 bool fuzzer_poll(struct fuzzer *f);
-/* Kills the fuzzer if it is running. */
+/* Kills the fuzzer if it is running. Further polls still get its last output. */
 void fuzzer_stop(struct fuzzer *f);
 
 #endif

@@ -4,4 +4,6 @@ module_sources = files(
   'fuzzer.c',
   'input.c',
   'mutation.c',
+  'rare_features.c',
+  'search.c',
 )

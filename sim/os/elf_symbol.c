@@ -41,12 +41,18 @@ struct table {
     bool is_dynamic;
 };
 
+/* Returns NULL if the file has no valid table of sections. */
+static const ElfW(Shdr) * sections_of(const struct image *image, const ElfW(Ehdr) * *header) {
+    *header = range_at(image, 0, sizeof **header, 1);
+    if (*header == NULL || memcmp((*header)->e_ident, ELFMAG, SELFMAG) != 0) return NULL;
+    return range_at(image, (*header)->e_shoff, (*header)->e_shnum * sizeof(ElfW(Shdr)),
+                    alignof(ElfW(Shdr)));
+}
+
 /* Finds the first valid symbol table from the section `*next` on. */
 static bool next_table(const struct image *image, size_t *next, struct table *out) {
-    const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
-    if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
-    const ElfW(Shdr) *sections =
-        range_at(image, header->e_shoff, header->e_shnum * sizeof *sections, alignof(ElfW(Shdr)));
+    const ElfW(Ehdr) * header;
+    const ElfW(Shdr) *sections = sections_of(image, &header);
     while (sections != NULL && *next < header->e_shnum) {
         const ElfW(Shdr) *table = &sections[(*next)++];
         if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
@@ -118,4 +124,29 @@ bool elf_symbol_is_exported(const char *path, const char *name) {
 
 bool elf_symbol_is_imported(const char *path, const char *prefix) {
     return has_dynamic_symbol(path, prefix, strlen(prefix), false);
+}
+
+static const ElfW(Shdr) * section_named(const struct image *image, const char *name) {
+    const ElfW(Ehdr) * header;
+    const ElfW(Shdr) *sections = sections_of(image, &header);
+    if (sections == NULL || header->e_shstrndx >= header->e_shnum) return NULL;
+    const size_t size = strlen(name) + 1;
+    for (const ElfW(Shdr) *s = sections; s < sections + header->e_shnum; s++) {
+        const char *own =
+            range_at(image, sections[header->e_shstrndx].sh_offset + s->sh_name, size, 1);
+        if (own != NULL && memcmp(own, name, size) == 0 && (s->sh_flags & SHF_ALLOC)) return s;
+    }
+    return NULL;
+}
+
+bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size) {
+    struct image image;
+    if (!map_image(path, &image)) return false;
+    const ElfW(Shdr) *section = section_named(&image, name);
+    if (section != NULL) {
+        *address = section->sh_addr;
+        *size = section->sh_size;
+    }
+    munmap(image.bytes, image.size);
+    return section != NULL;
 }

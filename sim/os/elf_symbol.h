@@ -17,4 +17,7 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
 bool elf_symbol_is_exported(const char *path, const char *name);
 bool elf_symbol_is_imported(const char *path, const char *prefix);
 
+/* Finds a section that is loaded with the file. Its address is relative to the load address. */
+bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size);
+
 #endif

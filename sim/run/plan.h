@@ -1,5 +1,5 @@
 /* plan.h - a run before its settings and probabilities are computed: a seed of a profile, knobs that
- * replace what the profile draws, and phases. Campaigns draw plans, and the fuzzer mutates them.
+ * replace what the profile draws, and phases. Campaigns draw plans, and the fuzzer adds phases.
  *
  * A knob is one byte for a setting or for the probability of a choice. The value 0 keeps what the
  * profile draws. The other values are spread over the useful range, whatever the other knobs are,
@@ -11,7 +11,7 @@
 #include "config.h"
 #include "declared_options.h"
 
-/* The last knobs of the settings are those of the node's options. Only the fuzzer turns them. */
+/* The last knobs of the settings are those of the node's options. Only stored inputs of the fuzzer turn them. */
 enum { PLAN_SETTINGS_MAX = 64, PLAN_OPTIONS_FIRST = PLAN_SETTINGS_MAX - DECLARED_OPTIONS_KNOBS };
 
 /* A phase begins at a step, restarts the random source, and may change some probabilities. A run is

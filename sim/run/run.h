@@ -52,6 +52,8 @@ struct simulator {
     check_set enabled;           /* Bit i enables check i. */
     _Atomic uint64_t *heartbeat; /* Increases during a run; may be NULL. */
     struct run_watch *watch;     /* May be NULL. */
+    /* Called after each event of the fault phase, but not of its episode; may be NULL. */
+    void (*after_event)(const struct cluster *c);
     struct cluster_place *place; /* Gets the last call of a node; may be NULL. */
     /* The cluster at the end of a liveness phase that is given up, otherwise empty; may be NULL. */
     struct description *description;

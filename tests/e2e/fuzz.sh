@@ -15,7 +15,9 @@ rejects "libFuzzer" detect --method swarm,fuzz
 # The program looks for the targets next to itself.
 real_targets=$(dirname "$raftsim")/fuzz
 cp "$raftsim" raftsim
-raftsim=$work/raftsim
+printf '%s\n' '#!/bin/sh' '[ "$1" != fuzz ] || { shift && set -- fuzz -j 1 "$@"; }' "exec '$work/raftsim' \"\$@\"" >one-worker
+chmod +x one-worker
+raftsim=$work/one-worker
 mkdir fuzz
 
 # target NAME LINE... - writes a target that runs these lines. In them, $prefix is the prefix for findings, and `report NAME`
@@ -29,7 +31,7 @@ target() {
     chmod +x "fuzz/$name"
 }
 # passes RUNS INPUTS - prints the line of a target that reports its progress.
-passes() { echo "echo '#64 pulse  cov: 9 ft: 9 corp: $2/1Kb exec/s: 9'; echo 'raftsim-totals $1 0 100 0.1'"; }
+passes() { echo "echo '#64 pulse  cov: 9 ft: 9 corp: $2/1Kb exec/s: 9'; echo 'raftsim-totals $1 0 100'"; }
 pulse=$(passes 64 7) idle='exec sleep 60'
 
 # Each target gets the options. Lists of actions cannot obey --set.
@@ -38,6 +40,8 @@ target fuzz_actions "$(passes 32 4)" 'echo "$*" >lists'
 expect 0 "96 passed, 0 failed (200 steps" fuzz --time 9s --nodes 4..6 --check vote-once,progress
 prints "node raft, 4..6 nodes, 11 inputs in raftsim-out/corpus/raft" "warning: all checks are disabled except"
 for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-once --check=progress"; done
+expect 0 "224 passed" fuzz --time 9s -j 3
+has lists --beside=3
 expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank
 has plans "--node=raft+bank --request=1..5 heartbeat=20000"
 rejects "--set: " fuzz --set election-min=2s --set election-max=1s
@@ -89,7 +93,7 @@ expect 0 "warning: ./plain.so has no coverage counters" fuzz --node ./plain.so
 cat >counters.c <<'END'
 extern __thread unsigned long __sancov_lowest_stack;
 void __sanitizer_cov_8bit_counters_init(char *, char *), __sanitizer_cov_pcs_init(void *, void *);
-static char counters[8];
+static char counters[8] __attribute__((section("__sancov_cntrs")));
 __attribute__((constructor)) static void init(void) {
     __sanitizer_cov_8bit_counters_init(counters, counters + 8);
     __sanitizer_cov_pcs_init(counters, counters + __sancov_lowest_stack * 0);
@@ -181,8 +185,18 @@ equal "$(grep -c '^violation' out)" 1 "the reports"
 has lists "--accept=configuration/"
 equal "$(ls raftsim-out/corpus/mutant-M06/failing)" "" "the failing inputs"
 
+# A real target survives a violation, and saves the first input of its signature. The program reports that, and starts no other target.
+command_exits 0 "$real_targets/fuzz_actions" --node=mutant:M06 --keep-going actions actions
+prints "raftsim-saved violation-" "raftsim-accepted 0 configuration/"
+cmp actions violation-* || fail "the saved input differs"
+target fuzz_actions 'echo "$*" >>starts' 'for i in 6 7; do cp actions "${prefix}violation-$i"; echo "raftsim-saved ${prefix}violation-$i"; done' \
+    'echo "raftsim-accepted 0 $(cat signature)"'
+sed -n 's/^raftsim-signature //p' err >signature
+expect 1 "64 passed, 3 failed" "$@" --keep-going --no-shrink
+equal "$(grep -c '^violation' out) $(grep -c -e --keep-going starts)" "1 1" "the reports and the starts"
+
 sed -i 's/mutant:M06/raft/' actions
-rm once twice
+target fuzz_actions 'cp actions "${prefix}crash-4"' 'report crash-4'
 expect 1 "crash-4: not reproduced" fuzz --time 9s
 
 # The target's own report of a failure is kept if the replay passes.

@@ -1,9 +1,9 @@
 /* command_fuzz.c - raftsim fuzz: runs the fuzz targets, and reports their findings.
  *
- * libFuzzer exits at a failure and leaves the input in a file. handle_exit() replays that file to get
- * the signature, and reports the finding if it is neither known nor a repeat. If fuzzing continues,
- * the target restarts from its corpus with a list of the signatures that were accepted or reported.
- * It counts such violations without exiting, so only crashes cause repeated restarts. */
+ * A target leaves the input of a failure in a file. handle_input() replays that file to get the signature,
+ * and reports the finding if it is neither known nor a repeat. A target survives the violations that are
+ * known, and with --keep-going all of them. After a crash it restarts from its corpus, with a list of the
+ * signatures that were accepted or reported. */
 #include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
@@ -35,8 +35,8 @@ struct fuzzing {
     char corpus[PATH_MAX];
     uint32_t seconds;
     double begin;
-    /* The first `workers` fuzzers mutate plans, and the others lists of actions. */
-    struct fuzzer fuzzers[FUZZER_TARGETS * CAMPAIGN_WORKERS_MAX];
+    /* The first `workers` fuzzers run plans, and the next one lists of actions. */
+    struct fuzzer fuzzers[CAMPAIGN_WORKERS_MAX + 1];
     uint32_t started;
     bool is_stopping;
     struct progress_line line;
@@ -171,6 +171,8 @@ static void start_fuzzer(struct fuzzing *f, uint32_t index) {
     struct fuzzer_options options = {.target = target_of(f, index),
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
+                                     .keeps_going = f->options->campaign.keep_going,
+                                     .other_fuzzers = f->options->campaign.workers,
                                      .accepted = accepted,
                                      .accepted_count = count,
                                      .on_accepted = on_accepted,
@@ -257,11 +259,24 @@ static void handle_exit(struct fuzzing *f, uint32_t index) {
 static bool poll_fuzzers(struct fuzzing *f) {
     bool is_running = false;
     for (uint32_t i = 0; i < f->started && !f->is_stopping; i++) {
-        if (f->fuzzers[i].process.state != SUBPROCESS_RUNNING) continue;
-        if (!fuzzer_poll(&f->fuzzers[i])) handle_exit(f, i);
-        is_running |= f->fuzzers[i].process.state == SUBPROCESS_RUNNING;
+        struct fuzzer *fuzzer = &f->fuzzers[i];
+        if (fuzzer->output == NULL) continue;
+        if (!fuzzer_poll(fuzzer)) handle_exit(f, i);
+        else if (fuzzer->has_continued) handle_input(f, i);
+        is_running |= fuzzer->output != NULL;
     }
     return is_running;
+}
+
+/* A fuzzer may have failed just before it was stopped. */
+static void read_last_output(struct fuzzing *f, uint32_t index) {
+    struct fuzzer *fuzzer = &f->fuzzers[index];
+    for (bool has_more = fuzzer->output != NULL; has_more;) {
+        has_more = fuzzer_poll(fuzzer);
+        const bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
+        if (is_wanted && fuzzer->finding[0] != 0 && !interrupt_signal && f->errors == 0)
+            handle_input(f, index);
+    }
 }
 
 static void show_progress(struct fuzzing *f) {
@@ -295,7 +310,7 @@ static void run_fuzzers(struct fuzzing *f) {
     const struct campaign *c = &f->options->campaign;
     /* Lists of actions cannot obey --set, because most settings govern timers and random faults. */
     const bool has_overrides = c->override_count + c->option_overrides.count > 0;
-    const uint32_t all = has_overrides ? c->workers : FUZZER_TARGETS * c->workers;
+    const uint32_t all = has_overrides ? c->workers : c->workers + 1;
     uint32_t wanted = c->workers;
     progress_line_begin(&f->line);
     while (!f->is_stopping && !interrupt_signal && has_time(f)) {
@@ -307,11 +322,7 @@ static void run_fuzzers(struct fuzzing *f) {
         if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_progress(f);
     }
     stop_fuzzers(f);
-    /* A fuzzer may have failed just before it was stopped. */
-    for (uint32_t i = 0; i < f->started && !interrupt_signal && f->errors == 0; i++) {
-        bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
-        if (is_wanted && f->fuzzers[i].finding[0] != 0) handle_input(f, i);
-    }
+    for (uint32_t i = 0; i < f->started; i++) read_last_output(f, i);
     progress_line_clear(&f->line);
 }
 

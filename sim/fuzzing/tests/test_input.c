@@ -64,8 +64,8 @@ Test(input, a_plan_reads_back) {
             cr_assert_arr_eq(&read, &plan, offsetof(struct plan, phases));
             cr_assert(memcmp(read.phases, plan.phases, plan.phase_count * sizeof plan.phases[0]) ==
                       0);
-            if (i % 4 == 0) mutation_turn_knobs(&plan, HOST_OPTIONS_MAX, &random);
-            else mutation_branch(&plan, &random);
+            const uint32_t step = plan.steps - random_below(&random, 1 + plan.steps / 8);
+            if (mutation_may_branch(&plan, step)) mutation_branch(&plan, step, step, &random);
         }
     }
 }
@@ -93,7 +93,8 @@ Test(input, a_branch_keeps_the_prefix) {
         struct plan plan;
         profile_plan(&c.request, seed, &plan);
         watch_plan(&s, &c, &plan, false);
-        uint32_t step = mutation_branch(&plan, &random);
+        const uint32_t step = random_below(&random, plan.steps);
+        mutation_branch(&plan, step, step, &random);
         const struct run_watch *watch = watch_plan(&s, &c, &plan, true);
         cr_assert(watch->has_difference);
         cr_assert_geq(watch->step, step, "seed %u", (unsigned)seed);

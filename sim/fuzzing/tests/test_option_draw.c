@@ -1,8 +1,7 @@
-/* test_option_draw.c - how seeds and the fuzzer choose the options of a node. */
+/* test_option_draw.c - how seeds and stored inputs choose the options of a node. */
 #include <criterion/criterion.h>
 
 #include "input.h"
-#include "mutation.h"
 #include "nodes.h"
 
 enum { SEEDS = 4000 };
@@ -36,8 +35,8 @@ Test(option_draw, seeds_cover_the_values) {
     for (int value = 0; value <= 2; value++) cr_expect_gt(by_value[value], SEEDS / 10);
 }
 
-/* Goal: the mutations of one plan reach each value of an option, but leave one that is set. */
-Test(option_draw, mutations_change_what_is_not_set) {
+/* Goal: the knobs of one plan reach each value of an option, but leave one that is set. */
+Test(option_draw, knobs_change_what_is_not_set) {
     struct campaign c;
     struct plan plan;
     uint64_t random = 1;
@@ -45,7 +44,7 @@ Test(option_draw, mutations_change_what_is_not_set) {
     cr_assert(input_request_parse("3..5 a=0", &node, &c));
     profile_plan(&c.request, 1, &plan);
     for (int i = 0; i < 500; i++) {
-        mutation_turn_knobs(&plan, declared_options_count(&host), &random);
+        plan.settings[PLAN_OPTIONS_FIRST + i % 4] = (uint8_t)random_next(&random);
         const struct option_values options = options_of(&c, &plan);
         cr_assert_eq(declared_option_value(&host.options[0], &options), 0);
         seen |= 1u << declared_option_value(&host.options[1], &options);
