@@ -1,13 +1,15 @@
 #!/usr/bin/env python3
-"""Compares a campaign with the fuzzer on one wrong node, with equal CPU time (docs/evidence/benchmarks.md).
+"""Compares a campaign with the fuzzer on the rare bugs of fuzz/rare, in CPU time (docs/evidence/benchmarks.md).
 
-It prints a row with the CPU seconds that each trial needs for the signature, or "miss". Each trial starts from other seeds, or from an
-empty corpus, and continues past other findings. The exit status is 0 even for misses, and 1 if raftsim stops early.
+A bug is a patch of the C template's node.c, or of the core in raft/. Its line `signature:` has a regular expression for the start of its
+findings. Each trial starts from other seeds, or from an empty corpus, and continues past other findings. The exit status is 0 even for
+misses, and 1 if a build fails or raftsim stops early.
 """
 
 import argparse
 import os
 import re
+import shutil
 import signal
 import subprocess
 import sys
@@ -17,52 +19,95 @@ from pathlib import Path
 
 from benchmark_lib import Failure, adopt_orphans, tree_seconds
 
+ROOT = Path(__file__).resolve().parent.parent
 POLL_SECONDS = 0.1
 SEEDS_PER_TRIAL = 1_000_000
+COUNTERS = "-fsanitize-coverage=inline-8bit-counters,pc-table"
 
 
-def trial(command: list[str], signature: str, budget: float) -> str:
-    """The time includes the start, and the replay that precedes a report."""
+def call(command: list[str], directory: Path) -> None:
+    result = subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
+    if result.returncode != 0:
+        raise Failure(f"{' '.join(command)} exits with {result.returncode}: {result.stdout}{result.stderr}")
+
+
+def build(bug: Path, directory: Path, compiler: str, flags: list[str]) -> Path:
+    """Builds the node with the bug in a new directory, and returns the path of its library."""
+    shutil.copytree(ROOT / "raft", directory / "raft")
+    shutil.copy(ROOT / "sdk/c/template/node.c", directory)
+    call(["patch", "--strip=1", "--fuzz=0", f"--input={bug}"], directory)
+    sources = ["node.c"]
+    if "\n+++ b/raft/" in bug.read_text(encoding="utf-8"):
+        core = [path for path in sorted(directory.glob("raft/*.c")) if path.name not in ("example.c", "storage.c")]
+        sources = [*map(str, core), "raft/host/core.c"]
+    includes = ["-Iraft", f"-I{ROOT}/include", f"-I{ROOT}/sdk/c/include"]
+    call([compiler, *flags, "-shared", "-fPIC", "-fvisibility=hidden", *includes, *sources, "-o", "node.so"], directory)
+    return directory / "node.so"
+
+
+def signature_of(bug: Path) -> str:
+    line = re.search("^signature: (.+)", bug.read_text(encoding="utf-8"), re.MULTILINE)
+    if not line:
+        raise Failure(f"{bug} has no line 'signature:'")
+    return line[1]
+
+
+def trial(command: list[str], signature: str, budget: float) -> tuple[bool, float]:
+    """Returns whether the bug was found, and the time. That includes the start, and the replay that precedes a report."""
     with tempfile.TemporaryDirectory() as directory:
         log = Path(directory, "log")
-        options = ["--keep-going", "--no-shrink", "-j", "1", "--time", "1h", "--out", directory]
+        options = ["--nodes", "3..5", "--keep-going", "--no-shrink", "-j", "1", "--time", "1h", "--out", directory]
         before = tree_seconds(os.getpid())
         with log.open("wb") as output, subprocess.Popen(command + options, stdout=output, stderr=output) as process:
             try:
                 while (seconds := tree_seconds(os.getpid()) - before) < budget:
                     text = log.read_text(encoding="utf-8", errors="replace")
                     if re.search(f"^  explain: .* explain '?(?:{signature})", text, re.MULTILINE):
-                        return f"{seconds:.1f}"
+                        return True, seconds
                     if process.poll() is not None:
                         raise Failure(f"{' '.join(command)} exits with {process.returncode}: {text[-500:]}")
                     time.sleep(POLL_SECONDS)
-                return "miss"
+                return False, seconds
             finally:
                 process.send_signal(signal.SIGINT)
 
 
+def cell(trials: list[tuple[bool, float]]) -> str:
+    """The time of the misses counts too, so the quotient estimates the mean time to a finding."""
+    found, seconds = sum(is_found for is_found, _ in trials), sum(used for _, used in trials)
+    return f"{seconds / found:.1f} s, {found} of {len(trials)}" if found else f"over {seconds:.0f} s, 0 of {len(trials)}"
+
+
+def compare(bug: Path, arguments: argparse.Namespace) -> str:
+    signature = signature_of(bug)
+    with tempfile.TemporaryDirectory() as directory:
+        plain = build(bug, Path(directory, "plain"), arguments.compiler, ["-O2"])
+        counted = build(bug, Path(directory, "counted"), arguments.compiler, ["-O2", COUNTERS])
+        campaigns, fuzzers = [], []
+        for first in range(SEEDS_PER_TRIAL, (arguments.trials + 1) * SEEDS_PER_TRIAL, SEEDS_PER_TRIAL):
+            seeds = f"{first}..{first + SEEDS_PER_TRIAL - 1}"
+            campaigns.append(trial([arguments.raftsim, "run", "--node", str(plain), "--seeds", seeds], signature, arguments.seconds))
+            fuzzers.append(trial([arguments.fuzzer, "fuzz", "--node", str(counted)], signature, arguments.seconds))
+    return f"| {bug.stem} | {cell(campaigns)} | {cell(fuzzers)} |"
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__)
-    parser.add_argument("--raftsim", required=True, help="a build with libFuzzer")
-    parser.add_argument("--trials", type=int, default=3)
+    parser.add_argument("--raftsim", default="build/raftsim", help="the program for campaigns")
+    parser.add_argument("--fuzzer", default="build-fuzz/raftsim", help="a build with libFuzzer")
+    parser.add_argument("--compiler", default="clang-19")
+    parser.add_argument("--trials", type=int, default=10)
     parser.add_argument("--seconds", type=float, default=15, help="the CPU time of a trial")
-    parser.add_argument("--known", help="the known findings of the node's library")
-    parser.add_argument("signature", help="a regular expression for the start of the bug's signature")
-    parser.add_argument("node", help="the node of the campaign, without counters")
-    parser.add_argument("fuzzed", nargs="+", help="the builds of that node for the fuzzer; each gets a column")
+    parser.add_argument("bugs", nargs="*", type=Path, help="patches; by default all of fuzz/rare")
     arguments = parser.parse_args()
     adopt_orphans()
-    known = ["--known", arguments.known] if arguments.known else []
-    firsts = [number * SEEDS_PER_TRIAL for number in range(1, arguments.trials + 1)]
-    columns = [[["run", "--node", arguments.node, "--seeds", f"{first}..{first + SEEDS_PER_TRIAL - 1}"] for first in firsts]]
-    columns += [[["fuzz", "--node", node]] * arguments.trials for node in arguments.fuzzed]
+    print("| bug | campaign | fuzzer |\n|---|---|---|")
     try:
-        cells = [", ".join(trial([arguments.raftsim, *words, *known], arguments.signature, arguments.seconds) for words in column)
-                 for column in columns]
+        for bug in arguments.bugs or sorted(ROOT.glob("fuzz/rare/*.patch")):
+            print(compare(bug.resolve(), arguments), flush=True)
     except (Failure, OSError) as failure:
         print(f"benchmark_fuzzer: {failure}", file=sys.stderr)
         return 1
-    print("|", " | ".join([Path(arguments.node).name, *cells]), "|")
     return 0
 
 
