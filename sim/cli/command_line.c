@@ -307,17 +307,17 @@ static bool set_option(struct options *o, int key, const char *value) {
 
 /* `detect` measures times, which further workers would disturb, and the threads of `explore` each need
  * memory for their states. */
-static void use_all_cpus(struct options *o) {
+static void set_default_workers(struct options *o) {
     const char *name = o->command->name;
-    if (strcmp(name, "detect") == 0 || strcmp(name, "explore") == 0) return;
-    const uint32_t cpus = cpu_count();
+    const bool is_serial = strcmp(name, "detect") == 0 || strcmp(name, "explore") == 0;
+    const uint32_t cpus = is_serial ? 1 : cpu_count();
     o->campaign.workers = cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX;
 }
 
 static bool parse_command(struct options *o, int argc, char **argv) {
     const struct command_row *command = o->command;
     option_set_defaults(o, command->name);
-    use_all_cpus(o);
+    set_default_workers(o);
     struct getopt_tables tables;
     make_tables(command->name, &tables);
     int key;

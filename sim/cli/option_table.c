@@ -512,7 +512,7 @@ const struct option_row option_table[] = {
            "add comments on the key events to the exported scenario", FLAG(is_explained)),
     OPTION(RUNNING, "jobs", "run replay shrink report detect explore fuzz check-node",
            "use N workers (default: all usable CPUs; 1 for detect and explore)",
-           NUMBER("N", campaign.workers, 1, CAMPAIGN_WORKERS_MAX), .initial = 1, .letter = 'j'),
+           NUMBER("N", campaign.workers, 1, CAMPAIGN_WORKERS_MAX), .letter = 'j'),
     OPTION(RUNNING, "shard", "run",
            "run shard I of N; auto reads both from Slurm, Kubernetes or CI",
            CUSTOM("I/N, auto", set_shard, "I/N with 1 <= I <= N, or auto")),

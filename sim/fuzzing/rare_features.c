@@ -32,6 +32,7 @@ static bool has_arrival(const struct counters *region, const uint8_t *awaited) {
     return any != 0;
 }
 
+/* An event such as a fault takes no step, so only the next step surely follows it. */
 void features_poll(struct features *f, const struct cluster *c) {
     size_t first = 0;
     for (const struct counters *r = f->regions; r < f->regions + f->region_count;
@@ -40,8 +41,9 @@ void features_poll(struct features *f, const struct cluster *c) {
         for (size_t i = 0; i < r->count; i++) {
             if ((r->bytes[i] & f->awaited[first + i]) == 0) continue;
             f->awaited[first + i] = 0;
-            f->arrivals[f->arrival_count++] = (struct arrival){
-                (uint32_t)(first + i), (uint32_t)c->steps, (uint32_t)(c->steps - c->idle_steps)};
+            f->arrivals[f->arrival_count++] =
+                (struct arrival){(uint32_t)(first + i), (uint32_t)c->steps + 1,
+                                 (uint32_t)(c->steps - c->idle_steps) + 1};
         }
     }
 }
