@@ -287,7 +287,7 @@ struct choice_row {
     ROW(FINAL_BURSTS, "final-bursts", PARAMETER, .percent = 40, .is_scripted = true)               \
     /* The file call before which a node crashes in an event with many writes (none). */           \
     ROW(INTERRUPT_WRITES, "interrupt-writes", DISTURBANCE, .crashy = 30,                           \
-        .range = {3, {20, 40, 60, 80}}, .is_scripted = true) \
+        .range = {3, {20, 40, 60, 80}}, .is_scripted = true)                                       \
     /* 1: the warm-up follows the fault phase. */                                                  \
     ROW(LATE_WARM_UP, "late-warm-up", PARAMETER, .is_scripted = true)
 

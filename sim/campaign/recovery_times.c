@@ -50,7 +50,7 @@ double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percen
         slower += r->buckets[bucket];
         if (slower > 0 && 100 * slower >= percent * r->runs) break;
     }
-    return (double)least_of(bucket) / RECOVERY_UNITS;
+    return recovery_timeouts(least_of(bucket));
 }
 
 /* ---- two builds ---- */
@@ -60,7 +60,8 @@ double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percen
  * time for the same number. So the slowdown must show in both units. */
 uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
                                       const struct recovery_times *base) {
-    enum { FACTOR = 3, TIMEOUTS_MIN = 2, SLOW_RUNS_MIN = 12 };
+    enum { SLOW_RUNS_MIN = 12 };
+    const double factor = 3, timeouts_min = 2;
     static const uint32_t percents[] = {50, 10, 1};
     if (r->timeouts_us == 0 || base->timeouts_us == 0) return 0;
     const double unit = (double)r->timeouts_us / (double)r->runs;
@@ -70,7 +71,7 @@ uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
         const double before = recovery_times_of_slowest(base, percents[i]);
         double time = recovery_times_of_slowest(r, percents[i]);
         if (unit < base_unit) time *= unit / base_unit;
-        if (time >= FACTOR * before && time >= before + TIMEOUTS_MIN) return percents[i];
+        if (time >= factor * before && time >= before + timeouts_min) return percents[i];
     }
     return 0;
 }
@@ -85,14 +86,14 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     json_begin_object(w, "recovery");
     json_put_uint(w, "runs", r->runs);
     json_put_double(w, "median", recovery_times_of_slowest(r, 50), 2);
-    json_put_double(w, "worst", (double)r->worst / RECOVERY_UNITS, 2);
+    json_put_double(w, "worst", recovery_timeouts(r->worst), 2);
     json_put_uint(w, "worst_seed", r->worst_seed);
     json_put_uint(w, "timeouts_us", r->timeouts_us);
     json_begin_array(w, "distribution");
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) {
         if (r->buckets[i] == 0) continue;
         json_begin_array(w, NULL);
-        json_put_double(w, NULL, (double)least_of(i) / RECOVERY_UNITS, 2);
+        json_put_double(w, NULL, recovery_timeouts(least_of(i)), 2);
         json_put_uint(w, NULL, r->buckets[i]);
         json_close(w);
     }
@@ -103,7 +104,7 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
 static bool read_time(const char *value, uint64_t *out) {
     const double time = value != NULL && *value >= '0' && *value <= '9' ? strtod(value, NULL) : -1;
     if (time < 0 || time > UINT32_MAX) return false;
-    *out = (uint64_t)(time * RECOVERY_UNITS + 0.5);
+    *out = (uint64_t)(time * (double)RECOVERY_UNITS + 0.5);
     return true;
 }
 

@@ -9,6 +9,10 @@
 /* Each doubling of the time has eight buckets, so a quantile is at most an eighth too low. */
 enum { RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
 
+static inline double recovery_timeouts(uint64_t units) {
+    return (double)units / (double)RECOVERY_UNITS;
+}
+
 struct recovery_times {
     uint64_t runs;
     uint64_t timeouts_us; /* The sum of their election timeouts. */

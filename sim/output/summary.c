@@ -290,7 +290,7 @@ static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
     fputs("recovery, in election timeouts: ", out);
     if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_of_slowest(r, 50));
-    fprintf(out, "%.1f (seed %" PRIu64 ")\n", (double)r->worst / RECOVERY_UNITS, r->worst_seed);
+    fprintf(out, "%.1f (seed %" PRIu64 ")\n", recovery_timeouts(r->worst), r->worst_seed);
 }
 
 static void print_totals(FILE *out, const struct summary *s) {

@@ -51,7 +51,7 @@ Test(search, branches_return_to_rare_features) {
     }
     const double share =
         (double)search.branch_steps / (double)(search.branch_steps + search.fresh_steps);
-    cr_expect_float_eq(share, 1.0 / SEARCH_BRANCH_ONE_IN, 0.03);
+    cr_expect_float_eq(share, 1.0 / (double)SEARCH_BRANCH_ONE_IN, 0.03);
     cr_expect_eq(search.features.run_count, RUNS - branches);
     cr_expect_gt(returns, branches * 9 / 10, "%u of %u", returns, branches);
     cr_expect_gt(distinct, branches / 8, "%u of %u", distinct, branches);
