@@ -40,11 +40,11 @@ static int add_counters(struct dl_phdr_info *info, size_t info_size, void *conte
     size_t size;
     (void)info_size;
     if (is_program != l->is_of_program) return 0;
-    if (find_section(is_program ? "/proc/self/exe" : info->dlpi_name, &address, &size) &&
-        is_loaded(info, address, size))
-        /* NOLINTNEXTLINE(performance-no-int-to-ptr): the loader gives addresses as integers. */
-        l->items[l->count++] =
-            (struct counters){(const uint8_t *)(info->dlpi_addr + address), size};
+    const char *path = is_program ? "/proc/self/exe" : info->dlpi_name;
+    if (!find_section(path, &address, &size) || !is_loaded(info, address, size)) return 0;
+    /* NOLINTNEXTLINE(performance-no-int-to-ptr): the loader gives addresses as integers. */
+    const uint8_t *bytes = (const uint8_t *)(info->dlpi_addr + address);
+    l->items[l->count++] = (struct counters){bytes, size};
     return l->count == l->count_max;
 }
 
