@@ -9,10 +9,9 @@
 #include "cluster.h"
 
 struct warm_up {
-    uint64_t end;                   /* The index at which it ends. */
-    uint64_t applied;               /* The highest index that a node has applied. */
-    uint64_t clock_us, events;      /* Those of the cluster when that index was reached. */
-    uint32_t sectors[NODE_MAX + 1]; /* The first size of each disk; 0: unknown. */
+    uint64_t end;              /* The index at which it ends. */
+    uint64_t applied;          /* The highest index that a node has applied. */
+    uint64_t clock_us, events; /* Those of the cluster when that index was reached. */
 };
 
 enum warm_up_state { WARM_UP_CONTINUES, WARM_UP_DONE, WARM_UP_STALLED };
