@@ -77,8 +77,17 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
     if (c->observer != NULL) cluster_add_side_action(c, corruption, NULL);
 }
 
-void downtime_begin(struct cluster *c, node_id id) {
+/* A node may exit at each start until its disk has room again. Like a supervisor that backs off, the
+ * world therefore tries only a few times. */
+static uint64_t least_down_us(const struct cluster *c, node_id id) {
     enum { DOWN_US_MIN = 1000 };
+    const uint64_t full_us = c->processes[id].full_us;
+    if (c->config.file_errors == 0 || full_us <= c->clock_us) return DOWN_US_MIN;
+    const uint64_t half_us = (full_us - c->clock_us) / 2;
+    return DOWN_US_MIN + (half_us < c->config.hang_us_max ? half_us : c->config.hang_us_max);
+}
+
+void downtime_begin(struct cluster *c, node_id id) {
     store_if_chosen(c, id);
     if (!node_set_has(c->gone, id)) corrupt_if_chosen(c, id);
     if (node_set_has(c->gone, id)) return;
@@ -86,5 +95,5 @@ void downtime_begin(struct cluster *c, node_id id) {
      * quorum, to which it has links. */
     if (c->is_liveness_phase && node_set_has(c->reach & ~c->live_quorum, id)) return;
     uint32_t down_us = choice_take(c->choices, CHOICE_DOWN_TIME, id, c->config.down_us_max);
-    schedule_event(c, id, EVENT_RESTART, DOWN_US_MIN + down_us);
+    schedule_event(c, id, EVENT_RESTART, least_down_us(c, id) + down_us);
 }
