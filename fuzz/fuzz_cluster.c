@@ -8,6 +8,7 @@
 
 #include "build_id.h"
 #include "fuzz.h"
+#include "mutation.h"
 #include "node_cost.h"
 #include "search.h"
 #include "target.h"
@@ -21,7 +22,7 @@ static uint32_t poll_interval, events_until_poll;
 
 /* A branch of a run with a warm-up would repeat thousands of commands. */
 static void poll_features(const struct cluster *c) {
-    if (--events_until_poll != 0) return;
+    if (c->steps >= MUTATION_STEP_MAX || --events_until_poll != 0) return;
     events_until_poll = poll_interval;
     if (c->config.warm_up == 0) features_poll(&search.features, c);
 }
@@ -62,6 +63,14 @@ size_t LLVMFuzzerCustomMutator(uint8_t *data, size_t size, size_t size_max, unsi
     return head_size + body_size;
 }
 
+/* Unlike input_draw(), this does not parse the request again, which would read the node's whole file. */
+static bool draw_plan(const struct input *input, struct plan *plan, struct cluster_config *config,
+                      struct choices *choices) {
+    input_plan_read(input->bytes, input->size, plan);
+    campaign_expand(&target.campaign, plan, NULL, config, choices);
+    return config_problem(config) == NULL;
+}
+
 int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     static struct run_result result;
     struct input input;
@@ -70,14 +79,14 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct plan plan;
     target_begin_input(data, size);
     if (!open_input(data, size, &input)) return REJECTED;
-    if (input_draw(&input, target.campaign.impl, NULL, &config, &choices) != NULL) return REJECTED;
+    const bool is_plan = input.version == SAVED_RUN_BYTES_VERSION;
+    if (!is_plan) input_draw(&input, target.campaign.impl, NULL, &config, &choices);
+    else if (!draw_plan(&input, &plan, &config, &choices)) return REJECTED;
     features_begin_run(&search.features);
     do {
         struct choices copy = choices; /* A run uses them up. */
         run_execute(&target.simulator, &config, &copy, &result);
     } while (target_ignores(&result.violation, &config.ignored));
-    const bool is_plan = input.version == SAVED_RUN_BYTES_VERSION;
-    if (is_plan) input_plan_read(input.bytes, input.size, &plan);
     const bool is_rare =
         search_end_run(&search, is_plan ? &plan : NULL, result.steps, result.violation.is_found);
     const int answer =

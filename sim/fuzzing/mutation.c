@@ -3,8 +3,11 @@
 
 #include "input.h"
 
-/* The new phase has 40 to 640 steps, with the same probability for each doubling. */
-enum { TAIL_MIN = 40, DOUBLINGS = 4 };
+/* The new phase has 160 to 1,280 steps, with the same probability for each doubling. A shorter one would
+ * not repay the time of its prefix. */
+enum { TAIL_MIN = 160, DOUBLINGS = 3 };
+static_assert(MUTATION_STEP_MAX + (TAIL_MIN << DOUBLINGS) <= INPUT_STEPS_MAX,
+              "an input holds each branch");
 
 static uint32_t phases_before(const struct plan *plan, uint32_t step) {
     uint32_t count = 0;
@@ -13,8 +16,7 @@ static uint32_t phases_before(const struct plan *plan, uint32_t step) {
 }
 
 bool mutation_may_branch(const struct plan *plan, uint32_t step) {
-    return step <= INPUT_STEPS_MAX - (TAIL_MIN << DOUBLINGS) &&
-           phases_before(plan, step) < CHOICE_PHASES_MAX;
+    return step <= MUTATION_STEP_MAX && phases_before(plan, step) < CHOICE_PHASES_MAX;
 }
 
 /* The rates that led to a rare state seldom lead on from it. Those that decide who leads, and who falls

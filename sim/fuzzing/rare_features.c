@@ -5,7 +5,15 @@
 
 #include "exit_code.h"
 
-/* The coverage points are read as bytes too, so reaching one 256 times is a feature of its own. */
+/* The counts of the coverage points are read as bytes too. Their higher bytes show only that a run was
+ * long, so they begin as common features. */
+static void ignore_higher_bytes(struct features *f) {
+    static const uint64_t one = 1;
+    const uint8_t *is_lowest = (const uint8_t *)&one;
+    for (size_t i = 0; i < f->regions[0].count; i++)
+        if (!is_lowest[i % sizeof one]) f->runs[i] = UINT64_MAX / 2;
+}
+
 void features_begin(struct features *f, const struct cluster *c) {
     *f = (struct features){.regions = {{(const uint8_t *)c->counts, sizeof c->counts}}};
     f->region_count = 1 + counters_list(f->regions + 1, FEATURES_REGIONS_MAX - 1);
@@ -14,6 +22,7 @@ void features_begin(struct features *f, const struct cluster *c) {
     f->awaited = exit_if_null(calloc(f->count, sizeof f->awaited[0]));
     f->arrivals = exit_if_null(calloc(f->count, sizeof f->arrivals[0]));
     f->reached = exit_if_null(calloc(f->count, sizeof f->reached[0]));
+    ignore_higher_bytes(f);
 }
 
 void features_free(struct features *f) {

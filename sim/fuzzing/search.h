@@ -14,7 +14,7 @@
 #include "rare_features.h"
 
 /* Branches get one in so many steps. That is all that they can cost a bug which they do not help. */
-enum { SEARCH_BRANCH_ONE_IN = 6, SEARCH_PREFIXES_MAX = 16 };
+enum { SEARCH_BRANCH_ONE_IN = 4, SEARCH_PREFIXES_MAX = 16 };
 
 struct prefix {
     struct plan plan;
