@@ -1,9 +1,9 @@
 #!/usr/bin/env python3
 """Compares a campaign with the fuzzer on the rare bugs of fuzz/rare, in CPU time (docs/evidence/benchmarks.md).
 
-A bug is a patch of the C template's node.c, or of the core in raft/. Its line `signature:` has a regular expression for the start of its
-findings. Each trial starts from other seeds, or from an empty corpus, and continues past other findings. The exit status is 0 even for
-misses, and 1 if a build fails or raftsim stops early.
+A bug is a patch of the C template's node.c or of the core in raft/, or a sed script for the file of etcd's raft that its line `file:`
+names. Its line `signature:` has a regular expression for the start of its findings. Each trial starts from other seeds, or from an empty
+corpus, and continues past other findings. The exit status is 0 even for misses, and 1 if a build fails or raftsim stops early.
 """
 
 import argparse
@@ -18,6 +18,7 @@ import time
 from pathlib import Path
 
 from benchmark_lib import Failure, adopt_orphans, tree_seconds
+from mutate_library import ADAPTERS, Library
 
 ROOT = Path(__file__).resolve().parent.parent
 POLL_SECONDS = 0.1
@@ -45,11 +46,24 @@ def build(bug: Path, directory: Path, compiler: str, flags: list[str]) -> Path:
     return directory / "node.so"
 
 
-def signature_of(bug: Path) -> str:
-    line = re.search("^signature: (.+)", bug.read_text(encoding="utf-8"), re.MULTILINE)
+def header(bug: Path, name: str) -> str:
+    line = re.search(f"^(?:# )?{name}: (.+)", bug.read_text(encoding="utf-8"), re.MULTILINE)
     if not line:
-        raise Failure(f"{bug} has no line 'signature:'")
+        raise Failure(f"{bug} has no line '{name}:'")
     return line[1]
+
+
+def build_etcd(bug: Path, directory: Path) -> tuple[Path, Path]:
+    """Builds the adapter with the bug, without and with counters."""
+    library = Library("etcd-raft", directory)
+    file = library.copy / header(bug, "file")
+    original = file.read_bytes()
+    call(["sed", "--in-place", f"--file={bug}", str(file)], directory)
+    if file.read_bytes() == original:
+        raise Failure(f"{bug} does not change {file.name}")
+    for flags in ([], ["--fuzz"]):
+        call([str(ADAPTERS / "build.sh"), "etcd-raft", "--path", str(library.copy), *flags], directory)
+    return directory / "build/adapters/etcd-raft.so", directory / "build/adapters/etcd-raft.fuzz.so"
 
 
 def trial(command: list[str], signature: str, budget: float) -> tuple[bool, float]:
@@ -79,15 +93,21 @@ def cell(trials: list[tuple[bool, float]]) -> str:
 
 
 def compare(bug: Path, arguments: argparse.Namespace) -> str:
-    signature = signature_of(bug)
+    signature = header(bug, "signature")
     with tempfile.TemporaryDirectory() as directory:
-        plain = build(bug, Path(directory, "plain"), arguments.compiler, ["-O2"])
-        counted = build(bug, Path(directory, "counted"), arguments.compiler, ["-O2", COUNTERS])
+        known = []
+        if bug.suffix == ".sed":
+            plain, counted = build_etcd(bug, Path(directory))
+            known = ["--known", str(ADAPTERS / "etcd-raft/known.txt")]
+        else:
+            plain = build(bug, Path(directory, "plain"), arguments.compiler, ["-O2"])
+            counted = build(bug, Path(directory, "counted"), arguments.compiler, ["-O2", COUNTERS])
+        run, fuzz = [arguments.raftsim, "run", "--node", str(plain), *known], [arguments.fuzzer, "fuzz", "--node", str(counted), *known]
         campaigns, fuzzers = [], []
         for first in range(SEEDS_PER_TRIAL, (arguments.trials + 1) * SEEDS_PER_TRIAL, SEEDS_PER_TRIAL):
             seeds = f"{first}..{first + SEEDS_PER_TRIAL - 1}"
-            campaigns.append(trial([arguments.raftsim, "run", "--node", str(plain), "--seeds", seeds], signature, arguments.seconds))
-            fuzzers.append(trial([arguments.fuzzer, "fuzz", "--node", str(counted)], signature, arguments.seconds))
+            campaigns.append(trial([*run, "--seeds", seeds], signature, arguments.seconds))
+            fuzzers.append(trial(fuzz, signature, arguments.seconds))
     return f"| {bug.stem} | {cell(campaigns)} | {cell(fuzzers)} |"
 
 
@@ -98,12 +118,12 @@ def main() -> int:
     parser.add_argument("--compiler", default="clang-19")
     parser.add_argument("--trials", type=int, default=10)
     parser.add_argument("--seconds", type=float, default=15, help="the CPU time of a trial")
-    parser.add_argument("bugs", nargs="*", type=Path, help="patches; by default all of fuzz/rare")
+    parser.add_argument("bugs", nargs="*", type=Path, help="by default all of fuzz/rare")
     arguments = parser.parse_args()
     adopt_orphans()
     print("| bug | campaign | fuzzer |\n|---|---|---|")
     try:
-        for bug in arguments.bugs or sorted(ROOT.glob("fuzz/rare/*.patch")):
+        for bug in arguments.bugs or sorted(ROOT.glob("fuzz/rare/*")):
             print(compare(bug.resolve(), arguments), flush=True)
     except (Failure, OSError) as failure:
         print(f"benchmark_fuzzer: {failure}", file=sys.stderr)

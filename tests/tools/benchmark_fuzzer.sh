@@ -1,5 +1,5 @@
 #!/bin/sh
-# benchmark_fuzzer.sh RAFTSIM - every bug of fuzz/rare still builds, and the benchmark counts findings and misses.
+# benchmark_fuzzer.sh RAFTSIM - every patch of fuzz/rare still builds, and the benchmark counts findings and misses.
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
@@ -13,7 +13,7 @@ printf '%s\n' '#!/bin/sh' "exec '$raftsim' run --seeds 1..100000000 -j 1" >fuzze
 chmod +x compiler fuzzer
 set -- "$root/tools/benchmark_fuzzer.py" --raftsim "$raftsim" --fuzzer ./fuzzer --compiler "$work/compiler"
 
-command_exits 0 "$@" --trials 0
+command_exits 0 "$@" --trials 0 "$root"/fuzz/rare/*.patch
 equal "$(grep -c ' 0 of 0 |$' out)" "$(find "$root/fuzz/rare" -name '*.patch' | wc -l)" "the bugs that build"
 
 cp "$root/sdk/c/template/node.c" old.c
