@@ -171,12 +171,16 @@ void *memory_take_pages_at(void *pages, size_t size) {
     return pages;
 }
 
+void memory_replace_pages(void *pages, size_t size) {
+    if (map((uintptr_t)pages, size, MAP_FIXED) < 0)
+        runtime_services->shortage("map the memory of a node");
+}
+
 /* An allocator discards large ranges, most of which it has never touched. */
 void memory_zero_pages(void *pages, size_t size) {
     enum { WRITTEN_MAX = 64 << 10 };
     if (size <= WRITTEN_MAX) memset(pages, 0, size);
-    else if (map((uintptr_t)pages, size, MAP_FIXED) < 0)
-        runtime_services->shortage("map the memory of a node");
+    else memory_replace_pages(pages, size);
 }
 
 void runtime_pages_release(void *pages, size_t size) {

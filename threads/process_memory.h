@@ -52,6 +52,8 @@ bool memory_is_among_stacks(uintptr_t address);
 void *memory_take_pages_at(void *at, size_t size);
 /* Zeroes whole pages that runtime_pages_take() has returned. */
 void memory_zero_pages(void *at, size_t size);
+/* The same for pages over which a file has been mapped. */
+void memory_replace_pages(void *at, size_t size);
 
 /* Unmaps what runtime_pages_take() has returned. */
 void memory_drop_pages(void);

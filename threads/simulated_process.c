@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "libc/libc_page_cache.h"
 #include "process_constructors.h"
 #include "process_failure.h"
 #include "process_heap.h"
@@ -73,6 +74,7 @@ void simulated_process_enter(struct simulated_process *process) {
 /* Its globals stay in place until the next swap, which discards them. */
 void simulated_process_drop(struct simulated_process *process) {
     simulated_process_enter(process);
+    page_cache_drop();
     memory_drop_pages();
     heap_drop();
     memory_current = NULL;
@@ -125,6 +127,7 @@ bool simulated_process_call(void (*function)(void *), void *argument) {
                            "start(), or a call of a state machine, does not return "
                            "within a minute of simulated time");
     }
+    page_cache_write_back();
     if (failure_has_occurred()) return false;
     free(thread);
     return true;

@@ -6,6 +6,7 @@
 
 #include "coverage_hooks.h"
 #include "host_proxy.h"
+#include "libc/libc_page_cache.h"
 #include "simulated_process.h"
 #include "thread_scheduler.h"
 #include "thread_stacks.h"
@@ -119,6 +120,7 @@ static void spawn_event(struct event event, const void *bytes) {
 static void run(void) {
     scheduler_run();
     threaded_status_end_event();
+    page_cache_write_back();
     if (scheduler_is_nearly_full() && !proxy_has_delay())
         scheduler_check_pile_up(config.election_max_us);
     proxy_end_event();

@@ -1,6 +1,7 @@
 /* file_calls.c - the file calls of host.h. Each checks its arguments as POSIX does, and then adds at most
  * one operation to the journal, so a call that fails changes nothing. */
 #include "inodes.h"
+#include "mapped_stores.h"
 
 #include <raftsim/host.h>
 
@@ -319,17 +320,22 @@ int64_t files_pread_or_fail(struct files *f, int file, void *bytes, size_t size,
 int64_t files_pwrite(struct files *f, int file, const void *bytes, size_t size, uint64_t offset) {
     const uint32_t inode = inode_of(f, file);
     if (inode == INODE_NONE) return -EBADF;
+    if (size == 0 && (offset == MAPPED_STORES_BEGIN || offset == MAPPED_STORES_END))
+        f->is_storing = offset == MAPPED_STORES_BEGIN;
     if (f->open[file - 1].is_append) offset = f->inodes[inode].contents[IMAGE_CURRENT].size;
     if (offset > FILES_BYTES_MAX || size > FILES_BYTES_MAX - offset)
         return fail_at_limit(f, EFBIG, size_limit);
     if (size == 0) return 0;
     if (!bytes) return -EFAULT;
-    if (take_failure(f, FILES_WRITE)) return -EIO;
+    if (!f->is_storing && take_failure(f, FILES_WRITE)) return -EIO;
     const uint64_t room = f->inodes[inode].contents[IMAGE_CURRENT].size + f->free_bytes;
     if (f->is_full && f->free_bytes > 0 && offset < room && size > room - offset)
         size = (size_t)(room - offset);
-    const struct file_operation operation = {
-        .change = FILE_WRITE, .inode = inode, .offset = (uint32_t)offset, .size = (uint32_t)size};
+    const struct file_operation operation = {.change = FILE_WRITE,
+                                             .inode = inode,
+                                             .offset = (uint32_t)offset,
+                                             .size = (uint32_t)size,
+                                             .is_store = f->is_storing};
     const int error = journal_add(f, operation, bytes);
     return error < 0 ? error : (int64_t)size;
 }

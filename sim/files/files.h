@@ -80,6 +80,9 @@ int files_stat(struct files *f, const char *path, struct host_stat *out);
 int files_fstat(struct files *f, int file, struct host_stat *out);
 int files_link(struct files *f, const char *from, const char *to);
 
+/* True between the two calls of mapped_stores.h. No crash may separate the writes since the first. */
+bool files_is_storing(const struct files *f);
+
 /* Names the limit that has made a call fail since the last question, or returns NULL. */
 const char *files_take_limit(struct files *f);
 

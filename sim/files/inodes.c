@@ -68,11 +68,13 @@ void files_clear(struct files *f) {
     f->durable_version++;
     f->undecided_count = 0;
     f->limit = NULL;
+    f->is_storing = false;
     f->lost[0] = '\0';
     files_end_faults(f);
     files_end_lasting_error(f);
 }
 
+bool files_is_storing(const struct files *f) { return f->is_storing; }
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
 void files_fail(struct files *f, enum files_call call, uint32_t nth) { f->failing[call] = nth; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }

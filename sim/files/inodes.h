@@ -64,6 +64,7 @@ struct file_operation {
     uint32_t size; /* Of the data: the written bytes, or the name with its terminator. */
     uint64_t number;
     uint64_t follows; /* FILE_NAME: it depends on all changes of names up to this operation. */
+    bool is_store;    /* It comes from a memory mapping, so no kill cuts it short. */
     bool is_due;      /* The sync that is being completed makes it durable. */
     uint32_t older, newer, next_in_queue;
 };
@@ -93,6 +94,7 @@ struct files {
     uint32_t open_count, name_count;
     struct files_model model;
     bool is_full;
+    bool is_storing;                    /* See files_is_storing(). */
     uint32_t failing[FILES_CALL_COUNT]; /* The call of each kind that fails, from 1; 0: none. */
     uint32_t unreadable;                /* The inode with a lasting error, or INODE_NONE. */
     uint32_t free_bytes;                /* While the disk is full. */

@@ -370,6 +370,7 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
     journal_undo(f, issued);
     f->lost[0] = '\0';
     f->kill_sector = 0;
+    f->is_storing = false;
     if (is_process_crash(f, issued, kept)) return 0;
     const uint32_t lost = lose_power(f, kept);
     f->tear_count = 0;
@@ -384,11 +385,12 @@ static uint32_t units_of(const struct file_operation *operation, uint32_t unit) 
     return 1 + (operation->offset + operation->size - 1) / unit - operation->offset / unit;
 }
 
-/* NULL if there is no operation after `issued`. */
+/* NULL if there is no operation after `issued` that a kill can cut short. */
 static const struct file_operation *in_progress(const struct files *f, uint64_t issued) {
     uint32_t i = f->operations[0].older;
     while (f->operations[i].number > issued + 1) i = f->operations[i].older;
-    return f->operations[i].number == issued + 1 ? &f->operations[i] : NULL;
+    const struct file_operation *next = &f->operations[i];
+    return next->number == issued + 1 && !next->is_store ? next : NULL;
 }
 
 static uint32_t kill_unit(const struct files *f) {

@@ -315,7 +315,8 @@ static int64_t note_file(struct calls *c, int64_t result) {
     if (result == -EIO) c->has_eio = true;
     if (result == -ENOSPC && c->limit == NULL) c->has_enospc = true;
     uint64_t last = files_last(c->files);
-    struct call *call = last != c->recorded ? add(c, CALL_FILE) : NULL;
+    if (last == c->recorded || files_is_storing(c->files)) return result;
+    struct call *call = add(c, CALL_FILE);
     if (call != NULL) call->u.file = last;
     c->recorded = last;
     return result;

@@ -57,8 +57,9 @@ static void name_limit(struct directory *d) {
 }
 
 static int64_t changed(struct machine_host *h, int64_t result) {
-    if (result >= 0) add(h, (struct operation){.issued = files_last(files_of(h))});
-    else name_limit((struct directory *)h);
+    if (result < 0) name_limit((struct directory *)h);
+    else if (!files_is_storing(files_of(h)))
+        add(h, (struct operation){.issued = files_last(files_of(h))});
     return result;
 }
 

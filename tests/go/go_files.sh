@@ -44,6 +44,12 @@ probe 0 mapping crashes.scn
 equal "$(grep -c '^= ' err)" 21 "the starts"
 [ "$(grep '^= ' err | sort -u | wc -l)" -lt 10 ] || fail "crashes do not free the addresses of mappings"
 
+# ---- memory mappings ----
+
+# shellcheck source=tests/threads/mappings/cases.sh
+. "$root/tests/threads/mappings/cases.sh"
+(export PROBE=cases && check_mappings native ./node.so)
+
 # ---- real files ----
 
 mkdir real

@@ -1,7 +1,6 @@
 /* libc_contents.c - reads, writes, resizes and syncs files. */
 #include "libc_descriptors.h"
 #include "libc_devices.h"
-#include "libc_mappings.h"
 #include "libc_readiness.h"
 #include "libc_result.h"
 #include "libc_vectors.h"
@@ -33,8 +32,6 @@ static long read_at(int descriptor, void *bytes, size_t size, off_t offset) {
     if (d->waitable != NULL)
         return offset == AT_OWN_OFFSET ? read_waitable(d, bytes, size) : -ESPIPE;
     if (d->kind != DESCRIPTION_FILE) return device_read(d->kind, bytes, size);
-    const int error = mappings_write_back(d);
-    if (error < 0) return error;
     const uint64_t start = offset == AT_OWN_OFFSET ? d->offset : (uint64_t)offset;
     const long result = runtime_host->pread(runtime_host, d->file, bytes, size, start);
     if (result > 0 && offset == AT_OWN_OFFSET) d->offset += (uint64_t)result;
@@ -87,7 +84,6 @@ static long write_at(int descriptor, const void *bytes, size_t size, off_t offse
     const long written = runtime_host->pwrite(runtime_host, d->file, bytes, size, start);
     if (written <= 0) return written;
     if (offset == AT_OWN_OFFSET) d->offset = start + (uint64_t)written;
-    mappings_show_write(d, bytes, (size_t)written, start);
     /* O_SYNC includes the bit of O_DSYNC. */
     const int error = flags & O_DSYNC ? runtime_host->sync(runtime_host, d->file) : 0;
     return error < 0 ? error : written;
@@ -239,10 +235,7 @@ REPLACES int ftruncate(int descriptor, off_t size) {
     if (d == NULL) return int_result(-EBADF);
     if (size < 0 || d->kind != DESCRIPTION_FILE || !description_is_writable(d))
         return int_result(-EINVAL);
-    const long old_size = runtime_host->size(runtime_host, d->file);
-    const int error = runtime_host->truncate(runtime_host, d->file, (uint64_t)size);
-    if (error == 0 && size < old_size) mappings_show_truncation(d, (uint64_t)size);
-    return int_result(error);
+    return int_result(runtime_host->truncate(runtime_host, d->file, (uint64_t)size));
 }
 REPLACES_ALSO(ftruncate, ftruncate64);
 
@@ -284,9 +277,7 @@ static int sync_description(const struct description *d) {
         const struct anchor *a = d->anchor;
         return a->is_removed ? 0 : runtime_host->sync_directory(runtime_host, a->path.text);
     }
-    if (d->kind != DESCRIPTION_FILE) return -EINVAL;
-    const int error = mappings_write_back(d);
-    return error < 0 ? error : runtime_host->sync(runtime_host, d->file);
+    return d->kind == DESCRIPTION_FILE ? runtime_host->sync(runtime_host, d->file) : -EINVAL;
 }
 
 /* fdatasync() differs only in the times of a file, which are not simulated. */

@@ -1,26 +1,29 @@
-#include "libc_mappings.h"
-
+/* libc_mappings.c - mmap(). The mapping of a file is a real one, of its memory in the page cache. */
+#include "libc_descriptors.h"
+#include "libc_page_cache.h"
 #include "libc_result.h"
 #include "process_memory.h"
+#include "runtime_services.h"
 
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 /* No file is larger. Stores such as LMDB map terabytes, but must not touch what lies beyond the end
  * of the file, so those pages need no addresses. */
 enum { FILE_SIZE_MAX = 256 << 20 };
 
+enum { ACCESS = PROT_READ | PROT_WRITE };
+
 struct mapping {
     uint64_t block; /* Numbers the calls of mmap(). If a mapping is split, its parts share this. */
     char *start;
     size_t size;
-    size_t
-        used; /* Of a file: all later bytes are 0, and their pages may never have been touched. */
     int protection, flags;
     struct description *file; /* NULL: it is anonymous. */
-    uint64_t offset;
+    struct cached_file *cached;
     struct mapping *next;
 };
 static struct mapping *mappings;
@@ -44,74 +47,10 @@ static bool writes_file(const struct mapping *m) {
     return is_shared_file(m) && (m->protection & PROT_WRITE);
 }
 
-/* POSIX leaves open whether a private mapping sees writes. Here it does if it has no stores to lose. */
-static bool shows(const struct mapping *m, const struct description *d) {
-    return m->file != NULL && m->file->id == d->id &&
-           (is_shared_file(m) || !(m->protection & PROT_WRITE));
-}
-
 static struct mapping *find(const void *address) {
     struct mapping *m = mappings;
     while (m != NULL && (uintptr_t)address - (uintptr_t)m->start >= m->size) m = m->next;
     return m;
-}
-
-/* ---- from the file to its mappings ---- */
-
-void mappings_show_write(const struct description *d, const void *bytes, size_t size,
-                         uint64_t offset) {
-    for (struct mapping *m = mappings; m != NULL; m = m->next) {
-        const uint64_t first = offset > m->offset ? offset : m->offset;
-        const uint64_t end = min(offset + size, m->offset + m->size);
-        if (!shows(m, d) || first >= end) continue;
-        memcpy(m->start + (first - m->offset), (const char *)bytes + (first - offset), end - first);
-        if (m->used < end - m->offset) m->used = end - m->offset;
-    }
-}
-
-void mappings_show_truncation(const struct description *d, uint64_t size) {
-    for (struct mapping *m = mappings; m != NULL; m = m->next) {
-        const size_t kept = size > m->offset ? size - m->offset : 0;
-        if (!shows(m, d) || kept >= m->used) continue;
-        memset(m->start + kept, 0, m->used - kept);
-        m->used = kept;
-    }
-}
-
-/* ---- from a mapping to its file ---- */
-
-/* Writes the pages that differ from the file. A mapping never extends its file. */
-static int write_back(struct mapping *m) {
-    enum { PAGE = 4096 };
-    if (!writes_file(m)) return 0;
-    const int file = m->file->file;
-    for (size_t done = 0; done < m->size; done += PAGE) {
-        char page[PAGE];
-        const long size = runtime_host->pread(runtime_host, file, page, PAGE, m->offset + done);
-        if (size <= 0) return (int)size;
-        if (memcmp(page, m->start + done, (size_t)size) == 0) continue;
-        if (m->used < done + (size_t)size) m->used = done + (size_t)size;
-        const long written = runtime_host->pwrite(runtime_host, file, m->start + done, (size_t)size,
-                                                  m->offset + done);
-        if (written != size) return written < 0 ? (int)written : -EIO;
-    }
-    return 0;
-}
-
-int mappings_write_back(const struct description *d) {
-    int error = 0;
-    for (struct mapping *m = mappings; m != NULL && error == 0; m = m->next)
-        if (shows(m, d)) error = write_back(m);
-    return error;
-}
-
-/* Two copies of the same bytes would not see each other's stores. */
-static void refuse_aliases(const struct mapping *m, const char *call) {
-    for (const struct mapping *other = mappings; other != NULL; other = other->next)
-        if (other != m && is_shared_file(m) && is_shared_file(other) &&
-            other->file->id == m->file->id && (writes_file(m) || writes_file(other)) &&
-            other->offset < m->offset + m->size && m->offset < other->offset + other->size)
-            runtime_unsupported(call, "two shared mappings of a file overlap, and one is writable");
 }
 
 /* ---- ranges ---- */
@@ -133,10 +72,7 @@ static void split_at(uint64_t block, char *address) {
     struct mapping *rest = add(*m);
     rest->start = address;
     rest->size -= kept;
-    rest->offset += kept;
-    rest->used -= min(kept, rest->used);
     m->size = kept;
-    m->used = min(kept, m->used);
 }
 
 /* The parts of one block within some addresses. Its end may lie in another block (FILE_SIZE_MAX). */
@@ -161,7 +97,14 @@ static bool is_inside(const struct mapping *m, const struct range *range) {
     return m->block == range->block && (uintptr_t)m->start - (uintptr_t)range->start < range->size;
 }
 
-/* A kernel reports no failed write here, either. */
+/* The cache must keep a file while it has any mapping. REQUIRES: this one has left the list. */
+static void release_file(const struct mapping *m) {
+    const struct mapping *other = mappings;
+    while (other != NULL && other->cached != m->cached) other = other->next;
+    if (other != NULL) m->cached->file = other->file->file;
+    description_release(m->file);
+}
+
 static void remove_range(const struct range *range, bool keeps_pages) {
     for (struct mapping **link = &mappings; *link != NULL;) {
         struct mapping *m = *link;
@@ -169,10 +112,10 @@ static void remove_range(const struct range *range, bool keeps_pages) {
             link = &m->next;
             continue;
         }
-        write_back(m);
-        if (m->file != NULL) description_release(m->file);
-        if (!keeps_pages) runtime_pages_release(m->start, m->size);
         *link = m->next;
+        if (m->file != NULL) release_file(m);
+        if (!keeps_pages) runtime_pages_release(m->start, m->size);
+        else if (m->file != NULL) memory_replace_pages(m->start, m->size);
         free(m);
     }
 }
@@ -212,37 +155,39 @@ static int take_free_place(void *start, struct mapping *m) {
     return m->start != NULL ? 0 : -EEXIST;
 }
 
-/* Places and fills a mapping that has its size, protection, flags, file and offset. */
-static void *map(struct mapping wanted, void *start) {
-    int error = wanted.file != NULL ? mappings_write_back(wanted.file) : 0;
+static void require(long result) {
+    if (result < 0) runtime_services->shortage("map a file of a node");
+}
+
+static int attach_file(struct mapping *m, off_t offset) {
+    const int error = page_cache_open(m->file->file, &m->cached);
+    if (error < 0) return error;
+    if (writes_file(m)) page_cache_watch(m->cached);
+    const int type = is_shared_file(m) ? MAP_SHARED : MAP_PRIVATE;
+    require(kernel_call(SYS_mmap, (long)m->start, (long)m->size, m->protection & ACCESS,
+                        type | MAP_FIXED | MAP_NORESERVE, m->cached->memory, offset));
+    return 0;
+}
+
+/* Places a mapping that has its size, protection, flags and file. */
+static void *map(struct mapping wanted, void *start, off_t offset) {
+    int error = 0;
     wanted.block = ++last_block;
-    wanted.start = NULL;
     if (wanted.file != NULL) wanted.size = min(wanted.size, FILE_SIZE_MAX);
-    if (error == 0 && (wanted.flags & MAP_FIXED_NOREPLACE)) error = take_free_place(start, &wanted);
-    else if (error == 0 && (wanted.flags & MAP_FIXED)) error = take_place_of(start, &wanted);
-    else if (error == 0) wanted.start = runtime_pages_take(wanted.size);
+    if (wanted.flags & MAP_FIXED_NOREPLACE) error = take_free_place(start, &wanted);
+    else if (wanted.flags & MAP_FIXED) error = take_place_of(start, &wanted);
+    else wanted.start = runtime_pages_take(wanted.size);
     if (wanted.start == NULL) return map_failure(error < 0 ? error : -ENOMEM);
-    struct mapping *m = add(wanted);
-    if (m->file == NULL) return m->start;
-    refuse_aliases(m, "mmap");
-    const long size =
-        runtime_host->pread(runtime_host, m->file->file, m->start, m->size, m->offset);
-    if (size >= 0) {
-        m->used = (size_t)size;
-        return m->start;
-    }
-    m->protection = PROT_NONE; /* Its zeros must not be written back. */
-    munmap(m->start, m->size);
-    return map_failure((int)size);
+    if (wanted.file != NULL) error = attach_file(&wanted, offset);
+    if (error == 0) return add(wanted)->start;
+    runtime_pages_release(wanted.start, wanted.size);
+    return map_failure(error);
 }
 
 REPLACES void *mmap(void *start, size_t size, int protection, int flags, int descriptor,
                     off_t offset) {
     if (protection & PROT_EXEC) runtime_unsupported("mmap", "memory cannot be executable");
-    struct mapping wanted = {.size = whole_pages(size),
-                             .protection = protection,
-                             .flags = flags,
-                             .offset = (uint64_t)offset};
+    struct mapping wanted = {.size = whole_pages(size), .protection = protection, .flags = flags};
     int error = 0;
     if (!(flags & MAP_ANONYMOUS)) {
         wanted.file = description_of(descriptor);
@@ -252,7 +197,8 @@ REPLACES void *mmap(void *start, size_t size, int protection, int flags, int des
     if (wanted.size == 0 || offset < 0 || !is_aligned((uintptr_t)offset) ||
         (flags & MAP_TYPE) == 0 || (flags & MAP_TYPE) > MAP_SHARED_VALIDATE)
         error = -EINVAL;
-    return error < 0 ? map_failure(error) : map(wanted, start);
+    if (error == 0 && wanted.file != NULL && offset > INT64_MAX - FILE_SIZE_MAX) error = -EOVERFLOW;
+    return error < 0 ? map_failure(error) : map(wanted, start, offset);
 }
 REPLACES_ALSO(mmap, mmap64);
 
@@ -263,22 +209,19 @@ REPLACES int munmap(void *start, size_t size) {
     return int_result(error == -ENOMEM ? 0 : error);
 }
 
+/* The kernel moves the pages of a file, so that those of a private mapping keep their stores. */
 static void *move(struct mapping *m, size_t size) {
-    struct mapping wanted = *m;
-    const struct mapping old = *m;
-    wanted.size = size;
-    wanted.used = 0;
-    wanted.flags &= ~(MAP_FIXED | MAP_FIXED_NOREPLACE);
-    const int error = write_back(m);
-    if (error < 0) return map_failure(error);
-    m->flags = MAP_PRIVATE; /* It is no alias of its successor, and has nothing to write back. */
-    void *start = map(wanted, NULL);
-    if (start == MAP_FAILED) {
-        m->flags = old.flags;
-        return start;
-    }
-    if (old.file == NULL || !shows(&old, old.file)) memcpy(start, old.start, old.size);
-    munmap(old.start, old.size);
+    if (m->file != NULL) size = min(size, FILE_SIZE_MAX);
+    char *start = runtime_pages_take(size);
+    if (start == NULL) return map_failure(-ENOMEM);
+    if (m->file == NULL) memcpy(start, m->start, m->size);
+    else
+        require(kernel_call(SYS_mremap, (long)m->start, (long)m->size, (long)size,
+                            MREMAP_MAYMOVE | MREMAP_FIXED, (long)start, 0));
+    runtime_pages_release(m->start, m->size);
+    m->block = ++last_block;
+    m->start = start;
+    m->size = size;
     return start;
 }
 
@@ -296,23 +239,27 @@ REPLACES void *mremap(void *start, size_t old_size, size_t new_size, int flags, 
     return start;
 }
 
-/* Protection is not enforced. It only decides whether a mapping is written back. */
+/* Anonymous memory is not protected, because that of a constructor is a part of the heap. */
+static int protect(struct mapping *m, int protection) {
+    if (is_shared_file(m) && (protection & PROT_WRITE) && !description_is_writable(m->file))
+        return -EACCES;
+    m->protection = protection;
+    if (writes_file(m)) page_cache_watch(m->cached);
+    if (m->file != NULL)
+        require(
+            kernel_call(SYS_mprotect, (long)m->start, (long)m->size, protection & ACCESS, 0, 0, 0));
+    return 0;
+}
+
 REPLACES int mprotect(void *start, size_t size, int protection) {
     enum { PROCESSOR_BITS = 0x38 }; /* PROT_SEM, and PROT_BTI and PROT_MTE of AArch64. */
     if (protection & PROT_EXEC) runtime_unsupported("mprotect", "memory cannot be executable");
-    if (protection & ~(PROT_READ | PROT_WRITE | PROT_GROWSDOWN | PROCESSOR_BITS))
-        return int_result(-EINVAL);
+    if (protection & ~(ACCESS | PROT_GROWSDOWN | PROCESSOR_BITS)) return int_result(-EINVAL);
     struct range range = {0};
     int error = isolate(start, size, &range);
     if (error < 0) return int_result(error == -ENOMEM ? 0 : error); /* It may be from malloc(). */
-    for (struct mapping *m = mappings; m != NULL && error == 0; m = m->next) {
-        if (!is_inside(m, &range)) continue;
-        if (is_shared_file(m) && (protection & PROT_WRITE) && !description_is_writable(m->file))
-            error = -EACCES;
-        else error = write_back(m);
-        if (error == 0) m->protection = protection;
-        refuse_aliases(m, "mprotect");
-    }
+    for (struct mapping *m = mappings; m != NULL && error == 0; m = m->next)
+        if (is_inside(m, &range)) error = protect(m, protection);
     return int_result(error);
 }
 
@@ -324,13 +271,11 @@ REPLACES int msync(void *start, size_t size, int flags) {
         return int_result(-EINVAL);
     const struct mapping *m = find(start);
     if (m == NULL) return int_result(-ENOMEM);
-    if (!is_shared_file(m)) return 0;
-    int error = mappings_write_back(m->file);
-    if (error == 0 && (flags & MS_SYNC)) error = runtime_host->sync(runtime_host, m->file->file);
-    return int_result(error);
+    if (!is_shared_file(m) || !(flags & MS_SYNC)) return 0;
+    return int_result(runtime_host->sync(runtime_host, m->file->file));
 }
 
-/* Only one advice changes what a program sees: MADV_DONTNEED zeroes private anonymous memory. */
+/* Only one advice changes what a program sees: MADV_DONTNEED discards the stores to private memory. */
 REPLACES int madvise(void *start, size_t size, int advice) {
     enum { ADVICE_MAX = 25 }; /* MADV_COLLAPSE of Linux 6.1, which uname() reports. */
     if (!is_aligned((uintptr_t)start) || advice < 0 || advice > ADVICE_MAX ||
@@ -342,8 +287,9 @@ REPLACES int madvise(void *start, size_t size, int advice) {
     for (const struct mapping *m = mappings; m != NULL; m = m->next) {
         const uintptr_t first = begin > (uintptr_t)m->start ? begin : (uintptr_t)m->start;
         const uintptr_t last = min(end, (uintptr_t)m->start + m->size);
-        if (first < last && m->file == NULL && !(m->flags & MAP_SHARED))
-            memory_zero_pages((void *)first, last - first);
+        if (first >= last || (m->flags & MAP_SHARED)) continue;
+        if (m->file == NULL) memory_zero_pages((void *)first, last - first);
+        else kernel_call(SYS_madvise, (long)first, (long)(last - first), MADV_DONTNEED, 0, 0, 0);
     }
     return 0;
 }

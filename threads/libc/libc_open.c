@@ -2,7 +2,6 @@
  * simulated, so every mode is ignored. */
 #include "libc_descriptors.h"
 #include "libc_devices.h"
-#include "libc_mappings.h"
 #include "libc_result.h"
 
 #include <fcntl.h>
@@ -31,7 +30,6 @@ static int open_file(const struct path *path, int flags, struct description *out
     struct host_stat status;
     const int error = runtime_host->fstat(runtime_host, out->file, &status);
     out->id = status.id;
-    if (flags & O_TRUNC) mappings_show_truncation(out, 0);
     return error;
 }
 

@@ -1,6 +1,5 @@
 /* libc_trees.c - the calls that visit a whole tree of directories: nftw() and syncfs(). */
 #include "libc_descriptors.h"
-#include "libc_mappings.h"
 #include "libc_result.h"
 
 #include <dirent.h>
@@ -152,8 +151,7 @@ static int sync_item(const struct item *item) {
     if (item->status.is_directory) return runtime_host->sync_directory(runtime_host, item->path);
     const int file = runtime_host->open(runtime_host, item->path, 0);
     if (file < 0) return file;
-    int error = mappings_write_back(&(struct description){.id = item->status.id});
-    if (error == 0) error = runtime_host->sync(runtime_host, file);
+    const int error = runtime_host->sync(runtime_host, file);
     runtime_host->close(runtime_host, file);
     return error;
 }

@@ -18,6 +18,7 @@ libc_sources = files(
   'libc_metadata.c',
   'libc_names.c',
   'libc_open.c',
+  'libc_page_cache.c',
   'libc_paths.c',
   'libc_poll.c',
   'libc_readiness.c',

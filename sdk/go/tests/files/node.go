@@ -38,6 +38,7 @@ var probes = map[string]func(*node){
 	"machine": machine,
 	"sync":    func(*node) { time.AfterFunc(time.Millisecond, syncs) },
 	"mapping": mapping,
+	"cases":   mappingCases,
 }
 
 func init() {
@@ -107,6 +108,10 @@ func syncs() {
 // mapping prints the address of a mapping that it never ends.
 func mapping(*node) {
 	fmt.Printf("= %p\n", raftsim.Get(unix.Mmap(int(raftsim.Get(os.Create("f")).Fd()), 0, 1<<30, unix.PROT_READ, unix.MAP_SHARED)))
+}
+
+func mappingCases(n *node) {
+	time.AfterFunc(time.Millisecond, func() { calls.RunMappings(func() { n.host.Send(2, nil, "") }) })
 }
 
 // ---- debug logs ----

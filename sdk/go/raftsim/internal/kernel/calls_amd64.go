@@ -6,6 +6,7 @@ const (
 	sysFstatat       = syscall.SYS_NEWFSTATAT
 	sysRenameat2     = 316
 	sysGetrandom     = 318
+	sysMemfdCreate   = 319
 	sysCopyFileRange = 326
 	sysStatx         = 332
 )

@@ -6,6 +6,7 @@ const (
 	sysFstatat       = syscall.SYS_FSTATAT
 	sysRenameat2     = syscall.SYS_RENAMEAT2
 	sysGetrandom     = syscall.SYS_GETRANDOM
+	sysMemfdCreate   = 279
 	sysCopyFileRange = 285
 	sysStatx         = 291
 )

@@ -66,9 +66,7 @@ func (p caller) read(d *description, data []byte, offset *int64) (int64, error) 
 	if d.kind != file {
 		return readDevice(d.kind, data)
 	}
-	if err := p.writeBack(d.inode); err != nil {
-		return 0, err
-	}
+	p.writeBackFor(d.inode)
 	count, err := d.inode.ReadAt(data, *offset)
 	if err != nil && err != io.EOF {
 		return 0, err
@@ -88,7 +86,7 @@ func (p caller) write(d *description, data []byte, offset *int64) (int64, error)
 	if d.flags&syscall.O_APPEND != 0 {
 		*offset = d.inode.size()
 	}
-	count, err := p.store(d.inode, data, *offset)
+	count, err := d.inode.store(data, *offset)
 	if count == 0 {
 		return 0, err
 	}
@@ -100,9 +98,9 @@ func (p caller) write(d *description, data []byte, offset *int64) (int64, error)
 }
 
 // store may write some bytes and then fail.
-func (p caller) store(n *inode, data []byte, offset int64) (int64, error) {
+func (n *inode) store(data []byte, offset int64) (int64, error) {
 	count, err := n.WriteAt(data, offset)
-	p.showWrite(n, data[:count], offset)
+	n.showWrite(data[:count], offset)
 	return int64(count), err
 }
 
@@ -160,20 +158,13 @@ func (p caller) sync(descriptor int) error {
 	case p.isObserving:
 		return nil
 	case d.kind == file:
-		return p.syncFile(d.inode)
+		return d.inode.Sync()
 	}
 	opened, err := p.host.FS().Open(d.path)
 	if err != nil {
 		return err
 	}
 	return opened.Sync()
-}
-
-func (p caller) syncFile(n *inode) error {
-	if err := p.writeBack(n); err != nil {
-		return err
-	}
-	return n.Sync()
 }
 
 // ---- sizes ----
@@ -186,7 +177,7 @@ func (p caller) truncate(descriptor int, size int64) error {
 	case d.kind != file || !d.isWritable() || size < 0:
 		return syscall.EINVAL
 	}
-	return p.resize(d.inode, size)
+	return d.inode.resize(size)
 }
 
 func (p caller) truncateName(n name, size int64) error {
@@ -198,13 +189,9 @@ func (p caller) truncateName(n name, size int64) error {
 	return p.truncate(int(descriptor), size)
 }
 
-func (p caller) resize(n *inode, size int64) error {
-	old := n.size()
-	err := n.Truncate(size)
-	if err == nil {
-		p.showTruncation(n, size, old)
-	}
-	return err
+func (n *inode) resize(size int64) error {
+	defer n.showSize()
+	return n.Truncate(size)
 }
 
 func (p caller) allocate(descriptor, mode int, offset, length int64) error {
@@ -224,5 +211,6 @@ func (p caller) allocate(descriptor, mode int, offset, length int64) error {
 	case mode != 0:
 		return syscall.EOPNOTSUPP
 	}
+	defer d.inode.showSize()
 	return d.inode.Allocate(offset + length)
 }

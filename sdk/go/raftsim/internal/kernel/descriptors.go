@@ -42,7 +42,8 @@ type description struct {
 type inode struct {
 	*raftsim.File
 	id         uint64
-	references int // Descriptions and mappings.
+	references int    // Descriptions and mappings.
+	cache      *cache // It is nil until the file is mapped.
 	locks      []lock
 	unlocked   chan struct{} // If a goroutine waits for a lock, it is closed when the locks change.
 }
@@ -172,7 +173,7 @@ func (p caller) openFile(at place, flags int, create raftsim.OpenFlag) (int64, e
 	}
 	n.references++
 	if flags&syscall.O_TRUNC != 0 && status.Size > 0 {
-		if err := p.resize(n, 0); err != nil {
+		if err := n.resize(0); err != nil {
 			p.releaseInode(n)
 			return 0, err
 		}
@@ -232,6 +233,9 @@ func (p caller) release(descriptor int, d *description) {
 
 func (p caller) releaseInode(n *inode) {
 	if n.references--; n.references == 0 {
+		if n.cache != nil {
+			p.unload(n)
+		}
 		delete(p.inodes, n.id)
 		n.Close()
 	}

@@ -25,9 +25,12 @@ type Process struct {
 	descriptors map[int]*description // A descriptor that was closed stays, with nil.
 	openCount   uint64
 	inodes      map[uint64]*inode // The files that are open or mapped, by their ids.
-	mappings    []*mapping
-	directory   description     // The working directory.
-	provided    map[string]bool // The initial directories that are known to be on the disk.
+	directory   description       // The working directory.
+	provided    map[string]bool   // The initial directories that are known to be on the disk.
+
+	mappings      []mapping
+	cached        []*inode // Those with a cache.
+	isWritingBack bool
 }
 
 // NewProcess returns a process without open files. Unless it uses its disk, all its files are logs,

@@ -2,8 +2,17 @@
 package main
 
 import (
+	"os"
+	"syscall"
+
 	"files/calls"
 	_ "files/early"
 )
 
-func main() { calls.Run() }
+func main() {
+	if os.Getenv("MAPPINGS") == "" {
+		calls.Run()
+	} else if calls.RunMappings(func() {}) {
+		syscall.Kill(os.Getpid(), syscall.SIGKILL)
+	}
+}

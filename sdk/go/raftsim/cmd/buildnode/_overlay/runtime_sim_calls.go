@@ -60,6 +60,32 @@ func SimServeCall(number uintptr, values *[6]uintptr, old stack) (result, errno 
 	return uintptr(served), 0, isServed
 }
 
+// SimSecondResult returns the argument that Linux leaves in the register of the second result. Some
+// callers of mremap check it.
+func SimSecondResult(values *[6]uintptr, errno uintptr) uintptr {
+	switch {
+	case errno != 0:
+		return 0
+	case GOARCH == "arm64":
+		return values[1]
+	}
+	return values[2]
+}
+
+// simCheckFault fails the node at a fault that sigpanic would not turn into a panic.
+func simCheckFault() {
+	gp := getg()
+	if !SimIsInside() || !canpanic() || gp.paniconfault || gp.sigcode1 < minLegalPointer {
+		return
+	}
+	switch gp.sig {
+	case _SIGSEGV:
+		simFatal("SIGSEGV: an access to memory that is not mapped, or a store to a read-only mapping")
+	case _SIGBUS:
+		simFatal("SIGBUS: an access to a mapping beyond the end of its file")
+	}
+}
+
 // SimUseKernel gives the system calls of this goroutine to the real kernel, until it calls the result.
 func SimUseKernel() (end func()) {
 	getg().sim.usesKernel = true
