@@ -3,6 +3,7 @@
 
 #include <stdlib.h>
 
+#include "libc/libc_page_cache.h"
 #include "simulated_process.h"
 #include "thread_scheduler.h"
 
@@ -238,6 +239,7 @@ void proxy_report_failure(void) {
 }
 
 void proxy_end_event(void) {
+    page_cache_write_back();
     if (simulated_process_failure() != NULL) {
         proxy_report_failure();
         return;

@@ -50,6 +50,8 @@ struct thread {
     int id;
     uint32_t quiet_depth;
     uint32_t polls; /* Since it last waited. */
+    uint32_t
+        explicit_polls; /* The part of them from yields, clocks and loops that change nothing. */
     /* The time that it has been put to sleep since it waited or polled, and the limit of that. */
     uint32_t spun_us, spin_allowance_us;
     /* The basic blocks between its last preemption point and its next, and those that remain. Both
@@ -78,6 +80,9 @@ extern struct thread *scheduler_oldest;
 struct thread *scheduler_spawn(void *(*function)(void *), void *argument, size_t extra_size);
 /* Applies the host's schedule anew, and runs the threads until all wait or the process fails. */
 void scheduler_run(void);
+/* Lets the threads continue at once that were put to sleep although they may only be computing, until
+ * they wait or have run for long. No time passes. */
+void scheduler_finish_computations(void);
 uint64_t scheduler_next_deadline(void); /* On the monotonic clock. */
 void scheduler_wake_expired(void);
 

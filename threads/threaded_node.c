@@ -6,7 +6,6 @@
 
 #include "coverage_hooks.h"
 #include "host_proxy.h"
-#include "libc/libc_page_cache.h"
 #include "simulated_process.h"
 #include "thread_scheduler.h"
 #include "thread_stacks.h"
@@ -37,6 +36,7 @@ static void *start(struct host *host, const struct host_config *given) {
     config.is_tracing |= coverage_counts_blocks;
     proxy_start(host, inner->synced != NULL);
     simulated_process_call(call_start, NULL);
+    scheduler_finish_computations(); /* The status of a start cannot wait for a later event. */
     proxy_end_start();
     threaded_status_start(&config, node);
     proxy_end_event();
@@ -120,7 +120,6 @@ static void spawn_event(struct event event, const void *bytes) {
 static void run(void) {
     scheduler_run();
     threaded_status_end_event();
-    page_cache_write_back();
     if (scheduler_is_nearly_full() && !proxy_has_delay())
         scheduler_check_pile_up(config.election_max_us);
     proxy_end_event();

@@ -52,6 +52,10 @@ export CASE=endless
 expect 1 "keeps running without waiting" replay --node ./blocks.so second.scn
 prints "busy loop" "poll_and_count"
 
+# A start does not end in the middle of a computation, and does end although a thread spins.
+library "$nodes/recovering_node.c" recovering.so -fsanitize-coverage=trace-pc
+for CASE in compute spin; do exits 0 replay --node ./recovering.so second.scn; done
+
 # ---- Rust ----
 
 # racing_machine OUTPUT FLAG... - builds the state machine of nodes/rust_races.rs.
