@@ -226,6 +226,8 @@ static bool merge_chunk(void *context, const void *state) {
     struct campaign_state *s = context;
     const struct chunk *chunk = state;
     const struct chunk_results *finished = chunk_results(chunk);
+    if (s->result->real_file[0] == 0)
+        memcpy(s->result->real_file, chunk->real_file, REAL_FILE_PATH_SIZE - 1);
     for (int i = 0; i < TIME_PURPOSE_COUNT && s->watcher->time_use != NULL; i++)
         s->watcher->time_use->seconds[i] += chunk->time_use.seconds[i];
     merge_seeds(s, chunk);

@@ -14,6 +14,7 @@
 #include "campaign_plan.h"
 #include "finding.h"
 #include "os_error.h"
+#include "real_files.h"
 #include "tally.h"
 #include "time_use.h"
 #include "trace.h"
@@ -38,15 +39,16 @@ struct campaign_result {
     /* Runs that campaign_tolerates(), which are no failures either, and the first of them. */
     uint64_t undecided, undecided_seed;
     char undecided_reason[sizeof(struct run_result){0}.reason];
-    uint64_t kills;                  /* Workers that were killed from outside, and replaced. */
-    bool is_covered;                 /* The campaign ended because of until_covered. */
-    bool is_interrupted;             /* By Ctrl-C or SIGTERM. */
-    bool is_failed;                  /* A worker could not be started. */
-    struct os_error error;           /* The cause of that failure. */
-    bool has_misfit;                 /* The overrides make the configuration of a seed invalid. */
-    uint64_t misfit_seed;            /* That seed; the campaign ended before it. */
-    char misfit[120];                /* The problem with its configuration. */
-    const struct time_use *time_use; /* That of the watcher. */
+    uint64_t kills;        /* Workers that were killed from outside, and replaced. */
+    bool is_covered;       /* The campaign ended because of until_covered. */
+    bool is_interrupted;   /* By Ctrl-C or SIGTERM. */
+    bool is_failed;        /* A worker could not be started. */
+    struct os_error error; /* The cause of that failure. */
+    bool has_misfit;       /* The overrides make the configuration of a seed invalid. */
+    uint64_t misfit_seed;  /* That seed; the campaign ended before it. */
+    char misfit[120];      /* The problem with its configuration. */
+    char real_file[REAL_FILE_PATH_SIZE]; /* One that the code under test writes to, or "". */
+    const struct time_use *time_use;     /* That of the watcher. */
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each

@@ -122,6 +122,7 @@ static void run_seed(const struct campaign *campaign, struct simulator *s, uint6
     run_execute(s, &config, &choices, &out->result);
     out->seed = seed;
     out->nodes = config.nodes;
+    real_files_look();
     checks_stop_machines(s->checks); /* The parent kills this process after its last run. */
 }
 
@@ -203,6 +204,8 @@ static const struct finding *add_run(const struct campaign *campaign, struct sim
         chunk->is_repeating = true;
         is_found |= differs_when_repeated(campaign, s, chunk, is_found);
     }
+    if (real_files_found()[0] != 0)
+        memcpy(chunk->real_file, real_files_found(), REAL_FILE_PATH_SIZE);
     chunk_add_run(chunk, is_found, sequences);
     return is_found ? finding : NULL;
 }
@@ -226,6 +229,7 @@ void chunk_run(const struct campaign *campaign, struct chunk *chunk) {
     static struct description description;
     static struct seed_list earlier;
     if (s.cluster == NULL) {
+        real_files_begin();
         supervisor_simulator_new(&s, campaign->impl, campaign->enabled, &chunk->place);
         s.description = &description;
         chunk->is_before_first = true;

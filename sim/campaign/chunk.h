@@ -4,6 +4,7 @@
 
 #include "campaign_plan.h"
 #include "finding.h"
+#include "real_files.h"
 #include "tally.h"
 #include "time_use.h"
 
@@ -43,7 +44,8 @@ struct chunk {
         uint32_t entries[IGNORED_MAX];
         struct ignored ignored; /* The signatures of those findings, in their order. */
     } harmless[CHUNK_SEEDS_MAX + 1];
-    struct ignored ignored; /* In the run of `seed`. */
+    struct ignored ignored;              /* In the run of `seed`. */
+    char real_file[REAL_FILE_PATH_SIZE]; /* real_files_found() of the worker. */
     uint32_t texts_size;
     char texts[CHUNK_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */
     struct finding findings[];    /* One per seed, and one for a death after the last run. */

@@ -81,6 +81,18 @@ void verdict_check_faults(struct verdict *v, const struct campaign *c, const str
                         "the node declares %s, but this fault never happened", fault->name);
 }
 
+/* The file may be only a log, so this is never an error. */
+void verdict_check_real_files(struct verdict *v, const struct campaign_result *result) {
+    if (result->real_file[0] == 0) return;
+    char path[REAL_FILE_PATH_SIZE];
+    struct text t = text_begin(path, sizeof path);
+    text_add_printable(&t, result->real_file);
+    verdict_add(v, EXIT_PASSED, "real-file",
+                "the code under test has the real file %s open for writing; no crash affects that "
+                "file, so unless it is only a log, use the files of the host",
+                path);
+}
+
 /* A correct node may need an exemption in every case, so this is never an error. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts) {
     enum { CASES_MIN = 100, PERCENT_MIN = 95 };

@@ -39,6 +39,8 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                                 bool is_error);
 /* Warns of each fault that the node declares, and that a long campaign has never injected. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
+/* Warns if the code under test had a real file open for writing. */
+void verdict_check_real_files(struct verdict *v, const struct campaign_result *result);
 /* Warns of each rule that has decided almost none of its cases. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts);
 void verdict_free(struct verdict *v);

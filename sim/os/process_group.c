@@ -147,7 +147,8 @@ void process_groups_disown(void) {
 /* ---- measuring ---- */
 
 /* The numbers of the fields are those of proc_pid_stat(5). */
-static void add_process(pid_t pid, struct process_group_usage *sum) {
+static void add_process(pid_t pid, void *usage) {
+    struct process_group_usage *sum = usage;
     enum { NAME = 2, TIME_FIRST = 14, TIME_LAST = 17, RESIDENT_PAGES = 24 };
     char path[64], line[1024];
     snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
@@ -165,15 +166,25 @@ static void add_process(pid_t pid, struct process_group_usage *sum) {
     }
 }
 
-struct process_group_usage process_group_usage(const struct process_group *g) {
-    struct process_group_usage sum = {0};
+static void visit_members(const struct process_group *g, void (*visit)(pid_t, void *),
+                          void *context) {
     DIR *processes = opendir("/proc");
-    if (processes == NULL) return sum;
+    if (processes == NULL) return;
     for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
         pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
-        if (pid > 0 && getpgid(pid) == g->leader.pid) add_process(pid, &sum);
+        if (pid > 0 && getpgid(pid) == g->leader.pid) visit(pid, context);
     }
     closedir(processes);
+}
+
+void process_groups_visit(void (*visit)(pid_t, void *context), void *context) {
+    for (const struct process_group *g = running; g != NULL; g = g->next)
+        visit_members(g, visit, context);
+}
+
+struct process_group_usage process_group_usage(const struct process_group *g) {
+    struct process_group_usage sum = {0};
+    visit_members(g, add_process, &sum);
     return sum;
 }
 
