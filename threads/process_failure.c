@@ -86,6 +86,14 @@ void runtime_unsupported(const char *name, const char *advice) {
     threaded_panic(kind, message);
 }
 
+int runtime_fail_at_limit(int error, const char *limit) {
+    if (memory_current == NULL) return -error; /* A constructor belongs to no run. */
+    scheduler_enter_host();
+    runtime_services->note_limit(limit);
+    scheduler_leave_host();
+    return -error;
+}
+
 /* ---- the report ---- */
 
 static const char *site_name(void) {

@@ -27,6 +27,9 @@ extern bool runtime_is_tracing;
  * this and threaded_panic() end raftsim with an error that says why the library cannot be loaded. */
 _Noreturn void runtime_unsupported(const char *name, const char *advice);
 
+/* Makes later findings name a limit of the runtime at which a call fails. Returns the negated errno. */
+int runtime_fail_at_limit(int error, const char *limit);
+
 /* Calls the real kernel. A result from -4095 to -1 is a negated errno. */
 long kernel_call(long number, long a, long b, long c, long d, long e, long f);
 

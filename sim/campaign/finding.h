@@ -42,6 +42,7 @@ struct finding {
     int exit_status;            /* FINDING_ABORTED without a signal. */
     char assertion[ASSERTION_TEXT_MAX]; /* Empty if no assertion failed. */
     char site[CRASH_SITE_MAX];          /* FINDING_ABORTED: see crash.h; empty if it is unknown. */
+    char limit[LIMIT_TEXT_SIZE];        /* FINDING_ABORTED, FINDING_HUNG: see limit.h. */
     bool is_unrepeated;                 /* The seed was run again and did not fail. */
     struct ignored ignored; /* In a campaign: the signatures that its run has ignored. */
     uint32_t kills; /* The number of times that the run was killed externally and restarted. */

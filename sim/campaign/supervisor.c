@@ -53,4 +53,5 @@ void supervisor_report(const struct subprocess *p, const struct cluster_place *p
     snprintf(out->assertion, sizeof out->assertion, "%.*s", ASSERTION_TEXT_MAX - 1,
              crash->assertion);
     snprintf(out->site, sizeof out->site, "%.*s", CRASH_SITE_MAX - 1, crash->site);
+    snprintf(out->limit, sizeof out->limit, "%.*s", LIMIT_TEXT_SIZE - 1, crash->limit);
 }

@@ -31,7 +31,10 @@ static uint32_t look_up(const struct files *f, const struct file_name *name) {
 /* A path is relative, and has no control character. */
 static int check_path(const char *path) {
     if (!path || path[0] == '\0' || path[0] == '/') return -EINVAL;
-    if (strnlen(path, FILES_PATH_MAX + 1) > FILES_PATH_MAX) return -ENAMETOOLONG;
+    if (strnlen(path, FILES_PATH_MAX + 1) > FILES_PATH_MAX) {
+        limit_note("255 bytes in a path");
+        return -ENAMETOOLONG;
+    }
     for (const char *c = path; *c != '\0'; c++)
         if ((unsigned char)*c < ' ' || *c == '\x7f') return -EINVAL;
     return 0;

@@ -17,6 +17,7 @@
 
 #include "file_contents.h"
 #include "files.h"
+#include "limit.h"
 #include "text.h"
 
 enum { INODE_NONE = 0, INODE_NAMES = 0, INODE_ROOT = 1 };
@@ -195,6 +196,7 @@ static inline bool has_marked_directory(const struct files *f, const struct file
 /* Returns the negated errno. */
 static inline int fail_at_limit(struct files *f, int error, const char *limit) {
     f->limit = limit;
+    limit_note(limit);
     return -error;
 }
 

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "hash.h"
-#include "panic_limit.h"
 
 enum {
     CALLS_MAX = 1 << 20, /* In one event. A node that makes more is in an endless loop. */
@@ -282,15 +281,10 @@ static void halt(struct calls *c, const char *text) {
 static void panic(struct host *host, const char *kind, const char *text) {
     struct calls *c = (struct calls *)host;
     struct call call = {.type = CALL_PANIC};
-    char explained[1000];
     if (c->mode == CALLS_IGNORED) return;
     if (reports_file_error(c, text)) {
         halt(c, text);
         return;
-    }
-    if (c->limit != NULL && text != NULL) {
-        snprintf(explained, sizeof explained, PANIC_AT_FILE_LIMIT "%s: %s", c->limit, text);
-        text = explained;
     }
     if (!add_text(c, kind, &call.u.text.kind_at) || !add_text(c, text, &call.u.text.at)) return;
     c->items[c->count++] = call;

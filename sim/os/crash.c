@@ -19,6 +19,7 @@ static struct crash *kept;
 struct crash *crash_keep(struct crash *crash) {
     struct crash *before = kept;
     kept = crash;
+    limit_keep(crash != NULL ? crash->limit : NULL);
     return before;
 }
 

@@ -4,11 +4,14 @@
 
 #include <stdint.h>
 
+#include "limit.h"
+
 enum { ASSERTION_TEXT_MAX = 200, CRASH_SITE_MAX = 200 };
 
 struct crash {
     char assertion[ASSERTION_TEXT_MAX]; /* One line; empty if no assertion failed. */
     char site[CRASH_SITE_MAX];          /* One line; empty if it is unknown. */
+    char limit[LIMIT_TEXT_SIZE];        /* See limit.h. It is filled before the crash, or a hang. */
     /* Distinguishes the crashes of one site, within one build: the line of the assertion, or the
      * offset of the faulting instruction in its function. */
     uint64_t position;

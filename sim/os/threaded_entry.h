@@ -22,6 +22,7 @@ struct threaded_services {
     /* The program's hooks of LLVM's SanitizerCoverage; NULL if it has none. */
     void (*add_counters)(char *begin, char *end);
     void (*add_counted_code)(const uintptr_t *begin, const uintptr_t *end);
+    void (*note_limit)(const char *limit); /* See sim/base/limit.h. */
     /* These two end the program. */
     void (*refuse)(const char *reason); /* A constructor or a destructor has failed. */
     void (*shortage)(const char *purpose);

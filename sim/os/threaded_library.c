@@ -38,6 +38,7 @@ const char *threaded_library_without_preemption(void) { return NULL; }
 #include <unistd.h>
 
 #include "function_name.h"
+#include "limit.h"
 #include "shortage.h"
 #include "system_call_trap.h"
 #include "threaded_entry.h"
@@ -120,6 +121,7 @@ static const struct threaded_services services = {.function_name = function_name
                                                   .add_counters =
                                                       __sanitizer_cov_8bit_counters_init,
                                                   .add_counted_code = __sanitizer_cov_pcs_init,
+                                                  .note_limit = limit_note,
                                                   .refuse = refuse,
                                                   .shortage = shortage_exit};
 

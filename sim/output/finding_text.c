@@ -82,6 +82,7 @@ struct finding_text finding_describe(const struct finding *finding) {
     struct text o = text_begin(out.outcome, sizeof out.outcome);
     struct text t = text_begin(out.message, sizeof out.message);
     describe(finding, &t);
+    limit_append(out.message, sizeof out.message, finding->limit);
     text_add(&o, "%s", finding_kind_name(finding->kind));
     if (finding->result.violation.is_found)
         text_add(&o, " %s", check_table[finding->result.violation.check].name);

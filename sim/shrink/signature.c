@@ -21,6 +21,7 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
     else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
     else text_add(&t, "a node died: %s", strsignal(signal_number));
     if (crash->assertion[0] == 0 && crash->site[0] != 0) text_add(&t, " in %s", crash->site);
+    limit_append(f.sentence, sizeof f.sentence, crash->limit);
     return f;
 }
 

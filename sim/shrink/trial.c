@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "clock.h"
+#include "limit.h"
 #include "node_cost.h"
-#include "panic_limit.h"
 
 /* ---- work ---- */
 
@@ -84,10 +84,10 @@ static void start(struct trials *t, const struct trial_series *s, size_t index, 
     trial_workers_start(t->workers, trial, s->wanted);
 }
 
-/* A node panics over a limit of its files as over any other error. All other limits of raftsim leave
+/* A node fails over a limit of its files as over any other error. All other limits of raftsim leave
  * a run undecided, or have a signature of their own. */
 static bool is_at_file_limit(const struct signature *f) {
-    return strstr(f->sentence, PANIC_AT_FILE_LIMIT) != NULL;
+    return strstr(f->sentence, LIMIT_WORDS) != NULL;
 }
 
 static bool is_accepted(struct trials *t, const struct trial_series *s, const struct started *c) {

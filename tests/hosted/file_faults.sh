@@ -142,5 +142,14 @@ lacks out permanently
 # ---- limits ----
 
 sample leaking 's/^    log->file = host->open(host, path, HOST_CREATE);/    for (int i = 0; i < 300; i++)&/'
-expect 1 "at raftsim's limit of 256 open files: cannot open" run --node ./leaking.so --seed 1 --no-shrink
+expect 1 "(a call has failed at raftsim's limit of 256 open files)" run --node ./leaking.so --seed 1 --no-shrink
+
+# Any later finding names the limit: a panic in another event, a stall, and a crash of the process.
+sample growing 's/^    log->file = host->open(host, path, HOST_CREATE);/& host->truncate(host, log->file, 1u << 31);/'
+for failure in 'n->sim.host->panic(n->sim.host, "late", "late")' return 'abort()'; do
+    edit undeclared.c failing.c "s/^    (void)id;/$failure;/"
+    library failing.c failing.so -O0 -Igrowing -I"$root/sdk/c/include"
+    "$raftsim" run --node ./failing.so --seed 1 --steps 50 --no-shrink --format json >out 2>err
+    holds 'finding.text | endswith("limit of 256 MiB in one file)")'
+done
 finish

@@ -73,7 +73,7 @@ static int add(struct description *d, int number, bool is_close_on_exec) {
     const int limit = number == DESCRIPTOR_FIRST ? DESCRIPTOR_LIMIT : DESCRIPTOR_CHOSEN_LIMIT;
     struct descriptor **link = search(number);
     for (; *link != NULL && (*link)->number == number; number++) link = &(*link)->next;
-    if (number >= limit) return -EMFILE;
+    if (number >= limit) return runtime_fail_at_limit(EMFILE, "256 descriptors");
     struct descriptor *added = malloc(sizeof *added);
     if (added == NULL) return -ENOMEM;
     *added = (struct descriptor){number, is_close_on_exec, d, *link};

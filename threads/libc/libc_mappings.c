@@ -127,6 +127,8 @@ static void *map_failure(int error) {
     return MAP_FAILED;
 }
 
+static int lack_addresses(void) { return runtime_fail_at_limit(ENOMEM, "16 GiB in mappings"); }
+
 static int check_file(const struct mapping *m) {
     if (m->file == NULL) return -EBADF;
     if (!description_is_readable(m->file)) return -EACCES;
@@ -177,7 +179,7 @@ static void *map(struct mapping wanted, void *start, off_t offset) {
     if (wanted.flags & MAP_FIXED_NOREPLACE) error = take_free_place(start, &wanted);
     else if (wanted.flags & MAP_FIXED) error = take_place_of(start, &wanted);
     else wanted.start = runtime_pages_take(wanted.size);
-    if (wanted.start == NULL) return map_failure(error < 0 ? error : -ENOMEM);
+    if (wanted.start == NULL) return map_failure(error < 0 ? error : lack_addresses());
     if (wanted.file != NULL) error = attach_file(&wanted, offset);
     if (error == 0) return add(wanted)->start;
     runtime_pages_release(wanted.start, wanted.size);
@@ -213,7 +215,7 @@ REPLACES int munmap(void *start, size_t size) {
 static void *move(struct mapping *m, size_t size) {
     if (m->file != NULL) size = min(size, FILE_SIZE_MAX);
     char *start = runtime_pages_take(size);
-    if (start == NULL) return map_failure(-ENOMEM);
+    if (start == NULL) return map_failure(lack_addresses());
     if (m->file == NULL) memcpy(start, m->start, m->size);
     else
         require(kernel_call(SYS_mremap, (long)m->start, (long)m->size, (long)size,

@@ -23,7 +23,8 @@ static void cut(struct path *path, size_t length) {
 
 static int append(struct path *path, const char *name, size_t size) {
     const size_t start = path->length > 0 ? path->length + 1 : 0;
-    if (start + size > PATH_LENGTH_MAX) return -ENAMETOOLONG;
+    if (start + size > PATH_LENGTH_MAX)
+        return runtime_fail_at_limit(ENAMETOOLONG, "255 bytes in a path");
     if (start > 0) path->text[start - 1] = '/';
     memcpy(path->text + start, name, size);
     cut(path, start + size);

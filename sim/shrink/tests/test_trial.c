@@ -9,8 +9,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "limit.h"
 #include "nodes.h"
-#include "panic_limit.h"
 #include "profile.h"
 #include "shared_memory.h"
 
@@ -19,7 +19,7 @@ static struct trials trials;
 static struct violation passed, failed = {.is_found = true, .check = CHECK_ELECTION_SAFETY};
 static struct violation at_limit = {.is_found = true,
                                     .check = CHECK_ELECTION_SAFETY,
-                                    .text = "n1 panicked: " PANIC_AT_FILE_LIMIT "256 open files"};
+                                    .text = "n1 panicked: " LIMIT_WORDS "256 open files"};
 static struct signature wanted;
 static struct {
     _Atomic uint32_t runs, kills;

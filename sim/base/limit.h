@@ -1,0 +1,28 @@
+/* limit.h - remembers that a call of the code under test has failed at a limit of raftsim.
+ *
+ * That code gets only an errno. It may panic at once, or fail much later and in any way, also at
+ * another node. So every later finding of the run names the limit. It stays a finding, because it is
+ * how a leak of files shows. */
+#ifndef LIMIT_H
+#define LIMIT_H
+
+#include <stddef.h>
+
+/* It precedes the limit in the message of a finding. */
+#define LIMIT_WORDS "a call has failed at raftsim's limit of "
+
+enum { LIMIT_TEXT_SIZE = 48 };
+
+/* `limit` is a phrase such as "256 open files". A run keeps the first one. */
+void limit_note(const char *limit);
+/* Returns that phrase, or "". */
+const char *limit_noted(void);
+/* Begins a new run. */
+void limit_forget(void);
+/* Keeps the phrase in this buffer from now on, where it can outlive a crash. NULL: in its own. */
+void limit_keep(char buffer[LIMIT_TEXT_SIZE]);
+
+/* Appends the limit to a message, which it shortens if necessary. An empty limit changes nothing. */
+void limit_append(char *message, size_t size, const char *limit);
+
+#endif
