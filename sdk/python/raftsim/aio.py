@@ -4,9 +4,11 @@ Each node has an event loop of its own. An event starts a task, and ends when al
 drops the tasks, and their `finally` clauses have no effect.
 
 Importing this module makes `time`, `datetime.now()`, `random`, `os.urandom()` and `uuid.uuid4()` follow the running node. Import it
-before a library that stores these functions, for example as default arguments. Sockets, subprocesses, threads, time.sleep() and changes
-of real files are findings. run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and
-reorders them unless their executor has one worker.
+before a library that stores these functions, for example as default arguments. Sockets, subprocesses, threads, waits for threads and
+time.sleep() are findings. So is a change of a real file through open(), os or sqlite3.connect() within an event. Other C extensions, such
+as dbm and lmdb, and files that were opened at import, do change real files; a campaign warns only if such a file stays open.
+run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and reorders them unless their executor
+has one worker.
 
 An exception of a callback is a finding. That of a task or a job is one if nothing retrieves it: at once if nothing refers to the task, and
 otherwise after ten election timeouts. One of Node.tolerated_errors is only a line in the trace; if it ends a handler, no reply is sent.

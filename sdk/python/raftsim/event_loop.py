@@ -82,7 +82,7 @@ class EventLoop(asyncio.BaseEventLoop):
         self._is_in_event = False
         self._event_count = self._now_us = 0
         self._callbacks: deque[asyncio.Handle] = deque()
-        self._timers: list[tuple[float, int, asyncio.TimerHandle]] = []  # A heap.
+        self._timers: list[tuple[float, int, asyncio.TimerHandle, bool]] = []  # A heap. The flag means that it has no delay.
         self._alarm: float | None = None  # The deadline for which the host's timer is set.
         self._jobs: list[_Job] = []
         self._job_count = 0  # In this event.
@@ -142,7 +142,9 @@ class EventLoop(asyncio.BaseEventLoop):
         callbacks, timers, count = self._callbacks, self._timers, 0
         while True:
             # As in reality, the clock is past the deadline. Rounding errors could otherwise make a task wait again, for ever.
-            while timers and timers[0][0] < self._now_us / 1e6:
+            # A timer without a delay waits for that only if the loop is idle, or if such timers seem to keep it busy.
+            is_busy = bool(callbacks) and count < _CALLBACKS_MAX // 2
+            while timers and (timers[0][0] < self._now_us / 1e6 or is_busy and timers[0][3]):
                 callbacks.append(heapq.heappop(timers)[2])
             if self._jobs and (job := self._take_job()) is not None:
                 callbacks.append(asyncio.Handle(self._run_job, (job,), self, contextvars.Context()))
@@ -334,7 +336,7 @@ class EventLoop(asyncio.BaseEventLoop):
         return handle
 
     def _add_timer(self, handle: asyncio.TimerHandle) -> None:
-        heapq.heappush(self._timers, (handle.when(), next(self.numbers), handle))
+        heapq.heappush(self._timers, (handle.when(), next(self.numbers), handle, handle.when() <= self._now_us / 1e6))
 
     def create_future(self) -> "asyncio.Future[Any]":
         return _Future(loop=self)

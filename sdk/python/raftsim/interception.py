@@ -10,6 +10,7 @@ import gc
 import os
 import random
 import sys
+import threading
 import time
 from typing import Any, Callable, Iterable, NoReturn
 
@@ -23,7 +24,8 @@ _FILES = "all nodes would share the real files, so use raftsim.open() and the fi
 _REFUSED = {
     **{f"socket.{name}": ("socket", NETWORK_ADVICE) for name in ["__new__", "connect", "sendto", "getaddrinfo", "gethostbyname"]},
     **dict.fromkeys(["subprocess.Popen", "os.fork", "os.forkpty", "os.system", "os.posix_spawn", "os.exec"], ("subprocess", _PROCESSES)),
-    **{name: (name, _FILES) for name in ["open", "sqlite3.connect", "os.rename", "os.remove", "os.mkdir", "os.rmdir", "os.truncate"]},
+    **{name: (name, _FILES) for name in ["open", "sqlite3.connect", "os.rename", "os.remove", "os.mkdir", "os.rmdir", "os.truncate",
+                                         "os.link", "os.symlink", "os.chmod", "os.chown", "os.utime"]},
 }
 
 
@@ -69,6 +71,38 @@ def _replace(pairs: Iterable[tuple[Callable[..., Any], Callable[..., Any]]]) -> 
 def _sleep(host: Host, seconds: float) -> None:
     if seconds > 0:
         _refuse("time.sleep", "use asyncio.sleep()")
+
+
+def _clock_pairs() -> list[tuple[Callable[..., Any], Callable[..., Any]]]:
+    """The functions that take the id of a clock, and those whose last argument defaults to the present time."""
+    real_ns, localtime = time.clock_gettime_ns, time.localtime
+    walls = {time.CLOCK_REALTIME, time.CLOCK_TAI, 5}  # The numbers are those of the coarse clocks, which have no names here.
+    monotonics = {time.CLOCK_MONOTONIC, time.CLOCK_MONOTONIC_RAW, time.CLOCK_BOOTTIME, 6}
+
+    def read_ns(host: Host, clock: int) -> int:
+        return time.time_ns() if clock in walls else time.monotonic_ns() if clock in monotonics else real_ns(clock)
+
+    def from_seconds(real: Callable[..., Any]) -> Callable[..., Any]:
+        return lambda host, seconds=None: real(host.wall() if seconds is None else seconds)
+
+    def from_fields(real: Callable[..., Any], count: int) -> Callable[..., Any]:
+        return lambda host, *given: real(*given, localtime(host.wall())) if len(given) == count else real(*given)
+
+    return [(real_ns, read_ns), (time.clock_gettime, lambda host, clock: read_ns(host, clock) / 1e9),
+            (localtime, from_seconds(localtime)), (time.gmtime, from_seconds(time.gmtime)), (time.ctime, from_seconds(time.ctime)),
+            (time.asctime, from_fields(time.asctime, 0)), (time.strftime, from_fields(time.strftime, 1))]
+
+
+def _refuse_waits() -> None:
+    """Events, queues, semaphores and futures of threads all wait on a condition, and nothing could run meanwhile to end that wait."""
+    real = threading.Condition.wait
+
+    def wait(condition: threading.Condition, timeout: float | None = None) -> bool:
+        if timeout is None or timeout > 0:
+            _refuse("thread-wait", "a function in to_thread() runs in one piece, so wait in a task instead")
+        return real(condition, timeout)
+
+    setattr(threading.Condition, "wait", wait)
 
 
 def _start_thread(host: Host, *arguments: Any, **options: Any) -> NoReturn:
@@ -139,6 +173,7 @@ def install() -> None:
         (os.urandom, Host.urandom), (asyncio.new_event_loop, _new_event_loop), (asyncio.as_completed, _in_order(asyncio.as_completed))]
     pairs += [(clock, Host.now) for clock in (time.monotonic, time.perf_counter)]
     pairs += [(clock, lambda host: host.now_us() * 1000) for clock in (time.monotonic_ns, time.perf_counter_ns)]
+    pairs += _clock_pairs()
     pairs += [(function, _draw(name)) for name, function in vars(random).items()
               if isinstance(getattr(function, "__self__", None), random.Random)]
     pairs += [(function, _start_thread) for name, function in vars(_thread).items() if name.startswith("start_")]
@@ -147,5 +182,6 @@ def install() -> None:
     _replace(pairs)
     _seed_generators()
     _track_locks()
+    _refuse_waits()
     _redirect_datetime()
     sys.addaudithook(_audit)

@@ -38,7 +38,7 @@ prints 'has ended with TimeoutError: n2 has not answered the call hang'
 awaits spin 1 'livelock: the event loop is still busy' 'run 10ms'
 prints 'spin ('
 echo intact >victim
-for way in socket thread subprocess time.sleep open os.remove add_reader; do
+for way in socket thread subprocess time.sleep open os.remove os.link thread-wait add_reader; do
     awaits "escape $way" 1 "$way is not simulated" 'run 10ms'
 done
 prints 'in escape'

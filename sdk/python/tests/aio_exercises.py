@@ -76,6 +76,12 @@ class Exercises(aio.Node):
         now = datetime.now(timezone.utc)
         assert self.clock() == self.host.wall() and abs(now.timestamp() - time.time_ns() / 1e9) < 1e-5
         assert pickle.loads(pickle.dumps(now)) == now
+        assert time.clock_gettime(time.CLOCK_BOOTTIME) == self.host.now() and time.clock_gettime_ns(time.CLOCK_REALTIME) == time.time_ns()
+        assert time.gmtime() == time.gmtime(time.time()) and time.strftime("%c") == time.strftime("%c", time.localtime(time.time()))
+        assert time.asctime() == time.ctime() == time.ctime(time.time())
+        self.loop.call_later(0, order.clear)
+        while order:
+            await asyncio.sleep(0)
         if sys.version_info >= (3, 11):
             async def wait() -> None:
                 async with asyncio.timeout(0.01), asyncio.TaskGroup() as group:
@@ -156,7 +162,8 @@ class Exercises(aio.Node):
         ways: dict[str, Callable[[], object]] = {
             "socket": socket.socket, "thread": threading.Thread(target=int).start, "subprocess": lambda: subprocess.run(["true"]),
             "time.sleep": lambda: time.sleep(1), "open": lambda: open("victim", "w"), "os.remove": lambda: os.remove("victim"),
-            "add_reader": lambda: self.loop.add_reader(0, int)}
+            "add_reader": lambda: self.loop.add_reader(0, int), "os.link": lambda: os.link("victim", "link"),
+            "thread-wait": lambda: threading.Event().wait(1)}
         with open("victim") as victim:
             victim.read()
         try:
