@@ -29,7 +29,7 @@ static void visit_files(pid_t pid, void (*visit)(int number, const char *path, s
     DIR *descriptors = opendir(path);
     if (descriptors == NULL) return;
     const int directory = dirfd(descriptors);
-    for (const struct dirent *entry; (entry = readdir(descriptors)) != NULL;) {
+    for (const struct dirent *entry; directory >= 0 && (entry = readdir(descriptors)) != NULL;) {
         struct stat link, file; /* The mode of the link is that of the descriptor. */
         if (fstatat(directory, entry->d_name, &link, AT_SYMLINK_NOFOLLOW) != 0 ||
             !(link.st_mode & S_IWUSR) || fstatat(directory, entry->d_name, &file, 0) != 0 ||
