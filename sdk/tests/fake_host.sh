@@ -9,7 +9,7 @@ link_with_fake_host() {
     _base=$root/sim/base
     # shellcheck disable=SC2086 # A compiler may have several words.
     ${CC:-cc} -r "$1" "$2" "$3" "$4" "$5" "$root/sdk/tests/fake_host.c" "$root"/sim/files/*.c \
-        "$_base/choice.c" "$_base/shortage.c" "$_base/spelling.c" "$_base/text.c" -o "$work/fake_host.o" &&
+        "$_base/choice.c" "$_base/limit.c" "$_base/shortage.c" "$_base/spelling.c" "$_base/text.c" -o "$work/fake_host.o" &&
         $_compiler "$@" "$work/fake_host.o" -ldl -o "$_output" && return
     fail "$_output does not build"
     exit 1
