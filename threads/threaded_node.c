@@ -36,6 +36,7 @@ static void *start(struct host *host, const struct host_config *given) {
     config.is_tracing |= coverage_counts_blocks;
     proxy_start(host, inner->synced != NULL);
     simulated_process_call(call_start, NULL);
+    scheduler_finish_computations(); /* The status of a start cannot wait for a later event. */
     proxy_end_start();
     threaded_status_start(&config, node);
     proxy_end_event();
