@@ -1,0 +1,208 @@
+package goroutines
+
+// This file opens connections. conn.go has what the node does with one, and segments.go the protocol.
+
+import (
+	"context"
+	"net"
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"raftsim"
+)
+
+const (
+	subnet = "192.0.2." // RFC 5737 reserves it, so an address that leaves the simulation reaches nothing.
+
+	firstFreePort, freePorts = 32768, 28232 // Linux assigns these.
+)
+
+// network holds the listeners and connections of a node. They are few, and slices keep their order fixed.
+type network struct {
+	listeners   []*listener
+	connections []*conn
+	ends        uint64 // The number of connections so far.
+	assigned    int    // The number of ports that were assigned.
+}
+
+// Listen accepts the connections of [Host.Dial] at an address such as ":7000". Its host may also be this
+// node. The port 0 selects a free one. The addresses of listeners and connections are of type *net.TCPAddr.
+func (h *Host) Listen(address string) (net.Listener, error) {
+	node, port, err := h.resolve(address)
+	switch {
+	case err != nil:
+	case node != h.process.config.ID:
+		err = os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)
+	case port == 0:
+		port = h.assignPort()
+	case h.findListener(port) != nil:
+		err = os.NewSyscallError("bind", syscall.EADDRINUSE)
+	}
+	if err != nil {
+		return nil, &net.OpError{Op: "listen", Net: "tcp", Err: err}
+	}
+	l := &listener{host: h, port: port}
+	h.network.listeners = append(h.network.listeners, l)
+	return l, nil
+}
+
+// Dial connects to a listener of any node. Port 7000 of node 2 is "n2:7000" or "192.0.2.2:7000". Dial fails
+// if nothing listens there, if the context ends, or if the peer has not answered after several attempts.
+//
+// The connection behaves as one of TCP, and also has CloseWrite. It sends lost bytes again until they
+// arrive, so it outlasts a partition. Write blocks while the peer has a megabyte unread. [Host.Abort] resets
+// the connection, and so does a peer that has restarted, once a packet reaches it. Declare
+// raftsim.Disconnects, so that the node learns of a crash at once, and campaigns also reset connections.
+//
+// raftsim sees only segments, which carry no promises and may be acknowledged or delayed without the
+// library's knowledge. So declare at most level 2, and neither TimerResets nor PromptReplication.
+func (h *Host) Dial(ctx context.Context, address string) (net.Conn, error) {
+	node, port, err := h.resolve(address)
+	if err != nil {
+		return nil, &net.OpError{Op: "dial", Net: "tcp", Err: err}
+	}
+	if err = ctx.Err(); err == nil {
+		c := h.newConn(dialing, route{peer: node}, h.assignPort(), port)
+		if err = c.connect(ctx); err == nil {
+			return c, nil
+		}
+	}
+	return nil, &net.OpError{Op: "dial", Net: "tcp", Addr: tcpAddress(node, port), Err: err}
+}
+
+func (c *conn) connect(ctx context.Context) error {
+	c.retransmit()
+	for c.state == dialing {
+		select {
+		case <-c.changed.next():
+		case <-ctx.Done():
+			c.forget(0)
+			return ctx.Err()
+		}
+	}
+	if c.errno != 0 {
+		return os.NewSyscallError("connect", c.errno)
+	}
+	return nil
+}
+
+func (h *Host) resolve(address string) (node raftsim.ID, port int, err error) {
+	name, service, err := net.SplitHostPort(address)
+	if err != nil {
+		return 0, 0, err
+	}
+	number, err := strconv.ParseUint(service, 10, 16)
+	if err != nil {
+		return 0, 0, &net.AddrError{Err: "invalid port", Addr: address}
+	}
+	switch name {
+	case "", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1":
+		return h.process.config.ID, int(number), nil
+	}
+	for _, prefix := range [...]string{"n", subnet} {
+		node, err = strconv.ParseUint(strings.TrimPrefix(name, prefix), 10, 64)
+		if strings.HasPrefix(name, prefix) && err == nil && node >= 1 && node <= uint64(h.process.config.NodeCount) {
+			return node, int(number), nil
+		}
+	}
+	return 0, 0, &net.AddrError{Err: "the host is not a node of the cluster, such as n1 or " + subnet + "1", Addr: address}
+}
+
+func tcpAddress(node raftsim.ID, port int) *net.TCPAddr {
+	return &net.TCPAddr{IP: net.ParseIP(subnet + strconv.FormatUint(node, 10)), Port: port}
+}
+
+func (h *Host) assignPort() int {
+	for {
+		port := firstFreePort + h.network.assigned%freePorts
+		if h.network.assigned++; h.findListener(port) == nil {
+			return port
+		}
+	}
+}
+
+func (h *Host) findListener(port int) *listener {
+	for _, l := range h.network.listeners {
+		if l.port == port {
+			return l
+		}
+	}
+	return nil
+}
+
+func (h *Host) resetConnections(peer raftsim.ID) {
+	for _, c := range append([]*conn(nil), h.network.connections...) {
+		if c.peer == peer {
+			c.reset()
+		}
+	}
+}
+
+func without[T comparable](list []T, element T) []T {
+	for i := range list {
+		if list[i] == element {
+			return append(list[:i], list[i+1:]...)
+		}
+	}
+	return list
+}
+
+// ---- listeners ----
+
+type listener struct {
+	host     *Host
+	port     int
+	backlog  []*conn
+	isClosed bool
+	changed  signal
+}
+
+func (l *listener) Accept() (net.Conn, error) {
+	for len(l.backlog) == 0 {
+		if l.isClosed {
+			return nil, l.closedError("accept")
+		}
+		<-l.changed.next()
+	}
+	c := l.backlog[0]
+	l.backlog = l.backlog[1:]
+	return c, nil
+}
+
+func (l *listener) Close() error {
+	if l.isClosed {
+		return l.closedError("close")
+	}
+	for _, c := range l.backlog {
+		c.reset()
+	}
+	l.isClosed, l.backlog = true, nil
+	l.host.network.listeners = without(l.host.network.listeners, l)
+	l.changed.broadcast()
+	return nil
+}
+
+func (l *listener) Addr() net.Addr { return tcpAddress(l.host.process.config.ID, l.port) }
+
+func (l *listener) closedError(operation string) error {
+	return &net.OpError{Op: operation, Net: "tcp", Addr: l.Addr(), Err: net.ErrClosed}
+}
+
+// signal wakes all goroutines that wait for a change. They then test their conditions again.
+type signal struct{ channel chan struct{} }
+
+func (s *signal) next() <-chan struct{} {
+	if s.channel == nil {
+		s.channel = make(chan struct{})
+	}
+	return s.channel
+}
+
+func (s *signal) broadcast() {
+	if s.channel != nil {
+		close(s.channel)
+		s.channel = nil
+	}
+}

@@ -1,0 +1,33 @@
+#!/bin/sh
+# go_streams.sh RAFTSIM - the connections of Host.Listen and Host.Dial give the results of TCP on Linux, and keep their bytes intact under
+# all faults. The node is in sdk/go/tests/streams. sdk/go/tests/goroutines/connections.txt shows their packets.
+# suite: all
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+require go cc
+case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
+export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+
+cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/streams" .
+(cd streams && go run raftsim/cmd/buildnode -o ../node.so && go build -o ../native ./native) || { fail "the build"; exit 1; }
+
+./native >linux || fail "the cases fail on Linux"
+has linux '= done'
+printf 'cluster 1\nrun 100ms\n' >one.scn
+command_exits 0 env CASES=1 "$raftsim" replay one.scn --node ./node.so
+grep '^= ' err | diff linux - >&2 || fail "the results differ from those of Linux"
+prints 'address n2:7: the host is not a node of the cluster, such as n1 or 192.0.2.1' 'address 1:7: the host is not' \
+    'address n0:7: the host is not' 'address n1: missing port' 'address n1:echo: invalid port'
+
+# Without crashes, each of the four echoes completes in both directions.
+printf 'cluster 2\nfaults loss 10%% duplicate 10%% delay 5%%\nrun 120s\n' >lossy.scn
+exits 0 replay lossy.scn --node ./node.so --seeds 1..5
+equal "$(grep -c '^= echo' err)" 40 "the complete echoes"
+
+printf 'cluster 3\nfaults loss 5%% duplicate 5%% delay 5%% crash 2%% pause 1%% partition 2%% reset 2%%\nrun 5s\n' >faults.scn
+for DISCONNECTS in '' 1; do
+    export DISCONNECTS
+    exits 0 replay faults.scn --node ./node.so --seeds 1..5
+    prints 'echo of 300 bytes' 'echo of 12000 bytes' 'echo of 1100000 bytes'
+done
+finish
