@@ -34,6 +34,13 @@ matches first '^= /tmp/f[0-9]{10} [0-9]+ / UTC 0 \[tmp\]$'
 (export TZ=Asia/Tokyo TMPDIR="$work" && cd empty && probe 0 machine ../one.scn && grep '^= ' err | diff ../first - >&2) ||
     fail "the environment changes a run"
 
+# ---- clocks and signals ----
+
+probe 0 clocks one.scn
+equal "$(grep '^= ' err | xargs)" "= equals time.Now: true = 3s = 3s = 3s = 3s = 3s = 3s = invalid argument" "the clocks"
+probe 0 signals two.scn
+prints '= n1 continues' '= n2 continues'
+
 # ---- syncs and crashes ----
 
 probe 0 sync one.scn

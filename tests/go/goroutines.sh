@@ -33,7 +33,7 @@ transcripts() {
         diff -u "$name.txt" actual >&2 || fail "$name.txt differs"
     done
 }
-transcripts calls timing failures options reports deferred locked shared start start-sleeps streams connections
+transcripts calls timing failures options reports deferred locked shared start start-sleeps streams connections outside
 (export EXCLUDE=1 && transcripts options)
 # These are the defaults of a module for Go 1.22 or earlier. Go 1.27 has removed the buffered timer channels.
 case $(go env GOVERSION) in go1.2[56]*) old=asynctimerchan=1,randseednop=0 ;; *) old=randseednop=0 ;; esac

@@ -2,11 +2,14 @@
 package main
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"log"
 	"net"
 	"os"
 	"os/exec"
+	"os/signal"
 	"runtime"
 	"sync"
 	"syscall"
@@ -38,6 +41,8 @@ var probes = map[string]func(*node){
 	"machine": machine,
 	"sync":    func(*node) { time.AfterFunc(time.Millisecond, syncs) },
 	"mapping": mapping,
+	"clocks":  clocks,
+	"signals": signals,
 }
 
 func init() {
@@ -87,6 +92,42 @@ func attack(n *node) {
 func machine(n *node) {
 	f := raftsim.Get(os.CreateTemp("", "f"))
 	fmt.Println("=", f.Name(), f.Fd(), raftsim.Get(os.Getwd()), time.Now().Location(), time.Now().Hour(), raftsim.Get(n.host.ReadDir(".")))
+}
+
+// clocks prints how far each clock advances during three sleeps of a second.
+func clocks(*node) {
+	read := func() (times []time.Duration) {
+		for _, clock := range []int32{unix.CLOCK_REALTIME, unix.CLOCK_MONOTONIC, unix.CLOCK_MONOTONIC_RAW, unix.CLOCK_BOOTTIME} {
+			var now unix.Timespec
+			raftsim.Must(unix.ClockGettime(clock, &now))
+			times = append(times, time.Duration(now.Nano()))
+		}
+		var first unix.Timeval
+		var second syscall.Timeval
+		raftsim.Must(errors.Join(unix.Gettimeofday(&first), syscall.Gettimeofday(&second)))
+		return append(times, time.Duration(first.Nano()), time.Duration(second.Nano()))
+	}
+	before := read()
+	fmt.Println("= equals time.Now:", int64(before[0]) == time.Now().UnixNano())
+	time.Sleep(time.Second)
+	raftsim.Must(unix.Nanosleep(&unix.Timespec{Sec: 1}, nil))
+	end := unix.NsecToTimespec(int64(before[1] + 3*time.Second))
+	raftsim.Must(unix.ClockNanosleep(unix.CLOCK_MONOTONIC, unix.TIMER_ABSTIME, &end, nil))
+	for i, after := range read() {
+		fmt.Println("=", after-before[i])
+	}
+	fmt.Println("=", unix.ClockGettime(10, new(unix.Timespec)))
+}
+
+func signals(n *node) {
+	channel := make(chan os.Signal, 1)
+	signal.Notify(channel, os.Interrupt)
+	signal.Ignore(syscall.SIGPIPE)
+	_, stop := signal.NotifyContext(context.Background(), syscall.SIGTERM)
+	stop()
+	signal.Stop(channel)
+	signal.Reset()
+	fmt.Printf("= n%d continues\n", n.id)
 }
 
 // syncs prints which calls let another goroutine run.

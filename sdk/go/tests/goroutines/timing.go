@@ -43,12 +43,14 @@ func (n *node) Ties() {
 	log.Print(text)
 }
 
-// compute keeps the processor busy for longer than a time slice of the runtime.
+// compute keeps the processor busy for longer than a time slice of the runtime. No clock advances during an event.
 func compute() {
-	var began, now syscall.Timeval
-	_ = syscall.Gettimeofday(&began)
-	for now.Nano() < began.Nano()+int64(50*time.Millisecond) {
-		_ = syscall.Gettimeofday(&now)
+	used := func() time.Duration {
+		var usage syscall.Rusage
+		_ = syscall.Getrusage(syscall.RUSAGE_SELF, &usage)
+		return time.Duration(usage.Utime.Nano() + usage.Stime.Nano())
+	}
+	for end := used() + 50*time.Millisecond; used() < end; {
 	}
 }
 

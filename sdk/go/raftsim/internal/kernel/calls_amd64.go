@@ -1,6 +1,9 @@
 package kernel
 
-import "syscall"
+import (
+	"syscall"
+	"time"
+)
 
 const (
 	sysFstatat       = syscall.SYS_NEWFSTATAT
@@ -41,6 +44,12 @@ func (p caller) serveLegacy(c *Call) (int64, error) {
 		return 0, p.setAttributes(c.name(0))
 	case syscall.SYS_FUTIMESAT:
 		return 0, p.setAttributes(c.at(0))
+	case syscall.SYS_TIME:
+		seconds := time.Now().Unix()
+		if out := (*int64)(c.pointer(0)); out != nil {
+			*out = seconds
+		}
+		return seconds, nil
 	}
 	return 0, notSimulated
 }

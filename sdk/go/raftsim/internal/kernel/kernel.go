@@ -163,6 +163,17 @@ func (p caller) serveOther(c *Call) (int64, error) {
 	switch c.Number {
 	case sysGetrandom:
 		return readRandom(c.bytes(0)), nil
+	case syscall.SYS_CLOCK_GETTIME:
+		return 0, getTime(c.int(0), (*syscall.Timespec)(c.pointer(1)))
+	case syscall.SYS_CLOCK_GETRES:
+		return 0, getResolution(c.int(0), (*syscall.Timespec)(c.pointer(1)))
+	case syscall.SYS_GETTIMEOFDAY:
+		getTimeOfDay((*syscall.Timeval)(c.pointer(0)))
+		return 0, nil
+	case syscall.SYS_NANOSLEEP:
+		return 0, sleep(clockMonotonic, 0, (*syscall.Timespec)(c.pointer(0)))
+	case syscall.SYS_CLOCK_NANOSLEEP:
+		return 0, sleep(c.int(0), c.int(1), (*syscall.Timespec)(c.pointer(2)))
 	case syscall.SYS_KILL:
 		// Lock files use the signal 0 to ask whether their owner is alive.
 		if c.int(1) == 0 {
@@ -182,7 +193,6 @@ func (p caller) serveOther(c *Call) (int64, error) {
 		syscall.SYS_GETEUID, syscall.SYS_GETGID, syscall.SYS_GETEGID, syscall.SYS_GETGROUPS, syscall.SYS_UNAME,
 		syscall.SYS_SYSINFO, syscall.SYS_GETRUSAGE, syscall.SYS_TIMES, syscall.SYS_GETRLIMIT, syscall.SYS_SETRLIMIT,
 		syscall.SYS_PRLIMIT64, syscall.SYS_GETPRIORITY, syscall.SYS_SCHED_GETAFFINITY, syscall.SYS_SCHED_YIELD,
-		syscall.SYS_CLOCK_GETTIME, syscall.SYS_CLOCK_GETRES, syscall.SYS_GETTIMEOFDAY, syscall.SYS_NANOSLEEP,
 		syscall.SYS_MINCORE:
 		return 0, forward{}
 	}

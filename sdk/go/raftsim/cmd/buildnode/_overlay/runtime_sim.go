@@ -86,6 +86,7 @@ func SimEnable() {
 	setGCPercent(-1) // This also waits for a collection that has begun.
 	debug.asyncpreemptoff, debug.adaptivestackstart = 1, 0
 	startingStackSize = simStackSize
+	simSettle()
 }
 
 // NewSim returns a Sim without goroutines. It halts when it has more than countMax. Its process id
@@ -143,6 +144,7 @@ func simCollect() {
 	gcStart(gcTrigger{kind: gcTriggerCycle, n: cycle})
 	gcWaitOnMark(cycle)
 	simHeapLimit, simBufferBytes = 2*gcController.heapMarked+simHeapSlack, 0
+	simSettle()
 }
 
 // Observe runs f in a goroutine, and no other, until it waits or exits. Locks do nothing for it.

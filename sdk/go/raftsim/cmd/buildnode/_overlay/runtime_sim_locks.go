@@ -40,14 +40,22 @@ func (s *Sim) resolve(lock simExtent) unsafe.Pointer {
 			return c.address
 		}
 	}
-	for _, other := range simAlive {
-		if other != s && other.holds(lock) {
-			address := unsafe.Pointer(&make([]uint64, (lock.size+7)/8)[0])
-			s.copies = append(s.copies, simCopy{lock, address})
-			return address
-		}
+	if simIsHeldByOther(s, lock) || simIsClaimed(lock) {
+		address := unsafe.Pointer(&make([]uint64, (lock.size+7)/8)[0])
+		s.copies = append(s.copies, simCopy{lock, address})
+		return address
 	}
 	return lock.address
+}
+
+// simIsHeldByOther reports whether any Sim but s, which may be nil, holds a lock.
+func simIsHeldByOther(s *Sim, lock simExtent) bool {
+	for _, other := range simAlive {
+		if other != s && other.holds(lock) {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *Sim) holds(lock simExtent) bool {
@@ -81,10 +89,13 @@ func (s *Sim) HasPassedWriter() (hasPassed bool) {
 }
 
 // SimBeforeLock returns the lock to take, and whether it must be taken at all.
-func SimBeforeLock(address unsafe.Pointer, size, pc uintptr) (unsafe.Pointer, bool) {
+func SimBeforeLock(waits bool, address unsafe.Pointer, size, pc uintptr) (unsafe.Pointer, bool) {
 	simPoint(pc)
 	s := simCurrent()
 	if s == nil {
+		if waits {
+			simAwaitClaim(simExtent{address, size})
+		}
 		return address, true
 	}
 	if s.isObserving {
@@ -94,10 +105,19 @@ func SimBeforeLock(address unsafe.Pointer, size, pc uintptr) (unsafe.Pointer, bo
 	return s.resolve(simExtent{address, size}), true
 }
 
-// SimAfterLock records that the caller holds a lock, if it has taken it. It returns isTaken.
-func SimAfterLock(isTaken bool, address unsafe.Pointer, size, pc uintptr) bool {
-	if s := simCurrent(); s != nil && isTaken {
+// SimAfterLock records that the caller holds a lock.
+func SimAfterLock(address unsafe.Pointer, size, pc uintptr) {
+	if s := simCurrent(); s != nil {
 		s.held = append(s.held, simLock{simExtent{address, size}, pc, getg().goid})
+	}
+}
+
+// SimAfterTry does the same for TryLock, whose result it returns.
+func SimAfterTry(isTaken bool, address unsafe.Pointer, size, pc uintptr) bool {
+	if isTaken && simCurrent() == nil {
+		simClaim(simExtent{address, size})
+	} else if isTaken {
+		SimAfterLock(address, size, pc)
 	}
 	return isTaken
 }
@@ -113,6 +133,9 @@ func SimAfterCondWait(pc uintptr) {
 // release a lock, but among the readers of one lock the caller is the best guess.
 func SimBeforeUnlock(address unsafe.Pointer, size uintptr) (unsafe.Pointer, bool) {
 	s := simCurrent()
+	if s == nil {
+		simDropClaim(simExtent{address, size})
+	}
 	if s == nil || s.isObserving {
 		return address, s == nil
 	}
