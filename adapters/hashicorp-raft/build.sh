@@ -1,6 +1,6 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the release that go.mod pins, for another one from 1.1 on,
-# or for a checkout.
+# or for a checkout. The version "production" is the pinned release with the library's own transport and stores.
 # shellcheck source=adapters/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../build_lib.sh"
 # shellcheck source=sdk/go/select_go.sh
@@ -10,7 +10,10 @@ export GOWORK=off
 copy_project sdk/go/raftsim
 select_go "$work" "$work/buildnode"
 
-if [ -n "$version" ]; then
+tags=''
+if [ "$version" = production ]; then
+    version='' tags=production
+elif [ -n "$version" ]; then
     case $version in 0.* | 1.0.*) unsupported "hashicorp-raft supports releases from 1.1.0 on, not $version" ;; esac
     go mod download "$library@v$version" 2>"$work/error" || unsupported "cannot download hashicorp/raft $version: $(tail -n 1 "$work/error")"
     go mod edit -replace "$library=$library@v$version"
@@ -21,7 +24,7 @@ elif [ -n "$path" ]; then
 fi
 [ -z "$version$path" ] || export GOFLAGS="${GOFLAGS:-} -mod=mod"
 
-tags='' directory=$(go list -f '{{.Dir}}' "$library") || true
+directory=$(go list -f '{{.Dir}}' "$library") || true
 grep -qs RequestPreVoteRequest "$directory/commands.go" || tags=noprevote
 grep -qs 'rc\.HeartbeatTimeout' "$directory/config.go" || tags=$tags,noreload
 go_build $library "$tags" "$work/buildnode" -o "$output" . --

@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bytes"
 	"io"
 	"time"
 
@@ -45,8 +44,11 @@ type image struct {
 func (n *node) Snapshot() (raft.FSMSnapshot, error) { return image{Data: n.host.Snapshot()}, nil }
 func (i image) Release()                            {}
 
+// An indexedSink knows the index of its snapshot, which the library does not give to Persist.
+type indexedSink interface{ index() uint64 }
+
 func (i image) Persist(sink raft.SnapshotSink) error {
-	if _, err := sink.Write(encode(image{sink.(*snapshot).Meta.Index, i.Data})); err != nil {
+	if _, err := sink.Write(encode(image{sink.(indexedSink).index(), i.Data})); err != nil {
 		return err
 	}
 	return sink.Close()
@@ -59,8 +61,11 @@ func (n *node) Restore(source io.ReadCloser) error {
 }
 
 // restoreItself stands for a state machine that recovers without the library.
-func (n *node) restoreItself() {
-	if len(n.Snapshots) > 0 {
-		raftsim.Must(n.Restore(io.NopCloser(bytes.NewReader(n.Snapshots[0].Data))))
+func (n *node) restoreItself(snapshots raft.SnapshotStore) {
+	if all := raftsim.Get(snapshots.List()); len(all) > 0 {
+		_, source, err := snapshots.Open(all[0].ID)
+		raftsim.Must(err)
+		defer source.Close()
+		raftsim.Must(n.Restore(source))
 	}
 }

@@ -61,7 +61,7 @@ const (
 	batchingFSM, configurationFSM = 1, 2
 )
 
-func (n *node) isOn(option string) bool { return n.host.Option(option) != 0 }
+func (n *node) isOn(option string) bool { return !omittedOptions[option] && n.host.Option(option) != 0 }
 
 func (n *node) duration(option string) time.Duration {
 	return time.Duration(n.host.Option(option)) * time.Millisecond
@@ -112,11 +112,11 @@ func setFlag(c *raft.Config, name string, isOn bool) bool {
 	return field.IsValid() && isOn
 }
 
-func (n *node) logStore() raft.LogStore {
+func (n *node) cached(logs raft.LogStore) raft.LogStore {
 	if size := int(n.host.Option("log-cache")); size > 0 && n.restores == 0 { // The cache tracks no commit index.
-		return raftsim.Get(raft.NewLogCache(size, n))
+		return raftsim.Get(raft.NewLogCache(size, logs))
 	}
-	return n
+	return logs
 }
 
 func (n *node) stateMachine() raft.FSM {

@@ -1,6 +1,7 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
-# those findings but not a new one, nothing leaks, older releases and a checkout build, and the bugs also show without raftsim.
+# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic, also in the production variant.
+# With --full, the known-findings file accepts those findings but not a new one, nothing leaks, older releases and a checkout build,
+# and the bugs also show without raftsim.
 # check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
@@ -19,6 +20,10 @@ if $is_full; then seeds=1..100; else seeds=1..20; fi
 one=$(digest --node "$node" --seeds $seeds -j 1)
 two=$(digest --node "$node" --seeds $seeds -j 2)
 [ "$one" = "$two" ] || fail "one worker gives $one, and two give $two"
+
+production=$(build_version production) known=$here/known-production.txt
+reproduces "$production" "$here"/findings/production/*.scn
+expect 0 ' passed, 0 failed' run --node "$production" --known "$known" --seeds 1..4 --no-shrink --check-determinism
 $is_full || exit 0
 
 campaign_passes 1..500
@@ -32,13 +37,22 @@ mkdir -p copy/adapters
 cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
 cp "$here/testdata/leaks.go" "copy/adapters/$name"
-sed -i 's/^\t\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
+sed -i 's/^\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
 "copy/adapters/$name/build.sh" logging.so
 digest --node ./logging.so --seeds 1..1000 --check-determinism
 sed -n 's/^usage //p' out >usage
 awk 'NR <= 100 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
      $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
      END { if (NR < 1000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
+
+# The production variant passes, finds the race of the heartbeats by itself, and fails without bbolt's syncs.
+"$raftsim" check-node "$production" --known "$known"
+campaign_passes 1..300 "$production" "$known"
+grep -v '^monotonic/' "$known" >others.txt
+expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
+sed -i 's/raftboltdb.NewBoltStore("raft.db")/raftboltdb.New(raftboltdb.Options{Path: "raft.db", NoSync: true})/' "copy/adapters/$name/production.go"
+"copy/adapters/$name/build.sh" unsynced.so --version production
+expect 1 ' failed' run --node ./unsynced.so --seeds 1..5 --profile calm --no-shrink
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do

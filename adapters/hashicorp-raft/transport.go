@@ -58,7 +58,9 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 		n.rpcs <- rpc
 	}
 	response := <-responses
-	n.isAdopting = n.isAdopting && isHeartbeat
+	if !isHeartbeat {
+		n.noteServed(request)
+	}
 	if kind == "snapshot" && response.Error != nil {
 		return goroutines.Message{Label: "snapshot-reply failed"}, true
 	} else if r, ok := response.Response.(*raft.AppendEntriesResponse); ok && r.Success && len(a.Entries) > 0 {
@@ -68,11 +70,17 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 		reply.Promise = raftsim.Promise{Type: raftsim.PromiseVote, Term: request.(*raft.RequestVoteRequest).Term, Candidate: from}
 	} else if r, ok := response.Response.(*preVoteResponse); ok && r.Granted { // A pre-vote has the next term.
 		reply.Promise = raftsim.Promise{Type: raftsim.PromisePreVote, Term: request.(*preVoteRequest).Term - 1, Candidate: from}
-	} else if kind == "timeout-now" {
-		n.preVoteTerm = 0
 	}
 	reply.Body, reply.Label = encode(response.Response), n.host.Label(kind+"-reply", response.Response)
 	return reply, response.Error == nil
+}
+
+// noteServed follows each answer of the library's main loop.
+func (n *node) noteServed(request any) {
+	n.isAdopting = false
+	if _, skipsPreVote := request.(*raft.TimeoutNowRequest); skipsPreVote {
+		n.preVoteTerm = 0
+	}
 }
 
 // DisconnectedFrom breaks the pipeline to the peer, even if it is idle. The SDK has failed the pending calls.
