@@ -9,6 +9,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"net"
 	"slices"
 	"time"
@@ -192,4 +193,16 @@ func (t transport) SetHeartbeatHandler(handler func(raft.RPC)) {
 func (t transport) RequestPreVote(id raft.ServerID, to raft.ServerAddress, q *preVoteRequest, r *preVoteResponse) error {
 	t.node.preVoteTerm = q.Term
 	return t.NetworkTransport.RequestPreVote(id, to, q, r)
+}
+
+// InstallSnapshot doubles its timeout after each failure, as the default transport does. The library scales
+// it by the snapshot's size, but raftsim also lets small snapshots take long.
+func (t transport) InstallSnapshot(id raft.ServerID, to raft.ServerAddress, q *raft.InstallSnapshotRequest,
+	r *raft.InstallSnapshotResponse, data io.Reader) error {
+	t.TimeoutScale = max(1, int(q.Size)>>min(t.node.failedSnapshots, 4))
+	err := t.NetworkTransport.InstallSnapshot(id, to, q, r, data)
+	if err != nil {
+		t.node.failedSnapshots++
+	}
+	return err
 }

@@ -52,7 +52,7 @@ grep -v '^monotonic/' "$known" >others.txt
 expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
 sed -i 's/raftboltdb.NewBoltStore("raft.db")/raftboltdb.New(raftboltdb.Options{Path: "raft.db", NoSync: true})/' "copy/adapters/$name/production.go"
 "copy/adapters/$name/build.sh" unsynced.so --version production
-expect 1 ' failed' run --node ./unsynced.so --seeds 1..5 --profile calm --no-shrink
+expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..5 --profile calm --no-shrink
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do
