@@ -41,5 +41,5 @@ breaks "catches up from the same leader" recovery.c 's/m->damages > \*damages/fa
 
 # A campaign cannot see that a node does not free its log.
 naive leaky 's/^    free(n->log);//'
-expect 1 "FAIL  runs fifty times" check-node ./leaky.so
+expect 1 "FAIL  runs repeatedly" check-node ./leaky.so
 finish
