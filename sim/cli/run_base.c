@@ -58,18 +58,18 @@ struct comparer {
 
 /* ---- the budget ---- */
 
-/* All examinations share one budget. Weak suspicions get only its first quarter, and a certain one, which
- * will fail the job, does not depend on it. A budget of 0 means that the signature is not examined. */
+/* All examinations share one budget, of which signatures with low confidence get only the first quarter.
+ * One that is certain to fail the job does not depend on it. A budget of 0 means no examination. */
 static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
     enum { SHARED_BUDGET = 2 * SHRINK_BUDGET };
     const struct differential *d = &c->survey->differential;
-    const enum diff_suspicion suspicion = differential_suspicion(d, row);
-    if (suspicion == SUSPICION_CERTAIN || differential_status(d, row) == DIFF_NEW)
+    const enum diff_confidence confidence = differential_confidence(d, row);
+    if (confidence == CONFIDENCE_CERTAIN || differential_status(d, row) == DIFF_NEW)
         return (struct shrink_effort){.budget = SHRINK_BUDGET};
-    const uint64_t limit = suspicion == SUSPICION_WEAK ? SHARED_BUDGET / 4 : SHARED_BUDGET;
+    const uint64_t limit = confidence == CONFIDENCE_LOW ? SHARED_BUDGET / 4 : SHARED_BUDGET;
     const uint64_t left = limit > c->work ? limit - c->work : 0;
     return (struct shrink_effort){left < SHRINK_BUDGET ? left : SHRINK_BUDGET,
-                                  .is_impatient = suspicion == SUSPICION_WEAK};
+                                  .is_impatient = confidence == CONFIDENCE_LOW};
 }
 
 static void count_steps(struct comparer *c, uint64_t steps) {
@@ -126,12 +126,12 @@ static void show(struct comparer *c, const struct finding_context *about) {
     run_findings_show(c->session, about);
 }
 
-/* Adds the base's answer to the evidence, once for each seed. Returns true if the base fails too. */
-static bool add_evidence(struct comparer *c, struct occurrence *o, const char *scenario) {
+/* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
+static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
     struct compared *row = &c->survey->differential.rows[o->row];
-    const bool is_evidence = !o->is_examined && o->is_unmatched;
+    const bool counts = !o->is_examined && o->is_unmatched;
     o->is_examined = true;
-    if (!is_evidence) return false;
+    if (!counts) return false;
     const enum base_outcome outcome = ask_base(c, row, scenario);
     if (!c->has_failed) row->outcomes[outcome]++;
     return outcome == BASE_FAILS;
@@ -146,7 +146,7 @@ static void decide(struct comparer *c, struct occurrence *o, struct shown_findin
         o->is_examined = true;
         return;
     }
-    const bool base_fails = add_evidence(c, o, shown->about.scenario);
+    const bool base_fails = add_outcome(c, o, shown->about.scenario);
     if (c->has_failed) return;
     const enum diff_status status = differential_status(d, row);
     if (status == DIFF_OLD || (base_fails && row->again != NULL)) {
@@ -202,16 +202,16 @@ static bool is_wanted(const struct comparer *c, const struct occurrence *o) {
     const struct compared *row = &d->rows[o->row];
     if (row->is_shown || !o->is_unmatched) return false;
     if (differential_status(d, row) == DIFF_NEW) return row->again == NULL || row->seed == o->seed;
-    if (d->has_more_seeds && differential_suspicion(d, row) == SUSPICION_WEAK) return false;
+    if (d->has_more_seeds && differential_confidence(d, row) == CONFIDENCE_LOW) return false;
     return !o->is_examined && differential_wants_scenario(d, row) && effort_for(c, row).budget > 0;
 }
 
-/* Among equal suspicions, the signature with the most seeds comes first, because the others often follow
+/* At equal confidence, the signature with the most seeds comes first, because the others often follow
  * from its bug. */
 static bool precedes(const struct differential *d, const struct compared *a,
                      const struct compared *b) {
-    const enum diff_suspicion of_a = differential_suspicion(d, a),
-                              of_b = differential_suspicion(d, b);
+    const enum diff_confidence of_a = differential_confidence(d, a),
+                               of_b = differential_confidence(d, b);
     return of_a != of_b ? of_a > of_b : a->only_node > b->only_node;
 }
 

@@ -83,7 +83,7 @@ static uint64_t scenarios_of(const struct compared *row) {
 }
 
 /* A signature that the base has too may still belong to a new bug, if it has gained seeds. */
-static bool is_suspect(const struct differential *d, const struct compared *row) {
+static bool may_be_new(const struct differential *d, const struct compared *row) {
     if (row->only_node == 0) return false;
     return base_lacks(row) || is_frequent(d, row) ||
            (has_same_timing(d) && row->only_node > 2 * row->only_base);
@@ -127,7 +127,7 @@ static bool is_fixed(const struct differential *d, const struct compared *row) {
 enum diff_status differential_status(const struct differential *d, const struct compared *row) {
     if (row->is_shown) return DIFF_NEW;
     if (is_fixed(d, row)) return DIFF_FIXED;
-    if (!is_suspect(d, row)) return DIFF_OLD;
+    if (!may_be_new(d, row)) return DIFF_OLD;
     if (is_proven(d, row)) return DIFF_NEW;
     return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
 }
@@ -141,13 +141,13 @@ bool differential_wants_scenario(const struct differential *d, const struct comp
 
 /* With another timing, one in four old signatures reaches two seeds of the node before it has one of the
  * base. While further seeds can still show that, it therefore takes three. */
-enum diff_suspicion differential_suspicion(const struct differential *d,
-                                           const struct compared *row) {
-    if (is_proven_by_counts(d, row)) return SUSPICION_CERTAIN;
+enum diff_confidence differential_confidence(const struct differential *d,
+                                             const struct compared *row) {
+    if (is_proven_by_counts(d, row)) return CONFIDENCE_CERTAIN;
     const uint64_t needed = passes_needed(d, row);
     const uint64_t seeds_min = needed + (needed > 1 && d->has_more_seeds);
-    const bool is_strong = is_frequent(d, row) || (base_lacks(row) && row->only_node >= seeds_min);
-    return is_strong ? SUSPICION_STRONG : SUSPICION_WEAK;
+    const bool is_high = is_frequent(d, row) || (base_lacks(row) && row->only_node >= seeds_min);
+    return is_high ? CONFIDENCE_HIGH : CONFIDENCE_LOW;
 }
 
 /* Variations of a scenario could also reach an old bug that merely has the same signature. */

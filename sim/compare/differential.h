@@ -12,11 +12,11 @@
 
 enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 
-/* How likely it is that the scenarios of a signature will show it to be new. */
-enum diff_suspicion {
-    SUSPICION_WEAK, /* It has gained only a few seeds. */
-    SUSPICION_STRONG, /* Its gain is significant, or the base lacks it and its seeds can prove that. */
-    SUSPICION_CERTAIN /* It is new, whatever the base does in its scenario. */
+/* How strongly the counts of its seeds indicate that a signature is new. */
+enum diff_confidence {
+    CONFIDENCE_LOW, /* It has gained only a few seeds. */
+    CONFIDENCE_HIGH, /* Its gain is significant, or the base lacks it and its seeds can prove that. */
+    CONFIDENCE_CERTAIN /* It is new, whatever the base does in its scenario. */
 };
 
 /* What the base does in the shrunk scenario of a finding of the node. */
@@ -64,8 +64,8 @@ const char *diff_status_name(enum diff_status status);
 enum diff_status differential_status(const struct differential *d, const struct compared *row);
 /* True if the scenario of another seed could change the status. */
 bool differential_wants_scenario(const struct differential *d, const struct compared *row);
-enum diff_suspicion differential_suspicion(const struct differential *d,
-                                           const struct compared *row);
+enum diff_confidence differential_confidence(const struct differential *d,
+                                             const struct compared *row);
 /* True if an old bug could miss its scenario on the base merely because the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row);
 

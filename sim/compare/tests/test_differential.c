@@ -78,22 +78,22 @@ Test(differential, a_signature_is_fixed_only_if_chance_cannot_have_removed_it) {
     cr_expect_eq(status(in_place, seeds(1, 0, 30)), DIFF_OLD);
 }
 
-static enum diff_suspicion suspicion(bool has_more_seeds, struct compared others,
-                                     struct compared row) {
+static enum diff_confidence confidence(bool has_more_seeds, struct compared others,
+                                       struct compared row) {
     struct compared rows[] = {row, others};
     const struct differential d = {.has_more_seeds = has_more_seeds, .count = 2, .rows = rows};
-    return differential_suspicion(&d, &rows[0]);
+    return differential_confidence(&d, &rows[0]);
 }
 
-Test(differential, a_suspicion_is_strong_once_its_seeds_could_prove_it) {
-    cr_expect_eq(suspicion(true, in_place, seeds(0, 1, 0)), SUSPICION_STRONG);
-    cr_expect_eq(suspicion(true, moved, seeds(0, 2, 0)), SUSPICION_WEAK);
-    cr_expect_eq(suspicion(true, moved, seeds(0, 3, 0)), SUSPICION_STRONG);
-    cr_expect_eq(suspicion(false, moved, seeds(0, 1, 0)), SUSPICION_WEAK);
-    cr_expect_eq(suspicion(false, moved, seeds(0, 2, 0)), SUSPICION_STRONG);
-    cr_expect_eq(suspicion(true, moved, seeds(0, 11, 0)), SUSPICION_CERTAIN);
-    cr_expect_eq(suspicion(false, in_place, seeds(1, 1, 0)), SUSPICION_WEAK);
-    cr_expect_eq(suspicion(true, moved, seeds(2, 90, 30)), SUSPICION_STRONG);
+Test(differential, confidence_is_high_once_the_seeds_could_prove_a_signature_new) {
+    cr_expect_eq(confidence(true, in_place, seeds(0, 1, 0)), CONFIDENCE_HIGH);
+    cr_expect_eq(confidence(true, moved, seeds(0, 2, 0)), CONFIDENCE_LOW);
+    cr_expect_eq(confidence(true, moved, seeds(0, 3, 0)), CONFIDENCE_HIGH);
+    cr_expect_eq(confidence(false, moved, seeds(0, 1, 0)), CONFIDENCE_LOW);
+    cr_expect_eq(confidence(false, moved, seeds(0, 2, 0)), CONFIDENCE_HIGH);
+    cr_expect_eq(confidence(true, moved, seeds(0, 11, 0)), CONFIDENCE_CERTAIN);
+    cr_expect_eq(confidence(false, in_place, seeds(1, 1, 0)), CONFIDENCE_LOW);
+    cr_expect_eq(confidence(true, moved, seeds(2, 90, 30)), CONFIDENCE_HIGH);
 }
 
 Test(differential, a_base_without_findings_shows_its_timing_only_after_the_last_seed) {
