@@ -76,9 +76,9 @@ static void count_steps(struct comparer *c, uint64_t steps) {
     c->work += steps * node_event_cost_us(c->survey->campaign->impl);
 }
 
-/* Besides the shrinker's replays, the seed has run to its verdict, to be saved and to be recorded. */
+/* Besides the shrinker's replays, the seed has run to its verdict, to be saved, and twice for its recording. */
 static void count_examination(struct comparer *c, const struct shown_finding *shown) {
-    count_steps(c, 3 * c->session->repetition.finding.result.steps);
+    count_steps(c, 4 * c->session->repetition.finding.result.steps);
     if (shown->files.result.state != NULL) c->work += shown->files.result.state->work;
 }
 

@@ -1,6 +1,7 @@
 /* recording.c - attaches a recorder to a run, in which a node may crash the process. */
 #include "recording.h"
 
+#include <signal.h>
 #include <string.h>
 
 #include "check_list.h"
@@ -84,14 +85,36 @@ static void record_once(struct recorded *r, const char *title, const struct clus
         restore_texts(r->simulator, r->scenario, &out->scenario);
 }
 
-static bool reproduces(struct simulator *s, const struct recording *recording) {
+static bool reproduces(struct simulator *s, const struct recording *recording,
+                       struct play_result *out) {
     struct recorded r = {.simulator = s,
                          .scenario = &recording->scenario,
                          .options = {.seed = setup_seed(&recording->scenario), .is_lenient = true}};
     struct crash crash;
     int signal_number = crash_trap_play(s, run, &r, SECONDS_MAX, &crash);
     struct signature f = signature_of(s, &r.played.violation, signal_number, &crash);
+    *out = r.played;
     return signature_matches(&f, &recording->failure);
+}
+
+/* True if one of the recorded actions violates a rule that they did not violate in the run. */
+static bool is_extra_finding(const struct recording *recording, const struct play_result *played) {
+    const struct violation *wanted = &recording->failure.violation;
+    if (!played->violation.is_found) return false;
+    if (wanted->is_found && wanted->message == played->violation.message) return false;
+    return recording->scenario.statements[played->statement].form != FORM_LIVENESS;
+}
+
+/* A seeded run checks a step after the faults of that critical moment, and a scenario checks it before
+ * them. The scenario may therefore reveal other bugs on its way, which this makes it ignore. Returns
+ * true if it then has the failure of the run. */
+static bool verify(struct simulator *s, struct recording *recording) {
+    struct play_result played;
+    while (!reproduces(s, recording, &played)) {
+        if (!is_extra_finding(recording, &played)) return false;
+        if (!check_list_ignore(&recording->scenario, &played.violation)) return false;
+    }
+    return true;
 }
 
 /* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
@@ -107,8 +130,9 @@ static bool find_seed(struct simulator *s, struct recording *recording, uint64_t
             (scenario->statement_count - 1) * sizeof seed);
     scenario->statements[0] = seed;
     while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
+        struct play_result played;
         scenario->statements[0].count++;
-        if (reproduces(s, recording)) return true;
+        if (reproduces(s, recording, &played)) return true;
         if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
     }
     return false;
@@ -128,15 +152,21 @@ static void record(struct recorded *r, const char *title, const struct cluster_c
     struct choices choices = {0};
     if (r->choices != NULL) choices = *r->choices; /* They are used up. */
     record_once(r, title, config, ENDING_PLAIN, out);
+    /* The replay of a hang would take another minute. */
+    bool is_hang = out->failure.signal_number == SIGVTALRM;
     bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
     bool has_crash = out->failure.is_found && recorder_ends_in_crash(r->simulator->cluster);
-    if ((!has_liveness && !has_crash) || reproduces(r->simulator, out)) return;
+    if (!has_liveness && !has_crash) {
+        if (out->failure.is_found && !is_hang) verify(r->simulator, out);
+        return;
+    }
+    if (verify(r->simulator, out)) return;
     if (has_liveness && find_seed(r->simulator, out, FEW_SEEDS)) return;
     scenario_free(&out->scenario);
     if (r->choices != NULL) *r->choices = choices;
     record_once(r, title, config,
                 has_liveness ? ENDING_WITH_LIVENESS_ACTIONS : ENDING_CRASH_WITHIN_STEP, out);
-    if (has_liveness && !r->is_brief && !reproduces(r->simulator, out))
+    if (has_liveness && !r->is_brief && !verify(r->simulator, out))
         find_seed(r->simulator, out, SEEDS_MAX);
 }
 
