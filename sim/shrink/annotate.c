@@ -76,17 +76,6 @@ static void rename_nodes(struct shrinker *k) {
     shrink_try(k, s->statement_count);
 }
 
-/* Sets name only nodes that exist. */
-static void clip_sets(struct scenario *s) {
-    uint32_t count = (uint32_t)scenario_find(s, FORM_CLUSTER)->count + count_spares(s);
-    node_set all = ((node_bit((node_id)count) - 1) << 1) | 1;
-    for (size_t i = 0; i < s->statement_count; i++) {
-        struct statement *statement = &s->statements[i];
-        if (statement->set != SCENARIO_ALL) statement->set &= all;
-        if (statement->other != SCENARIO_ALL) statement->other &= all;
-    }
-}
-
 /* ---- names of operations ---- */
 
 /* The names that recorded operations have got. */
@@ -188,7 +177,6 @@ static void replace_sessions(struct shrinker *k) {
 }
 
 void annotate_names(struct shrinker *k) {
-    clip_sets(&k->scenario);
     replace_sessions(k);
     if (scenario_find(&k->scenario, FORM_NODE_ONE) == NULL) rename_nodes(k);
     rename_operations(k);

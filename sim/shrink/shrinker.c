@@ -135,6 +135,27 @@ static bool is_ordered(const struct statement *statements, size_t count) {
     return true;
 }
 
+static node_set clip_set(node_set set, node_id last) {
+    return set == SCENARIO_ALL ? set : set & (UINT64_MAX >> (63 - last));
+}
+
+static bool is_missing(node_id id, node_id last) { return id > last && id != SCENARIO_LEADER; }
+
+/* A candidate that has lost its spare nodes must not name them, or it would not parse once printed.
+ * This precedes its trial, because a membership change means something else without them. */
+static void drop_missing_nodes(struct scenario *s, node_id last) {
+    size_t kept = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        struct statement line = s->statements[i];
+        if (is_missing(line.node, last) || is_missing(line.source, last)) continue;
+        if (is_missing(line.ticked, last)) continue;
+        line.set = clip_set(line.set, last);
+        line.other = clip_set(line.other, last);
+        s->statements[kept++] = line;
+    }
+    s->statement_count = kept;
+}
+
 /* ---- candidates as trials ---- */
 
 /* The data of a trial. The arrays of the scenario follow it, because a worker has no copy of them. */
@@ -208,6 +229,7 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     if (config_problem(&setup.settings.config) != NULL)
         return 0; /* Settings depend on each other. */
     if (hides_corruption(s, &setup, best)) return 0;
+    drop_missing_nodes(s, (node_id)(setup.settings.config.nodes + setup.settings.config.spares));
     c->line_last = number_lines(s, k->line_last);
     c->attempt = (struct attempt){.player = &k->player,
                                   .scenario = s,

@@ -118,6 +118,19 @@ Test(hosted, timers_are_named_by_their_effect, .fini = end) {
                           "crash n3 before save\ntimeout n3\nsettle\n");
 }
 
+/* Goal: shrinking may be cut short after any candidate, so each must parse when it is printed. */
+Test(hosted, a_scenario_without_its_spare_node_does_not_name_it, .fini = end) {
+    cr_assert(begin("cluster 3\nspare n4\nmode manual\nset n4 pre-vote on\n"
+                    "partition {n3} {n1 n2 n4}\ntimeout n1\nsettle\npropose n1 \"a\"\nsettle\n"
+                    "snapshot n1\nsettle\nheal\nheartbeat n1\nsettle\nheartbeat n1\nsettle\n"));
+    shrink_copy(&k);
+    cr_assert_eq(k.candidate[1].form, FORM_SPARE);
+    k.candidate[1].form = FORM_REMOVED;
+    cr_assert(shrink_try_copy(&k));
+    const char *text = text_of(k.scenario.statements, k.scenario.statement_count);
+    cr_expect_null(strstr(text, "n4"), "%s", text);
+}
+
 /* The line is repeated while n3 is cut off, with a number that counts. */
 static void begin_lagging(const char *before, const char *after, int count, const char *last) {
     static char text[16384];
