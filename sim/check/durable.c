@@ -95,15 +95,6 @@ static bool log_has_entry(const struct checks *k, const struct log_shadow *log, 
     return record != 0 && record_of(k, record)->term == term;
 }
 
-/* A node that always has some write pending needs a probe for each entry, and each probe reads files that
- * grow with the log. For the thousands of entries of a warm-up, the time would grow with their square. */
-static bool is_believed(const struct cluster *c, node_id id, uint64_t index) {
-    enum { FIRST_ENTRIES = 256, ENTRIES_PER_PROBE = 64 };
-    if (probe_is_synced(c, id, index)) return true;
-    return c->config.warm_up != 0 && c->processes[id].is_alive && index > FIRST_ENTRIES &&
-           index % ENTRIES_PER_PROBE != 0;
-}
-
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum proof proof) {
     const struct node_shadow *n = &k->nodes[id];
@@ -112,7 +103,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     if (!durable_is_probed(c))
         return !unseen_has_view(k, id) || log_has_entry(k, &n->memory, index, term);
     if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
-        is_believed(c, id, index))
+        probe_is_synced(c, id, index))
         return true;
     struct answer a = ask_probe(k, c, id);
     uint64_t base = a.view->snapshot.index;
