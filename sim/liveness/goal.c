@@ -1,6 +1,6 @@
-/* goal.c - the plan of the liveness phase, the table of its stages, and their order. A step record has
- * room for one step of one node, so only a tick of the operator makes a request. A stage that needs
- * one schedules a tick. */
+/* goal.c - the plan of the liveness phase, the table of its stages, and their order. A step record
+ * has room for one step of one node, so a stage cannot send a request while it observes a step. It
+ * schedules a tick of the operator, which sends the request. */
 #include "goal.h"
 
 #include <assert.h>
@@ -12,9 +12,10 @@
 
 /* ---- the plan ---- */
 
-/* Both writes and their absence can hide a stall. A new entry makes a leader send to every follower,
- * which hides a follower that it has forgotten; only the logs show that. A follower that starves
- * under load catches up as soon as the writes stop. */
+/* Both writes and their absence can hide a stall, so some seeds have a load and others have idle
+ * clients. A new entry makes a leader send to every follower, even to one that it has forgotten.
+ * Only the logs show such a follower, so idle clients need level 2. Conversely, a follower that
+ * starves under load catches up as soon as the writes stop. */
 static void choose_workload(struct cluster *c) {
     struct goal *g = &c->goal;
     if (c->config.client_us == 0) return;
@@ -35,7 +36,8 @@ static node_id choose_node(struct cluster *c, enum choice_label label) {
 void goal_begin(struct cluster *c) {
     struct goal_plan plan = {.has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0};
     if (c->impl->supports & NODE_HAS_TRANSFERS) plan.target = choose_node(c, CHOICE_FINAL_TRANSFER);
-    if (c->level == LEVEL_CALLS) plan = (struct goal_plan){0}; /* Both stages are about roles. */
+    /* Both stages need to know the leader. */
+    if (c->level == LEVEL_CALLS) plan = (struct goal_plan){0};
     c->goal = (struct goal){.plan = plan,
                             .has_stay = plan.has_stay,
                             .has_transfer = plan.target != 0,
@@ -45,8 +47,9 @@ void goal_begin(struct cluster *c) {
     stage_extend(c);
 }
 
-/* A leader that is deposed during a membership change must forget that change. Whether it has shows only
- * if it leads again, as after an episode, and is asked for another one. */
+/* A leader that is deposed during a membership change must forget that change. A failure to do so
+ * shows only if the node leads again, and is asked for another change. True if the present leader
+ * is such a node. */
 static bool has_abandoned_change(const struct cluster *c) {
     const struct process *p = &c->processes[cluster_leader(c, c->live_quorum)];
     return p->change_term != 0 && p->change_term != p->view.term;
@@ -56,8 +59,9 @@ static bool can_remove(const struct cluster *c) {
     return (c->impl->supports & NODE_HAS_CHANGES) != 0 && c->level >= LEVEL_LOG;
 }
 
-/* A node with reads but no transfers has a new leader after each restart of a follower, so that its first
- * read is tested as often as that of other nodes. */
+/* The first read of a new leader is tested after a transfer. If the node serves reads but has no
+ * transfers, a seed that restarts a follower therefore also restarts the leader, so that this read
+ * is tested about as often. */
 static void plan_rounds(struct cluster *c) {
     struct goal_plan *plan = &c->goal.plan;
     plan->round_count = choice_take(c->choices, CHOICE_FINAL_ROUNDS, 0, GOAL_ROUNDS_MAX + 1);
@@ -90,14 +94,15 @@ void goal_plan_maintenance(struct cluster *c) {
     plan_rounds(c);
     g->removals_left = g->plan.removals;
     g->has_leader_removal = g->plan.removes_leader;
-    /* A node whose disk hangs for ever is harmless only until it has been deposed once. */
+    /* A run has no rounds if a node keeps its links while its disk hangs for ever, because that
+     * node could disturb the elections that the rounds cause. */
     g->rounds_left = c->reach == c->live_quorum ? g->plan.round_count : 0;
 }
 
 /* ---- time limits ---- */
 
-/* A limit that is too short gives false positives, while a generous one only costs time in runs that
- * stall. Elections are counted in the longest election timeouts. */
+/* A limit that is too short gives false positives, while a generous one only costs time in runs
+ * that stall. The unit of each constant that ends in _ELECTIONS is the longest election timeout. */
 enum {
     /* A client may time out on the request that was pending when the faults ended, and then on its
      * session, its command and its read. */
@@ -172,19 +177,21 @@ static bool has_removal(const struct cluster *c) {
     return c->goal.removals_left != 0 || c->goal.has_leader_removal;
 }
 
-/* The members outside the live quorum return before the rounds, and the absent ones after them. */
+/* The members outside the live quorum rejoin it before the first round. A member that was sent away
+ * during the rounds rejoins it after the last one. */
 static bool has_return(const struct cluster *c) {
     const struct goal *g = &c->goal;
     if (g->rounds_left == 0 && g->absent != 0) return true;
     return g->rounds_left + g->rounds_begun != 0 && !g->has_recalled;
 }
 
-/* A round could make a node forget the replies that it owes. */
+/* The disturbance of a round may excuse a node from the replies that it owes, so those come
+ * first. */
 static bool can_begin_round(const struct cluster *c) {
     return c->goal.rounds_left != 0 && !stage_awaits_replies(c);
 }
 
-/* A budget of elections needs a quiet time, in which every timer expires. */
+/* A ban on elections is tested only once every timer has expired, which takes a quiet time. */
 bool stage_has_more(const struct cluster *c) {
     const struct goal *g = &c->goal;
     return g->has_stay || g->has_transfer || has_removal(c) || has_return(c) ||
@@ -193,8 +200,8 @@ bool stage_has_more(const struct cluster *c) {
 
 static bool is_unsettled(const struct cluster *c) { return !liveness_has_converged(c); }
 
-/* A stage that ends is followed by the first of its rows that applies. If none does, GOAL_REPLIES follows
- * if a node owes a reply, and otherwise the goal is reached.
+/* When a stage ends, the first of its rows whose condition holds names the next stage. If none
+ * does, GOAL_REPLIES follows if a node owes a reply, and otherwise the goal is reached.
  *
  * The quiet time shares its deadline with the wait for convergence. Otherwise a cluster that is disturbed
  * in every quiet time would never be overdue. */
@@ -250,7 +257,8 @@ static const struct stage {
     bool (*is_done)(const struct cluster *c); /* NULL: a tick ends the stage. */
     void (*end)(struct cluster *c); /* Precedes the choice of the next stage; may be NULL. */
     uint64_t (*limit_us)(const struct cluster *c);
-    enum message_id overdue; /* MESSAGE_COUNT: the deadline is the end of the stage. */
+    /* The finding for a missed deadline; MESSAGE_COUNT: the stage just ends at its deadline. */
+    enum message_id overdue;
 } stages[GOAL_REACHED] = {
     /* clang-format off */
     [GOAL_LOAD]       = {NULL,             load_observe,    settle_tick,   load_is_done,

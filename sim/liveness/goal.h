@@ -1,10 +1,12 @@
-/* goal.h - the stages of the liveness phase, each of which has a goal and a deadline (goal_state.h).
- * The checks report a broken invariant, and a goal that is missed.
+/* goal.h - the stages of the liveness phase, each of which has a goal and a deadline
+ * (goal_state.h). The checks report a stage whose invariant is broken, or whose goal is missed.
  *
- * Each seed chooses whether it has the load, the stay, the transfer, removals and rounds, which come in
- * this order. The live quorum converges after each of them, and the goal is reached when none is left.
- * The stage `replies` precedes each round and the end, if a node owes a reply. The table
- * `transitions` in goal.c has the exact order. */
+ * Besides the wait for convergence, a seed may choose these stages, in this order: a load of
+ * writes, a time in which the leader must stay in office, a leadership transfer, removals of
+ * voters, and rounds that each disturb the leader. The live quorum must converge after each of
+ * them, and the goal is reached when none is left. Before each round and before the end,
+ * GOAL_REPLIES waits for any replies that the nodes owe. The table `transitions` in goal.c has the
+ * exact order. */
 #ifndef GOAL_H
 #define GOAL_H
 
@@ -12,29 +14,32 @@
 
 /* The default limits, in election timeouts. The setting `stall-limit` scales both. */
 enum {
-    /* The time without progress under a stable leader. The runs of the dialects and of nine libraries
-     * that pass need at most 6 more than goal_stable_limit_us() adds (35,000 runs). */
+    /* The time without progress under a stable leader. In 35,000 passing runs of the dialects and
+     * of nine libraries, no run needed more than 6 timeouts beyond the allowances that
+     * goal_stable_limit_us() adds. */
     GOAL_STABLE_ELECTIONS = 60,
-    /* The deadline of a stage. A node with an outdated configuration and no pre-vote may start elections
-     * again and again, and depose the only node that can win. In the worst run measured, the latter had
-     * a chance of 7 % per timeout. It then needs more than 120 timeouts in 2 of 10^4 runs, and more than
-     * 360 in 5 of 10^12. */
+    /* The deadline of a stage. A node with an outdated configuration and no pre-vote may start
+     * elections again and again, and depose the only node that can win. In the worst run measured,
+     * that node had a chance of 7 % per timeout to be elected. At that rate it needs more than 120
+     * timeouts in 2 of 10^4 runs, and more than 360 in 5 of 10^12. */
     GOAL_ELECTIONS = 360
 };
 uint32_t goal_stable_elections(const struct cluster *c);
 uint32_t goal_deadline_elections(const struct cluster *c);
-/* The first limit, with the time that clients, late events and snapshots may add to it. */
+/* The longest time without progress under a stable leader: goal_stable_elections(), plus allowances
+ * for clients, late events and snapshots. */
 uint64_t goal_stable_limit_us(const struct cluster *c);
 
-/* The units of the time limit: the longest election timeout, and the time that clients get for their
- * retries and for two searches of the leader. */
+/* The time limits are built from these: the longest election timeout, and the time that clients get
+ * for their retries and for searching twice for the leader. */
 uint64_t goal_election_us(const struct cluster *c);
 uint64_t goal_clients_us(const struct cluster *c);
 
-/* Chooses the stages, and begins the first one. REQUIRES: choices are still taken. */
+/* Chooses the stages, and begins the first one. REQUIRES: choice_end_faults() has not been
+ * called. */
 void goal_begin(struct cluster *c);
-/* Adds the disturbances and the removals to the plan, and may change its transfer. REQUIRES: the live quorum is chosen, and choices are
- * still taken. */
+/* Chooses the rest of the plan: a restart or a slow disk in GOAL_STAY, the removals, and the
+ * rounds. REQUIRES: the live quorum is chosen, and choice_end_faults() has not been called. */
 void goal_plan_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
 void goal_advance(struct cluster *c);
@@ -44,9 +49,10 @@ void goal_fault_tick(struct cluster *c);
 /* The message for this stage if its deadline passes. A report may replace MESSAGE_NOT_CONVERGED by one
  * that names the obstacle. */
 enum message_id goal_overdue_message(const struct cluster *c);
-/* True if the live quorum has converged, but its leader has not removed the voter that it should. */
+/* True if the live quorum has converged, but its leader has yet to remove the voter as
+ * requested. */
 bool goal_awaits_only_removal(const struct cluster *c);
-/* The oldest request to which the node must reply, and has not; NULL: there is none. */
+/* The oldest request to which the node still owes a reply; NULL: there is none. */
 const struct open_request *goal_find_unanswered(const struct cluster *c, node_id id);
 
 #endif

@@ -10,8 +10,8 @@
 
 /* ---- removed nodes ---- */
 
-/* No leader writes to a removed node, so it may never learn of its removal, and start elections for
- * ever (D 4.2.3). */
+/* No leader sends anything to a removed node, so it may never learn of its removal, and start
+ * elections for ever (D 4.2.3). */
 static void retire(struct cluster *c, node_set nodes) {
     FOR_EACH_NODE (id, nodes) {
         if (!removal_keeps_node(c, id)) fault_stop(c, id);
@@ -25,8 +25,9 @@ void liveness_retire(struct cluster *c) {
     if (c->has_changed) retire(c, c->live_quorum & ~active_members_find(c, 0).named);
 }
 
-/* A configuration in the log of an isolated node stays active, but it cannot be committed any more.
- * One that the leader has yet to apply will take effect, so its nodes stay. */
+/* liveness_retire() keeps the nodes of a configuration that only an isolated node has in its log,
+ * although that configuration can no longer be committed. This shuts them down, too. A
+ * configuration that the leader has yet to apply will take effect, so its nodes keep running. */
 void liveness_retire_others(struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
     struct node_members acting = cluster_members(c, leader), latest = acting;
@@ -40,7 +41,8 @@ static bool has_check_quorum(const struct cluster *c, node_id id) {
     return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && node_options(c, id).check_quorum;
 }
 
-/* A follower need not name its leader. */
+/* True if a follower of that leader has leader stickiness. A follower need not report who its
+ * leader is, so one that names none counts if it is in the leader's term. */
 static bool has_sticky_follower(const struct cluster *c, node_id leader) {
     FOR_EACH_NODE (id, c->live_quorum) {
         const struct node_view *v = cluster_view(c, id);
@@ -79,10 +81,11 @@ static bool may_need_snapshot(const struct cluster *c, node_set nodes) {
     return false;
 }
 
-/* A node whose removal is not committed yet may depose every leader, since none writes to it (D 4.2.3).
- * Entries still spread from term to term. But a snapshot of many chunks may never arrive, because the
- * next leader starts again with its own. Returns such nodes if a snapshot is needed, and if the node
- * with the newest log can be elected, and commit, without them. */
+/* A node whose removal is not committed yet may depose every leader, because no leader sends it
+ * heartbeats (D 4.2.3). The logs still converge, since each leader replicates some entries. But a
+ * snapshot of many chunks may never arrive, because the next leader starts again with its own.
+ * Returns the disrupting nodes if a snapshot is needed, and if the node with the newest log can win
+ * and commit without them. */
 static node_set find_disruptors(const struct cluster *c) {
     if (!c->has_changed || c->config.snapshot <= c->config.chunk) return 0;
     node_id newest = liveness_newest_log(c);
@@ -95,8 +98,9 @@ static node_set find_disruptors(const struct cluster *c) {
 
 /* ---- a request that never takes effect ---- */
 
-/* A removed node is not retired while a request that would add it again may still wait in a task. But
- * the request may have been refused or dropped, and the node then deposes every leader. */
+/* The operator does not shut down a removed node while a request to add it again may still wait in
+ * a task of some node. But the request may have been refused or dropped, and the node then deposes
+ * every leader. */
 static node_set find_only_requested(const struct cluster *c) {
     if (!c->has_changed || !node_has_tasks(c->impl)) return 0;
     struct active_members active = active_members_find(c, 0);

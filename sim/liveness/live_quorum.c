@@ -10,9 +10,10 @@
 /* ---- the live quorum ---- */
 
 /* A packet in flight may hold a configuration that is in no log any more because its sender has
- * crashed. A node that adopted it could need votes from outside the live quorum. A late packet, such
- * as an old leader's request to start an election, could also depose a leader that has to stay.
- * Other runs keep their packets, because a correct node converges in spite of them. */
+ * crashed. A node that adopted it could need votes from outside the live quorum. A late packet,
+ * such as an old leader's request to start an election, could also depose a leader that has to
+ * stay. A run in which neither can happen keeps its packets, because a correct node converges in
+ * spite of them. */
 static void drop_disturbing_packets(struct cluster *c) {
     for (uint32_t position = c->queue.count; position-- > 0;) {
         if (event_type(queue_at(&c->queue, position)) != EVENT_PACKET) continue;
@@ -30,7 +31,8 @@ static bool can_progress(const struct cluster *c, node_set nodes) {
 
 static void choose_live_quorum(struct cluster *c) {
     node_set members = active_members_find(c, 0).named & cluster_ids(c);
-    /* A node stopped while the others were a quorum, but a later configuration may need it. */
+    /* A node was stopped for good while the others were a quorum, but a later configuration may
+     * need it. The stopped members then return, unless their disks are unrecoverable. */
     if (!can_progress(c, members)) c->gone &= ~(members & ~c->unrecoverable);
     c->live_quorum = members & ~c->gone;
     FOR_EACH_NODE (id, c->live_quorum) {
@@ -47,10 +49,11 @@ static bool is_live_quorum_of(const struct cluster *c, struct node_members m) {
     return cluster_is_working_quorum(c, &m, c->live_quorum);
 }
 
-/* The live quorum is chosen for the configurations that the logs show, and for the last request. A
- * node may hold several requests, or combine them into a configuration that nobody has named. A node
- * that was down showed no log. If it acts only on applied configurations, and has lost its commit
- * index, it returns with an earlier configuration than the others have. */
+/* The live quorum was chosen for the configurations in the logs, and for the last requested one.
+ * Others can appear later. A node may have queued several requests, or may combine them into a
+ * configuration that nobody asked for. And the log of a node that was down was unknown: if it acts
+ * only on applied configurations and has lost its commit index, it restarts with an earlier
+ * configuration than the others have. */
 bool liveness_lacks_quorum(const struct cluster *c) {
     node_id newest = liveness_newest_log(c);
     if (!c->has_changed || !node_traits(c->impl)->has_long_events || newest == 0) return false;
@@ -62,7 +65,8 @@ bool liveness_lacks_quorum(const struct cluster *c) {
 
 /* ---- the nodes outside ---- */
 
-/* The setting is not trusted once an upgrade has changed any option of any node. */
+/* Once an upgrade has changed any option of any node, the setting may no longer describe all
+ * nodes. */
 bool liveness_all_have_option(const struct cluster *c, enum node_support feature,
                               uint32_t setting) {
     FOR_EACH_NODE (id, cluster_ids(c))
@@ -91,14 +95,16 @@ static void keep_link(struct cluster *c, node_id id) {
     cluster_cover(c, COVERAGE_OUTSIDE_LINKED);
 }
 
-/* Gives the node its links and the requests of clients, but a disk that hangs. It may lead at first,
- * until check-quorum finds that none of its writes becomes durable. A leader that has nothing to
- * write cannot find that, and some notice only once writes pile up, which idle clients prevent. */
+/* The node keeps its links and gets requests of clients, but its disk hangs. It may be the leader
+ * at first, and must step down when check-quorum finds that none of its writes becomes durable.
+ * That needs clients that write: a leader without writes cannot notice the hang, and some notice it
+ * only once writes pile up. */
 static void keep_hung(struct cluster *c, node_id id) {
     bool will_write = c->config.client_us != 0 || c->disks[id].pending != 0;
     if (c->goal.is_idle || !will_write) return;
     if (!liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
-    /* Raft does not require a leader to notice, so only a scenario asks it of every node. */
+    /* Raft does not require a leader to notice a hung disk. A campaign therefore requires it only
+     * of a node that declares it; a scenario may require it of any node. */
     bool must_notice = c->is_scripted || (c->impl->supports & NODE_HAS_PENDING_WRITES);
     if (!must_notice || !c->processes[id].is_alive) return;
     bool has_hung_node = c->reach != c->live_quorum;

@@ -1,9 +1,10 @@
 /* liveness.h - the liveness phase, which follows the fault phase.
  *
- * Raft promises progress only while a quorum is up and connected. If every fault simply ended, any
- * healthy node could make up for one that is stuck. The phase therefore repairs only the live
- * quorum, often a bare one, and makes the faults of the other nodes permanent. The live quorum must
- * then converge, within the limits of goal.c. */
+ * Raft promises progress only while a quorum is up and connected. If every fault simply ended, the
+ * healthy nodes could form a quorum without one that is stuck, and so hide its bug. The phase
+ * therefore repairs only a chosen set of nodes, the live quorum, which is often a bare majority. It
+ * makes the faults of the other nodes permanent. The live quorum must then converge, within the
+ * limits of goal.c. */
 #ifndef LIVENESS_H
 #define LIVENESS_H
 
@@ -11,7 +12,7 @@
 
 /* ---- live_quorum.c ---- */
 
-/* The places of a node outside the live quorum, which are the answers to CHOICE_OUTSIDE. */
+/* What happens to a node outside the live quorum. These are the answers to CHOICE_OUTSIDE. */
 enum outside_place {
     OUTSIDE_CUT_OFF, /* No link works. */
     OUTSIDE_LINKED,  /* The link to one node of the live quorum works. */
@@ -19,33 +20,36 @@ enum outside_place {
     OUTSIDE_PLACE_COUNT
 };
 
-/* Ends the faults, chooses the live quorum, and places the other nodes. Every later choice has the
- * answer 0. REQUIRES: goal_begin() has chosen the stages. */
+/* Ends the faults, chooses the live quorum, and cuts off the other nodes as `enum outside_place`
+ * says. Every later choice has the answer 0. REQUIRES: goal_begin() has chosen the stages. */
 void liveness_begin(struct cluster *c);
-/* True if the node with the newest log has since shown a configuration of which the live quorum is no
- * quorum. A correct Raft may then make no progress. */
+/* True if the live quorum is not a quorum of a configuration that the node with the newest log has
+ * reported since the faults ended. A correct Raft may then make no progress. */
 bool liveness_lacks_quorum(const struct cluster *c);
 
-/* True if all nodes have the option, whose value in the configuration is `setting`. */
+/* True if all nodes run with a feature such as pre-vote. `setting` is the value of the setting that
+ * turns it on. */
 bool liveness_all_have_option(const struct cluster *c, enum node_support feature, uint32_t setting);
 
 /* ---- convergence.c ---- */
 
-/* The nodes that must converge: the members in the live quorum, and their leader. The set is empty if
- * that needs a leader, and there is none. */
+/* The nodes that must converge: the members in the live quorum, and their leader. The members are
+ * those of the leader's configuration, so the set is empty while there is no leader. Only at level
+ * 0, and without membership changes, is no leader needed. */
 node_set liveness_members(const struct cluster *c);
 /* The node's commit index or, if it does not reveal that, its applied index. */
 uint64_t liveness_progress(const struct cluster *c, node_id id);
 
-/* True if the leader has an entry of its own term, or will have one. Without such an entry a leader
- * commits nothing (5.4.2), and no node removes what it has in excess. A leader that appends none by
- * itself gets none when there are no clients. */
+/* True if the leader has an entry of its own term, or will get one. Without such an entry it
+ * commits nothing (5.4.2), and a follower with a longer log does not truncate it. A leader that
+ * appends no no-op gets an entry only from a client. */
 bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader);
-/* The index up to which the members must commit: the leader's last, or its commit index if that has
- * to stay. */
+/* The index up to which the members must commit. It is the leader's last index, or only its commit
+ * index if it will never have an entry of its term. */
 uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *leader);
 
-/* The ways in which a node can differ from its leader. Each may be the cause of the later ones. */
+/* The ways in which a node can differ from its leader. A difference may cause those that follow it
+ * in this list. */
 enum lag {
     LAG_NONE,
     LAG_DOWN,
@@ -60,22 +64,23 @@ enum lag {
 /* Returns the first difference. REQUIRES: level 2 or higher. */
 enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader);
 
-/* True if all members keep applying the commands of client 0, which gets no reply. It then never stops
- * writing, so the followers lag at almost any moment although replication works. */
+/* True if all members keep applying the commands of client 0, but that client gets no reply. It
+ * then never stops writing, so the followers are almost always behind, although replication
+ * works. */
 bool liveness_lacks_replies(const struct cluster *c);
 
-/* The live node of the live quorum whose log is most up to date (5.4.1); 0: all are down. */
+/* The running node of the live quorum whose log is most up to date (5.4.1); 0: all are down. */
 node_id liveness_newest_log(const struct cluster *c);
 
 /* True if the live quorum has a leader, its members have committed and applied the leader's log, no
  * membership change or leadership transfer is in progress, and every client has its replies. Below
- * level 2, equal state machines stand for equal logs. */
+ * level 2 the logs are unknown, so the state machines are compared instead. */
 bool liveness_has_converged(const struct cluster *c);
 
 /* ---- intervention.c: what Raft leaves to an operator ---- */
 
-/* Shuts down the nodes that are in no active configuration. It is called whenever a leader has
- * advanced its commit index. */
+/* Shuts down the nodes that are in no configuration that may still take effect (active_members.h).
+ * It is called whenever a leader has advanced its commit index. */
 void liveness_retire(struct cluster *c);
 /* Shuts down the nodes that are not in the leader's configuration. REQUIRES: the live quorum has
  * converged. */

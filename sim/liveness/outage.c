@@ -1,4 +1,4 @@
-/* outage.c - waits for the first answer, and for the last member. */
+/* outage.c - waits for the first reply to a client, and for the last member to catch up. */
 #include "outage.h"
 
 #include "liveness.h"
@@ -11,7 +11,8 @@ struct outage outage_begin(const struct cluster *c) {
     return o;
 }
 
-/* A node that hides its commit index may never show `index`, but it does converge. */
+/* A node that hides its commit index may never appear to reach `index`. The outage therefore also
+ * ends when the live quorum has converged. */
 bool outage_observe(struct outage *o, const struct cluster *c) {
     if (!goal_is_recovering(&c->goal)) return true;
     for (uint32_t i = 0; i < c->record.fact_count && c->record.has_answers; i++)

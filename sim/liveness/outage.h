@@ -1,5 +1,6 @@
-/* outage.h - finds the end of the outage that the faults have left. The cluster has recovered once it
- * has answered a command, and every member has committed all that any node had when the faults ended. */
+/* outage.h - finds the end of the outage that the faults have left. The cluster has recovered once
+ * it has answered a command, and every member has committed all that any node had committed when
+ * the faults ended. */
 #ifndef OUTAGE_H
 #define OUTAGE_H
 

@@ -7,8 +7,9 @@
 #include "perform.h"
 #include "schedule.h"
 
-/* A leader gets all of these, so that several of each kind are pending at once, and the later ones meet
- * a change or a transfer in progress. The other nodes get the last one of each kind. */
+/* A leader gets all of these, so that several of each kind are pending at once, and the later ones
+ * arrive during a membership change or a leadership transfer. The other nodes get the last one of
+ * each kind. */
 static const enum action_type requests[GOAL_BURST_REQUESTS] = {
     ACTION_PROPOSE, ACTION_PROPOSE,     ACTION_READ,        ACTION_PROPOSE,  ACTION_PROPOSE,
     ACTION_PROPOSE, ACTION_READ,        ACTION_RECONFIGURE, ACTION_TRANSFER, ACTION_PROPOSE,
@@ -27,8 +28,9 @@ static bool has_room(const struct cluster *c, node_id id) {
            stage_has_log_space(c);
 }
 
-/* The change alters no quorum: a node outside the live quorum becomes a learner, or stops being one. If
- * there is no such node, the change asks for the present configuration. */
+/* The membership change must not alter any quorum, so it makes a node outside the live quorum a
+ * learner, or removes it if it is one. If there is no such node, the change asks for the present
+ * configuration. */
 static bool make_change(const struct cluster *c, struct action *a) {
     if ((c->impl->supports & NODE_HAS_CHANGES) == 0 || c->level < LEVEL_LOG) return false;
     struct node_members m = cluster_members(c, a->node);
@@ -38,7 +40,8 @@ static bool make_change(const struct cluster *c, struct action *a) {
     return m.voters != 0 && guarantees_broken_by(c, a) == 0;
 }
 
-/* In every other round the target is the member that is away, so the leader must give up. */
+/* In every second round the target is the absent member, so that the leader must abort the
+ * transfer. */
 node_id burst_find_successor(const struct cluster *c, node_id id) {
     const struct goal *g = &c->goal;
     node_set others = c->live_quorum & cluster_members(c, id).voters & ~node_bit(id);
@@ -53,8 +56,9 @@ static bool make_transfer(const struct cluster *c, struct action *a) {
     return (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
 }
 
-/* False: the node does not get this request. A transfer or a change may take effect at any later time,
- * so only the rounds have them, after which no leader has to stay. */
+/* Returns false if the node does not get this request. A transfer or a membership change may depose
+ * the leader at any later time. Only the rounds therefore send them, because no later stage
+ * requires a leader to stay in office. */
 static bool make_request(struct cluster *c, struct action *a) {
     bool is_operator = c->goal.stage == GOAL_ROUND && c->goal.plan.has_bursts;
     if (!c->processes[a->node].is_alive || c->processes[a->node].resume_us > c->clock_us)

@@ -5,8 +5,9 @@
 #include "liveness.h"
 #include "perform.h"
 
-/* A heartbeat interval may be longer by an eighth, because of the drift. The rest is for eight packets
- * and syncs in a row, which is more than a transfer, a change or a burst takes. */
+/* Clock drift may lengthen a heartbeat interval by an eighth. The rest of `needed_us` allows for
+ * eight packets and syncs in a row, which is more than a transfer, a membership change or a burst
+ * takes. */
 uint64_t stage_spare_us(const struct cluster *c, uint32_t heartbeats) {
     const struct cluster_config *config = &c->config;
     uint64_t needed_us = (uint64_t)heartbeats * config->heartbeat_us * 9 / 8 +
@@ -26,8 +27,9 @@ bool stage_hears_outside(const struct cluster *c, node_set nodes) {
     return false;
 }
 
-/* Only a follower's contact with its leader keeps a node outside the live quorum from disturbing the
- * cluster through it, so such a follower is needed, too. */
+/* A follower is needed if the others are no quorum without it. It is also needed if it has a link
+ * to a node outside the live quorum, because it refuses that node's pre-votes only while it hears
+ * from its leader. */
 node_id stage_find_spare(const struct cluster *c, node_id wanted) {
     struct node_members m = cluster_members(c, c->goal.leader);
     node_set spare = 0, electors = c->live_quorum & cluster_electors(c);

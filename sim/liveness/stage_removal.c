@@ -4,11 +4,12 @@
  *         ^                       |     the voter is still there
  *         `-----------------------'
  *
- * A correct leader may refuse or drop a change for a while: it may wait until it has applied the last
- * one, until a node that never catches up has timed out (D 4.2.1), or until it has given up on telling
- * an unreachable voter of its removal. It need not reply. Only its configuration therefore counts, and
- * the operator asks again for as long as the live quorum may take to settle. Some libraries never let a
- * leader remove itself, so that is asked only once, and need not happen. */
+ * A correct leader may refuse or drop a change for a while: it may wait until it has applied the
+ * last one, until a node that never catches up has timed out (D 4.2.1), or until it has stopped
+ * trying to inform an unreachable voter of its removal. It need not reply either. The stage
+ * therefore looks only at the leader's configuration, and the operator repeats the request until
+ * the deadline. Some libraries never let a leader remove itself, so the operator asks for that only
+ * once, and it need not happen. */
 #include "stage.h"
 
 #include "guarantee.h"
@@ -39,15 +40,16 @@ static void send_first_read(struct cluster *c) {
     stage_send_read(c);
 }
 
-/* Voters outside the live quorum leave first, so that it stays a quorum. A sole voter finds itself. */
+/* Voters outside the live quorum are removed first, so that it stays a quorum. If the leader is the
+ * only voter, this returns the leader, and can_require() rejects the change. */
 static node_id find_leaving(const struct cluster *c, node_set voters) {
     node_set outside = voters & ~c->live_quorum, others = voters & ~node_bit(c->goal.leader);
     if (c->goal.removal.is_of_leader) return c->goal.leader;
     return others == 0 ? c->goal.leader : node_set_first(outside != 0 ? outside : others);
 }
 
-/* A leader without an entry of its term must not begin a change (D 4.1, as corrected in 2015); if it will
- * get none, it is asked only once. */
+/* True if the stage may ask for this change. A leader without an entry of its term must not begin a
+ * change (D 4.1, as corrected in 2015), so the request is not repeated if it will never get one. */
 static bool can_require(const struct cluster *c, const struct action *change, node_id leaving) {
     const struct goal *g = &c->goal;
     const struct node_members wanted = {.voters = change->u.wanted.voters};
@@ -58,9 +60,10 @@ static bool can_require(const struct cluster *c, const struct action *change, no
            guarantees_broken_by(c, change) == 0;
 }
 
-/* The removal of a follower needs no election. But the leader stops writing to it, so it times out, and
- * only leader stickiness makes that harmless (D 4.2.3). Without that, it must be cut off or shut down
- * before its timeout. */
+/* Returns the time until which elections are forbidden; 0: they are allowed. The removal of a
+ * follower needs no election. But the leader stops sending to that follower, which then times out,
+ * and only leader stickiness makes that harmless (D 4.2.3). Without stickiness, the ban holds only
+ * if the follower is cut off, or is shut down before its timeout. */
 static uint64_t find_no_election_us(const struct cluster *c, node_id leaving) {
     uint64_t spare_us = stage_spare_us(c, 1);
     if (spare_us == 0) return 0;
@@ -69,8 +72,8 @@ static uint64_t find_no_election_us(const struct cluster *c, node_id leaving) {
     return node_set_has(c->live_quorum, leaving) ? c->clock_us + spare_us : UINT64_MAX;
 }
 
-/* The last voter that is removed keeps running where that is harmless, and so does a leader that may still
- * owe replies. */
+/* If no stage follows, the removed voter keeps running in two cases: leader stickiness makes it
+ * harmless, or it was the leader and may still owe replies. */
 static void begin_removal(struct cluster *c, node_id leaving) {
     struct goal *g = &c->goal;
     struct removal *r = &g->removal;
@@ -84,8 +87,8 @@ static void begin_removal(struct cluster *c, node_id leaving) {
     stage_extend(c);
 }
 
-/* The pauses double up to 32 election timeouts, because a library may append an entry for each
- * refusal, or begin again at each request. */
+/* The pause between two requests doubles, up to 32 election timeouts, because a library may append
+ * an entry for each refusal, or restart the change at each request. */
 static void note_request(struct cluster *c, node_id leaving) {
     enum { DOUBLINGS_MAX = 5 };
     enum { READS = 8 }; /* A removal takes one or two round trips, and so does a read. */
@@ -164,7 +167,8 @@ static void read_again(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, c->config.latency_us_min / 2);
 }
 
-/* The operator asks only a converged cluster, and after all that the nodes do at the same instant. */
+/* The operator sends a request only to a converged cluster. Its tick follows all events of the
+ * nodes that are due at the same instant. */
 void removal_observe(struct cluster *c) {
     struct removal *r = &c->goal.removal;
     settle_observe(c);
@@ -174,7 +178,8 @@ void removal_observe(struct cluster *c) {
     if (r->step != REMOVAL_WAIT) schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
-/* A leader that was asked to remove itself gets until the time of a second request to begin. */
+/* A leader that was asked to remove itself need not do so. The stage waits for that only until a
+ * second request would be due. */
 bool removal_is_done(const struct cluster *c) {
     const struct removal *r = &c->goal.removal;
     if (r->step != REMOVAL_WAIT || c->goal.burst.targets != 0 || !settle_is_done(c)) return false;

@@ -4,14 +4,16 @@
 
 #include "goal.h"
 
-/* A node that is cut off, or that others have removed, may never learn what became of its requests, and
- * some libraries let them wait. A leader that has removed itself knows that it will learn no more. */
+/* Returns the nodes that must reply to their requests. A node that is cut off, or that others have
+ * removed, may never learn their outcome, and some libraries then keep them pending. But a leader
+ * that has removed itself knows that it will learn nothing more, so it must reply. */
 static node_set find_debtors(const struct cluster *c) {
     const struct removal *r = &c->goal.removal;
     return c->live_quorum | (r->is_of_leader && r->keeps_voter ? node_bit(r->voter) : 0);
 }
 
-/* A leader that is deposed may forget its clients, even those of the commands that it has applied. */
+/* A node that does not declare that it ends every request owes a reply only for a command that it
+ * has applied, and only while it leads the same term. A deposed leader may forget its clients. */
 static bool is_owed(const struct open_request *r, const struct node_view *v) {
     return r->is_declared || (r->is_applied && v->role == NODE_LEADER && v->term == r->term);
 }

@@ -1,10 +1,10 @@
-/* stage_round.c - the rounds, each of which disturbs the leader while it has requests, and the return of
- * the members that have missed them.
+/* stage_round.c - the rounds, each of which disturbs the leader while it has pending requests, and
+ * the return of the members that were cut off.
  *
  *     outside members return --> one member leaves --> round, round ... --> all return
  *
- * Any node may start elections in a round. Afterwards the live quorum must converge, and the nodes must
- * end their requests. */
+ * Any node may start elections in a round. Afterwards the live quorum must converge, and the nodes
+ * must reply to their requests. */
 #include "stage.h"
 
 #include "fault.h"
@@ -31,8 +31,9 @@ static void reconnect(struct cluster *c, node_id id) {
 
 /* ---- the return ---- */
 
-/* Until the leader has an entry of its term, a node that returns could win with a configuration whose
- * nodes the operator has shut down. One that has lost entries may need a later term to recover. */
+/* Until the leader has an entry of its term, a node that returns could win with a configuration
+ * whose nodes the operator has shut down. A node that has lost entries stays outside, because it
+ * may need a later term to recover. */
 node_set return_find_outside(const struct cluster *c) {
     const struct node_view *v = cluster_view(c, c->goal.leader);
     if (c->has_changed && (c->level < LEVEL_LOG || v->last_term != v->term)) return 0;
@@ -55,8 +56,9 @@ bool return_is_done(const struct cluster *c) { return c->goal.absent == 0; }
 
 /* ---- the beginning of a round ---- */
 
-/* A leader that restarts may have to act on an older configuration, and the operator has shut down the
- * nodes that were removed since. */
+/* An isolation replaces a disturbance that is impossible. After a membership change, that includes
+ * a restart: the leader may come back with an older configuration, whose removed nodes the operator
+ * has shut down. */
 static enum round_kind find_kind(const struct cluster *c, enum round_kind planned) {
     if (planned == ROUND_RESTART && (c->has_changed || !node_may_crash(c->impl)))
         return ROUND_ISOLATION;
@@ -70,7 +72,8 @@ void round_begin(struct cluster *c) {
     g->round = (struct round){.kind = find_kind(c, g->plan.rounds[g->rounds_begun++])};
     g->rounds_left--;
     g->removal = (struct removal){0};
-    /* The bursts may have added a learner that is cut off. */
+    /* The bursts may have added a learner that is cut off, so the outside members return once
+     * more. */
     if (g->rounds_left == 0 && g->plan.has_bursts) g->has_recalled = false;
     cluster_cover(c, COVERAGE_FINAL_ROUND);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
@@ -81,7 +84,8 @@ static bool is_quorum(const struct cluster *c, node_set nodes) {
     return cluster_is_working_quorum(c, &m, nodes & cluster_electors(c));
 }
 
-/* The member no longer belongs to the live quorum, and only its link to the leader remains. */
+/* Takes one follower out of the live quorum, and cuts all of its links except that to the
+ * leader. */
 static void send_away(struct cluster *c) {
     struct goal *g = &c->goal;
     node_id id = stage_find_spare(c, g->plan.away);
@@ -92,8 +96,9 @@ static void send_away(struct cluster *c) {
     partition(c, g->absent, cluster_ids(c) & ~g->absent & ~node_bit(g->leader));
 }
 
-/* If the others can elect a successor, the member that is away keeps replicating the entries of the
- * isolated leader. That leader then has a match index for entries that will be replaced. */
+/* If the others can elect a successor, the absent member keeps its link to the isolated leader, and
+ * stores that leader's entries. That leader then has a match index for entries that will be
+ * replaced. */
 static void cut_links(struct cluster *c) {
     const struct goal *g = &c->goal;
     node_set leader = node_bit(g->leader), others = c->live_quorum & ~leader;
@@ -111,8 +116,9 @@ static uint64_t length_us(const struct cluster *c) {
     return c->config.heartbeat_us / 2;
 }
 
-/* A round with a restart has requests only in some seeds, because the next leader has to end its first
- * read soon only if all logs are equal. */
+/* Requests would make the logs differ, and the next leader must serve its first read promptly only
+ * if they are equal. A round with a restart therefore has requests only in the seeds that have
+ * bursts. */
 static void disturb(struct cluster *c) {
     struct goal *g = &c->goal;
     if (g->rounds_begun == 1 && g->plan.away != 0) send_away(c);
@@ -129,8 +135,9 @@ static void disturb(struct cluster *c) {
 
 /* ---- the change of the leader ---- */
 
-/* The first candidate gets a burst. With the first victory all nodes get one, so a leader that takes
- * office has requests, and so has one that does not know yet that it is deposed. */
+/* In a seed with bursts, the first candidate gets one, and all nodes get one when a new leader is
+ * elected. The new leader thus has requests as it takes office, and so has the old one before it
+ * learns that it is deposed. */
 void round_observe(struct cluster *c) {
     struct goal *g = &c->goal;
     node_id id = c->record.node;
@@ -149,8 +156,9 @@ void round_observe(struct cluster *c) {
     }
 }
 
-/* Without faults, all followers would store the first entry of a leader at the same instant, which hides
- * a leader that counts wrongly. Each disk is therefore one round trip slower than the one before. */
+/* Without faults, all followers would store the first entry of a leader at the same instant, which
+ * hides a leader that commits before a quorum has stored it. Each disk is therefore one round trip
+ * slower than the one before. */
 static void slow_disks(struct cluster *c) {
     uint64_t trip_us = 2 * ((uint64_t)c->config.latency_us_min + c->config.sync_us_min);
     uint64_t delay_us = 0;
@@ -191,8 +199,8 @@ bool round_is_done(const struct cluster *c) {
            cluster_leader(c, c->live_quorum) != 0;
 }
 
-/* Otherwise the leader may need a follower whose log differs, and may repair it one heartbeat at a
- * time. */
+/* After any other round, the leader may need a follower whose log differs. It may repair that log
+ * at one step per heartbeat, so its first read can take long. */
 bool round_has_equal_logs(const struct cluster *c) {
     const struct goal *g = &c->goal;
     if (g->plan.has_bursts) return false;

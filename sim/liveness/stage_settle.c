@@ -1,5 +1,5 @@
-/* stage_settle.c - the stages in which the live quorum recovers: the load, settling, and the quiet
- * time. */
+/* stage_settle.c - the stages in which the live quorum recovers: under load (GOAL_LOAD), until it
+ * has converged (GOAL_SETTLE), and for one more election timeout, the quiet time (GOAL_QUIET). */
 #include "stage.h"
 
 #include <string.h>
@@ -17,15 +17,16 @@ static bool has_just_applied(const struct cluster *c, node_id id) {
     return false;
 }
 
-/* A leader that compacts its log at once may have only snapshots for a follower that is close behind. */
+/* A leader that compacts its log at once may send snapshots even to a follower that is only a few
+ * entries behind. Such a follower has caught up, although it applies no entries. */
 static bool is_close_behind(const struct cluster *c, node_id id) {
     FOR_EACH_NODE (other, c->live_quorum)
         if (liveness_progress(c, other) > liveness_progress(c, id) + GOAL_LOAD_RATE) return false;
     return true;
 }
 
-/* If the leader compacts its log during each transfer, a follower installs one snapshot after the other,
- * and never gets an entry. Its commit index rises, but it does not catch up. */
+/* If the leader compacts its log while it sends each snapshot, a follower installs one snapshot
+ * after the other, and never gets an entry. Its commit index rises, but it does not catch up. */
 void load_observe(struct cluster *c) {
     settle_observe(c);
     FOR_EACH_NODE (id, c->live_quorum & ~c->goal.caught_up)
@@ -60,9 +61,11 @@ static void count_unanswered(struct cluster *c) {
     }
 }
 
-/* A node with an entry of the leader's term has heard that leader, so split votes and outdated
- * configurations are over. But a node may be blocked or exit, one outside the live quorum may bring a
- * later term, and a round asks for transfers. */
+/* Counts the leaders that the whole live quorum has followed, so that a check can report needless
+ * elections. Once every node has an entry of the leader's term, split votes and outdated
+ * configurations no longer explain an election. Three other causes are legitimate, and are left
+ * out: a node is blocked or has exited, a node outside the live quorum brings a later term, or a
+ * round asks for a transfer. */
 static void count_established(struct cluster *c) {
     struct established *e = &c->goal.established;
     node_id id = c->record.node;
@@ -99,7 +102,8 @@ void settle_tick(struct cluster *c) {
     if (liveness_has_converged(c)) liveness_retire_others(c);
 }
 
-/* Followers time out until a heartbeat that a fault has delayed is sent, so no quiet time can begin. */
+/* True if a fault has delayed the leader's timer. Followers may time out until it fires, so the
+ * quiet time cannot begin yet. */
 static bool has_late_heartbeat(const struct cluster *c) {
     const struct process *leader = &c->processes[cluster_leader(c, c->live_quorum)];
     return leader->is_timer_late && leader->timer != NODE_TIMER_KEEP;
@@ -112,9 +116,9 @@ bool settle_is_done(const struct cluster *c) {
 
 /* ---- the quiet time ---- */
 
-/* The later stages forbid any unexpected election. Before them, the operator shuts down removed
- * nodes, and the live quorum must remain converged for one timeout, in which every timer that was
- * set before it converged expires. */
+/* The later stages forbid any unexpected election, so the quiet time removes the legitimate causes
+ * of one. The operator shuts down removed nodes, and the live quorum must remain converged for one
+ * election timeout. By then, every timer from before the convergence has expired. */
 void quiet_begin(struct cluster *c) {
     /* A sole voter may have no timer. If no event is left, the clock has jumped past the deadline,
      * although the cluster was converged all the time. */
@@ -160,8 +164,9 @@ bool quiet_is_done(const struct cluster *c) {
     return true;
 }
 
-/* A budget of elections ends here even if the live quorum has to settle again, because snapshots may then
- * be slow. A node with a full log could not append the no-op of its term after a round. */
+/* A ban on elections ends here, even if the live quorum has to settle again: slow snapshots may
+ * then cause an election. The rounds are dropped if the log is more than half full, because a node
+ * with a full log could not append the no-op of its term. */
 void quiet_end(struct cluster *c) {
     c->goal.no_election_us = 0;
     if (!liveness_has_converged(c)) return;

@@ -1,5 +1,5 @@
-/* stage_stay.c - the leader stays, while each member gets a read, and perhaps a follower restarts or one
- * disk is slow. */
+/* stage_stay.c - the stage in which the leader must stay in office. Meanwhile each member gets a
+ * read, and in some seeds a follower restarts or one disk is slow. */
 #include "stage.h"
 
 #include "fault.h"
@@ -7,16 +7,18 @@
 
 /* ---- a slow disk ---- */
 
-/* Any node may time out if its own disk takes longer than that, but with leader stickiness it then deposes
- * nobody. A follower that relays heartbeats is needed by other followers. */
+/* True if the node's disk may be slower than an election timeout. Any node may then time out, but
+ * with leader stickiness it deposes nobody. The cluster must not need that node, and it needs a
+ * follower that relays heartbeats to others. */
 static bool may_be_silent(const struct cluster *c, node_id id) {
     return stage_has_sticky_leader(c) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS) &&
            stage_find_spare(c, id) == id;
 }
 
-/* A disk that the leader needs takes only a third of the time that the timeouts leave, because some
- * leaders expect replies within half of the shortest one. Others count heartbeats until they take their
- * own disk for hung. */
+/* A disk that the leader needs must not cause an election. It uses only a third of the delay that
+ * followers tolerate, because some leaders expect replies within half of the shortest election
+ * timeout. It also takes at most HEARTBEATS_MAX heartbeat intervals, because others count those to
+ * detect that their own disk hangs. */
 static uint64_t slowness_us(const struct cluster *c) {
     enum { HEARTBEATS_MAX = 16 };
     if (c->goal.stay.is_silent) return stage_elections_us(c, STAY_ELECTIONS / 2);
@@ -34,8 +36,9 @@ static void slow_disk(struct cluster *c) {
 
 /* ---- a restart ---- */
 
-/* The follower is down for half of the stage, so that a leader's backoff has grown. If the leader need
- * not reconnect, it returns only after the stage, when it may start an election. */
+/* The follower is down for half of the stage, so that a leader's backoff has grown. If the leader
+ * need not reconnect to it in time, the follower restarts only after the stage, when it is allowed
+ * to start an election. */
 static void restart_follower(struct cluster *c) {
     struct goal *g = &c->goal;
     uint32_t down = node_reconnects(c->impl) ? STAY_ELECTIONS / 2 : STAY_ELECTIONS + 1;
@@ -62,8 +65,9 @@ static void choose_disturbance(struct cluster *c, node_set members) {
     g->stay.must_disturb = stay_has_disturbance(c);
 }
 
-/* Clients read where they have written, at the leader. Each member therefore gets one read here. With a
- * slow disk only the leader does, in its burst, after which a follower may need a whole snapshot. */
+/* Clients send their reads to the leader, so this stage sends one to each member. With a slow disk,
+ * only the leader gets reads, as part of its burst: after that burst a follower may need a whole
+ * snapshot before it can serve one. */
 void stay_begin(struct cluster *c) {
     struct goal *g = &c->goal;
     struct node_members m = cluster_members(c, g->leader);

@@ -29,8 +29,8 @@ void match_begin(struct cluster *c) {
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
 
-/* A leader may refuse a target that it believes to be behind, so the request waits for its match
- * index, if the node reveals that. */
+/* A leader may refuse a target that it believes to be behind, so the operator waits until the
+ * target's match index is the leader's last index, if the node reports match indexes. */
 void match_tick(struct cluster *c) {
     const struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
@@ -44,8 +44,8 @@ void match_tick(struct cluster *c) {
 
 /* ---- the transfer ---- */
 
-/* In this phase every packet and every sync takes its shortest time. Two commands arrive in the time
- * of one of each. */
+/* In this phase every packet and every sync takes its shortest time. The leader gets two commands
+ * in the time that one packet and one sync take. */
 static void schedule_proposal(struct cluster *c) {
     uint64_t trip_us = (uint64_t)c->config.latency_us_min + c->config.sync_us_min;
     schedule_event(c, 0, EVENT_OPERATOR, trip_us / 2);
@@ -53,7 +53,8 @@ static void schedule_proposal(struct cluster *c) {
 
 /* This stage begins in a tick, so it can make its request at once. */
 void transfer_begin(struct cluster *c) {
-    /* These last for 8 packets and syncs in a row, which is more than a transfer takes. */
+    /* The commands thus keep arriving for 8 packets and syncs in a row, which is more than a
+     * transfer takes. */
     enum { PROPOSALS = 16 };
     struct goal *g = &c->goal;
     struct action a = {.type = ACTION_TRANSFER, .source = g->leader, .node = g->transfer.target};
@@ -78,9 +79,10 @@ bool transfer_is_done(const struct cluster *c) {
     return cluster_view(c, c->goal.transfer.target)->role == NODE_LEADER;
 }
 
-/* A follower that was not asked for its vote may have heard the old leader one heartbeat interval before
- * the election, and may hear the new one only one interval after it. A node outside the live quorum may
- * have a later term, which only the new leader gets to see. */
+/* Further elections are forbidden, unless one of two legitimate causes is possible. First, a
+ * follower that was not asked for its vote may hear no leader for two heartbeat intervals, one
+ * before the election and one after it. Second, a node outside the live quorum may have a later
+ * term, which only the new leader gets to see. */
 void transfer_end(struct cluster *c) {
     cluster_cover(c, COVERAGE_FINAL_TRANSFER);
     if (stage_spare_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
@@ -90,10 +92,10 @@ void transfer_end(struct cluster *c) {
 /* ---- the new leader ---- */
 
 /* As soon as a node has won, it gets a read, before it has committed an entry of its term. It must
- * keep that read or refuse it (D 6.4). */
+ * delay that read until then, or refuse it (D 6.4). */
 void new_leader_begin(struct cluster *c) {
     stage_note_leader(c);
-    /* Without logs, client 0 writes again if convergence takes long. That time counts from now. */
+    /* Below level 2, client 0 writes again if convergence takes long. This restarts its wait. */
     if (c->level < LEVEL_LOG) c->clients[0].retry_us = c->clock_us;
     if (!stage_has_reads(c)) return;
     c->goal.unread = node_bit(c->goal.leader);
