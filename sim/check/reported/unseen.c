@@ -17,9 +17,10 @@ static void note_commit(struct unseen_cluster *u, uint64_t commit, uint64_t term
     u->commit_term = term;
 }
 
-/* A node that has halted reports no status, so its calls are the only bound. A leader has announced or
- * stored a commit of at most its last entry, and has committed what it has applied. A sole voter can
- * also win and append in that event, and only its next start shows how far it has come. */
+/* A node that halts in an event reports no status, so only its calls bound what it has committed.
+ * If a leader has sent or written anything, it may have announced or stored a commit up to its last
+ * entry. It has also committed whatever it has applied. A sole voter can even win an election and
+ * append entries in that event, so only its next start shows how far it has committed. */
 static void note_halt(struct checks *k, const struct observation *o,
                       const struct held_status *held) {
     const struct node_view *v = o->after;
@@ -42,7 +43,8 @@ static void note_held(struct checks *k, const struct observation *o) {
 
 /* ---- a view after deferred ones ---- */
 
-/* A node that has entered just one term cannot have led it if it is still a candidate, or has voted
+/* True if the node may have been a leader between its two views, and has stepped down since. If its
+ * term has risen by just one, it cannot have led that term if it is still a candidate, or has voted
  * for another node. */
 static bool may_have_left_office(const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
@@ -52,7 +54,9 @@ static bool may_have_left_office(const struct observation *o) {
     return after->role < NODE_CANDIDATE && (after->vote == 0 || after->vote == o->node);
 }
 
-/* A leader that is still in office may have given up a transfer, but only one that it was asked for. */
+/* Records that the node may have begun a leadership transfer that no view has shown. If it still
+ * leads, it must have aborted that transfer, which is assumed only if some node was asked for
+ * one. */
 static void note_deferred_events(struct checks *k, const struct observation *o) {
     bool may_have_given_up = o->after->role == NODE_LEADER && k->unseen.has_transfer_request;
     if (may_have_given_up || may_have_left_office(o))
@@ -81,7 +85,8 @@ void unseen_follow_step(struct checks *k, const struct observation *o) {
         raise_to(&k->unseen.commit, o->after->commit);
     }
     if (!n->spans_events) return;
-    /* A node leads a term only once that is durable, so its next start bounds what a crash has lost. */
+    /* A node leads a term only once that term is durable. The term with which it restarts therefore
+     * bounds the terms that it may have led unseen before its crash. */
     if (k->nodes[o->node].is_alive) note_deferred_events(k, o);
     else raise_to(&n->lost_term, o->after->term);
 }
@@ -91,8 +96,9 @@ void unseen_follow_election(struct checks *k, const struct observation *o) {
         raise_to(&k->nodes[o->node].unseen.stood_term, o->after->term);
 }
 
-/* The interrupted event may have sent requests of the node's last election, whose term its disk may
- * lack. It may also have started an election, in a term at most 1 above that of any node. */
+/* If the node crashes while its view is behind, the interrupted event may have sent vote requests
+ * for its last election, whose term its disk may lack. The event may also have started a new
+ * election, in a term at most 1 above the highest of any node. */
 void unseen_follow_crash(struct checks *k, const struct observation *o) {
     struct unseen_node *n = &k->nodes[o->node].unseen;
     n->is_current = false;
@@ -122,7 +128,9 @@ node_set unseen_may_have_voted(const struct checks *k, node_id candidate, uint64
     return set;
 }
 
-/* After a membership change, the voters of a node without a view are unknown. */
+/* True if `id` may have won the term unseen, and without the vote of `voter`. After a membership
+ * change, the configuration of a node whose view is behind is unknown, so any votes may have been
+ * enough. */
 static bool may_have_won_without(const struct checks *k, node_id id, uint64_t term, node_id voter) {
     if (!unseen_may_have_acted(k, id, term)) return false;
     if (k->cluster->has_changed) return true;
@@ -186,8 +194,9 @@ bool unseen_may_have_transferred(const struct checks *k, uint64_t term, node_id 
 
 /* ---- commits ---- */
 
-/* A sole voter that handles several packets in one event can win a term, commit, and be deposed within
- * that event. Returns that term if the entry at `index` is of it, and otherwise 0. */
+/* A sole voter that handles several packets in one event can win a term, commit, and be deposed
+ * within that event, so that no view shows it as the leader. Returns the term of the entry at
+ * `index` if it may be such a term, and otherwise 0. */
 static uint64_t find_passing_term(const struct checks *k, const struct observation *o,
                                   uint64_t index) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
@@ -198,8 +207,8 @@ static uint64_t find_passing_term(const struct checks *k, const struct observati
     return has_passed && leader_of(k, term) == NULL ? term : 0;
 }
 
-/* The leader that commits an entry is of that entry's term or a later one, and whoever learns of the
- * commit has reached the leader's term. */
+/* The commit happened in a term from `first` to `last`. The leader that commits an entry has at
+ * least that entry's term, and a node that learns of the commit has at least that leader's term. */
 bool unseen_may_have_deferred_commit(const struct checks *k, const struct observation *o,
                                      uint64_t index) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
@@ -216,8 +225,10 @@ bool unseen_may_have_deferred_commit(const struct checks *k, const struct observ
            may_have_led_between(k, o->node, first, last);
 }
 
-/* The status of a blocked leader bounds its commit. Without such a bound, any node may be the first to
- * show a commit, which is of its own term or an earlier one. */
+/* If a leader may have hidden its commit index, any node may be the first to show a commit, which
+ * then happened in that node's term or an earlier one. Otherwise a commit is unseen only if a sole
+ * voter has led within one event, or if a leader was blocked or halted, which `unseen.commit`
+ * bounds. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                uint64_t *term) {
     *term = o->after->term;
@@ -227,9 +238,10 @@ bool unseen_may_have_committed(const struct checks *k, const struct observation 
     return passing != 0 || index <= k->unseen.commit;
 }
 
-/* One view may show an election and its first commit. A leader that has stepped down may show its
- * commit only when its disk has done the work. But if a deferred status may hide the commit, only an entry of the
- * node's own term as leader shows that it has not learned of the commit from another one. */
+/* If a deferred status may hide the commit, the node may have learned of it from an unseen leader,
+ * unless it leads and the entry is of its own term. Otherwise there are two cases. One view may
+ * show both the node's election and its first commit. And a leader that has stepped down may show
+ * its commit only later, when its own write has become durable. */
 bool unseen_is_own_commit(const struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
     assert(v->commit > k->chain.last);

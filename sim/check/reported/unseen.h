@@ -1,13 +1,16 @@
-/* unseen.h - what a node may have done that no view shows.
+/* unseen.h - bounds what a node of host.h may have done that its reported state does not show.
  *
- * The view of a node that reports describes the end of an event. It is behind while the node is blocked
- * in that event or defers its status, and it is never shown if the node crashes first. Meanwhile the
- * node's packets leave, and others act on them. The answers here favour the nodes. A node that declares
- * its effects does nothing unseen.
+ * The checks see the state of such a node through its view, which is the status that it reported at
+ * the end of an event. The view is behind while the node is blocked in an event or defers its
+ * status, and the status of that event is lost if the node crashes first. Meanwhile its packets
+ * leave, and other nodes act on them. A rule that blamed them would report a false positive, so in
+ * doubt these functions answer in favour of the nodes. A node of node.h declares all its effects,
+ * and does nothing unseen.
  *
- * The status of a blocked node bounds what it has done. A deferred one does not, but it excuses only what
- * a leader could have done in the terms that this node may have led meanwhile. A declaration alone
- * excuses nothing. */
+ * A blocked node has already reported the status with which its event will end (`struct
+ * held_status`), and that bounds what it has done. A node that defers its status gives no such
+ * bound. It is assumed to have done anything that a leader could, but only in the terms that it may
+ * have led meanwhile. Merely declaring HOST_DEFERRED_STATUS excuses nothing. */
 #ifndef UNSEEN_H
 #define UNSEEN_H
 
@@ -15,25 +18,26 @@
 
 /* ---- the front end and crashes ---- */
 
-/* A step or a start of a node that reports, before anything else follows it. */
+/* Called for each step or start of a node of host.h, before any rule sees it. */
 void unseen_follow_step(struct checks *k, const struct observation *o);
-/* The view shows another term, vote or role. */
+/* Called when the view shows a new term, vote or role. */
 void unseen_follow_election(struct checks *k, const struct observation *o);
-/* FACT_CRASH */
+/* Called for FACT_CRASH. */
 void unseen_follow_crash(struct checks *k, const struct observation *o);
 
 /* ---- views ---- */
 
-/* True if the node is up, and its view and its shadow are those of the end of its last step. */
+/* True if the node is up, and both its view and the checks' copy of its log (shadow.h) show the end
+ * of its last step. */
 static inline bool unseen_has_view(const struct checks *k, node_id id) {
     return k->nodes[id].unseen.is_current;
 }
-/* True if the node is up, and its packets may be ahead of its view. A crash later in the same step does
- * not count yet. */
+/* True if the node is up, and its packets may be ahead of its view. A node that crashes later in
+ * the same step still counts as up. */
 static inline bool unseen_is_behind(const struct checks *k, node_id id) {
     return k->cluster->processes[id].is_behind && !k->nodes[id].unseen.is_down;
 }
-/* True if the node's last view was behind at the end of its last step, even if it is down now. */
+/* True if the node's view was behind at the end of its last step, even if it is down now. */
 static inline bool unseen_lacks_view(const struct checks *k, node_id id) {
     return k->cluster->processes[id].is_behind;
 }
@@ -41,8 +45,8 @@ static inline bool unseen_lacks_view(const struct checks *k, node_id id) {
 static inline bool unseen_is_deferring(const struct checks *k, node_id id) {
     return k->nodes[id].unseen.is_deferring;
 }
-/* True if the node was deferring before its last step or after it. The difference between the two views
- * of that step may then stem from any number of events. */
+/* True if the node was deferring before its last step or after it. The difference between the views
+ * before and after that step may then stem from any number of events. */
 static inline bool unseen_spans_events(const struct checks *k, node_id id) {
     return k->nodes[id].unseen.spans_events;
 }
@@ -97,24 +101,28 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
 
 /* ---- commits ---- */
 
-/* True if a node may have committed `index`, which is beyond the chain, while it deferred its status. */
+/* True if a node may have committed `index` while it deferred its status. The index is beyond the
+ * entries that are known to be committed (the chain). */
 bool unseen_may_have_deferred_commit(const struct checks *k, const struct observation *o,
                                      uint64_t index);
-/* The same, or if a leader's view need not show its commits at all. */
+/* Like the function above, but also true if the nodes need not report their commit indexes
+ * (HOST_UNKNOWN_COMMIT). */
 static inline bool unseen_may_hide_commit(const struct checks *k, const struct observation *o,
                                           uint64_t index) {
     return !sees(k, SEES_COMMIT) || unseen_may_have_deferred_commit(k, o, index);
 }
-/* True if `index` may be committed although no leader's view has shown that. `term` is then the term
- * of that commit. That proves no commit, so the caller must verify it. REQUIRES: the logs are known. */
+/* True if `index` may be committed although no leader's view has shown that. `term` is then the
+ * term of that commit. This is only an upper bound: the caller must still verify that the entry is
+ * committed. REQUIRES: the logs are known. */
 bool unseen_may_have_committed(const struct checks *k, const struct observation *o, uint64_t index,
                                uint64_t *term);
 /* True if the view shows the entries with which the cluster was created, before any election. */
 static inline bool unseen_is_creation(const struct checks *k, const struct observation *o) {
     return o->is_first_of_run && k->term_max == 0;
 }
-/* The view shows a commit that is new to the cluster, and the one before shows no leader of this term.
- * Returns true if the node cannot have learned of that commit, and so has decided it. */
+/* True if the node must have advanced its commit index by its own decision, because it cannot have
+ * learned of the commit from another node. REQUIRES: the view shows a commit that is new to the
+ * cluster, and the previous view does not show the node as the leader of this term. */
 bool unseen_is_own_commit(const struct checks *k, const struct observation *o);
 
 #endif
