@@ -22,7 +22,7 @@ struct campaign_state {
     uint64_t chunk_seeds; /* The most seeds in a chunk. */
     double run_seconds;   /* The time of the merged runs. */
     bool is_out_of_seeds;
-    struct coverage coverage; /* That of the merged chunks, if until_covered is set. */
+    struct coverage coverage; /* Of the merged chunks; only with until_covered. */
     double start_time, progress_time;
     double cut_time; /* When the runs in progress were cut off. */
 };
@@ -35,7 +35,8 @@ static uint64_t choose_chunk_seeds(const struct campaign *c) {
     uint64_t share = campaign_seeds(c) / ((uint64_t)c->workers * WORKER_CHUNKS);
     uint64_t short_enough = CHUNK_STEPS / ((uint64_t)c->request.steps + 1);
     uint64_t seeds = share < short_enough ? share : short_enough;
-    /* Coverage is updated per run, so that the last seed does not depend on the worker count. */
+    /* With until_covered, coverage is tested after every single run, so that the last seed of the
+     * campaign does not depend on the number of workers. */
     if (seeds < 1 || c->until_covered > 0) return 1;
     return seeds < CHUNK_SEEDS_MAX ? seeds : CHUNK_SEEDS_MAX;
 }
@@ -114,12 +115,14 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     return chunk_advance(c, chunk, finding);
 }
 
-/* A stall takes far longer than other runs, so a time limit would cut off stalls above all. */
+/* A run that stalls takes far longer than others, so the time limit would cut off mostly such runs,
+ * and hide their findings. It therefore waits for them. */
 static bool may_stall(const void *state) {
     return ((const volatile struct chunk *)state)->place.is_waiting;
 }
 
-/* A seed whose first run has failed is a finding, even if its second run was cut off. */
+/* With --check-determinism, a seed whose first run has failed is a finding, even if its second run
+ * was cut off. */
 static void cut_chunk(void *context, void *state) {
     struct campaign_state *s = context;
     struct chunk *chunk = state;

@@ -46,7 +46,7 @@ struct campaign_result {
     bool has_misfit;                 /* The overrides make the configuration of a seed invalid. */
     uint64_t misfit_seed;            /* That seed; the campaign ended before it. */
     char misfit[120];                /* The problem with its configuration. */
-    const struct time_use *time_use; /* That of the watcher. */
+    const struct time_use *time_use; /* Borrowed from the watcher. */
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each

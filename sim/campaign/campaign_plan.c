@@ -61,7 +61,8 @@ bool campaign_tolerates(const struct campaign *c, const struct run_result *resul
            c->last - c->first >= (100 - 1) / c->undecided_percent;
 }
 
-/* If the plan has used all ids, spares make room for the added voters. */
+/* Adds voters up to the minimum that the node requires. If there are too few ids for that, the
+ * cluster gets fewer spares. */
 static void add_required_voters(struct cluster_config *config) {
     if (config->nodes >= config->voters_min) return;
     config->nodes = config->voters_min;
@@ -70,7 +71,8 @@ static void add_required_voters(struct cluster_config *config) {
     if (config->reserve > room) config->reserve = room;
 }
 
-/* The course's tests have only odd clusters, so an even one is used only if a range ends with it. */
+/* The course's tests use only clusters of odd size, so an even size is used only if it is the first
+ * or the last of the requested range. */
 static void avoid_even_cluster(const struct profile_request *r, struct cluster_config *config) {
     if (config->nodes % 2 == 0 && r->nodes_min < config->nodes && config->nodes < r->nodes_max)
         config->nodes--;

@@ -23,7 +23,8 @@ struct campaign {
     uint64_t first, last;   /* Seeds, both included. */
     uint32_t shard, shards; /* Only every shards-th seed, from the shard-th on; 1, 1: all seeds. */
     uint32_t seconds;       /* The time limit; 0: none. */
-    uint32_t until_covered; /* Stops at coverage_is_full() with this many idle runs; 0: never. */
+    /* Stops once all coverage points are hit, and this many further runs add nothing; 0: never. */
+    uint32_t until_covered;
     uint32_t workers;       /* 1..CAMPAIGN_WORKERS_MAX */
     uint32_t hang_seconds;  /* A run without progress for this long has hung. */
     bool keep_going;        /* The campaign does not stop at the first finding. */
@@ -33,11 +34,13 @@ struct campaign {
     /* The campaign only lists the signatures of its seeds: a run continues past every finding that
      * it can ignore. */
     bool is_survey;
-    /* Unless it is NULL, seed i of the campaign stands for the run of the seed picks[i]. */
+    /* If it is not NULL, it holds the seeds to run, and `first` and `last` are its indexes. */
     const uint64_t *picks;
-    /* Findings that neither stop nor fail the campaign, which counts them there; may be NULL. */
+    /* Findings that neither stop nor fail the campaign, which counts them here; may be NULL. */
     struct known_list *known;
-    const struct rules_off *rules_off; /* Of merged shards, whose node is not loaded; else NULL. */
+    /* The rules that the shards of a merge had off, because a merge does not load the node. It is
+     * NULL in other campaigns. */
+    const struct rules_off *rules_off;
     struct seed_list after; /* Each process runs these seeds first, and ignores their results. */
     /* Observes the runs unless check_determinism is set; in shared memory, or NULL. */
     struct run_watch *watch;
@@ -51,7 +54,7 @@ struct campaign {
 enum {
     CAMPAIGN_WORKERS_MAX = 256,
     CAMPAIGN_HANG_SECONDS = 30, /* The default of hang_seconds. */
-    CAMPAIGN_KILLS_MAX = 2      /* A run that is killed more often is blamed for it. */
+    CAMPAIGN_KILLS_MAX = 2      /* If a run is killed more often, that is its finding. */
 };
 
 /* Sets the node, and the fields of the request that depend on it. */
@@ -74,8 +77,9 @@ bool campaign_omits_fault(const struct campaign *campaign, const struct opt_in_f
 /* Returns the number of seeds in the campaign's shard. */
 uint64_t campaign_seeds(const struct campaign *campaign);
 
-/* True if the run is only counted. A campaign that is too small to allow a single such run reports each
- * as a finding, which is how the user sees one. */
+/* True if the run has ended at a limit of raftsim, and is only counted, not reported. If a single
+ * run would exceed `undecided_percent` of the campaign, each such run is a finding instead. The
+ * user can thus see the report by running that seed alone. */
 bool campaign_tolerates(const struct campaign *campaign, const struct run_result *result);
 
 /* Computes the configuration and the choices of a plan, with the campaign's settings and the needs

@@ -51,8 +51,9 @@ static void add_text(struct chunk *chunk, const char *text) {
     chunk->texts_size += (uint32_t)size;
 }
 
-/* A failure that does not repeat can be described only by the worker. The states of the nodes are
- * left out once many findings need the space for their backtraces. */
+/* A report usually comes from a second run of the seed. In case that run does not fail, the worker
+ * keeps its own description. Once a quarter of the space is used, the states of the nodes are left
+ * out, so that later findings have room for their backtraces. */
 static void keep_description(const struct campaign *campaign, struct chunk *chunk,
                              const struct description *d) {
     if (chunk->texts_size + sizeof *d > CHUNK_TEXTS_SIZE) return;
@@ -77,7 +78,8 @@ void chunk_explain(const struct campaign *campaign, const struct chunk *chunk, u
                    struct finding_origin *out) {
     const struct chunk_details *details = &chunk->details[index];
     *out = (struct finding_origin){0};
-    /* A process that began within the chunk has replaced one that died. */
+    /* A process that began in the middle of the chunk has replaced a dead worker, so it has not run
+     * that worker's earlier seeds. */
     out->earlier = details->from == chunk->first ? chunk->earlier : campaign->after;
     for (uint64_t seed = details->from; seed >= chunk->first && seed < chunk->findings[index].seed;
          seed += campaign->shards)

@@ -9,7 +9,7 @@
 
 enum { CHUNK_SEEDS_MAX = 64, CHUNK_TEXTS_SIZE = 1 << 17 };
 
-/* The finished runs of a chunk. Their seeds are its first `tally.runs` ones. */
+/* The finished runs of a chunk. They are the runs of its first `tally.runs` seeds. */
 struct chunk_results {
     struct tally tally;
     uint32_t finding_count;
@@ -34,7 +34,7 @@ struct chunk {
     bool is_before_first;     /* The worker runs `early_seed`, which is one of campaign->after. */
     uint64_t early_seed;
     struct chunk_details {
-        uint64_t from;  /* The first seed of this chunk that the process of the finding ran. */
+        uint64_t from;  /* The first seed of this chunk that the failing process ran. */
         uint32_t texts; /* The offset of its description, plus 1; 0: it has none. */
     } details[CHUNK_SEEDS_MAX + 1];
     /* For each run: the known entries whose harmless findings it has continued past, by their indexes. */

@@ -26,7 +26,7 @@ static char signal_stack[1 << 16];
 
 static void jump(int signal_number, siginfo_t *info, void *context) {
     threaded_library_offer_signal(signal_number, info, context);
-    if (signal_number != SIGVTALRM) crash_record(context); /* A loop has no single site. */
+    if (signal_number != SIGVTALRM) crash_record(context); /* An endless loop has no crash site. */
     siglongjmp(trap, signal_number);
 }
 
@@ -103,8 +103,8 @@ int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context)
 
 /* ---- a node from a library ---- */
 
-/* The calls of nodes are counted. Call number `fatal` is not made, because the dry run
- * died there of `signal`; 0: it survived. */
+/* Counts the calls of nodes. If the dry run died of `signal` in call number `fatal`, this process
+ * stops before that call. `fatal` is 0 if the dry run survived. */
 static struct {
     uint64_t *calls, fatal;
     int signal;
@@ -176,13 +176,15 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
                     unsigned seconds, struct crash *crash) {
     struct cluster *c = s->cluster;
     const struct node_impl *impl = c->impl;
-    /* A program cannot harm this process, and a dry run would start it again. */
+    /* A node that is a separate program cannot harm this process, and a dry run would have to start
+     * it again. */
     bool has_library = library_may_be_called(impl);
     if (!has_library && !machine_is_forkable_library(node_machine(impl)))
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};
     uint64_t calls = 0;
-    crash_trap_call(stop_nodes, s, seconds); /* A reloaded library lacks these nodes. */
+    /* The child may reload the library, and could then not stop the nodes of an earlier run. */
+    crash_trap_call(stop_nodes, s, seconds);
     c->before_call = count_call;
     counted.signal = dry_run(s->checks, work, context, seconds, &dry_run_crash);
     counted.calls = &calls;

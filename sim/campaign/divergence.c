@@ -6,7 +6,8 @@
 #include "clock.h"
 
 enum {
-    FRESH_RUNS = 8,     /* A coin toss in the node goes unnoticed once in 128 diagnoses. */
+    /* If the node has two equally likely outcomes, 8 runs all agree in one diagnosis of 128. */
+    FRESH_RUNS = 8,
     FRESH_RUNS_MIN = 3, /* Slow nodes get only these, so that time is left for the earlier seeds. */
     CONFIRMATIONS = 3
 };
@@ -17,7 +18,7 @@ struct investigation {
     const struct run_end *failure; /* NULL: both runs passed, so their difference is the finding. */
     bool needs_step;               /* A trial must also fail in the same step. */
     double start_time;
-    uint32_t exact_matches; /* Among the fresh runs. */
+    uint32_t exact_matches; /* The fresh runs that reproduced the finding exactly. */
 };
 
 static const struct seed_list no_seeds;
@@ -41,7 +42,8 @@ static bool is_failure(const struct investigation *v, const struct run_end *end,
            (!is_exact || !v->needs_step || end->steps == v->failure->steps);
 }
 
-/* A finding shows the first run that fails, so a failure of the first run hides the second. */
+/* If a trial runs the seed twice, its finding is that of the first run that fails. The second run
+ * therefore counts only if the first has passed. */
 static bool reproduces(const struct investigation *v, const struct trial_result *t, bool is_exact) {
     if (!t->has_run) return false;
     if (v->failure == NULL) return !run_end_equals(&t->first, &t->second);
@@ -71,8 +73,9 @@ static void run_fresh(struct investigation *v) {
     d->reproductions = d->fresh_matches;
 }
 
-/* The fresh runs are like the failed one, so the repetition is the exception. Only its trace sets it
- * apart, unless the node depends on chance. */
+/* The fresh runs agree with the campaign's run, so it is the repetition that deviates. The
+ * repetition differs from them only in being traced. If traced trials end as it did, tracing is the
+ * cause; otherwise the node depends on chance. */
 static void try_tracing(struct investigation *v) {
     struct trial_result t;
     for (int i = 0; i < CONFIRMATIONS; i++) {
@@ -95,7 +98,8 @@ static bool try_seeds(struct investigation *v, struct seed_list seeds) {
     return true;
 }
 
-/* Any one earlier run completes a lazy initialisation, so the last seeds are tried first. */
+/* Tries ever longer suffixes of the earlier seeds. A short one is often enough: if the cause is a
+ * lazy initialisation, any one earlier run will do. */
 static bool find_suffix(struct investigation *v) {
     enum { GROWTH = 4 }; /* All shorter suffixes together cost little more than the whole list. */
     const struct seed_list *earlier = v->input->earlier;
@@ -117,7 +121,8 @@ static void trim(struct investigation *v, bool is_front) {
     }
 }
 
-/* If only the number of earlier runs matters, one range can replace those of a worker. */
+/* The seeds of a worker form many ranges. If only their number matters, a single range of the same
+ * length gives a shorter command. */
 static void join_ranges(struct investigation *v) {
     const struct seed_list *after = &v->out->after;
     if (after->range_count < 2 || has_spent(v, 0.5)) return;
@@ -125,7 +130,8 @@ static void join_ranges(struct investigation *v) {
     try_seeds(v, (struct seed_list){.range_count = 1, .ranges = {range}});
 }
 
-/* Repeats the seed after d->after, until the command has had enough trials. */
+/* Runs the seed after those of d->after, until that way to reproduce the finding has been tried
+ * CONFIRMATIONS times. */
 static void confirm(struct investigation *v, bool is_exact) {
     struct diagnosis *d = v->out;
     struct trial_result t;
@@ -160,7 +166,8 @@ static void try_earlier_seeds(struct investigation *v) {
     d->cause = d->is_reliable ? CAUSE_EARLIER_RUNS : CAUSE_PROCESS;
 }
 
-/* A node may depend on its process and on earlier runs, too. */
+/* A node that depends on chance may depend on earlier runs as well. They are tried if no fresh run
+ * has reproduced the finding. */
 static void try_earlier_seeds_by_chance(struct investigation *v) {
     struct diagnosis *d = v->out;
     if (d->fresh_matches > 0 || seed_list_count(v->input->earlier) == 0) return;
@@ -176,7 +183,7 @@ void divergence_diagnose(const struct diagnosis_input *input, struct diagnosis *
     struct investigation v = {.input = input, .out = out, .start_time = clock_seconds()};
     if (divergence->second.signature[0] != 0) v.failure = &divergence->second;
     if (divergence->first.signature[0] != 0) v.failure = &divergence->first;
-    /* The step of a stall is only the one at which the run was given up. */
+    /* The step of a stall only says when the run was stopped, so it need not match. */
     v.needs_step = divergence->failure_kind != FINDING_STALLED;
     *out = (struct diagnosis){0};
     run_fresh(&v);

@@ -1,8 +1,10 @@
 /* divergence.h - finds out by trials why two runs of a seed differ, and how to reproduce the failure.
  *
  * A trial runs the seed in a fresh process, perhaps after other seeds. If trials of the seed alone
- * differ, the process matters. If they agree, but not with the failed run, the seeds that its process
- * had run before are tried, and reduced to those that matter. */
+ * differ from each other, the node depends on something in its process, such as addresses. If they
+ * agree with each other but not with the failed run, state may have leaked from earlier runs. The
+ * seeds that the failing process had run before are then run first, and reduced to those that are
+ * needed. */
 #ifndef DIVERGENCE_H
 #define DIVERGENCE_H
 
@@ -16,9 +18,10 @@ struct trial_request {
 };
 
 struct trial_result {
-    bool has_run;                 /* Otherwise an earlier seed has crashed the process. */
+    bool has_run;                 /* False: an earlier seed has crashed the process. */
     struct run_end first, second; /* They are equal unless the seed is run twice. */
-    uint64_t difference_step;     /* The first one that differs from the first trial; 0: unknown. */
+    /* The first step in which this trial differs from the first trial; 0: unknown. */
+    uint64_t difference_step;
 };
 
 struct diagnosis_input {
@@ -40,8 +43,9 @@ enum divergence_cause {
 /* A diagnosis without trials is all zeros. */
 struct diagnosis {
     enum divergence_cause cause;
-    bool is_cut_short;                  /* A trial did not finish. */
-    uint32_t fresh_runs, fresh_matches; /* Trials of the seed alone; those with the signature. */
+    bool is_cut_short; /* A trial did not finish. */
+    /* The trials of the seed alone, and those of them that reproduced the finding. */
+    uint32_t fresh_runs, fresh_matches;
     bool do_fresh_runs_differ;
     struct run_end fresh;     /* The first of them. */
     uint64_t difference_step; /* Where the cause first shows; 0: unknown. */

@@ -45,8 +45,9 @@ struct finding {
     bool is_unrepeated;                 /* The seed was run again and did not fail. */
     struct ignored ignored; /* In a campaign: the signatures that its run has ignored. */
     uint32_t kills; /* The number of times that the run was killed externally and restarted. */
-    /* FINDING_NONDETERMINISTIC, unless a replay has left its recorded choices. The other members then
-     * describe the first of the two runs that failed, or else the first run. */
+    /* Set for FINDING_NONDETERMINISTIC, unless the finding is that a replay has deviated from its
+     * recorded choices. If it is set, the other members describe the first of the two runs that
+     * failed, or the first run if both passed. */
     struct divergence divergence;
 };
 
@@ -62,7 +63,8 @@ bool finding_classify(struct finding *finding);
 /* Returns the end of the run, which is a finding if it has failed. */
 struct run_end finding_run_end(const struct finding *run, bool has_failed);
 bool run_end_equals(const struct run_end *a, const struct run_end *b);
-/* Turns `first` into the finding that it and `second`, two runs of its seed, differ. */
+/* Turns `first` into a finding of nondeterminism: it and `second` are two runs of one seed that
+ * differ. */
 void finding_diverge(struct finding *first, bool has_failed, const struct finding *second,
                      bool has_second_failed);
 /* Returns false unless the finding is a divergence in which a run failed. `out` gets that failure. */
@@ -85,7 +87,7 @@ const char *finding_signal_name(int signal_number);
 bool finding_signal_is_external(int signal_number);
 
 /* Writes the JSON members "signature" and "variant"; both are null for an empty signature. Released
- * versions had no variants, so "signature" is without it. */
+ * versions had no variants, so "signature" does not include the variant. */
 void signature_put(struct json_writer *w, const char *signature);
 
 #endif

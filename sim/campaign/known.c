@@ -104,8 +104,9 @@ static bool parse_clause(char *clause, unsigned index, struct known_entry *e, st
     return true;
 }
 
-/* The field after the pattern is usually the reason, which is prose and may begin with a keyword. It is
- * a clause only if it is a valid one, of a kind that no later field has. */
+/* The field after the pattern is usually the reason, which is prose and may begin with a keyword.
+ * It therefore counts as a clause only if it parses as one, and no later field is a clause of the
+ * same kind. */
 static bool parse_first_clause(char *field, struct known_entry *e) {
     char unused[1];
     struct text error = text_begin(unused, sizeof unused);
@@ -228,7 +229,7 @@ void known_free(struct known_list *list) {
 
 /* ---- findings ---- */
 
-/* An entry from the result of a shard only holds a count. */
+/* An entry that comes from the result of a shard has only a count, and no pattern. */
 static bool matches(const struct known_entry *entry, const char *signature) {
     return entry->pattern != NULL && pattern_matches(entry->pattern, signature);
 }
@@ -298,7 +299,8 @@ void known_keep_seed(struct known_entry *entry, uint64_t seed) {
     entry->seeds[at] = seed;
 }
 
-/* A crash site may contain the separator, or bytes that a terminal would show escaped. */
+/* The site of a crash may contain '|', or bytes that a terminal would show escaped. The pattern has
+ * a `*` in place of each. */
 bool known_suggest(const char *signature, const struct circumstances *original,
                    const struct circumstances *shrunk, struct text *out) {
     char conditions[CONDITIONS_MAX * CONDITION_TEXT_SIZE];

@@ -6,7 +6,8 @@
  *
  * An entry accepts a finding whose signature matches its pattern (pattern.h) and whose run meets
  * its conditions (known_condition.h). Its rate limits how many it may accept (known_rate.h). The
- * scenario is replayed, so that an entry does not outlive its bug unnoticed, and hide the next. */
+ * scenario is replayed to detect that the bug was fixed, because the entry could then hide a new
+ * bug. */
 #ifndef KNOWN_H
 #define KNOWN_H
 
@@ -29,12 +30,14 @@ struct known_entry {
     struct conditions conditions;
     struct known_rate rate;
     bool is_harmless; /* Its findings do not end their runs (ignored.h). */
-    /* It has no conditions, but its reason begins with "when", like conditions with a typing error. */
+    /* It has no conditions, but its reason begins with "when", so that may be a list of conditions
+     * with a typing error. */
     bool has_doubtful_reason;
-    unsigned rate_field; /* The place of its rate in the line, where the pattern has 0; 0: none. */
-    unsigned line;       /* In the file; 0: the entry comes from the result of a shard. */
-    uint64_t count;      /* The runs in which it has accepted a finding. */
-    bool is_excessive;   /* That count has failed the test of its rate. */
+    /* The index of the field with its rate, where the pattern is field 0; 0: there is none. */
+    unsigned rate_field;
+    unsigned line;     /* In the file; 0: the entry comes from the result of a shard. */
+    uint64_t count;    /* The runs in which it has accepted a finding. */
+    bool is_excessive; /* That count has failed the test of its rate. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };
@@ -44,7 +47,8 @@ struct known_list {
     const char *path; /* Borrowed; NULL: no file was loaded. */
     struct known_entry *entries;
     size_t count;
-    /* Owned: the options that decide which runs the counted campaign has. NULL: they are unknown. */
+    /* The options of the present campaign that affect its runs, and so the rates. Owned; NULL: they
+     * are unknown. */
     char *options;
 };
 
@@ -75,7 +79,7 @@ void known_explain(const struct known_list *list, const char *signature,
 
 /* Counts the run of that seed for the entry. Call it at most once for each run. */
 void known_count(struct known_entry *entry, uint64_t seed);
-/* Only keeps the seed, for a run that is already counted. */
+/* Remembers the seed of a run that is already counted. */
 void known_keep_seed(struct known_entry *entry, uint64_t seed);
 
 /* Adds a line that accepts the finding once its reason is filled in. It has conditions unless `shrunk`

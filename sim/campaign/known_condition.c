@@ -241,7 +241,8 @@ static const char *separator(const struct text *out, size_t begin) {
 
 void conditions_propose(const struct circumstances *original, const struct circumstances *shrunk,
                         struct text *out) {
-    /* The shrinker aims at three voters, so only another number says something about the bug. */
+    /* The shrinker prefers three voters, so the number says something about the bug only if it is
+     * not three. */
     enum { USUAL_VOTERS = 3 };
     /* A shrunk scenario often keeps these by accident: a late packet stands in for a lost one, and
      * leaders change in nearly every run. */

@@ -2,8 +2,8 @@
  *
  *     voters=1, lease!=0, async-writes=1, any pre-vote=off, crash, any snapshot
  *
- * An event, or a setting that differs by node, must hold for a node that the finding involves, or
- * after `any` for some node of the cluster. */
+ * A condition on an event, or on a setting that differs by node, must hold for a node that the
+ * finding involves. With the prefix `any`, it may hold for any node of the cluster. */
 #ifndef KNOWN_CONDITION_H
 #define KNOWN_CONDITION_H
 

@@ -32,8 +32,8 @@ double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint
     return tail / (tail + rest);
 }
 
-/* Returns why the campaign is no fair sample, or NULL. The seeds of the default profile take turns, so
- * a shard or a few seeds may have only one kind. */
+/* Returns why the campaign is no fair sample, or NULL. The default profile cycles through other
+ * profiles by seed, so a shard or a few seeds may have only one of them. */
 static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
     enum { SEEDS_MIN = 16 };
     if (c->shards > 1) return "a shard is not a fair sample; merge all shards";
@@ -168,7 +168,8 @@ static bool copy_file(const struct known_list *list, const struct known_list *no
     return is_good;
 }
 
-/* A count depends on the earlier entries, too. A merge also has the entries that only shards know. */
+/* The first matching entry accepts a finding, so the counts are valid only for the same entries in
+ * the same order. The list of a merge may also have entries that only its shards knew. */
 static bool has_same_entries(const struct known_list *list, const struct known_list *now) {
     if (list->count != now->count) return false;
     for (size_t i = 0; i < list->count; i++)

@@ -1,8 +1,9 @@
 /* known_rate.h - the rates of known findings. A new bug that has the signature and the conditions of
  * an entry shows only in the number of runs that the entry accepts.
  *
- * A rate and the count of a campaign are two samples, so Fisher's exact test compares them: it allows
- * for the error of both, however small they are. The entries share one risk of a false alarm. */
+ * The recorded rate and the count of a campaign are both samples, so Fisher's exact test compares
+ * them. It allows for the sampling error of both, however few seeds they have. The accepted
+ * probability of a false alarm is divided among the entries (Bonferroni correction). */
 #ifndef KNOWN_RATE_H
 #define KNOWN_RATE_H
 
@@ -12,12 +13,14 @@
 /* An unchanged node fails fewer than one in this many campaigns by chance. */
 enum { KNOWN_RATE_CAMPAIGNS = 1000 };
 
-/* Returns the probability that at least `runs` of all the runs with a finding fall to the campaign's
- * `seeds`, if both samples have the same true rate. It is 1 if the campaign's share is not higher. */
+/* Returns the one-sided p-value: the probability that at least `runs` of the findings of both
+ * samples are among the campaign's `seeds`, if both have the same true rate. It is 1 if the
+ * campaign's rate is not the higher one. */
 double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds);
 
-/* Returns false if the campaign is no sample for any rate. Adds a warning if it would pass without
- * testing the rates that it has, unless it is a shard or a short trial. */
+/* Returns false if the campaign is not a fair sample, for example because it is a shard, is very
+ * short or stopped early. Otherwise it adds a warning if some rate cannot be tested, because it was
+ * measured with other options. */
 bool known_rates_are_testable(const struct campaign *c, const struct campaign_result *r,
                               struct verdict *v);
 /* True if the entry has accepted significantly more of that many runs than its rate. */

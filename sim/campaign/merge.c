@@ -195,8 +195,8 @@ static void report_missing(struct merge *m, uint64_t first, uint64_t end) {
                     shard, shards, shard, shards);
 }
 
-/* Each failed run has a finding record. Only the shard's own seeds count, so that the records of
- * another shard cannot make up for a loss. */
+/* Verifies that each failed run of the shard has a finding record. Only the shard's own seeds
+ * count, so that the records of another shard cannot hide a missing one. */
 static void check_records(struct merge *m, const struct merged_shard *summary) {
     const struct campaign *c = &m->campaign;
     uint64_t records = 0;
@@ -285,7 +285,8 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
     }
 }
 
-/* The file of the merge overrides the rate that a shard had for an entry. */
+/* Adds a shard's counts for an entry. The shard's rate is used only if the merge's own file of
+ * known findings lacks the entry. */
 static void add_entry(struct known_entry *entry, const char *value) {
     const char *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
     uint64_t seed;

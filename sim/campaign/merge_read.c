@@ -21,7 +21,8 @@ static void *grow(void *items, size_t count, size_t size) {
 
 /* ---- records ---- */
 
-/* A shard's paths are relative to its working directory, which often holds its result too. */
+/* A shard's paths are relative to its working directory, which is unknown here. That directory
+ * often holds the result file too, so the file is first looked for beside the result. */
 static char *find_file(char *path, const char *result) {
     char beside[PATH_MAX];
     const char *slash = strrchr(result, '/');
@@ -63,7 +64,8 @@ static void append_variant(struct merged_finding *f) {
     free(variant);
 }
 
-/* Released versions wrote no signature. A signature is not safe in a file name. */
+/* Released versions wrote no signature, so the name of the finding stands in for it. A signature is
+ * not safe in a file name, so the stem has its hash. */
 static void read_signature(struct merged_finding *f) {
     const char *name = finding_name(&f->finding);
     struct text stem = text_begin(f->stem, sizeof f->stem);
@@ -111,7 +113,8 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
     return true;
 }
 
-/* Every shard replays the scenarios of the same entries, and loads the same libraries. */
+/* Every shard replays the same scenarios of known findings and loads the same libraries, so all
+ * have the same notices about them. Each is kept once. */
 static void add_entry_notice(struct merge *m, const char *record, const char *kind,
                              const char *text) {
     uint64_t code = EXIT_VIOLATED;

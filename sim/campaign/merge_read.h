@@ -42,7 +42,8 @@ struct merge {
     struct merged_shard *shards;
     size_t shard_count;
     struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
-    /* Those of `node`, if the shards name a level. They hold that and the faults. */
+    /* The declarations of `node`, if the shards name a level. Only the level and the flags of
+     * faults are set. */
     struct host_impl declarations;
     struct rules_off rules_off; /* As the shards list them. */
     char *node_name, *build;

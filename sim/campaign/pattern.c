@@ -29,8 +29,9 @@ static bool glob(const char *pattern, size_t length, const char *text) {
     return at == length;
 }
 
-/* The third part of a signature is any text. If the message has one, the rest of the pattern can
- * therefore match after a `*` within the second part. */
+/* True if the pattern may match a signature of this message. Some messages have a third part, which
+ * is any text. For those, only the text before a `*` in the second part must agree with the
+ * message's id, because the rest of the pattern may match the third part. */
 static bool may_match(const char *pattern, const struct violation_message *message) {
     size_t length = strcspn(pattern, "/" VARIANT_SEPARATOR), star = strcspn(pattern, "*");
     if (glob(pattern, length, message->id)) return true;
@@ -38,13 +39,15 @@ static bool may_match(const char *pattern, const struct violation_message *messa
     return has_third_part && star < length && strncmp(pattern, message->id, star) == 0;
 }
 
-/* A wider pattern would also accept raftsim's own assertions. */
+/* True if the pattern of a crash spells out its signal, and its site, if it has one, is more than
+ * wildcards. A wider pattern would also accept a failed assertion of raftsim itself. */
 static bool is_one_crash(const char *rest) {
     const char *site = rest + strcspn(rest, "/*");
     return *site == 0 || (*site == '/' && site[strspn(site, "/*")] != 0);
 }
 
-/* The name of a blocked call is any text. */
+/* True if the pattern may match a variant of the message. A variant that begins with
+ * VARIANT_BLOCKED ends with the name of a call, which is any text. */
 static bool has_variant(unsigned message, const char *pattern) {
     size_t fixed = strcspn(pattern, "*"), prefix = strlen(VARIANT_BLOCKED);
     bool may_be_call = fixed > prefix || pattern[fixed] == '*';
@@ -106,8 +109,9 @@ bool pattern_is_ignorable(const char *pattern) {
     return has_match;
 }
 
-/* Stalls that wait for replies were split from these kinds, and a deadlock behind a lock from the limit
- * of threads. The patterns of those still match them. */
+/* A pattern keeps matching the signatures that were split from its own. In earlier releases, a
+ * stall that waits for replies had one of the kinds below, and "deadlock-behind-a-lock" was
+ * "too-many-threads". */
 static bool matches_former(const char *pattern, const char *signature) {
     static const char *const kinds[] = {"replication", "clients"};
     static const char pile_up[] = "panic/panicked/deadlock-behind-a-lock";

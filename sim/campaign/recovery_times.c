@@ -55,9 +55,10 @@ double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percen
 
 /* ---- two builds ---- */
 
-/* The worst run is a matter of chance, but a quantile with a dozen runs beyond it is not. A build with a
- * shorter election timeout needs more of them for the same time, and one with a longer timeout needs more
- * time for the same number. So the slowdown must show in both units. */
+/* The worst run is a matter of chance, so a quantile is compared only if a dozen runs lie beyond
+ * it. The builds may also differ in their election timeouts. With a shorter one, the same time is
+ * more timeouts; with a longer one, the same number of timeouts is more time. A slowdown must
+ * therefore show both in timeouts and in absolute time. */
 uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
                                       const struct recovery_times *base) {
     enum { SLOW_RUNS_MIN = 12 };

@@ -25,7 +25,8 @@ void recovery_times_merge(struct recovery_times *sum, const struct recovery_time
 
 /* The time, in election timeouts, that this percentage of the runs reach or exceed. */
 double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percent);
-/* Returns a percentage of the slowest runs that is much slower than in the base; 0: there is none. */
+/* Returns P if the slowest P % of the runs recover much more slowly than those of the base; 0:
+ * there is no such slowdown. */
 uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
                                       const struct recovery_times *base);
 

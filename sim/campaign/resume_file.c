@@ -21,7 +21,8 @@ static bool fail(struct resume_file *f, const char *path, const char *cause) {
     return false;
 }
 
-/* A run that ended between our open() and flock() has removed the file that we have locked. */
+/* Another campaign may end between open() and flock(), and remove the file. The lock is then on a
+ * file that no longer has this path. */
 static bool is_still_linked(const char *path, int fd) {
     struct stat named, locked;
     return stat(path, &named) == 0 && fstat(fd, &locked) == 0 && named.st_ino == locked.st_ino &&

@@ -28,7 +28,9 @@ struct scenario_job {
     bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
     bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
     bool screens_stalls; /* As in struct simulator. */
-    bool is_unforked; /* Set by scenario_job_run_unforked(): even an expected crash has no child. */
+    /* Set by scenario_job_run_unforked(): no child process is used, even if the scenario expects a
+     * crash. */
+    bool is_unforked;
     const struct trace *trace; /* Observes the runs; may be NULL. */
     struct observer *observer; /* Observes them if there is no trace (single_run.h); may be NULL. */
     struct replica_states *machines; /* As in single_run.h; may be NULL. */

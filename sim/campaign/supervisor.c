@@ -7,7 +7,8 @@
 #include "library.h"
 #include "process_group.h"
 
-/* A child needs its own programs, and its own copies of some libraries. */
+/* A child must start its own processes for nodes that are programs, and reload the libraries that
+ * do not survive a fork. */
 static void renew(void) {
     process_groups_disown();
     libraries_renew();

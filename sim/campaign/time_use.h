@@ -2,13 +2,14 @@
 #ifndef TIME_USE_H
 #define TIME_USE_H
 
-/* No moment counts twice, so the probes of a stall belong to that stall. */
+/* The purposes do not overlap. For example, the probes of a run that stalls count as
+ * TIME_STALLS. */
 enum time_purpose {
     TIME_RUNS,        /* Everything else in the workers. */
     TIME_PROBES,      /* See probe.h. */
     TIME_STALLS,      /* Runs that have ended as stalls. */
-    TIME_REPETITIONS, /* Other runs of a seed than that which has decided it, and saving. */
-    TIME_SHRINKING,   /* With the HTML reports. */
+    TIME_REPETITIONS, /* The additional runs of a seed, and saving its finding. */
+    TIME_SHRINKING,   /* Includes the HTML reports. */
     TIME_PURPOSE_COUNT
 };
 

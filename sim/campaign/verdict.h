@@ -24,8 +24,8 @@ __attribute__((format(printf, 4, 5))) void verdict_add(struct verdict *v, enum e
                                                        const char *kind, const char *format, ...);
 /* Turns the warnings about stale known findings into errors. */
 void verdict_fail_stale_entries(struct verdict *v);
-/* Such an error decides the code only here, and only if nothing else has failed: a new bug may
- * be the reason why its scenario passes. */
+/* Lets such an error set the exit code, but only if nothing else has failed. A new bug may be the
+ * reason why the scenario of an entry no longer shows its finding. */
 void verdict_conclude(struct verdict *v);
 void verdict_add_finding(struct verdict *v, const struct finding *finding);
 /* Adds a warning if known findings ended every run, because the campaign then shows little. */
@@ -39,7 +39,7 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                                 bool is_error);
 /* Warns of each fault that the node declares, and that a long campaign has never injected. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
-/* Warns of each rule that has decided almost none of its cases. */
+/* Warns of each rule that exemptions have turned off in almost all of its cases. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts);
 void verdict_free(struct verdict *v);
 

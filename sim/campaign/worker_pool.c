@@ -185,7 +185,8 @@ static bool may_continue(const struct worker_pool *pool) {
     return !interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline);
 }
 
-/* The limit of the extra tasks bounds the memory of their states. */
+/* Keeps the other workers busy while a merge waits for its child. The limit on extra tasks bounds
+ * the memory for their states. */
 static void run_ahead(void *context, uint32_t pause_us) {
     enum { EXTRA_TASKS = 128 };
     struct dispatcher *d = context;
@@ -224,8 +225,8 @@ static bool merge(struct dispatcher *d, bool is_last) {
     return true;
 }
 
-/* A worker without a heartbeat may hang, which is a finding. It gets the time to show that, because a
- * short time limit would otherwise hide every endless loop. */
+/* A worker whose heartbeat has stopped may be hung, which is a finding. The deadline waits until
+ * that is decided, because a short time limit would otherwise hide every endless loop. */
 static bool must_continue(struct worker *w) {
     static const double suspicious_seconds = 0.5;
     return subprocess_silent_seconds(&w->process) > suspicious_seconds ||

@@ -5,14 +5,15 @@
  *                 |             |
  *                run           run                       in workers, on shared memory
  *
- * A merge may need a child process of its own, as to repeat a finding. That child takes the place of
- * one worker, and the others can continue with further tasks while the parent waits for it.
+ * The function `merge` may need a child process of its own, for example to repeat a finding. That
+ * child takes the place of one worker, and the others can continue with further tasks while the
+ * parent waits for it.
  *
  * If a signal from outside kills a worker, a new one runs its task again from the start. Any other
  * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
  *
- * An interrupt stops all workers at once. So does the deadline, except for one that may hang or
- * must finish. */
+ * An interrupt stops all workers at once. So does the deadline, but it waits for a worker that
+ * seems to hang, or for which `must_finish` returns true. */
 #ifndef WORKER_POOL_H
 #define WORKER_POOL_H
 
