@@ -15,9 +15,10 @@
 
 enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_COUNT };
 
-/* A longer scenario is edited at so many places, which are spread over it. */
+/* At most this many actions are edited. They are spread evenly over the scenario. */
 enum { PLACES_MAX = 48 };
-/* A longer scenario is little more than the run of its seed, which the base is known to pass. */
+/* A scenario with more actions is little more than the run of its seed, which the base is known to
+ * pass. */
 enum { SHORT_ACTIONS_MAX = 100 };
 
 struct variation {
@@ -30,7 +31,7 @@ static bool is_action(const struct statement *s) {
            grammar_table[s->form].kind == KIND_ACTION;
 }
 
-/* It gives the nodes other random numbers, and their tasks another order. */
+/* Returns a statement that gives the nodes other random numbers, and their tasks another order. */
 static struct statement node_seed_setting(struct scenario *s, size_t seed) {
     static const char name[] = "node-seed";
     char value[24];
@@ -40,7 +41,8 @@ static struct statement node_seed_setting(struct scenario *s, size_t seed) {
                               .value = scenario_add_text(s, value, length)};
 }
 
-/* `out` borrows all but its statements, which have room for one more than the original. */
+/* Applies the edit to a copy. `out` shares everything with the original except its array of
+ * statements, which must have room for one more. */
 static void vary(struct scenario *original, struct variation v, struct scenario *out) {
     const struct statement reseed = node_seed_setting(original, v.place + 1);
     struct statement *lines = out->statements;
@@ -69,7 +71,7 @@ struct search {
     const struct base_replay *replay;
     char signature[FINDING_SIGNATURE_MAX];
     size_t places[PLACES_MAX], place_count;
-    size_t started; /* The number of variations, of which the first is the scenario itself. */
+    size_t started; /* The trials started so far. The first is the unedited scenario. */
     enum base_outcome outcome;
     uint64_t steps;
 };

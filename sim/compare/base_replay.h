@@ -1,7 +1,8 @@
 /* base_replay.h - asks whether the base has the bug that a shrunk scenario shows in the node.
  *
- * If the timing has changed, the same bug may need a timer more or less, or other random numbers. The
- * base can therefore also be tried on variations of the scenario, each with one small edit. */
+ * If the timing has changed, the base may need one more or one fewer timeout to reach the same bug,
+ * or other random numbers. The base can therefore also be tried on variations of the scenario, each
+ * with one small edit. */
 #ifndef BASE_REPLAY_H
 #define BASE_REPLAY_H
 

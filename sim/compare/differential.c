@@ -10,7 +10,8 @@
 
 enum {
     SCENARIOS_MAX = 4, /* For each signature. Each may take seconds to shrink. */
-    /* With the same timing, the base keeps this many findings in their seeds for each that it loses. */
+    /* The timing counts as the same if the builds share this many findings for each one that only
+     * the base has. */
     KEPT_PER_MOVED = 8
 };
 
@@ -53,18 +54,21 @@ static struct totals totals_of(const struct differential *d) {
     return t;
 }
 
-/* The change has left the base's findings in their seeds. After the last seed, that includes a base
- * without findings. */
+/* True if the change has left the timing alone, which shows in that the node has the base's
+ * findings in the same seeds. While seeds remain, that needs a minimum of shared findings. After
+ * the last seed it also holds for a base without any findings. */
 static bool has_same_timing(const struct differential *d) {
     const struct totals t = totals_of(d);
     if (d->has_more_seeds && t.both < KEPT_PER_MOVED) return false;
     return KEPT_PER_MOVED * t.only_base <= t.both;
 }
 
-/* Compares the seeds in which only one build has a signature. As with the rates of known findings, all
- * signatures share one risk of a false alarm. */
+/* A sign test on the seeds in which only one build has a signature: true if `more` exceeds `fewer`
+ * by more than chance. As in known_rate.h, the accepted probability of a false alarm is divided
+ * among all signatures. */
 static bool is_significant(const struct differential *d, uint64_t more, uint64_t fewer) {
-    const uint64_t seeds = UINT32_MAX; /* So many that the test is the sign test. */
+    /* With samples this large, Fisher's exact test becomes the sign test. */
+    const uint64_t seeds = UINT32_MAX;
     const struct known_rate rate = {.runs = fewer, .seeds = seeds};
     const double tests = (double)(d->count * KNOWN_RATE_CAMPAIGNS);
     return known_rate_probability(&rate, more, seeds) * tests < 1;
@@ -91,8 +95,11 @@ static bool may_be_new(const struct differential *d, const struct compared *row)
 
 /* ---- verdicts ---- */
 
-/* With another timing, an old bug often cannot be replayed on the base, and sometimes just fails to occur
- * there. Any change can disturb a long run, unless it has disturbed none of the base's findings. */
+/* Returns the number of scenarios that show that the base lacks the bug. If the timing has changed,
+ * the base often cannot follow the scenario even of an old bug, so only the scenarios that it
+ * completes count. With the same timing, a deviation counts too. Almost any change can disturb a
+ * long scenario, so one counts only if the base lacks the signature, and the node has all of the
+ * base's findings. */
 static uint64_t count_passes(const struct differential *d, const struct compared *row) {
     const uint64_t completed = row->outcomes[BASE_COMPLETES];
     if (!has_same_timing(d)) return completed;
@@ -114,7 +121,7 @@ static bool is_proven_by_counts(const struct differential *d, const struct compa
     return base_lacks(row) && is_frequent(d, row);
 }
 
-/* Even the counts need one seed that has been examined, so that the finding is known to repeat. */
+/* Even a proof by counts needs one examined seed, which shows that the finding repeats. */
 static bool is_proven(const struct differential *d, const struct compared *row) {
     return is_proven_by_counts(d, row) ? scenarios_of(row) > 0 : is_proven_by_scenarios(d, row);
 }
@@ -132,15 +139,16 @@ enum diff_status differential_status(const struct differential *d, const struct 
     return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
 }
 
-/* The many seeds of a frequent signature may mix an old bug with a new one. */
+/* A signature that has gained many seeds may cover both an old bug and a new one, so one scenario
+ * that fails on the base does not end its examination. */
 bool differential_wants_scenario(const struct differential *d, const struct compared *row) {
     enum diff_status status = differential_status(d, row);
     if (scenarios_of(row) >= SCENARIOS_MAX) return false;
     return status == DIFF_UNDECIDED || (status == DIFF_OLD && is_frequent(d, row));
 }
 
-/* With another timing, one in four old signatures reaches two seeds of the node before it has one of the
- * base. While further seeds can still show that, it therefore takes three. */
+/* If the timing has changed, one in four old signatures occurs in two seeds of the node before it
+ * occurs in any of the base. While seeds remain, high confidence therefore takes a third one. */
 enum diff_confidence differential_confidence(const struct differential *d,
                                              const struct compared *row) {
     if (is_proven_by_counts(d, row)) return CONFIDENCE_CERTAIN;
@@ -150,7 +158,8 @@ enum diff_confidence differential_confidence(const struct differential *d,
     return is_high ? CONFIDENCE_HIGH : CONFIDENCE_LOW;
 }
 
-/* Variations of a scenario could also reach an old bug that merely has the same signature. */
+/* If the base has the signature too, a variation could reach an old bug that merely shares it, and
+ * so hide a new one. Variations are then tried only if the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row) {
     return base_lacks(row) || !has_same_timing(d);
 }
@@ -159,7 +168,8 @@ bool differential_is_empty(const struct compared *row) {
     return base_lacks(row) && row->only_node == 0;
 }
 
-/* A new signature may follow an old one in all of its runs, and must still fail one of them. */
+/* A new signature counts as at least one failed run, even if another signature precedes it in all
+ * of its runs. */
 void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
                              struct campaign_result *result) {
     uint64_t runs = 0;

@@ -1,10 +1,13 @@
-/* differential.h - decides which findings of a node are new, given what its base does.
+/* differential.h - decides which findings of a node are new, compared with its base, which is the
+ * build before a change.
  *
- * The verdicts follow from counts alone, so the counts of shards can be added and judged again.
+ * Each signature has a row. Its status follows from the counts of all rows, so a merge can add up
+ * the counts of shards, and decide again.
  *
- * A change that alters many runs moves old bugs to other seeds, and then a rare one may occur in only
- * one build. Chance does that to both builds equally often. The findings that only the base has
- * therefore show how much evidence a finding of only the node needs. */
+ * A change of the timing moves old bugs to other seeds, so a rare old bug may occur in only one
+ * build by chance. That happens to both builds equally often. The number of findings that only the
+ * base has therefore shows how much the timing has changed, and so how much evidence is needed that
+ * a finding of only the node is new. */
 #ifndef DIFFERENTIAL_H
 #define DIFFERENTIAL_H
 
@@ -15,7 +18,9 @@ enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 /* How strongly the counts of its seeds indicate that a signature is new. */
 enum diff_confidence {
     CONFIDENCE_LOW, /* It has gained only a few seeds. */
-    CONFIDENCE_HIGH, /* Its gain is significant, or the base lacks it and its seeds can prove that. */
+    /* It has gained significantly many seeds; or the base lacks it, and it has enough seeds for a
+     * proof by scenarios. */
+    CONFIDENCE_HIGH,
     CONFIDENCE_CERTAIN /* It is new, whatever the base does in its scenario. */
 };
 
@@ -24,17 +29,19 @@ enum base_outcome {
     BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
     BASE_COMPLETES, /* It performs every action, without that signature. */
     BASE_DEVIATES,  /* An action is impossible, or another finding ends the run. */
-    BASE_UNTESTED,  /* There is no short scenario, and a long one only repeats the seed. */
+    /* It lacks the signature, but the scenario is so long that it only repeats the seed. */
+    BASE_UNTESTED,
     BASE_OUTCOME_COUNT
 };
 
 struct compared {
     char signature[FINDING_SIGNATURE_MAX];
     enum finding_kind kind;
-    uint64_t both, only_node, only_base; /* Seeds. */
-    uint64_t runs; /* The seeds of only_node in which it is the first such signature. */
+    uint64_t both, only_node, only_base; /* The seeds in which these builds have the signature. */
+    /* The seeds of only_node in which it is the first signature that the base lacks. */
+    uint64_t runs;
     uint64_t outcomes[BASE_OUTCOME_COUNT];
-    uint64_t seed;          /* The example: that of the scenario, or else the first. */
+    uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
     char *again, *scenario; /* Its command, and the path of its scenario; owned, or NULL. */
     bool is_shown;          /* It has been reported as a new finding, which is final. */
 };
@@ -56,7 +63,8 @@ static inline const struct compared *differential_end(const struct differential 
     return d->count > 0 ? d->rows + d->count : d->rows;
 }
 
-/* Returns the index of the row, which is added if there is none. That moves the others. */
+/* Returns the index of the row, which is added if there is none. Adding one invalidates all
+ * pointers to rows. */
 size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind);
 void differential_free(struct differential *d);
 

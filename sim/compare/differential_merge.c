@@ -1,4 +1,5 @@
-/* differential_merge.c - a shard has few seeds, so the merge may overrule it in either direction. */
+/* differential_merge.c - decides the status of each signature again. A shard has seen only a part
+ * of the seeds, so the merge may overrule it in either direction. */
 #include "differential_merge.h"
 
 #include <string.h>

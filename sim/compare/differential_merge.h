@@ -1,4 +1,5 @@
-/* differential_merge.h - judges the signatures of shards that ran with --base by their total counts. */
+/* differential_merge.h - decides which signatures are new from the total counts of the shards that
+ * ran with --base. */
 #ifndef DIFFERENTIAL_MERGE_H
 #define DIFFERENTIAL_MERGE_H
 

@@ -1,4 +1,5 @@
-/* survey.c - a campaign of the node, a campaign of the base on picked seeds, and the counts. */
+/* survey.c - runs a campaign of the node, then one of the base on the seeds that it needs, and
+ * counts the signatures of both. */
 #include "survey.h"
 
 #include <stdlib.h>
@@ -7,7 +8,8 @@
 #include "exit_code.h"
 #include "interrupt.h"
 
-/* The seeds of the default profile take turns, so the sample has a prime distance. */
+/* The default profile cycles through other profiles by seed. The distance between the sampled seeds
+ * is a prime, so that the sample has all of them. */
 enum { SAMPLE_DISTANCE = 17 };
 
 /* ---- occurrences ---- */
@@ -158,14 +160,15 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
     w->progress(w->context, c, tally, seconds);
 }
 
-/* Returns false, after passing the reason on to the survey, if the campaign is incomplete. */
+/* Returns false if the campaign is incomplete. The overall result then has the reason. */
 static bool run_pass(struct pass *p, struct campaign c) {
     struct survey *s = p->survey;
     struct occurrences *list = p->picks != NULL ? &s->of_base : &s->of_node;
     const struct campaign_result *r = &p->result;
     c.is_survey = c.keep_going = true;
     c.seconds = 0;
-    /* The size of the whole campaign decides this, and not that of the round. */
+    /* Whether runs that end at a limit of raftsim are tolerated depends on the size of the whole
+     * campaign, and not on that of this round. */
     if (campaign_tolerates(s->campaign, &(struct run_result){.is_at_limit = true}))
         c.undecided_percent = 100;
     campaign_run(&c,
@@ -194,8 +197,9 @@ static uint64_t seed_at(const struct campaign *c, uint64_t index) {
     return c->first + c->shard - 1 + index * c->shards;
 }
 
-/* Runs the base on the seeds from the index `from` to `end`: on those that it needs in any case, or on
- * the others. */
+/* Runs the base on some of the seeds with the indexes from `from` up to `end`. If `is_needed`,
+ * these are the sample and the seeds in which the node has a finding; otherwise they are all the
+ * others. */
 static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_needed,
                      uint64_t *runs) {
     uint64_t *picks = exit_if_null(calloc(end - from, sizeof picks[0])), picked = 0;

@@ -1,9 +1,10 @@
 /* survey.h - runs the same seeds on a node and on its base, and counts their signatures.
  *
- * A run continues past every finding that it can ignore, so a seed may have several. While the builds
- * agree, the base runs only the seeds in which the node has a finding, and a sample that shows frequent
- * bugs that the node has lost. After the first difference, or once the node seems to recover more slowly,
- * it runs all seeds, so that the counts of the two builds can be compared. */
+ * A run continues past every finding that it can ignore, so a seed may have several. While the
+ * builds agree, the base runs only the seeds in which the node has a finding, and a sample of the
+ * others, which shows if the change has fixed a frequent bug. After the first difference, or once
+ * the node seems to recover more slowly, it runs all seeds, so that the counts of the two builds
+ * can be compared. */
 #ifndef SURVEY_H
 #define SURVEY_H
 
@@ -28,17 +29,20 @@ struct occurrences {
 struct survey {
     /* The caller sets these. The campaigns differ only in their nodes. */
     const struct campaign *campaign, *base_campaign;
-    /* It gets the findings that cannot be compared, which are those of nondeterminism. `progress` gets
-     * each campaign that a round consists of. */
+    /* Its `finding` gets only those of nondeterminism, which cannot be compared. Its `progress` is
+     * called for each of the campaigns that make up a round. */
     const struct campaign_watcher *watcher;
 
     struct differential differential;
     struct campaign_result result; /* That of the node, in which every finding is a failure. */
     struct occurrences of_node, of_base;
     uint64_t seeds;      /* The number of seeds that both builds are done with. */
-    uint64_t base_seeds; /* The base has run every one of this many seeds. */
-    uint64_t uncompared; /* The seeds with a finding of the node in an interrupted round. */
-    /* What a seed has ignored that had the node's slowest recovery so far. */
+    uint64_t base_seeds; /* The base has run all of the first `base_seeds` seeds. */
+    /* The seeds in which the node has a finding, but which an interrupt has kept the base from
+     * running. */
+    uint64_t uncompared;
+    /* The seed with the node's slowest recovery so far, and the signatures that its run has
+     * ignored. */
     struct {
         uint64_t seed;
         struct ignored ignored;
