@@ -48,7 +48,7 @@ struct campaign_result {
     uint64_t misfit_seed;  /* That seed; the campaign ended before it. */
     char misfit[120];      /* The problem with its configuration. */
     char real_file[REAL_FILE_PATH_SIZE]; /* One that the code under test writes to, or "". */
-    const struct time_use *time_use;     /* That of the watcher. */
+    const struct time_use *time_use;     /* Borrowed from the watcher. */
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each
