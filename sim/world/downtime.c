@@ -78,7 +78,8 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
 }
 
 /* A node may exit at each start until its disk has room again. Like a supervisor that backs off, the
- * world therefore tries only a few times. */
+ * world therefore tries only a few times. A random fault fills a disk for at most `hang_us_max`, but a
+ * statement may do so for ever. */
 static uint64_t least_down_us(const struct cluster *c, node_id id) {
     enum { DOWN_US_MIN = 1000 };
     const uint64_t full_us = c->processes[id].full_us;
