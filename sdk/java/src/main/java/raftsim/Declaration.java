@@ -6,8 +6,10 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /** What a node reports, supports and requires. Each method returns this declaration. */
 public final class Declaration {
@@ -152,6 +154,15 @@ public final class Declaration {
     /** Sets where it differs from the paper. */
     public Declaration variations(Variation... variations) {
         return put("variations", List.of(variations));
+    }
+
+    /** Adds what the threaded mode does for every node. */
+    void addThreads(int stallPoints) {
+        Set<String> names = new TreeSet<>(List.of("tasks", "deferred_status"));
+        for (Object variation : (List<?>) members.getOrDefault("variations", List.of())) {
+            names.add(variation.toString().toLowerCase(Locale.ROOT));
+        }
+        put("variations", List.copyOf(names)).put("stall_points", stallPoints);
     }
 
     /** Sets the size of the largest command to propose; 64 bytes by default. */

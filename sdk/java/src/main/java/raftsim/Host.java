@@ -18,14 +18,18 @@ import java.util.Random;
 /**
  * The host of one node: its network, timers, clock, random source, state machine and files.
  *
- * <p>Only the thread that runs an event of that node may call it. Once the node has stopped, all
- * calls are ignored, and those on files fail. Paths are relative to the node's own directory, which
- * is {@code "."}.
+ * <p>Only the thread that runs an event of that node may call it, or in the threaded mode any
+ * thread of the node. Once the node has stopped, all calls are ignored, and those on files fail.
+ * Paths are relative to the node's own directory, which is {@code "."}.
  */
 public final class Host {
     private static final ThreadLocal<Host> CURRENT = new ThreadLocal<>();
     private static final int FREE_CLOCK_READS = 1000;
     private static final JsonObject IO_ERROR = new JsonObject().add("result", -5L);
+
+    /** In the threaded mode, all threads of a node may call the host of the latest event. */
+    private static boolean isThreaded;
+    private static Host latest;
 
     private final Pipe pipe;
     private final boolean isTracing;
@@ -40,7 +44,7 @@ public final class Host {
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
-    private boolean hasWritten; // In this event.
+    private boolean hasWritten; // Since the last status.
     private boolean allSyncsSucceeded;
 
     Host(Pipe pipe, Config config) {
@@ -60,7 +64,11 @@ public final class Host {
 
     /** Returns the host of the running event, for code that cannot be given one; or null. */
     public static Host current() {
-        return CURRENT.get();
+        return isThreaded ? latest : CURRENT.get();
+    }
+
+    static void allowAllThreads() {
+        isThreaded = true;
     }
 
     /**
@@ -265,9 +273,6 @@ public final class Host {
         if (result >= 0) {
             return answer;
         }
-        if (call.callName().startsWith("sync")) {
-            allSyncsSucceeded = false;
-        }
         throw switch ((int) -result) {
             case 2 -> new NoSuchFileException(path);
             case 17 -> new FileAlreadyExistsException(path);
@@ -303,8 +308,16 @@ public final class Host {
         schedule = Schedule.of(event.object("schedule"));
         HostLogging.beginEvent(isTracing);
         clockReads = 0;
-        hasWritten = false;
         CURRENT.set(this);
+        latest = this;
+    }
+
+    long eventNanos() {
+        return eventMicros * 1000;
+    }
+
+    long wallOffsetNanos() {
+        return wallOffsetMicros * 1000;
     }
 
     void stop() {
@@ -313,6 +326,10 @@ public final class Host {
 
     void noteWrite() {
         hasWritten = true;
+    }
+
+    void noteStatus() {
+        hasWritten = false;
     }
 
     boolean hasWritten() {
@@ -334,9 +351,13 @@ public final class Host {
         pipe.write(call);
     }
 
-    private JsonObject ask(JsonWriter call) {
+    JsonObject ask(JsonWriter call) {
         call(call);
-        return isStopped ? IO_ERROR : pipe.read();
+        JsonObject answer = isStopped ? IO_ERROR : pipe.read();
+        if (call.callName().startsWith("sync") && answer.number("result") < 0) {
+            allSyncsSucceeded = false;
+        }
+        return answer;
     }
 
     private final class HostClock extends Clock {

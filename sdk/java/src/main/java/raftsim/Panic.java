@@ -8,6 +8,8 @@ import java.util.Set;
 final class Panic {
     /** A stack overflow would have 1,024. */
     private static final int FRAMES_MAX = 40;
+    private static final String CALLERS_OF_EVENTS =
+            "raftsim\\.(Instance|ThreadedNode)|jdk\\.internal\\.raftsim\\.Task";
 
     private Panic() {}
 
@@ -34,7 +36,7 @@ final class Panic {
             text.append(cause.toString().replaceAll("\\s*\\R\\s*", "; "));
             StackTraceElement[] frames = cause.getStackTrace();
             for (int i = 0; i < Math.min(frames.length, FRAMES_MAX); i++) {
-                if (frames[i].getClassName().equals(Instance.class.getName())) {
+                if (frames[i].getClassName().matches(CALLERS_OF_EVENTS)) {
                     break;
                 }
                 text.append('\n').append(frames[i]);

@@ -15,12 +15,18 @@ public final class Raftsim {
 
     /** Runs nodes until raftsim ends the process. It does not return. */
     public static void serve(Declaration declaration, Node.Factory factory) throws IOException {
+        serve(declaration, factory, "");
+    }
+
+    /** The last argument describes what affects the nodes besides the class path. */
+    static void serve(Declaration declaration, Node.Factory factory, String build)
+            throws IOException {
         if (System.getenv("RAFTSIM_PIPE") == null) {
             System.err.println("This program is a node for raftsim: raftsim run --node PROGRAM");
             System.exit(2);
         }
         Pipe pipe = new Pipe();
-        pipe.write(declaration.hello().put("build", classPathHash()));
+        pipe.write(declaration.hello().put("build", classPathHash() + build));
         Map<Long, Instance> instances = new HashMap<>();
         while (true) {
             JsonObject event = pipe.read();

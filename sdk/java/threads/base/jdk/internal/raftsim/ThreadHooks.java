@@ -1,0 +1,187 @@
+package jdk.internal.raftsim;
+
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicInteger;
+import jdk.internal.misc.InnocuousThread;
+
+/** Gives a node's threads to its scheduler. All of java.util.concurrent builds on these hooks. */
+public final class ThreadHooks {
+    private static final String THREAD = "java.lang.Thread";
+    private static final String UNSAFE = "jdk.internal.misc.Unsafe";
+    private static final String POOL = "java.util.concurrent.ForkJoinPool";
+
+    private ThreadHooks() {}
+
+    /** The JDK starts some helpers on first use, such as its cleaner, which serve the whole JVM. */
+    public static boolean belongsToNode(Thread thread) {
+        return Scheduler.isInside() && !(thread instanceof InnocuousThread);
+    }
+
+    public static boolean isSimulated(Thread thread) {
+        return Task.of(thread) != null;
+    }
+
+    public static boolean targetIsSimulated(Object unsafe, Object thread) {
+        return thread instanceof Thread target && isSimulated(target);
+    }
+
+    @Replaces(in = THREAD, when = "belongsToNode")
+    public static void start0(Thread thread) {
+        Task parent = Scheduler.running;
+        if (parent.initializer != null && parent.initializer.isShared()) {
+            ProcessHooks.refuse();
+        }
+        // The threads of the main method's incarnation do not run once the nodes have started.
+        parent.incarnation.scheduler.start(thread);
+    }
+
+    @Replaces(in = THREAD, when = "isSimulated")
+    public static boolean alive(Thread thread) {
+        return !Task.of(thread).isDone();
+    }
+
+    @Replaces(in = THREAD, when = "isSimulated")
+    public static void interrupt0(Thread thread) {
+        Task task = Task.of(thread);
+        if (task.isInterruptible) {
+            task.scheduler.wake(task);
+        }
+    }
+
+    @Replaces(in = THREAD)
+    public static void sleepNanos0(long nanos) throws InterruptedException {
+        Incarnation incarnation = Incarnation.current();
+        long end = incarnation.nanos + Math.min(nanos, Task.NEVER / 2);
+        if (nanos == 0) {
+            Points.yieldToOthers();
+        }
+        while (!Thread.interrupted()) {
+            if (incarnation.nanos >= end) {
+                return;
+            }
+            Scheduler.running.scheduler.blockInterruptibly(end - incarnation.nanos);
+        }
+        throw new InterruptedException("sleep interrupted");
+    }
+
+    @Replaces(in = THREAD)
+    public static void yield0() {
+        Points.yieldToOthers();
+    }
+
+    @Replaces(in = UNSAFE)
+    public static void park(Object unsafe, boolean isAbsolute, long time) {
+        Task task = Scheduler.running;
+        long nanos = time == 0 ? Task.NEVER : time;
+        if (isAbsolute) {
+            long millis = Math.max(time, 0) - ClockHooks.currentTimeMillis();
+            nanos = Math.min(millis, Task.NEVER / 1_000_000) * 1_000_000;
+        }
+        if (!task.hasPermit && nanos > 0) {
+            task.scheduler.blockInterruptibly(nanos);
+        }
+        task.hasPermit = false;
+    }
+
+    @Replaces(in = UNSAFE, when = "targetIsSimulated")
+    public static void unpark(Object unsafe, Object thread) {
+        Task.of((Thread) thread).hasPermit = true;
+        interrupt0((Thread) thread); // Sleeps and waits tolerate an early end.
+    }
+
+    @Replaces(in = THREAD)
+    public static boolean holdsLock(Object object) {
+        return Monitors.isHeld(object);
+    }
+
+    @Replaces(in = THREAD, when = "isSimulated")
+    public static StackTraceElement[] asyncGetStackTrace(Thread thread) {
+        return Stacks.of(Task.of(thread));
+    }
+
+    @Replaces(in = THREAD)
+    public static Thread[] getThreads() {
+        return Scheduler.running.scheduler.tasks.stream().map(task -> task.thread)
+                .toArray(Thread[]::new);
+    }
+
+    @Replaces(in = THREAD)
+    public static StackTraceElement[][] dumpThreads(Thread[] threads) {
+        StackTraceElement[][] stacks = new StackTraceElement[threads.length][];
+        for (int i = 0; i < threads.length; i++) {
+            stacks[i] = threads[i].getStackTrace();
+        }
+        return stacks;
+    }
+
+    @Replaces(in = THREAD)
+    public static void setNativeName() {}
+
+    /** The registry only serves thread dumps, and is slow without identity hash codes. */
+    @Replaces(in = "jdk.internal.vm.ThreadContainers",
+            names = {"registerContainer", "deregisterContainer"})
+    public static void skipRegistry() {}
+
+    /** A virtual thread would need the JDK's own scheduler, and an ordinary one is as cheap. */
+    @Replaces(in = "java.lang.ThreadBuilders")
+    public static Thread newVirtualThread(Object scheduler, String name, int flags, Runnable body) {
+        Thread thread = new Thread(body, name == null ? "" : name);
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    // ---- exceptions that end a thread ----
+
+    @Replaces(in = THREAD)
+    public static void setDefaultUncaughtExceptionHandler(Thread.UncaughtExceptionHandler handler) {
+        Incarnation.current().defaultHandler = handler;
+    }
+
+    @Replaces(in = THREAD)
+    public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+        Thread.UncaughtExceptionHandler own = Incarnation.current().defaultHandler;
+        return own != null ? own : (_, error) -> fail(error);
+    }
+
+    /** Ends the running node with a finding. */
+    public static void fail(Throwable error) {
+        Scheduler.running.scheduler.fail(new Failure(error));
+    }
+
+    // ---- the JDK's static state, of which each node needs its own ----
+
+    @Replaces(in = {POOL, "java.util.concurrent.CompletableFuture"},
+            names = {"common", "ASYNC_POOL"})
+    public static ForkJoinPool commonPool() {
+        return Incarnation.current().singleton("common pool", () -> new ForkJoinPool(2));
+    }
+
+    @Replaces(in = "java.lang.Thread$ThreadIdentifiers", names = "next")
+    public static long nextThreadId() {
+        return Incarnation.current().nextThreadId++;
+    }
+
+    @Replaces(in = "java.lang.Thread$ThreadNumbering", names = "next")
+    public static int nextThreadNumber() {
+        return counter("threads", 0).getAndIncrement();
+    }
+
+    @Replaces(in = POOL)
+    public static int getAndAddPoolIds(int delta) {
+        return counter("fork-join pools", 0).getAndAdd(delta);
+    }
+
+    @Replaces(in = "java.util.concurrent.Executors$DefaultThreadFactory")
+    public static AtomicInteger poolNumber() {
+        return counter("pools", 1);
+    }
+
+    @Replaces(in = "java.util.Timer")
+    public static AtomicInteger nextSerialNumber() {
+        return counter("timers", 0);
+    }
+
+    private static AtomicInteger counter(String name, int first) {
+        return Incarnation.current().singleton(name, () -> new AtomicInteger(first));
+    }
+}

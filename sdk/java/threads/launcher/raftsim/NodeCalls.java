@@ -1,0 +1,181 @@
+package raftsim;
+
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.constant.ClassDesc;
+import java.lang.constant.DirectMethodHandleDesc;
+import java.lang.constant.MethodTypeDesc;
+import java.lang.invoke.MethodType;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.RuntimeMXBean;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Proxy;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import javax.management.MBeanServer;
+import jdk.internal.raftsim.ClockHooks;
+import jdk.internal.raftsim.Observers;
+import jdk.internal.raftsim.Scheduler;
+import jdk.internal.raftsim.Statics;
+import jdk.internal.raftsim.ThreadHooks;
+
+/**
+ * What a node's classes call instead of the SDK's methods, and of the JDK's outside java.base. It
+ * is public only for them.
+ */
+public final class NodeCalls {
+    private static final Map<String, DirectMethodHandleDesc> REPLACEMENTS = new HashMap<>();
+
+    /** Marks the replacement of a method that has the same name, and takes its receiver first. */
+    @Retention(RetentionPolicy.RUNTIME)
+    private @interface Of {
+        String value();
+    }
+
+    static {
+        for (Method method : NodeCalls.class.getDeclaredMethods()) {
+            if (method.isAnnotationPresent(Of.class)) {
+                add(method.getAnnotation(Of.class).value(), method.getName(), method);
+            }
+        }
+        // These are the patched JDK's wrappers of public native methods.
+        for (Class<?> type : List.of(System.class, Runtime.class, Thread.class)) {
+            for (Method method : type.getDeclaredMethods()) {
+                if (method.getName().endsWith(CallRewriter.HOOKED)) {
+                    add(type.getName(), method.getName().replace(CallRewriter.HOOKED, ""), method);
+                }
+            }
+        }
+    }
+
+    private NodeCalls() {}
+
+    private static void add(String owner, String name, Method method) {
+        MethodTypeDesc type = MethodType.methodType(method.getReturnType(),
+                method.getParameterTypes()).describeConstable().orElseThrow();
+        boolean hasReceiver = type.parameterCount() > 0
+                && type.parameterType(0).equals(ClassDesc.of(owner));
+        String original = (hasReceiver ? type.dropParameterTypes(0, 1) : type).descriptorString();
+        REPLACEMENTS.put(owner.replace('.', '/') + "." + name + original, CallRewriter.staticMethod(
+                ClassDesc.of(method.getDeclaringClass().getName()), method.getName(), type));
+    }
+
+    static DirectMethodHandleDesc replacement(String owner, String name, String type) {
+        // A subclass of Thread is the owner of this method in its own calls.
+        String declarer = name.equals("holdsLock") ? "java/lang/Thread" : owner;
+        return REPLACEMENTS.get(declarer + "." + name + type);
+    }
+
+    // ---- the SDK ----
+
+    @Of("raftsim.Raftsim")
+    public static void serve(Declaration declaration, Node.Factory factory) {
+        ThreadedMain.accept(declaration, factory);
+        while (true) {
+            LockSupport.park();
+        }
+    }
+
+    /** The node's toString runs only in a traced run, and may take locks. */
+    @Of("raftsim.Host")
+    public static void log(Host host, Object text) {
+        Observers.begin();
+        try {
+            host.log(text);
+        } finally {
+            Observers.end();
+        }
+    }
+
+    @Of("raftsim.Host")
+    public static void send(Host host, int to, byte[] packet, Object label, Promise promise) {
+        Observers.begin();
+        try {
+            host.send(to, packet, label, promise);
+        } finally {
+            Observers.end();
+        }
+    }
+
+    @Of("raftsim.Host")
+    public static void send(Host host, int to, byte[] packet, Object label) {
+        send(host, to, packet, label, null);
+    }
+
+    // ---- reflection on classes whose static fields have moved ----
+
+    public static void afterForName(Class<?> type) {
+        if (table(type) instanceof NodeClasses.Table table) {
+            Statics.of(table.id);
+        }
+    }
+
+    public static Object afterFieldGet(Field field, Object receiver, Object real) {
+        NodeClasses.Table table =
+                Modifier.isStatic(field.getModifiers()) ? table(field.getDeclaringClass()) : null;
+        int index = table == null ? -1 : table.names.indexOf(field.getName());
+        if (index < 0) {
+            return real;
+        }
+        // The table has an Integer for each of the smaller types too.
+        Object value = Statics.of(table.id)[index];
+        return switch (field.getType().isPrimitive() ? real : "") {
+            case Boolean _ -> (Object) ((int) value != 0);
+            case Character _ -> (Object) (char) (int) value;
+            case Short _ -> (Object) (short) (int) value;
+            case Byte _ -> (Object) (byte) (int) value;
+            default -> value;
+        };
+    }
+
+    private static NodeClasses.Table table(Class<?> type) {
+        return type.getClassLoader() instanceof NodeClasses classes
+                ? Scheduler.outside(() -> classes.table(type.getName().replace('.', '/'))) : null;
+    }
+
+    // ---- the modules java.management and jdk.unsupported ----
+
+    /** The real server would keep dead nodes alive, and refuse their names to later ones. */
+    @Of("java.lang.management.ManagementFactory")
+    public static MBeanServer getPlatformMBeanServer() {
+        Map<Class<?>, Object> results = Map.of(boolean.class, false, int.class, 0,
+                Integer.class, 0, Set.class, Set.of(), String.class, "raftsim");
+        return (MBeanServer) Proxy.newProxyInstance(null, new Class<?>[] {MBeanServer.class},
+                (_, method, _) -> results.get(method.getReturnType()));
+    }
+
+    @Of("java.lang.management.ManagementFactory")
+    public static List<GarbageCollectorMXBean> getGarbageCollectorMXBeans() {
+        return List.of();
+    }
+
+    @Of("java.lang.management.RuntimeMXBean")
+    public static String getName(RuntimeMXBean bean) {
+        return "1@localhost";
+    }
+
+    @Of("java.lang.management.RuntimeMXBean")
+    public static long getUptime(RuntimeMXBean bean) {
+        return ClockHooks.nanoTime() / 1_000_000;
+    }
+
+    @Of("java.lang.management.RuntimeMXBean")
+    public static long getStartTime(RuntimeMXBean bean) {
+        return ClockHooks.currentTimeMillis() - getUptime(bean);
+    }
+
+    @Of("sun.misc.Unsafe")
+    public static void park(sun.misc.Unsafe unsafe, boolean isAbsolute, long time) {
+        ThreadHooks.park(unsafe, isAbsolute, time);
+    }
+
+    @Of("sun.misc.Unsafe")
+    public static void unpark(sun.misc.Unsafe unsafe, Object thread) {
+        LockSupport.unpark((Thread) thread);
+    }
+}
