@@ -7,6 +7,7 @@ say() { printf '%s\n' "$*" >&2; }
 
 probe_command() { command -v "$1" >/dev/null && { [ "$minimum" = - ] || "$1" --version; }; }
 probe_go() { "$1" version; }
+probe_jdk() { "$1" --jdk; }
 probe_module() { pkg-config --modversion "$1"; }
 probe_file() { [ -e "$1" ]; }
 probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
@@ -101,8 +102,8 @@ apt_install() {
         $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -o DPkg::Lock::Timeout=600 -y -qq --no-install-recommends "$@" >/dev/null
 }
 
-# pinned NAME VERSION CLIENT ROWS - if a row that matches ROWS is in `missing`, puts that release first on the PATH. The program
-# CLIENT installs it the first time.
+# pinned NAME VERSION CLIENT ROWS - if a row that matches ROWS is in `missing`, sets `toolchain` to the directory of that release.
+# The program CLIENT installs it the first time.
 pinned() {
     echo "$missing" | cut -d ' ' -f 4 | grep -qxE "$4" || return 1
     toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/toolchains/$1-$2
@@ -111,14 +112,15 @@ pinned() {
         say "dev: installing $1 $2 for ./dev only, in $toolchain"
         tools/toolchain.sh "$1" "$2" "$toolchain" >&2 || { say "dev: the installation failed" && return 1; }
     fi
-    export PATH="$toolchain/bin:$PATH"
 }
 
-# find_missing GROUP... - sets `missing`, after it has replaced a Go or Rust that is missing or too old. Fails if nothing is missing.
+# find_missing GROUP... - sets `missing`, after it has replaced a Go, Rust or JDK that is missing or too old. Fails if nothing is missing.
+# The JDK is only for Java nodes with threads, and stays off the PATH so that the others are tested with the system's.
 find_missing() {
     missing=$(missing_rows "$@")
-    if pinned go 1.26.8 go 'go|gofmt'; then unset GOROOT && missing=$(missing_rows "$@"); fi
-    if pinned rust 1.95.0 pip3 'cargo|rustc|rustfmt|clippy'; then missing=$(missing_rows "$@"); fi
+    if pinned go 1.26.8 go 'go|gofmt'; then export PATH="$toolchain/bin:$PATH" && unset GOROOT && missing=$(missing_rows "$@"); fi
+    if pinned rust 1.95.0 pip3 'cargo|rustc|rustfmt|clippy'; then export PATH="$toolchain/bin:$PATH" && missing=$(missing_rows "$@"); fi
+    if pinned jdk 25.0.2 pip3 JDK-25; then export RAFTSIM_JDK="$toolchain/lib/jvm" && missing=$(missing_rows "$@"); fi
     [ -n "$missing" ]
 }
 

@@ -53,6 +53,7 @@
           <sourceDirectories>
             <directory>src</directory>
             <directory>template</directory>
+            <directory>threads</directory>
             <directory>tests</directory>
           </sourceDirectories>
         </configuration>

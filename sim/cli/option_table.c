@@ -613,7 +613,7 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "quiet", "run replay detect explore fuzz", "print only failures and warnings",
            FLAG(is_quiet), .letter = 'q'),
     OPTION(OUTPUT, "threads", "new-node",
-           "create a sample with threads, blocking RPC and ordinary files (cpp only)",
+           "create a sample with threads, blocking RPC and ordinary files (cpp and java)",
            FLAG(has_threads)),
     OPTION(OUTPUT, "write", "fmt", "rewrite the files instead of printing them", FLAG(is_written),
            .letter = 'w'),

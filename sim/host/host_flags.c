@@ -151,7 +151,7 @@ const struct host_flag host_flags[] = {
             "While a task is in the middle of a change, status() may set is_deferred. Needs "
             "HOST_TASKS. The goroutine and threaded modes do so by themselves if status() meets a "
             "held lock. Rust has DEFERS_STATUS instead, Python's raftsim.aio has defers_status(), "
-            "and the Java SDK lacks it."),
+            "and a Java node with threads returns a null status."),
     VARIATION(STALL_POINTS, NULL,
               .meaning = "An event takes more than 32 locks, so delays should reach the first "
                          "stall_points of them, at most 4,096. Needs HOST_TASKS. In Go, Rust and "

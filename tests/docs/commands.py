@@ -25,6 +25,7 @@ from markdown import ROOT, all_pages, code_blocks, page_name, prose, read_lines
 
 TEMPLATES = {str(page.relative_to(ROOT)): page.parts[-3] for page in sorted(ROOT.glob("sdk/*/template/README.md"))}
 TEMPLATES["sdk/cpp/threads/template/README.md"] = "cpp --threads"
+TEMPLATES["sdk/java/threads/template/README.md"] = "java --threads"
 # Any other page with commands belongs to the group "manual".
 GROUPS = {
     "introduction": ["README.md", "docs/guide/2-tutorial.md", "scenarios/README.md"],

@@ -115,6 +115,15 @@ is_empty err
 after 0 select_toolchains
 prints "$work/cache/raftsim/toolchains/go-1." "$work/cache/raftsim/toolchains/rust-1."
 
+# JDK 25 stays off the PATH. The threaded mode's launcher, which also is its probe, finds it through a variable.
+rm offline
+mkdir -p checkout/sdk/java/threads
+printf '#!/bin/sh\n[ -d "$RAFTSIM_JDK" ]\n' >checkout/sdk/java/threads/java.sh && chmod +x checkout/sdk/java/threads/java.sh
+mock python3 'mkdir -p toolchain/lib/jvm'
+command_exits 0 env -C checkout -u RAFTSIM_JDK PATH="$work/bin" XDG_CACHE_HOME="$work/cache" /bin/sh -euc \
+    '. tools/dependencies.sh; require toolchains; echo "RAFTSIM_JDK=$RAFTSIM_JDK"; case $PATH in *jdk-25*) exit 1 ;; esac'
+prints "dev: installing jdk 25." "RAFTSIM_JDK=$work/cache/raftsim/toolchains/jdk-25."
+
 # After an upgrade, the system's own is used again.
 toolchains 1.27.1 1.99.0
 for group in adapter-etcd-raft adapter-openraft; do

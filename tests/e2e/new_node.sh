@@ -22,7 +22,9 @@ for manifest in "$root"/sdk/*/manifest; do
 done
 command_exits 0 usr/bin/raftsim new-node cpp --threads threads
 has threads/node.cpp RAFTSIM_EXPORT_THREADED
-rejects 'only cpp has a sample with threads' new-node go --threads go-threads
+command_exits 0 usr/bin/raftsim new-node java --threads java-threads
+[ -x java-threads/threads/java.sh ] || fail "java.sh is not executable"
+rejects 'only cpp and java have a sample with threads' new-node go --threads go-threads
 [ -x java/node.sh ] || fail "the launcher is not executable"
 
 echo mine >rust/Cargo.toml

@@ -55,3 +55,12 @@ start-blocks|call blocks|does not return within a minute|(start) [sleep]: locked
 status-sleeps|status blocks|must not wait|(status) [running]: locked_status
 END
 }
+
+# use_java_threads - fills the cache of the JVM's threaded mode. Sets $threads_sdk, $jdk, and $javac, which compiles to target/classes.
+use_java_threads() {
+    threads_sdk=$root/sdk/java/threads
+    jdk=$("$threads_sdk/java.sh" --jdk 2>/dev/null) || skip "JDK 25 is not installed"
+    command_exits 0 "$threads_sdk/java.sh" --prepare
+    # shellcheck disable=SC2034 # The tests use it.
+    javac="$jdk/bin/javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes"
+}

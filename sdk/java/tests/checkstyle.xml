@@ -22,7 +22,10 @@
     <module name="AvoidStarImport"/>
     <module name="FinalClass"/>
     <module name="HideUtilityClassConstructor"/>
-    <module name="MissingJavadocMethod"/>
+    <module name="MissingJavadocMethod">
+      <!-- The JDK documents what the threaded mode replaces. -->
+      <property name="allowedAnnotations" value="Override, Replaces, Of"/>
+    </module>
     <module name="MissingJavadocType"/>
     <module name="RedundantModifier"/>
     <module name="UnusedImports"/>

@@ -6,6 +6,16 @@
 cp -R "$sdk/." .
 succeeds javac --release 17 -Xlint:all -Xdoclint:all,-missing -Werror -d classes src/main/java/*/*.java \
     template/src/main/java/*/*.java tests/*.java
+# The threaded mode compiles only with its JDK, and partly into that JDK's own module.
+jdk=$(threads/java.sh --jdk) || exit 1
+javac="$jdk/bin/javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror -XDignore.symbol.file"
+exports='--add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED'
+# shellcheck disable=SC2086 # These are lists of words.
+{
+    succeeds $javac --patch-module java.base=threads/base -d base threads/base/*/*/*.java threads/base/*/*/*/*.java
+    succeeds $javac --patch-module java.base=base $exports -cp classes -d launcher threads/launcher/*/*.java
+}
+succeeds javac --release 17 -Xlint:all -Werror -cp classes -d sample threads/template/src/main/java/*/*.java tests/threads/*.java
 for adapter in microraft kraft; do
     mkdir "tests/$adapter"
     cp -R "$root/adapters/$adapter/src" "$root/adapters/$adapter/reproduce" "tests/$adapter"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # java.sh [JVM_OPTION...] -cp CLASS_PATH MAIN_CLASS - runs a node in the threaded mode, in place of the command java.
-# java.sh --prepare - only fills the cache, and prints the directory of the JDK.
+# java.sh --prepare - only fills the cache.
+# java.sh --jdk - prints the directory of the JDK that it would use.
 #
 # The first run compiles the SDK and the runtime, and patches the JDK's classes, into a cache. RAFTSIM_JDK selects the JDK.
 set -eu
@@ -64,12 +65,14 @@ fill_cache() {
 }
 
 find_jdk
-key=$(cat "$jdk/release" "$0" "$sdk"/*.java "$here"/*/*/*.java "$here"/base/*/*/*.java "$here"/base/*/*/*/*.java | sha256sum | cut -c 1-16)
+[ "$*" != --jdk ] || exec echo "$jdk"
+key=$(cat "$jdk/release" "$0" "$sdk"/*.java "$here"/launcher/*/*.java "$here"/base/*/*/*.java "$here"/base/*/*/*/*.java |
+    sha256sum | cut -c 1-16)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/java-threads/$key
 case $cache in /*) ;; *) cache=$PWD/$cache ;; esac
 if [ "$*" = --prepare ]; then
     [ -d "$cache" ] || fill_cache
-    exec echo "$jdk"
+    exit
 fi
 
 # This loop moves the JVM's options behind the last three arguments.

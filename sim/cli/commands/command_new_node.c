@@ -1,5 +1,5 @@
 /* command_new_node.c - raftsim new-node: creates a project from sdk/LANGUAGE/template and prints
- * the commands of its README. With --threads, sdk/cpp/threads stands for sdk/LANGUAGE.
+ * the commands of its README. With --threads, sdk/LANGUAGE/threads stands for sdk/LANGUAGE.
  *
  * The project also gets a copy of the SDK, so that it builds offline. Each line of
  * sdk/LANGUAGE/manifest is a comment or one of
@@ -197,14 +197,15 @@ static void print_commands(const char *project, const char *program, const char 
 enum exit_code command_new_node(const struct options *o) {
     for (size_t i = 0; i < LANGUAGE_COUNT; i++) {
         if (strcmp(languages[i], o->files[0]) != 0) continue;
-        if (o->has_threads && strcmp(languages[i], "cpp") != 0) {
-            output_remark("--threads: only cpp has a sample with threads");
+        if (o->has_threads && strcmp(languages[i], "cpp") != 0 &&
+            strcmp(languages[i], "java") != 0) {
+            output_remark("--threads: only cpp and java have a sample with threads");
             return EXIT_USAGE;
         }
-        char first_commands[1024];
+        char sdk[32], first_commands[1024];
+        snprintf(sdk, sizeof sdk, "%s%s", languages[i], o->has_threads ? "/threads" : "");
         struct text commands = text_begin(first_commands, sizeof first_commands);
-        if (!create_project(o->has_threads ? "cpp/threads" : languages[i], o->files[1], &commands))
-            return EXIT_USAGE;
+        if (!create_project(sdk, o->files[1], &commands)) return EXIT_USAGE;
         print_commands(o->files[1], o->program, first_commands);
         return EXIT_PASSED;
     }

@@ -95,8 +95,8 @@ final class HostDisk implements Disk {
             int from = start + count;
             byte[] bytes =
                     Arrays.copyOfRange(source, from, from + Math.min(size - count, CHUNK_MAX));
-            int result =
-                    change(onFile("pwrite", file).put("offset", offset + count).put("bytes", bytes));
+            int result = change(
+                    onFile("pwrite", file).put("offset", offset + count).put("bytes", bytes));
             if (result < 0) {
                 return count > 0 ? count : result;
             }

@@ -151,7 +151,8 @@ final class NodeRewriter extends CallRewriter {
         boolean isRead = access.opcode() == Opcode.GETFIELD || access.opcode() == Opcode.GETSTATIC;
         int flags = field == null ? 0 : field.flags().flagsMask();
         if (hasPoints && (flags & ACC_VOLATILE) != 0) {
-            call("Points", isRead || method.methodName().equalsString(INIT_NAME) ? "poll" : "point");
+            boolean isVisible = !isRead && !method.methodName().equalsString(INIT_NAME);
+            call("Points", isVisible ? "point" : "poll");
         }
         NodeClasses.Table table = (flags & ACC_STATIC) == 0 ? null
                 : classes.table(field.parent().orElseThrow().thisClass().asInternalName());

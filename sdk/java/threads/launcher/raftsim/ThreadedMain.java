@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import jdk.internal.raftsim.Failure;
 import jdk.internal.raftsim.FilePaths;
 import jdk.internal.raftsim.Incarnation;
+import jdk.internal.raftsim.ProcessHooks;
 import jdk.internal.raftsim.Statics;
 import jdk.internal.raftsim.ThreadHooks;
 
@@ -21,7 +22,7 @@ final class ThreadedMain {
     /** An event of a library such as Ratis passes a few hundred preemption points. */
     private static final int STALL_POINTS = 256;
 
-    /** These would start a real thread or draw from a node's seed if a node were their first user. */
+    /** These start a real thread or keep a pool, so a node must not be their first user. */
     private static final List<String> INITIALIZED_EARLY = List.of("java.lang.VirtualThread",
             "jdk.internal.ref.CleanerFactory", "java.util.concurrent.ForkJoinPool",
             "java.util.concurrent.CompletableFuture", "jdk.internal.raftsim.Task",
@@ -54,6 +55,8 @@ final class ThreadedMain {
                         .filter(prefix -> !prefix.isEmpty()).toList());
         Statics.setClasses(classes);
         Thread.currentThread().setContextClassLoader(classes);
+        ProcessHooks.setClassLoader(classes);
+        Codec.setLoader(classes);
         Host.allowAllThreads();
 
         runMain(classes, arguments[2]);

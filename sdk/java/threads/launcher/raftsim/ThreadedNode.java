@@ -6,6 +6,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import jdk.internal.raftsim.Failure;
 import jdk.internal.raftsim.Incarnation;
+import jdk.internal.raftsim.Observers;
 import jdk.internal.raftsim.Scheduler;
 import jdk.internal.raftsim.Task;
 import jdk.internal.raftsim.ThreadHooks;
@@ -19,6 +20,8 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
 
     /** The number of election timeouts for which a status may wait for what it cannot pass. */
     private static final int BLOCKED_TIMEOUTS_MAX = 10;
+
+    private static final Exception DEFERRED = new Exception("the status is deferred");
 
     private final Host host;
     private final Config config;
@@ -192,14 +195,18 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
 
     /** Returns false if the status has been deferred for too long. */
     private boolean defer(Duration patience) {
-        long left = patience.toNanos() - lockedNanos;
-        if (!mayDefer || left <= 0 && !isExcused()) {
+        if (!canDefer(patience)) {
             return false;
         }
+        long left = patience.toNanos() - lockedNanos;
         // An event must follow when the patience ends, even if no thread has a deadline.
         long end = isExcused() ? Scheduler.NEVER : incarnation.nanos() + left;
         setTimer(Math.min(end, scheduler.nextDeadline()));
         return true;
+    }
+
+    private boolean canDefer(Duration patience) {
+        return mayDefer && (isExcused() || lockedNanos < patience.toNanos());
     }
 
     private boolean isExcused() {
@@ -211,8 +218,12 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
         return node.status();
     }
 
+    /** A library may stop itself if it is asked for an entry of a status that is half done. */
     @Override
     public Entry entry(long index) throws Exception {
+        if (Observers.hasPassedAny() && canDefer(config.electionMax())) {
+            throw DEFERRED;
+        }
         return node.entry(index);
     }
 

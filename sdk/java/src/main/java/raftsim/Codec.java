@@ -24,13 +24,14 @@ import java.util.Set;
  *
  * <p>It supports trees of null, Boolean, Integer, Long, String, byte[], enums, collections, records
  * and classes with a constructor without parameters. A set is decoded as a LinkedHashSet, and any
- * other collection as an ArrayList. Only the thread that runs the events may call it.
+ * other collection as an ArrayList. Only a thread that may call a host may call it.
  */
 public final class Codec {
     private static final int BYTES_MAX = 1 << 24; // A longer line would not pass through the pipe.
     private static final ByteBuffer OUT = ByteBuffer.allocate(BYTES_MAX);
     private static final Map<String, Layout> LAYOUTS = new HashMap<>();
     private static final Names NAMES = new Names();
+    private static ClassLoader loader = Codec.class.getClassLoader();
 
     /**
      * Fields are reached through handles, because Field calls into the JVM for each access unless
@@ -127,7 +128,7 @@ public final class Codec {
             case 'L' -> in.getLong();
             case 'B' -> readBytes(in);
             case 'S' -> readText(in);
-            case 'E' -> Class.forName(readName(in)).getEnumConstants()[in.getInt()];
+            case 'E' -> load(readName(in)).getEnumConstants()[in.getInt()];
             case '{' -> new LinkedHashSet<>(readList(in, in.getInt()));
             case '[' -> readList(in, in.getInt());
             case 'O' -> readObject(in, layout(readName(in)));
@@ -184,10 +185,19 @@ public final class Codec {
         }
     }
 
+    /** The threaded mode loads the node's classes apart from the SDK's. */
+    static void setLoader(ClassLoader ofNode) {
+        loader = ofNode;
+    }
+
+    private static Class<?> load(String name) throws ClassNotFoundException {
+        return Class.forName(name, true, loader);
+    }
+
     private static Layout layout(String name) throws ReflectiveOperationException {
         Layout layout = LAYOUTS.get(name);
         if (layout == null) {
-            layout = inspect(Class.forName(name));
+            layout = inspect(load(name));
             LAYOUTS.put(name, layout);
         }
         return layout;

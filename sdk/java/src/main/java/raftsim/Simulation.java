@@ -46,6 +46,18 @@ public final class Simulation {
         }
     }
 
+    /**
+     * Runs the conformance tests of {@code raftsim check-node}.
+     *
+     * @throws AssertionError with raftsim's output if one fails
+     */
+    public static void checkNode(String node) throws IOException, InterruptedException {
+        String failure = execute(List.of(variable("RAFTSIM", "raftsim"), "check-node", node));
+        if (!failure.isEmpty()) {
+            throw new AssertionError(failure);
+        }
+    }
+
     private static String variable(String name, String fallback) {
         String value = System.getenv(name);
         return value == null || value.isEmpty() ? fallback : value;

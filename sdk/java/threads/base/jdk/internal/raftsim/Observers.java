@@ -58,6 +58,12 @@ public final class Observers {
         return index;
     }
 
+    /** Returns whether the running thread has passed a lock since it began. */
+    public static boolean hasPassedAny() {
+        return Scheduler.running.hasPassedLock;
+    }
+
+    /** The condition of the hooks that take a lock. */
     public static boolean isObserver() {
         return Scheduler.isInside() && Scheduler.running.observerDepth > 0;
     }

@@ -11,7 +11,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class ProcessHooks {
     private static final String RUNTIME = "java.lang.Runtime";
 
+    private static ClassLoader nodeLoader;
+
     private ProcessHooks() {}
+
+    /** Sets the loader of the node's class path. */
+    public static void setClassLoader(ClassLoader loader) {
+        nodeLoader = loader;
+    }
+
+    @Replaces(in = "java.lang.ClassLoader")
+    public static ClassLoader getSystemClassLoader() {
+        return nodeLoader;
+    }
 
     /** Precedes each native method for files, sockets or processes that has no hook. */
     public static void refuseNative() {

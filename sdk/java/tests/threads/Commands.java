@@ -1,0 +1,123 @@
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.channels.Selector;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import raftsim.Config;
+import raftsim.Declaration;
+import raftsim.Host;
+import raftsim.Node;
+import raftsim.Raftsim;
+import raftsim.Role;
+import raftsim.Status;
+
+/** A node without a Raft, whose commands name what it does with the threaded mode. */
+public final class Commands implements Node {
+    private final Host host;
+    private final Lock lock = new ReentrantLock();
+    private final Semaphore statusPermit = new Semaphore(1);
+    private boolean isHalfDone;
+
+    /** Serves raftsim. */
+    public static void main(String[] arguments) throws IOException {
+        Raftsim.serve(Declaration.level(1), Commands::new);
+    }
+
+    private Commands(Host host, Config config) throws InterruptedException {
+        this.host = host;
+        Thread.sleep(5);
+    }
+
+    @Override
+    public void receive(int from, byte[] packet) {}
+
+    @Override
+    public void propose(long request, byte[] command) throws Exception {
+        String name = new String(command).replaceAll("(?s).*do ([a-z]+).*", "$1");
+        switch (name) {
+            case "files" -> FileCalls.in(Path.of("/some/where")).forEach(host::log);
+            case "threads" -> ThreadCalls.all();
+            case "draws" -> host.log("draws " + ThreadCalls.draws());
+            case "sync" -> whileHalfDone(() -> {
+                try (FileOutputStream out = new FileOutputStream("relative")) {
+                    out.write(1);
+                    out.getFD().sync();
+                }
+            });
+            case "nap" -> whileHalfDone(() -> Thread.sleep(20));
+            case "hibernate" -> whileHalfDone(() -> Thread.sleep(60_000));
+            case "starve" -> statusPermit.acquire();
+            case "deadlock" -> deadlock();
+            case "throw" -> new Thread(() -> Integer.parseInt("x")).start();
+            case "exit" -> System.exit(3);
+            case "listen" -> new ServerSocket(0, 1, InetAddress.getLoopbackAddress()).close();
+            case "select" -> Selector.open().close();
+            case "spawn" -> new ProcessBuilder("true").start();
+            case "load" -> System.loadLibrary("absent");
+            case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
+            case "overwrite" -> overwriteClassPath();
+            default -> throw new IllegalArgumentException(name);
+        }
+        host.log("done " + name);
+    }
+
+    private interface Wait {
+        void run() throws Exception;
+    }
+
+    private void whileHalfDone(Wait wait) throws Exception {
+        lock.lock();
+        isHalfDone = true;
+        wait.run();
+        isHalfDone = false;
+        lock.unlock();
+    }
+
+    private void deadlock() throws InterruptedException {
+        synchronized (this) {
+            new Thread(this::lockBoth, "other").start();
+            Thread.sleep(1);
+            lock.lock();
+        }
+    }
+
+    private void lockBoth() {
+        lock.lock();
+        synchronized (this) {
+            lock.unlock();
+        }
+    }
+
+    /** A node can read its class path, but a write there goes to the simulated disk. */
+    private static void overwriteClassPath() throws IOException {
+        Path file = Path.of(System.getProperty("java.class.path"), "Commands.class");
+        assert Files.size(file) > 0 && !file.toFile().delete();
+        Path directory = Path.of("/");
+        for (Path name : file.getParent()) {
+            directory = directory.resolve(name);
+            assert directory.toFile().mkdir() || directory.equals(Path.of("/tmp"));
+        }
+        Files.writeString(file, "");
+        new FileOutputStream(file.toFile()).close();
+    }
+
+    @Override
+    public Status status() throws InterruptedException {
+        statusPermit.acquire();
+        statusPermit.release();
+        lock.lock();
+        try {
+            if (isHalfDone) {
+                throw new IllegalStateException("the status is half done");
+            }
+            return new Status().role(Role.FOLLOWER);
+        } finally {
+            lock.unlock();
+        }
+    }
+}
