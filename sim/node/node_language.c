@@ -15,11 +15,17 @@ static const struct {
     const char *text;
     enum node_language language;
 } marks[] = {
-    {true, "python", LANGUAGE_PYTHON},          {true, "java ", LANGUAGE_JAVA},
-    {false, " Go buildinf:", LANGUAGE_GO},      {false, "/rustc/", LANGUAGE_RUST},
-    {false, "rustc version", LANGUAGE_RUST},    {false, "RUST_BACKTRACE", LANGUAGE_RUST},
-    {false, "libstdc++.so", LANGUAGE_CPP},      {false, "libc++.so", LANGUAGE_CPP},
-    {false, "__gxx_personality", LANGUAGE_CPP}, {false, "GCC: (", LANGUAGE_C},
+    {true, "python", LANGUAGE_PYTHON},
+    {true, "java ", LANGUAGE_JAVA},
+    {true, "java.sh ", LANGUAGE_JAVA},
+    {false, " Go buildinf:", LANGUAGE_GO},
+    {false, "/rustc/", LANGUAGE_RUST},
+    {false, "rustc version", LANGUAGE_RUST},
+    {false, "RUST_BACKTRACE", LANGUAGE_RUST},
+    {false, "libstdc++.so", LANGUAGE_CPP},
+    {false, "libc++.so", LANGUAGE_CPP},
+    {false, "__gxx_personality", LANGUAGE_CPP},
+    {false, "GCC: (", LANGUAGE_C},
     {false, "clang version", LANGUAGE_C},
 };
 

@@ -1,6 +1,6 @@
 #!/bin/sh
 # java_runtime.sh RAFTSIM - in the JVM's threaded mode, files behave as real ones do, threads and clocks belong to the node, a status is
-# deferred, and what is not simulated is a finding. Each replay has several scenarios, because a JVM takes a second to start.
+# deferred, and what is not simulated is a finding.
 # suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -10,32 +10,46 @@ command_exits 0 $javac -sourcepath "$root/sdk/java/src/main/java" "$root"/sdk/ja
 printf '#!/bin/sh\nexec "%s" -cp target/classes Commands\n' "$threads_sdk/java.sh" >node.sh
 chmod +x node.sh
 
-# scenario NAME STATEMENT... - writes NAME.scn, in which a single word stands for that command of Commands.java.
-scenario() {
-    _name=$1
-    shift
-    printf '%s\n' 'cluster 1' 'set sync-time 5ms..6ms' "$@" | sed 's/^[a-z]*$/propose n1 "do &"\nrun 4s/' >"$_name.scn"
-}
-
-scenario calls files threads 'crash n1' 'restart n1' threads sync nap overwrite draws
+# The sync takes longer than a sleep may defer the status. The second run shows that the first has left nothing in the JVM.
+printf '%s\n' 'cluster 1' 'set sync-time 400ms..401ms' 'propose n1 "first"' 'run 8s' 'crash n1 keep 1000' 'restart n1' \
+    'propose n1 "second"' 'run 2s' >calls.scn
 cp target/classes/Commands.class before
 expect 0 '2 passed' replay --node ./node.sh --trace calls.scn calls.scn
-prints 'done files' 'done threads' 'done sync' 'done nap' 'done overwrite'
+equal "$(grep -c 'all is done' out)" 4 "the commands that have ended"
 cmp before target/classes/Commands.class || fail "a node has changed a real file"
 [ ! -e relative ] || fail "a node has created a real file"
 "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="$work" -cp target/classes FileCalls "$work/real" >expected
 grep -o 'file call .*' out | head -n "$(wc -l <expected)" | diff expected - || fail "the simulated files differ from real ones"
-[ "$(grep -c ' timer ' out)" -lt 400 ] || fail "each tick of a millisecond has an event"
+[ "$(grep -c ' timer ' out)" -lt 600 ] || fail "each tick of a millisecond has an event"
 grep -o 'draws \[.*' out >draws
 exits 0 replay --node ./node.sh --trace calls.scn
 grep -o 'draws \[.*' out >>draws
-equal "$(wc -l <draws) $(sort -u draws | wc -l)" '3 1' "the number of draws, and of different ones"
+equal "$(wc -l <draws) $(sort -u draws | wc -l)" '6 2' "the number of draws, and of different ones"
 
-mkdir failing
-for name in hibernate starve deadlock throw exit listen select spawn load symlink; do scenario "failing/$name" "$name"; done
-expect 1 '0 passed, 10 failed' replay --node ./node.sh failing
-prints 'the status is half done' 'status blocks' 'deadlock: Commands.deadlock, Commands.lockBoth' \
-    'NumberFormatException in Commands.propose' 'exit in Commands.propose' 'unsupported call: new ServerSocket' \
-    'unsupported call: Selector.open' 'unsupported call: ProcessBuilder.start' 'unsupported call: System.loadLibrary' \
-    'unsupported call: Files.createSymbolicLink'
+# raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
+handle=0
+for command in hibernate starve deadlock throw exit listen select spawn load symlink; do
+    handle=$((handle + 1))
+    jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
+        . + {event: "start", config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
+            ([("election_min_us", "election_max_us", "heartbeat_us", "batch_max", "window", "chunk_max", "compact_after") | {(.): 300000}] | add))},
+        . + {event: "propose", request: 1, command: ($command | @base64)},
+        . + {event: "timer", timer: 4503599627370495, now_us: 4000000}'
+done >events
+RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls || fail "the node has ended with $?"
+jq -r 'select(.call == "panic").kind' calls >kinds
+diff - kinds <<'END' || fail "the findings differ"
+IllegalStateException in Commands.status
+status blocks
+deadlock: Commands.deadlock, Commands.lockBoth
+NumberFormatException in Commands.propose
+exit in Commands.propose
+unsupported call: new ServerSocket
+unsupported call: Selector.open
+unsupported call: ProcessBuilder.start
+unsupported call: System.loadLibrary
+unsupported call: Files.createSymbolicLink
+END
+equal "$(grep -c is_deferred calls)" 3 "the statuses that were deferred first"
+matches calls 'Commands\.lockBoth \(Commands\.java:[0-9]+\)'
 finish

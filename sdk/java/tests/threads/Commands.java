@@ -16,7 +16,7 @@ import raftsim.Raftsim;
 import raftsim.Role;
 import raftsim.Status;
 
-/** A node without a Raft, whose commands name what it does with the threaded mode. */
+/** A node without a Raft, whose commands name a way in which it fails. */
 public final class Commands implements Node {
     private final Host host;
     private final Lock lock = new ReentrantLock();
@@ -38,18 +38,7 @@ public final class Commands implements Node {
 
     @Override
     public void propose(long request, byte[] command) throws Exception {
-        String name = new String(command).replaceAll("(?s).*do ([a-z]+).*", "$1");
-        switch (name) {
-            case "files" -> FileCalls.in(Path.of("/some/where")).forEach(host::log);
-            case "threads" -> ThreadCalls.all();
-            case "draws" -> host.log("draws " + ThreadCalls.draws());
-            case "sync" -> whileHalfDone(() -> {
-                try (FileOutputStream out = new FileOutputStream("relative")) {
-                    out.write(1);
-                    out.getFD().sync();
-                }
-            });
-            case "nap" -> whileHalfDone(() -> Thread.sleep(20));
+        switch (new String(command)) {
             case "hibernate" -> whileHalfDone(() -> Thread.sleep(60_000));
             case "starve" -> statusPermit.acquire();
             case "deadlock" -> deadlock();
@@ -60,10 +49,26 @@ public final class Commands implements Node {
             case "spawn" -> new ProcessBuilder("true").start();
             case "load" -> System.loadLibrary("absent");
             case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
-            case "overwrite" -> overwriteClassPath();
-            default -> throw new IllegalArgumentException(name);
+            default -> succeed();
         }
-        host.log("done " + name);
+    }
+
+    /** Handles a command of raftsim itself. */
+    private void succeed() throws Exception {
+        if (!Files.exists(Path.of("/some"))) {
+            FileCalls.in(Path.of("/some/where")).forEach(host::log);
+            overwriteClassPath();
+        }
+        ThreadCalls.all();
+        host.log("draws " + ThreadCalls.draws());
+        whileHalfDone(() -> Thread.sleep(20));
+        whileHalfDone(() -> {
+            try (FileOutputStream out = new FileOutputStream("relative")) {
+                out.write(1);
+                out.getFD().sync();
+            }
+        });
+        host.log("all is done");
     }
 
     private interface Wait {

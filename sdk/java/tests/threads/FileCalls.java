@@ -146,6 +146,8 @@ final class FileCalls {
         note(() -> List.of(Files.deleteIfExists(path("l")), Files.deleteIfExists(path("l"))));
         note(() -> List.of(Files.isSymbolicLink(path("c")), Files.isWritable(path("c"))));
         note(() -> Files.setLastModifiedTime(path("c"), FileTime.fromMillis(1)));
+        note(() -> Files.getAttribute(Files.setAttribute(path("c"), "dos:readonly", false),
+                "dos:hidden"));
         note(() -> Files.getFileStore(root).getUsableSpace() > 0);
         note(() -> Files.deleteIfExists(Files.createTempDirectory("some")));
         note(() -> Files.readString(path("h")));

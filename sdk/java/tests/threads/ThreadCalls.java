@@ -100,9 +100,8 @@ final class ThreadCalls {
         assert CompletableFuture.supplyAsync(() -> calls).get() == 1;
         assert new CompletableFuture<>().completeOnTimeout(2, 5, TimeUnit.MILLISECONDS).get()
                 .equals(2);
-        assert Executors.newScheduledThreadPool(1).schedule(
-                () -> Thread.currentThread().getName(), 3, TimeUnit.MILLISECONDS).get()
-                .equals("pool-1-thread-1");
+        assert Executors.newScheduledThreadPool(1)
+                .schedule(() -> calls, 3, TimeUnit.MILLISECONDS).get() == 1;
         ExecutorService virtual = (ExecutorService)
                 Executors.class.getMethod("newVirtualThreadPerTaskExecutor").invoke(null);
         assert virtual.submit(() -> calls).get() == 1;
@@ -127,6 +126,7 @@ final class ThreadCalls {
                 CompletableFuture.supplyAsync(() -> ThreadLocalRandom.current().nextInt()).join(),
                 UUID.randomUUID(), shuffled, Set.of(1, 2, 3, 4, 5, 6, 7), new Object(),
                 new HashSet<>(List.of(TimeUnit.values())), new Thread().getName(),
+                Executors.defaultThreadFactory().newThread(() -> {}).getName(),
                 ProcessHandle.current().pid(), System.currentTimeMillis()).toString();
     }
 }

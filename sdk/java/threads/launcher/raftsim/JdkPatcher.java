@@ -54,8 +54,8 @@ final class JdkPatcher {
     /** A node must not reach a native method of these that has no hook, unless it is harmless. */
     private static final Pattern SYSTEM_CALLS =
             Pattern.compile("sun/nio/(fs|ch)/.*|(java|sun)/net/.*|java/lang/Process(Handle)?Impl");
-    private static final Set<String> HARMLESS = Set.of("fdVal", "setfdVal", "strerror", "getcwd",
-            "current0", "allocationGranularity0", "isIPv4Available", "isIPv6Supported");
+    private static final Set<String> HARMLESS = Set.of("fdVal", "setfdVal", "getcwd", "current0",
+            "allocationGranularity0", "isIPv4Available", "isIPv6Supported");
 
     private static final int WRAPPER = ACC_PUBLIC | ACC_STATIC | ACC_SYNTHETIC;
 

@@ -95,7 +95,24 @@ public final class OpenFiles {
         return result;
     }
 
-    static String errorText(int result) {
-        return sun.nio.fs.PathHooks.errorText(-result);
+    /** Returns the C library's text for a negated errno. */
+    public static String errorText(int result) {
+        return switch (-result) {
+            case 1 -> "Operation not permitted";
+            case 2 -> "No such file or directory";
+            case 5 -> "Input/output error";
+            case 9 -> "Bad file descriptor";
+            case 16 -> "Device or resource busy";
+            case 17 -> "File exists";
+            case 20 -> "Not a directory";
+            case 21 -> "Is a directory";
+            case 22 -> "Invalid argument";
+            case 24 -> "Too many open files";
+            case 27 -> "File too large";
+            case 28 -> "No space left on device";
+            case 36 -> "File name too long";
+            case 39 -> "Directory not empty";
+            default -> "errno " + -result;
+        };
     }
 }

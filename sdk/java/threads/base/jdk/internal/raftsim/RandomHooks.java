@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Makes random numbers follow from the node's seed, and hash codes equal in all processes. */
 public final class RandomHooks {
     private static final String LOCAL_RANDOM = "java.util.concurrent.ThreadLocalRandom";
+    private static final int HASHED_CHARACTERS = 12;
 
     private RandomHooks() {}
 
@@ -80,9 +81,17 @@ public final class RandomHooks {
         return constant.name().hashCode();
     }
 
-    /** The same holds for classes. The name of a hidden one contains an address. */
+    /**
+     * The same holds for classes. The name of a hidden one contains an address. The JDK hashes
+     * classes while it boots, before String.hashCode may be used.
+     */
     @Replaces(in = "java.lang.Class", names = "hashCode", when = Replaces.ALWAYS)
     public static int classHashCode(Class<?> type) {
-        return type.isHidden() ? 1 : type.getName().hashCode();
+        String name = type.isHidden() ? "" : type.getName();
+        int hash = name.length();
+        for (int i = Math.max(name.length() - HASHED_CHARACTERS, 0); i < name.length(); i++) {
+            hash = 31 * hash + name.charAt(i);
+        }
+        return hash;
     }
 }

@@ -28,9 +28,10 @@ public final class PathHooks {
 
     private PathHooks() {}
 
-    /** Returns the C library's text for an errno. */
-    public static String errorText(int errno) {
-        return new UnixException(errno).errorString();
+    /** The original describes the real process's last error, whatever its argument is. */
+    @Replaces(in = UNIX)
+    public static byte[] strerror(int errno) {
+        return Util.toBytes(OpenFiles.errorText(-errno));
     }
 
     private static Disk disk() {
@@ -222,8 +223,14 @@ public final class PathHooks {
 
     /** Files have no owners, permissions, times or extended attributes. */
     @Replaces(in = {UNIX, LINUX}, names = {"chown0", "lchown0", "fchown0", "chmod0", "fchmod0",
-        "fchmodat0", "futimens0", "utimensat0", "xattrSupported", "posix_fadvise"})
+        "fchmodat0", "futimens0", "utimensat0", "flistxattr", "fsetxattr0", "fremovexattr0",
+        "posix_fadvise"})
     public static void ignore() {}
+
+    @Replaces(in = UNIX)
+    public static void fgetxattr0() throws UnixException {
+        throw new UnixException(UnixConstants.XATTR_NOT_FOUND);
+    }
 
     @Replaces(in = UNIX, names = {"getpwuid", "getgrgid"})
     public static byte[] ownerName() {
