@@ -13,8 +13,9 @@ chmod +x node.sh
 # The sync takes longer than a sleep may defer the status. The second run shows that the first has left nothing in the JVM.
 printf '%s\n' 'cluster 1' 'set sync-time 400ms..401ms' 'propose n1 "first"' 'run 8s' 'crash n1 keep 1000' 'restart n1' \
     'propose n1 "second"' 'run 2s' >calls.scn
+cp calls.scn again.scn
 cp target/classes/Commands.class before
-expect 0 '2 passed' replay --node ./node.sh --trace calls.scn calls.scn
+expect 0 '2 passed' replay --node ./node.sh --trace calls.scn again.scn
 equal "$(grep -c 'all is done' out)" 4 "the commands that have ended"
 cmp before target/classes/Commands.class || fail "a node has changed a real file"
 [ ! -e relative ] || fail "a node has created a real file"

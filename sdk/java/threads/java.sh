@@ -95,5 +95,5 @@ exec "$jdk/bin/java" -ea -Xmx1g -Xmn64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC
     --patch-module "java.base=$cache/base" --add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED \
     --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --finalization=disabled --sun-misc-unsafe-memory-access=allow \
     -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
-    -XX:-OmitStackTraceInFastThrow -XX:MaxDirectMemorySize=1024g -Xshare:off -Duser.dir=/ \
+    -XX:-OmitStackTraceInFastThrow -XX:MaxDirectMemorySize=1024g -Xshare:off --enable-native-access=ALL-UNNAMED -Duser.dir=/ \
     -cp "$cache/classes" raftsim.ThreadedMain "$PWD" "$class_path" "$main"

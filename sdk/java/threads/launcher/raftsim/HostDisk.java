@@ -11,14 +11,18 @@ import java.util.concurrent.Semaphore;
 import jdk.internal.raftsim.Disk;
 
 /**
- * A node's disk, through the pipe. Only this incarnation changes the disk while it lives, so what
- * it has learned of a file stays true until then, which saves most round trips of a start.
+ * A node's disk, through the pipe. Round trips take most of the time of a run, so it avoids them in
+ * two ways. Only this incarnation changes the disk, so an answer is kept until it makes a change.
+ * And unless the node has declared that it handles errors, writes and syncs get no answer.
  */
 final class HostDisk implements Disk {
     /** raftsim limits the length of a line. */
     private static final int CHUNK_MAX = 1 << 20;
 
     private final Host host; // It is null for the main method, which has no files.
+    private final boolean handlesErrors;
+    private final Map<String, List<?>> listings = new HashMap<>();
+    private final Map<String, Stat> statsOfOthers = new HashMap<>(); // Directories, and errors.
     private final Map<String, Stat> statsByPath = new HashMap<>();
     private final Map<Integer, Stat> statsByFile = new HashMap<>();
     private final Queue<Semaphore> syncs = new ArrayDeque<>(); // The pending ones, oldest first.
@@ -26,8 +30,9 @@ final class HostDisk implements Disk {
     private boolean syncsBlockNode = true;
     private boolean hasTemporaryDirectory;
 
-    HostDisk(Host host) {
+    HostDisk(Host host, boolean handlesErrors) {
         this.host = host;
+        this.handlesErrors = handlesErrors;
     }
 
     /** Until here a sync has blocked the whole node, so that no status shows half a recovery. */
@@ -59,7 +64,7 @@ final class HostDisk implements Disk {
             flags.add(HostFile.Open.TRUNCATE);
         }
         JsonWriter call = onPath("open", path).put("flags", flags);
-        return flags.isEmpty() ? result(call) : change(call);
+        return flags.isEmpty() ? result(call) : changeName(call);
     }
 
     @Override
@@ -95,8 +100,10 @@ final class HostDisk implements Disk {
             int from = start + count;
             byte[] bytes =
                     Arrays.copyOfRange(source, from, from + Math.min(size - count, CHUNK_MAX));
-            int result = change(
-                    onFile("pwrite", file).put("offset", offset + count).put("bytes", bytes));
+            forgetSizes();
+            int result = post(
+                    onFile("pwrite", file).put("offset", offset + count).put("bytes", bytes),
+                    bytes.length);
             if (result < 0) {
                 return count > 0 ? count : result;
             }
@@ -107,22 +114,26 @@ final class HostDisk implements Disk {
 
     @Override
     public int truncate(int file, long size) {
-        return change(onFile("truncate", file).put("size", size));
+        forgetSizes();
+        return result(onFile("truncate", file).put("size", size));
     }
 
     @Override
     public int sync(int file) {
-        return syncsBlockNode ? result(onFile("sync", file)) : await(onFile("sync_async", file));
+        return syncsBlockNode ? post(onFile("sync", file), 0) : await(onFile("sync_async", file));
     }
 
     @Override
     public int syncDirectory(String path) {
-        return syncsBlockNode ? result(onPath("sync_directory", path))
+        if (!stat(path).isDirectory()) {
+            return ENOENT; // It was renamed or removed after it was opened.
+        }
+        return syncsBlockNode ? post(onPath("sync_directory", path), 0)
                 : await(onPath("sync_directory_async", path));
     }
 
     private int await(JsonWriter call) {
-        int result = result(call.put("token", syncsEnded + syncs.size() + 1));
+        int result = post(call.put("token", syncsEnded + syncs.size() + 1), 0);
         if (result >= 0) {
             Semaphore done = new Semaphore(0);
             syncs.add(done);
@@ -138,10 +149,10 @@ final class HostDisk implements Disk {
 
     @Override
     public Stat stat(String path) {
-        Stat stat = statsByPath.get(path);
+        Stat stat = statsByPath.getOrDefault(path, statsOfOthers.get(path));
         if (stat == null) {
             stat = describe(onPath("stat", path));
-            statsByPath.put(path, stat);
+            (stat.result() < 0 || stat.isDirectory() ? statsOfOthers : statsByPath).put(path, stat);
         }
         return stat;
     }
@@ -155,32 +166,35 @@ final class HostDisk implements Disk {
 
     @Override
     public int list(String path, List<String> names) {
-        JsonObject answer = ask(onPath("list", path));
-        int result = (int) answer.number("result");
-        if (result >= 0) {
-            answer.list("names").forEach(name -> names.add((String) name));
+        if (!listings.containsKey(path)) {
+            JsonObject answer = ask(onPath("list", path));
+            if (answer.number("result") < 0) {
+                return (int) answer.number("result");
+            }
+            listings.put(path, answer.list("names"));
         }
-        return result;
+        listings.get(path).forEach(name -> names.add((String) name));
+        return 0;
     }
 
     @Override
     public int mkdir(String path) {
-        return change(onPath("mkdir", path));
+        return changeName(onPath("mkdir", path));
     }
 
     @Override
     public int unlink(String path) {
-        return change(onPath("unlink", path));
+        return changeName(onPath("unlink", path));
     }
 
     @Override
     public int rename(String from, String to) {
-        return change(JsonWriter.call("rename").put("from", name(from)).put("to", name(to)));
+        return changeName(onPaths("rename", from, to));
     }
 
     @Override
     public int link(String from, String to) {
-        return change(JsonWriter.call("link").put("from", name(from)).put("to", name(to)));
+        return changeName(onPaths("link", from, to));
     }
 
     /** Returns the host's form of a path. /tmp appears, durably, when it is first named. */
@@ -197,18 +211,37 @@ final class HostDisk implements Disk {
         return JsonWriter.call(call).put("path", name(path));
     }
 
+    private JsonWriter onPaths(String call, String from, String to) {
+        return JsonWriter.call(call).put("from", name(from)).put("to", name(to));
+    }
+
     private static JsonWriter onFile(String call, int file) {
         return JsonWriter.call(call).put("file", file);
     }
 
-    private int change(JsonWriter call) {
+    private int changeName(JsonWriter call) {
         int result = result(call);
-        if (host != null && result != EEXIST) {
-            statsByPath.clear();
-            statsByFile.clear();
-            host.noteWrite();
+        if (host != null && result != EEXIST && result != ENOENT) {
+            listings.clear();
+            statsOfOthers.clear();
+            forgetSizes();
         }
         return result;
+    }
+
+    private void forgetSizes() {
+        statsByPath.clear();
+        statsByFile.clear();
+        host.noteWrite();
+    }
+
+    /** Makes a call that fails only if raftsim injects an error, and returns its result. */
+    private int post(JsonWriter call, int success) {
+        if (handlesErrors) {
+            return result(call);
+        }
+        host.call(call.put("no_reply", true));
+        return success;
     }
 
     private int result(JsonWriter call) {

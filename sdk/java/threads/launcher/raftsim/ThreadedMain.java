@@ -61,7 +61,9 @@ final class ThreadedMain {
 
         runMain(classes, arguments[2]);
         declaration.addThreads(STALL_POINTS);
-        Raftsim.serve(declaration, (host, config) -> new ThreadedNode(host, config, factory),
+        boolean handlesErrors = declaration.has(Declaration.Capability.FILE_ERRORS);
+        Raftsim.serve(declaration, (host, config) -> new ThreadedNode(host, config, factory,
+                        new HostDisk(host, handlesErrors && !config.isProbe())),
                 " " + runtime.getFileName() + " " + shared);
     }
 
@@ -93,7 +95,7 @@ final class ThreadedMain {
 
     /** The user's classes run only inside an incarnation, so the main method gets its own. */
     private static void runMain(NodeClasses classes, String name) {
-        Incarnation setup = new Incarnation(0, new HostDisk(null));
+        Incarnation setup = new Incarnation(0, new HostDisk(null, true));
         setup.scheduler.spawn("main", () -> {
             try {
                 Method main = classes.loadClass(name).getMethod("main", String[].class);

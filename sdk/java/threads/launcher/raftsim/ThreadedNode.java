@@ -44,10 +44,10 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
         void run() throws Exception;
     }
 
-    ThreadedNode(Host host, Config config, Node.Factory factory) {
+    ThreadedNode(Host host, Config config, Node.Factory factory, HostDisk disk) {
         this.host = host;
         this.config = config;
-        disk = new HostDisk(host);
+        this.disk = disk;
         incarnation = new Incarnation(config.seed(), disk);
         scheduler = incarnation.scheduler;
         scheduler.setSlack(config.heartbeat().toNanos() / SLACKS_PER_HEARTBEAT);

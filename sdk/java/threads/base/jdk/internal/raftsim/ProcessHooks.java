@@ -120,7 +120,7 @@ public final class ProcessHooks {
 
     // ---- names: libraries look up addresses even if their transport is replaced ----
 
-    @Replaces(in = "java.net.InetAddress")
+    @Replaces(in = "java.net.InetAddress", names = {"getLocalHost", "getLoopbackAddress"})
     public static InetAddress getLocalHost() throws UnknownHostException {
         return InetAddress.getByAddress("localhost", new byte[] {127, 0, 0, 1});
     }
