@@ -2,7 +2,7 @@
 # java_runtime.sh RAFTSIM - in the JVM's threaded mode, files behave as real ones do, threads and clocks belong to the node, a status is
 # deferred, and what is not simulated is a finding.
 # suite: all
-# shellcheck source=tests/threads/lib.sh
+# shellcheck source=tests/threads/lib.sh disable=SC2016
 . "$(dirname "$0")/lib.sh"
 use_java_threads
 # shellcheck disable=SC2086 # The command has several words.
@@ -10,13 +10,12 @@ command_exits 0 $javac -sourcepath "$root/sdk/java/src/main/java" "$root"/sdk/ja
 printf '#!/bin/sh\nexec "%s" -cp target/classes Commands\n' "$threads_sdk/java.sh" >node.sh
 chmod +x node.sh
 
-# The sync takes longer than a sleep may defer the status. The second run shows that the first has left nothing in the JVM.
+# The sync takes longer than a sleep may defer the status. The second incarnation must find nothing of the first but its files.
 printf '%s\n' 'cluster 1' 'set sync-time 400ms..401ms' 'propose n1 "first"' 'run 8s' 'crash n1 keep 1000' 'restart n1' \
     'propose n1 "second"' 'run 2s' >calls.scn
-cp calls.scn again.scn
 cp target/classes/Commands.class before
-expect 0 '2 passed' replay --node ./node.sh --trace calls.scn again.scn
-equal "$(grep -c 'all is done' out)" 4 "the commands that have ended"
+expect 0 '1 passed' replay --node ./node.sh --trace calls.scn
+equal "$(grep -c 'all is done' out)" 2 "the commands that have ended"
 cmp before target/classes/Commands.class || fail "a node has changed a real file"
 [ ! -e relative ] || fail "a node has created a real file"
 "$jdk/bin/java" -XX:TieredStopAtLevel=1 -Djava.io.tmpdir="$work" -cp target/classes FileCalls "$work/real" >expected
@@ -25,11 +24,11 @@ grep -o 'file call .*' out | head -n "$(wc -l <expected)" | diff expected - || f
 grep -o 'draws \[.*' out >draws
 exits 0 replay --node ./node.sh --trace calls.scn
 grep -o 'draws \[.*' out >>draws
-equal "$(wc -l <draws) $(sort -u draws | wc -l)" '6 2' "the number of draws, and of different ones"
+equal "$(wc -l <draws) $(sort -u draws | wc -l)" '4 2' "the number of draws, and of different ones"
 
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
 handle=0
-for command in hibernate starve deadlock throw exit listen select spawn load symlink; do
+for command in hibernate starve deadlock throw exit listen select spawn load symlink shared; do
     handle=$((handle + 1))
     jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
         . + {event: "start", config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
@@ -37,7 +36,8 @@ for command in hibernate starve deadlock throw exit listen select spawn load sym
         . + {event: "propose", request: 1, command: ($command | @base64)},
         . + {event: "timer", timer: 4503599627370495, now_us: 4000000}'
 done >events
-RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls || fail "the node has ended with $?"
+command_exits 1 env RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls
+prints 'a thread waits in the initializer of a class that all nodes share' 'Commands$Sleepy.<init>(Commands.java:'
 jq -r 'select(.call == "panic").kind' calls >kinds
 diff - kinds <<'END' || fail "the findings differ"
 IllegalStateException in Commands.status

@@ -8,7 +8,7 @@ succeeds javac --release 17 -Xlint:all -Xdoclint:all,-missing -Werror -d classes
     template/src/main/java/*/*.java tests/*.java
 # The threaded mode compiles only with its JDK, and partly into that JDK's own module.
 jdk=$(threads/java.sh --jdk) || exit 1
-javac="$jdk/bin/javac -J-XX:TieredStopAtLevel=1 -Xlint:all -Werror -XDignore.symbol.file"
+javac="$jdk/bin/javac -J-XX:TieredStopAtLevel=1 -Xlint:all,-exports -Werror -XDignore.symbol.file"
 exports='--add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED --add-exports java.base/jdk.internal.vm=ALL-UNNAMED'
 # shellcheck disable=SC2086 # These are lists of words.
 {

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import raftsim.Config;
 import raftsim.Declaration;
@@ -49,6 +50,7 @@ public final class Commands implements Node {
             case "spawn" -> new ProcessBuilder("true").start();
             case "load" -> System.loadLibrary("absent");
             case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
+            case "shared" -> host.log(Sleepy.INSTANCE);
             default -> succeed();
         }
     }
@@ -69,6 +71,14 @@ public final class Commands implements Node {
             }
         });
         host.log("all is done");
+    }
+
+    private enum Sleepy {
+        INSTANCE;
+
+        Sleepy() {
+            LockSupport.parkNanos(1);
+        }
     }
 
     private interface Wait {

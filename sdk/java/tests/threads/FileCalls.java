@@ -18,6 +18,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -155,6 +157,10 @@ final class FileCalls {
         note(() -> Files.list(path("none")));
         note(() -> path("none").toRealPath());
         note(() -> Files.newDirectoryStream(root, "[h]").iterator().next());
+        try (WatchService watcher = root.getFileSystem().newWatchService()) {
+            note(() -> root.register(watcher, StandardWatchEventKinds.ENTRY_DELETE).isValid());
+            note(watcher::poll);
+        }
         try (Stream<Path> all = Files.walk(root)) {
             note(all.sorted()::toList);
         }

@@ -48,7 +48,7 @@ import java.util.stream.Stream;
  */
 final class JdkPatcher {
     /** These wait, or call a node's code, while they hold a monitor. */
-    private static final Pattern SIMULATED_MONITORS = Pattern.compile("java/lang/Thread"
+    private static final Pattern SIMULATED_MONITORS = Pattern.compile("java/lang/Thr(ead|owable)"
             + "|java/util/(?!zip/|jar/).*|java/io/.*|java/nio/channels/.*|sun/nio/(ch|cs)/.*");
 
     /** A node must not reach a native method of these that has no hook, unless it is harmless. */

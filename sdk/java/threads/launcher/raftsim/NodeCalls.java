@@ -109,12 +109,14 @@ public final class NodeCalls {
 
     // ---- reflection on classes whose static fields have moved ----
 
+    /** Initializes a class, as Class.forName promises. */
     public static void afterForName(Class<?> type) {
         if (table(type) instanceof NodeClasses.Table table) {
             Statics.of(table.id);
         }
     }
 
+    /** Returns the true result of Field.get, which has returned the last argument. */
     public static Object afterFieldGet(Field field, Object receiver, Object real) {
         NodeClasses.Table table =
                 Modifier.isStatic(field.getModifiers()) ? table(field.getDeclaringClass()) : null;

@@ -21,6 +21,8 @@ import java.lang.invoke.MethodType;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +38,7 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
     private final List<String> sharedPrefixes;
     private final Map<String, Optional<ClassModel>> models = new HashMap<>();
     private final Map<String, Optional<Table>> tables = new HashMap<>();
+    private final Map<String, List<URL>> resources = new HashMap<>();
     private final List<Table> tablesById = new ArrayList<>();
 
     /** The static fields of a class that each incarnation has for itself. */
@@ -95,6 +98,15 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
             throw new ClassNotFoundException(name);
         }
         return found;
+    }
+
+    /** Each incarnation looks for its service providers again, in all JAR files. */
+    @Override
+    public Enumeration<URL> findResources(String name) throws IOException {
+        if (!resources.containsKey(name)) {
+            resources.put(name, Collections.list(super.findResources(name)));
+        }
+        return Collections.enumeration(resources.get(name));
     }
 
     /** Returns null for a class that is missing, or of the JDK or the SDK. */

@@ -19,6 +19,7 @@ public final class ChannelHooks {
 
     private ChannelHooks() {}
 
+    /** Returns whether a channel has a simulated file. */
     public static boolean isSimulated(FileDescriptor file) {
         return OpenFiles.isSimulated(OpenFiles.number(file));
     }

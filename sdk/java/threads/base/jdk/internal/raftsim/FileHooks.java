@@ -27,6 +27,7 @@ public final class FileHooks {
         return FilePaths.normalize(file.getPath());
     }
 
+    /** Returns whether a read of a File, or of a path as a string, goes to the simulated disk. */
     public static boolean isSimulated(Object files, Object file) {
         return Scheduler.isInside() && FilePaths.isSimulated(
                 file instanceof File named ? named.getPath() : (String) file);

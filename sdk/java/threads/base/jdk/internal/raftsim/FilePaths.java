@@ -26,7 +26,10 @@ public final class FilePaths {
                 return false;
             }
         }
-        return true;
+        // The JDK's initializers run only in one node of a JVM, and must not reach its disk.
+        boolean isOfSystem = normal.startsWith("/dev/") || normal.startsWith("/etc/")
+                || normal.startsWith("/proc/") || normal.startsWith("/sys/");
+        return !(isOfSystem && ProcessHooks.isInJdkInitializer());
     }
 
     /** Returns an absolute path without dots and repeated slashes. There are no symbolic links. */

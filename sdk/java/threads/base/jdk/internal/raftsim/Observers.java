@@ -68,6 +68,7 @@ public final class Observers {
         return Scheduler.isInside() && Scheduler.running.observerDepth > 0;
     }
 
+    /** The condition of the hooks that concern a lock which was passed. */
     public static boolean hasPassed(Object lock) {
         return Scheduler.isInside() && indexOf(lock) >= 0;
     }

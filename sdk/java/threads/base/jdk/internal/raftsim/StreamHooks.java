@@ -8,6 +8,7 @@ import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.SyncFailedException;
 import java.util.Objects;
 import jdk.internal.access.JavaIOFileDescriptorAccess;
 import jdk.internal.access.SharedSecrets;
@@ -38,14 +39,17 @@ public final class StreamHooks {
         return OpenFiles.get(descriptor(stream));
     }
 
+    /** Returns whether a stream or a descriptor has a simulated file. */
     public static boolean isSimulated(Object stream) throws IOException {
         return Scheduler.isInside() && OpenFiles.isSimulated(OpenFiles.number(descriptor(stream)));
     }
 
+    /** Returns whether a new FileInputStream gets a simulated file. */
     public static boolean readsSimulated(Object stream, String path) {
         return FilePaths.isSimulated(path);
     }
 
+    /** Returns whether a new RandomAccessFile gets a simulated file. */
     public static boolean opensSimulated(Object file, String path, int mode) {
         return (mode & MODE_READ_WRITE) != 0 ? Scheduler.isInside() : FilePaths.isSimulated(path);
     }
@@ -159,7 +163,7 @@ public final class StreamHooks {
     public static void sync0(Object descriptor) throws IOException {
         int result = file(descriptor).sync();
         if (result < 0) {
-            throw new java.io.SyncFailedException("sync failed: " + OpenFiles.errorText(result));
+            throw new SyncFailedException("sync failed: " + OpenFiles.errorText(result));
         }
     }
 
@@ -169,6 +173,7 @@ public final class StreamHooks {
         SharedSecrets.getJavaIOFileDescriptorAccess().set(descriptor, -1);
     }
 
+    /** It also holds in the cleaner's thread, which must not close a real descriptor instead. */
     public static boolean isSimulatedNumber(int number) {
         return OpenFiles.isSimulated(number);
     }

@@ -17,10 +17,12 @@ public final class ThreadHooks {
         return Scheduler.isInside() && !(thread instanceof InnocuousThread);
     }
 
+    /** Returns whether a thread is one of a node that has not crashed. */
     public static boolean isSimulated(Thread thread) {
         return Task.of(thread) != null;
     }
 
+    /** The same, for the arguments of Unsafe.unpark. */
     public static boolean targetIsSimulated(Object unsafe, Object thread) {
         return thread instanceof Thread target && isSimulated(target);
     }

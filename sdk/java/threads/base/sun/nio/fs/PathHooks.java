@@ -2,6 +2,7 @@ package sun.nio.fs;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -62,14 +63,17 @@ public final class PathHooks {
         return file;
     }
 
+    /** Returns whether a read of a path goes to the simulated disk. */
     public static boolean isSimulated(long path) {
         return Scheduler.isInside() && FilePaths.isSimulated(path(path));
     }
 
+    /** Only a file that is opened for reading can be a real one. */
     public static boolean opensSimulated(long path, int flags) {
         return OpenFiles.mayChange(flags) ? Scheduler.isInside() : isSimulated(path);
     }
 
+    /** Returns whether a descriptor has a simulated file. */
     public static boolean isSimulatedNumber(int number) {
         return OpenFiles.isSimulated(number);
     }
@@ -151,7 +155,7 @@ public final class PathHooks {
         List<String> names = new ArrayList<>();
         int result = disk().list(FilePaths.normalize(directory.toString()), names);
         if (result == Disk.ENOTDIR) {
-            throw new java.nio.file.NotDirectoryException(directory.toString());
+            throw new NotDirectoryException(directory.toString());
         } else if (result < 0) {
             throw new UnixException(-result).asIOException(UnixPath.toUnixPath(directory));
         }
@@ -162,7 +166,7 @@ public final class PathHooks {
             DirectoryStream.Filter<? super Path> filter) throws IOException {
         String[] names = directory.toAbsolutePath().toFile().list();
         if (names == null) {
-            throw new java.nio.file.NotDirectoryException(directory.toString());
+            throw new NotDirectoryException(directory.toString());
         }
         return stream(directory, List.of(names).stream().sorted().toList(), filter);
     }
