@@ -80,7 +80,8 @@ static const struct {
         {"the iteration order of Set.of, Map.of and maps with identity hash codes; the "
          "process id, threads, System.nanoTime(), a Random without config.seed",
          "static fields, lazily initialised classes and singletons, ThreadLocal, pools, "
-         "maps with identity hash codes"},
+         "maps with identity hash codes; with threads, only those of enums, of the JDK and of "
+         "the classes in raftsim.shared"},
 };
 
 void nondeterminism_add_causes(struct text *t, enum divergence_cause cause,

@@ -7,7 +7,8 @@
 use_java_threads
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac -sourcepath "$root/sdk/java/src/main/java" "$root"/sdk/java/tests/threads/*.java
-printf '#!/bin/sh\nexec "%s" -cp target/classes Commands\n' "$threads_sdk/java.sh" >node.sh
+# The name Thread must not share the class ThreadCalls.
+printf '#!/bin/sh\nexec "%s" -Draftsim.shared=Thread,FileCalls -cp target/classes Commands\n' "$threads_sdk/java.sh" >node.sh
 chmod +x node.sh
 
 # The sync takes longer than a sleep may defer the status. The second incarnation must find nothing of the first but its files.

@@ -9,6 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.FileHandler;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Host;
@@ -61,6 +62,8 @@ public final class Commands implements Node {
             FileCalls.in(Path.of("/some/where")).forEach(host::log);
             overwriteClassPath();
         }
+        new FileHandler("/log");
+        assert !Files.exists(Path.of("/log.1")) : "an earlier incarnation still has the log file";
         ThreadCalls.all();
         host.log("draws " + ThreadCalls.draws());
         whileHalfDone(() -> Thread.sleep(20));

@@ -24,9 +24,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import jdk.internal.raftsim.Scheduler;
 import jdk.internal.raftsim.Statics;
 
@@ -35,7 +37,7 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
     /** The new name of an initializer that runs in each incarnation. */
     static final String INITIALIZER = "$initialize";
 
-    private final List<String> sharedPrefixes;
+    private final Set<String> shared = new HashSet<>(); // Internal names, which have slashes.
     private final Map<String, Optional<ClassModel>> models = new HashMap<>();
     private final Map<String, Optional<Table>> tables = new HashMap<>();
     private final Map<String, List<URL>> resources = new HashMap<>();
@@ -80,10 +82,12 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
         }
     }
 
-    /** The prefixes select classes by their internal names, which have slashes. */
-    NodeClasses(URL[] path, List<String> sharedPrefixes) {
+    /** Commas separate the names of the shared packages and classes. */
+    NodeClasses(URL[] path, String sharedNames) {
         super(path, NodeClasses.class.getClassLoader());
-        this.sharedPrefixes = sharedPrefixes;
+        for (String name : sharedNames.split(",")) {
+            shared.add(name.strip().replaceAll("[.$*]+$", "").replace('.', '/'));
+        }
     }
 
     /** A class is loaded by the first node that needs it, on which this must have no effect. */
@@ -127,9 +131,10 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
         }
     }
 
-    /** Returns whether the user has declared a class as shared. */
+    /** Returns whether the user has shared a class, or a class or package that contains it. */
     boolean isShared(String name) {
-        return sharedPrefixes.stream().anyMatch(name::startsWith);
+        int end = Math.max(name.lastIndexOf('/'), name.lastIndexOf('$'));
+        return shared.contains(name) || end > 0 && isShared(name.substring(0, end));
     }
 
     /** Returns null if a class has no static state, or has it once for all nodes. */

@@ -9,10 +9,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.FileHandler;
 import java.util.stream.Stream;
 import jdk.internal.raftsim.Failure;
 import jdk.internal.raftsim.FilePaths;
 import jdk.internal.raftsim.Incarnation;
+import jdk.internal.raftsim.NodeLocalSet;
 import jdk.internal.raftsim.ProcessHooks;
 import jdk.internal.raftsim.Statics;
 import jdk.internal.raftsim.ThreadHooks;
@@ -38,9 +40,10 @@ final class ThreadedMain {
         for (String name : INITIALIZED_EARLY) {
             Class.forName(name);
         }
+        NodeLocalSet.install(FileHandler.class, "locks"); // The names of the open log files.
         List<Path> classPath = expand(Path.of(arguments[0]), arguments[1]);
         Path runtime = Path.of(System.getProperty("java.class.path")).getParent();
-        String shared = "org.slf4j.," + System.getProperty("raftsim.shared", "");
+        String shared = "org.slf4j," + System.getProperty("raftsim.shared", "");
         List<String> roots = new ArrayList<>(classPath.stream().map(Path::toString).toList());
         System.setProperty("java.class.path", String.join(File.pathSeparator, roots));
         roots.addAll(List.of(runtime.toString(), System.getProperty("java.home")));
@@ -50,9 +53,7 @@ final class ThreadedMain {
         for (Path path : classPath) {
             urls.add(path.toUri().toURL());
         }
-        NodeClasses classes = new NodeClasses(urls.toArray(URL[]::new),
-                Stream.of(shared.split(",")).map(prefix -> prefix.strip().replace('.', '/'))
-                        .filter(prefix -> !prefix.isEmpty()).toList());
+        NodeClasses classes = new NodeClasses(urls.toArray(URL[]::new), shared);
         Statics.setClasses(classes);
         Thread.currentThread().setContextClassLoader(classes);
         ProcessHooks.setClassLoader(classes);
