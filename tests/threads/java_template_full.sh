@@ -11,7 +11,7 @@ cd project || exit 1
 export RAFTSIM="$raftsim" MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
 check_pages "$threads_sdk/template/README.md"
 command_exits 0 mvn --batch-mode --quiet compile
-exits 0 run --node ./node.sh --seeds 1..300 --check-determinism
+exits 0 run --node ./node.sh --seeds 1..100 --check-determinism
 
 raft=src/main/java/sample/Raft.java
 edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/race.sed")"

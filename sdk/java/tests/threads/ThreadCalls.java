@@ -1,3 +1,4 @@
+import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -127,6 +128,8 @@ final class ThreadCalls {
                 UUID.randomUUID(), shuffled, Set.of(1, 2, 3, 4, 5, 6, 7), new Object(),
                 new HashSet<>(List.of(TimeUnit.values())), new Thread().getName(),
                 Executors.defaultThreadFactory().newThread(() -> {}).getName(),
+                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed(),
+                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
                 ProcessHandle.current().pid(), System.currentTimeMillis()).toString();
     }
 }

@@ -7,6 +7,10 @@ import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.MemoryMXBean;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryUsage;
+import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -154,6 +158,27 @@ public final class NodeCalls {
     @Of("java.lang.management.ManagementFactory")
     public static List<GarbageCollectorMXBean> getGarbageCollectorMXBeans() {
         return List.of();
+    }
+
+    @Of("java.lang.management.ManagementFactory")
+    public static List<MemoryPoolMXBean> getMemoryPoolMXBeans() {
+        return List.of();
+    }
+
+    @Of("java.lang.management.MemoryMXBean")
+    public static MemoryUsage getHeapMemoryUsage(MemoryMXBean bean) {
+        long size = Runtime.getRuntime().maxMemory();
+        return new MemoryUsage(size, 0, size, size);
+    }
+
+    @Of("java.lang.management.MemoryMXBean")
+    public static MemoryUsage getNonHeapMemoryUsage(MemoryMXBean bean) {
+        return getHeapMemoryUsage(bean);
+    }
+
+    @Of("java.lang.management.OperatingSystemMXBean")
+    public static double getSystemLoadAverage(OperatingSystemMXBean bean) {
+        return 0;
     }
 
     @Of("java.lang.management.RuntimeMXBean")
