@@ -1,6 +1,6 @@
 #!/bin/sh
 # java_template_full.sh RAFTSIM - the Maven project of `new-node java --threads` passes its own test and a campaign, and an injected race
-# is found and shrunk to a scenario whose trace has the line of the delay.
+# is found and shrunk to a scenario that cites the line of the delay.
 # suite: full
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -17,6 +17,6 @@ raft=src/main/java/sample/Raft.java
 edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/race.sed")"
 command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
-exits 1 replay --node ./node.sh --trace found/*.scn
-matches out 'stall of .* in Raft\.propose \(Raft\.java:[0-9]+\)'
+matches out 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
+exits 1 replay --node ./node.sh found/*.scn
 finish
