@@ -77,3 +77,12 @@ injected_bug_is_found() {
     sed -E 's/^([^|]*\|[^|]*\|)[^|]*/\1 /' "$here/known.txt" >injected/known.txt
     expect 1 "$4" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink
 }
+
+# reproduces_alone COUNT - reproduce/Reproduce.java shows that many bugs with only the library, each in a line "NAME: TEXT".
+reproduces_alone() {
+    cp "$here/reproduce/pom.xml" .
+    mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
+    javac -cp 'target/dependency/*' -d target "$here/reproduce/Reproduce.java"
+    ! java -cp 'target:target/dependency/*' Reproduce >out 2>&1 || fail "Reproduce.java reproduces nothing"
+    [ "$(grep -cE '^[a-z]+[A-Z][A-Za-z]*: ' out)" -eq "$1" ] || fail "Reproduce.java: $(cat out)"
+}

@@ -1,0 +1,54 @@
+package adapter;
+
+import java.util.logging.Handler;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import raftsim.Host;
+import raftsim.HostLogging;
+
+/**
+ * Finds the library's failed assertions, which it only logs, often as warnings. It also logs errors
+ * that are routine, such as a refused chunk of a snapshot, so their level says nothing.
+ */
+final class Logging extends Handler {
+    private static Logger library; // The logging framework holds its loggers weakly.
+
+    static void install() {
+        HostLogging.install();
+        library = Logger.getLogger("org.apache.ratis");
+        library.setLevel(Level.WARNING);
+        library.setUseParentHandlers(false);
+        library.addHandler(new Logging());
+    }
+
+    /** Reports an exception whose first cause is a mistake in a program. */
+    static void check(Host host, Throwable error) {
+        Throwable cause = error;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        if (cause instanceof RuntimeException || cause instanceof Error) {
+            host.panic(cause);
+        }
+    }
+
+    @Override
+    public void publish(LogRecord record) {
+        Host host = Host.current();
+        if (host == null) {
+            return;
+        }
+        Throwable error = record.getThrown();
+        host.log(record.getMessage() + (error == null ? "" : ": " + error));
+        if (error != null) {
+            check(host, error);
+        }
+    }
+
+    @Override
+    public void flush() {}
+
+    @Override
+    public void close() {}
+}

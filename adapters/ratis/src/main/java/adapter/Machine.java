@@ -1,0 +1,101 @@
+package adapter;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.statemachine.impl.SimpleStateMachineStorage;
+import org.apache.ratis.statemachine.impl.SingleFileSnapshotInfo;
+import org.apache.ratis.util.AtomicFileOutputStream;
+import org.apache.ratis.util.LifeCycle.State;
+import raftsim.Host;
+
+/** Passes commands on to the host's state machine, and keeps its snapshots in single files. */
+final class Machine extends BaseStateMachine {
+    private final Host host;
+    private final SimpleStateMachineStorage storage = new SimpleStateMachineStorage();
+    private SingleFileSnapshotInfo latest; // The last one that was taken or restored.
+
+    Machine(Host host) {
+        this.host = host;
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage)
+            throws IOException {
+        super.initialize(server, group, raftStorage);
+        storage.init(raftStorage);
+        reinitialize();
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
+        host.apply(entry.getIndex() + 1,
+                entry.getStateMachineLogEntry().getLogData().toByteArray());
+        updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+        return CompletableFuture.completedFuture(Message.EMPTY);
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        TermIndex last = getLastAppliedTermIndex();
+        File file = storage.getSnapshotFile(last.getTerm(), last.getIndex());
+        try (OutputStream out = new AtomicFileOutputStream(file)) {
+            out.write(host.snapshot());
+        }
+        Syncs.sync(file.getParentFile());
+        latest = storage.updateLatestSnapshot(
+                new SingleFileSnapshotInfo(new FileInfo(file.toPath(), null), last));
+        return last.getIndex();
+    }
+
+    /** The library pauses the state machine for each chunk of a snapshot. */
+    @Override
+    public void pause() {
+        if (getLifeCycle().compareAndTransition(State.RUNNING, State.PAUSING)) {
+            getLifeCycle().transition(State.PAUSED);
+        }
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        getLifeCycle().startAndTransition(() -> {
+            SingleFileSnapshotInfo snapshot = storage.loadLatestSnapshot();
+            if (snapshot != null) {
+                byte[] state = Files.readAllBytes(snapshot.getFile().getPath());
+                host.restore(snapshot.getIndex() + 1, state);
+                latest = snapshot;
+                setLastAppliedTermIndex(snapshot.getTermIndex());
+            }
+        });
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return storage;
+    }
+
+    /** The storage would list its directory at each call while there is no snapshot. */
+    @Override
+    public SingleFileSnapshotInfo getLatestSnapshot() {
+        return latest;
+    }
+
+    /** A server closes itself after an error, and when it learns of its removal. */
+    @Override
+    public void close() {
+        host.exit();
+    }
+}

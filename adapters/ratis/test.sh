@@ -1,0 +1,17 @@
+#!/bin/sh
+# test.sh RAFTSIM NODE [--full] - two findings are reproduced. With --full, all are, runs are deterministic, the standalone
+# reproductions work, the known-findings file accepts a campaign, and the release with the fix of RATIS-2605 lacks that bug.
+# raftsim starts a JVM for each scenario and each test of check-node, which takes seconds.
+# check-node: full
+# shellcheck source=adapters/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced-vote.scn"
+$is_full || exit 0
+
+reproduces "$node" "$here"/findings/*.scn
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism --no-shrink
+reproduces_alone 6
+fixed=$(build_version 3.3.0)
+expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
+! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"
+grep -F 'Ratis 3.1.3 is not supported' out || fail "$(cat out)"
