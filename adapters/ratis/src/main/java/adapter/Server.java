@@ -52,7 +52,7 @@ final class Server implements Node {
         this.host = host;
         view = new View(config.preVote());
         Syncs syncs = new Syncs(host);
-        transport = new Transport(host, view, syncs);
+        transport = new Transport(host, config.nodeCount(), view, syncs);
         Parameters parameters = new Parameters();
         parameters.put(Transport.Type.class.getName(), transport, Transport.class);
         // A server that is yet to be added starts with an empty group.

@@ -37,7 +37,15 @@ final class Syncs {
             syncVotes();
         }
         if (coversData) {
-            syncReceivedFiles(Fields.get(Fields.get(server, "state"), "snapshotManager"));
+            syncReceivedFiles(snapshotManager(server));
+        }
+    }
+
+    private static Object snapshotManager(Object server) throws ReflectiveOperationException {
+        try {
+            return Fields.get(Fields.get(server, "state"), "snapshotManager");
+        } catch (NoSuchFieldException movedInRelease33) {
+            return Fields.get(Fields.get(server, "snapshotInstallationHandler"), "snapshotManager");
         }
     }
 

@@ -72,11 +72,14 @@ final class Transport implements ServerFactory, RaftServerRpc, RaftServerAsynchr
     private long lastCall;
     private RaftServer server;
 
-    Transport(Host host, View view, Syncs syncs) {
+    Transport(Host host, int nodeCount, View view, Syncs syncs) {
         this.host = host;
         this.view = view;
         this.syncs = syncs;
         lastCall = host.random().nextLong(); // A reply may outlive a restart.
+        for (int peer = 1; peer <= nodeCount; peer++) {
+            connections.put(peer, Executors.newSingleThreadExecutor());
+        }
     }
 
     @Override
@@ -182,8 +185,7 @@ final class Transport implements ServerFactory, RaftServerRpc, RaftServerAsynchr
             default -> null;
         };
         if (request != null) {
-            connections.computeIfAbsent(from, peer -> Executors.newSingleThreadExecutor())
-                    .execute(() -> serve(from, call, request));
+            connections.get(from).execute(() -> serve(from, call, request));
         } else if (kind == Kind.REPLY && calls.containsKey(call)) {
             calls.get(call).complete(bytes);
         } else if (calls.containsKey(call)) {
