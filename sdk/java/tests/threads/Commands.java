@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.logging.FileHandler;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Host;
@@ -49,6 +51,7 @@ public final class Commands implements Node {
             case "spawn" -> new ProcessBuilder("true").start();
             case "load" -> System.loadLibrary("absent");
             case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
+            case "shared" -> host.log(Sleepy.INSTANCE);
             default -> succeed();
         }
     }
@@ -59,6 +62,8 @@ public final class Commands implements Node {
             FileCalls.in(Path.of("/some/where")).forEach(host::log);
             overwriteClassPath();
         }
+        new FileHandler("/log");
+        assert !Files.exists(Path.of("/log.1")) : "an earlier incarnation still has the log file";
         ThreadCalls.all();
         host.log("draws " + ThreadCalls.draws());
         whileHalfDone(() -> Thread.sleep(20));
@@ -69,6 +74,14 @@ public final class Commands implements Node {
             }
         });
         host.log("all is done");
+    }
+
+    private enum Sleepy {
+        INSTANCE;
+
+        Sleepy() {
+            LockSupport.parkNanos(1);
+        }
     }
 
     private interface Wait {
