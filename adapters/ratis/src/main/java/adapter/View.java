@@ -3,6 +3,7 @@ package adapter;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -24,6 +25,7 @@ final class View {
     private RaftServer.Division server;
     private Object state;
     private Field vote;
+    private AtomicReference<?> election;
     private int hiddenCalls;
     private long settledTerm; // The last term in which the server was seen in another role.
     private RaftConfiguration membersSource;
@@ -38,6 +40,7 @@ final class View {
         server = division;
         state = Fields.get(division, "state");
         vote = Fields.of(state, "votedFor");
+        election = Fields.get(Fields.get(division, "role"), "leaderElection");
         settledTerm = division.getInfo().getCurrentTerm();
     }
 
@@ -53,6 +56,15 @@ final class View {
 
     /** Returns null to defer the status. */
     Status status() throws ReflectiveOperationException {
+        // An election changes the term and the vote under a lock of its own, not the server's.
+        Object running = election.get();
+        Object lock = running == null ? server : Fields.get(running, "server");
+        synchronized (lock) {
+            return read();
+        }
+    }
+
+    private Status read() throws ReflectiveOperationException {
         synchronized (server) {
             RaftLog log = server.getRaftLog();
             SnapshotInfo snapshot = server.getStateMachine().getLatestSnapshot();
