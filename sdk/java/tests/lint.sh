@@ -1,6 +1,6 @@
 #!/bin/sh
 # lint.sh RAFTSIM - runs javac with all warnings, and Checkstyle, on the SDK, its template and its tests. Checkstyle
-# also covers the adapters of MicroRaft and KRaft.
+# also covers the adapters in Java.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 cp -R "$sdk/." .
@@ -16,7 +16,7 @@ exports='--add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED --add-exports 
     succeeds $javac --patch-module java.base=base $exports -cp classes -d launcher threads/launcher/*/*.java
 }
 succeeds javac --release 17 -Xlint:all -Werror -cp classes -d sample threads/template/src/main/java/*/*.java tests/threads/*.java
-for adapter in microraft kraft; do
+for adapter in microraft kraft ratis sofajraft; do
     mkdir "tests/$adapter"
     cp -R "$root/adapters/$adapter/src" "$root/adapters/$adapter/reproduce" "tests/$adapter"
 done
