@@ -46,6 +46,10 @@ expect_json 0 "length == $count and all(.answer == \"not here\")" check-node --k
 expect_json 0 'map(select(.scenario | contains("/P03-")))[0] | .answer == "cannot be told" and (.reason | contains("promise-durable"))' \
     check-node --known-bugs mutant:P01
 
+# So is a violation of another rule after it, which still fails the command. The scenario of S02 enables the check of D05's bug.
+expect_json 1 'map(select(.scenario | contains("/S02-")))[0] | .answer == "cannot be told" and (.reason | startswith("another failure"))' \
+    check-node --known-bugs mutant:D05
+
 # A panic is not hidden by the lines `check`.
 variant panics 's/^static void start_election(.*{$/&\n    n->sim.host->panic(n->sim.host, "injected", "a panic");/'
 expect_json 1 'all(.answer != "HERE") and any(.signature // "" | startswith("panic/"))' check-node --known-bugs ./panics.so

@@ -1,6 +1,8 @@
 /* known_bug.c - runs the scenario of a bug, and decides whether a violation in it is that bug. */
 #include "known_bug.h"
 
+#include "known_bug_signatures.h"
+
 static bool is_expectation(const struct statement *s) {
     return s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE;
 }
@@ -22,23 +24,33 @@ static bool is_critical(const struct scenario *s, size_t statement) {
     return true;
 }
 
+static bool is_own(const char *path, const struct violation *v) {
+    char signature[FINDING_SIGNATURE_MAX];
+    struct text t = text_begin(signature, sizeof signature);
+    violation_add_signature(&t, v);
+    return known_bug_has_signature(path, signature);
+}
+
 static void classify_failure(const struct scenario *scenario, const struct subject *node,
                              struct known_bug_result *out) {
     const struct play_result *play = &out->played.play;
     out->missing = requirement_broken(scenario, node, play);
     if (out->missing != NULL) return;
     bool is_violated = play->outcome == PLAY_VIOLATED;
-    if (out->played.has_died || (is_violated && play->violation.check == CHECK_PANIC))
-        out->has_crashed = true;
-    else if (!is_violated) out->assumption = requirement_unmet(scenario, node, play);
-    else if (is_critical(scenario, play->statement)) out->verdict = BUG_REPRODUCED;
-    else out->is_early = true;
+    if (out->played.has_died || (is_violated && play->violation.check == CHECK_PANIC)) {
+        out->has_other_bug = true;
+        return;
+    }
+    if (!is_violated) out->assumption = requirement_unmet(scenario, node, play);
+    else if (!is_critical(scenario, play->statement)) out->is_early = true;
+    else if (is_own(out->path, &play->violation)) out->verdict = BUG_REPRODUCED;
+    else out->has_other_bug = true;
 }
 
-void known_bug_prepare(const struct scenario *scenario, const struct subject *node,
-                       struct known_bug_result *out) {
-    *out = (struct known_bug_result){.verdict = BUG_INCONCLUSIVE,
-                                     .missing = requirement_missing(scenario, node)};
+void known_bug_prepare(const char *path, const struct scenario *scenario,
+                       const struct subject *node, struct known_bug_result *out) {
+    *out = (struct known_bug_result){
+        .verdict = BUG_INCONCLUSIVE, .path = path, .missing = requirement_missing(scenario, node)};
     if (out->missing != NULL) return;
     out->job = (struct scenario_job){.scenario = scenario,
                                      .impl = node->impl,

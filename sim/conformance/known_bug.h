@@ -5,10 +5,13 @@
  * statements decides the verdict:
  *
  *     expect vote n3 n1             the last `expect` before the last action: the precondition
- *     deliver n2 -> n3 all          from here on, a violation is the bug
+ *     deliver n2 -> n3 all          from here on, a violation may be the bug
  *     run until waiting n3 -> n2 1  the remaining conditions prove that the node handled the case
  *
- * The verdict is inconclusive if the node never reaches one of these conditions, lacks a capability,
+ * Only a violation with a signature of that bug (known_bug_signatures.h) reproduces it. Any other one
+ * is still a failure of the node.
+ *
+ * The verdict is also inconclusive if the node never reaches one of these conditions, lacks a capability,
  * or has too low a level. So a scenario must state a condition of the level that shows its bug, and
  * name in `assumes` a feature that no capability declares, such as leases. Like a conformance test
  * (node_suite.h), it assumes no no-op. */
@@ -25,15 +28,17 @@ struct known_bug_result {
     /* What the node lacks (requirement.h), or NULL. */
     const char *missing;
     const char *assumption; /* What may explain an unmet expectation, in the same form, or NULL. */
-    bool is_early;    /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
-    bool has_crashed; /* BUG_INCONCLUSIVE: the node has died or panicked. */
+    bool is_early; /* BUG_INCONCLUSIVE: a check fired before the precondition was reached. */
+    /* BUG_INCONCLUSIVE: the node has died or panicked, or has broken another rule after the precondition. */
+    bool has_other_bug;
+    const char *path; /* Of the scenario; borrowed. */
     struct scenario_job job;
     struct scenario_job_result played;
 };
 
 /* Sets up the job, which has no scenario if the node cannot run it. `out` borrows the scenario. */
-void known_bug_prepare(const struct scenario *scenario, const struct subject *node,
-                       struct known_bug_result *out);
+void known_bug_prepare(const char *path, const struct scenario *scenario,
+                       const struct subject *node, struct known_bug_result *out);
 /* Derives the verdict from the result of that job. */
 void known_bug_decide(const struct scenario_job_result *played, const struct subject *node,
                       struct known_bug_result *out);

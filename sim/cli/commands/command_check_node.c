@@ -244,7 +244,7 @@ struct known_bug {
 };
 
 static bool fails(const struct known_bug *bug) {
-    return bug->result.verdict == BUG_REPRODUCED || bug->result.has_crashed;
+    return bug->result.verdict == BUG_REPRODUCED || bug->result.has_other_bug;
 }
 
 static void explain_bug(const struct options *o, struct known_bug *bug) {
@@ -255,6 +255,7 @@ static void explain_bug(const struct options *o, struct known_bug *bug) {
     struct scenario_report report = {.path = bug->path, .job = &r->job, .result = &result};
     if (r->missing != NULL) text_add(&reason, "needs %s", r->missing);
     if (r->is_early) text_add(&reason, "an earlier failure intervened: ");
+    if (r->has_other_bug) text_add(&reason, "another failure intervened: ");
     if (r->assumption != NULL) text_add(&reason, "needs %s: ", r->assumption);
     if (r->missing == NULL) scenario_explain(&report, &reason);
     text_add_quoted(&command, o->program);
@@ -351,7 +352,7 @@ static enum exit_code play_bugs(struct bug_totals *totals, const struct file_lis
         struct known_bug *bug = &bugs[count];
         bug->path = files->paths[count];
         if (!scenario_load(bug->path, &bug->scenario, stderr)) break;
-        known_bug_prepare(&bug->scenario, &totals->node, &bug->result);
+        known_bug_prepare(bug->path, &bug->scenario, &totals->node, &bug->result);
         jobs[count] = bug->result.job;
     }
     const struct job_series series = {jobs, count, totals->options->campaign.workers, report_bug,
