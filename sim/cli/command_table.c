@@ -129,7 +129,8 @@ const struct command_row command_table[] = {
     {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
      "run the conformance tests against a Raft implementation",
      "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
-     "needs a capability that the node does not declare. Each failure is saved as a scenario.\n"
+     "needs a capability that the node does not declare. Each failure is printed, and saved as a\n"
+     "scenario. If there is none, the last line says what to report or declare next.\n"
      "\n"
      "With --propose, run the tests and some seeds as if the node declared other flags, and print\n"
      "the strongest declaration that adds no failure. A requirement is only suggested.\n"

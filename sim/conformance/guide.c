@@ -6,9 +6,23 @@
 #include "host_flags.h"
 #include "node_traits.h"
 #include "observables.h"
+#include "proposal.h"
 #include "wording.h"
 
 enum { WIDTH = 100 };
+
+static const struct {
+    const char *reveals, *needs;
+} levels[] = {
+    [LEVEL_CALLS] = {"only its calls", NULL},
+    [LEVEL_ROLE] = {"its role", "report role, term, vote and leader in status()"},
+    [LEVEL_LOG] = {"its role and log",
+                   "report commit, base, base_term and last in status(), and add entry()"},
+    [LEVEL_REPLICATION] = {"its role, log and replication",
+                           "report match and transfer in status(), and pass promises to send()"},
+};
+
+/* ---- all that is off ---- */
 
 /* Prints the items that `set` selects after the title, in indented lines. */
 static void print_list(FILE *out, const char *title, const char *const *items, uint64_t set) {
@@ -54,17 +68,6 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
-    static const struct {
-        const char *reveals, *needs;
-    } levels[] = {
-        [LEVEL_CALLS] = {"only its calls", NULL},
-        [LEVEL_ROLE] = {"its role", "report role, term, vote and leader in status()"},
-        [LEVEL_LOG] = {"its role and log",
-                       "report commit, base, base_term and last in status(), and add entry()"},
-        [LEVEL_REPLICATION] =
-            {"its role, log and replication",
-             "report match and transfer in status(), and pass promises to send()"},
-    };
     if (level == LEVEL_NODE_H) return;
     bool is_lowered = level < node_level(impl);
     fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
@@ -77,4 +80,46 @@ void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
         print_checks(out, "that adds:", checks_off(impl, level) & ~checks_off(impl, next));
     }
     print_undeclared(out, impl);
+}
+
+/* ---- the next step ---- */
+
+static void add_level(struct text *out, const struct node_impl *impl, enum level level) {
+    const int count = __builtin_popcountll(checks_off(impl, level) & ~checks_off(impl, level + 1));
+    text_add(out, "%s; that is level %d", levels[level + 1].needs, (int)level + 1);
+    if (count > 0) text_add(out, ", with %d more check%s", count, count == 1 ? "" : "s");
+}
+
+/* These are the features in which real libraries have most of their bugs. */
+static bool add_feature(struct text *out, const struct node_impl *impl) {
+    const struct host_impl *declared = node_declarations(impl);
+    static const struct {
+        uint32_t bit, excluded_by;
+        const char *name;
+    } features[] = {{HOST_SNAPSHOTS, 0, "snapshots"},
+                    {HOST_MEMBERSHIP, HOST_NO_CRASHES, "membership changes"},
+                    {HOST_READS, 0, "reads without a log entry"},
+                    {HOST_TRANSFERS, 0, "leadership transfers"}};
+    for (size_t i = 0; i < sizeof features / sizeof features[0]; i++) {
+        if (declared->capabilities & features[i].bit) continue;
+        if (declared->requirements & features[i].excluded_by) continue;
+        text_add(out, "if your Raft has %s, connect them and declare ", features[i].name);
+        wording_add(out, wording_of(impl->name),
+                    host_flag_find(FLAG_CAPABILITY, features[i].bit)->name);
+        return true;
+    }
+    return false;
+}
+
+/* Level 2 comes first, because most checks and some features need it. Then comes what costs no code. */
+void guide_add_next(struct text *out, const struct node_impl *impl, enum level level,
+                    const char *propose) {
+    if (!node_traits(impl)->has_declarations || level < node_level(impl)) return;
+    if (wording_of(impl->name) == WORDING_LAB) return; /* A student declares nothing. */
+    if (level >= LEVEL_LOG && !(node_declarations(impl)->capabilities & proposal_capabilities())) {
+        text_add(out, "find the flags that need no code: %s", propose);
+        return;
+    }
+    if (level >= LEVEL_LOG && add_feature(out, impl)) return;
+    if (level < LEVEL_REPLICATION) add_level(out, impl, level);
 }

@@ -96,6 +96,28 @@ static bool compare_runs(struct node_test *test) {
     return true;
 }
 
+/* The signature is empty if the test has no violation, crash or hang. */
+static void write_signature(const struct node_test *test, char signature[FINDING_SIGNATURE_MAX]) {
+    struct text t = text_begin(signature, FINDING_SIGNATURE_MAX);
+    const struct scenario_job_result *r = &test->result;
+    if (r->has_died) finding_signature(&r->finding, signature);
+    else if (r->play.violation.is_found) violation_add_signature(&t, &r->play.violation);
+}
+
+/* A bug that cuts the runs short is no nondeterminism. The test is skipped then, unless that would hide
+ * the bug because no earlier test has failed with it. */
+static void skip_if_cut_short(struct node_test *test, const struct node_test *first) {
+    char own[FINDING_SIGNATURE_MAX], other[FINDING_SIGNATURE_MAX];
+    if (!test->job.is_repeated || test->difference != NULL) return;
+    write_signature(test, own);
+    for (const struct node_test *earlier = first; earlier < test && own[0] != 0; earlier++) {
+        write_signature(earlier, other);
+        if (earlier->verdict != NODE_TEST_FAILED || strcmp(own, other) != 0) continue;
+        test->verdict = NODE_TEST_UNSUPPORTED;
+        test->missing = "a run without the failure of an earlier test";
+    }
+}
+
 /* ---- running ---- */
 
 /* A test that the node cannot run gets no job. */
@@ -144,6 +166,7 @@ static bool finish_test(void *context, size_t index, const struct scenario_job_r
     test->result = *result;
     test->activity = *activity;
     if (test->missing == NULL && !decide_test(r->node, test)) return false;
+    skip_if_cut_short(test, r->tests);
     return r->handler(r->context, test);
 }
 

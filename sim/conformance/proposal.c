@@ -60,6 +60,12 @@ static const struct candidate concessions[] = {
 };
 _Static_assert(COUNT(capabilities) + COUNT(concessions) <= PROPOSAL_RESULTS_MAX, "all have room");
 
+uint32_t proposal_capabilities(void) {
+    uint32_t set = 0;
+    for (size_t i = 0; i < COUNT(capabilities); i++) set |= capabilities[i].bit;
+    return set;
+}
+
 /* If a flag changes nothing but the draws, this many runs fail on one side only once in 32 trials. */
 enum { SIGNIFICANT_RUNS = 5 };
 

@@ -36,6 +36,9 @@ struct proposal {
     struct flag_result results[PROPOSAL_RESULTS_MAX]; /* The capabilities come first. */
 };
 
+/* Returns all capabilities that need no code. */
+uint32_t proposal_capabilities(void);
+
 /* The node must be one of host.h. Returns false after Ctrl-C, or with os_error set. In either case the
  * caller frees `out->first`. */
 bool proposal_find(const struct trial_setup *setup, struct proposal *out);

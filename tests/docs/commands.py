@@ -40,8 +40,8 @@ SETUP = {
 }
 SOURCES = ["adapters", "examples", "fuzz", "include", "raft", "scenarios", "sdk", "sim"]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
-# A campaign prints such a line every 30 seconds, so their number depends on the speed of the machine.
-PROGRESS = re.compile(r"[0-9]+( of [0-9]+)? seeds, [0-9]+/s(, [0-9]+ failed)?(, [0-9]+ s left)?")
+# A campaign or a suite prints such a line every 30 seconds, so their number depends on the speed of the machine.
+PROGRESS = re.compile(r"[0-9]+( of [0-9]+)? seeds, [0-9]+/s(, [0-9]+ failed)?(, [0-9]+ s left)?|tests done: [0-9]+")
 
 
 @dataclass

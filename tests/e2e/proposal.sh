@@ -36,7 +36,8 @@ holds 'records("declaration")[0].failures == 0'
 query 'records("declaration")[0].code[]' >code
 template pasted "${declared}d" '/^    \.level = 2,/r code'
 exits 0 run --node ./pasted.so --seeds 1..40
-expect 0 "check-node --propose ./pasted.so" check-node ./pasted.so
+expect 0 "next: if your Raft has " check-node ./pasted.so
+expect 0 "next: find the flags that need no code: $raftsim check-node --propose ./bare.so" check-node ./bare.so
 
 # The template declares timer resets, which this copy lacks. Its other flags are not blamed for that.
 template late '/^        n->leader = from;/{n;s/reset_timer(n);/if (m.type != APPEND || size == sizeof m) reset_timer(n);/}'

@@ -59,7 +59,10 @@ expect 1 "61 lines omitted" merge long.json
 prints "# line 15" "# line 77" "# line 100"
 lacks out "# line 16"
 
+# check-node adds one line of advice, and prints nothing else for a node that passes.
 exits 0 check-node naive
+equal "$(sed 1d out)" "next: $raftsim run --node naive" "the output after the counts"
+sed -i 2d out
 ends_in "[0-9]+ passed, 0 failed, [0-9]+ skipped"
 exits 0 check-machine kv
 ends_in "[0-9]+ passed, 0 failed(, [0-9]+ skipped)?"

@@ -60,7 +60,7 @@ sample pretender 's/HOST_TIMER_RESETS/HOST_PRE_VOTE/'
 names_no_header run --node ./pretender.so --seeds 1..60 --steps 300 --set pre-vote=255 --check all,-pre-vote --junit seeds.xml
 has out "pre-vote never worked"
 if grep -E "$flags" seeds.xml; then fail "the JUnit report names a flag of node.h"; fi
-names_no_header check-node ./pretender.so
+names_no_header check-node ./pretender.so -v
 names_no_header replay "$root/scenarios" --node ./pretender.so
 echo 'expect lost disk n3' >inner.scn
 names_no_header replay inner.scn --node ./pretender.so

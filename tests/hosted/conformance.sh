@@ -78,6 +78,9 @@ done
 checks 1 by_pid
 record "is deterministic" '(.reason | contains("in two processes")) and (.hint | contains("getpid()"))'
 expect 1 "hint: the usual causes are getpid()" check-node ./node.so
+# An ordinary violation is no nondeterminism.
+checks 1 "" hosted:P01
+skipped "is deterministic" "the failure of an earlier test"
 
 # ---- rare bugs, at the lowest and the highest level of the node ----
 

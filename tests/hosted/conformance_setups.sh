@@ -34,7 +34,7 @@ expect 1 "FAIL  votes for one candidate" check-node ./twice.so
 # ---- a correct node that cannot be set up: n1 starts no election while it has peers ----
 
 variant passive 's/^    else start_election(n);/    else if (n->sim.config.id > 1 || n->sim.config.node_count == 1) start_election(n);/'
-expect 3 "15 of 15 tests could not be set up" check-node ./passive.so
+expect 3 "15 of 15 tests could not be set up" check-node ./passive.so -v
 prints "commits and applies it (5.3): needs n1 as the leader" "elect n1" "the node wins none of its elections" "5 passed, 0 failed"
 lacks out hint:
 expect_json 3 '(records("error") | map(.kind)) == ["untested"] and (records("situation") | all(.answer != "failed")) and

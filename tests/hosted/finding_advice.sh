@@ -60,7 +60,7 @@ expect 0 "(need raftsim.TimerResets)" run --node ./go.so --seed 1 -v
 prints "or declare raftsim.FileCorruption"
 lacks out HOST_
 sample rust /rustc/
-expect 0 "Capability::Membership" check-node ./rust.so
+expect 0 "Capability::Membership" check-node ./rust.so -v
 prints "Extension::TimerResets"
 lacks out HOST_
 

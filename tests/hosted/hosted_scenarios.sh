@@ -12,14 +12,17 @@ variant node
 # conforms VARIANT PASSED - that many conformance tests apply, and pass.
 conforms() {
     export VARIANT="$1"
-    expect 0 "$2 passed, 0 failed" check-node ./node.so
+    expect 0 "$2 passed, 0 failed" check-node ./node.so -v
 }
 conforms "" 20
 prints "level 2: " "checks that are off: " "match-truth" "for level 3: " "not declared, so not tested: HOST_MEMBERSHIP"
+matches out '^next: if your Raft has membership changes, .* HOST_MEMBERSHIP$'
 conforms "level1 no_power_loss" 17
-prints "for level 2: " "not before: needs synced writes"
+prints "for level 2: " "not before: needs synced writes" "next: report commit, "
 conforms "level0 seconds ticks unlabelled" 14
-prints "level 0: " "for level 1: " "that adds: election-safety" "follow it (5.2): needs level 1"
+prints "level 0: " "for level 1: " "that adds: election-safety" "follow it (5.2): needs level 1" "next: report role, "
+exits 0 check-node ./node.so
+equal "$(wc -l <out)" 2 "the lines without -v"
 
 expect_json 0 'summary | .failures == 0 and .files >= 10' replay "$root/scenarios" --node ./node.so
 holds 'any(.needs == "level 1") and any(.needs == "level 2") and any(.needs // "" | startswith("a prepared disk"))'
@@ -29,7 +32,7 @@ export VARIANT=
 expect_json 0 'map(select(.answer == "not here")) | length >= 20' check-node ./node.so --known-bugs
 
 # --level lowers any node, and is part of the command that reproduces a failure.
-expect 0 "level 1 (lowered)" check-node raft --level 1
+expect 0 "level 1 (lowered)" check-node raft --level 1 -v
 expect 0 "needs level 2" replay "$root/scenarios/conformance/compaction.scn" --node ./node.so --level 1
 printf 'mode manual\ntimeout n1\nsettle\nexpect term n1 2\n' >term.scn
 expect 1 "term.scn --level 1" replay term.scn --level 1

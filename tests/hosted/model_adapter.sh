@@ -18,7 +18,7 @@ toy() {
 # ---- the correct library ----
 
 toy correct
-expect 0 "level 2:" check-node ./correct.so
+expect 0 "level 2:" check-node ./correct.so -v
 expect 0 " 0 reproduced" check-node --known-bugs ./correct.so
 expect_json 0 'summary | .level == 2 and .runs == 300' run --node ./correct.so --seeds 1..300 --nodes 1..7
 

@@ -21,8 +21,8 @@ sample undeclared "$undeclare"
 all='faults that are off: strict-names, garbage, file-errors, file-corruption (enable with run --set NAME=on, or declare'
 expect 0 "$all HOST_STRICT_NAMES, HOST_GARBAGE, HOST_FILE_ERRORS, HOST_FILE_CORRUPTION)" run --node ./undeclared.so --seed 1 -v
 expect 0 ", 4 disk faults (-v lists them)" run --node ./undeclared.so --seed 1
-expect 0 "$all" check-node ./undeclared.so
-expect 0 'faults that are off: file-corruption (' check-node ./declared.so
+expect 0 "$all" check-node ./undeclared.so -v
+expect 0 'faults that are off: file-corruption (' check-node ./declared.so -v
 expect 0 'off: garbage, file-corruption (enable with run --set NAME=on, or declare HOST_FILE_CORRUPTION)' \
     run --node ./declared.so --seed 1 --set garbage=off -v
 expect_json 0 'summary.faults_off == ["strict-names", "file-errors", "file-corruption"]' run --node ./undeclared.so --seed 1 --set garbage=on

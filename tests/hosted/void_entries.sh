@@ -16,13 +16,13 @@ discarding() {
 for level in 0 1; do
     discarding "level$level" "s/\.level = 2/.level = $level/"
     exits 0 run --node "./level$level.so" --seeds 1..50
-    exits 0 check-node "./level$level.so"
+    exits 0 check-node "./level$level.so" -v
     lacks out HOST_AT_MOST_ONCE
 done
 
 discarding forwarding 's/^    \.start = start,/& .variations = HOST_FORWARDS,/'
 exits 0 run --node ./forwarding.so --seeds 1..50
-expect 0 HOST_AT_MOST_ONCE check-node ./forwarding.so
+expect 0 HOST_AT_MOST_ONCE check-node ./forwarding.so -v
 expect 0 "ok    HOST_AT_MOST_ONCE" check-node ./forwarding.so --propose --seeds 1..20
 
 edit "$root/sdk/c/template/node.c" skipping.c 's/host->apply(host, n->commit/if (n->commit % 7 != 0) &/' 's/\(command).id, \)HOST_OK/\1n->commit % 7 == 0 ? HOST_UNKNOWN : HOST_OK/'

@@ -63,11 +63,19 @@ static enum exit_code report_untested(const struct options *o, struct last_line 
     return EXIT_UNREACHED;
 }
 
+/* Passed tests are not printed, and those of a slow node take a minute in all. */
+static void show_tests(struct progress_line *p, const struct last_line *line) {
+    const uint64_t count = line->passed + line->failed + line->known + line->skipped;
+    if (progress_line_is_due(p))
+        progress_line_show(p, "tests done: %llu", (unsigned long long)count);
+}
+
 /* ---- conformance tests ---- */
 
 struct test_totals {
     const struct options *options;
     struct last_line line;
+    struct progress_line progress;
     uint32_t setups, failed_setups;
     char last_reason[TEXT_MAX];
 };
@@ -151,6 +159,7 @@ static bool report_test(void *context, struct node_test *test) {
     if (is_first && !diagnosis_add_hint(test)) return false;
     bool has_reason = has_failed || test->setup == NODE_SETUP_FAILED;
     if (has_reason) explain_failure(o, test, &f);
+    progress_line_clear(&totals->progress);
     if (o->format == OUTPUT_JSON) {
         struct json_writer w = json_begin_line(stdout, "situation");
         json_put_string(&w, "shows", test->description);
@@ -163,8 +172,8 @@ static bool report_test(void *context, struct node_test *test) {
         json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : NULL);
         json_end_line(&w);
     } else if (known != NULL) {
-        printf("known %s\n", test->description);
-    } else {
+        if (o->is_verbose) printf("known %s\n", test->description);
+    } else if (has_failed || o->is_verbose) {
         printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
                verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
         if (test->missing != NULL) printf(": needs %s", test->missing);
@@ -172,30 +181,39 @@ static bool report_test(void *context, struct node_test *test) {
         if (has_reason) print_failure(o, test, &f, totals);
     }
     fflush(stdout);
+    show_tests(&totals->progress, &totals->line);
     return true;
 }
 
-static void print_command(const struct options *o, const char *purpose, const char *command,
-                          const struct node_impl *impl) {
-    char line[TEXT_MAX];
-    struct text t = text_begin(line, sizeof line);
+static void write_command(const struct options *o, const char *command,
+                          const struct node_impl *impl, char out[TEXT_MAX]) {
+    struct text t = text_begin(out, TEXT_MAX);
     text_add_quoted(&t, o->program);
     text_add(&t, " %s ", command);
     text_add_quoted(&t, impl->name);
     option_print_level(o, &t);
-    printf("%s: %s\n", purpose, line);
 }
 
-static void print_totals(const struct options *o, const struct node_impl *impl,
-                         const struct test_totals *totals) {
-    putchar('\n');
-    summary_print_known(o->campaign.known);
-    guide_print(stdout, impl, needs_level(impl, &(struct cluster_config){.observe = o->observe}));
+static enum level level_of(const struct options *o, const struct node_impl *impl) {
+    return needs_level(impl, &(struct cluster_config){.observe = o->observe});
+}
+
+static void print_untested(const struct options *o, const struct node_impl *impl) {
+    char command[TEXT_MAX];
+    guide_print(stdout, impl, level_of(o, impl));
     summary_print_faults(stdout, &(struct campaign){.impl = impl});
+    write_command(o, "check-node --propose", impl, command);
     if (node_traits(impl)->has_declarations)
-        print_command(o, "to find the flags that need no code", "check-node --propose", impl);
-    if (totals->line.failed > 0) puts("The first failure often explains the others.");
-    else print_command(o, "next", "run --node", impl);
+        printf("to find the flags that need no code: %s\n", command);
+}
+
+static void print_next(const struct options *o, const struct node_impl *impl) {
+    char command[TEXT_MAX], advice[2 * TEXT_MAX];
+    struct text t = text_begin(advice, sizeof advice);
+    write_command(o, "check-node --propose", impl, command);
+    guide_add_next(&t, impl, level_of(o, impl), command);
+    write_command(o, "run --node", impl, command);
+    printf("next: %s\n", t.length > 0 ? advice : command);
 }
 
 static enum exit_code conclude_tests(const struct options *o, struct test_totals *totals) {
@@ -203,7 +221,7 @@ static enum exit_code conclude_tests(const struct options *o, struct test_totals
     if (totals->line.failed > 0) return EXIT_VIOLATED;
     if (2 * totals->failed_setups <= totals->setups) return EXIT_PASSED;
     snprintf(text, sizeof text,
-             "%u of %u tests could not be set up, so the node is mostly untested",
+             "%u of %u tests could not be set up, so the node is mostly untested; -v shows why",
              totals->failed_setups, totals->setups);
     return report_untested(o, &totals->line, text);
 }
@@ -212,14 +230,23 @@ static enum exit_code check_conformance(const struct options *o, const struct no
     const struct subject node = subject_of(o, impl);
     struct test_totals totals = {.options = o};
     double start = clock_seconds();
-    if (!node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals)) {
+    progress_line_begin(&totals.progress);
+    bool is_done = node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals);
+    progress_line_clear(&totals.progress);
+    if (!is_done) {
         os_error_print("run the conformance test");
         return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
     }
     totals.line.seconds = clock_seconds() - start;
-    if (o->format == OUTPUT_TEXT) print_totals(o, impl, &totals);
+    if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
+    if (o->is_verbose || totals.line.failed > 0) putchar('\n');
+    summary_print_known(o->campaign.known);
+    if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);
-    if (o->format == OUTPUT_TEXT) last_line_print(&totals.line);
+    last_line_print(&totals.line);
+    if (code == EXIT_PASSED) print_next(o, impl);
+    if (totals.line.failed > 1)
+        puts("next: fix the first failure, which often explains the others");
     return code;
 }
 
@@ -320,7 +347,8 @@ struct bug_totals {
     struct known_bug *bugs;
     uint32_t counts[BUG_VERDICT_COUNT];
     struct last_line line;
-    bool has_run;
+    struct progress_line progress;
+    bool has_run, has_printed;
 };
 
 static bool report_bug(void *context, size_t index, const struct scenario_job_result *played,
@@ -332,8 +360,11 @@ static bool report_bug(void *context, size_t index, const struct scenario_job_re
     known_bug_decide(played, &totals->node, &bug->result);
     bug->known = fails(bug) ? accept_known(o, &bug->result.played) : NULL;
     explain_bug(o, bug);
+    progress_line_clear(&totals->progress);
+    const bool is_shown = o->is_verbose || fails(bug) || bug->result.is_early;
     if (o->format == OUTPUT_JSON) print_bug_json(o, bug);
-    else print_bug(bug);
+    else if (is_shown) print_bug(bug);
+    totals->has_printed |= is_shown;
     fflush(stdout);
     totals->counts[bug->result.verdict]++;
     totals->has_run |= bug->result.missing == NULL;
@@ -341,6 +372,7 @@ static bool report_bug(void *context, size_t index, const struct scenario_job_re
     else if (fails(bug)) totals->line.failed++;
     else if (bug->result.verdict == BUG_INCONCLUSIVE) totals->line.skipped++;
     else totals->line.passed++;
+    show_tests(&totals->progress, &totals->line);
     return true;
 }
 
@@ -370,7 +402,9 @@ static enum exit_code check_bugs(const struct options *o, const struct node_impl
     struct bug_totals totals = {.options = o, .node = subject_of(o, impl)};
     struct last_line *line = &totals.line;
     double start = clock_seconds();
+    progress_line_begin(&totals.progress);
     enum exit_code code = play_bugs(&totals, files);
+    progress_line_clear(&totals.progress);
     if (code != EXIT_PASSED) return code;
     line->seconds = clock_seconds() - start;
     if (line->failed > 0) code = EXIT_VIOLATED;
@@ -378,9 +412,9 @@ static enum exit_code check_bugs(const struct options *o, const struct node_impl
         code = report_untested(
             o, line, "no scenario reached the precondition of its bug, so the node is untested");
     if (o->format == OUTPUT_TEXT) {
-        printf("\n%zu known bugs: %u reproduced, %u not reproduced, %u inconclusive\n",
-               files->count, totals.counts[BUG_REPRODUCED], totals.counts[BUG_NOT_REPRODUCED],
-               totals.counts[BUG_INCONCLUSIVE]);
+        printf("%s%zu known bugs: %u reproduced, %u not reproduced, %u inconclusive\n",
+               totals.has_printed ? "\n" : "", files->count, totals.counts[BUG_REPRODUCED],
+               totals.counts[BUG_NOT_REPRODUCED], totals.counts[BUG_INCONCLUSIVE]);
         last_line_print(line);
     }
     return code;
