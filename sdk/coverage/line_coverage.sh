@@ -23,6 +23,7 @@ build_adapter() {
 
 build_go() {
     node=$report/node.so
+    [ ! -t 2 ] || echo 'building the node with line counters' >&2
     go_sources "$library" '' >"$work/sources" || stop 5 "the build failed"
     if go list -deps . | grep -qx raftsim/goroutines; then set -- go run raftsim/cmd/buildnode -o "$work/node.so" --
     else set -- go build -buildmode=c-shared -o "$work/node.so"
@@ -34,7 +35,7 @@ build_go() {
 build_rust() {
     node=$report/node.so
     cargo_use_counters lines
-    cargo build --quiet --lib --message-format=json-render-diagnostics >"$work/messages" || stop 5 "the build failed"
+    cargo build --lib --message-format=json-render-diagnostics >"$work/messages" || stop 5 "the build failed"
     cargo_sources "$library" "$work/messages" >"$work/sources"
     # The package is built after its dependencies.
     built=$(sed -nE '/"cdylib"/s/.*"filenames":\[.*"(\/([^"\\]|\\.)*\.so)".*/\1/p' "$work/messages" | tail -n 1 | sed 's/\\\(.\)/\1/g')
@@ -57,17 +58,25 @@ llvm_tools() {
     seq -f 'llvm-profdata-%g' 40 -1 14
 }
 
-rust_ranges() {
+# find_llvm_tools - sets $profdata and $cov to tools that can read the counters of a trivial program. That takes a second, whereas the build
+# and the campaign can take minutes.
+find_llvm_tools() {
+    echo 'fn main() {}' | rustc -Cinstrument-coverage -o "$work/probe" - || stop 5 "rustc cannot build a program with line counters"
+    LLVM_PROFILE_FILE=$work/probe.profraw "$work/probe"
     llvm_tools >"$work/tools"
     while IFS= read -r profdata; do
-        "$profdata" merge -o "$work/profdata" "$work"/counters/*.profraw 2>/dev/null || continue
-        "${profdata%llvm-profdata*}llvm-cov${profdata##*llvm-profdata}" export -format=lcov -instr-profile "$work/profdata" "$node" \
-            >"$report/lcov.info" 2>/dev/null || continue
-        awk -F '[:,]' -v OFS='\t' '/^SF:/ { file = substr($0, 4) } /^DA:/ { print file, $2, $2, $3 }' "$report/lcov.info"
-        return
+        cov=${profdata%llvm-profdata*}llvm-cov${profdata##*llvm-profdata}
+        "$profdata" merge -o "$work/profdata" "$work/probe.profraw" 2>/dev/null || continue
+        if "$cov" export -format=lcov -instr-profile "$work/profdata" "$work/probe" >/dev/null 2>&1; then return; fi
     done <"$work/tools"
     stop 2 "no llvm-profdata and llvm-cov can read the counters; run 'rustup component add llvm-tools', or install those of \
 $(rustc -vV | sed -n 's/^LLVM version: \([0-9]*\).*/LLVM \1/p')"
+}
+
+rust_ranges() {
+    "$profdata" merge -o "$work/profdata" "$work"/counters/*.profraw || stop 5 "$profdata cannot read the counters"
+    "$cov" export -format=lcov -instr-profile "$work/profdata" "$node" >"$report/lcov.info" || stop 5 "$cov cannot read the counters"
+    awk -F '[:,]' -v OFS='\t' '/^SF:/ { file = substr($0, 4) } /^DA:/ { print file, $2, $2, $3 }' "$report/lcov.info"
 }
 
 # ---- the command ----
@@ -80,6 +89,9 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 trap 'exit 130' HUP INT PIPE TERM
 mkdir "$work/counters"
+project=${adapter:+$here/../../adapters/${adapter%%@*}}
+# Without rustc, the build names what is missing.
+if [ -f "${project:-.}/Cargo.toml" ] && command -v rustc >/dev/null; then find_llvm_tools; fi
 if [ -n "$adapter" ]; then build_adapter; elif [ -f Cargo.toml ]; then build_rust; else build_go; fi
 if [ -n "$library" ] && ! cut -f 3 "$work/sources" | sed 's|$|/|' | grep -qF -e "$library/" -e "$(printf '%s/\n' "$library" | tr - _)"; then
     stop 2 "--library '$library': the node uses no such Go package or crate"

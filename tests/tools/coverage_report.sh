@@ -98,9 +98,19 @@ pub fn check(id: u64) {
 END
 sed -i 's|^raftsim = .*|&\nmy-library = { path = "../library" }|; s/^opt-level = 1/opt-level = 0/' Cargo.toml
 sed -i 's/^    fn start(.*/&\n        my_library::check(config.id.into());/' src/lib.rs
+# Tools that cannot read the counters are refused before the build. This rustc has none of its own.
+mkdir "$work/unusable"
+for tool in llvm-profdata $(seq -f 'llvm-profdata-%g' 14 40); do ln -s /bin/false "$work/unusable/$tool"; done
+# shellcheck disable=SC2016 # The script expands them.
+printf '#!/bin/sh\n[ "$1" = --print ] && echo /nonexistent || exec "%s" "$@"\n' "$(command -v rustc)" >"$work/unusable/rustc"
+chmod +x "$work/unusable/rustc"
+command_exits 2 env PATH="$work/unusable:$PATH" "$raftsim" line-coverage
+prints "rustup component add llvm-tools"
+[ ! -e target ] || fail "the node was built before the tools were checked"
 # shellcheck disable=SC2317 # workers_add_up calls it.
 rust_starts() { sed -n '\|^SF:.*/library/src/lib.rs|,/^end_of_record/s/^DA:1,//p' "$report/lcov.info"; }
 workers_add_up rust_starts
+has err Finished
 matches out '^ +3 +1 +66.7 %  my_library/lib.rs$'
 matches out ' %  node/lib.rs$'
 lacks out ' raftsim/'
