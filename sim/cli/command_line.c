@@ -1,4 +1,4 @@
-/* command_line.c - parses the command line and prints the help.
+/* command_line.c - parses the command line.
  *
  * The first word selects a row of command_table.c. getopt_long() then gets that command's rows of
  * option_table.c, and each value is stored as it is read. complete() checks what depends on several
@@ -6,6 +6,7 @@
 #include "command_line.h"
 
 #include <assert.h>
+#include <ctype.h>
 #include <getopt.h>
 #include <inttypes.h>
 #include <stdarg.h>
@@ -16,63 +17,13 @@
 #include "dependencies.h"
 #include "detect_trial.h"
 #include "file_list.h"
+#include "help.h"
 #include "needs.h"
 #include "node_mixed.h"
 #include "option_table.h"
 #include "programs.h"
 #include "project_note.h"
 #include "setting.h"
-
-/* ---- help ---- */
-
-static const char help_end[] =
-    "\n"
-    "See 'raftsim COMMAND --help' for options and examples.\n"
-    "\n"
-    "Exit status:\n"
-    "  0    passed\n"
-    "  1    a check or an expectation failed, or a node crashed or hung\n"
-    "  2    invalid arguments, or an unreadable or malformed input file\n"
-    "  3    the cluster stalled, or the result is incomplete or inconclusive\n"
-    "  4    nondeterminism: the same run gave two different results\n"
-    "  5    internal or I/O error\n"
-    "  130  interrupted\n";
-
-static void print_commands(FILE *out) {
-    fputs("raftsim - deterministic simulation testing and fuzzing for Raft\n\n"
-          "usage: raftsim COMMAND [ARGUMENT]... [OPTION]...\n"
-          "       raftsim --version\n",
-          out);
-    for (const struct command_row *c = command_table; c < command_table + command_count; c++) {
-        if (c->heading != NULL) fprintf(out, "\n%s:\n", c->heading);
-        fprintf(out, "  %-14s %s\n", c->name, c->summary);
-    }
-    fputs(help_end, out);
-}
-
-static void print_heading(FILE *out, const char *heading) { fprintf(out, "\n%s:\n", heading); }
-
-static void print_option(FILE *out, const struct option_row *row) {
-    char left[64];
-    struct text t = text_begin(left, sizeof left);
-    if (row->letter != 0) text_add(&t, "-%c, ", row->letter);
-    text_add(&t, "--%s", row->name);
-    if (row->argument != NULL) text_add(&t, " %s", row->argument);
-    assert(!t.is_cut);
-    fprintf(out, "  %-20s %s\n", left, row->help);
-}
-
-void command_line_help(FILE *out, const struct command_row *command) {
-    if (command == NULL) {
-        print_commands(out);
-        return;
-    }
-    fprintf(out, "usage: raftsim %s %s\n\n%s", command->name, command->arguments, command->about);
-    option_list(out, command->name, print_heading, print_option);
-    if (command->examples[0] != 0) fprintf(out, "\nExamples:\n%s", command->examples);
-}
-
-/* ---- parsing ---- */
 
 __attribute__((format(printf, 1, 2))) static bool fail(const char *format, ...) {
     va_list args;
@@ -314,16 +265,47 @@ static void set_default_workers(struct options *o) {
     o->campaign.workers = cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX;
 }
 
+/* Users expect --node wherever a node is tested, and getopt_long() would take it for --nodes. With a
+ * number, it is that abbreviation. */
+static bool check_no_stray_node(const char *command, int argc, char **argv) {
+    if (option_named(command, "node") != NULL) return true;
+    for (int i = 1; i < argc && strcmp(argv[i], "--") != 0; i++) {
+        const bool has_value = strncmp(argv[i], "--node=", strlen("--node=")) == 0;
+        if (!has_value && strcmp(argv[i], "--node") != 0) continue;
+        const char *value = has_value ? strchr(argv[i], '=') + 1 : i + 1 < argc ? argv[i + 1] : "";
+        if (option_named(command, "nodes") != NULL && isdigit((unsigned char)value[0])) continue;
+        if (strcmp(command, "check-node") == 0)
+            return fail("unknown option '--node'; name the node without it: raftsim check-node %s",
+                        value[0] != 0 ? value : "LIBRARY");
+        if (strcmp(command, "lab") == 0 || strcmp(command, "line-coverage") == 0)
+            return fail("unknown option '--node'; %s builds the node from its source", command);
+        return fail("unknown option '--node'; see 'raftsim %s --help'", command);
+    }
+    return true;
+}
+
+static const char *needed_argument(const char *command) {
+    static const char *const needs[][2] = {
+        {"new-node", "a language (c, cpp, rust, go, python or java) and a new directory"},
+        {"check-node", "a node, such as ./libnode.so"},
+        {"check-machine", "a state machine, such as ./libstore.so"},
+        {"explain", "a check or the signature of a finding, such as commit-quorum"}};
+    for (size_t i = 0; i < sizeof needs / sizeof needs[0]; i++)
+        if (strcmp(command, needs[i][0]) == 0) return needs[i][1];
+    return "a file";
+}
+
 static bool parse_command(struct options *o, int argc, char **argv) {
     const struct command_row *command = o->command;
     option_set_defaults(o, command->name);
     set_default_workers(o);
     struct getopt_tables tables;
     make_tables(command->name, &tables);
-    int key;
+    if (!check_no_stray_node(command->name, argc, argv)) return false;
+    int key, long_index = -1;
     opterr = 0;
     optind = 1;
-    while ((key = getopt_long(argc, argv, tables.letters, tables.options, NULL)) != -1) {
+    while ((key = getopt_long(argc, argv, tables.letters, tables.options, &long_index)) != -1) {
         const char *word = argv[optind - 1];
         if (key == '?' && optopt > 0 && optopt < KEY_FIRST &&
             strchr(tables.letters, optopt) == NULL)
@@ -332,7 +314,9 @@ static bool parse_command(struct options *o, int argc, char **argv) {
             return fail("unknown option '%s'; see 'raftsim %s --help'", word, command->name);
         if (key == ':') return fail("option '%s' needs a value", word);
         if (!set_option(o, key, optarg)) return false;
+        o->is_brief = o->is_help && long_index < 0;
         if (o->is_help) return true;
+        long_index = -1;
     }
     int arguments = argc - optind;
     if (arguments == 1 && strcmp(command->name, "run") == 0 && !o->has_node &&
@@ -352,11 +336,9 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->files = installed;
         o->file_count = 1;
     }
-    if (is_missing && strcmp(command->name, "new-node") == 0)
-        return fail("new-node needs a language (c, cpp, rust, go, python or java) and a new "
-                    "directory");
     if (is_missing)
-        return fail("%s needs a file; see 'raftsim %s --help'", command->name, command->name);
+        return fail("%s needs %s; see 'raftsim %s --help'", command->name,
+                    needed_argument(command->name), command->name);
     if (arguments > 0) {
         o->file = argv[optind];
         o->files = argv + optind;
@@ -370,7 +352,7 @@ bool command_line_parse(struct options *o, int argc, char **argv) {
     set_defaults(o);
     o->program = argc > 0 ? argv[0] : "raftsim";
     if (argc < 2) {
-        command_line_help(stderr, NULL);
+        help_print(stderr, NULL);
         return false;
     }
     const char *name = argv[1];

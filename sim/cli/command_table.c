@@ -10,16 +10,77 @@ enum { FILES_MAX = 1 << 20 };
 /* The string literals follow the lines of the help. */
 /* clang-format off */
 const struct command_row command_table[] = {
-    {"run", command_run, "[OPTION]...", 0, 0, "Find bugs",
+    {"new-node", command_new_node, "LANGUAGE DIR [--threads]", 2, 2, "Test your Raft",
+     "create a project with a sample Raft and its test",
+     "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
+     "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
+     "  raftsim new-node rust mine\n"
+     "  raftsim new-node cpp --threads mine\n"},
+    {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
+     "run the conformance tests against a Raft implementation",
+     "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
+     "needs a capability that the node does not declare. Each failure is printed, and saved as a\n"
+     "scenario. If there is none, the last line says what to report or declare next.\n"
+     "\n"
+     "With --propose, run the tests and some seeds as if the node declared other flags, and print\n"
+     "the strongest declaration that adds no failure. A requirement is only suggested.\n"
+     "\n"
+     "There is no --set, because each test depends on its own settings.\n",
+     "  raftsim check-node ./libmine.so\n"
+     "  raftsim check-node ./libmine.so --propose -j 4\n"
+     "  raftsim check-node ./libmine.so --known-bugs\n"},
+    {"run", command_run, "[OPTION]...", 0, 0, NULL,
      "run a campaign of simulations with random faults",
      "Simulate a cluster once per seed, inject the faults that the seed selects, and check every\n"
      "step. Save each finding, and shrink it to a short scenario.\n",
-     "  raftsim run --seeds 1..5000 --nodes 3..7 -j 2\n"
+     "  raftsim run --node ./libnode.so --seeds 1..5000\n"
+     "  raftsim run --node ./node.py --time 10m --keep-going\n"
      "  raftsim run --time 10m --profile crashy --nodes 5 -j 8\n"
      "  raftsim run --node mutant:C01 --keep-going --seeds 1..100\n"
      "  raftsim run --node hosted:C01 --base hosted:raft --seeds 1..200\n"
      "  raftsim run --seed 42 --trace --until 100\n"
      "  raftsim run --check all,-progress --set spares=0 --set clients=3\n"},
+    {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, NULL,
+     "build and test a solution of the Raft lab of MIT 6.5840",
+     "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
+     "package of an edition from 2016 to 2026, or a directory above it; the default is the current\n"
+     "directory. The solution's files are only read. The build needs Go and a C compiler.\n"
+     "\n"
+     "The other options, and the exit status, are those of 'run'. All cores are used unless -j is\n"
+     "given, and --recheck is the default unless an option selects the seeds.\n",
+     "  raftsim lab src/raft1\n"
+     "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
+     "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
+    {"adapters", command_adapters, "[build NAME[@VERSION]] [OPTION]...", 0, 2, NULL,
+     "list or build the adapters for existing Raft libraries",
+     "List the Raft libraries that have an adapter. Show whether each adapter is built, which\n"
+     "packages are missing, and the next command.\n"
+     "\n"
+     "'build' compiles an adapter with the pinned release of its library, or with VERSION. It\n"
+     "writes build/adapters/NAME[@VERSION].so, or a program without that suffix, and prints the\n"
+     "path. With --fuzz, the name ends in .fuzz.so. The exit status is 3 for an unsupported\n"
+     "version, and 5 if the build fails.\n",
+     "  raftsim adapters build etcd-raft\n"
+     "  raftsim adapters build etcd-raft@3.6.0\n"
+     "  raftsim adapters build etcd-raft --path ~/src/raft\n"},
+
+    {"line-coverage", command_line_coverage, "[ADAPTER[@VERSION]] [OPTION]...", 0, 1, "Test further",
+     "report the lines of a Go or Rust node that a campaign never reaches",
+     "Build the project in the current directory, or an adapter with its library, with line\n"
+     "counters, and run a campaign on it. Print the coverage of each file, and write the lines\n"
+     "that no seed has reached to line-coverage/unreached.txt in the output directory. The report\n"
+     "of a project includes its dependencies in local directories.\n"
+     "\n"
+     "The other options, and the exit status, are those of 'run', with --keep-going and\n"
+     "--no-shrink. Go needs version 1.20, and Rust needs llvm-profdata and llvm-cov.\n",
+     "  raftsim line-coverage --seeds 1..2000\n"
+     "  raftsim line-coverage --library go.etcd.io/raft/v3\n"
+     "  raftsim line-coverage raft-rs --path ~/src/raft-rs --seeds 1..2000 -j 4\n"},
+    {"check-machine", command_check_machine, "MACHINE [OPTION]...", 1, 1, NULL,
+     "run the conformance tests against a state machine",
+     "Run the conformance tests against a built-in state machine or one in a shared library. A\n"
+     "test is skipped if it needs a capability that the state machine does not declare.\n",
+     "  raftsim check-machine ./libstore.so\n"},
     {"merge", command_merge, "RESULT... [OPTION]...", 1, FILES_MAX, NULL,
      "combine the results of a campaign's shards",
      "Combine the outputs of 'raftsim run --shard I/N --format json' into the result of the whole\n"
@@ -82,7 +143,7 @@ const struct command_row command_table[] = {
      "it. After Ctrl-C or --time, the result is the shortest one found so far.\n",
      "  raftsim shrink raftsim-out/C01-seed-4-commit-quorum.run -o figure-8.scn\n"
      "  raftsim replay figure-8.scn --trace\n"},
-    {"keep", command_keep, "FILE [OPTION]...", 1, 1, NULL,
+    {"keep", command_keep, "FILE... [OPTION]...", 1, FILES_MAX, NULL,
      "save a finding as a regression test",
      "Save a finding in the directory 'scenarios', as a test that fails while the bug exists and\n"
      "passes after the fix. FILE is the finding's scenario, or its saved run, which is shrunk\n"
@@ -108,66 +169,6 @@ const struct command_row command_table[] = {
      "  raftsim fmt bug.scn\n"
      "  raftsim fmt -w scenarios\n"
      "  raftsim fmt --check scenarios\n"},
-
-    {"new-node", command_new_node, "LANGUAGE DIR [--threads]", 2, 2, "Test your own code",
-     "create a project with a sample Raft and its test",
-     "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
-     "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
-     "  raftsim new-node rust mine\n"
-     "  raftsim new-node cpp --threads mine\n"},
-    {"lab", command_lab, "[DIR] [OPTION]...", 0, 1, NULL,
-     "build and test a solution of the Raft lab of MIT 6.5840",
-     "Build the solution in DIR as build/lab/NAME.so, and run a campaign on it. DIR is the Raft\n"
-     "package of an edition from 2016 to 2026, or a directory above it; the default is the current\n"
-     "directory. The solution's files are only read. The build needs Go and a C compiler.\n"
-     "\n"
-     "The other options, and the exit status, are those of 'run'. All cores are used unless -j is\n"
-     "given, and --recheck is the default unless an option selects the seeds.\n",
-     "  raftsim lab src/raft1\n"
-     "  raftsim lab src/raft1 --part C --time 5m -j 4\n"
-     "  raftsim lab src/raft --field commit=lastCommitted --field base=log.offset\n"},
-    {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,
-     "run the conformance tests against a Raft implementation",
-     "Run the conformance tests against a shared library or a program. A test is skipped if it\n"
-     "needs a capability that the node does not declare. Each failure is printed, and saved as a\n"
-     "scenario. If there is none, the last line says what to report or declare next.\n"
-     "\n"
-     "With --propose, run the tests and some seeds as if the node declared other flags, and print\n"
-     "the strongest declaration that adds no failure. A requirement is only suggested.\n"
-     "\n"
-     "There is no --set, because each test depends on its own settings.\n",
-     "  raftsim check-node ./libmine.so\n"
-     "  raftsim check-node ./libmine.so --propose -j 4\n"
-     "  raftsim check-node ./libmine.so --known-bugs\n"},
-    {"check-machine", command_check_machine, "MACHINE [OPTION]...", 1, 1, NULL,
-     "run the conformance tests against a state machine",
-     "Run the conformance tests against a built-in state machine or one in a shared library. A\n"
-     "test is skipped if it needs a capability that the state machine does not declare.\n",
-     "  raftsim check-machine ./libstore.so\n"},
-    {"adapters", command_adapters, "[build NAME[@VERSION]] [OPTION]...", 0, 2, NULL,
-     "list or build the adapters for existing Raft libraries",
-     "List the Raft libraries that have an adapter. Show whether each adapter is built, which\n"
-     "packages are missing, and the next command.\n"
-     "\n"
-     "'build' compiles an adapter with the pinned release of its library, or with VERSION. It\n"
-     "writes build/adapters/NAME[@VERSION].so, or a program without that suffix, and prints the\n"
-     "path. With --fuzz, the name ends in .fuzz.so. The exit status is 3 for an unsupported\n"
-     "version, and 5 if the build fails.\n",
-     "  raftsim adapters build etcd-raft\n"
-     "  raftsim adapters build etcd-raft@3.6.0\n"
-     "  raftsim adapters build etcd-raft --path ~/src/raft\n"},
-    {"line-coverage", command_line_coverage, "[ADAPTER[@VERSION]] [OPTION]...", 0, 1, NULL,
-     "report the lines of a Go or Rust node that a campaign never reaches",
-     "Build the project in the current directory, or an adapter with its library, with line\n"
-     "counters, and run a campaign on it. Print the coverage of each file, and write the lines\n"
-     "that no seed has reached to line-coverage/unreached.txt in the output directory. The report\n"
-     "of a project includes its dependencies in local directories.\n"
-     "\n"
-     "The other options, and the exit status, are those of 'run', with --keep-going and\n"
-     "--no-shrink. Go needs version 1.20, and Rust needs llvm-profdata and llvm-cov.\n",
-     "  raftsim line-coverage --seeds 1..2000\n"
-     "  raftsim line-coverage --library go.etcd.io/raft/v3\n"
-     "  raftsim line-coverage raft-rs --path ~/src/raft-rs --seeds 1..2000 -j 4\n"},
 
     {"list", command_list, "[TOPIC] [--node NAME]", 0, 1, "Inspect and measure raftsim",
      "list checks, settings, mutants and other names",

@@ -11,11 +11,13 @@
 #include "build_id.h"
 #include "command_line.h"
 #include "exemption.h"
+#include "help.h"
 #include "interrupt.h"
 #include "output.h"
 
 static enum exit_code run_command(const struct options *o) {
-    if (o->is_help) command_line_help(stdout, o->command);
+    if (o->is_brief) help_print_brief(stdout, o->command);
+    else if (o->is_help) help_print(stdout, o->command);
     else if (o->is_version) printf("raftsim %s (build %s)\n", RAFTSIM_VERSION, build_id);
     else return o->command->run(o);
     return EXIT_PASSED;

@@ -1,6 +1,6 @@
 /* option_table.h - the options of all commands, one row each.
  *
- * The parser and --help (command_line.c), the man page (manual.c), the shell completions
+ * The parser (command_line.c), --help (help.c), the man page (manual.c), the shell completions
  * (completion.c) and the reproduction command all read this table. A row declares the kind of its
  * value and the field of struct options that receives it, and option_value.c does the rest. Only a
  * value with a syntax of its own needs a function. */
@@ -58,6 +58,8 @@ extern const struct option_row option_table[];
 extern const size_t option_count;
 
 bool option_is_of(const struct option_row *row, const char *command);
+/* Returns NULL if the command has no such option. */
+const struct option_row *option_named(const char *command, const char *name);
 /* Prints the options of a command with the two functions. A short list has a single heading. */
 void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, const char *),
                  void (*print_row)(FILE *, const struct option_row *));

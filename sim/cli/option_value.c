@@ -20,6 +20,12 @@ bool option_is_of(const struct option_row *row, const char *command) {
     return false;
 }
 
+const struct option_row *option_named(const char *command, const char *name) {
+    for (const struct option_row *row = option_table; row < option_table + option_count; row++)
+        if (strcmp(row->name, name) == 0 && option_is_of(row, command)) return row;
+    return NULL;
+}
+
 void option_list(FILE *out, const char *command, void (*print_heading)(FILE *, const char *),
                  void (*print_row)(FILE *, const struct option_row *)) {
     enum { UNGROUPED_MAX = 12 };

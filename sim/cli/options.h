@@ -23,6 +23,7 @@ struct given_option {
 struct options {
     const struct command_row *command; /* NULL only with is_help or is_version. */
     bool is_help, is_version;
+    bool is_brief;       /* With is_help: the option was -h, and not --help. */
     const char *program; /* As it was typed. */
     struct campaign campaign;
     /* detect: the chosen ones of mutant_table; without any, all of them and the correct node. */
@@ -39,7 +40,7 @@ struct options {
     bool is_for_fuzzer;   /* adapters: --fuzz */
     const char *progress; /* run: the file of --continue; NULL: none. */
     const char *file;     /* The first argument that is not an option, or NULL. */
-    char **files;         /* replay, fmt, merge, new-node: all; borrowed from the command line. */
+    char **files;         /* All such arguments; borrowed from the command line. */
     size_t file_count;
     bool has_node;                    /* replay: --node names an implementation. */
     struct node_problem node_problem; /* Why --node cannot be had; or empty. */

@@ -67,6 +67,10 @@ static void show_error(const char *path, const char *text, size_t size,
 /* Why the whole file is no text of a scenario; NULL: its lines decide. */
 static const char *problem_of(const char *text, size_t size) {
     if (size == 0) return "the file is empty; expected statements such as 'cluster 3'";
+    static const char html[] = "<!doctype html>";
+    if (size >= strlen(html) && memcmp(text, html, strlen(html)) == 0)
+        return "this is an HTML report; expected the scenario (.scn) or the saved run (.run) "
+               "beside it";
     bool is_marked =
         size > 1 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
     bool is_wide = size > 1 && (text[0] == 0) != (text[1] == 0);

@@ -14,6 +14,16 @@ expect 0 "deliver NODE -> NODE [TYPE] [nth NTH]" list statements
 exits 0 list settings
 matches out '^election-timeout +150ms\.\.300ms'
 
+# A new user's commands and options come first.
+exits 0 --help
+equal "$(sed -n 's/^  \([a-z][a-z-]*\)  .*/\1/p' out | head -n 3 | xargs)" "new-node check-node run" "the first commands"
+expect 0 "  raftsim run --node ./libnode.so " run --quiet -h
+prints "run --help' for all options"
+equal "$(grep -c '^  -' out)" 10 "the number of options of run -h"
+equal "$(grep -m 1 '^  -' out | cut -d ' ' -f 3)" --node "the first option"
+expect 0 "--no-fork" replay -h
+expect 0 "--max-undecided" run -q --help
+
 # Long lists have groups, and released aliases work but are not listed.
 exits 0 run --help
 prints "Execution:" "Cluster:" "Checks:" "Output:" "Debugging:"

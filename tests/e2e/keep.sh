@@ -78,4 +78,11 @@ rejects 'a hang has no scenario' keep hang/*.run
 exits 1 check-node hosted:E03
 matches out '^      keep: .* keep raftsim-out/check-.*\.scn$'
 expect 0 'it fails until the bug is fixed' keep "$(sed -n 's/^      keep: .* keep //p' out | head -n 1)" -o conformance.scn
+
+# Several findings are kept at once, even after one that cannot be.
+set -- raftsim-out/check-*.scn
+cp "$1" second.scn
+rejects "expected a directory for 2 findings" keep "$1" second.scn -o both.scn
+expect 2 'missing.scn' keep "$1" missing.scn second.scn -o several/
+prints "kept several/${1##*/}" "kept several/second.scn"
 finish

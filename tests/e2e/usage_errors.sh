@@ -16,6 +16,15 @@ rejects "'nosuch'" help nosuch
 rejects "'nosuch'" --help nosuch
 rejects "'dreams'" list dreams
 rejects "needs a file" shrink
+rejects "explain needs a check or the signature" explain
+rejects "check-node needs a node" check-node
+rejects "name the node without it: raftsim check-node ./mine.so" check-node --node ./mine.so
+rejects "line-coverage builds the node" line-coverage --node ./mine.so
+rejects "lab builds the node" lab --node=./mine.so
+rejects "unknown option '--node'" detect --node raft
+expect 0 "usage" detect --node 3 --help
+exits 0 report "$root/scenarios/paper/figure-8.scn" -o report.html
+for command in keep replay shrink; do rejects "report.html: this is an HTML report" $command report.html; done
 
 # invalid COMMAND OPTION VALUE... - each value is rejected, and the message quotes it.
 invalid() {

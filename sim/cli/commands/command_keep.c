@@ -252,14 +252,33 @@ static enum exit_code keep(const struct options *o, struct scenario *s, const ch
     return code;
 }
 
-enum exit_code command_keep(const struct options *o) {
+static enum exit_code keep_file(const struct options *o) {
     char path[PATH_MAX];
     struct scenario s;
     if (!choose_path(o, path)) return EXIT_USAGE;
-    interrupt_catch();
     enum exit_code code = read_finding(o, &s);
     if (code != EXIT_PASSED) return code;
     code = keep(o, &s, path);
     scenario_free(&s);
     return code;
+}
+
+/* A file that cannot be kept does not stop the others. */
+enum exit_code command_keep(const struct options *o) {
+    struct options one = *o;
+    enum exit_code first_error = EXIT_PASSED;
+    if (o->file_count > 1 && o->output != NULL && !path_has_suffix(o->output, "/") &&
+        !path_is_directory(o->output)) {
+        output_remark("--output '%s': expected a directory for %zu findings", o->output,
+                      o->file_count);
+        return EXIT_USAGE;
+    }
+    interrupt_catch();
+    for (size_t i = 0; i < o->file_count; i++) {
+        one.file = o->files[i];
+        const enum exit_code code = keep_file(&one);
+        if (code == EXIT_INTERRUPTED) return code;
+        if (first_error == EXIT_PASSED) first_error = code;
+    }
+    return first_error;
 }
