@@ -141,6 +141,7 @@ static void note_project(const struct options *o) {
     bool is_campaign =
         strcmp(o->command->name, "run") == 0 || strcmp(o->command->name, "fuzz") == 0;
     if (o->has_node) project_note_print(o->campaign.impl->name);
+    else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
     else if (is_campaign && o->machine == NULL) project_note_print(NULL);
 }
 

@@ -3,7 +3,7 @@
 #define PROJECT_NOTE_H
 
 /* Prints a note if the current directory has the source of such a project, and `node` is NULL or the
- * project's library from before the last edit. Both would let a bug pass. */
+ * project's build from before the last edit. Both would let a bug pass. */
 void project_note_print(const char *node);
 
 #endif

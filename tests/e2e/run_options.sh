@@ -57,4 +57,18 @@ touch -d '2026-01-01 00:00:00.1' libnode.so
 touch -d '2026-01-01 00:00:00.2' node.c
 expect 0 "./libnode.so is older than node.c" run --seed 1 --node ./libnode.so
 rejects "build a source file first" run --node ./node.c
+expect 0 "./libnode.so is older than node.c" check-node ./libnode.so --known-bugs --level 0
+
+# In Java, any source counts. The note precedes the start of the node, so this one need not work.
+exits 0 new-node java ../java
+cd ../java || exit 1
+mkdir -p target/classes/sample
+printf '#!/bin/sh\n' >node.sh
+find src -type f -exec touch -d '2026-01-01 00:00:01' {} +
+touch -d '2026-01-01 00:00:02' target/classes/sample/Raft.class
+"$raftsim" check-node ./node.sh 2>err
+lacks err "is older than"
+touch -d '2026-01-01 00:00:03' src/main/java/sample/Wire.java
+"$raftsim" check-node ./node.sh 2>err
+has err "target/classes is older than src/main/java"
 finish
