@@ -20,21 +20,12 @@ const library = "./libnode.so"
 // "raftsim run".
 func Run(t testing.TB, seeds string, options ...string) {
 	t.Helper()
-	raftsim := variable("RAFTSIM", "raftsim")
-	if _, err := exec.LookPath(raftsim); err != nil {
-		t.Fatalf("cannot run raftsim: %v; add it to the PATH, or set RAFTSIM", err)
-	}
+	raftsim := findProgram(t)
 	seeds = variable("RAFTSIM_SEEDS", seeds)
 	if seeds != "" && strings.Trim(seeds, "0123456789") == "" {
 		t.Fatalf("the seeds must be a range: write 1..%[1]s, or %[1]s..%[1]s for that one seed", seeds)
 	}
-	build := []string{"build", "-buildmode=c-shared"}
-	if usesGoroutines() {
-		build = []string{"run", "raftsim/cmd/buildnode"}
-	}
-	if !execute(t, "go", append(build, "-o", library, ".")...) {
-		t.FailNow()
-	}
+	buildNode(t)
 	defer preventCaching(t)
 	replayed := !exists("scenarios") || execute(t, raftsim, "replay", "--node", library, "scenarios")
 	run := []string{"run", "--node", library, "--seeds", seeds}
@@ -42,6 +33,42 @@ func Run(t testing.TB, seeds string, options ...string) {
 		run = append(run, "--known", "known.txt")
 	}
 	if !execute(t, raftsim, append(run, options...)...) || !replayed {
+		t.FailNow()
+	}
+}
+
+// CheckNode builds the node like Run, and runs the conformance tests of "raftsim check-node" with
+// the findings of known.txt, if it exists. It fails with raftsim's output.
+func CheckNode(t testing.TB) {
+	t.Helper()
+	raftsim := findProgram(t)
+	buildNode(t)
+	defer preventCaching(t)
+	check := []string{"check-node", library}
+	if exists("known.txt") {
+		check = append(check, "--known", "known.txt")
+	}
+	if !execute(t, raftsim, check...) {
+		t.FailNow()
+	}
+}
+
+func findProgram(t testing.TB) string {
+	t.Helper()
+	raftsim := variable("RAFTSIM", "raftsim")
+	if _, err := exec.LookPath(raftsim); err != nil {
+		t.Fatalf("cannot run raftsim: %v; add it to the PATH, or set RAFTSIM", err)
+	}
+	return raftsim
+}
+
+func buildNode(t testing.TB) {
+	t.Helper()
+	build := []string{"build", "-buildmode=c-shared"}
+	if usesGoroutines() {
+		build = []string{"run", "raftsim/cmd/buildnode"}
+	}
+	if !execute(t, "go", append(build, "-o", library, ".")...) {
 		t.FailNow()
 	}
 }
