@@ -29,6 +29,14 @@ def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -
         raise AssertionError(failures.rstrip())
 
 
+def check_node(node: "str | os.PathLike[str]") -> None:
+    """Runs the conformance tests of `raftsim check-node`, with the same files and variables as `check`, and fails like it."""
+    project = Path(node).parent
+    known = ["--known", "known.txt"] if (project / "known.txt").exists() else []
+    if failure := _run(project, "check-node", f"./{Path(node).name}", *known):
+        raise AssertionError(failure.rstrip())
+
+
 def _run(project: Path, *arguments: str) -> str:
     """Returns the command and its output if it fails, and otherwise an empty string."""
     program = os.environ.get("RAFTSIM") or "raftsim"
