@@ -46,6 +46,25 @@ public final class Simulation {
         }
     }
 
+    /**
+     * Runs the conformance tests of {@code raftsim check-node}, with the same program and known
+     * findings as {@link #run}.
+     *
+     * @param node the launcher of the node, which the build tool has compiled before the test
+     * @throws AssertionError with raftsim's output if a test fails
+     */
+    public static void checkNode(String node) throws IOException, InterruptedException {
+        String raftsim = variable("RAFTSIM", "raftsim");
+        List<String> check = new ArrayList<>(List.of(raftsim, "check-node", node));
+        if (Files.exists(Path.of("known.txt"))) {
+            check.addAll(List.of("--known", "known.txt"));
+        }
+        String failure = execute(check);
+        if (!failure.isEmpty()) {
+            throw new AssertionError(failure);
+        }
+    }
+
     private static String variable(String name, String fallback) {
         String value = System.getenv(name);
         return value == null || value.isEmpty() ? fallback : value;
