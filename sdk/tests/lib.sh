@@ -50,12 +50,6 @@ passes_seeds() {
     exits 0 run --node "$node" --seeds "1..$_count" -j 1 --no-shrink "$@"
 }
 
-# conforms - the node passes the conformance tests, and is deterministic.
-conforms() {
-    exits 0 check-node "$node"
-    passes_seeds 5 --check-determinism
-}
-
 # takes_proposal - the template compiles with the declaration that check-node proposes in place of its own, and passes its seeds.
 takes_proposal() {
     exits 0 check-node "$node" --propose --seeds 1..10
@@ -162,7 +156,7 @@ checks_reports() {
 }
 
 # obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt, and refuses a bare number of seeds. If a command fails,
-# the test fails with its output, and still runs the other one.
+# the test fails with its output. It still runs the seeds after a failed scenario.
 obeys_environment() {
     # shellcheck disable=SC2016 # The recorder expands them.
     printf '#!/bin/sh\necho "$*" >>"%s"\ncase ${FAILING:-} in *"$1"*) echo "the $1 has failed" && exit 1 ;; esac\n' "$work/calls" \
@@ -173,10 +167,12 @@ obeys_environment() {
     matches "$work/calls" '^replay .*scenarios'
     matches "$work/calls" '^run .*--seeds[ =]71\.\.73'
     matches "$work/calls" '^run .*--known[ =].*known\.txt'
+    matches "$work/calls" '^check-node .*--known[ =].*known\.txt'
     rm known.txt
     fails_with RAFTSIM_SEEDS=5000 'write 1..5000'
     fails_with FAILING=replay 'the replay has failed'
     fails_with FAILING=replay,run 'the replay has failed' 'the run has failed'
+    fails_with FAILING=check-node 'the check-node has failed'
 }
 
 # fails_with NAME=VALUE TEXT... - with that variable and the recorder, the project's test fails and prints each text.
@@ -191,7 +187,7 @@ accept_template() {
     generate project
     builds
     succeeds sh -c "$runner"
-    conforms
+    passes_seeds 5 --check-determinism
     obeys_environment
     if $is_full; then
         passes_seeds 300

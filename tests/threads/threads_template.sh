@@ -10,7 +10,7 @@ exits 0 new-node cpp --threads project
 cd project || exit 1
 export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..30 CXXFLAGS='-O0 -Wall -Wextra -Werror'
 command_exits 0 make test
-exits 0 check-node ./libnode.so
+prints '20 passed, 0 failed'
 exits 0 replay --node ./libnode.so "$root/scenarios/liveness/narrow-timeouts.scn"
 exits 0 run --node ./libnode.so --seeds 1..10 --check-determinism
 

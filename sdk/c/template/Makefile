@@ -5,6 +5,7 @@ libnode.so: node.c $(wildcard include/raftsim/*.h)
 
 test: libnode.so
 	./raftsim-test ./libnode.so
+	"$${RAFTSIM:-raftsim}" check-node ./libnode.so $(addprefix --known=,$(wildcard known.txt))
 
 clean:
 	rm -rf libnode.so raftsim-out

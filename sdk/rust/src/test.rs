@@ -48,10 +48,7 @@ impl Test<'_> {
             seeds.parse::<u128>().is_err(),
             "the seeds must be a range: write 1..{seeds}, or {seeds}..{seeds} for that one seed"
         );
-        let mut library = self.build(|_| ());
-        if has_threads(&library) {
-            library = self.build(|cargo| self.add_preemption(cargo));
-        }
+        let library = self.build_node();
         let raftsim = |command| {
             let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
             raftsim.args([command, "--node", &library]);
@@ -71,6 +68,33 @@ impl Test<'_> {
         results.iter().flatten().for_each(|output| print!("{output}"));
         let failures: Vec<_> = results.into_iter().filter_map(Result::err).collect();
         assert!(failures.is_empty(), "{}", failures.join("\n"));
+    }
+
+    /// Builds the library like [`run`](Self::run), and runs the conformance tests of
+    /// `raftsim check-node` with the known findings of `known.txt`.
+    ///
+    /// # Panics
+    /// If a command fails; the message has its output.
+    #[track_caller]
+    pub fn check_node(&self) {
+        let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
+        raftsim.args(["check-node", &self.build_node()]);
+        if Path::new("known.txt").exists() {
+            raftsim.args(["--known", "known.txt"]);
+        }
+        match output_of(&mut raftsim) {
+            Ok(output) => print!("{output}"),
+            Err(failure) => panic!("{failure}"),
+        }
+    }
+
+    #[track_caller]
+    fn build_node(&self) -> String {
+        let library = self.build(|_| ());
+        if has_threads(&library) {
+            return self.build(|cargo| self.add_preemption(cargo));
+        }
+        library
     }
 
     /// `cargo test` does not build a `cdylib`, because no test can link to it. Returns its path.

@@ -10,6 +10,7 @@ libnode.so: node.cpp journal.hpp $(wildcard include/raftsim/*)
 
 test: libnode.so
 	./raftsim-test ./libnode.so
+	"$${RAFTSIM:-raftsim}" check-node ./libnode.so $(addprefix --known=,$(wildcard known.txt))
 
 clean:
 	rm -rf libnode.so raftsim-out
