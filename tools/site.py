@@ -144,7 +144,8 @@ def render(raftsim: Path, destination: Path) -> None:
             "site_name": "raftsim",
             "docs_dir": "pages",
             "use_directory_urls": False,
-            "theme": {"name": None, "custom_dir": str(ROOT / "tools/site_theme"), "static_templates": ["search.html"]},
+            "theme": {"name": None, "custom_dir": str(ROOT / "tools/site_theme"), "static_templates": ["search.html"],
+                      "search_index_only": True},
             "nav": [{part: [{label(page, pages[page]): page} for page in names]} for part, names in parts.items()],
         }
         Path(work, "mkdocs.yml").write_text(json.dumps(configuration), encoding="utf-8")  # JSON is valid YAML.

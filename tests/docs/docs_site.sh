@@ -3,7 +3,7 @@
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/../e2e/lib.sh"
-require mkdocs jq
+require mkdocs jq node
 
 links() { command_exits "$1" python3 -B "$root/tests/docs/site_links.py" "$2"; }
 
@@ -20,6 +20,16 @@ for text in --keep-going election-timeout HOST_FRESH_IDS scenario_text too-few-c
     jq -e --arg text "$text" 'any(.docs[]; (.location | startswith("docs/generated/")) and (.title + .text | contains($text)))' \
         site/search/search_index.json >/dev/null || fail "the search does not find '$text' in the generated reference"
 done
+
+# finds QUERY TITLE - one of the first five results has that title, which names its page.
+finds() {
+    { cat site/search.js && echo 'for (const s of search(require("./site/search/search_index.json").docs, process.env.QUERY)) console.log(s.title);'; } |
+        QUERY=$1 node - | head -n 5 >titles
+    has titles "$2"
+}
+finds --base "Campaigns and CI: In CI"
+finds "--keep-going shard" "Campaigns and CI: Many machines"
+finds hosted:P07 "Known findings"
 
 # MkDocs would delete the files of another directory.
 mkdir other
