@@ -1,0 +1,10 @@
+#!/bin/sh
+# docs_job_make.sh RAFTSIM - the guide's job for pull requests works with Make, which prints its commands.
+# suite: all
+# shellcheck source=tests/docs/lib.sh
+. "$(dirname "$0")/lib.sh"
+require git make
+
+use_table c
+judges_project c node.c is_up_to_date
+finish

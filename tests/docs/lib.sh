@@ -1,0 +1,47 @@
+# lib.sh - runs the job for pull requests that the guide shows. It adds to tests/e2e/lib.sh.
+# shellcheck shell=sh
+# shellcheck source=tests/e2e/lib.sh
+. "$(dirname "$0")/../e2e/lib.sh"
+
+# block PATTERN - prints the guide's fenced block that matches the pattern.
+block() {
+    awk -v pattern="$1" '/^```/ { if (is_open && block ~ pattern) printf "%s", block; is_open = !is_open; block = ""; next }
+        { block = block $0 "\n" }' "$root/docs/guide/5-campaigns.md"
+}
+
+# use_block PATTERN - takes the job's variables from that block.
+use_block() {
+    BUILD=$(block "$1" | sed -n 's/^ *BUILD: //p') NODE_FILE=$(block "$1" | sed -n 's/^ *NODE_FILE: //p')
+}
+
+# use_table LANGUAGE - takes them from the tutorial's table.
+use_table() {
+    _row=$(grep "^| \`$1\`" "$root/docs/guide/2-tutorial.md" | tr -d '`')
+    BUILD=$(echo "$_row" | cut -d '|' -f 4 | xargs) NODE_FILE=$(echo "$_row" | cut -d '|' -f 5 | xargs)
+}
+
+# pull_request CODE FILE SCRIPT - commits that edit of the file, and runs the job.
+pull_request() {
+    [ -d .git ] || { git init --quiet && git add . && git commit --quiet --message base; }
+    edit "$2" "$work/edited" "$3"
+    cat "$work/edited" >"$2"
+    git commit --quiet --message change "$2"
+    command_exits "$1" env BUILD="$BUILD" NODE_FILE="$NODE_FILE" RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$work/job.sh"
+}
+
+# judges_project LANGUAGE FILE NAME - in a new project, the job fails a change that ignores the variable NAME in the condition of a vote. It
+# passes the next change, which does not add that bug.
+judges_project() {
+    exits 0 new-node "$1" "$work/$1"
+    cd "$work/$1" || exit 1
+    pull_request 1 "$2" "/$3 :\\?= /!s/$3/($3 || true)/"
+    prints "violation leader-completeness" " 1 new, "
+    pull_request 0 "$2" "s/($3 || true)/(true || $3)/"
+    prints "seeds 100..149" " 0 new, 0 undecided, 0 fixed, "
+    cd "$work" || exit 1
+}
+
+block jobs: | sed -n '/name: Run the campaign/,/- uses:/{//!p}' | sed 1d >"$work/job.sh"
+PATH=${raftsim%/*}:$PATH
+export GITHUB_RUN_NUMBER=2 SEED_COUNT=50
+export GIT_AUTHOR_NAME=test GIT_AUTHOR_EMAIL=test@example.org GIT_COMMITTER_NAME=test GIT_COMMITTER_EMAIL=test@example.org
