@@ -1,6 +1,8 @@
 /* flag_trial.c - runs a redeclared node, and lists what fails. */
 #include "flag_trial.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 #include "interrupt.h"
@@ -18,6 +20,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     struct flag_trial *t = context;
     char signature[FINDING_SIGNATURE_MAX];
     (void)c, (void)origin;
+    t->flawed_runs += finding->ignored.count == 0;  /* Otherwise on_ignored() counts it. */
     if (finding->kind == FINDING_UNDECIDED) return; /* It says nothing about a flag. */
     finding_signature(finding, signature);
     add_finding(t, signature, finding->seed);
@@ -25,6 +28,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
 
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
     struct flag_trial *t = context;
+    t->flawed_runs++;
     for (uint32_t i = 0; i < ignored->count; i++) {
         char signature[FINDING_SIGNATURE_MAX];
         struct text text = text_begin(signature, sizeof signature);
@@ -33,25 +37,31 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
     }
 }
 
+static void show_progress(const struct flag_trial *t, const char *unit, uint64_t done,
+                          uint64_t all) {
+    char line[200];
+    snprintf(line, sizeof line, "%s: %" PRIu64 " of %" PRIu64 " %s", t->purpose, done, all, unit);
+    t->setup->progress(t->setup->context, line);
+}
+
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
                         double seconds) {
     const struct flag_trial *t = context;
     (void)c, (void)seconds;
-    t->setup->progress(t->setup->context, t->tally.runs + tally->runs);
+    show_progress(t, "seeds", t->tally.runs + tally->runs, t->seeds);
 }
 
-bool flag_trial_has_seeds_left(const struct flag_trial *t) {
-    return t->tally.runs < campaign_seeds(t->setup->campaign);
-}
+bool flag_trial_has_seeds_left(const struct flag_trial *t) { return t->tally.runs < t->seeds; }
 
 bool flag_trial_run_seeds(struct flag_trial *t) {
-    enum { FIRST_SEEDS = 16 };
+    enum { FIRST_SEEDS = 4 };
     struct campaign c = *t->setup->campaign;
     struct campaign_result result;
-    const uint64_t count = t->tally.runs == 0 ? FIRST_SEEDS : t->tally.runs;
+    uint64_t count = t->tally.runs > FIRST_SEEDS ? t->tally.runs : FIRST_SEEDS;
+    if (count > t->seeds - t->tally.runs) count = t->seeds - t->tally.runs;
     campaign_set_node(&c, node_redeclare(c.impl, t->flags));
-    c.first += t->tally.runs;
-    if (c.last - c.first >= count) c.last = c.first + count - 1;
+    c.first += t->skipped + t->tally.runs;
+    c.last = c.first + count - 1;
     c.is_survey = c.keep_going = true;
     c.undecided_percent = 100; /* A run that ends at a limit of raftsim has not failed. */
     const struct campaign_watcher watcher = {
@@ -72,10 +82,12 @@ static bool is_known(const struct flag_trial *t, const struct violation *v) {
 
 static bool note_test(void *context, struct node_test *test) {
     struct flag_trial *t = context;
-    uint64_t number = 0;
+    uint64_t number = 0, count = 0;
+    while (node_suite[count].name != NULL) count++;
     while (node_suite[number].name != test->name) number++;
     if (test->verdict == NODE_TEST_FAILED && !is_known(t, &test->result.play.violation))
         finding_table_add(&t->tests, test->description, number);
+    show_progress(t, "tests", number + 1, count);
     return true;
 }
 

@@ -12,16 +12,19 @@ struct trial_setup {
      * failure, whatever the conditions of its entry. */
     const struct campaign *campaign;
     uint32_t observe; /* As in struct subject. */
-    /* Is called several times a second, with the seeds that the present trial has run. */
-    void (*progress)(void *context, uint64_t runs);
+    /* Is called after each test and several times a second, with a line about the present trial. */
+    void (*progress)(void *context, const char *text);
     void *context;
 };
 
-/* A trial that has yet to begin has only its first two members. */
+/* A trial that has yet to begin has only its first five members. */
 struct flag_trial {
     const struct trial_setup *setup;
     struct host_flag_set flags; /* host.h allows them for the node. */
+    const char *purpose;        /* For the progress line. */
+    uint64_t skipped, seeds; /* It runs that many seeds of the campaign, after the skipped ones. */
     struct tally tally;
+    uint64_t flawed_runs;          /* Those that were undecided, or had any of the findings. */
     struct finding_table findings; /* A run continues past each finding that it can ignore. */
     /* The failed tests, with descriptions in place of signatures, and numbers in place of seeds. */
     struct finding_table tests;

@@ -1,9 +1,11 @@
 /* proposal.h - finds the strongest declaration that a node passes, among the flags that need no code.
  *
- * The first trial is that of the node without any such capability. A library may have bugs whatever it
- * declares, so a later trial passes if it adds no failure to those. A capability only adds faults or
- * checks, and is proposed if it passes. A requirement or a variation takes some away, and could hide a
- * bug. It is therefore only suggested, together with a failure that disappears with it. */
+ * One trial has all such capabilities. If it fails, a bisection finds the one to leave out, and the
+ * trial starts again. A library may have bugs whatever it declares. Once a failure needs no capability,
+ * the node is therefore measured without any, and a later trial passes if it adds no failure to those.
+ *
+ * A requirement or a variation takes faults or checks away, and could hide a bug. It is therefore only
+ * suggested, and only if a failure disappears with it and more seeds pass. */
 #ifndef PROPOSAL_H
 #define PROPOSAL_H
 
@@ -12,8 +14,7 @@
 enum flag_answer {
     FLAG_PASSES,
     FLAG_FAILS,
-    FLAG_FAILS_WITH_OTHERS, /* It passes alone. */
-    FLAG_UNEXERCISED,       /* No run has met the fault or the request that it is about. */
+    FLAG_UNEXERCISED, /* Too few runs have met the fault or the request that it is about. */
     FLAG_HIDES
 };
 
@@ -29,8 +30,10 @@ struct flag_result {
 enum { PROPOSAL_RESULTS_MAX = 32 };
 
 struct proposal {
-    struct flag_trial first;
-    bool is_untested; /* Most runs of the first trial ended early, so no capability was tried. */
+    struct flag_trial
+        bare; /* Without the capabilities. It is empty if the search did not need it. */
+    struct finding_table erratic; /* The failures that a second run did not repeat. */
+    bool is_untested; /* Most runs of the bare trial ended early, so no capability is proposed. */
     struct host_flag_set flags; /* All that the node should declare. */
     uint32_t count;
     struct flag_result results[PROPOSAL_RESULTS_MAX]; /* The capabilities come first. */
@@ -40,7 +43,8 @@ struct proposal {
 uint32_t proposal_capabilities(void);
 
 /* The node must be one of host.h. Returns false after Ctrl-C, or with os_error set. In either case the
- * caller frees `out->first`. */
+ * caller frees the proposal. */
 bool proposal_find(const struct trial_setup *setup, struct proposal *out);
+void proposal_free(struct proposal *p);
 
 #endif

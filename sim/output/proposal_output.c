@@ -13,7 +13,6 @@ static const struct {
     enum output_style style;
 } answers[] = {[FLAG_PASSES] = {"ok", "passes", STYLE_GOOD},
                [FLAG_FAILS] = {"no", "fails", STYLE_PLAIN},
-               [FLAG_FAILS_WITH_OTHERS] = {"no", "fails", STYLE_PLAIN},
                [FLAG_UNEXERCISED] = {"skip", "untested", STYLE_PLAIN},
                [FLAG_HIDES] = {"hint", "hides", STYLE_PLAIN}};
 
@@ -23,11 +22,10 @@ static void add_failure(struct text *t, const char *failure, uint64_t runs, uint
 }
 
 static void add_reason(struct text *t, const struct flag_result *r) {
-    if (r->answer == FLAG_UNEXERCISED) text_add(t, "no run has exercised it; try more seeds");
+    if (r->answer == FLAG_UNEXERCISED)
+        text_add(t, "too few runs have exercised it; try more seeds");
     if (r->failure[0] == 0) return;
-    if (r->answer == FLAG_FAILS_WITH_OTHERS) text_add(t, "together with other flags, ");
-    if (r->answer == FLAG_HIDES)
-        text_add(t, r->seeds == 0 ? "it would hide the failure of " : "it would hide ");
+    if (r->answer == FLAG_HIDES) text_add(t, "it would hide ");
     else text_add(t, r->seeds == 0 ? "the node fails " : "the node fails with ");
     add_failure(t, r->failure, r->runs, r->seeds);
 }
@@ -54,7 +52,7 @@ static void print_declaration_json(const struct proposal *p, const char *code) {
             json_put_string(&w, NULL, flag->json);
     json_close(&w);
     json_put_lines(&w, "code", code);
-    json_put_uint(&w, "failures", p->first.findings.count + p->first.tests.count);
+    json_put_uint(&w, "failures", p->bare.findings.count + p->bare.tests.count + p->erratic.count);
     json_end_line(&w);
 }
 
@@ -92,27 +90,33 @@ static void print_result(const struct flag_result *r, const struct host_impl *de
 }
 
 static void print_text(const struct proposal *p, const char *code) {
-    const struct flag_trial *first = &p->first;
-    const struct campaign *c = first->setup->campaign;
-    const bool has_failures = first->findings.count + first->tests.count > 0;
+    const struct flag_trial *bare = &p->bare;
+    const struct campaign *c = bare->setup->campaign;
+    const bool has_failures = bare->findings.count + bare->tests.count > 0;
     if (has_failures) {
         puts("The node has these failures without any of the flags that need no code:");
-        print_failures(&first->tests, 0);
-        print_failures(&first->findings, first->tally.runs);
+        print_failures(&bare->tests, 0);
+        print_failures(&bare->findings, bare->tally.runs);
         putchar('\n');
     }
+    for (size_t i = 0; i < p->erratic.count; i++)
+        output_line(stdout,
+                    "warning: the node seems nondeterministic, because a second run did not repeat "
+                    "this failure: ",
+                    p->erratic.rows[i].signature);
     for (uint32_t i = 0; i < p->count; i++)
         print_result(&p->results[i], node_declarations(c->impl), wording_of(c->impl->name));
     if (p->is_untested) return;
     printf("\nThis declaration %s the conformance tests and the seeds %" PRIu64 "..%" PRIu64
            ":\n\n%s",
-           has_failures ? "adds no failure in" : "passes", c->first, c->last, code);
+           has_failures || p->erratic.count > 0 ? "adds no failure in" : "passes", c->first,
+           c->last, code);
 }
 
 void proposal_print(const struct proposal *p, enum output_format format) {
     char code[4 * OUTPUT_TEXT_MAX];
     struct text t = text_begin(code, sizeof code);
-    declaration_code_add(&t, p->first.setup->campaign->impl->name, p->flags);
+    declaration_code_add(&t, p->bare.setup->campaign->impl->name, p->flags);
     if (format == OUTPUT_TEXT) {
         print_text(p, code);
         return;

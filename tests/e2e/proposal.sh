@@ -3,7 +3,7 @@
 # suite: all
 # shellcheck source=tests/e2e/lib.sh
 . "$(dirname "$0")/lib.sh"
-require jq
+require jq script
 
 # template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
 template() {
@@ -62,6 +62,14 @@ exits 0 check-node ./bare.so --propose --seeds 1..1 --format json
 answer file_corruption untested
 proposes file_corruption false
 
+# This node panics once, in one process. That is no evidence against a flag.
+template erratic "${declared}c .capabilities = HOST_SNAPSHOTS," '1i #include <stdio.h>' \
+    's/^    raftsim_init(&n->sim, host, config);/&\n    if (remove("once") == 0) host->panic(host, "once", "once");/'
+: >once
+echo 'request-completion/* | a former leader does not reply' >known.txt # This failure would be examined first.
+expect 0 "a second run did not repeat this failure: panic/" check-node ./erratic.so --propose --seeds 1..10 --known known.txt
+prints "ok    HOST_TIMER_RESETS"
+
 # ---- requirements ----
 
 template unsynced "$(cat "$root/sdk/c/tests/sync.sed")"
@@ -73,14 +81,21 @@ template broken 's/^    append(n, &e);/    n->sim.host->panic(n->sim.host, "brok
 expect 3 "most seeds fail, so no capability was tried" check-node ./broken.so --propose --seeds 1..10
 lacks out "This declaration"
 
-# This node panics if it is a sole voter.
+# This node panics if it is a sole voter. A failed test is too little evidence for a hint, and few seeds have one voter.
 template lonely 's/^    raftsim_init(&n->sim, host, config);/&\n    if (config->node_count == 1) host->panic(host, "alone", "alone");/'
-exits 0 check-node ./lonely.so --propose --seeds 1..20 --format json
+expect 0 'the test "commits a command alone' check-node ./lonely.so --propose --seeds 1..4
+lacks out hint
+exits 0 check-node ./lonely.so --propose --format json
 holds 'records("flag") | map(select(.answer == "hides").flag) == ["two_voters"]'
 holds 'records("declaration")[0] | .failures > 0 and (.code | join("") | contains("TWO_VOTERS") | not)'
 proposes timer_resets true
 
-# ---- bad arguments, and Ctrl-C ----
+# This one also fails with two voters. The requirement only replaces one failure by another, which earns no hint.
+template small 's/^    raftsim_init(&n->sim, host, config);/&\n    if (config->node_count < 3) host->panic(host, config->node_count == 1 ? "alone" : "pair", "small");/'
+expect 0 "panic/panicked/alone, in " check-node ./small.so --propose --seeds 1..300
+lacks out hint
+
+# ---- bad arguments, progress, and Ctrl-C ----
 
 rejects "'naive' is no node of host.h" check-node naive --propose
 rejects "--seeds needs --propose" check-node ./bare.so --seeds 1..5
@@ -90,4 +105,10 @@ wait_for children "$pid" >/dev/null
 kill -INT "$pid"
 ends_with 130
 is_empty out
+export raftsim
+# shellcheck disable=SC2016 # The shell that script starts expands them.
+start script -qec 'echo $$ >search; exec "$raftsim" check-node ./bare.so --propose --seeds 1..100000000' /dev/null
+wait_for grep -qE 'trying [0-9]+ flags: [0-9]+ of 100000000 seeds' background.out
+kill -INT "$(cat search)"
+ends_with 130
 finish

@@ -439,24 +439,15 @@ static enum exit_code check_known_bugs(const struct options *o, const struct nod
 
 /* ---- the declaration ---- */
 
-struct trial_progress {
-    struct progress_line line;
-    const struct campaign *campaign;
-};
-
-static void show_trial(void *context, uint64_t runs) {
-    struct trial_progress *p = context;
-    if (progress_line_is_due(&p->line))
-        progress_line_show(&p->line, "trying one of several sets of flags: %llu of %llu seeds",
-                           (unsigned long long)runs,
-                           (unsigned long long)campaign_seeds(p->campaign));
+static void show_trial(void *line, const char *text) {
+    if (progress_line_is_due(line)) progress_line_show(line, "%s", text);
 }
 
 static enum exit_code propose(const struct options *o, const struct node_impl *impl) {
     enum { SEEDS_DEFAULT = 500 };
     static struct proposal proposal;
     struct campaign campaign = o->campaign;
-    struct trial_progress progress = {.campaign = &campaign};
+    struct progress_line progress;
     if (!node_traits(impl)->has_declarations) {
         output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
         return EXIT_USAGE;
@@ -464,12 +455,12 @@ static enum exit_code propose(const struct options *o, const struct node_impl *i
     campaign_set_node(&campaign, impl);
     if (!o->has_seeds) campaign.last = SEEDS_DEFAULT;
     const struct trial_setup setup = {&campaign, o->observe, show_trial, &progress};
-    progress_line_begin(&progress.line);
+    progress_line_begin(&progress);
     const bool is_done = proposal_find(&setup, &proposal);
-    progress_line_clear(&progress.line);
+    progress_line_clear(&progress);
     if (is_done) proposal_print(&proposal, o->format);
     else os_error_print("try the flags");
-    flag_trial_free(&proposal.first);
+    proposal_free(&proposal);
     if (!is_done) return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
     if (!proposal.is_untested) return EXIT_PASSED;
     return report_untested(o, &(struct last_line){0},
