@@ -47,12 +47,19 @@ public final class Simulation {
     }
 
     /**
-     * Runs the conformance tests of {@code raftsim check-node}.
+     * Runs the conformance tests of {@code raftsim check-node}, with the same program and known
+     * findings as {@link #run}.
      *
-     * @throws AssertionError with raftsim's output if one fails
+     * @param node the launcher of the node, which the build tool has compiled before the test
+     * @throws AssertionError with raftsim's output if a test fails
      */
     public static void checkNode(String node) throws IOException, InterruptedException {
-        String failure = execute(List.of(variable("RAFTSIM", "raftsim"), "check-node", node));
+        String raftsim = variable("RAFTSIM", "raftsim");
+        List<String> check = new ArrayList<>(List.of(raftsim, "check-node", node));
+        if (Files.exists(Path.of("known.txt"))) {
+            check.addAll(List.of("--known", "known.txt"));
+        }
+        String failure = execute(check);
         if (!failure.isEmpty()) {
             throw new AssertionError(failure);
         }
