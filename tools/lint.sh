@@ -60,7 +60,7 @@ lint_nuraft() {
         -std=c++17 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
 }
 
-lint_javascript() { sources '*.js' reports $outside | xargs reports/tests/lint/run.sh; }
+lint_javascript() { sources '*.js' reports tools/site_theme $outside | xargs reports/tests/lint/run.sh; }
 
 lint_shell() {
     { sources '*.sh' .clusterfuzzlite fuzz raft reports sdk sim tests tools $outside && echo dev .ci/run; } |

@@ -17,6 +17,7 @@ rejects "'nosuch'" --help nosuch
 rejects "'dreams'" list dreams
 rejects "needs a file" shrink
 rejects "explain needs a check or the signature" explain
+rejects "is a file; name the check or the signature" explain "$root/scenarios/paper/figure-8.scn"
 rejects "check-node needs a node" check-node
 rejects "name the node without it: raftsim check-node ./mine.so" check-node --node ./mine.so
 rejects "line-coverage builds the node" line-coverage --node ./mine.so

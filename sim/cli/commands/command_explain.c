@@ -1,9 +1,17 @@
 /* command_explain.c - raftsim explain: the rule behind a finding, and its usual causes. */
+#include <unistd.h>
+
 #include "commands.h"
 #include "explanation_text.h"
 
 enum exit_code command_explain(const struct options *o) {
     if (explanation_print(o->file)) return EXIT_PASSED;
+    if (access(o->file, F_OK) == 0) {
+        output_remark("'%.200s' is a file; name the check or the signature that 'raftsim replay' "
+                      "prints for it",
+                      o->file);
+        return EXIT_USAGE;
+    }
     char meant[OUTPUT_TEXT_MAX];
     struct text t = text_begin(meant, sizeof meant);
     explanation_suggest(o->file, &t);
