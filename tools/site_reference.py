@@ -93,8 +93,8 @@ def program_pages(raftsim: Path) -> dict[str, str]:
             body = re.sub(r"(?m)^\| `(\S+)`", r"| [`\1`](explain.md#\1)", body)
         pages[topic] = page(title, f"list {topic}", body)
     checks = [line.split()[0] for line in output("list", "checks").splitlines()]
-    explanations = [f"## {check}\n\n{sections(output('explain', check).removeprefix(check), is_page=False)}" for check in checks]
-    pages["explain"] = page("Rules and usual causes", "explain CHECK", "\n".join(explanations))
+    explanations = [f"## {check}\n\n{sections(output('explain', '-v', check).removeprefix(check), is_page=False)}" for check in checks]
+    pages["explain"] = page("Rules and usual causes", "explain -v CHECK", "\n".join(explanations))
     return {f"{DIRECTORY}/{name}.md": text for name, text in pages.items()}
 
 

@@ -53,7 +53,7 @@ const struct command_row command_table[] = {
      "  raftsim fuzz --time 10m -j 2\n"
      "  raftsim fuzz --node ./libmine.so --keep-going my-corpus\n"},
 
-    {"explain", command_explain, "CHECK-OR-SIGNATURE", 1, 1, "Reproduce and debug",
+    {"explain", command_explain, "CHECK-OR-SIGNATURE [-v]", 1, 1, "Reproduce and debug",
      "explain a check or a finding, and its usual causes",
      "Print the rule behind a check or the signature of a finding, its section of the Raft paper or\n"
      "the dissertation, and the usual causes in an implementation and in an adapter.\n"

@@ -595,6 +595,8 @@ const struct option_row option_table[] = {
     OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
            "print the last actions and node states of a failure, and what is off", FLAG(is_verbose),
            .letter = 'v'),
+    OPTION(OUTPUT, "verbose", "explain", "add the exemptions, and the causes in the MIT 6.5840 lab",
+           FLAG(is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",
            FLAG(campaign.has_sequences)),
     OPTION(CLUSTER, "node", "replay",

@@ -753,7 +753,8 @@ const struct explanation signature_explanations[] = {
         .lab =
             "Two goroutines send on applyCh, or lastApplied moves before the snapshot is "
             "delivered.\n"
-            "lastApplied is persisted, although a crash also resets the service.\n",
+            "A send on applyCh gives up after a timeout, or lastApplied is persisted although a "
+            "crash also resets the service.\n",
     },
     {
         .name = "state-machine-safety/apply-out-of-order",

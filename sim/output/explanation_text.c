@@ -20,14 +20,21 @@ struct topic {
 
 /* ---- names ---- */
 
-static const char *variant_meaning(enum message_id message, const char *name) {
-    if (variant_may_be_blocked(message) &&
-        strncmp(name, VARIANT_BLOCKED, strlen(VARIANT_BLOCKED)) == 0)
-        return VARIANT_BLOCKED_MEANING;
-    for (enum variant_id v = 0; v < VARIANT_COUNT; v++)
-        if (variant_is_of(v, message) && strcmp(variant_table[v].name, name) == 0)
-            return variant_table[v].meaning;
-    return NULL;
+static bool is_blocked(const struct topic *topic) {
+    return topic->variant != NULL && variant_may_be_blocked(topic->message) &&
+           strncmp(topic->variant, VARIANT_BLOCKED, strlen(VARIANT_BLOCKED)) == 0;
+}
+
+/* Returns VARIANT_NONE if the topic names no variant of its message. */
+static enum variant_id variant_of(const struct topic *topic) {
+    for (enum variant_id v = 0; v < VARIANT_COUNT && topic->variant != NULL; v++)
+        if (variant_is_of(v, topic->message) && strcmp(variant_table[v].name, topic->variant) == 0)
+            return v;
+    return VARIANT_NONE;
+}
+
+static const char *variant_meaning(const struct topic *topic) {
+    return is_blocked(topic) ? VARIANT_BLOCKED_MEANING : variant_table[variant_of(topic)].meaning;
 }
 
 /* The signature of a stall continues with what it waits for, and that of a panic with its kind. */
@@ -46,7 +53,7 @@ static bool read_topic(const char *name, struct topic *out) {
         const char *separator = strstr(name, VARIANT_SEPARATOR);
         *out = (struct topic){name, message_table[m].check, m, separator ? separator + 1 : NULL};
         if (name[strlen(signature.text)] == '/' && !has_third_part(m)) return false;
-        return out->variant == NULL || variant_meaning(m, out->variant) != NULL;
+        return out->variant == NULL || variant_meaning(out) != NULL;
     }
     return false;
 }
@@ -131,11 +138,12 @@ static const char *part_of(const struct explanation *e, enum part part) {
 
 /* A signature adds its details to those of its check, but its own causes replace those of the check.
  * A check includes the texts of all its signatures. */
-static void print_parts(const char *name, const struct explanation *general) {
+static void print_parts(const char *name, const struct explanation *general, bool is_verbose) {
     static const char *const headings[] = {"Details", "Usual causes in an implementation",
                                            "Usual causes in an adapter",
                                            "Usual causes in the Raft lab of MIT 6.5840"};
     for (enum part part = 0; part < PART_COUNT; part++) {
+        if (part == PART_LAB && !is_verbose) continue;
         struct section s = {headings[part]};
         for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
             if (explanation_is_within(name, e->name)) print_items(&s, NULL, part_of(e, part));
@@ -219,24 +227,27 @@ static void print_exemptions(const struct topic *topic) {
         if (is_about(e, topic)) print_item(&s, "%s: %s", e->name, e->argument);
 }
 
-static void print_topic(const struct topic *topic) {
+static void print_topic(const struct topic *topic, bool is_verbose) {
     const struct check *check = &check_table[topic->check];
     bool is_signature = topic->message != MESSAGE_COUNT;
+    const char *cause =
+        is_signature ? explanation_cause(topic->message, variant_of(topic), is_blocked(topic))
+                     : NULL;
+    if (cause != NULL) output_wrapped(stdout, "Usual cause: ", cause);
     output_wrapped(stdout, "Rule: ", check->holds);
     print_source(check->section);
     if (is_signature) print_message(topic->message);
-    if (topic->variant != NULL)
-        output_wrapped(stdout, "Variant: ", variant_meaning(topic->message, topic->variant));
+    if (topic->variant != NULL) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
     const char *note =
         is_signature ? explanation_of_class(message_table[topic->message].class) : NULL;
     if (note != NULL) output_wrapped(stdout, "Note: ", note);
-    print_parts(topic->name, check_explanations[topic->check]);
+    print_parts(topic->name, check_explanations[topic->check], is_verbose);
     if (!is_signature) print_signatures(topic->check);
     else if (topic->variant == NULL) print_variants(topic->message);
-    print_exemptions(topic);
+    if (is_verbose) print_exemptions(topic);
 }
 
-bool explanation_print(const char *name) {
+bool explanation_print(const char *name, bool is_verbose) {
     /* A stall is the kind of the findings of this check. */
     if (strcmp(name, "stalled") == 0) name = check_table[CHECK_PROGRESS].name;
     const struct explanation *kind = explanation_of_kind(name);
@@ -245,10 +256,10 @@ bool explanation_print(const char *name) {
     output_line(stdout, "", name);
     putchar('\n');
     if (kind == NULL) {
-        print_topic(&topic);
+        print_topic(&topic, is_verbose);
         return true;
     }
     output_wrapped(stdout, "Rule: ", kind->rule);
-    print_parts(name, kind);
+    print_parts(name, kind, is_verbose);
     return true;
 }

@@ -35,13 +35,24 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
         advice_print_line(wording, "  " CONSEQUENCE_LABEL, v->consequence);
 }
 
-static void print_lab_causes(const char *signature) {
-    const char *causes = explanation_lab_causes(signature);
-    for (const char *at = causes; at != NULL && *at != 0; at = strchr(at, '\n') + 1) {
+static void print_lab_causes(const char *causes) {
+    for (const char *at = causes; *at != 0; at = strchr(at, '\n') + 1) {
         char cause[OUTPUT_TEXT_MAX];
         snprintf(cause, sizeof cause, "%.*s", (int)strcspn(at, "\n"), at);
-        output_wrapped(stdout, at == causes ? "  usual cause: " : "  other cause: ", cause);
+        output_line(stdout, at == causes ? "  " CAUSE_LABEL : "  other cause: ", cause);
     }
+}
+
+const char *advice_cause(const struct violation *v) {
+    return v->is_found ? explanation_cause(v->message, v->variant, v->blocked_call[0] != 0) : NULL;
+}
+
+/* The causes of the lab are in the words of the course, but those of a variant are more specific. */
+static void print_cause(enum wording wording, const char *signature, const struct violation *v) {
+    const char *cause = advice_cause(v), *of_lab = explanation_lab_causes(signature);
+    const bool is_specific = cause != NULL && v->variant != VARIANT_NONE;
+    if (wording == WORDING_LAB && of_lab != NULL && !is_specific) print_lab_causes(of_lab);
+    else output_line(stdout, "  " CAUSE_LABEL, cause);
 }
 
 static void print_half_done(enum wording wording, const struct violation *v) {
@@ -91,11 +102,12 @@ static void print_class(enum wording wording, const struct violation *v, const c
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        const char *at_level_0) {
     const char *rule = explanation_rule(signature);
+    print_cause(wording, signature, v);
     if (rule != NULL) printf("  rule: %s\n", rule);
     else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
     if (v->is_found) print_class(wording, v, at_level_0);
-    if (wording == WORDING_LAB) print_lab_causes(signature);
-    else if (v->is_found && v->half_done_node != 0) print_half_done(wording, v);
+    if (wording != WORDING_LAB && v->is_found && v->half_done_node != 0)
+        print_half_done(wording, v);
 }
 
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {

@@ -13,9 +13,12 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
-/* Prints the rule that the finding has broken, and notes if that need not have done any harm, or may
- * stem from a status that was half done. A student also gets the usual causes. `v` may be empty, and
- * `at_level_0` is as in struct finding_context. */
+#define CAUSE_LABEL "usual cause: "
+/* Returns the usual cause of the violation, which may be empty, or NULL if it has no common one. */
+const char *advice_cause(const struct violation *v);
+/* Prints the usual cause of the finding and the rule that it has broken, and notes if that need not have
+ * done any harm, or may stem from a status that was half done. `v` may be empty, and `at_level_0` is as
+ * in struct finding_context. */
 void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
                        const char *at_level_0);
 /* Notes that the run had a crash which a requirement could rule out. */

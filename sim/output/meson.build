@@ -1,4 +1,5 @@
 module_sources = files(
+  'cause_table.c',
   'detect_table.c',
   'differential_output.c',
   'explanation.c',

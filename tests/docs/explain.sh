@@ -13,19 +13,26 @@ done
 xargs -n 1 "$raftsim" explain <names >all || fail "a signature or a variant has no explanation"
 equal "$(grep -c '^Message: [^][{}~|]*$' all)" "$(wc -l <names)" "the number of messages"
 
+# Each variant is a sentence of its own, and its explanation begins with its cause.
+equal "$(grep -E '^Variant: (its? |such |neither |none )|^Variant: .* (then|that|one)$' all | grep -v 'committed one$')" "" "fragments"
+equal "$(awk '/^[a-z].*@/ { name = $0; getline; getline; if (!/^Usual cause: [A-Z]/) print name }' all)" "" "variants without a cause"
+expect 0 "Usual cause: A follower truncates its log on a late" explain commit-quorum/too-few-copies@deleted
+expect 0 "Usual cause: The state file is truncated or overwritten in place" explain monotonic/durable-term-lost
+for text in Exemptions 6.5840; do lacks all "$text"; done
+
 # The text of a signature is shown only while that signature exists.
 sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/output/explanation_table.c" >explained
 [ -s explained ] || fail "no signature has a text of its own"
 equal "$(grep -vxFf signatures.txt explained)" "" "texts without a signature"
 
-expect 0 "Source: the Raft paper, section 5.4.2" explain commit-quorum/too-few-copies@not-synced
+expect 0 "Source: the Raft paper, section 5.4.2" explain -v commit-quorum/too-few-copies@not-synced
 prints "Message: leader NODE of term TERM committed" "Needs: level 2" "Variant: a node has a copy that is not durable yet" "first-entries: "
 lacks out old-entry-everywhere
 expect 0 "Source: Ongaro's dissertation, section 6.2" explain check-quorum
 prints "check-quorum/leads-without-quorum (level 1, with HOST_CHECK_QUORUM"
 expect 0 "Variant: the node that should act" explain progress/not-converged/replication@blocked-in-Raft.run
-expect 0 "A send on applyCh holds the lock" explain panic/panicked/deadlock
-exits 0 explain panic/panicked/KeyError
+expect 0 "A send on applyCh holds the lock" explain panic/panicked/deadlock -v
+exits 0 explain panic/panicked/KeyError -v
 lacks out applyCh
 expect 0 "Its heartbeat interval" explain undecided
 

@@ -15,7 +15,7 @@ runs() { command_exits "$2" sh -c "$(sed -n "s/^  $1: *//p" finding)"; }
 set -- run --node hosted:C01 --seeds 1..200 -j 1
 exits 1 "$@"
 cp out finding
-prints "  rule: an entry is committed only if it is of the committing term" "  consequence: "
+prints "  rule: an entry is committed only if it is of the committing term" "  consequence: " "  usual cause: The leader commits by counting copies"
 lacks out "--known"
 matches out '^level 3; off: 2 checks, 4 rules, [0-9] disk faults? \(-v lists them\)$'
 equal "$(grep -A 2 '^  reproduce: ' out | cut -d : -f 1 | tr -d '\n')" "  reproduce  explain  keep" "the last lines of the finding"

@@ -3,7 +3,7 @@
 #include "explanation_text.h"
 
 enum exit_code command_explain(const struct options *o) {
-    if (explanation_print(o->file)) return EXIT_PASSED;
+    if (explanation_print(o->file, o->is_verbose)) return EXIT_PASSED;
     char meant[OUTPUT_TEXT_MAX];
     struct text t = text_begin(meant, sizeof meant);
     explanation_suggest(o->file, &t);
