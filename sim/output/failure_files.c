@@ -16,6 +16,7 @@ void failure_files_shrink(struct failure_files *files, const struct shrink_input
         about->scenario = files->scenario;
         about->scenario_text = files->result.text;
         about->scenario_failure = files->result.failure;
+        about->scenario_description = files->result.description;
         about->has_other_scenario = files->result.is_of_other_run;
     }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);

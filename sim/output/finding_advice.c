@@ -47,12 +47,15 @@ const char *advice_cause(const struct violation *v) {
     return v->is_found ? explanation_cause(v->message, v->variant, v->blocked_call[0] != 0) : NULL;
 }
 
-/* The causes of the lab are in the words of the course, but those of a variant are more specific. */
-static void print_cause(enum wording wording, const char *signature, const struct violation *v) {
-    const char *cause = advice_cause(v), *of_lab = explanation_lab_causes(signature);
+/* The causes of the lab are in the words of the course, but those of a variant are more specific.
+ * Returns false if there is no cause. */
+static bool print_cause(const struct advice_context *advice, const struct violation *v) {
+    const char *cause = advice_cause(v), *of_lab = explanation_lab_causes(advice->signature);
     const bool is_specific = cause != NULL && v->variant != VARIANT_NONE;
-    if (wording == WORDING_LAB && of_lab != NULL && !is_specific) print_lab_causes(of_lab);
+    const bool is_of_lab = advice->wording == WORDING_LAB && of_lab != NULL && !is_specific;
+    if (is_of_lab) print_lab_causes(of_lab);
     else output_line(stdout, "  " CAUSE_LABEL, cause);
+    return is_of_lab || cause != NULL;
 }
 
 static void print_half_done(enum wording wording, const struct violation *v) {
@@ -84,30 +87,30 @@ static void print_way_out(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
-/* A witness says more than the class of the message. */
-static void print_class(enum wording wording, const struct violation *v, const char *at_level_0) {
+/* A consequence says more than the class of the message. */
+static void print_class(const struct advice_context *advice, const struct violation *v) {
     const enum message_class class = message_table[v->message].class;
+    const bool is_lab = advice->wording == WORDING_LAB;
     if (v->message == MESSAGE_STALE_LEASE)
         puts("  note: if a new leader waits for the end of the old lease, run with --ignore "
              "contact/stale-lease");
     if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL) return;
-    if (class == CLASS_EARLY_WARNING && at_level_0 != NULL && wording != WORDING_LAB)
+    if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
-                    at_level_0);
+                    advice->at_level_0);
     else printf("  note: %s\n", explanation_of_class(class));
-    if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && wording != WORDING_LAB)
-        print_way_out(wording, v);
+    if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && !is_lab)
+        print_way_out(advice->wording, v);
 }
 
-void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       const char *at_level_0) {
-    const char *rule = explanation_rule(signature);
-    print_cause(wording, signature, v);
-    if (rule != NULL) printf("  rule: %s\n", rule);
-    else if (v->is_found) printf("  rule: %s\n", check_table[v->check].holds);
-    if (v->is_found) print_class(wording, v, at_level_0);
-    if (wording != WORDING_LAB && v->is_found && v->half_done_node != 0)
-        print_half_done(wording, v);
+void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
+    const char *rule = explanation_rule(advice->signature);
+    if (rule == NULL && v->is_found) rule = check_table[v->check].holds;
+    if (!print_cause(advice, v) || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if (!v->is_found) return;
+    print_class(advice, v);
+    if (advice->wording != WORDING_LAB && v->half_done_node != 0)
+        print_half_done(advice->wording, v);
 }
 
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {

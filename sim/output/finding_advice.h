@@ -16,11 +16,16 @@ void advice_print_evidence(enum wording wording, const struct violation *v);
 #define CAUSE_LABEL "usual cause: "
 /* Returns the usual cause of the violation, which may be empty, or NULL if it has no common one. */
 const char *advice_cause(const struct violation *v);
-/* Prints the usual cause of the finding and the rule that it has broken, and notes if that need not have
- * done any harm, or may stem from a status that was half done. `v` may be empty, and `at_level_0` is as
- * in struct finding_context. */
-void advice_print_rule(enum wording wording, const char *signature, const struct violation *v,
-                       const char *at_level_0);
+struct advice_context {
+    enum wording wording;
+    const char *signature;
+    const char *at_level_0; /* As in struct finding_context. */
+    bool is_verbose;
+};
+/* Prints the usual cause of the finding, or else the rule that it has broken; `is_verbose` prints both.
+ * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
+ * empty. */
+void advice_print_cause(const struct advice_context *advice, const struct violation *v);
 /* Notes that the run had a crash which a requirement could rule out. */
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */

@@ -19,12 +19,13 @@ struct finding_context {
     const char *scenario;                     /* The path of the shrunk scenario. */
     const char *scenario_text;                /* Its text. */
     const struct signature *scenario_failure; /* Its failure, with its nodes, indexes and steps. */
-    bool has_other_scenario;                  /* It was shrunk from another run. */
-    const char *shrink_again;                 /* The command that resumes an unfinished shrink. */
-    const char *again;      /* The command that reproduces the run from its seed. */
-    const char *at_level_0; /* That of its campaign, with only the checks that clients can see. */
+    const struct description *scenario_description; /* Required with that failure. */
+    bool has_other_scenario;                        /* It was shrunk from another run. */
+    const char *shrink_again; /* The command that resumes an unfinished shrink. */
+    const char *again;        /* The command that reproduces the run from its seed. */
+    const char *at_level_0;   /* That of its campaign, with only the checks that clients can see. */
     const struct description *description; /* The final state of the cluster; may be empty. */
-    bool is_verbose;                /* The text includes the last actions and the node states. */
+    bool is_verbose;                /* The text includes the rule, the logs and the original run. */
     const struct trace_ring *trace; /* The last actions; may be empty. */
     const struct nondeterminism *nondeterminism; /* The diagnosis of a divergence. */
     const struct known_list *known;              /* The entries that have not accepted it. */
@@ -35,6 +36,8 @@ void finding_print(enum output_format format, const struct finding *finding,
                    const struct finding_context *context);
 /* Returns a copy of the scenario, to be freed, in which a comment replaces the middle of a long one. */
 char *finding_abridge(const char *scenario);
+/* The same without the blank lines, and those that repeat the finding or are about the original run. */
+char *finding_actions(const char *scenario);
 /* Prints the abridged scenario on stdout. NULL prints nothing. */
 void finding_print_scenario(const char *scenario);
 /* The section of the paper, or the header, that a text cites for the violation; NULL: none. */

@@ -163,22 +163,38 @@ void finding_print_scenario(const char *scenario) {
     free(abridged);
 }
 
-/* Leaves out blank lines, and those that repeat the finding. */
-static void print_actions(const char *scenario) {
-    static const char *const omitted[] = {"\n", "title ", "reference ", "node ",
-                                          "expect violation "};
+static bool is_omitted(const char *line) {
+    static const char *const starts[] = {"\n",
+                                         "title ",
+                                         "reference ",
+                                         "node ",
+                                         "expect violation ",
+                                         "# Shrunk from ",
+                                         "# The original run "};
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
+    return false;
+}
+
+char *finding_actions(const char *scenario) {
     char *kept = exit_if_null(calloc(strlen(scenario) + 1, 1)), *end = kept;
+    bool is_continued = false; /* The sentence of an omitted comment has not ended. */
     for (const char *line = scenario; *line != 0;) {
-        size_t length = strcspn(line, "\n");
-        length += line[length] != 0;
-        bool is_omitted = false;
-        for (size_t i = 0; i < sizeof omitted / sizeof omitted[0]; i++)
-            is_omitted = is_omitted || strncmp(line, omitted[i], strlen(omitted[i])) == 0;
-        if (!is_omitted) end = mempcpy(end, line, length);
-        line += length;
+        const size_t length = strcspn(line, "\n"), size = length + (line[length] != 0);
+        const bool omits = is_omitted(line) || (is_continued && line[0] == '#');
+        is_continued = omits && line[0] == '#' && line[length - 1] != '.';
+        if (!omits) end = mempcpy(end, line, size);
+        line += size;
     }
-    finding_print_scenario(kept);
+    char *abridged = finding_abridge(kept);
     free(kept);
+    return abridged;
+}
+
+static void print_actions(const char *scenario) {
+    char *actions = finding_actions(scenario);
+    output_lines(stdout, "shrunk scenario", actions);
+    free(actions);
 }
 
 /* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. */
@@ -238,53 +254,64 @@ static void print_heading(FILE *out, const struct finding *f, enum wording wordi
     fputc('\n', out);
 }
 
-/* Shrinking changes node numbers and indexes, so each run comes with its own message. */
-static void print_failure(const struct finding *f, const struct finding_context *context,
-                          enum wording wording, const char *signature) {
-    const struct signature *shrunk = context->scenario_failure;
-    print_heading(stdout, f, wording, shrunk == NULL);
-    if (shrunk != NULL) {
-        advice_print_line(wording, "  ", shrunk->sentence);
-        advice_print_evidence(wording, &shrunk->violation);
-        advice_print_rule(wording, signature, &shrunk->violation, context->at_level_0);
-        advice_print_creation_crash(wording, &shrunk->circumstances);
-        advice_print_peer_names(wording);
-        print_actions(context->scenario_text);
-        advice_print_logs(wording, shrunk->logs);
-        return;
-    }
-    advice_print_line(wording, "  ", finding_describe(f).message);
-    advice_print_evidence(wording, &f->result.violation);
-    advice_print_rule(wording, signature, &f->result.violation, context->at_level_0);
-    advice_print_creation_crash(wording, &f->result.circumstances);
-    advice_print_peer_names(wording);
-    if (context->description != NULL) advice_print_logs(wording, context->description->logs);
+static struct advice_context advice_of(const struct finding_context *context,
+                                       const char *signature) {
+    return (struct advice_context){.wording = wording_of(context->node),
+                                   .signature = signature,
+                                   .at_level_0 = context->at_level_0,
+                                   .is_verbose = context->is_verbose};
 }
 
-static void print_run(FILE *out, const struct finding *f, const struct finding_context *context,
-                      enum wording wording) {
+/* The stacks of a stall are long, and seldom matter unless a task is blocked. */
+static void print_shrunk_run(const struct finding_context *context,
+                             const struct advice_context *advice) {
+    const struct signature *shrunk = context->scenario_failure;
+    const struct description *d = context->scenario_description;
+    const struct violation *v = &shrunk->violation;
+    advice_print_line(advice->wording, "  ", shrunk->sentence);
+    advice_print_evidence(advice->wording, v);
+    advice_print_lines(advice->wording, "waits for", d->waits_for);
+    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
+        finding_print_backtrace(d->backtrace, context->is_verbose);
+    advice_print_cause(advice, v);
+    advice_print_creation_crash(advice->wording, &shrunk->circumstances);
+    advice_print_peer_names(advice->wording);
+    print_actions(context->scenario_text);
+    if (context->is_verbose) advice_print_logs(advice->wording, d->logs);
+}
+
+static void print_violation(const struct finding *f, const struct finding_context *context,
+                            const struct advice_context *advice) {
+    advice_print_line(advice->wording, "  ", finding_describe(f).message);
+    advice_print_evidence(advice->wording, &f->result.violation);
+    advice_print_cause(advice, &f->result.violation);
+    advice_print_creation_crash(advice->wording, &f->result.circumstances);
+    advice_print_peer_names(advice->wording);
+    if (context->description != NULL)
+        advice_print_logs(advice->wording, context->description->logs);
+}
+
+/* Shrinking changes node numbers and indexes, so the original run then has its own message. */
+static void print_original_run(FILE *out, const struct finding *f,
+                               const struct finding_context *context, enum wording wording) {
     bool is_shrunk = context->scenario_failure != NULL;
     const char *label = context->has_other_scenario ? "first found in: "
                                                     : "before shrinking (other node numbers): ";
     fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", context->origin,
             f->nodes, plural(f->nodes), context->node, context->build);
     print_node_options(out, context->node_options);
-    /* A student reads about one run. The other one numbers its peers differently. */
-    bool is_described = !is_shrunk || wording != WORDING_LAB || context->is_verbose;
-    if (is_shrunk && is_described) {
+    if (is_shrunk) {
         fputs("    ", out);
         if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
         advice_print_line(wording, "", finding_describe(f).message);
     }
-    const struct mutant *mutant = mutant_find(context->node);
-    if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
     if (context->description != NULL)
         finding_print_backtrace(context->description->backtrace, context->is_verbose);
     if (context->is_verbose && context->trace != NULL) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
         trace_ring_print(context->trace, out);
     }
-    if (context->description != NULL && is_described) {
+    if (context->description != NULL) {
         advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
@@ -293,11 +320,18 @@ static void print_run(FILE *out, const struct finding *f, const struct finding_c
 
 /* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
 static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
-    enum wording wording = wording_of(context->node);
     char signature[FINDING_SIGNATURE_MAX];
     finding_signature(f, signature);
-    print_failure(f, context, wording, signature);
-    print_run(out, f, context, wording);
+    const struct advice_context advice = advice_of(context, signature);
+    const enum wording wording = advice.wording;
+    const bool is_shrunk = context->scenario_failure != NULL;
+    const bool shows_original = !is_shrunk || context->is_verbose;
+    print_heading(out, f, wording, !is_shrunk);
+    if (is_shrunk) print_shrunk_run(context, &advice);
+    else print_violation(f, context, &advice);
+    if (shows_original) print_original_run(out, f, context, wording);
+    const struct mutant *mutant = mutant_find(context->node);
+    if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
     if (finding_has_known_file(context->known) || (context->is_verbose && wording != WORDING_LAB)) {
         struct finding_known known;
         finding_relate_in(f, context, &known);
@@ -306,7 +340,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
     output_line(out, "  scenario:  ", context->scenario);
     output_line(out, "  report:    ", context->report);
-    output_line(out, "  saved run: ", context->saved_run);
+    if (shows_original) output_line(out, "  saved run: ", context->saved_run);
     if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
     advice_print_explain(context->program, signature);

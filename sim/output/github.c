@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "differential_output.h"
+#include "finding_advice.h"
 #include "report_events.h"
 #include "scenario_file.h"
 #include "setup.h"
@@ -101,19 +102,22 @@ static void draw_file(FILE *out, const char *path, const struct node_impl *impl)
 
 /* ---- failures ---- */
 
-void github_show_finding(enum output_format format, uint64_t nth, const struct finding *finding,
-                         const struct finding_context *context, const struct node_impl *impl) {
-    if (nth > GITHUB_ANNOTATIONS_MAX && context->scenario == NULL) return;
-    struct finding_text text = finding_describe(finding);
-    char title[200], words[OUTPUT_COMMAND_MAX];
-    snprintf(title, sizeof title, "%s, seed %" PRIu64, text.outcome, finding->seed);
-    struct text t = text_begin(words, sizeof words);
-    text_add(&t, "step %" PRIu64 ": %s", finding->result.steps, text.message);
-    finding_add_evidence(&t, &finding->result.violation);
-    if (context->nondeterminism != NULL)
-        nondeterminism_add_lines(&t, context->nondeterminism, "\n");
-    if (context->again != NULL) text_add(&t, "\n%s", context->again);
-    annotate(format, &(struct annotation){.title = title, .text = words});
+/* The diagram and the scenario are those of the shrunk run, which numbers its nodes and steps anew. */
+static void add_failure(struct text *t, const struct finding *finding,
+                        const struct finding_context *context) {
+    const struct signature *shrunk = context->scenario_failure;
+    const struct violation *v = shrunk != NULL ? &shrunk->violation : &finding->result.violation;
+    const uint64_t step = shrunk != NULL ? v->step : finding->result.steps;
+    if (step != 0) text_add(t, "step %" PRIu64 ": ", step);
+    text_add(t, "%s", shrunk != NULL ? shrunk->sentence : finding_describe(finding).message);
+    finding_add_evidence(t, v);
+    if (advice_cause(v) != NULL) text_add(t, "\n  " CAUSE_LABEL "%s", advice_cause(v));
+    if (context->nondeterminism != NULL) nondeterminism_add_lines(t, context->nondeterminism, "\n");
+    if (context->again != NULL) text_add(t, "\nreproduce: %s", context->again);
+}
+
+static void summarize_finding(const char *title, const char *words,
+                              const struct finding_context *context, const struct node_impl *impl) {
     FILE *out = open_summary();
     if (out == NULL) return;
     fprintf(out, "\n### %s\n", title);
@@ -124,6 +128,21 @@ void github_show_finding(enum output_format format, uint64_t nth, const struct f
     if (abridged != NULL) write_block(out, "text", abridged);
     free(abridged);
     fclose(out);
+}
+
+void github_show_finding(enum output_format format, uint64_t nth, const struct finding *finding,
+                         const struct finding_context *context, const struct node_impl *impl) {
+    if (nth > GITHUB_ANNOTATIONS_MAX && context->scenario == NULL) return;
+    char title[200], words[OUTPUT_COMMAND_MAX];
+    snprintf(title, sizeof title, "%s, seed %" PRIu64, finding_describe(finding).outcome,
+             finding->seed);
+    struct text t = text_begin(words, sizeof words);
+    add_failure(&t, finding, context);
+    summarize_finding(title, words, context, impl);
+    char *actions = context->scenario_text != NULL ? finding_actions(context->scenario_text) : NULL;
+    if (actions != NULL) text_add(&t, "\nshrunk scenario:\n%s", actions);
+    free(actions);
+    annotate(format, &(struct annotation){.title = title, .text = words});
 }
 
 void github_show_scenario(enum output_format format, uint64_t nth,

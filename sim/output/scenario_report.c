@@ -149,7 +149,9 @@ static void print_failure(const struct scenario_report *report) {
     scenario_explain(report, &t);
     advice_print_line(wording, "  ", line);
     if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
-    if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_rule(wording, topic, v, NULL);
+    const struct advice_context advice = {
+        .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);
     advice_print_creation_crash(wording, &r->place.circumstances);
     advice_print_peer_names(wording);
     advice_print_logs(wording, report->logs);

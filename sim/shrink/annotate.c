@@ -251,11 +251,15 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
     }
 }
 
-/* Lists the faults that the scenario needs, and those that shrinking has removed. */
+/* Lists the faults that the scenario needs. Those that shrinking has removed follow in a comment of
+ * their own, which a finding leaves out. */
 static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal, size_t position) {
     char words[600];
     struct text t = text_begin(words, sizeof words);
-    fault_summary_describe(seen, k->original_faults, is_minimal, &t);
+    fault_summary_describe_removed(seen, k->original_faults, &t);
+    add_comment(&k->scenario, position, words);
+    t = text_begin(words, sizeof words);
+    fault_summary_describe(seen, is_minimal, &t);
     if (k->broken != 0)
         text_add(&t, " Like its input, this scenario needs %s, which %s.",
                  guarantees_rule_out(k->broken),
@@ -305,11 +309,21 @@ static void observe_history(struct observer *self, const struct cluster *c,
     packet_history_add(&history->packets, c, p);
 }
 
-static void explain_failure(struct shrinker *k, const struct history_observer *history) {
+static void describe_failure(struct shrinker *k, const struct history_observer *history) {
     const struct operation_names names = player_operation_names(&k->player);
-    packet_history_cite(&history->packets, &k->final.violation);
-    violation_logs_write(&(struct log_source){k->simulator->cluster, &history->applies, &names},
-                         &k->final.violation, k->final.logs, sizeof k->final.logs);
+    const struct cluster *c = k->simulator->cluster;
+    struct violation *v = &k->final.violation;
+    struct description *d = &k->description;
+    memset(d, 0, sizeof *d);
+    if (!v->is_found) return;
+    if (v->check == CHECK_PROGRESS) {
+        describe_stall(c, d);
+    } else {
+        describe_cluster(c, d);
+        d->waits_for[0] = 0; /* Only a stall waits for something. */
+    }
+    violation_logs_write(&(struct log_source){c, &history->applies, &names}, v, d->logs,
+                         sizeof d->logs);
 }
 
 bool annotate_scenario(struct shrinker *k, bool is_minimal) {
@@ -325,11 +339,12 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
+    packet_history_cite(&history.packets, &failure.violation);
     commenter_cite(&commenter, &failure.violation);
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
     k->final = failure;
-    explain_failure(k, &history);
+    describe_failure(k, &history);
     if ((broken & ~k->broken) != 0) return false;
     if (!failure.is_found) return true; /* A node that is not deterministic may hold now. */
     add_head(s, failure.sentence,

@@ -96,8 +96,7 @@ static void add_list(uint32_t set, struct text *out) {
     }
 }
 
-void fault_summary_describe(uint32_t has, uint32_t had, bool is_minimal, struct text *out) {
-    uint32_t removed = had & ~has;
+void fault_summary_describe(uint32_t has, bool is_minimal, struct text *out) {
     /* Without any fault, none can be needed. */
     text_add(out, is_minimal || has == 0
                       ? "Faults needed: "
@@ -105,8 +104,12 @@ void fault_summary_describe(uint32_t has, uint32_t had, bool is_minimal, struct 
     if (has == 0) text_add(out, "none");
     add_list(has, out);
     text_add(out, ".");
+}
+
+void fault_summary_describe_removed(uint32_t has, uint32_t had, struct text *out) {
+    uint32_t removed = had & ~has;
     if (removed == 0) return;
-    text_add(out, " The original run also had: ");
+    text_add(out, "The original run also had: ");
     add_list(removed, out);
     text_add(out, ".");
 }

@@ -38,6 +38,7 @@ static void take_text(struct shrink_result *r) {
     r->size = r->state->sizes[version % 2];
     r->is_of_other_run = r->state->is_of_other_run[version % 2];
     r->failure = &r->state->failures[version % 2];
+    r->description = &r->state->descriptions[version % 2];
     if (!r->failure->is_found) r->failure = NULL;
 }
 

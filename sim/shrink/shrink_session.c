@@ -84,6 +84,7 @@ static void publish(struct session *a, const struct scenario *s, const struct si
     if (!is_written || size <= 0) return;
     state->sizes[next % 2] = (size_t)size;
     state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    if (failure != NULL) state->descriptions[next % 2] = a->shrinker.description;
     state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
     state->length = shrink_length(s);
     state->cost = cost_of(s);

@@ -57,6 +57,7 @@ struct shrink_state {
         is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
     size_t sizes[2];
     struct signature failures[2];
+    struct description descriptions[2]; /* Valid if that failure is found. */
     bool is_of_other_run[2];
     char texts[2][SHRINK_TEXT_MAX];
 };

@@ -16,9 +16,10 @@ struct shrinker {
      * shows no bug of the node but an illegal scenario, such as a lease on a stopped clock. */
     struct simulator *reference;
     struct player player;
-    struct scenario scenario; /* The best so far. Its texts and items only grow. */
-    struct signature failure; /* Every accepted candidate fails with this signature. */
-    struct signature final;   /* The failure of the result of shrink_run(); may be empty. */
+    struct scenario scenario;       /* The best so far. Its texts and items only grow. */
+    struct signature failure;       /* Every accepted candidate fails with this signature. */
+    struct signature final;         /* The failure of the result of shrink_run(); may be empty. */
+    struct description description; /* The cluster at that failure; annotate.c writes it. */
     /* The faults of the original scenario (fault_summary.h). The caller may add those of the run
      * from which it was recorded. */
     uint32_t original_faults;

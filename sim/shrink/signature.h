@@ -16,7 +16,6 @@ struct signature {
     uint32_t waits;      /* For a stall, describe_waits(). */
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
     struct violation violation;         /* For its evidence; empty if a node crashed. */
-    char logs[DESCRIPTION_LOGS_SIZE];   /* Those that explain it; only annotate.c adds them. */
     struct circumstances circumstances;
     /* No failure that one of these entries accepts matches this one. Borrowed; may be NULL. */
     const struct known_list *known;

@@ -20,7 +20,7 @@ expect_json 0 "$result"' | .["damaged entries"] == 1 and .end == "every check he
 # States do not hold the history that these checks need, so a search with them alone would test nothing.
 expect 2 "cannot run these checks" explore --check read-quorum,leader-lease
 
-expect 1 "violation promise-durable" explore --node mutant:P01 -j 3 --out found
+expect 1 "violation promise-durable" explore --node mutant:P01 -j 3 --out found -v
 prints "at depth 3"
 expect 1 "promise-durable" replay found/P01-explored-promise-durable.scn --expect pass
 exits 0 replay found/P01-explored-promise-durable.scn

@@ -42,7 +42,7 @@ expect_json 1 'findings | length == 1' run --node mutant:P01 --seeds 1..50 --out
 iconv -f UTF-8 -t UTF-8 out >converted || fail "the JSON is not UTF-8"
 exits 1 replay "$odd"/*.run
 reproduces
-expect 1 "saved run: ./-found/" run --node mutant:P01 --seeds 1..50 --out -found
+expect 1 "scenario:  ./-found/" run --node mutant:P01 --seeds 1..50 --out -found
 
 # A stall names what the cluster waits for and the state of each node.
 expect 3 "stalled progress" run --node mutant:T03 --seeds 1..300 --nodes 3..5 --check progress --no-shrink --out stalls -v

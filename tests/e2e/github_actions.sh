@@ -18,6 +18,15 @@ matches out '^::error title=violation promise-durable%2C seed [0-9]+::step [0-9]
 grep -A1 '^```mermaid$' summary.md | grep -q '^sequenceDiagram$' || fail "the summary has no diagram"
 [ $(($(grep -c '^```' summary.md) % 2)) -eq 0 ] || fail "a code block of the summary is not closed"
 
+# The annotation and the summary describe the run of the diagram and the scenario, as the terminal does.
+rm summary.md
+exits 1 run --node hosted:R01 --nodes 3
+grep '^::error' out >annotation
+sed -n '/^violation/,/^  usual cause/{/^ /s/^ *//p}' out >shrunk
+[ "$(wc -l <shrunk)" -ge 3 ] || fail "the finding has no evidence"
+while read -r line; do has annotation "$line" && has summary.md "$line"; done <shrunk
+has annotation "%0Ashrunk scenario:%0A"
+
 # With JSON, annotations go to standard error.
 exits 1 run --node mutant:P01 --nodes 3 --format json --no-shrink
 ! grep '^::' out || fail "an annotation among the JSON"

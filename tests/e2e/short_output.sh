@@ -10,14 +10,7 @@ ends_in() {
     matches last "^$1 \(([0-9.]+[kM]? steps?, )?[0-9]+\.[0-9] s\)$"
 }
 
-# has_at_most LINES [EXPLANATION] - the evidence, the scenario and the logs of a finding have a limit of their own.
-has_at_most() {
-    _explanation=$(awk '/^  [^ ]/ { section++; is_apart = /^  (logs|shrunk scenario):$/ } is_apart || (section == 1 && /^    /)' out | wc -l)
-    [ $# -gt 1 ] || _explanation=0
-    _lines=$(($(wc -l <out) - _explanation))
-    [ "$_lines" -le "$1" ] || fail "the output has $_lines lines, more than $1"
-    [ "$_explanation" -le "${2:-0}" ] || fail "the evidence, the scenario and the logs have $_explanation lines, more than $2"
-}
+has_at_most() { [ "$(wc -l <out)" -le "$1" ] || fail "the output has $(wc -l <out) lines, more than $1"; }
 
 exits 0 run --seeds 1..300
 has_at_most 5
@@ -31,15 +24,21 @@ lacks out --sometimes
 
 set -- run --node mutant:R01 --nodes 3 --check state-machine-safety
 expect 1 "shrunk scenario:" "$@" --out a/b
-has_at_most 19 34
-lacks out "last actions"
+for text in "last actions" "original run" "before shrinking" "first found in" "logs:" "rule:" "saved run"; do lacks out "$text"; done
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"
 # The first message is that of the scenario, whose nodes and indexes differ from those of the run. A title has no double quotes.
 equal "$(sed -n '/^violation/{n;s/^  //p;}' out | tr '"' "'")" "$(sed -n 's/^title "\(.*\)"$/\1/p' a/b/*.scn)" "the message"
-matches out "^  before shrinking \(other node numbers\): seed [0-9]+, "
-expect 1 "last actions" "$@" -v --no-shrink
-prints "state:"
+expect 1 "last actions" "$@" -v
+prints "state:" "  logs:" "  rule: " "  saved run: "
+matches out "^  (before shrinking \(other node numbers\)|first found in): seed [0-9]+, "
+
+# The usual finding fits in 25 lines, without the line that names the bug of a mutant.
+for mutant in E01 E03 P01 P03 R01 R10 C14; do
+    exits 1 run --node "hosted:$mutant" --nodes 3
+    sed -n '/^violation/,/^  keep:/p' out | grep -vc '^  injected bug' >>lengths
+done
+[ "$(sort -n lengths | sed -n 4p)" -le 25 ] || fail "most findings have more than 25 lines: $(xargs <lengths)"
 
 expect 0 "reproduced the expected violation of state-machine-safety" replay a/b/*.scn
 ends_in "1 passed, 0 failed"
@@ -48,7 +47,7 @@ ends_in "0 passed, 1 failed"
 exits 0 replay a/b/*.scn --node raft --expect held
 lacks out reproduced
 exits 1 replay a/b/*.scn --expect pass
-has_at_most 11 16
+has_at_most 27
 expect 1 "last actions" replay a/b/*.scn --expect pass -v
 prints "nodes:"
 

@@ -15,7 +15,7 @@ runs() { command_exits "$2" sh -c "$(sed -n "s/^  $1: *//p" finding)"; }
 set -- run --node hosted:C01 --seeds 1..200 -j 1
 exits 1 "$@"
 cp out finding
-prints "  rule: an entry is committed only if it is of the committing term" "  consequence: " "  usual cause: The leader commits by counting copies"
+prints "  consequence: " "  usual cause: The leader commits by counting copies"
 lacks out "--known"
 matches out '^level 3; off: 2 checks, 4 rules, [0-9] disk faults? \(-v lists them\)$'
 equal "$(grep -A 2 '^  reproduce: ' out | cut -d : -f 1 | tr -d '\n')" "  reproduce  explain  keep" "the last lines of the finding"
@@ -26,13 +26,13 @@ runs keep 0
 exits 1 "$@" --no-shrink
 matches out '^  keep: .* keep raftsim-out/.*\.run$'
 expect 1 "--known file: commit-quorum/old-term-entry" "$@" --no-shrink -v
-prints "checks that are off: recovery, shadow"
+prints "checks that are off: recovery, shadow" "  rule: an entry is committed only if it is of the committing term"
 
 printf '%s\n' 'node hosted:C01' 'mode manual' 'set batch-max 1' 'isolate n3' 'timeout n1' 'deliver n1 -> n2 vote' 'timeout n2' settle \
     'timeout n1' settle >harmless.scn
 exits 1 replay harmless.scn
 cp out finding
-prints "consequence: none in this run" "even if no client was harmed yet" "  rule: an entry is committed" "add --trace"
+prints "consequence: none in this run" "even if no client was harmed yet" "  usual cause: The leader commits" "add --trace"
 grep -A 1 'n1 advanced its commit index' out >commit
 matches commit '^      packet from n2, sent in step [0-9]+: append-reply '
 runs explain 0

@@ -51,8 +51,8 @@ exits 1 replay raftsim-out/*.run
 equal "$(sed -n '/^  logs:/,/^  seed/p' out)" "$(cat original)" "the logs of the saved run"
 expect_json 1 'finding.logs | length >= 3' "$@" --no-shrink
 rm -r raftsim-out
-exits 1 "$@"
-sed -n '/^  logs:/,/^  before shrinking/p' out | sed '$d' >shrunk
+exits 1 "$@" -v
+sed -n '/^  logs:/,/^  \(before shrinking\|first found in\)/p' out | sed '$d' >shrunk
 matches shrunk '^    n[1-3] '
 exits 1 replay raftsim-out/*.scn --expect pass
 equal "$(sed -n '/^  logs:/,/^  seed/p' out | sed '$d')" "$(cat shrunk)" "the logs of the shrunk scenario"

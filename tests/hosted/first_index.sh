@@ -42,8 +42,10 @@ expect 1 "which is no index of a log that starts at $unsigned" run --node ./unsi
 # No index in the finding, its evidence or its table of logs is counted from 1.
 expect_json 1 "finding.fields.index >= $unsigned" run --node hosted:C01+high-indexes --seeds 1..3000 --no-shrink
 exits 1 run --node hosted:C01+high-indexes --seed "$(query finding.seed)"
+cp out finding
+exits 1 replay "$(sed -n 's/^  scenario: *//p' finding)" --expect pass
 matches out "index +42949[0-9]{5} "
-! grep -E '(index|entry|commit|applied|up to) [0-9]{1,9}\b' out || fail "an index is counted from 1"
+! grep -E '(index|entry|commit|applied|up to) [0-9]{1,9}\b' finding out || fail "an index is counted from 1"
 
 # Scenarios count entries from 1, so that they hold for every node.
 printf '%s\n' 'cluster 3' 'mode manual' 'timeout n1' settle 'expect commit n1 1' 'expect commit n1 2' >count.scn

@@ -28,7 +28,7 @@ expect 1 "    cluster 5" run --node ./two.so --nodes 5 --seeds 1..100 -j 1
 
 # ---- one run ----
 
-if grep -A 1 'before shrinking' out | grep -q ' step '; then fail "the finding describes the original run"; fi
+lacks out 'before shrinking'
 exits 1 run --node ./two.so --nodes 5 --seeds 1..100 -j 1 -v
 grep -A 1 'before shrinking' out | grep -q ' step ' || fail "-v does not describe the original run"
 

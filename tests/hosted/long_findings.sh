@@ -11,8 +11,8 @@ library slow.c slow.so -I"$root/sdk/c/include"
 
 # The seed never takes a snapshot, so its scenario needs all requests. A run with early snapshots needs only a few.
 set -- run --node ./slow.so --profile calm --nodes 3 --seed 1 --steps 2000 --set compact-after=512
-expect 1 "first found in: seed 1," "$@" -j 1 --out one
-matches out "# Shrunk from another run: the settings of seed 1, [0-9]+ steps, and random seed [0-9]+\."
+expect 1 "first found in: seed 1," "$@" -j 1 --out one -v
+matches one/*.scn "# Shrunk from another run: the settings of seed 1, [0-9]+ steps, and random seed [0-9]+\."
 [ "$(cat one/*.scn | wc -l)" -le 30 ] || fail "the scenario is long"
 expect 0 "reproduced the expected violation" replay one/*.scn
 exits 1 "$@" -j 3 --out three

@@ -44,7 +44,7 @@ rejects "the node has no option 'mode'" run --node ./plain.so --set mode=10
 
 # ---- a finding ----
 
-expect 1 '    options: mode=40 noise=1' run --node ./node.so --seeds 1..20 --set noise=1 --set mode=40 --out found
+expect 1 '    options: mode=40 noise=1' run --node ./node.so --seeds 1..20 --set noise=1 --set mode=40 --out found -v
 matches out 'reproduce: .* --set mode=40 --set noise=1'
 prints 'with faults, mode 40, noise 1'
 equal "$(grep '^set option' found/*.scn)" 'set option mode 30' 'the options of the shrunk scenario'

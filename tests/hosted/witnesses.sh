@@ -20,10 +20,11 @@ expect_json 1 'finding.witness == false and (finding.evidence[-1].text | startsw
     run --node hosted:C01 --no-shrink
 exits 1 run --node hosted:C01 --out figure8 -j 1
 matches out "$lost"
-prints "in which this finding has a witness" "first found in: seed 1,"
+has figure8/*.scn "in which this finding has a witness"
 lacks out "early warning"
 has figure8/hosted_C01-*.html "can be lost"
-exits 1 run --node hosted:C01 --out parallel -j 2
+exits 1 run --node hosted:C01 --out parallel -j 2 -v
+prints "first found in: seed 1,"
 equal "$(cat parallel/*.scn)" "$(cat figure8/*.scn)" "the scenario with two workers"
 sed '/^expect violation/d' figure8/*.scn >kept.scn
 exits 1 replay kept.scn
@@ -41,6 +42,7 @@ template half "$half"
 set -- --node ./half.so --nodes 4 --seeds 1..100
 expect 1 "consequence: none in this run" run "$@" --no-shrink
 prints commit_quorum "--ignore commit-quorum/too-few-copies"
+exits 1 run "$@" --no-shrink -v
 command_exits 0 sh -c "$(sed -n 's/^  note: this is an early warning; .* run: //p' out) --seeds 1..20"
 prints "level 0;"
 exits 0 run "$@" --ignore commit-quorum/too-few-copies

@@ -240,6 +240,7 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
                                     .scenario = is_shrunk ? files.shrunk_path : NULL,
                                     .scenario_text = text,
                                     .scenario_failure = is_shrunk ? files.shrunk.failure : NULL,
+                                    .scenario_description = files.shrunk.description,
                                     .shrink_again =
                                         files.shrunk.is_cut_short ? files.shrink_again : NULL,
                                     .description = &description};

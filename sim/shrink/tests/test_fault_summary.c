@@ -37,9 +37,9 @@ static const struct {
     {"set latency 60ms..70ms\n", "liveness", "delays"},
 };
 
-static void describe(uint32_t has, uint32_t had, bool is_minimal, char words[static 200]) {
+static void describe(uint32_t has, bool is_minimal, char words[static 200]) {
     struct text t = text_begin(words, 200);
-    fault_summary_describe(has, had, is_minimal, &t);
+    fault_summary_describe(has, is_minimal, &t);
 }
 
 Test(fault_summary, delays_and_pauses_are_faults) {
@@ -61,7 +61,7 @@ Test(fault_summary, delays_and_pauses_are_faults) {
         simulator.cluster->observer = &faults.observer;
         scenario_play(&player, &simulator, &s, &options, &result);
         cr_expect_eq(result.outcome, PLAY_PASSED, "%s: %s", cases[i].lines, result.text);
-        describe(faults.seen, 0, true, words);
+        describe(faults.seen, true, words);
         text_add(&e, "Faults needed: %s.", cases[i].faults);
         cr_expect_str_eq(words, expected, "%s: %s", cases[i].lines, words);
         scenario_free(&s);
@@ -72,9 +72,12 @@ Test(fault_summary, delays_and_pauses_are_faults) {
 Test(fault_summary, only_a_minimal_scenario_needs_its_faults) {
     const uint32_t crash = 1u << FAULT_CRASH, loss = 1u << FAULT_LOSS;
     char words[200];
-    describe(crash, crash | loss, true, words);
-    cr_expect_str_eq(words, "Faults needed: crashes. The original run also had: packet loss.");
-    describe(crash | loss, crash | loss, false, words);
+    struct text t = text_begin(words, sizeof words);
+    fault_summary_describe_removed(crash, crash | loss, &t);
+    cr_expect_str_eq(words, "The original run also had: packet loss.");
+    describe(crash, true, words);
+    cr_expect_str_eq(words, "Faults needed: crashes.");
+    describe(crash | loss, false, words);
     cr_expect_str_eq(
         words, "Not fully shrunk, so some of its faults may be unnecessary: crashes, packet loss.");
 }

@@ -155,7 +155,7 @@ static void expect_summary(const char *last_line, const char *words) {
     play(&correct, &s, false);
     correct.cluster->observer = NULL;
     fault_summary_end(&faults, correct.cluster);
-    fault_summary_describe(faults.seen, 0, true, &out);
+    fault_summary_describe(faults.seen, true, &out);
     cr_expect_str_eq(summary, words, "%s: %s", last_line, summary);
     scenario_free(&s);
 }
