@@ -158,6 +158,28 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
     if (performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
 }
 
+/* These are the words with which the runtimes of the SDKs log a delayed task. */
+static bool is_about_stall(const char *line) {
+    return strstr(line, "stall of ") != NULL || strstr(line, " stalls for ") != NULL ||
+           strstr(line, " is stalled") != NULL;
+}
+
+/* A stall takes effect in the node's next event, and so in a later statement. The duration in its line
+ * may be scaled, so only the place is quoted if there is one. */
+static void note_stall(struct commenter *n, const struct performed *p) {
+    if (p->action->type == ACTION_STALL) n->stalls[p->action->node] = n->statement + 1;
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type != FACT_LOG || n->stalls[f->node] == 0 || !is_about_stall(f->u.text)) continue;
+        char words[2 * COMMENTER_NOTE_SIZE];
+        struct text t = text_begin(words, sizeof words);
+        const char *place = strstr(strstr(f->u.text, "stall"), " in ");
+        if (place != NULL) text_add(&t, "delays a task");
+        text_add_printable(&t, place != NULL ? place : f->u.text);
+        extend_comment(n, n->stalls[f->node] - 1, words);
+        n->stalls[f->node] = 0;
+    }
+}
+
 static void extend_span(struct commenter *n, const struct cluster *c, const struct performed *p) {
     struct step_span *span = &n->spans[n->statement];
     span->last = c->steps;
@@ -177,6 +199,7 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     n->has_action = true;
     n->steps = c->steps;
     if (n->spans != NULL) extend_span(n, c, p);
+    note_stall(n, p);
     if (c->is_liveness_phase) return; /* The statement `liveness` says it all. */
     note_size(n, c, p->action);
     const char *lost = performed_text_start_loss(c, p->action);

@@ -4,7 +4,8 @@
  *
  *     settle  # n2 leads term 3, n1 steps down, n2 commits up to 4; includes step 87; fails at step 99
  *
- * The notes stand in the order in which they became true. */
+ * The notes stand in the order in which they became true. A `stall` gets the place of the task that it
+ * has delayed, from the line that the node logs. */
 #ifndef COMMENTER_H
 #define COMMENTER_H
 
@@ -29,6 +30,7 @@ struct commenter {
         uint64_t index;
         char text[COMMENTER_NOTE_SIZE];
     } notes[COMMENTER_NOTES_MAX];
+    size_t stalls[NODE_MAX + 1]; /* The node's last `stall` without that line, plus 1; 0: none. */
     /* By statement; NULL: there was no memory. */
     struct step_span {
         uint64_t before, last; /* It has the steps above `before`, up to `last`. */

@@ -40,6 +40,7 @@ is_found_by_schedule lock_forwards deadlock-in-lock_backwards
 prints "threads wait for each other in a cycle" "]: lock_forwards" "]: lock_backwards"
 is_found_by_schedule trust_clock required
 matches out 'thread [0-9]+ \(timer\) stalls for [0-9]+ us in trust_clock < exercise'
+matches "$scenario" 'stall n[0-9].*# delays a task in trust_clock < exercise'
 
 # The report of a liveness failure shows who waits for whom.
 export CASE=keeps-mutex
