@@ -1,7 +1,21 @@
 /* packet_history.c - keeps the label of each delivered packet, and finds those that evidence cites. */
 #include "packet_history.h"
 
+#include <string.h>
+
 #include "performed_text.h"
+
+static void follow_elections(struct packet_history *h, const struct cluster *c,
+                             const struct performed *p, uint64_t trigger) {
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type != FACT_STEP) continue;
+        const struct node_view *before = c->record.before, *after = cluster_view(c, f->node);
+        if (after->term != before->term) h->term_steps[f->node] = trigger;
+        if (after->role != NODE_LEADER || before->role == NODE_LEADER) continue;
+        h->winner = f->node;
+        h->victory_step = c->steps;
+    }
+}
 
 void packet_history_add(struct packet_history *h, const struct cluster *c,
                         const struct performed *p) {
@@ -12,8 +26,11 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
     }
     uint64_t trigger = triggers_follow(&h->triggers, c, p);
     if (trigger != c->steps) s->trigger = trigger;
+    follow_elections(h, c, p, trigger);
     if (p->action->type != ACTION_DELIVER) return;
+    s->echo_step = p->packet->echo_step;
     s->target = p->packet->target;
+    s->has_arrived = p->fact_count > 0;
     s->packet.source = p->packet->source;
     s->packet.is_duplicate = p->packet->is_copy;
     s->packet.sent_step = p->packet->sent_step;
@@ -34,9 +51,58 @@ static const struct evidence_packet *packet_of(const struct packet_history *h,
     return &s->packet;
 }
 
+/* Packets are opaque, so only the first word of a label shows their type. */
+static bool is_vote_reply(const char *label) {
+    char type[EVIDENCE_LABEL_SIZE];
+    struct text t = text_begin(type, sizeof type);
+    text_add(&t, "%.*s", (int)strcspn(label, " {("), label);
+    return strcasestr(type, "vote") != NULL &&
+           (strcasestr(type, "reply") != NULL || strcasestr(type, "res") != NULL);
+}
+
+/* Adds the remark to the item about that packet, which is new unless a check has cited the packet. */
+static void cite_reply(const struct handled_step *s, const char *remark, struct violation *v) {
+    struct evidence *item = NULL;
+    for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (e->step == s->step && e->node == s->target && !e->is_fault) item = e;
+    if (item == NULL)
+        item = violation_add_evidence(v, s->step, s->target, "n%u received a vote reply from n%u",
+                                      s->target, s->packet.source);
+    if (item == NULL) return;
+    const size_t length = strlen(item->text);
+    struct text t = text_begin(item->text + length, sizeof item->text - length);
+    text_add(&t, "%s", remark);
+}
+
+/* The checks know who has voted, but not what the winner has counted. */
+static void cite_suspect_votes(const struct packet_history *h, struct violation *v) {
+    const struct handled_step *first[NODE_MAX + 1] = {0};
+    const uint64_t start = h->term_steps[h->winner];
+    for (uint64_t step = start; start != 0 && step <= h->victory_step; step++) {
+        const struct handled_step *s = find_step(h, step);
+        if (s == NULL || s->target != h->winner || !s->has_arrived) continue;
+        if (!is_vote_reply(s->packet.label)) continue;
+        const node_id voter = (node_id)s->packet.source;
+        if (s->echo_step != 0 && s->echo_step < start) {
+            cite_reply(s, "; it answers a request from before this election", v);
+        } else if (first[voter] == NULL) {
+            first[voter] = s;
+        } else {
+            cite_reply(first[voter], "", v);
+            cite_reply(s, "; that node has already replied in this election", v);
+        }
+    }
+}
+
+static bool is_wrong_victory(const struct packet_history *h, const struct violation *v) {
+    return v->is_found && v->step == h->victory_step &&
+           (v->check == CHECK_ELECTION_SAFETY || v->message == MESSAGE_VOTES_NOT_DURABLE);
+}
+
 void packet_history_cite(const struct packet_history *h, struct violation *v) {
     /* The evidence of a stall consists of packets, and quotes their labels itself. */
     if (violation_waiting_for(v) != NULL) return;
+    if (is_wrong_victory(h, v)) cite_suspect_votes(h, v);
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         const struct evidence_packet *packet = packet_of(h, e);
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)
