@@ -31,4 +31,10 @@ matches cited 'packet from n2, sent in step [0-9]+: vote-reply term 1 '
 fails hosted:E02 'cluster 5' 'timeout n1' 'deliver n1 -> n2 vote' 'duplicate n2 -> n1 vote-reply' 'deliver n2 -> n1 vote-reply' \
     'deliver n2 -> n1 vote-reply'
 prints 'n1 received a vote reply from n2' 'that node has already replied in this election'
+
+# ---- restarts ----
+
+sample eager 's/^    recover(n);/& commit_to(n, last(n));/'
+fails ./eager.so 'timeout n1' settle 'propose n1 "x=1"' 'crash n1' 'restart n1' settle
+prints commit-ahead-of-leader 'n1 crashed' 'n1 started in term 1'
 finish

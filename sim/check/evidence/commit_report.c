@@ -8,12 +8,34 @@
 
 typedef unsigned long long ull; /* For printf. */
 
+static bool has_cited_fault(const struct violation *v, node_id id) {
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (e->is_fault && e->node == id) return true;
+    return false;
+}
+
+/* The first commit after a restart may come from what the node has recovered, unless it has won an
+ * election since. */
+static void cite_restart(struct checks *k, const struct observation *o) {
+    const bool is_first = k->nodes[o->node].provenance.committed.node == 0;
+    if (k->found.latest == NULL || has_cited_fault(k->found.latest, o->node)) return;
+    if (o->is_first_of_incarnation || (is_first && o->after->role != NODE_LEADER))
+        history_cite_restart(k, o->node, 0);
+}
+
 static void cite_commit(struct checks *k, const struct observation *o) {
+    cite_restart(k, o);
     if (!sees(k, SEES_COMMIT)) {
         cite_origin(
             k, origin_now(k, o),
             "treated entry %llu as committed; its commit index is unknown, and inferred from that",
             (ull)cluster_own_index(k->cluster, o->after->commit));
+        return;
+    }
+    if (o->is_first_of_incarnation) {
+        check_cite(&k->found, k->found.step, o->node,
+                   "n%u has commit index %llu in its first status after the start", o->node,
+                   (ull)cluster_own_index(k->cluster, o->after->commit));
         return;
     }
     cite_origin(k, origin_now(k, o), "advanced its commit index from %llu to %llu",
@@ -121,10 +143,10 @@ void commit_report_ahead(struct checks *k, const struct observation *o) {
     check_fail(&k->found, MESSAGE_COMMIT_AHEAD, .node = o->node, .index = index,
                .leader_commit = k->chain.last);
     cite_committed(k, index);
+    const bool is_in_log = index > log->base && index <= log->last;
+    if (is_in_log) cite_appended(k, o->node, index, shadow_at(log, index));
     cite_commit(k, o);
-    if (index <= log->base || index > log->last) return;
-    cite_appended(k, o->node, index, shadow_at(log, index));
-    consequence_of_commit(k, shadow_at(log, index), o->before->commit);
+    if (is_in_log) consequence_of_commit(k, shadow_at(log, index), o->before->commit);
 }
 
 static enum variant_id classify_wrong_entry(const struct observation *o, uint64_t index,
