@@ -89,6 +89,7 @@ struct files {
     uint32_t journal_count;
     size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
     uint64_t last, durable_version;
+    uint64_t last_of_crash; /* The operations up to this one precede the last crash. */
     uint64_t pass; /* Numbers the passes over the journal, so that marks need no clearing. */
     uint32_t open_count, name_count;
     struct files_model model;

@@ -36,6 +36,9 @@ struct loss_report {
     uint32_t lost_count, last_lost;
     uint32_t item_count;
     bool has_range_sync; /* sync_file_range() was called on a file after a write that is lost. */
+    bool has_inherited;  /* A lost write has outlasted a crash of the process. */
+    uint32_t truncated;  /* The last file that has kept a truncation, or INODE_NONE. */
+    uint32_t hollowed;   /* Such a file that has lost a later write, or INODE_NONE. */
     struct text words;
     /* The last item, if it is a range of bytes, and the words before its end. */
     struct {
@@ -62,6 +65,20 @@ struct power_loss {
 
 /* ---- the report ---- */
 
+static struct loss_report begin_report(const struct files *f, struct text words) {
+    return (struct loss_report){
+        .files = f, .truncated = INODE_NONE, .hollowed = INODE_NONE, .words = words};
+}
+
+/* Adds what the list of the lost writes does not show about their cause. */
+static void end_report(struct loss_report *r) {
+    if (r->has_inherited) text_add(&r->words, " (unsynced since before an earlier crash)");
+    if (r->hollowed == INODE_NONE) return;
+    text_add(&r->words, " (but the truncation of ");
+    inodes_add_file(r->files, r->hollowed, &r->words);
+    text_add(&r->words, " has survived)");
+}
+
 static void count_lost(struct loss_report *r) {
     r->lost_count += r->last_lost != r->nth;
     r->last_lost = r->nth;
@@ -81,6 +98,8 @@ static bool begin_item(struct loss_report *r) {
 static void report_bytes(struct loss_report *r, const struct file_operation *write,
                          bool is_garbage) {
     r->has_range_sync |= write->number <= r->files->inodes[write->inode].range_synced;
+    r->has_inherited |= write->number <= r->files->last_of_crash;
+    if (write->inode == r->truncated) r->hollowed = write->inode;
     if (r->range.inode == write->inode && r->range.end == write->offset &&
         r->range.is_garbage == is_garbage) {
         count_lost(r);
@@ -100,21 +119,24 @@ static void report_bytes(struct loss_report *r, const struct file_operation *wri
 
 static void report_change(struct loss_report *r, const struct file_operation *operation,
                           const uint8_t *data) {
+    r->has_inherited |= operation->number <= r->files->last_of_crash;
     if (!begin_item(r)) return;
     const uint32_t target = operation->directories[DIRECTORY_TARGET];
     if (target != INODE_NONE) {
-        text_add(&r->words, "the new name ");
+        text_add(&r->words, "the directory entry \"");
         inodes_add_path(r->files, target, &r->words);
         if (target != INODE_ROOT) text_add(&r->words, "/");
         text_add_printable(&r->words, (const char *)data);
+        text_add(&r->words, "\"");
         return;
     }
     if (operation->change == FILE_NAME) {
         text_add(&r->words, "the removal of ");
         inodes_add_path(r->files, operation->inode, &r->words);
     } else {
+        text_add(&r->words, "the resize of ");
         inodes_add_file(r->files, operation->inode, &r->words);
-        text_add(&r->words, " size %u", operation->offset);
+        text_add(&r->words, " to %u bytes", operation->offset);
     }
 }
 
@@ -125,7 +147,7 @@ static void report_undecided(struct loss_report *r, const struct undecided *u) {
 }
 
 void files_describe_unsynced(const struct files *f, uint32_t count, struct text *out) {
-    struct loss_report r = {.files = f, .words = *out};
+    struct loss_report r = begin_report(f, *out);
     for (r.nth = 1; r.nth <= f->undecided_count && r.nth <= count; r.nth++)
         report_undecided(&r, &f->undecided[r.nth - 1]);
     const struct inode *names = &f->inodes[INODE_NAMES];
@@ -137,6 +159,7 @@ void files_describe_unsynced(const struct files *f, uint32_t count, struct text 
         else report_change(&r, operation, is_name ? names->queued.bytes + name_at : NULL);
         if (is_name) name_at += operation->size;
     }
+    end_report(&r);
     *out = r.words;
 }
 
@@ -226,6 +249,8 @@ static void visit_name(struct power_loss *p, const struct file_operation *name,
 static void visit_resize(struct power_loss *p, const struct file_operation *resize) {
     struct frozen_size *frozen = find_frozen_size(p, resize->inode);
     if (p->report.nth <= p->kept && !is_torn(p) && frozen == NULL) {
+        if (resize->offset < p->files->inodes[resize->inode].contents[IMAGE_DURABLE].size)
+            p->report.truncated = resize->inode;
         inodes_apply(p->files, IMAGE_DURABLE, resize, NULL);
         return;
     }
@@ -339,7 +364,7 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     struct power_loss p = {.files = f,
                            .kept = kept,
                            .first_lost = UINT64_MAX,
-                           .report = {.files = f, .words = text_begin(f->lost, sizeof f->lost)}};
+                           .report = begin_report(f, text_begin(f->lost, sizeof f->lost))};
     f->pass++;
     for (p.report.nth = 1; p.report.nth <= f->undecided_count; p.report.nth++)
         visit_undecided(&p, &f->undecided[p.report.nth - 1]);
@@ -355,6 +380,7 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     }
     if (p.report.has_range_sync)
         text_add(&p.report.words, " (sync_file_range() makes nothing durable)");
+    end_report(&p.report);
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
     if (f->model.has_strict_names) inodes_remove_orphans(f);
@@ -370,8 +396,8 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
     journal_undo(f, issued);
     f->lost[0] = '\0';
     f->kill_sector = 0;
-    if (is_process_crash(f, issued, kept)) return 0;
-    const uint32_t lost = lose_power(f, kept);
+    const uint32_t lost = is_process_crash(f, issued, kept) ? 0 : lose_power(f, kept);
+    f->last_of_crash = f->last;
     f->tear_count = 0;
     return lost;
 }

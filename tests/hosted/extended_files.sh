@@ -42,7 +42,7 @@ replays() {
 replays 0 ./node.so 'timer n1' 'crash n1' 'restart n1'
 prints 'has its token' 'starts with 2 names'
 replays 0 ./node.so 'sync n1 hang' 'timer n1' 'crash n1' 'restart n1'
-prints 'is not blocked' 'the new name b'
+prints 'is not blocked' 'the directory entry "b"'
 lacks out 'has its token'
 lacks out 'starts with 2 names'
 

@@ -54,10 +54,10 @@ sample aborts "$mark" "s/^    recover(n);/& if ($is_unmarked) abort();/"
 finds ./panics.so --nodes 3 --profile calm
 holds 'finding | .signature == "panic/after-power-loss/snapshot--d-has-no-marker" and .fields.kind == "snapshot %d has no marker"
     and (.text | test("^n. would panic after a power loss: snapshot [0-9]+ has no marker$"))
-    and any(.evidence[]; .text | contains("would lose the new name new; the new name marker"))
+    and any(.evidence[]; .text | contains("would lose the directory entry \"new\"; the directory entry \"marker\""))
     and any(.backtrace[]; contains("panics.so"))'
 finds ./aborts.so --nodes 3 --profile calm
-holds 'finding | .at_event == "start" and (.text | contains("of a probe after a power loss that would lose the new name new"))'
+holds 'finding | .at_event == "start" and (.text | contains("of a probe after a power loss that would lose the directory entry \"new\""))'
 
 # A node of node.h has no files, but is probed at a lower level too.
 finds mutant:P01 --level 1

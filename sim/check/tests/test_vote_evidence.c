@@ -374,8 +374,8 @@ static const struct evidence_case cases[] = {
      "step $s: n1 started an election in term 1\n"
      "step $v: n2 voted for n1 in term 1\n"
      "step $z: n1 was handling a packet that n2 had sent in step $v\n"
-     "n2 would restart in term 0 with no vote after a power loss, which would lose the new "
-     "name state; state bytes 0..1760\n"
+     "n2 would restart in term 0 with no vote after a power loss, which would lose the "
+     "directory entry \"state\"; state bytes 0..1760\n"
      "n3 is follower in term 0, with no vote\n"},
     {vote_is_reset_at_the_start,
      "promise-durable/elected-by-volatile-votes\n"
@@ -393,7 +393,7 @@ static const struct evidence_case cases[] = {
      "has forgotten that vote in a crash\n"
      "step $s: n1 started an election in term 1\n"
      "step $v: n2 voted for n1 in term 1\n"
-     "step $v: n2 crashed, and lost the new name state; state bytes 0..1760\n"
+     "step $v: n2 crashed, and lost the directory entry \"state\"; state bytes 0..1760\n"
      "step $r: n2 started in term 0 with no vote\n"
      "step $z: n1 was handling a packet that n2 had sent in step $v\n"
      "n3 is follower in term 0, with no vote\n"},
@@ -464,8 +464,8 @@ static const struct evidence_case cases[] = {
      "vote, but not synced it\n"
      "step $z: n2 was handling a packet that n1 had sent in step $q\n"
      "step $z: n2 sent its vote for n1 in term 1\n"
-     "n2 would restart in term 0 with no vote after a power loss, which would lose the new "
-     "name state; state bytes 0..1760\n"},
+     "n2 would restart in term 0 with no vote after a power loss, which would lose the "
+     "directory entry \"state\"; state bytes 0..1760\n"},
     {entry_is_acknowledged_before_its_sync,
      "promise-durable/entry-not-durable@not-synced\n"
      "n2 acknowledged entry 1 of term 1 to the leader of term 1 before the entry was durable: "
@@ -551,13 +551,14 @@ static const struct evidence_case cases[] = {
      "step $a: n2 received a packet from leader n1, and replied to it\n"
      "step $z: a timer made n2 a candidate in term 2\n"
      "the shortest election timeout is 0.15 s\n"},
-    {probe_panics, "panic/after-power-loss/Corrupt\n"
-                   "n1 would panic after a power loss, with Corrupt: bad record\n"
-                   "a power loss of n1 would lose the new name state; state bytes 0..1760\n"},
+    {probe_panics,
+     "panic/after-power-loss/Corrupt\n"
+     "n1 would panic after a power loss, with Corrupt: bad record\n"
+     "a power loss of n1 would lose the directory entry \"state\"; state bytes 0..1760\n"},
     {packet_causes_a_panic,
      "panic/panicked/Key-Error\n"
      "n2 panicked with Key Error: no such key\n"
-     "step $k: n2 crashed, and lost the new name state; state bytes 0..1760\n"
+     "step $k: n2 crashed, and lost the directory entry \"state\"; state bytes 0..1760\n"
      "step $d: n2 received a packet that n1 had sent in step $p, and was handling it in step "
      "$z\n"},
     {command_is_cut, "contract/host-invalid-command\n"

@@ -186,7 +186,7 @@ Test(file_faults, a_write_survives_a_lost_truncation_in_the_blocks_that_remain) 
     files_tear(f, (struct files_tear){.nth = 1});
     cr_expect_eq(crash(UINT32_MAX), 2);
     cr_expect_str_eq(letters_in(f), "a0baaaacaa");
-    cr_expect_str_eq(files_lost(f), "d/a size 512; d/a bytes 4096..4608");
+    cr_expect_str_eq(files_lost(f), "the resize of d/a to 512 bytes; d/a bytes 4096..4608");
 }
 
 Test(file_faults, garbage_spares_the_synced_bytes_of_its_sector) {
@@ -218,8 +218,8 @@ Test(file_faults, the_report_names_the_first_four_losses) {
     put("b", 3);
     put("b", 4);
     cr_expect_eq(crash(0), 7);
-    cr_expect_str_eq(files_lost(f),
-                     "b size 7; the new name d/b; the removal of b; b bytes 0..1024; ...");
+    cr_expect_str_eq(files_lost(f), "the resize of b to 7 bytes; the directory entry \"d/b\"; the "
+                                    "removal of b; b bytes 0..1024; ...");
 }
 
 Test(file_faults, tears_are_limited) {
@@ -295,7 +295,7 @@ Test(file_faults, a_new_directory_takes_its_synced_contents_with_it) {
     sync_directory("e/f");
     sync_directory("e");
     cr_expect_eq(crash(0), 1);
-    cr_expect_str_eq(files_lost(f), "the new name e");
+    cr_expect_str_eq(files_lost(f), "the directory entry \"e\"");
     cr_expect_eq(f->used_bytes, used_bytes);
     files_mkdir(f, "e");
     cr_expect_not(exists("e/f"));

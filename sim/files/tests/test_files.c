@@ -241,11 +241,20 @@ Test(files, links_share_contents_and_locks) {
     cr_expect_eq(files_sector_count(f, "d/c"), 1);
 }
 
+Test(files, a_loss_says_if_its_write_has_outlasted_a_crash) {
+    const int file = create("a", "one");
+    sync_file(file);
+    files_pwrite(f, file, "two", 3, 3);
+    files_crash(f, files_last(f), UINT32_MAX);
+    lose_power();
+    cr_expect_str_eq(files_lost(f), "a bytes 3..6 (unsynced since before an earlier crash)");
+}
+
 Test(files, a_power_loss_treats_a_link_like_a_creation) {
     sync_file(create("a", "one"));
     files_link(f, "a", "b");
     lose_power();
-    cr_expect_str_eq(files_lost(f), "the new name b");
+    cr_expect_str_eq(files_lost(f), "the directory entry \"b\"");
     cr_expect(stat_of("a").links == 1 && strcmp(text_of("b"), "(none)") == 0);
 
     files_link(f, "a", "b");
