@@ -515,7 +515,7 @@ class Diagram {
 
   // What happened in quiet letters, what it caused in plain ones, and the turns of the run in bold.
   drawWords(row, y) {
-    const { pen, run, ink } = this, isQuiet = run.action.get(row).startsWith('sync ');
+    const { pen, run, ink } = this;
     const start = this.textLeft + (this.marks.has(row) ? BADGE : 0);
     const right = this.width - 10 - noteOf(this, row).size;
     pen.font = `12px ${MONO}`;
@@ -524,9 +524,9 @@ class Diagram {
     const words = clip(pen, run.words(row), (right - start) * share);
     pen.fillText(words, start, y + 4);
     let left = start + pen.measureText(words).width + 12;
-    if (!isQuiet) pen.fillStyle = ink.ink;
     for (const item of items) {
       if (right - left < 24) return;
+      pen.fillStyle = item.startsWith('durable: ') ? ink.quiet : ink.ink;
       pen.font = `${MAIN_ITEM.test(item) ? 650 : 400} 13px ${FONT}`;
       const text = clip(pen, item, right - left);
       pen.fillText(text, left, y + 4);

@@ -100,9 +100,12 @@ function drawNote(diagram, row, y) {
 }
 
 /**
- * Returns the effects of the row, without one that its note repeats.
+ * Returns the effects of the row, without one that its note repeats. The numbers of a node's syncs would displace what Raft does, so
+ * only a row that is wrapped has them, and the inspector.
  * @param {Diagram} diagram @param {number} row @returns {string[]}
  */
-function drawnItems({ run, notes }, row) {
-  return run.items(row).filter((/** @type {string} */ item) => !notes.has(row) || !/^(becomes leader|truncates from) /.test(item));
+function drawnItems({ run, notes, marks }, row) {
+  const isRepeated = (/** @type {string} */ item) => notes.has(row) && /^(becomes leader|truncates from) /.test(item);
+  const isFolded = (/** @type {string} */ item) => !marks.get(row)?.isWhole && /^(begins|durable:) sync /.test(item);
+  return run.items(row).filter((/** @type {string} */ item) => !isRepeated(item) && !isFolded(item));
 }

@@ -202,6 +202,16 @@ async function readNotes(harness) {
   await harness.close(page, 'notes');
 }
 
+// A vote takes the template two syncs, and its effects show in the row of the second one.
+/** @param {Harness} harness */
+async function readSyncs(harness) {
+  const library = templateWith(harness, 'syncs', '', ''), file = writeScenario(harness, 'syncs', 'timeout n1\nsettle\n');
+  const { page, texts } = await firstScreen(harness, harness.report(file, '--node', library));
+  harness.check(texts.some(({ text }) => text === 'sends vote-reply to n1') && !texts.some(({ text }) => /^(begins|durable:) sync/.test(text)),
+    'the numbers of syncs do not displace the effects of a row');
+  await harness.close(page, 'syncs');
+}
+
 // The run continues in search of the violation that the scenario expects.
 /** @param {Harness} harness */
 async function readEarlierViolation(harness) {
@@ -216,5 +226,6 @@ async function readEarlierViolation(harness) {
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readEarlierViolation, readStall]) await read(harness);
+  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall])
+    await read(harness);
 }
