@@ -172,12 +172,13 @@ obeys_environment() {
     fails_with RAFTSIM_SEEDS=5000 'write 1..5000'
     fails_with FAILING=replay 'the replay has failed'
     fails_with FAILING=replay,run 'the replay has failed' 'the run has failed'
+    equal "$(cat out err | grep -c 'the run has failed')" 1 "the copies of raftsim's output"
     fails_with FAILING=check-node 'the check-node has failed'
 }
 
 # fails_with NAME=VALUE TEXT... - with that variable and the recorder, the project's test fails and prints each text.
 fails_with() {
-    if env RAFTSIM="$work/recorder" "$1" sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with $1"; fi
+    if env CI=true RAFTSIM="$work/recorder" "$1" sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with $1"; fi
     shift
     prints "$@"
 }

@@ -19,7 +19,7 @@ public final class Simulation {
      * @param node the launcher of the node, which the build tool has compiled before the test
      * @param seeds a range such as {@code 1..50}, unless {@code RAFTSIM_SEEDS} is set
      * @param options more arguments for {@code raftsim run}
-     * @throws AssertionError with raftsim's output if either fails, or if the seeds are no range
+     * @throws AssertionError if either fails, after its output, or if the seeds are no range
      */
     public static void run(String node, String seeds, String... options)
             throws IOException, InterruptedException {
@@ -29,9 +29,9 @@ public final class Simulation {
             String advice = "write 1..%1$s, or %1$s..%1$s for that one seed".formatted(range);
             throw new AssertionError("the seeds must be a range: " + advice);
         }
-        String failures = "";
+        List<String> failures = new ArrayList<>();
         if (Files.isDirectory(Path.of("scenarios"))) {
-            failures = execute(List.of(raftsim, "replay", "--node", node, "scenarios"));
+            execute(List.of(raftsim, "replay", "--node", node, "scenarios"), failures);
         }
         // The seeds also run after a failure, because only their findings are shrunk and reported.
         List<String> run = new ArrayList<>(List.of(raftsim, "run", "--node", node));
@@ -40,9 +40,9 @@ public final class Simulation {
         if (Files.exists(Path.of("known.txt"))) {
             run.addAll(List.of("--known", "known.txt"));
         }
-        failures += execute(run);
+        execute(run, failures);
         if (!failures.isEmpty()) {
-            throw new AssertionError(failures);
+            throw new AssertionError(String.join("; ", failures));
         }
     }
 
@@ -70,8 +70,9 @@ public final class Simulation {
         return value == null || value.isEmpty() ? fallback : value;
     }
 
-    /** Returns the command and its output if it fails, and otherwise an empty string. */
-    private static String execute(List<String> command) throws IOException, InterruptedException {
+    /** Prints the output. A failure gets only one line, because test runners repeat its message. */
+    private static void execute(List<String> command, List<String> failures)
+            throws IOException, InterruptedException {
         Process process;
         try {
             process = new ProcessBuilder(command).redirectErrorStream(true).start();
@@ -80,10 +81,9 @@ public final class Simulation {
         }
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int status = process.waitFor();
-        if (status != 0) {
-            return String.join(" ", command) + ": exit status " + status + "\n" + output;
-        }
         System.out.print(output);
-        return "";
+        if (status != 0) {
+            failures.add(String.join(" ", command) + ": exit status " + status);
+        }
     }
 }
