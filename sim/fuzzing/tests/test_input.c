@@ -64,7 +64,7 @@ Test(input, a_plan_reads_back) {
             cr_assert_arr_eq(&read, &plan, offsetof(struct plan, phases));
             cr_assert(memcmp(read.phases, plan.phases, plan.phase_count * sizeof plan.phases[0]) ==
                       0);
-            const uint32_t step = plan.steps - random_below(&random, 1 + plan.steps / 8);
+            const uint32_t step = 10 * i + random_below(&random, 20);
             if (mutation_may_branch(&plan, step)) mutation_branch(&plan, step, step, &random);
         }
     }
@@ -93,7 +93,7 @@ Test(input, a_branch_keeps_the_prefix) {
         struct plan plan;
         profile_plan(&c.request, seed, &plan);
         watch_plan(&s, &c, &plan, false);
-        const uint32_t step = random_below(&random, plan.steps);
+        const uint32_t step = random_below(&random, plan.steps) % MUTATION_STEP_MAX;
         mutation_branch(&plan, step, step, &random);
         const struct run_watch *watch = watch_plan(&s, &c, &plan, true);
         cr_assert(watch->has_difference);
