@@ -18,6 +18,10 @@ node_set durable_corrupted(const struct checks *k) {
     return set;
 }
 
+node_set durable_excusable(const struct checks *k) {
+    return exemption_disabled == EXEMPTION_CORRUPTED_COPY ? 0 : durable_corrupted(k);
+}
+
 node_set durable_excused(const struct checks *k, enum message_id message) {
     node_set set = durable_corrupted(k);
     return is_exempt(k, EXEMPTION_CORRUPTED_COPY, message, set != 0) ? set : 0;
@@ -114,7 +118,7 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
 
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record) {
     const struct tree_record *r = record_of(k, record);
-    node_set set = nodes & durable_excused(k, MESSAGE_TOO_FEW_COPIES);
+    node_set set = nodes & durable_excusable(k);
     FOR_EACH_NODE (id, nodes & ~set & cluster_ids(k->cluster)) {
         bool has_entry = sees(k, SEES_DISK)
                              ? chain_record_in(&k->chain, &k->nodes[id].disk, r->index) == record

@@ -14,7 +14,9 @@ enum proof { PROOF_ANY, PROOF_PROBE };
 
 /* The nodes whose disks the world has corrupted. They take no part in elections. */
 node_set durable_corrupted(const struct checks *k);
-/* The same nodes, which the rule of that message counts as if they had lost nothing. */
+/* The same nodes, which a rule may count as if they had lost nothing. */
+node_set durable_excusable(const struct checks *k);
+/* Returns them, and counts a use of the exemption. A rule asks only if the other nodes fail it. */
 node_set durable_excused(const struct checks *k, enum message_id message);
 /* Those of the nodes that have synced what they wrote along with their entry at `index`. */
 node_set durable_synced(const struct cluster *c, node_set nodes, uint64_t index);
@@ -26,7 +28,7 @@ bool durable_has_vote(struct checks *k, const struct cluster *c, node_id id, uin
 /* True if it has an entry of `term` at `index`, or a snapshot that covers such an entry. */
 bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, uint64_t index,
                        uint64_t term, enum proof proof);
-/* Those of the nodes that have the entry, or are excused. */
+/* Those of the nodes that have the entry, or are excusable. */
 node_set durable_copies(struct checks *k, node_set nodes, tree_id record);
 /* The view with which a node that reports would restart, until the next probe; NULL: unknown. */
 const struct node_view *durable_view(const struct cluster *c, node_id id);

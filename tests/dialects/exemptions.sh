@@ -1,6 +1,6 @@
 #!/bin/sh
 # exemptions.sh RAFTSIM - each exemption of the checks has a correct node that fails without it, and campaigns count its uses.
-# shellcheck source=tests/e2e/lib.sh
+# shellcheck source=tests/e2e/lib.sh disable=SC2016
 . "$(dirname "$0")/../e2e/lib.sh"
 require jq
 unset RAFTSIM_WITHOUT_EXEMPTION
@@ -47,6 +47,10 @@ equal "$(grep -A 1 '^unseen' out | grep -c 'effect: none')" 0 "the number of uns
 
 warnings='records("warning") | map(select(.kind == "exemption"))'
 expect_json 0 "($warnings) == []" run --node hosted:raft --seeds 1..100
+
+# A lost disk exempts only the commits and elections that need it, and not all that follow its loss.
+expect_json 0 'summary | . as $all | ["commit-quorum/too-few-copies", "promise-durable/elected-by-volatile-votes"] |
+    all($all.exempted_cases["corrupted-copy"][.] < $all.rule_cases[.] / 20)' run --node hosted:raft --nodes 3 --profile crashy --seeds 1..100
 
 # Each election of a sole voter is exempt.
 set -- run --node hosted:raft --nodes 1 --set spares=0 --profile crashy --steps 300 --seeds 1..80
