@@ -38,7 +38,7 @@ final class Raft {
     private final Storage storage;
     private final Applier applier;
     private final Map<Integer, Progress> peers = new HashMap<>();
-    private final Set<Integer> voters = new HashSet<>(); // Those that have answered this candidate.
+    private final Set<Integer> asked = new HashSet<>(); // A candidate asks each peer once.
     private int votes;
     private Role role = Role.FOLLOWER;
     private int leader;
@@ -184,7 +184,7 @@ final class Raft {
         leader = 0;
         storage.saveVote(storage.term() + 1, config.id());
         resetElectionTimer();
-        voters.clear();
+        asked.clear();
         votes = 0;
         countVote();
         notifyAll();
@@ -216,7 +216,7 @@ final class Raft {
         while (true) {
             Progress progress = peers.get(peer);
             long left = progress.sendAt - System.nanoTime();
-            if (role == Role.CANDIDATE && !voters.contains(peer)) {
+            if (role == Role.CANDIDATE && asked.add(peer)) {
                 long last = storage.last();
                 return new Messages.Vote(storage.term(), last, storage.termAt(last));
             } else if (role != Role.LEADER) {
@@ -239,7 +239,7 @@ final class Raft {
             return;
         }
         if (request instanceof Messages.Vote && role == Role.CANDIDATE) {
-            if (voters.add(peer) && reply.accepted()) {
+            if (reply.accepted()) {
                 countVote();
             }
         } else if (request instanceof Messages.Append) {
