@@ -17,7 +17,7 @@ static const struct {
 } marks[] = {
     {true, "python", LANGUAGE_PYTHON},
     {true, "java ", LANGUAGE_JAVA},
-    {true, "java.sh ", LANGUAGE_JAVA},
+    {true, "java.sh", LANGUAGE_JAVA},
     {false, " Go buildinf:", LANGUAGE_GO},
     {false, "/rustc/", LANGUAGE_RUST},
     {false, "rustc version", LANGUAGE_RUST},

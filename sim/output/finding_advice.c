@@ -44,6 +44,13 @@ static void print_lab_causes(const char *signature) {
     }
 }
 
+/* The SDKs for Java and Rust declare the variation themselves, and have no name for it. */
+static const char *way_to_defer(enum wording wording) {
+    if (wording == WORDING_JAVA) return "return a null status meanwhile";
+    if (wording == WORDING_RUST) return "use DEFERS_STATUS";
+    return "use HOST_DEFERRED_STATUS. With asyncio, override defers_status()";
+}
+
 static void print_half_done(enum wording wording, const struct violation *v) {
     char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
     snprintf(
@@ -51,9 +58,8 @@ static void print_half_done(enum wording wording, const struct violation *v) {
         "the status of n%u in step %llu was taken while a task may have been delayed, or waited "
         "for a sync. If that task was in the middle of a change, this finding may be false. Let "
         "the status take the lock that guards the change, which defers it in a node with "
-        "goroutines or threads, or use HOST_DEFERRED_STATUS. With asyncio, override "
-        "defers_status()",
-        v->half_done_node, (unsigned long long)v->half_done_step);
+        "goroutines or threads, or %s",
+        v->half_done_node, (unsigned long long)v->half_done_step, way_to_defer(wording));
     struct text t = text_begin(note, sizeof note);
     wording_add(&t, wording, words);
     output_wrapped(stdout, "  note: ", note);

@@ -182,9 +182,11 @@ static void print_actions(const char *scenario) {
     free(kept);
 }
 
-/* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. */
+/* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. So is
+ * each cause of a Java exception, with the call that has thrown it. */
 void finding_print_backtrace(const char *backtrace, bool is_verbose) {
-    enum { END = 6 };
+    enum { END = 6, CAUSE_LINES = 2 };
+    static const char cause[] = "Caused by: ";
     size_t lines = 0;
     for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n';
     if (is_verbose || lines <= 2 * END + 1) {
@@ -192,10 +194,21 @@ void finding_print_backtrace(const char *backtrace, bool is_verbose) {
         return;
     }
     char *abridged;
-    int size = asprintf(&abridged, "%.*s... %zu lines omitted; -v prints them ...\n%s",
-                        (int)(skip_lines(backtrace, END) - backtrace), backtrace, lines - END - END,
-                        skip_lines(backtrace, lines - END));
-    output_lines(stdout, "backtrace", exit_if_null(size < 0 ? NULL : abridged));
+    size_t size, omitted = 0, kept_until = END;
+    FILE *out = exit_if_null(open_memstream(&abridged, &size));
+    for (size_t i = 0; *backtrace != 0; i++) {
+        size_t length = strcspn(backtrace, "\n");
+        if (strncmp(backtrace, cause, strlen(cause)) == 0 && kept_until < i + CAUSE_LINES)
+            kept_until = i + CAUSE_LINES;
+        bool is_kept = i < kept_until || i >= lines - END;
+        if (is_kept && omitted > 0)
+            fprintf(out, "... %zu line%s omitted; -v prints them ...\n", omitted,
+                    omitted == 1 ? "" : "s");
+        if (is_kept) fprintf(out, "%.*s\n", (int)length, backtrace);
+        omitted = is_kept ? 0 : omitted + 1;
+        backtrace += length + (backtrace[length] != 0);
+    }
+    output_lines(stdout, "backtrace", exit_if_null(fclose(out) == 0 ? abridged : NULL));
     free(abridged);
 }
 

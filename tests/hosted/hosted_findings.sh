@@ -14,7 +14,9 @@ signature=panic/panicked/IndexError-in-apply
 set -- run --node ./node.so --nodes 3 --steps 300 --profile calm
 expect 1 "lines omitted; -v prints them" "$@" --seed 1 --junit panic.xml
 prints "at frame1 <main>" "at frame30 <main>" " explain $signature"
+prints "Caused by: frame20" "at frame21 <main>"
 lacks out frame15
+lacks out frame22
 has panic.xml "IndexError in apply"
 shrunk=$(echo raftsim-out/*-panic.scn)
 has "${shrunk%.scn}.html" "at frame15 &#60;main&#62;"

@@ -101,7 +101,8 @@ static void filter_apply(struct host *h, uint64_t index, const void *command, si
     if (is.chatty) REAL->log(REAL, strcat(text, " <end>\nsecond line"));
     if (is.panics && index >= 4) {
         strcpy(text, "index out of range");
-        for (int i = 1; i <= 30; i++) sprintf(text + strlen(text), "\n  at frame%d <main>", i);
+        for (int i = 1; i <= 30; i++)
+            sprintf(text + strlen(text), "\n%s frame%d <main>", i == 20 ? "Caused by:" : "  at", i);
         REAL->panic(REAL, "IndexError in apply", text);
     }
     if (!is.late_apply) {
