@@ -23,13 +23,20 @@ cmp before target/classes/Commands.class || fail "a node has changed a real file
 grep -o 'file call .*' out | head -n "$(wc -l <expected)" | diff expected - || fail "the simulated files differ from real ones"
 [ "$(grep -c ' timer ' out)" -lt 600 ] || fail "each tick of a millisecond has an event"
 grep -o 'draws \[.*' out >draws
+# Now the main method initializes the JDK's logging, which creates a thread. The first node did so before, and must not have noticed.
+export LEVEL=FINE
 exits 0 replay --node ./node.sh --trace calls.scn
 grep -o 'draws \[.*' out >>draws
 equal "$(wc -l <draws) $(sort -u draws | wc -l)" '4 2' "the number of draws, and of different ones"
 
+# The note about a status that is half done names a way out that Java has.
+command_exits 1 env UNLOCKED=1 "$raftsim" replay --node ./node.sh calls.scn
+tr -s ' \n' ' ' <out >joined
+has joined 'or return a null status'
+
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
 handle=0
-for command in hibernate starve deadlock throw exit listen select spawn load symlink shared; do
+for command in hibernate starve deadlock throw exit listen select spawn load symlink bean shared; do
     handle=$((handle + 1))
     jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
         . + {event: "start", config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
@@ -53,5 +60,6 @@ unsupported call: System.loadLibrary
 unsupported call: Files.createSymbolicLink
 END
 equal "$(grep -c is_deferred calls)" 3 "the statuses that were deferred first"
+lacks calls cgroups
 matches calls 'Commands\.lockBoth \(Commands\.java:[0-9]+\)'
 finish

@@ -1,5 +1,6 @@
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.Selector;
@@ -10,6 +11,8 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.FileHandler;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Host;
@@ -24,9 +27,13 @@ public final class Commands implements Node {
     private final Lock lock = new ReentrantLock();
     private final Semaphore statusPermit = new Semaphore(1);
     private boolean isHalfDone;
+    private long term;
 
     /** Serves raftsim. */
     public static void main(String[] arguments) throws IOException {
+        if (System.getenv("LEVEL") != null) {
+            Logger.getLogger("store").setLevel(Level.parse(System.getenv("LEVEL")));
+        }
         Raftsim.serve(Declaration.level(1), Commands::new);
     }
 
@@ -51,8 +58,15 @@ public final class Commands implements Node {
             case "spawn" -> new ProcessBuilder("true").start();
             case "load" -> System.loadLibrary("absent");
             case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
+            case "bean" -> ManagementFactory.getOperatingSystemMXBean();
             case "shared" -> host.log(Sleepy.INSTANCE);
-            default -> succeed();
+            default -> {
+                if (System.getenv("UNLOCKED") != null) {
+                    syncWithoutLock();
+                } else {
+                    succeed();
+                }
+            }
         }
     }
 
@@ -62,18 +76,36 @@ public final class Commands implements Node {
             FileCalls.in(Path.of("/some/where")).forEach(host::log);
             overwriteClassPath();
         }
-        new FileHandler("/log");
-        assert !Files.exists(Path.of("/log.1")) : "an earlier incarnation still has the log file";
+        logToFile();
         ThreadCalls.all();
         host.log("draws " + ThreadCalls.draws());
         whileHalfDone(() -> Thread.sleep(20));
-        whileHalfDone(() -> {
-            try (FileOutputStream out = new FileOutputStream("relative")) {
-                out.write(1);
-                out.getFD().sync();
-            }
-        });
+        whileHalfDone(Commands::sync);
         host.log("all is done");
+    }
+
+    private void syncWithoutLock() throws IOException {
+        term++;
+        sync();
+        term--;
+    }
+
+    private static void sync() throws IOException {
+        try (FileOutputStream out = new FileOutputStream("relative")) {
+            out.write(1);
+            out.getFD().sync();
+        }
+    }
+
+    /** The level comes from the main method, and the handler from this incarnation. */
+    private static void logToFile() throws IOException {
+        Logger logger = Logger.getLogger("store");
+        assert logger.getHandlers().length == 0 : "the logger has an earlier incarnation's handler";
+        logger.addHandler(new FileHandler("/log"));
+        assert !Files.exists(Path.of("/log.1")) : "an earlier incarnation still has the log file";
+        Level level = Level.parse(System.getenv().getOrDefault("LEVEL", "INFO"));
+        Logger.getLogger("store.index.page").log(level, "inherited");
+        assert Files.readString(Path.of("/log")).contains("inherited");
     }
 
     private enum Sleepy {
@@ -115,6 +147,7 @@ public final class Commands implements Node {
     private static void overwriteClassPath() throws IOException {
         Path file = Path.of(System.getProperty("java.class.path"), "Commands.class");
         assert Files.size(file) > 0 && !file.toFile().delete();
+        assert Files.list(file.getParent()).anyMatch(file::equals);
         Path directory = Path.of("/");
         for (Path name : file.getParent()) {
             directory = directory.resolve(name);
@@ -133,7 +166,7 @@ public final class Commands implements Node {
             if (isHalfDone) {
                 throw new IllegalStateException("the status is half done");
             }
-            return new Status().role(Role.FOLLOWER);
+            return new Status().role(Role.FOLLOWER).term(term);
         } finally {
             lock.unlock();
         }

@@ -17,12 +17,17 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.logging.FileHandler;
+import java.util.logging.Logger;
 import javax.management.MBeanServer;
 import jdk.internal.raftsim.ClockHooks;
+import jdk.internal.raftsim.Fields;
+import jdk.internal.raftsim.Incarnation;
 import jdk.internal.raftsim.Observers;
 import jdk.internal.raftsim.Scheduler;
 import jdk.internal.raftsim.Statics;
@@ -142,6 +147,32 @@ public final class NodeCalls {
     private static NodeClasses.Table table(Class<?> type) {
         return type.getClassLoader() instanceof NodeClasses classes
                 ? Scheduler.outside(() -> classes.table(type.getName().replace('.', '/'))) : null;
+    }
+
+    // ---- the module java.logging ----
+
+    /** A library adds its handlers to a logger that lacks them, so each node needs its own. */
+    @Of("java.util.logging.Logger")
+    public static Logger getLogger(String name) {
+        return Incarnation.copyOf("logger " + name, Logger.getLogger(name), real -> {
+            Logger copy = new Logger(name, null) {};
+            copy.setLevel(real.getLevel());
+            copy.setFilter(real.getFilter());
+            copy.setUseParentHandlers(real.getUseParentHandlers());
+            List.of(real.getHandlers()).forEach(copy::addHandler);
+            if (!name.isEmpty()) {
+                copy.setParent(getLogger(name.substring(0, Math.max(name.lastIndexOf('.'), 0))));
+            }
+            return copy;
+        });
+    }
+
+    /** FileHandler has a static set with the names of the open log files. */
+    static void separateLogFiles() throws NoSuchFieldException {
+        Set<Object> names = new HashSet<>();
+        Object ofNode = Proxy.newProxyInstance(null, new Class<?>[] {Set.class}, (_, call, args) ->
+                call.invoke(Incarnation.copyOf("log files", names, _ -> new HashSet<>()), args));
+        Fields.setStatic(FileHandler.class.getDeclaredField("locks"), ofNode);
     }
 
     // ---- the modules java.management and jdk.unsupported ----

@@ -99,7 +99,9 @@ final class NodeRewriter extends CallRewriter {
 
     @Override
     DirectMethodHandleDesc replacement(String target, String name, String type) {
-        return NodeCalls.replacement(target, name, type);
+        // A shared class, such as a binding of SLF4J, would keep the logger of the first node.
+        boolean isSharedLogger = !hasPoints && target.equals("java/util/logging/Logger");
+        return isSharedLogger ? null : NodeCalls.replacement(target, name, type);
     }
 
     @Override

@@ -9,12 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.logging.FileHandler;
 import java.util.stream.Stream;
 import jdk.internal.raftsim.Failure;
 import jdk.internal.raftsim.FilePaths;
 import jdk.internal.raftsim.Incarnation;
-import jdk.internal.raftsim.NodeLocalSet;
 import jdk.internal.raftsim.ProcessHooks;
 import jdk.internal.raftsim.Statics;
 import jdk.internal.raftsim.ThreadHooks;
@@ -40,7 +38,7 @@ final class ThreadedMain {
         for (String name : INITIALIZED_EARLY) {
             Class.forName(name);
         }
-        NodeLocalSet.install(FileHandler.class, "locks"); // The names of the open log files.
+        NodeCalls.separateLogFiles();
         List<Path> classPath = expand(Path.of(arguments[0]), arguments[1]);
         Path runtime = Path.of(System.getProperty("java.class.path")).getParent();
         String shared = "org.slf4j," + System.getProperty("raftsim.shared", "");

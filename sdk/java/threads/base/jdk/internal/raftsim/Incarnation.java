@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import jdk.internal.access.SharedSecrets;
 
 /** What a real process would own, from a node's start to its crash. */
@@ -94,6 +95,12 @@ public final class Incarnation {
         streamCounts.put(name, count + 1);
         long key = (long) name.hashCode() << Integer.SIZE | count;
         return new SplittableRandom(seed ^ new SplittableRandom(key).nextLong());
+    }
+
+    /** Returns the running node's copy of an object that only the main method may change. */
+    public static <T> T copyOf(String name, T original, UnaryOperator<T> copier) {
+        return current() == setup ? original
+                : current().singleton(name, () -> copier.apply(original));
     }
 
     /** Returns this incarnation's version of a static field of the JDK. */

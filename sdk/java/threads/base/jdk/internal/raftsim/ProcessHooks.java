@@ -69,9 +69,10 @@ public final class ProcessHooks {
                 Stacks.place(stack) + " ends the process with the status " + status));
     }
 
-    /** A node gets no signals, ends only by a crash, and cannot notice a collection. */
-    @Replaces(in = {RUNTIME, "java.io.File", "jdk.internal.misc.Signal"},
-            names = {"addShutdownHook", "removeShutdownHook", "deleteOnExit", "handle", "gc"})
+    /** A node gets no signals, ends only by a crash, and sees no collection and no container. */
+    @Replaces(in = {RUNTIME, "java.io.File", "jdk.internal.misc.Signal",
+        "jdk.internal.platform.Container"}, names = {"addShutdownHook", "removeShutdownHook",
+            "deleteOnExit", "handle", "gc", "metrics"})
     public static void ignore() {}
 
     @Replaces(in = RUNTIME, names = {"freeMemory", "totalMemory"})
@@ -87,10 +88,8 @@ public final class ProcessHooks {
     /** A node starts with the properties that the main method has left. */
     @Replaces(in = "java.lang.System", names = "props")
     public static Properties properties() {
-        Properties real = Scheduler.outside(System::getProperties);
-        Incarnation incarnation = Incarnation.current();
-        return incarnation == Incarnation.setup ? real
-                : incarnation.singleton("properties", () -> (Properties) real.clone());
+        return Incarnation.copyOf("properties", Scheduler.outside(System::getProperties),
+                real -> (Properties) real.clone());
     }
 
     // ---- the garbage collector ----

@@ -160,7 +160,7 @@ public final class ThreadHooks {
 
     @Replaces(in = "java.lang.Thread$ThreadIdentifiers", names = "next")
     public static long nextThreadId() {
-        return Incarnation.current().nextThreadId++;
+        return owner().nextThreadId++; // The values of ThreadLocalRandom depend on it.
     }
 
     @Replaces(in = "java.lang.Thread$ThreadNumbering", names = "next")
@@ -184,6 +184,11 @@ public final class ThreadHooks {
     }
 
     private static AtomicInteger counter(String name, int first) {
-        return Incarnation.current().singleton(name, () -> new AtomicInteger(first));
+        return owner().singleton(name, () -> new AtomicInteger(first));
+    }
+
+    /** An initializer of the JDK runs only in the first node that needs it, so it counts apart. */
+    private static Incarnation owner() {
+        return ProcessHooks.isInJdkInitializer() ? Incarnation.setup : Incarnation.current();
     }
 }

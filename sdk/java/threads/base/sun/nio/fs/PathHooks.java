@@ -149,30 +149,15 @@ public final class PathHooks {
     @Replaces(in = "sun.nio.fs.UnixFileSystemProvider")
     public static DirectoryStream<Path> newDirectoryStream(Object provider, Path directory,
             DirectoryStream.Filter<? super Path> filter) throws IOException {
-        if (!FilePaths.isSimulated(directory.toString())) {
-            return listReal(directory, filter);
-        }
         List<String> names = new ArrayList<>();
-        int result = disk().list(FilePaths.normalize(directory.toString()), names);
+        int result = FilePaths.isSimulated(directory.toString())
+                ? disk().list(FilePaths.normalize(directory.toString()), names)
+                : listReal(directory, names);
         if (result == Disk.ENOTDIR) {
             throw new NotDirectoryException(directory.toString());
         } else if (result < 0) {
             throw new UnixException(-result).asIOException(UnixPath.toUnixPath(directory));
         }
-        return stream(directory, names, filter);
-    }
-
-    private static DirectoryStream<Path> listReal(Path directory,
-            DirectoryStream.Filter<? super Path> filter) throws IOException {
-        String[] names = directory.toAbsolutePath().toFile().list();
-        if (names == null) {
-            throw new NotDirectoryException(directory.toString());
-        }
-        return stream(directory, List.of(names).stream().sorted().toList(), filter);
-    }
-
-    private static DirectoryStream<Path> stream(Path directory, List<String> names,
-            DirectoryStream.Filter<? super Path> filter) throws IOException {
         List<Path> paths = new ArrayList<>();
         for (String name : names) {
             if (filter.accept(directory.resolve(name))) {
@@ -188,6 +173,15 @@ public final class PathHooks {
             @Override
             public void close() {}
         };
+    }
+
+    private static int listReal(Path directory, List<String> names) {
+        String[] found = directory.toAbsolutePath().toFile().list();
+        if (found == null) {
+            return Disk.ENOTDIR;
+        }
+        names.addAll(List.of(found).stream().sorted().toList());
+        return 0;
     }
 
     // ---- attributes ----
