@@ -1,5 +1,5 @@
 #!/bin/sh
-# java_template.sh RAFTSIM - the project of `new-node java --threads` passes, conforms and is deterministic, and an injected deadlock is
+# java_template.sh RAFTSIM - the project of `new-node java --threads` passes and is deterministic, and an injected deadlock is
 # found with its source lines. java_template_full.sh uses Maven, and has the campaigns and a race.
 # suite: all
 # shellcheck source=tests/threads/lib.sh
@@ -10,9 +10,6 @@ cd project || exit 1
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac src/main/java/*/*.java
 exits 0 run --node ./node.sh --seeds 1..10 -j 1 --check-determinism
-exits 0 check-node ./node.sh -j 1
-matches out '^ok +votes for one candidate'
-matches out '^ok +remembers its vote'
 
 applier=src/main/java/sample/Applier.java
 edit "$threads_sdk/template/$applier" $applier "$(cat "$root/sdk/java/tests/threads/deadlock.sed")"

@@ -12,6 +12,9 @@ export RAFTSIM="$raftsim" MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
 check_pages "$threads_sdk/template/README.md"
 command_exits 0 mvn --batch-mode --quiet compile
 exits 0 run --node ./node.sh --seeds 1..100 --check-determinism
+exits 0 check-node ./node.sh
+matches out '^ok +votes for one candidate'
+matches out '^ok +remembers its vote'
 
 raft=src/main/java/sample/Raft.java
 edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/race.sed")"
