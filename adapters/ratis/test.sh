@@ -10,7 +10,7 @@ $is_full || exit 0
 
 reproduces "$node" "$here"/findings/*.scn
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism --no-shrink
-reproduces_alone 6
+reproduces_alone 7
 fixed=$(build_version 3.3.0)
 expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
 ! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"

@@ -71,6 +71,7 @@ public final class Reproduce {
     private final Path directory = Files.createTempDirectory("ratis");
     private final Map<String, RaftServer> servers = new ConcurrentHashMap<>();
     private volatile Links links = (from, to, call) -> true;
+    private boolean logsCommitIndex = true;
 
     private interface Links {
         boolean deliver(String from, String to, String call);
@@ -91,6 +92,7 @@ public final class Reproduce {
             System.exit(2);
         });
         boolean isFound = run("staleRead", Reproduce::staleRead);
+        isFound |= run("earlyRead", Reproduce::earlyRead);
         isFound |= run("twoQuorums", Reproduce::twoQuorums);
         isFound |= run("lostConfiguration", Reproduce::lostConfiguration);
         isFound |= run("unsyncedVote", Reproduce::unsyncedVote);
@@ -129,6 +131,30 @@ public final class Reproduce {
         String value = reply.isSuccess() ? reply.getMessage().getContent().toStringUtf8() : "new";
         return value.contains("new") ? null
                 : "b has acknowledged 'new', and a linearizable read at a returns " + value;
+    }
+
+    /**
+     * A sole voter serves a read before it has committed an entry of its term. The read races with
+     * the sync of that entry. By default the log also holds the commit index, and a crash must lose
+     * that record first.
+     */
+    private String earlyRead() throws Exception {
+        logsCommitIndex = false;
+        elect("a");
+        write("a", "first");
+        for (int restarts = 0; restarts < 20; restarts++) {
+            servers.remove("a").close();
+            start("a", peers("a"));
+            RaftClientReply reply;
+            do {
+                reply = submit("a", "", RaftClientRequest.readRequestType()).get();
+            } while (!reply.isSuccess());
+            String value = reply.getMessage().getContent().toStringUtf8();
+            if (!value.contains("first")) {
+                return "a has acknowledged 'first', and its linearizable read returns " + value;
+            }
+        }
+        return null;
     }
 
     /** A new leader leaves a joint configuration that is not committed. */
@@ -240,6 +266,7 @@ public final class Reproduce {
         RaftServerConfigKeys.Rpc.setTimeoutMin(properties, timeout);
         RaftServerConfigKeys.Rpc.setTimeoutMax(properties, timeout.multiply(2));
         RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(properties, timeout);
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, logsCommitIndex);
         Parameters parameters = new Parameters();
         parameters.put("factory", new Factory(), RpcFactory.class);
         RaftServer server = RaftServer.newBuilder().setServerId(id(name))
