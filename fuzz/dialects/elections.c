@@ -200,6 +200,24 @@ static bool commit_with_half(struct layer *l, struct item *item) {
 }
 const struct hooks flexible_quorums = {.take = commit_with_half, .declare = declare_halves};
 
+static bool decides_joint(const struct raft *r) {
+    const struct raft_members *m = &r->members;
+    return 2 * __builtin_popcountll(r->granted & m->outgoing) > __builtin_popcountll(m->outgoing) &&
+           2 * __builtin_popcountll(r->granted & m->voters) >= __builtin_popcountll(m->voters);
+}
+
+static void win_with_half(struct layer *l, const struct item *event) {
+    (void)event;
+    struct raft *r = raft_of(l);
+    if (r->role == RAFT_PRECANDIDATE && decides_joint(r)) {
+        r->granted |= r->members.voters;
+        layer_inject(l, (struct raft_message){RAFT_PREVOTE_REPLY, any_peer(r), .accepted = true,
+                                              .term = r->term, .tag = r->term});
+    }
+    if (r->role == RAFT_CANDIDATE && is_vote_durable(r) && decides_joint(r)) layer_take_office(l);
+}
+const struct hooks half_of_new_voters = {.after = win_with_half};
+
 /* The core itself commits the entries of its own term. */
 static void commit_old_entries(struct layer *l, const struct item *event) {
     (void)event;

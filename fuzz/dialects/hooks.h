@@ -15,8 +15,8 @@ extern const struct hooks follower_commits, adopts_commit, quorum_per_entry;
 /* elections.c */
 extern const struct hooks quiet_start, eager_start, sole_voter_start, vote_for_winner,
     leader_as_vote, asks_few, late_vote_requests, repeats_vote_requests, early_vote_requests,
-    early_sole_leader, flexible_quorums, commits_everywhere, no_pre_vote, no_check_quorum,
-    no_leases, joint_only, exits_when_removed;
+    early_sole_leader, flexible_quorums, half_of_new_voters, commits_everywhere, no_pre_vote,
+    no_check_quorum, no_leases, joint_only, exits_when_removed;
 
 /* members.c */
 extern const struct hooks overlapping_learners, applied_members;

@@ -60,6 +60,10 @@ const struct dialect dialect_table[] = {
     {"early-sole-leader",
      "A sole voter leads before its vote is durable, but commits and sends nothing until then.",
      .hooks = &early_sole_leader},
+    {"half-of-new-voters",
+     "In a joint configuration it wins with a majority of the outgoing voters and half of the new "
+     "ones, which every majority of those intersects.",
+     .includes = "joint-only", .conflicts = "no-membership", .hooks = &half_of_new_voters},
     {"blocking-syncs", "Each sync blocks right after its write, which only delays what follows.",
      .conflicts = "syncs-last never-syncs no-storage", .repairs = "C15 D01 P03",
      .hooks = &blocking_syncs},
