@@ -8,6 +8,7 @@
  * better than the asker's best one in that term. */
 #include "rules.h"
 
+#include "election_quorum.h"
 #include "prevote_report.h"
 
 /* ---- the asker asks ---- */
@@ -122,17 +123,17 @@ static bool may_have_unmarked_quorum(const struct checks *k, const struct observ
     for (node_id id = 1; id <= k->node_count; id++)
         if (o->cluster->stamps.newest_step[o->node][id] > k->nodes[o->node].prevote.first_step)
             heard |= node_bit(id);
-    return shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, heard);
+    return election_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, heard);
 }
 
 static void check_election(struct checks *k, const struct observation *o) {
     const struct prevote_shadow *p = &k->nodes[o->node].prevote;
     node_set valid =
         node_bit(o->node) | (p->term == o->before->term ? p->granted & p->received : 0);
-    if (shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, node_bit(o->node)) || is_transfer(k, o))
+    if (election_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, node_bit(o->node)) || is_transfer(k, o))
         return;
     count_case(k, MESSAGE_TOO_FEW_PREVOTES);
-    if (shadow_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, valid) || may_be_transfer(k, o)) return;
+    if (election_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, valid) || may_be_transfer(k, o)) return;
     if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, MESSAGE_TOO_FEW_PREVOTES,
                   p->term > o->before->term))
         return;

@@ -8,6 +8,7 @@
 #include "rules.h"
 
 #include "durable.h"
+#include "election_quorum.h"
 #include "vote_report.h"
 
 /* Only a node that is still writing a new term can be about to save its vote apart from it, so no other
@@ -93,12 +94,12 @@ void check_recovered_vote_grant(struct checks *k, const struct observation *o) {
 void check_recovered_vote_victory(struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
     node_set votes = unseen_may_have_voted(k, o->node, term);
-    if (!shadow_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) return;
+    if (!election_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) return;
     votes |= durable_excused(k, MESSAGE_VOTE_NEVER_CAST);
     FOR_EACH_NODE (id, votes) {
         if (!must_refuse(k, id, o->node, term)) continue;
         votes &= ~node_bit(id);
-        if (shadow_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) continue;
+        if (election_has_votes(k, o, MESSAGE_VOTE_NEVER_CAST, votes)) continue;
         vote_report_stale_grant(k, id, o->node, term);
         return;
     }

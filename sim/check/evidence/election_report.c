@@ -4,9 +4,9 @@
 #include "consequence.h"
 #include "durable.h"
 #include "durable_gap.h"
+#include "election_quorum.h"
 #include "history_cite.h"
 #include "leaders.h"
-#include "shadow_members.h"
 #include "unseen.h"
 
 /* Returns a step before which the node has sent no vote for the new leader. */
@@ -52,7 +52,7 @@ static node_id find_forgetful_voter(const struct checks *k, const struct observa
             lost |= node_bit(id);
     const struct node_members *m = shadow_acting(k, o->node);
     lost = arrived_votes(k, o, lost & members_voting(m));
-    bool is_enough = shadow_would_have_votes(k, o, votes | lost);
+    bool is_enough = election_would_have_votes(k, o, votes | lost);
     return lost != 0 && is_enough ? node_set_first(lost) : 0;
 }
 
@@ -187,8 +187,9 @@ static void report_volatile(struct checks *k, const struct observation *o, node_
 void election_report_undurable(struct checks *k, const struct observation *o, node_set possible,
                                node_set durable) {
     node_set arrived = arrived_votes(k, o, possible | durable);
-    if (!shadow_would_have_votes(k, o, possible | durable)) election_report_too_few(k, o, possible);
-    else if (shadow_would_have_votes(k, o, arrived)) report_volatile(k, o, arrived, durable);
+    if (!election_would_have_votes(k, o, possible | durable))
+        election_report_too_few(k, o, possible);
+    else if (election_would_have_votes(k, o, arrived)) report_volatile(k, o, arrived, durable);
     else report_early_victory(k, o, possible | durable, durable, arrived);
 }
 
@@ -223,7 +224,7 @@ static bool lacks_votes(const struct checks *k, const struct observation *o) {
     for (node_id id = 1; id <= k->node_count; id++)
         if (history_vote(k, id, term, o->node) != NULL || unseen_may_have_acted(k, id, term))
             votes |= node_bit(id);
-    return k->has_history && shadow_knows_voters(k) && !shadow_would_have_votes(k, o, votes);
+    return k->has_history && shadow_knows_voters(k) && !election_would_have_votes(k, o, votes);
 }
 
 void election_report_two_leaders(struct checks *k, const struct observation *o, node_id first) {

@@ -202,7 +202,7 @@ static void run_late_answer(struct world *w, uint32_t variant) {
 Test(pre_vote, late_answer, .init = open_world_with_queues) { silent(3, run_late_answer, LEGAL); }
 
 static void run_joint(struct world *w, uint32_t variant) {
-    begin_change(w, joint(nodes(2, 4), three(1, 2, 3)));
+    begin_change(w, joint(three(2, 4, 5), three(1, 2, 3)));
     catch_up(w, nodes(2, 3));
     asks(w, 2);
     grants(w, 3, 2, 1);
