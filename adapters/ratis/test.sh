@@ -9,7 +9,8 @@ reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced
 $is_full || exit 0
 
 reproduces "$node" "$here"/findings/*.scn
-expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism --no-shrink
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --set stall-limit=8 --seeds 1..20 --check-determinism \
+    --no-shrink
 reproduces_alone 7
 fixed=$(build_version 3.3.0)
 expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass

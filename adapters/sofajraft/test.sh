@@ -9,7 +9,8 @@ reproduces "$node" "$here/findings/joint-stale-read.scn"
 $is_full || exit 0
 
 reproduces "$node" "$here"/findings/*.scn
-expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism --no-shrink
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --set stall-limit=8 --seeds 1..20 --check-determinism \
+    --no-shrink
 reproduces_alone 2
 ! "$here/build.sh" old --version 1.3.15 2>out || fail "1.3.15 was built"
 grep -F 'SOFAJRaft 1.3.15 is not supported' out || fail "$(cat out)"

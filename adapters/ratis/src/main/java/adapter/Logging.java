@@ -4,6 +4,8 @@ import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
+import org.apache.ratis.util.Preconditions;
 import raftsim.Host;
 import raftsim.HostLogging;
 
@@ -29,6 +31,10 @@ final class Logging extends Handler {
             cause = cause.getCause();
         }
         if (cause instanceof RuntimeException || cause instanceof Error) {
+            // The first frame names the finding, and all assertions would share that name.
+            cause.setStackTrace(Stream.of(cause.getStackTrace())
+                    .dropWhile(frame -> frame.getClassName().equals(Preconditions.class.getName()))
+                    .toArray(StackTraceElement[]::new));
             host.panic(cause);
         }
     }
