@@ -154,11 +154,20 @@ final class Transport implements ServerFactory, RaftServerRpc, RaftServerAsynchr
         long call = ++lastCall;
         CompletableFuture<ByteBuffer> reply = new CompletableFuture<>();
         calls.put(call, reply);
-        host.send(Peers.id(header.getReplyId()), packet(kind, call, request.toByteArray()),
+        send(Peers.id(header.getReplyId()), packet(kind, call, request.toByteArray()),
                 new Label(request, null));
         return reply.orTimeout(Settings.REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .whenComplete((bytes, error) -> calls.remove(call))
                 .thenApply(bytes -> JavaUtils.callAsUnchecked(() -> parser.parseFrom(bytes)));
+    }
+
+    /** A server without a leader's state may name itself as the leader, and forward a read. */
+    private void send(int to, byte[] packet, Label label) {
+        if (to == Peers.id(server.getId())) {
+            JavaUtils.runAsUnchecked(() -> receive(to, packet));
+        } else {
+            host.send(to, packet, label);
+        }
     }
 
     private static <T> T await(CompletableFuture<T> reply) throws IOException {
@@ -202,11 +211,11 @@ final class Transport implements ServerFactory, RaftServerRpc, RaftServerAsynchr
         }
         result.whenComplete((reply, error) -> {
             if (error == null) {
-                host.send(from, packet(Kind.REPLY, call, reply.toByteArray()),
+                send(from, packet(Kind.REPLY, call, reply.toByteArray()),
                         new Label(request, reply));
             } else {
                 Logging.check(host, error);
-                host.send(from, packet(Kind.ERROR, call, new byte[0]), new Label(request, error));
+                send(from, packet(Kind.ERROR, call, new byte[0]), new Label(request, error));
             }
         });
     }
