@@ -9,8 +9,9 @@ reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced
 $is_full || exit 0
 
 reproduces "$node" "$here"/findings/*.scn
-expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..20 --check-determinism --no-shrink
-reproduces_alone 6
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --set stall-limit=8 --seeds 1..20 --check-determinism \
+    --no-shrink
+reproduces_alone 7
 fixed=$(build_version 3.3.0)
 expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
 ! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# java_template.sh RAFTSIM - the project of `new-node java --threads` passes and is deterministic, and an injected deadlock is found with
-# its source lines. java_template_full.sh uses Maven, and has the campaigns and a race.
+# java_template.sh RAFTSIM - the project of `new-node java --threads` passes and is deterministic, and an injected deadlock is
+# found with its source lines. java_template_full.sh uses Maven, and has the campaigns and a race.
 # suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
