@@ -21,5 +21,5 @@ edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/ra
 command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
 matches out 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
-exits 1 replay --node ./node.sh found/*.scn
+expect 0 'reproduced the expected violation' replay --node ./node.sh found/*.scn
 finish
