@@ -4,7 +4,7 @@
 
 #include "plan.h"
 
-/* Each branch repeats its prefix. Behind a longer one, it reaches less rare code per step than a fresh run. */
+/* Each branch repeats its prefix. After a longer one, it reaches less rare code per step than a fresh run. */
 enum { MUTATION_STEP_MAX = 1200 };
 
 /* True if that step is early enough, and the plan has room for another phase there. */

@@ -222,7 +222,7 @@ static inline bool raftsim_check(const struct raftsim_context *sim, int64_t resu
     if (result >= 0) return true;
     char message[RAFTSIM_TEXT_MAX];
     snprintf(message, sizeof message, "cannot %s: %s", action, strerror((int)-result));
-    /* A backtrace takes as long as a hundred events, and a clean exit does not show it. */
+    /* A backtrace is slow, and a clean exit does not show it. */
     const struct host_impl *impl = sim->config.impl;
     const bool is_injected =
         impl && (impl->capabilities & HOST_FILE_ERRORS) && (result == -EIO || result == -ENOSPC);
