@@ -57,9 +57,12 @@ func Run(listen func(string) (net.Listener, error), dial func(context.Context, s
 	cancel()
 	_, err = dial(ctx, address)
 	show("a dial is cancelled", errors.Is(err, context.Canceled), nil)
-	time.AfterFunc(pause, func() { l.Close() })
+	closed := make(chan error)
+	time.AfterFunc(pause, func() { closed <- l.Close() })
 	_, err = l.Accept()
 	show("Close ends Accept", nil, err)
+	// Accept may return before Close has released the port.
+	show("the listener is closed", nil, <-closed)
 	show("a listener is closed twice", nil, l.Close())
 
 	l = must(listen(address))
