@@ -1,4 +1,4 @@
-/* columns.c - columns that grow by chunks, and texts as phrases with numbers. */
+/* columns.c - columns that grow by blocks, and texts as phrases with numbers. */
 #include "columns.h"
 
 #include <assert.h>
@@ -8,23 +8,23 @@
 
 /* ---- bytes and numbers ---- */
 
-/* A chunk at the end of the column; false: there is none left. */
+/* A block at the end of the column; false: there is none left. */
 static bool extend(struct columns *c, struct column *column) {
-    if (c->chunk_count == COLUMNS_CHUNKS_MAX) {
+    if (c->block_count == COLUMNS_BLOCKS_MAX) {
         c->is_full = true;
         return false;
     }
-    uint32_t chunk = ++c->chunk_count;
-    if (column->last == 0) column->first = chunk;
-    else c->chunks[column->last].next = chunk;
-    column->last = chunk;
+    uint32_t block = ++c->block_count;
+    if (column->last == 0) column->first = block;
+    else c->blocks[column->last].next = block;
+    column->last = block;
     return true;
 }
 
 static void add_byte(struct columns *c, struct column *column, unsigned char byte) {
-    size_t at = column->size % COLUMNS_CHUNK_SIZE;
+    size_t at = column->size % COLUMNS_BLOCK_SIZE;
     if (at == 0 && !extend(c, column)) return;
-    c->chunks[column->last].bytes[at] = byte;
+    c->blocks[column->last].bytes[at] = byte;
     column->size++;
 }
 
@@ -129,9 +129,9 @@ void column_add_text(struct columns *c, unsigned column, unsigned phrases, const
 void column_read(const struct columns *c, unsigned column,
                  void (*take)(void *context, const void *bytes, size_t size), void *context) {
     uint64_t rest = c->columns[column].size;
-    for (uint32_t chunk = c->columns[column].first; rest > 0; chunk = c->chunks[chunk].next) {
-        size_t size = rest < COLUMNS_CHUNK_SIZE ? (size_t)rest : COLUMNS_CHUNK_SIZE;
-        take(context, c->chunks[chunk].bytes, size);
+    for (uint32_t block = c->columns[column].first; rest > 0; block = c->blocks[block].next) {
+        size_t size = rest < COLUMNS_BLOCK_SIZE ? (size_t)rest : COLUMNS_BLOCK_SIZE;
+        take(context, c->blocks[block].bytes, size);
         rest -= size;
     }
 }

@@ -4,7 +4,7 @@
  *     column_add(7), column_add(300) --> 07 | ac 02            (7 bits a byte, the lowest first)
  *     "append 2/4 term 2"            --> phrase "append #/# term #" and the numbers 2 4 2
  *
- * The columns grow by chunks of one piece of memory without pointers: another process that shares
+ * The columns grow by blocks of one piece of memory without pointers: another process that shares
  * it can read them, also when the one that wrote them has died. */
 #ifndef COLUMNS_H
 #define COLUMNS_H
@@ -15,24 +15,24 @@
 
 enum {
     COLUMNS_MAX = 64,
-    /* 128 MiB. The 200,000 steps of a report took 6 MiB with 63 busy nodes. Unused chunks count
+    /* 128 MiB. The 200,000 steps of a report took 6 MiB with 63 busy nodes. Unused blocks count
      * against a limit on address space (ulimit -v), and a report holds up to four runs. */
-    COLUMNS_CHUNKS_MAX = 2048,
-    COLUMNS_CHUNK_SIZE = 65536 - sizeof(uint32_t),
+    COLUMNS_BLOCKS_MAX = 2048,
+    COLUMNS_BLOCK_SIZE = 65536 - sizeof(uint32_t),
     PHRASES_MAX = 1 << 15, /* A run of a million steps has about 2,000. */
     PHRASE_NUMBERS_MAX = 24,
     PHRASE_MARK = 1 /* The byte that stands for a number in a phrase. */
 };
 
 struct column {
-    uint32_t first, last; /* Chunks, from 1; 0: none. */
+    uint32_t first, last; /* Blocks, from 1; 0: none. */
     uint64_t size, count; /* Bytes and values. */
     int64_t previous;     /* For column_add_change(). */
 };
 
-struct column_chunk {
+struct column_block {
     uint32_t next; /* 0: none. */
-    unsigned char bytes[COLUMNS_CHUNK_SIZE];
+    unsigned char bytes[COLUMNS_BLOCK_SIZE];
 };
 
 struct columns {
@@ -42,8 +42,8 @@ struct columns {
     uint64_t phrase_hashes[2 * PHRASES_MAX]; /* An open hash table; 0: a free place. */
     uint32_t phrase_ids[2 * PHRASES_MAX];
     int64_t numbers[PHRASES_MAX + 1][PHRASE_NUMBERS_MAX]; /* The last ones of each phrase. */
-    uint32_t chunk_count;
-    struct column_chunk chunks[COLUMNS_CHUNKS_MAX + 1];
+    uint32_t block_count;
+    struct column_block blocks[COLUMNS_BLOCKS_MAX + 1];
 };
 
 /* REQUIRES for all of them: `columns` was all zeros at first, as fresh pages are. */

@@ -1,16 +1,16 @@
-/* process_image.c - copies the chunks of the globals that some process has ever changed.
+/* process_image.c - copies the blocks of the globals that some process has ever changed.
  *
- * A chunk is cold until a swap finds that it differs from its first value, and hot from then on.
+ * A block is cold until a swap finds that it differs from its first value, and hot from then on.
  * Comparing is several times faster than copying out and in, because nothing is written. Most cold
- * chunks hold only zeros, whose untouched pages even share their lines of the cache. Which
- * chunks are hot affects nothing but the speed. */
+ * blocks hold only zeros, whose untouched pages even share their lines of the cache. Which
+ * blocks are hot affects nothing but the speed. */
 #include "process_image.h"
 
 #include <string.h>
 
 #include "process_memory.h"
 
-enum { CHUNK_SIZE = 256, RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX };
+enum { BLOCK_SIZE = 256, RANGES_MAX = 4 * RUNTIME_OBJECTS_MAX };
 
 struct ranges {
     struct range {
@@ -31,21 +31,21 @@ struct spans {
     size_t count;
 };
 
-enum chunk_state { CHUNK_COLD, CHUNK_ZERO /* Cold, and of full size. */, CHUNK_HOT, CHUNK_STATES };
+enum block_state { BLOCK_COLD, BLOCK_ZERO /* Cold, and of full size. */, BLOCK_HOT, BLOCK_STATES };
 
 struct image {
     struct image *next;
-    _Alignas(64) char bytes[]; /* Only the hot chunks are valid. */
+    _Alignas(64) char bytes[]; /* Only the hot blocks are valid. */
 };
 
 /* It belongs to no process. */
 static struct layout {
     struct ranges included, excluded;
     size_t size;
-    struct spans chunks;
-    enum chunk_state *states;
+    struct spans blocks;
+    enum block_state *states;
     struct spans
-        merged[CHUNK_STATES]; /* The chunks of each state, joined where they are adjacent. */
+        merged[BLOCK_STATES]; /* The blocks of each state, joined where they are adjacent. */
     char *first_values;
     struct image *images;
 } *layout;
@@ -112,30 +112,30 @@ void image_add_libraries(void) {
     }
 }
 
-/* ---- the chunks ---- */
+/* ---- the blocks ---- */
 
-/* A chunk has the same alignment in an image as in memory, which makes copies faster. */
-static void cut_into_chunks(const struct range *range) {
-    layout->size += (range->begin - layout->size) % CHUNK_SIZE;
+/* A block has the same alignment in an image as in memory, which makes copies faster. */
+static void cut_into_blocks(const struct range *range) {
+    layout->size += (range->begin - layout->size) % BLOCK_SIZE;
     for (char *at = (char *)range->begin, *end = at + range->size; at < end;) {
-        size_t size = CHUNK_SIZE - (uintptr_t)at % CHUNK_SIZE;
+        size_t size = BLOCK_SIZE - (uintptr_t)at % BLOCK_SIZE;
         if (size > (size_t)(end - at)) size = (size_t)(end - at);
-        layout->chunks.items[layout->chunks.count++] = (struct span){at, size, layout->size};
+        layout->blocks.items[layout->blocks.count++] = (struct span){at, size, layout->size};
         layout->size += size;
         at += size;
     }
 }
 
-static void merge_chunks(void) {
-    for (size_t state = 0; state < CHUNK_STATES; state++) layout->merged[state].count = 0;
-    for (size_t i = 0; i < layout->chunks.count; i++) {
-        const struct span *chunk = &layout->chunks.items[i];
+static void merge_blocks(void) {
+    for (size_t state = 0; state < BLOCK_STATES; state++) layout->merged[state].count = 0;
+    for (size_t i = 0; i < layout->blocks.count; i++) {
+        const struct span *block = &layout->blocks.items[i];
         struct spans *spans = &layout->merged[layout->states[i]];
         struct span *last = &spans->items[spans->count > 0 ? spans->count - 1 : 0];
-        if (spans->count > 0 && last->at + last->size == chunk->at &&
-            last->offset + last->size == chunk->offset)
-            last->size += chunk->size;
-        else spans->items[spans->count++] = *chunk;
+        if (spans->count > 0 && last->at + last->size == block->at &&
+            last->offset + last->size == block->offset)
+            last->size += block->size;
+        else spans->items[spans->count++] = *block;
     }
 }
 
@@ -147,20 +147,20 @@ void image_freeze(void) {
     struct ranges *ranges = &layout->included;
     size_t capacity = 0;
     for (size_t i = 0; i < layout->excluded.count; i++) subtract(ranges, layout->excluded.items[i]);
-    for (size_t i = 0; i < ranges->count; i++) capacity += ranges->items[i].size / CHUNK_SIZE + 2;
-    layout->chunks.items = memory_shared(0, capacity * sizeof(struct span));
+    for (size_t i = 0; i < ranges->count; i++) capacity += ranges->items[i].size / BLOCK_SIZE + 2;
+    layout->blocks.items = memory_shared(0, capacity * sizeof(struct span));
     layout->states = memory_shared(0, capacity * sizeof *layout->states);
-    for (size_t state = 0; state < CHUNK_STATES; state++)
+    for (size_t state = 0; state < BLOCK_STATES; state++)
         layout->merged[state].items = memory_shared(0, capacity * sizeof(struct span));
-    for (size_t i = 0; i < ranges->count; i++) cut_into_chunks(&ranges->items[i]);
+    for (size_t i = 0; i < ranges->count; i++) cut_into_blocks(&ranges->items[i]);
     layout->first_values = memory_shared(0, layout->size);
-    for (size_t i = 0; i < layout->chunks.count; i++) {
-        const struct span *chunk = &layout->chunks.items[i];
-        if (has_changed(chunk))
-            memcpy(layout->first_values + chunk->offset, chunk->at, chunk->size);
-        else if (chunk->size == CHUNK_SIZE) layout->states[i] = CHUNK_ZERO;
+    for (size_t i = 0; i < layout->blocks.count; i++) {
+        const struct span *block = &layout->blocks.items[i];
+        if (has_changed(block))
+            memcpy(layout->first_values + block->offset, block->at, block->size);
+        else if (block->size == BLOCK_SIZE) layout->states[i] = BLOCK_ZERO;
     }
-    merge_chunks();
+    merge_blocks();
 }
 
 /* ---- swapping ---- */
@@ -172,15 +172,15 @@ struct image *image_new(void) {
     return image;
 }
 
-static void heat_changed_chunks(void) {
-    for (size_t i = 0; i < layout->chunks.count; i++) {
-        const struct span *chunk = &layout->chunks.items[i];
-        if (layout->states[i] == CHUNK_HOT || !has_changed(chunk)) continue;
-        layout->states[i] = CHUNK_HOT;
+static void heat_changed_blocks(void) {
+    for (size_t i = 0; i < layout->blocks.count; i++) {
+        const struct span *block = &layout->blocks.items[i];
+        if (layout->states[i] == BLOCK_HOT || !has_changed(block)) continue;
+        layout->states[i] = BLOCK_HOT;
         for (struct image *image = layout->images; image != NULL; image = image->next)
-            memcpy(image->bytes + chunk->offset, layout->first_values + chunk->offset, chunk->size);
+            memcpy(image->bytes + block->offset, layout->first_values + block->offset, block->size);
     }
-    merge_chunks();
+    merge_blocks();
 }
 
 /* This loop is the main cost of a swap. Without a branch or a second operand, it is several times
@@ -190,7 +190,7 @@ __attribute__((target_clones("avx2", "default")))
 #endif
 static bool
 are_zero(const struct spans *spans) {
-    typedef uint64_t vector __attribute__((vector_size(CHUNK_SIZE / 8)));
+    typedef uint64_t vector __attribute__((vector_size(BLOCK_SIZE / 8)));
     vector bits = {0};
     for (const struct span *s = spans->items; s < spans->items + spans->count; s++) {
         const vector *v = (const vector *)s->at, *end = (const vector *)(s->at + s->size);
@@ -206,9 +206,9 @@ static bool are_unchanged(const struct spans *spans) {
 }
 
 void image_swap(struct image *out, const struct image *in) {
-    const struct spans *merged = layout->merged, *hot = &merged[CHUNK_HOT];
-    if (!are_zero(&merged[CHUNK_ZERO]) || !are_unchanged(&merged[CHUNK_COLD]))
-        heat_changed_chunks();
+    const struct spans *merged = layout->merged, *hot = &merged[BLOCK_HOT];
+    if (!are_zero(&merged[BLOCK_ZERO]) || !are_unchanged(&merged[BLOCK_COLD]))
+        heat_changed_blocks();
     const char *values = in != NULL ? in->bytes : layout->first_values;
     for (const struct span *s = hot->items; s < hot->items + hot->count; s++) {
         if (out != NULL) memcpy(out->bytes + s->offset, s->at, s->size);

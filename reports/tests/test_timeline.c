@@ -65,7 +65,7 @@ static void *fresh_pages(size_t size) {
 /* ---- columns ---- */
 
 /* Goal: numbers of all sizes, and texts with all kinds of digits, come back. Method: enough of them
- * for several chunks. */
+ * for several blocks. */
 Test(timeline, columns_come_back) {
     enum { COUNT = 100000, PHRASES = 4 };
     static const char *const texts[] = {"append 2/4 prev 2/3", "", "007 is no number, 0 is one",

@@ -176,7 +176,7 @@ struct choice_row {
     /* 1: the clients are idle in the liveness phase. */                                           \
     ROW(IDLE, "idle", PARAMETER, .percent = 20, .is_scripted = true)                               \
     /* 1: all clients ask a new leader at once. */                                                 \
-    ROW(RUSH, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})                                   \
+    ROW(REDIRECT, "rush", PARAMETER, .range = {2, {10, 25, 50, 90}})                               \
     /* The sector before which a crash ends a write (it does not). */                              \
     ROW(SHORT_WRITE, "short-write", PARAMETER, .percent = 50, .is_scripted = true)                 \
     /* Retired. */                                                                                 \
@@ -249,7 +249,7 @@ struct choice_row {
     /* 1: a leader that was once deposed during a change must remove a voter at the end. */        \
     ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 90, .is_scripted = true)               \
     /* 1: with leases, the clients turn to the old leader as its successor wins. */                \
-    ROW(RUSH_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                     \
+    ROW(REDIRECT_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                 \
     /* The episode that ends the fault phase (none). */                                            \
     ROW(EPISODE, "episode", DISTURBANCE)                                                           \
     /* The follower that it is about. */                                                           \

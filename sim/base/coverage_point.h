@@ -96,7 +96,7 @@
     ROW(RESTART_VOTERS, "voters restart during an election")                                       \
     ROW(ECHO, "old packet duplicated during a read")                                               \
     ROW(EXPEDITED, "late packet at a new leader")                                                  \
-    ROW(RUSH, "clients rush to a new leader")                                                      \
+    ROW(REDIRECT, "clients rush to a new leader")                                                  \
     ROW(REELECT, "deposed leader times out first")                                                 \
     ROW(LONG_ISOLATION, "long isolation")                                                          \
     ROW(ISOLATION_SHIFTED, "isolation of another outgoing voter")                                  \

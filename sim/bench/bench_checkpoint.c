@@ -8,7 +8,7 @@
 #include "engine.h"
 #include "profile.h"
 
-enum { STEPS = 10000, STEPS_BETWEEN = 250, ROUNDS = 5, BYTES_MAX = 4 << 20 };
+enum { STEPS = 10000, STEPS_BETWEEN = 250, TIMINGS = 5, BYTES_MAX = 4 << 20 };
 
 static unsigned char data[BYTES_MAX];
 
@@ -43,22 +43,22 @@ static void measure_once(struct simulator *s, struct choices *choices,
     checks->load_us = end - middle;
 }
 
-static void add_cost(struct checkpoint_cost *sum, const struct checkpoint_cost *rounds) {
-    struct checkpoint_cost best = rounds[0];
-    for (uint32_t i = 1; i < ROUNDS; i++) {
-        best.save_us = smaller(best.save_us, rounds[i].save_us);
-        best.load_us = smaller(best.load_us, rounds[i].load_us);
+static void add_cost(struct checkpoint_cost *sum, const struct checkpoint_cost *timings) {
+    struct checkpoint_cost best = timings[0];
+    for (uint32_t i = 1; i < TIMINGS; i++) {
+        best.save_us = smaller(best.save_us, timings[i].save_us);
+        best.load_us = smaller(best.load_us, timings[i].load_us);
     }
     sum->bytes += best.bytes;
     sum->save_us += best.save_us;
     sum->load_us += best.load_us;
 }
 
-/* The best round counts: a busy machine only adds time. */
+/* The best timing counts: a busy machine only adds time. */
 static void measure_best(struct simulator *s, struct choices *choices,
                          struct checkpoint_measure *m) {
-    struct checkpoint_cost cluster[ROUNDS], checks[ROUNDS];
-    for (uint32_t i = 0; i < ROUNDS; i++) measure_once(s, choices, &cluster[i], &checks[i]);
+    struct checkpoint_cost cluster[TIMINGS], checks[TIMINGS];
+    for (uint32_t i = 0; i < TIMINGS; i++) measure_once(s, choices, &cluster[i], &checks[i]);
     add_cost(&m->cluster, cluster);
     add_cost(&m->checks, checks);
     m->count++;

@@ -1,4 +1,4 @@
-/* bench_step.c - times swarm runs and a reference heap in alternating rounds. */
+/* bench_step.c - times swarm runs and a reference heap in turns. */
 #include "bench_step.h"
 
 #include <assert.h>
@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "bench_heap.h"
-#include "bench_rounds.h"
+#include "bench_timings.h"
 #include "clock.h"
 #include "engine.h"
 #include "instruction_counter.h"
@@ -19,7 +19,7 @@ enum { STEPS_LONG = 20000, STEPS_SHORT = 500 };
 
 /* The nanoseconds of one pop and push with that many pending events. */
 static double measure_heap(uint32_t pending) {
-    enum { ROUNDS = 200000, SPREAD = 10000 };
+    enum { ITERATIONS = 200000, SPREAD = 10000 };
     static struct heap heap;
     uint64_t sum = 0; /* Uses every popped item, so that the compiler cannot leave pops out. */
     uint64_t random = 1, sequence = 0;
@@ -27,7 +27,7 @@ static double measure_heap(uint32_t pending) {
     for (uint32_t i = 0; i < pending; i++)
         heap_push(&heap, (struct heap_item){random_next(&random) % SPREAD, sequence++, i});
     double start = process_groups_cpu_seconds();
-    for (uint32_t i = 0; i < ROUNDS; i++) {
+    for (uint32_t i = 0; i < ITERATIONS; i++) {
         struct heap_item top = heap_pop(&heap);
         sum += top.payload;
         top.due += random_next(&random) % SPREAD;
@@ -36,7 +36,7 @@ static double measure_heap(uint32_t pending) {
     }
     static volatile uint64_t sink;
     sink = sum + sink;
-    return (process_groups_cpu_seconds() - start) * 1e9 / (double)ROUNDS;
+    return (process_groups_cpu_seconds() - start) * 1e9 / (double)ITERATIONS;
 }
 
 /* ---- the simulator ---- */
@@ -61,7 +61,7 @@ static void run_seed(struct simulator *s, uint32_t nodes, uint32_t steps, uint64
     run_execute(s, &config, &choices, result);
 }
 
-/* The nanoseconds of a step, over the same seeds in each round. */
+/* The nanoseconds of a step, over the same seeds in each timing. */
 static double measure_steps(struct simulator *s, struct step_measure *m, uint64_t seeds) {
     struct run_result result;
     uint64_t steps = 0, commits = 0;
@@ -117,29 +117,29 @@ static void measure_instructions(struct simulator *s, struct step_measure *m) {
     m->instructions = (double)instruction_counter_stop(counter) / (double)result.steps;
 }
 
-/* The simulator and the heap alternate until neither has improved for several rounds. The share of
- * CPU time is checked too, because a busy machine may slow all rounds equally. */
-static void measure_rounds(struct simulator *s, struct step_measure *m, uint64_t seeds,
-                           bool quick) {
-    const uint32_t idle = quick ? 2 : 10, rounds_max = quick ? 5 : 100;
-    struct rounds queue = {0}, step = {0};
+/* The simulator and the heap alternate until neither has improved for several timings. The share of
+ * CPU time is checked too, because a busy machine may slow all timings equally. */
+static void measure_timings(struct simulator *s, struct step_measure *m, uint64_t seeds,
+                            bool quick) {
+    const uint32_t idle = quick ? 2 : 10, timings_max = quick ? 5 : 100;
+    struct timings queue = {0}, step = {0};
     double clock = clock_seconds(), cpu = process_groups_cpu_seconds();
-    while ((queue.idle < idle || step.idle < idle) && step.count < rounds_max) {
-        rounds_add(&queue, measure_heap((m->pending_mean_x100 + 50) / 100));
-        rounds_add(&step, measure_steps(s, m, seeds));
+    while ((queue.idle < idle || step.idle < idle) && step.count < timings_max) {
+        timings_add(&queue, measure_heap((m->pending_mean_x100 + 50) / 100));
+        timings_add(&step, measure_steps(s, m, seeds));
     }
     double share = (process_groups_cpu_seconds() - cpu) / (clock_seconds() - clock);
     m->queue_ns = queue.best;
     m->step_ns = step.best;
     m->is_settled =
-        rounds_are_settled(&queue, idle) && rounds_are_settled(&step, idle) && share > 0.95;
+        timings_are_settled(&queue, idle) && timings_are_settled(&step, idle) && share > 0.95;
 }
 
 void step_measure(struct simulator *s, uint32_t nodes, bool quick, struct step_measure *m) {
     uint64_t seeds = quick ? 4 : 24;
     *m = (struct step_measure){.nodes = nodes};
     measure_pending(s, m, seeds);
-    measure_rounds(s, m, seeds, quick);
+    measure_timings(s, m, seeds, quick);
     m->step_per_queue = m->step_ns / m->queue_ns;
     measure_short(s, m, quick ? 200 : 2000);
     measure_instructions(s, m);
@@ -147,16 +147,16 @@ void step_measure(struct simulator *s, uint32_t nodes, bool quick, struct step_m
 }
 
 double step_measure_copy(size_t size) {
-    enum { ROUNDS = 20000, NODES = 16 };
+    enum { ITERATIONS = 20000, NODES = 16 };
     unsigned char *nodes = calloc(NODES, size);
     if (nodes == NULL) return 0;
     double start = process_groups_cpu_seconds();
-    for (uint32_t i = 0; i < ROUNDS; i++) {
+    for (uint32_t i = 0; i < ITERATIONS; i++) {
         memcpy(nodes + size * (i % NODES), nodes + size * ((i + 1) % NODES), size);
         /* Keeps the compiler from skipping copies. */
         __asm__ volatile("" : : "r"(nodes) : "memory");
     }
-    double ns = (process_groups_cpu_seconds() - start) * 1e9 / (double)ROUNDS;
+    double ns = (process_groups_cpu_seconds() - start) * 1e9 / (double)ITERATIONS;
     free(nodes);
     return ns;
 }

@@ -43,7 +43,7 @@ static void advance(struct bench *b) {
 
 static void poll_slot(struct bench *b, struct detect_trial *t) {
     const struct detection *d = b->detection;
-    if (t->plan == NULL) {
+    if (t->experiment == NULL) {
         if (b->trial == d->trials) return;
         struct detect_sample *samples = detect_sample_at(d, b->row, b->trial, ORACLE_ANY);
         if (!detect_trial_start(t, &d->rows[b->row], b->trial, samples, d->has_client))
@@ -55,8 +55,8 @@ static void poll_slot(struct bench *b, struct detect_trial *t) {
     b->has_changed |= state != TRIAL_RUNNING;
     b->done += state == TRIAL_DONE;
     if (state == TRIAL_FAILED)
-        b->problem = t->plan->method == METHOD_FUZZ ? "a fuzz target exited unexpectedly"
-                                                    : describe_os_error();
+        b->problem = t->experiment->method == METHOD_FUZZ ? "a fuzz target exited unexpectedly"
+                                                          : describe_os_error();
 }
 
 static bool make_slots(struct bench *b) {

@@ -15,7 +15,7 @@
 enum { DETECT_TRIALS_MAX = 1000 };
 
 struct detection {
-    const struct detect_plan *rows;
+    const struct detect_experiment *rows;
     uint32_t row_count;
     uint32_t trials; /* 1..DETECT_TRIALS_MAX */
     uint32_t workers;

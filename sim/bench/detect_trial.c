@@ -31,7 +31,7 @@ static void run_seed(const struct detect_trial *t, struct simulator *s, struct d
     struct cluster_config config;
     struct choices choices;
     struct run_result result;
-    campaign_draw(&t->plan->campaign, out->seed, NULL, &config, &choices);
+    campaign_draw(&t->experiment->campaign, out->seed, NULL, &config, &choices);
     run_execute(s, &config, &choices, &result);
     add_run(out, result.steps);
     out->seconds = t->seconds_before + clock_cpu_seconds(0);
@@ -43,7 +43,7 @@ static void run_seeds(const struct detect_trial *t, struct simulator *s,
                       struct detect_sample *out) {
     for (;; out->seed++) {
         run_seed(t, s, out);
-        if (out->is_detected || out->seconds >= t->plan->campaign.seconds) break;
+        if (out->is_detected || out->seconds >= t->experiment->campaign.seconds) break;
     }
 }
 
@@ -52,8 +52,9 @@ static void run_seeds(const struct detect_trial *t, struct simulator *s,
 static void run_searches(const struct detect_trial *t, struct simulator *s,
                          struct detect_sample *out) {
     struct bound_schedule schedule = {.simulator = s,
-                                      .nodes = profile_usual_nodes(&t->plan->campaign.request),
-                                      .seconds = t->plan->campaign.seconds};
+                                      .nodes =
+                                          profile_usual_nodes(&t->experiment->campaign.request),
+                                      .seconds = t->experiment->campaign.seconds};
     bound_schedule_run(&schedule);
     if (schedule.has_no_memory) {
         os_fail_allocation();
@@ -71,18 +72,18 @@ static void run_searches(const struct detect_trial *t, struct simulator *s,
 /* The core's assertions, and the contract of node.h, see more than any level of host.h does. A
  * user's Raft need not have such assertions, so they would overstate what raftsim finds. */
 static bool sees_internals(const struct detect_trial *t) {
-    return t->oracle == ORACLE_ANY && campaign_level(&t->plan->campaign) == LEVEL_NODE_H;
+    return t->oracle == ORACLE_ANY && campaign_level(&t->experiment->campaign) == LEVEL_NODE_H;
 }
 
 static void run_in_child(void *context) {
     const struct detect_trial *t = context;
-    check_set enabled = t->plan->campaign.enabled;
+    check_set enabled = t->experiment->campaign.enabled;
     if (t->oracle == ORACLE_CLIENT) enabled &= CHECK_OF_CLIENTS;
-    if (!detect_plan_is_hosted(t->plan) && !sees_internals(t))
+    if (!detect_experiment_is_hosted(t->experiment) && !sees_internals(t))
         enabled &= ~check_bit(CHECK_CONTRACT);
     struct simulator s;
-    supervisor_simulator_new(&s, t->plan->campaign.impl, enabled, &t->shared->place);
-    if (t->plan->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);
+    supervisor_simulator_new(&s, t->experiment->campaign.impl, enabled, &t->shared->place);
+    if (t->experiment->method == METHOD_EXPLORE) run_searches(t, &s, &t->shared->sample);
     else run_seeds(t, &s, &t->shared->sample);
     simulator_free(&s);
 }
@@ -93,7 +94,7 @@ static bool start_child(struct detect_trial *t) {
     t->child = (struct subprocess){.work = run_in_child,
                                    .context = t,
                                    .progress = &t->shared->progress,
-                                   .hang_seconds = t->plan->campaign.hang_seconds,
+                                   .hang_seconds = t->experiment->campaign.hang_seconds,
                                    .is_quiet = true};
     return supervisor_start(&t->child);
 }
@@ -131,7 +132,7 @@ static enum detect_trial_state poll_child(struct detect_trial *t) {
     if (state == SUBPROCESS_RUNNING) return TRIAL_RUNNING;
     if (state == SUBPROCESS_FAILED) return TRIAL_FAILED;
     if (state != SUBPROCESS_DONE) record_crash(t);
-    bool has_time = s->seconds < t->plan->campaign.seconds;
+    bool has_time = s->seconds < t->experiment->campaign.seconds;
     if (state != SUBPROCESS_DONE && !s->is_detected && has_time) return TRIAL_RESTARTED;
     s->is_done = true;
     t->samples[t->oracle] = *s;
@@ -144,7 +145,7 @@ static enum detect_trial_state poll_child(struct detect_trial *t) {
 
 static enum detect_trial_state poll_fuzzers(struct detect_trial *t) {
     bool is_running = fuzz_trial_poll(&t->fuzz);
-    bool has_time = t->fuzz.cpu_seconds < t->plan->campaign.seconds;
+    bool has_time = t->fuzz.cpu_seconds < t->experiment->campaign.seconds;
     if (is_running && has_time) return TRIAL_RUNNING;
     bool is_detected = t->fuzz.finder != NULL;
     if (!is_detected && has_time) return TRIAL_FAILED;
@@ -171,24 +172,26 @@ void detect_trial_free(struct detect_trial *t) {
     shared_memory_free(t->shared, sizeof *t->shared);
 }
 
-bool detect_trial_start(struct detect_trial *t, const struct detect_plan *plan, uint32_t number,
-                        struct detect_sample samples[ORACLE_COUNT], bool has_client) {
+bool detect_trial_start(struct detect_trial *t, const struct detect_experiment *experiment,
+                        uint32_t number, struct detect_sample samples[ORACLE_COUNT],
+                        bool has_client) {
     enum { SEEDS_SHIFT = 32 }; /* No trial uses this many seeds. */
-    bool is_campaign = plan->method < PROFILE_COUNT;
-    t->plan = plan;
+    bool is_campaign = experiment->method < PROFILE_COUNT;
+    t->experiment = experiment;
     t->samples = samples;
     t->has_client = has_client && is_campaign;
     t->oracle = ORACLE_ANY;
     t->shared->sample = (struct detect_sample){.seed = number + 1};
-    if (plan->method == METHOD_FUZZ) return fuzz_trial_start(&t->fuzz, &plan->campaign, number + 1);
+    if (experiment->method == METHOD_FUZZ)
+        return fuzz_trial_start(&t->fuzz, &experiment->campaign, number + 1);
     if (is_campaign) t->shared->sample.seed <<= SEEDS_SHIFT;
     return start_child(t);
 }
 
 enum detect_trial_state detect_trial_poll(struct detect_trial *t) {
     enum detect_trial_state state =
-        t->plan->method == METHOD_FUZZ ? poll_fuzzers(t) : poll_child(t);
-    if (state == TRIAL_DONE) t->plan = NULL;
+        t->experiment->method == METHOD_FUZZ ? poll_fuzzers(t) : poll_child(t);
+    if (state == TRIAL_DONE) t->experiment = NULL;
     if (state == TRIAL_RESTARTED && !start_child(t)) return TRIAL_FAILED;
     return state;
 }

@@ -18,7 +18,7 @@ enum { METHOD_EXPLORE = PROFILE_COUNT, METHOD_FUZZ, METHOD_COUNT };
 const char *method_name(uint32_t method);
 bool method_find(const char *name, uint32_t *out);
 
-struct detect_plan {
+struct detect_experiment {
     const struct mutant *mutant; /* The row of mutant_table that the campaign's node comes from. */
     uint32_t method;
     /* Supplies the node and, in `seconds`, the budget of a trial. Only profiles use seeds; `explore`
@@ -26,8 +26,8 @@ struct detect_plan {
     struct campaign campaign;
 };
 
-static inline bool detect_plan_is_hosted(const struct detect_plan *plan) {
-    return plan->campaign.impl != plan->mutant->impl;
+static inline bool detect_experiment_is_hosted(const struct detect_experiment *experiment) {
+    return experiment->campaign.impl != experiment->mutant->impl;
 }
 
 /* What counts as a detection. */
@@ -58,7 +58,7 @@ struct detect_shared {
 
 /* A slot that runs one trial at a time. */
 struct detect_trial {
-    const struct detect_plan *plan; /* NULL: the slot is free. */
+    const struct detect_experiment *experiment; /* NULL: the slot is free. */
     /* The rest is private. */
     struct detect_sample *samples; /* One for each oracle. */
     bool has_client;
@@ -81,11 +81,12 @@ bool detect_trial_new(struct detect_trial *t);
 /* Also stops a running trial. */
 void detect_trial_free(struct detect_trial *t);
 
-/* Starts a trial. Its number determines its seeds, and must be unique within the plan. With
+/* Starts a trial. Its number determines its seeds, and must be unique within the experiment. With
  * has_client, a profile continues until a client check fires. Returns false, with os_error set, on
  * failure. */
-bool detect_trial_start(struct detect_trial *t, const struct detect_plan *plan, uint32_t number,
-                        struct detect_sample samples[ORACLE_COUNT], bool has_client);
+bool detect_trial_start(struct detect_trial *t, const struct detect_experiment *experiment,
+                        uint32_t number, struct detect_sample samples[ORACLE_COUNT],
+                        bool has_client);
 /* Does not block. REQUIRES: the slot is not free. */
 enum detect_trial_state detect_trial_poll(struct detect_trial *t);
 

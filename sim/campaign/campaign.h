@@ -3,7 +3,7 @@
  * The parent merges the results in seed order and stops at the first finding, so the result is the
  * same for any number of workers. If a worker crashes or hangs, the seed that it ran is a finding,
  * and a new worker replaces it. If a signal from outside kills a worker, there is no finding: its
- * chunk of seeds is run again.
+ * slice of seeds is run again.
  *
  * The time limit and an interrupt cut off the runs in progress, which neither pass nor fail. The time
  * limit waits for a run that has stopped making progress. All finished runs count, so with several
@@ -11,7 +11,7 @@
 #ifndef CAMPAIGN_H
 #define CAMPAIGN_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "finding.h"
 #include "os_error.h"
 #include "real_files.h"
@@ -39,14 +39,14 @@ struct campaign_result {
     /* Runs that campaign_tolerates(), which are no failures either, and the first of them. */
     uint64_t undecided, undecided_seed;
     char undecided_reason[sizeof(struct run_result){0}.reason];
-    uint64_t kills;        /* Workers that were killed from outside, and replaced. */
-    bool is_covered;       /* The campaign ended because of until_covered. */
-    bool is_interrupted;   /* By Ctrl-C or SIGTERM. */
-    bool is_failed;        /* A worker could not be started. */
-    struct os_error error; /* The cause of that failure. */
-    bool has_misfit;       /* The overrides make the configuration of a seed invalid. */
-    uint64_t misfit_seed;  /* That seed; the campaign ended before it. */
-    char misfit[120];      /* The problem with its configuration. */
+    uint64_t kills;           /* Workers that were killed from outside, and replaced. */
+    bool is_covered;          /* The campaign ended because of until_covered. */
+    bool is_interrupted;      /* By Ctrl-C or SIGTERM. */
+    bool is_failed;           /* A worker could not be started. */
+    struct os_error error;    /* The cause of that failure. */
+    bool has_invalid_seed;    /* The overrides make the configuration of a seed invalid. */
+    uint64_t invalid_seed;    /* That seed; the campaign ended before it. */
+    char invalid_reason[120]; /* The problem with its configuration. */
     char real_file[REAL_FILE_PATH_SIZE]; /* One that the code under test writes to, or "". */
     const struct time_use *time_use;     /* Borrowed from the watcher. */
 };

@@ -15,18 +15,18 @@
 double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds) {
     const double negligible = 1e-18, overwhelming = 1e100;
     const double n = (double)seeds, all = (double)rate->runs + (double)runs;
-    const double spare = (double)rate->seeds - all;
+    const double passes_offset = (double)rate->seeds - all;
     if ((double)runs * (double)rate->seeds <= (double)rate->runs * n) return 1;
     double tail = 1, rest = 0, term = 1;
     for (uint64_t i = runs; term > tail * negligible; i++) {
         const double x = (double)i;
-        term *= (all - x) * (n - x) / ((x + 1) * (spare + x + 1));
+        term *= (all - x) * (n - x) / ((x + 1) * (passes_offset + x + 1));
         tail += term;
     }
     term = 1;
     for (uint64_t i = runs; term > rest * negligible && rest < overwhelming; i--) {
         const double x = (double)i;
-        term *= x * (spare + x) / ((all - x + 1) * (n - x + 1));
+        term *= x * (passes_offset + x) / ((all - x + 1) * (n - x + 1));
         rest += term;
     }
     return tail / (tail + rest);
@@ -37,7 +37,8 @@ double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint
 static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
     enum { SEEDS_MIN = 16 };
     if (c->shards > 1) return "a shard is not a fair sample; merge all shards";
-    if (r->is_interrupted || r->is_failed || r->has_misfit) return "the campaign is incomplete";
+    if (r->is_interrupted || r->is_failed || r->has_invalid_seed)
+        return "the campaign is incomplete";
     if (r->findings > 0 && !c->keep_going) return "the campaign stopped at a finding";
     if (r->tally.runs < SEEDS_MIN) return "the campaign has fewer than 16 runs";
     return NULL;

@@ -1,7 +1,7 @@
 module_sources = files(
   'campaign.c',
-  'campaign_plan.c',
-  'chunk.c',
+  'campaign_parameters.c',
+  'slice.c',
   'circumstances_json.c',
   'coverage.c',
   'crash_trap.c',

@@ -1,7 +1,7 @@
 /* scenario_batch.h - runs scenario jobs in parallel and reports their results in order, so that they are
  * the same for any number of workers.
  *
- * The seeds of a job are split into chunks, so that a single scenario also uses all workers. */
+ * The seeds of a job are split into slices, so that a single scenario also uses all workers. */
 #ifndef SCENARIO_BATCH_H
 #define SCENARIO_BATCH_H
 

@@ -1,9 +1,9 @@
 /* single_run.c - executes one run, and repeats it if its process was killed from outside. */
 #include "single_run.h"
 
-#include "chunk.h"
 #include "interrupt.h"
 #include "shared_memory.h"
+#include "slice.h"
 #include "supervisor.h"
 
 struct single_run single_run_of_seed(const struct campaign *c, uint64_t seed,
@@ -54,7 +54,7 @@ static void execute_in_child(void *context) {
     struct simulator s;
     supervisor_simulator_new(&s, shared->run->impl, shared->run->enabled, &shared->place);
     s.description = &shared->description;
-    if (shared->run->campaign != NULL) chunk_run_after(shared->run->campaign, &s, &(uint64_t){0});
+    if (shared->run->campaign != NULL) slice_run_after(shared->run->campaign, &s, &(uint64_t){0});
     execute(shared->run, &s, &shared->result);
 }
 

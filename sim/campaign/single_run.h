@@ -3,7 +3,7 @@
 #ifndef SINGLE_RUN_H
 #define SINGLE_RUN_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "finding.h"
 #include "trace.h"
 

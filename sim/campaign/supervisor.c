@@ -3,7 +3,7 @@
 
 #include <stdio.h>
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "library.h"
 #include "process_group.h"
 

@@ -11,7 +11,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "clock.h"
 #include "gcov.h"
 #include "interrupt.h"

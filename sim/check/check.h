@@ -31,7 +31,7 @@ size_t checks_size(void); /* Bytes. */
 
 /* Begins a run. `enabled` has bit i for the check i. */
 void checks_reset(struct checks *k, check_set enabled, const struct cluster_config *config);
-/* Until the next reset only this check ends the run. Violations of the others are deferred. */
+/* Until the next reset only this check ends the run. Violations of the others are postponed. */
 void checks_await(struct checks *k, enum check_id check);
 
 /* Gives a command or a question of the run its text, for the state machine. */
@@ -64,9 +64,9 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
 enum check_reach checks_reach(struct checks *k);
 
 const struct violation *checks_violation(const struct checks *k);
-/* The first deferred violation, or NULL; and all checks that had one, as bit i for the check i. */
-const struct violation *checks_deferred(const struct checks *k);
-check_set checks_deferred_set(const struct checks *k);
+/* The first postponed violation, or NULL; and all checks that had one, as bit i for the check i. */
+const struct violation *checks_postponed(const struct checks *k);
+check_set checks_postponed_set(const struct checks *k);
 /* NULL, or why the checks can judge no further: the run ends undecided. */
 const char *checks_undecided(const struct checks *k);
 /* True if that is a limit of raftsim, which a correct node can reach too. */

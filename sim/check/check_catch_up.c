@@ -26,7 +26,7 @@ void check_catch_up_start(struct checks *k, node_id id) {
 static bool is_at_rest(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     return p->is_alive && p->resume_us <= c->clock_us && c->disks[id].pending == 0 &&
-           cluster_backlog(c, id) == 0 && !cluster_may_stall(c, id);
+           cluster_backlog(c, id) == 0 && !cluster_may_have_delayed_task(c, id);
 }
 
 /* The packets of the present step do not count. */

@@ -21,7 +21,7 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     bool exits = o->fact->type == FACT_STEP && o->step->effects->shut_down;
     if (is_exempt(k, EXEMPTION_LATE_STEP_DOWN, MESSAGE_LEADER_NOT_VOTER,
-                  exits || cluster_may_stall(o->cluster, o->node)))
+                  exits || cluster_may_have_delayed_task(o->cluster, o->node)))
         return;
     config_report_outsider(k, o, index);
 }

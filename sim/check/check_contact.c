@@ -105,7 +105,7 @@ static bool has_delayed_task(const struct checks *k, const struct observation *o
     if (sees(k, SEES_WHOLE_EVENTS)) return false;
     if (p->timer != NODE_TIMER_KEEP && (p->is_timer_late || p->timer_at_us <= c->clock_us))
         return true;
-    return cluster_may_stall(c, o->node) || c->disks[o->node].pending > 0 ||
+    return cluster_may_have_delayed_task(c, o->node) || c->disks[o->node].pending > 0 ||
            unseen_spans_events(k, o->node);
 }
 

@@ -19,7 +19,7 @@ static void note_reply(struct checks *k, const struct observation *o, uint64_t t
 /* True if the packet leaves in the event of a packet from `source`, and not from a stalled task. */
 static bool is_prompt_reply(const struct observation *o, node_id source) {
     return o->step->effects != NULL && o->step->node == o->node &&
-           o->step->cause.source == source && !cluster_may_stall(o->cluster, o->node);
+           o->step->cause.source == source && !cluster_may_have_delayed_task(o->cluster, o->node);
 }
 
 static bool is_released(const struct checks *k, const struct leader_record *l, node_id candidate,
@@ -100,5 +100,5 @@ void check_lease_step(struct checks *k, const struct observation *o) {
     if (observed_new_vote(o))
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, o->after->vote, o->after->term);
     if (unseen_is_reply_to_leader(k, o))
-        note_reply(k, o, o->after->term, !cluster_may_stall(o->cluster, o->node));
+        note_reply(k, o, o->after->term, !cluster_may_have_delayed_task(o->cluster, o->node));
 }

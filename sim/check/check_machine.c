@@ -75,7 +75,7 @@ static void note_place(const struct observation *o) {
     place->is_probe = false;
 }
 
-/* The machines keep their violation, so a deferred one comes again with each later fact. */
+/* The machines keep their violation, so a postponed one comes again with each later fact. */
 static void report_finding(struct checks *k, const struct observation *o, bool was_found) {
     const struct violation *violation = replicas_violation(k->replicas);
     if (violation != NULL) findings_add(&k->found, violation);

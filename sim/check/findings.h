@@ -20,14 +20,14 @@ struct findings {
     uint64_t step;              /* The number of the step that is being checked. */
     uint32_t reach;             /* enum check_reach */
     /* Bit i: a violation of check i does not end the run, because another check is awaited. */
-    check_set deferring;
-    check_set deferred_checks; /* The deferring checks that have failed. */
-    const char *undecided;     /* NULL, or a literal that says why checking cannot continue. */
-    bool is_at_limit;          /* That reason is a limit of raftsim, and no fault of a node. */
+    check_set postponing;
+    check_set postponed_checks; /* The postponing checks that have failed. */
+    const char *undecided;      /* NULL, or a literal that says why checking cannot continue. */
+    bool is_at_limit;           /* That reason is a limit of raftsim, and no fault of a node. */
     struct ignored ignored;
     struct violation violation;
-    struct violation deferred; /* The first violation of a deferring check. */
-    struct violation minor;    /* The first minor one (violation.h), which ends no run. */
+    struct violation postponed; /* The first violation of a postponing check. */
+    struct violation minor;     /* The first minor one (violation.h), which ends no run. */
     /* Whether a violation is ignored depends on its variant, which follows check_fail(). Until then it
      * waits here, so that it cannot displace another one of the same step. */
     struct violation pending;

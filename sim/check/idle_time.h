@@ -23,7 +23,7 @@ static inline void idle_time_step(struct idle_time *t, const struct cluster *c, 
         idle_us = idle_us * PER_MILLE / (uint64_t)(PER_MILLE + c->clocks[id].slowness);
     t->total_us += idle_us;
     bool is_busy = c->disks[id].pending > 0 || p->has_more || cluster_backlog(c, id) > 0 ||
-                   cluster_may_stall(c, id);
+                   cluster_may_have_delayed_task(c, id);
     t->from_us = c->clock_us;
     t->until_us = is_busy ? 0 : p->timer == NODE_TIMER_KEEP ? UINT64_MAX : p->timer_at_us;
 }

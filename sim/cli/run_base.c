@@ -1,4 +1,4 @@
-/* run_base.c - alternates rounds of seeds with the examination of the signatures that look new. */
+/* run_base.c - alternates batches of seeds with the examination of the signatures that look new. */
 #include "run_base.h"
 
 #include <inttypes.h>
@@ -49,7 +49,7 @@ void run_base_adjust(struct campaign *c) {
 
 struct comparer {
     struct run_session *session;
-    struct survey *survey;
+    struct paired_campaign *paired;
     const struct campaign_watcher *outer;
     uint64_t nondeterministic; /* The findings of that kind that were shown. */
     uint64_t work;             /* That of all examinations, as in trial.h. */
@@ -62,7 +62,7 @@ struct comparer {
  * One that is certain to fail the job does not depend on it. A budget of 0 means no examination. */
 static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
     enum { SHARED_BUDGET = 2 * SHRINK_BUDGET };
-    const struct differential *d = &c->survey->differential;
+    const struct differential *d = &c->paired->differential;
     const enum diff_confidence confidence = differential_confidence(d, row);
     if (confidence == CONFIDENCE_CERTAIN || differential_status(d, row) == DIFF_NEW)
         return (struct shrink_effort){.budget = SHRINK_BUDGET};
@@ -73,7 +73,7 @@ static struct shrink_effort effort_for(const struct comparer *c, const struct co
 }
 
 static void count_steps(struct comparer *c, uint64_t steps) {
-    c->work += steps * node_event_cost_us(c->survey->campaign->impl);
+    c->work += steps * node_event_cost_us(c->paired->campaign->impl);
 }
 
 /* Besides the shrinker's replays, the seed has run to its verdict, to be saved, and twice for its recording. */
@@ -90,10 +90,10 @@ static enum base_outcome ask_base(struct comparer *c, const struct compared *row
     struct scenario scenario;
     if (path == NULL || !scenario_load(path, &scenario, stderr)) return outcome;
     const struct base_replay replay = {
-        .base = c->survey->base_campaign,
+        .base = c->paired->base_campaign,
         .scenario = &scenario,
         .finding = &c->session->repetition.finding,
-        .tries_variations = differential_doubts_timing(&c->survey->differential, row)};
+        .tries_variations = differential_doubts_timing(&c->paired->differential, row)};
     uint64_t steps = 0;
     c->has_failed = !base_replay_run(&replay, &outcome, &steps);
     count_steps(c, steps);
@@ -128,7 +128,7 @@ static void show(struct comparer *c, const struct finding_context *about) {
 
 /* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
 static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
-    struct compared *row = &c->survey->differential.rows[o->row];
+    struct compared *row = &c->paired->differential.rows[o->row];
     const bool counts = !o->is_examined && o->is_unmatched;
     o->is_examined = true;
     if (!counts) return false;
@@ -140,7 +140,7 @@ static bool add_outcome(struct comparer *c, struct occurrence *o, const char *sc
 /* The seed becomes the example of a new or undecided signature, unless an earlier example is better
  * because the base fails this one. The example of a new signature is shown. */
 static void decide(struct comparer *c, struct occurrence *o, struct shown_finding *shown) {
-    struct differential *d = &c->survey->differential;
+    struct differential *d = &c->paired->differential;
     struct compared *row = &d->rows[o->row];
     if (row->is_shown) {
         o->is_examined = true;
@@ -165,7 +165,7 @@ static void examine(struct comparer *c, struct occurrence *o) {
     struct run_session *s = c->session;
     struct shown_finding shown;
     progress_line_clear(&s->line);
-    const struct shrink_effort effort = effort_for(c, &c->survey->differential.rows[o->row]);
+    const struct shrink_effort effort = effort_for(c, &c->paired->differential.rows[o->row]);
     bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort, &shown);
     if (has_finding) count_examination(c, &shown);
     if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
@@ -175,13 +175,13 @@ static void examine(struct comparer *c, struct occurrence *o) {
                     "seed %" PRIu64 " failed, and passed when it was run again; run the "
                     "campaign without --base to find the cause",
                     o->seed);
-        survey_correct(c->survey, o, NULL);
+        paired_campaign_correct(c->paired, o, NULL);
     } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
         c->nondeterministic++;
         show(c, &shown.about);
-        survey_correct(c->survey, o, NULL);
+        paired_campaign_correct(c->paired, o, NULL);
     } else {
-        survey_correct(c->survey, o, &s->repetition.finding);
+        paired_campaign_correct(c->paired, o, &s->repetition.finding);
         decide(c, o, &shown);
     }
     if (has_finding) failure_files_free(&shown.files);
@@ -198,7 +198,7 @@ static bool has_ended(const struct comparer *c) {
 /* A signature may become new through the counts of later seeds. Its example is then examined again,
  * only to show it. */
 static bool is_wanted(const struct comparer *c, const struct occurrence *o) {
-    const struct differential *d = &c->survey->differential;
+    const struct differential *d = &c->paired->differential;
     const struct compared *row = &d->rows[o->row];
     if (row->is_shown || !o->is_unmatched) return false;
     if (differential_status(d, row) == DIFF_NEW) return row->again == NULL || row->seed == o->seed;
@@ -216,8 +216,8 @@ static bool precedes(const struct differential *d, const struct compared *a,
 }
 
 static struct occurrence *next_to_examine(const struct comparer *c) {
-    const struct differential *d = &c->survey->differential;
-    const struct occurrences *list = &c->survey->of_node;
+    const struct differential *d = &c->paired->differential;
+    const struct occurrences *list = &c->paired->of_node;
     struct occurrence *best = NULL;
     for (size_t i = 0; i < list->count; i++) {
         struct occurrence *o = &list->items[i];
@@ -236,7 +236,7 @@ static void examine_all(struct comparer *c) {
 /* ---- a slower recovery ---- */
 
 /* The run violates no rule, so there is nothing by which it could be shrunk. */
-static void save_slowest_run(const struct options *o, struct survey *v) {
+static void save_slowest_run(const struct options *o, struct paired_campaign *v) {
     const struct recovery_times *times = &v->result.tally.recovery;
     if (recovery_times_find_slowdown(times, &v->differential.base_recovery) == 0) return;
     struct campaign campaign = o->campaign;
@@ -253,7 +253,7 @@ static void save_slowest_run(const struct options *o, struct survey *v) {
     shrink_result_free(&recorded);
 }
 
-/* ---- rounds ---- */
+/* ---- batches ---- */
 
 static void on_finding(void *context, const struct campaign *campaign,
                        const struct finding *finding, const struct finding_origin *origin) {
@@ -272,7 +272,7 @@ static void on_progress(void *context, const struct campaign *campaign, const st
                         double seconds) {
     const struct comparer *c = context;
     struct progress_line *line = &c->session->line;
-    uint64_t done = c->survey->seeds;
+    uint64_t done = c->paired->seeds;
     (void)seconds;
     if (c->session->options->is_quiet || !progress_line_is_due(line)) return;
     if (campaign->picks == NULL) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
@@ -281,9 +281,9 @@ static void on_progress(void *context, const struct campaign *campaign, const st
                            campaign_seeds(campaign));
 }
 
-/* Rounds double, so that a frequent bug is reported soon, and workers are seldom restarted. No run is
- * cut off, so a round must fit into the time that is left. Returns 0 if none does. */
-static uint64_t round_seeds(const struct survey *v, double seconds) {
+/* Batches double, so that a frequent bug is reported soon, and workers are seldom restarted. No run is
+ * cut off, so a batch must fit into the time that is left. Returns 0 if none does. */
+static uint64_t batch_seeds(const struct paired_campaign *v, double seconds) {
     enum { FIRST_SEEDS = 128, FIRST_TIMED_SEEDS = 8 };
     const double limit = v->campaign->seconds;
     if (v->seeds == campaign_seeds(v->campaign)) return 0;
@@ -294,25 +294,26 @@ static uint64_t round_seeds(const struct survey *v, double seconds) {
     return fit >= FIRST_TIMED_SEEDS ? fit : 0;
 }
 
-void run_base(struct run_session *s, const struct campaign_watcher *watcher, struct survey *out) {
+void run_base(struct run_session *s, const struct campaign_watcher *watcher,
+              struct paired_campaign *out) {
     const struct options *o = s->options;
     struct campaign base = o->campaign;
     campaign_set_node(&base, o->base);
-    struct comparer c = {.session = s, .survey = out, .outer = watcher};
+    struct comparer c = {.session = s, .paired = out, .outer = watcher};
     const struct campaign_watcher inner = {
         .finding = on_finding, .killed = on_killed, .progress = on_progress, .context = &c};
-    *out = (struct survey){.campaign = &o->campaign,
-                           .base_campaign = &base,
-                           .watcher = &inner,
-                           .differential = {.base = copy(o->base->name),
-                                            .build = copy(node_build_id(o->base)),
-                                            .has_more_seeds = true},
-                           .result.seed_last = o->campaign.first};
+    *out = (struct paired_campaign){.campaign = &o->campaign,
+                                    .base_campaign = &base,
+                                    .watcher = &inner,
+                                    .differential = {.base = copy(o->base->name),
+                                                     .build = copy(node_build_id(o->base)),
+                                                     .has_more_seeds = true},
+                                    .result.seed_last = o->campaign.first};
     const double start = clock_seconds();
     bool is_complete = true;
     for (uint64_t seeds; is_complete && !has_ended(&c) &&
-                         (seeds = round_seeds(out, clock_seconds() - start)) > 0;) {
-        is_complete = survey_run(out, seeds);
+                         (seeds = batch_seeds(out, clock_seconds() - start)) > 0;) {
+        is_complete = paired_campaign_run(out, seeds);
         const bool is_last = out->seeds == campaign_seeds(&o->campaign);
         if (is_complete && !is_last && !o->campaign.keep_going) examine_all(&c);
     }

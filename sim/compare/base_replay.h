@@ -6,7 +6,7 @@
 #ifndef BASE_REPLAY_H
 #define BASE_REPLAY_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "differential.h"
 #include "scenario.h"
 

@@ -3,5 +3,5 @@ module_sources = files(
   'differential.c',
   'differential_json.c',
   'differential_merge.c',
-  'survey.c',
+  'paired_campaign.c',
 )

@@ -62,7 +62,7 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
     campaign_set_node(&c, node_redeclare(c.impl, t->flags));
     c.first += t->skipped + t->tally.runs;
     c.last = c.first + count - 1;
-    c.is_survey = c.keep_going = true;
+    c.lists_signatures = c.keep_going = true;
     c.undecided_percent = 100; /* A run that ends at a limit of raftsim has not failed. */
     const struct campaign_watcher watcher = {
         .finding = on_finding, .ignored = on_ignored, .progress = on_progress, .context = t};

@@ -16,24 +16,24 @@
 
 /* ---- successors ---- */
 
-static uint32_t chunks_of(const struct explore_batch *b) {
-    return (b->count + CHUNK_STATES - 1) / CHUNK_STATES;
+static uint32_t slices_of(const struct explore_batch *b) {
+    return (b->count + SLICE_STATES - 1) / SLICE_STATES;
 }
 
-/* Adds the missing successors of the chunk, as far as they are cached. */
-static void look_up_chunk(const struct explorer *x, struct explore_batch *b, uint32_t number) {
-    uint32_t first = number * CHUNK_STATES, left = b->count - first;
+/* Adds the missing successors of the slice, as far as they are cached. */
+static void look_up_slice(const struct explorer *x, struct explore_batch *b, uint32_t number) {
+    uint32_t first = number * SLICE_STATES, left = b->count - first;
     successors_look_up(&x->cache, &x->states, b->first + first,
-                       left < CHUNK_STATES ? left : CHUNK_STATES, &b->chunks[number].successors,
+                       left < SLICE_STATES ? left : SLICE_STATES, &b->slices[number].successors,
                        &b->lists[first]);
 }
 
-static void expand_chunk(struct explorer *x, uint32_t number) {
+static void expand_slice(struct explorer *x, uint32_t number) {
     struct explore_batch *b = x->expanding;
-    b->chunks[number].successors.count = 0;
-    for (uint32_t i = 0; i < CHUNK_STATES; i++)
-        b->lists[number * CHUNK_STATES + i] = (struct successor_list){SUCCESSORS_UNKNOWN, 0};
-    look_up_chunk(x, b, number);
+    b->slices[number].successors.count = 0;
+    for (uint32_t i = 0; i < SLICE_STATES; i++)
+        b->lists[number * SLICE_STATES + i] = (struct successor_list){SUCCESSORS_UNKNOWN, 0};
+    look_up_slice(x, b, number);
 }
 
 /* No batch starts after a failure, because the simulator holds its cause and must not change. */
@@ -87,11 +87,11 @@ enum { POINTER_SIZE = sizeof(void *) / sizeof(uint32_t) };
 /* Lists the successors of the states from `first` on, as long as they are contiguous in memory.
  * Only states that missed the cache interrupt such a run. Returns the next state. */
 static uint32_t gather_run(struct explore_batch *b, uint32_t first, size_t stride) {
-    const struct u32_list *words = &b->chunks[first / CHUNK_STATES].successors;
+    const struct u32_list *words = &b->slices[first / SLICE_STATES].successors;
     size_t begin = b->lists[first].begin, count = 0;
     uint32_t i = first;
     do count += b->lists[i++].count;
-    while (i < b->count && i % CHUNK_STATES != 0 && b->lists[i].begin == begin + count * stride);
+    while (i < b->count && i % SLICE_STATES != 0 && b->lists[i].begin == begin + count * stride);
     b->candidates.has_failed |= words->has_failed;
     if (count == 0) return i;
     void *room = u32_list_next(&b->candidates, count * POINTER_SIZE);
@@ -103,7 +103,7 @@ static uint32_t gather_run(struct explore_batch *b, uint32_t first, size_t strid
 /* Writes the successors of the states that missed the cache, and lists all successors. */
 static void gather_batch(struct explorer *x) {
     struct explore_batch *b = x->performing;
-    for (uint32_t i = 0; i < chunks_of(b); i++) look_up_chunk(x, b, i);
+    for (uint32_t i = 0; i < slices_of(b); i++) look_up_slice(x, b, i);
     b->candidates.count = 0;
     for (uint32_t i = 0; i < b->count;) i = gather_run(b, i, 1 + x->states.state_size);
 }
@@ -146,8 +146,8 @@ void explore_free(struct explorer *x) {
     transition_cache_free(&x->cache);
     state_set_free(&x->states);
     for (int i = 0; i < 3; i++) u32_list_free(&x->batches[i].candidates);
-    for (int i = 0; i < 3 * BATCH_CHUNKS; i++)
-        u32_list_free(&x->batches[i % 3].chunks[i / 3].successors);
+    for (int i = 0; i < 3 * BATCH_SLICES; i++)
+        u32_list_free(&x->batches[i % 3].slices[i / 3].successors);
 }
 
 void explore_reserve(const struct state_codec *s, struct state_set *set, size_t states) {
@@ -170,9 +170,9 @@ uint32_t explore_count_without_packets(const struct explorer *x) {
     struct state_set distinct;
     state_set_begin(&distinct, s->nodes);
     for (uint32_t i = 0; i < x->states.count && !distinct.has_failed;) {
-        uint32_t words[CHUNK_STATES][1 + STATE_SIZE_MAX], count = 0;
-        const uint32_t *items[CHUNK_STATES];
-        for (; count < CHUNK_STATES && i < x->states.count; count++, i++) {
+        uint32_t words[SLICE_STATES][1 + STATE_SIZE_MAX], count = 0;
+        const uint32_t *items[SLICE_STATES];
+        for (; count < SLICE_STATES && i < x->states.count; count++, i++) {
             state_get(&x->states, STATE_FIRST + i, &words[count][1]);
             for (uint32_t n = 0; n < s->nodes; n++)
                 candidate_state(words[count])->nodes[n].inbox = 0;
@@ -218,18 +218,18 @@ static enum explore_end find_limit(const struct explorer *x) {
     return EXPLORE_COMPLETE;
 }
 
-/* The first work items insert one batch. Each further item expands a chunk of another batch. */
+/* The first work items insert one batch. Each further item expands a slice of another batch. */
 static void work(void *context, uint32_t item) {
     struct explorer *x = context;
     if (item < x->shard_groups) insert_share(x, item);
-    else expand_chunk(x, item - x->shard_groups);
+    else expand_slice(x, item - x->shard_groups);
 }
 
 static void advance(struct explorer *x) {
     explore_reserve(&x->cache.codec, &x->states, candidates_of(x->inserting).count);
     x->shard_groups_done = 0;
     take_batch(x);
-    thread_pool_start(&x->pool, work, x, x->shard_groups + chunks_of(x->expanding));
+    thread_pool_start(&x->pool, work, x, x->shard_groups + slices_of(x->expanding));
     if (x->inserting->has_failed) x->performing->count = 0;
     if (x->performing->count > 0) x->signal = crash_trap_watch(perform_batch, is_hung, x);
     gather_batch(x);

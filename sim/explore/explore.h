@@ -37,16 +37,16 @@ enum explore_end {
     EXPLORE_DIED /* A node crashed the process, or hung. */
 };
 
-/* A batch is a range of states of one depth that are expanded together. Each of its chunks is
+/* A batch is a range of states of one depth that are expanded together. Each of its slices is
  * expanded by one thread. */
-enum { CHUNK_STATES = 256, BATCH_CHUNKS = 32, BATCH_STATES = BATCH_CHUNKS * CHUNK_STATES };
-struct explore_chunk { /* Aligned to prevent false sharing. */
+enum { SLICE_STATES = 256, BATCH_SLICES = 32, BATCH_STATES = BATCH_SLICES * SLICE_STATES };
+struct explore_slice { /* Aligned to prevent false sharing. */
     alignas(128) struct u32_list successors;
 };
 struct explore_batch {
     uint32_t first, count;                     /* States. */
-    struct successor_list lists[BATCH_STATES]; /* For each state, its range in the chunk. */
-    struct explore_chunk chunks[BATCH_CHUNKS];
+    struct successor_list lists[BATCH_STATES]; /* For each state, its range in the slice. */
+    struct explore_slice slices[BATCH_SLICES];
     struct u32_list candidates; /* A pointer to each successor, in the order of the states. */
     bool has_failed; /* Expanding the state after the last one has failed or was stopped. */
 };

@@ -31,9 +31,10 @@ static void handle_election(struct cluster *c, node_id id) {
 
 /* A voter that has broken its promise lets a successor win while the old leader still has its lease. That
  * leader is deposed by the reply to its next heartbeat, and clients seldom read before then. */
-static void rush_to_old_leader(struct cluster *c, node_id successor) {
+static void redirect_to_old_leader(struct cluster *c, node_id successor) {
     node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(successor));
-    if (old != 0 && choice_take(c->choices, CHOICE_RUSH_BACK, old, 2) != 0) client_rush(c, old);
+    if (old != 0 && choice_take(c->choices, CHOICE_REDIRECT_BACK, old, 2) != 0)
+        client_redirect_all(c, old);
 }
 
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
@@ -174,11 +175,11 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     }
     /* Until its first commit, a leader does not know what is committed (D 6.4). Clients that search
      * for it seldom arrive that early. */
-    if (choice_take(c->choices, CHOICE_RUSH, id, 2) != 0) {
-        cluster_cover(c, COVERAGE_RUSH);
-        client_rush(c, id);
+    if (choice_take(c->choices, CHOICE_REDIRECT, id, 2) != 0) {
+        cluster_cover(c, COVERAGE_REDIRECT);
+        client_redirect_all(c, id);
     } else if (c->config.lease_us > 0) {
-        rush_to_old_leader(c, id);
+        redirect_to_old_leader(c, id);
     }
     return false;
 }
@@ -211,8 +212,8 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
  * choice of every fault in this file. */
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     static const enum choice_label labels[] = {
-        CHOICE_RESTART_VOTERS,   CHOICE_ECHO, CHOICE_LATE_AT_READ, CHOICE_SNAPSHOT_FAULT,
-        CHOICE_CRASH_NEW_LEADER, CHOICE_RUSH, CHOICE_LATE,         CHOICE_MOMENT};
+        CHOICE_RESTART_VOTERS,   CHOICE_ECHO,     CHOICE_LATE_AT_READ, CHOICE_SNAPSHOT_FAULT,
+        CHOICE_CRASH_NEW_LEADER, CHOICE_REDIRECT, CHOICE_LATE,         CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
     if (c->config.lease_us > 0 ||
         !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))

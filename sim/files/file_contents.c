@@ -10,7 +10,7 @@
 
 struct file_page {
     uint32_t references; /* The blocks that have it. Only a sole owner may write to it. */
-    struct file_page *next_spare;
+    struct file_page *next_free;
     uint8_t bytes[FILES_BLOCK];
 };
 
@@ -21,11 +21,11 @@ static size_t smaller(size_t a, size_t b) { return a < b ? a : b; }
 /* ---- pages ---- */
 
 /* Pages move between file systems, so these have one pool. With it, later runs allocate nothing. */
-static _Thread_local struct file_page *spare_pages;
+static _Thread_local struct file_page *free_pages;
 
 static struct file_page *take_page(void) {
-    struct file_page *page = spare_pages;
-    if (page != NULL) spare_pages = page->next_spare;
+    struct file_page *page = free_pages;
+    if (page != NULL) free_pages = page->next_free;
     else page = shortage_realloc(NULL, sizeof *page, purpose);
     page->references = 1;
     return page;
@@ -34,8 +34,8 @@ static struct file_page *take_page(void) {
 static void release_page(struct file_page *page) {
     assert(page->references > 0);
     if (--page->references > 0) return;
-    page->next_spare = spare_pages;
-    spare_pages = page;
+    page->next_free = free_pages;
+    free_pages = page;
 }
 
 static void unshare_page(struct file_block *block) {
@@ -143,5 +143,5 @@ void file_contents_share(struct file_contents *to, const struct file_contents *f
 void file_contents_free(struct file_contents *c) {
     file_contents_resize(c, 0);
     free(c->blocks);
-    while (spare_pages != NULL) free(take_page());
+    while (free_pages != NULL) free(take_page());
 }

@@ -15,7 +15,7 @@
 #include <limits.h>
 #include <stdio.h>
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "finding.h"
 #include "subprocess.h"
 

@@ -9,7 +9,7 @@
 #ifndef INPUT_H
 #define INPUT_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "plan.h"
 #include "saved_run.h"
 #include "text.h"

@@ -1,4 +1,4 @@
-/* goal.c - the plan of the liveness phase, the table of its stages, and their order. A step record
+/* goal.c - the agenda of the liveness phase, the table of its stages, and their order. A step record
  * has room for one step of one node, so a stage cannot send a request while it observes a step. It
  * schedules a tick of the operator, which sends the request. */
 #include "goal.h"
@@ -10,7 +10,7 @@
 #include "schedule.h"
 #include "stage.h"
 
-/* ---- the plan ---- */
+/* ---- the agenda ---- */
 
 /* Both writes and their absence can hide a stall, so some seeds have a load and others have idle
  * clients. A new entry makes a leader send to every follower, even to one that it has forgotten.
@@ -34,13 +34,14 @@ static node_id choose_node(struct cluster *c, enum choice_label label) {
 }
 
 void goal_begin(struct cluster *c) {
-    struct goal_plan plan = {.has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0};
-    if (c->impl->supports & NODE_HAS_TRANSFERS) plan.target = choose_node(c, CHOICE_FINAL_TRANSFER);
+    struct goal_agenda agenda = {.has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0};
+    if (c->impl->supports & NODE_HAS_TRANSFERS)
+        agenda.target = choose_node(c, CHOICE_FINAL_TRANSFER);
     /* Both stages need to know the leader. */
-    if (c->level == LEVEL_CALLS) plan = (struct goal_plan){0};
-    c->goal = (struct goal){.plan = plan,
-                            .has_stay = plan.has_stay,
-                            .has_transfer = plan.target != 0,
+    if (c->level == LEVEL_CALLS) agenda = (struct goal_agenda){0};
+    c->goal = (struct goal){.agenda = agenda,
+                            .has_stay = agenda.has_stay,
+                            .has_transfer = agenda.target != 0,
                             .unanswered.number = c->clients[0].number};
     choose_workload(c);
     c->goal.stage = c->goal.load_index != 0 ? GOAL_LOAD : GOAL_SETTLE;
@@ -62,41 +63,42 @@ static bool can_remove(const struct cluster *c) {
 /* The first read of a new leader is tested after a transfer. If the node serves reads but has no
  * transfers, a seed that restarts a follower therefore also restarts the leader, so that this read
  * is tested about as often. */
-static void plan_rounds(struct cluster *c) {
-    struct goal_plan *plan = &c->goal.plan;
-    plan->round_count = choice_take(c->choices, CHOICE_FINAL_ROUNDS, 0, GOAL_ROUNDS_MAX + 1);
-    for (uint16_t i = 0; i < plan->round_count; i++)
-        plan->rounds[i] =
+static void choose_rounds(struct cluster *c) {
+    struct goal_agenda *agenda = &c->goal.agenda;
+    agenda->round_count = choice_take(c->choices, CHOICE_FINAL_ROUNDS, 0, GOAL_ROUNDS_MAX + 1);
+    for (uint16_t i = 0; i < agenda->round_count; i++)
+        agenda->rounds[i] =
             (enum round_kind)choice_take(c->choices, CHOICE_FINAL_ROUND, i, ROUND_KIND_COUNT);
-    if (plan->round_count != 0) {
-        plan->away = choose_node(c, CHOICE_FINAL_AWAY);
-        plan->has_bursts = choice_take(c->choices, CHOICE_FINAL_BURSTS, 0, 2) != 0;
-    } else if (plan->follower != 0 && stage_has_reads(c) &&
+    if (agenda->round_count != 0) {
+        agenda->away = choose_node(c, CHOICE_FINAL_AWAY);
+        agenda->has_bursts = choice_take(c->choices, CHOICE_FINAL_BURSTS, 0, 2) != 0;
+    } else if (agenda->follower != 0 && stage_has_reads(c) &&
                !(c->impl->supports & NODE_HAS_TRANSFERS)) {
-        plan->rounds[plan->round_count++] = ROUND_RESTART;
+        agenda->rounds[agenda->round_count++] = ROUND_RESTART;
     }
 }
 
-void goal_plan_maintenance(struct cluster *c) {
+void goal_choose_maintenance(struct cluster *c) {
     struct goal *g = &c->goal;
-    g->plan.outside = cluster_ids(c) & ~c->live_quorum;
+    g->agenda.outside = cluster_ids(c) & ~c->live_quorum;
     if (c->level == LEVEL_CALLS) return;
     /* A follower that relays heartbeats is needed by other followers. */
     bool may_restart = node_may_crash(c->impl) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS);
-    if (g->has_stay && may_restart) g->plan.follower = choose_node(c, CHOICE_FINAL_RESTART);
+    if (g->has_stay && may_restart) g->agenda.follower = choose_node(c, CHOICE_FINAL_RESTART);
     if (can_remove(c)) {
-        g->plan.removals = choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
-        if (g->plan.removals == 0 && has_abandoned_change(c))
-            g->plan.removals = choice_take(c->choices, CHOICE_FINAL_RETURN, 0, 2);
-        g->plan.removes_leader = choice_take(c->choices, CHOICE_FINAL_LEADER_REMOVAL, 0, 2) != 0;
+        g->agenda.removals =
+            choice_take(c->choices, CHOICE_FINAL_REMOVALS, 0, cluster_count(c) + 1);
+        if (g->agenda.removals == 0 && has_abandoned_change(c))
+            g->agenda.removals = choice_take(c->choices, CHOICE_FINAL_RETURN, 0, 2);
+        g->agenda.removes_leader = choice_take(c->choices, CHOICE_FINAL_LEADER_REMOVAL, 0, 2) != 0;
     }
-    if (g->has_stay && cluster_has_clients(c)) g->plan.slow = choose_node(c, CHOICE_FINAL_SLOW);
-    plan_rounds(c);
-    g->removals_left = g->plan.removals;
-    g->has_leader_removal = g->plan.removes_leader;
+    if (g->has_stay && cluster_has_clients(c)) g->agenda.slow = choose_node(c, CHOICE_FINAL_SLOW);
+    choose_rounds(c);
+    g->removals_left = g->agenda.removals;
+    g->has_leader_removal = g->agenda.removes_leader;
     /* A run has no rounds if a node keeps its links while its disk hangs for ever, because that
      * node could disturb the elections that the rounds cause. */
-    g->rounds_left = c->reach == c->live_quorum ? g->plan.round_count : 0;
+    g->rounds_left = c->reach == c->live_quorum ? g->agenda.round_count : 0;
 }
 
 /* ---- time limits ---- */

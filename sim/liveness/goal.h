@@ -38,9 +38,9 @@ uint64_t goal_clients_us(const struct cluster *c);
 /* Chooses the stages, and begins the first one. REQUIRES: choice_end_faults() has not been
  * called. */
 void goal_begin(struct cluster *c);
-/* Chooses the rest of the plan: a restart or a slow disk in GOAL_STAY, the removals, and the
+/* Chooses the rest of the agenda: a restart or a slow disk in GOAL_STAY, the removals, and the
  * rounds. REQUIRES: the live quorum is chosen, and choice_end_faults() has not been called. */
-void goal_plan_maintenance(struct cluster *c);
+void goal_choose_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
 void goal_advance(struct cluster *c);
 /* These handle EVENT_OPERATOR and EVENT_FAULT in the liveness phase. */

@@ -145,8 +145,8 @@ void liveness_begin(struct cluster *c) {
         recover(c, id);
         if (!node_set_has(c->live_quorum, id)) place_outside(c, id);
     }
-    goal_plan_maintenance(c);
-    bool has_removal = c->goal.plan.removals != 0 || c->goal.plan.removes_leader;
+    goal_choose_maintenance(c);
+    bool has_removal = c->goal.agenda.removals != 0 || c->goal.agenda.removes_leader;
     if (has_removal && !drops_packets) drop_disturbing_packets(c);
     c->is_liveness_phase = true;
     choice_end_faults(c->choices);

@@ -44,7 +44,7 @@ node_id burst_find_successor(const struct cluster *c, node_id id);
 
 /* How much more delay a follower tolerates without timing out, if it already has to wait for that
  * many heartbeat intervals; 0: none. */
-uint64_t stage_spare_us(const struct cluster *c, uint32_t heartbeats);
+uint64_t stage_slack_us(const struct cluster *c, uint32_t heartbeats);
 /* True if all nodes have pre-vote and check-quorum. A node that times out alone then gets no pre-votes
  * from those that hear their leader (D 9.6). */
 bool stage_has_sticky_leader(const struct cluster *c);
@@ -52,7 +52,7 @@ bool stage_has_sticky_leader(const struct cluster *c);
 bool stage_hears_outside(const struct cluster *c, node_set nodes);
 /* Returns a follower without which the cluster keeps working, preferably `wanted`; 0: every
  * follower is needed. */
-node_id stage_find_spare(const struct cluster *c, node_id wanted);
+node_id stage_find_dispensable(const struct cluster *c, node_id wanted);
 /* The disk completes no sync for that time. */
 void stage_slow_disk(struct cluster *c, node_id id, uint64_t delay_us);
 

@@ -60,7 +60,7 @@ static bool make_transfer(const struct cluster *c, struct action *a) {
  * the leader at any later time. Only the rounds therefore send them, because no later stage
  * requires a leader to stay in office. */
 static bool make_request(struct cluster *c, struct action *a) {
-    bool is_operator = c->goal.stage == GOAL_ROUND && c->goal.plan.has_bursts;
+    bool is_operator = c->goal.stage == GOAL_ROUND && c->goal.agenda.has_bursts;
     if (!c->processes[a->node].is_alive || c->processes[a->node].resume_us > c->clock_us)
         return false;
     if (a->type == ACTION_TRANSFER) return is_operator && make_transfer(c, a);

@@ -65,11 +65,11 @@ static bool can_require(const struct cluster *c, const struct action *change, no
  * and only leader stickiness makes that harmless (D 4.2.3). Without stickiness, the ban holds only
  * if the follower is cut off, or is shut down before its timeout. */
 static uint64_t find_no_election_us(const struct cluster *c, node_id leaving) {
-    uint64_t spare_us = stage_spare_us(c, 1);
-    if (spare_us == 0) return 0;
+    uint64_t slack_us = stage_slack_us(c, 1);
+    if (slack_us == 0) return 0;
     if (stage_has_sticky_leader(c)) return UINT64_MAX;
     if (stage_hears_outside(c, c->live_quorum)) return 0;
-    return node_set_has(c->live_quorum, leaving) ? c->clock_us + spare_us : UINT64_MAX;
+    return node_set_has(c->live_quorum, leaving) ? c->clock_us + slack_us : UINT64_MAX;
 }
 
 /* If no stage follows, the removed voter keeps running in two cases: leader stickiness makes it
@@ -192,5 +192,5 @@ void removal_end(struct cluster *c) {
     struct goal *g = &c->goal;
     stage_note_leader(c);
     if (!g->removal.is_of_leader || g->removal.voter == 0 || has_voter(c, g->leader)) return;
-    if (stage_has_sticky_leader(c) && stage_spare_us(c, 1) != 0) g->no_election_us = UINT64_MAX;
+    if (stage_has_sticky_leader(c) && stage_slack_us(c, 1) != 0) g->no_election_us = UINT64_MAX;
 }

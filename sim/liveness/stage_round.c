@@ -69,12 +69,12 @@ static enum round_kind find_kind(const struct cluster *c, enum round_kind planne
 
 void round_begin(struct cluster *c) {
     struct goal *g = &c->goal;
-    g->round = (struct round){.kind = find_kind(c, g->plan.rounds[g->rounds_begun++])};
+    g->round = (struct round){.kind = find_kind(c, g->agenda.rounds[g->rounds_begun++])};
     g->rounds_left--;
     g->removal = (struct removal){0};
     /* The bursts may have added a learner that is cut off, so the outside members return once
      * more. */
-    if (g->rounds_left == 0 && g->plan.has_bursts) g->has_recalled = false;
+    if (g->rounds_left == 0 && g->agenda.has_bursts) g->has_recalled = false;
     cluster_cover(c, COVERAGE_FINAL_ROUND);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }
@@ -88,7 +88,7 @@ static bool is_quorum(const struct cluster *c, node_set nodes) {
  * leader. */
 static void send_away(struct cluster *c) {
     struct goal *g = &c->goal;
-    node_id id = stage_find_spare(c, g->plan.away);
+    node_id id = stage_find_dispensable(c, g->agenda.away);
     if (id == 0) return;
     g->absent = node_bit(id);
     c->live_quorum &= ~g->absent;
@@ -121,11 +121,11 @@ static uint64_t length_us(const struct cluster *c) {
  * bursts. */
 static void disturb(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (g->rounds_begun == 1 && g->plan.away != 0) send_away(c);
+    if (g->rounds_begun == 1 && g->agenda.away != 0) send_away(c);
     cut_links(c);
     g->round.step = ROUND_DISTURBED;
     g->round.end_us = c->clock_us + length_us(c);
-    if (g->plan.has_bursts) burst_begin(c, c->live_quorum | g->absent);
+    if (g->agenda.has_bursts) burst_begin(c, c->live_quorum | g->absent);
     else if (g->round.kind != ROUND_RESTART) burst_begin(c, node_bit(g->leader));
     if (g->round.kind != ROUND_TRANSFER) return;
     struct action transfer = {.type = ACTION_TRANSFER, .source = g->leader};
@@ -148,9 +148,9 @@ void round_observe(struct cluster *c) {
         g->round.successor = id;
         g->round.must_slow_disks = true;
         g->round.end_us = c->clock_us;
-        burst_begin(c, g->plan.has_bursts ? c->live_quorum : 0);
+        burst_begin(c, g->agenda.has_bursts ? c->live_quorum : 0);
     } else if ((v->role == NODE_CANDIDATE || v->role == NODE_PRECANDIDATE) &&
-               !g->round.has_candidate && g->plan.has_bursts) {
+               !g->round.has_candidate && g->agenda.has_bursts) {
         g->round.has_candidate = true;
         burst_begin(c, node_bit(id));
     }
@@ -203,7 +203,7 @@ bool round_is_done(const struct cluster *c) {
  * at one step per heartbeat, so its first read can take long. */
 bool round_has_equal_logs(const struct cluster *c) {
     const struct goal *g = &c->goal;
-    if (g->plan.has_bursts) return false;
+    if (g->agenda.has_bursts) return false;
     return g->round.kind == ROUND_RESTART ||
            (g->round.kind == ROUND_ISOLATION && cluster_leader(c, c->live_quorum) != g->leader);
 }

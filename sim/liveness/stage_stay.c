@@ -12,7 +12,7 @@
  * follower that relays heartbeats to others. */
 static bool may_be_silent(const struct cluster *c, node_id id) {
     return stage_has_sticky_leader(c) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS) &&
-           stage_find_spare(c, id) == id;
+           stage_find_dispensable(c, id) == id;
 }
 
 /* A disk that the leader needs must not cause an election. It uses only a third of the delay that
@@ -22,7 +22,7 @@ static bool may_be_silent(const struct cluster *c, node_id id) {
 static uint64_t slowness_us(const struct cluster *c) {
     enum { HEARTBEATS_MAX = 16 };
     if (c->goal.stay.is_silent) return stage_elections_us(c, STAY_ELECTIONS / 2);
-    uint64_t us = stage_spare_us(c, 1) / 3,
+    uint64_t us = stage_slack_us(c, 1) / 3,
              most_us = (uint64_t)HEARTBEATS_MAX * c->config.heartbeat_us;
     return us < most_us ? us : most_us;
 }
@@ -56,10 +56,11 @@ bool stay_has_disturbance(const struct cluster *c) {
 
 static void choose_disturbance(struct cluster *c, node_set members) {
     struct goal *g = &c->goal;
-    if (g->plan.slow == 0) {
-        g->stay.restarted = g->plan.follower != 0 ? stage_find_spare(c, g->plan.follower) : 0;
-    } else if (stage_spare_us(c, 1) != 0) {
-        g->stay.slowed = node_set_has(members, g->plan.slow) ? g->plan.slow : g->leader;
+    if (g->agenda.slow == 0) {
+        g->stay.restarted =
+            g->agenda.follower != 0 ? stage_find_dispensable(c, g->agenda.follower) : 0;
+    } else if (stage_slack_us(c, 1) != 0) {
+        g->stay.slowed = node_set_has(members, g->agenda.slow) ? g->agenda.slow : g->leader;
         g->stay.is_silent = may_be_silent(c, g->stay.slowed);
     }
     g->stay.must_disturb = stay_has_disturbance(c);

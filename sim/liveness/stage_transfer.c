@@ -14,7 +14,7 @@ static node_id find_target(const struct cluster *c) {
     node_set eligible = voters & c->live_quorum & cluster_electors(c) & ~node_bit(g->leader);
     eligible &= ~stage_find_unapplied(c, eligible);
     if (eligible == 0 || !stage_has_log_space(c)) return 0;
-    return node_set_has(eligible, g->plan.target) ? g->plan.target : node_set_first(eligible);
+    return node_set_has(eligible, g->agenda.target) ? g->agenda.target : node_set_first(eligible);
 }
 
 bool transfer_is_possible(const struct cluster *c) {
@@ -85,7 +85,7 @@ bool transfer_is_done(const struct cluster *c) {
  * term, which only the new leader gets to see. */
 void transfer_end(struct cluster *c) {
     cluster_cover(c, COVERAGE_FINAL_TRANSFER);
-    if (stage_spare_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
+    if (stage_slack_us(c, 2) != 0 && !stage_hears_outside(c, c->live_quorum))
         c->goal.no_election_us = UINT64_MAX;
 }
 

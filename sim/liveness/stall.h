@@ -27,7 +27,7 @@ enum stall_limit {
     STALL_EVENT_LIMIT /* There is a storm. */
 };
 
-struct stall_point {
+struct progress_point {
     uint64_t step, clock_us;
     /* The events that count toward a storm. Each accepted request excuses some, so the number can
      * fall. */
@@ -62,9 +62,9 @@ struct stall_watch {
     uint64_t terms[NODE_MAX + 1];
     uint32_t served_clients;
 
-    struct stall_point progress; /* The last progress. */
-    struct stall_point stable;   /* The last progress, election or removal request. */
-    struct stall_point middle;   /* The last event in the first half of `stable_limit_us`. */
+    struct progress_point progress; /* The last progress. */
+    struct progress_point stable;   /* The last progress, election or removal request. */
+    struct progress_point middle;   /* The last event in the first half of `stable_limit_us`. */
     uint64_t waited_us, stable_waited_us; /* Since `progress`, and since `stable`. */
 };
 

@@ -248,9 +248,9 @@ struct directory_crash directory_random_crash(uint64_t random) {
     struct directory_crash crash = {.is_power_loss = below(&random, 4) != 0};
     const uint32_t undone_bound = 1u << 2 * below(&random, UNDONE_SCALES); /* 1, 4, ... 256 */
     crash.undone = below(&random, undone_bound);
-    const bool spares_some = crash.is_power_loss && below(&random, 4) != 0;
-    if (spares_some) crash.seed = (uint16_t)(1 + below(&random, SEED_MAX));
-    const bool may_be_short = crash.is_power_loss ? spares_some : crash.undone != 0;
+    const bool keeps_some = crash.is_power_loss && below(&random, 4) != 0;
+    if (keeps_some) crash.seed = (uint16_t)(1 + below(&random, SEED_MAX));
+    const bool may_be_short = crash.is_power_loss ? keeps_some : crash.undone != 0;
     crash.is_short = may_be_short && below(&random, 2) != 0;
     return crash;
 }
@@ -290,8 +290,7 @@ bool directory_crash(struct directory *d, struct directory_crash crash) {
     if (crash.is_short && !crash.is_power_loss && done < count && operations[done].issued > issued)
         files_tear(d->files, (struct files_tear){.sector = 2, .kind = FILES_TEAR_KILL});
     files_crash_writing(d->files, issued, choose_kept(d, issued, crash));
-    if (crash.is_power_loss)
-        files_write_back(d->files, issued); /* What it has spared is durable. */
+    if (crash.is_power_loss) files_write_back(d->files, issued); /* What it has kept is durable. */
     struct text event = begin_description(&d->crashes);
     text_add(&event, crash.is_power_loss ? "a power loss" : "a kill");
     if (done < count)

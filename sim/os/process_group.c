@@ -58,7 +58,7 @@ bool process_group_can_run(const char *path) {
 /* ---- starting and stopping ---- */
 
 enum { READER, WRITER };
-enum { SPARE_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
+enum { OWN_DESCRIPTOR_FIRST = 10 }; /* A shell script may use the descriptors up to 9. */
 
 struct setup {
     int requests[2], replies[2], lifeline[2];
@@ -66,7 +66,7 @@ struct setup {
 };
 
 void process_group_attach_lifeline(int reader, int signal_number) {
-    int lifeline = fcntl(reader, F_DUPFD, SPARE_FIRST);
+    int lifeline = fcntl(reader, F_DUPFD, OWN_DESCRIPTOR_FIRST);
     fcntl(lifeline, F_SETOWN, -getpid());
     fcntl(lifeline, F_SETSIG, signal_number);
     fcntl(lifeline, F_SETFL, O_ASYNC);
@@ -77,8 +77,8 @@ static void prepare_child(void *context) {
     setpgid(0, 0);
     process_group_attach_lifeline(s->lifeline[READER], SIGKILL);
     /* The pipes are moved twice, because either may occupy the other's place. */
-    int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, SPARE_FIRST);
-    int replies = fcntl(s->replies[WRITER], F_DUPFD_CLOEXEC, SPARE_FIRST);
+    int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, OWN_DESCRIPTOR_FIRST);
+    int replies = fcntl(s->replies[WRITER], F_DUPFD_CLOEXEC, OWN_DESCRIPTOR_FIRST);
     int null = open("/dev/null", O_RDONLY | O_CLOEXEC);
     if (null >= 0) dup2(null, STDIN_FILENO);
     dup2(requests, 3);

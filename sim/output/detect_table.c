@@ -81,10 +81,11 @@ static void print_method(const struct detection *d, uint32_t method, bool is_hos
     uint32_t bugs = 0, always = 0, soon = 0;
     for (uint32_t row = 0; row < d->row_count; row++) {
         struct detect_summary s;
-        const struct detect_plan *plan = &d->rows[row];
+        const struct detect_experiment *experiment = &d->rows[row];
         detect_summarize(d, row, ORACLE_ANY, &s);
-        if (plan->method != method || detect_plan_is_hosted(plan) != is_hosted) continue;
-        if (plan->mutant->impl == &node_raft || s.trials == 0) continue;
+        if (experiment->method != method || detect_experiment_is_hosted(experiment) != is_hosted)
+            continue;
+        if (experiment->mutant->impl == &node_raft || s.trials == 0) continue;
         bugs++;
         always += s.detected == s.trials;
         soon += s.seconds.median >= 0 && s.seconds.median < short_seconds;
@@ -142,7 +143,7 @@ static void print_json(const struct detection *d, uint32_t row, enum detect_orac
     if (s.trials == 0) return;
     struct json_writer w = json_begin_line(stdout, "detection");
     json_put_string(&w, "node", mutant_name(d->rows[row].mutant));
-    json_put_string(&w, "interface", interface_name(detect_plan_is_hosted(&d->rows[row])));
+    json_put_string(&w, "interface", interface_name(detect_experiment_is_hosted(&d->rows[row])));
     json_put_string(&w, "run_as", d->rows[row].campaign.impl->name);
     json_put_string(&w, "method", method_name(d->rows[row].method));
     json_put_string(&w, "seen_by", oracle == ORACLE_CLIENT ? "client" : "any");

@@ -11,7 +11,7 @@ static const char *end_name(const struct campaign *c, const struct campaign_resu
     if (r->is_interrupted) return "interrupted";
     if (r->is_failed) return "failed";
     if (r->findings > 0 && !c->keep_going) return "finding";
-    if (r->has_misfit) return "setting";
+    if (r->has_invalid_seed) return "setting";
     if (r->is_covered) return "covered";
     return r->tally.runs == campaign_seeds(c) ? "seeds" : "time";
 }

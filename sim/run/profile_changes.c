@@ -9,7 +9,7 @@ static void draw_short_terms(struct draw *d) {
     set_percent(d, CHOICE_PARTITION, between(d, 0, 40));
     set_percent(d, CHOICE_HEAL, between(d, 20, 80));
     set_percent(d, CHOICE_CHANGE, between(d, 40, 95));
-    set_percent(d, CHOICE_RUSH, 25); /* Slow clients would miss the short terms. */
+    set_percent(d, CHOICE_REDIRECT, 25); /* Slow clients would miss the short terms. */
     set_percent(d, CHOICE_TRANSFER, coin(d) ? between(d, 5, 40) : 0);
     set_percent(d, CHOICE_OPERATOR_TARGET, coin(d) ? between(d, 5, 40) : 0);
     d->config->pre_vote = d->config->check_quorum = 0;

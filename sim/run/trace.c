@@ -272,7 +272,7 @@ static void begin(struct trace *t, const struct cluster *c) {
 static void copy_text(char *to, const char *from) { memcpy(to, from, strlen(from) + 1); }
 
 /* The process may be killed in the midst of the copy, and another one still reads the ring. It therefore
- * has a spare slot, and an entry counts only once it is whole. */
+ * has an extra slot, and an entry counts only once it is whole. */
 static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry) {
     struct trace_entry *slot = &ring->entries[ring->count % (ring->capacity + 1)];
     copy_text(slot->line, entry->line);

@@ -274,17 +274,17 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     if (!r->keeps_liveness) s->statement_count = r->liveness_from;
     else if (r->stage_from > r->liveness_from) s->statement_count = r->stage_from;
     node_set left = cluster_ids(c) & ~c->live_quorum;
-    FOR_EACH_NODE (id, r->keeps_liveness ? left : c->goal.plan.outside) {
+    FOR_EACH_NODE (id, r->keeps_liveness ? left : c->goal.agenda.outside) {
         enum outside_place place = r->liveness.places[id];
         if (place == OUTSIDE_LINKED) add_line(s, "outside n%u link n%u", id, r->liveness.links[id]);
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
-    liveness_script_write(&c->goal.plan, s);
-    add_line(s, c->goal.plan.has_stay ? "liveness steady" : "liveness");
+    liveness_script_write(&c->goal.agenda, s);
+    add_line(s, c->goal.agenda.has_stay ? "liveness steady" : "liveness");
     struct statement *liveness = &s->statements[s->statement_count - 1];
-    liveness->node = c->goal.plan.target;
-    liveness->source = c->goal.plan.follower;
-    liveness->count = c->goal.plan.removals;
+    liveness->node = c->goal.agenda.target;
+    liveness->source = c->goal.agenda.follower;
+    liveness->count = c->goal.agenda.removals;
     if (c->goal.is_idle) r->config.client_us = 0;
     add_liveness_settings(s, &r->config);
 }
@@ -331,7 +331,7 @@ static bool is_tear(const struct statement *s) {
     return s->form == FORM_TEAR || s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END;
 }
 
-/* The crash and its tears go before the statement of the step, as a plan for its end. */
+/* The crash and its tears go before the statement of the step, and are planned for its end. */
 static void move_crash_into_step(struct recorder *r, node_id id) {
     struct statement *all = r->scenario->statements;
     for (size_t to = r->step_statement, i = to + 1; i < r->scenario->statement_count; i++) {
@@ -366,10 +366,10 @@ void recorder_end_by_death(struct recorder *r, const struct cluster *c) {
         .packet = c->action.unfinished.slot != 0 ? &c->action.packet.packet : NULL};
     if (last.action->type != ACTION_TYPE_COUNT) {
         /* The probe that follows a crash within the step may have died of what that crash left. */
-        struct action plan[ACTION_CRASH_PLAN_MAX];
-        const uint32_t count = action_crash_plan(c, plan);
+        struct action planned[ACTION_PLANNED_CRASH_MAX];
+        const uint32_t count = action_planned_crash(c, planned);
         for (uint32_t i = 0; i < count; i++)
-            record(&r->observer, c, &(struct performed){.action = &plan[i]});
+            record(&r->observer, c, &(struct performed){.action = &planned[i]});
         record(&r->observer, c, &last);
     }
     add_host_settings(r, c);

@@ -13,7 +13,7 @@ struct liveness_script {
     node_set outside;                        /* Nodes outside the live quorum. */
     enum outside_place places[NODE_MAX + 1]; /* The place of each node. */
     node_id links[NODE_MAX + 1];             /* OUTSIDE_LINKED: the other end of the link. */
-    struct goal_plan plan;                   /* What follows once the live quorum has converged. */
+    struct goal_agenda agenda;               /* What follows once the live quorum has converged. */
 };
 
 /* The whole cluster is the live quorum, and it must only settle. */
@@ -21,7 +21,7 @@ void liveness_script_begin(struct liveness_script *s, const struct cluster *c);
 /* Adds a statement `finally`, whose node is `id`. Returns NULL, or why that is impossible. */
 const char *liveness_script_add(struct liveness_script *s, const struct statement *finally,
                                 node_id id);
-/* Adds the statements `finally` that stand for the plan. */
-void liveness_script_write(const struct goal_plan *plan, struct scenario *out);
+/* Adds the statements `finally` that stand for the agenda. */
+void liveness_script_write(const struct goal_agenda *agenda, struct scenario *out);
 
 #endif

@@ -31,7 +31,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
-    p->next = p->deferred_at = 0;
+    p->next = p->postponed_at = 0;
     p->loaded = 0;
     p->log = (struct played_log){0};
     client_history_begin(&p->history);

@@ -49,8 +49,8 @@ struct play_result {
     char text[512];             /* Failed: what was expected, and what is. */
     struct violation violation; /* The violation that was found, even if it was expected. */
     uint64_t steps, clock_us, digest;
-    uint32_t skipped;   /* Lenient: the number of skipped statements. */
-    check_set deferred; /* Bit i: check i fired while another one was awaited. */
+    uint32_t skipped;    /* Lenient: the number of skipped statements. */
+    check_set postponed; /* Bit i: check i fired while another one was awaited. */
     guarantee_set in_force, broken;
     size_t broken_at; /* The first statement that broke a guarantee. */
 };
@@ -68,9 +68,9 @@ struct player {
     struct play_result *result;
     struct liveness_script liveness;
     struct played_log log;
-    size_t deferred_at; /* The last statement that began without a deferred violation. */
-    size_t next;        /* The statement that comes next. */
-    uint64_t loaded;    /* The commands that `load` has proposed. */
+    size_t postponed_at; /* The last statement that began without a postponed violation. */
+    size_t next;         /* The statement that comes next. */
+    uint64_t loaded;     /* The commands that `load` has proposed. */
     guarantee_set enforced;
     bool is_reproducer, is_regression_test;
     bool has_ended;   /* By a check, or by the number of events. */

@@ -86,10 +86,11 @@ static void run_liveness(struct player *p, const struct statement *s) {
     if (p->has_ended) return;
     if (c->is_manual) release(p);
     if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~player_set(p, s->set);
-    p->liveness.plan.has_stay = s->has_option || s->source != 0;
-    p->liveness.plan.follower = player_node(p, s->source);
-    p->liveness.plan.removals = s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
-    p->liveness.plan.target = player_node(p, s->node);
+    p->liveness.agenda.has_stay = s->has_option || s->source != 0;
+    p->liveness.agenda.follower = player_node(p, s->source);
+    p->liveness.agenda.removals =
+        s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
+    p->liveness.agenda.target = player_node(p, s->node);
     c->choices = &p->liveness.choices;
     c->observer = &observer.observer;
     run_resume(p->simulator, &result);
@@ -303,11 +304,11 @@ static void report_early_end(struct player *p) {
 
 /* The awaited check has not fired, so the first violation of another check is the failure. The trace
  * and the nodes are those of the end of the run, and the text says so. */
-static void report_deferred(struct player *p) {
+static void report_postponed(struct player *p) {
     struct play_result *result = p->result;
-    result->violation = *checks_deferred(p->simulator->checks);
+    result->violation = *checks_postponed(p->simulator->checks);
     result->outcome = PLAY_VIOLATED;
-    result->statement = p->deferred_at;
+    result->statement = p->postponed_at;
     snprintf(result->text, sizeof result->text,
              "%s (at step %llu; the run continued, but %s did not fire)", result->violation.text,
              (unsigned long long)result->violation.step, check_table[awaited_check(p) - 1].name);
@@ -327,7 +328,7 @@ void scenario_play_to(struct player *p, size_t count) {
         const struct statement *s = &p->scenario->statements[p->next++];
         if (p->options->played != NULL)
             played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
-        if (checks_deferred(checks) == NULL) p->deferred_at = p->next - 1;
+        if (checks_postponed(checks) == NULL) p->postponed_at = p->next - 1;
         if (s->form == FORM_START) fill_disk(p, s);
         if (s->form == FORM_SET_OPTION) check_option(p, s);
         if (is_head(s)) continue;
@@ -337,9 +338,9 @@ void scenario_play_to(struct player *p, size_t count) {
         if (p->has_ended) break;
     }
     if (p->has_ended && out->outcome == PLAY_PASSED) report_early_end(p);
-    out->deferred = checks_deferred_set(checks);
+    out->postponed = checks_postponed_set(checks);
     bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
-    if (is_over && out->deferred != 0 && checks_violation(checks) == NULL) report_deferred(p);
+    if (is_over && out->postponed != 0 && checks_violation(checks) == NULL) report_postponed(p);
     const struct cluster *c = p->simulator->cluster;
     out->steps = c->steps;
     out->clock_us = c->clock_us;

@@ -191,7 +191,7 @@ static check_set earlier_checks(struct recorded probe) {
     probe.options.awaited = last->word;
     if (crash_trap_play(probe.simulator, run, &probe, SECONDS_MAX, &crash) != 0) return 0;
     const struct violation *v = &probe.played.violation;
-    return v->is_found && v->check + 1 == last->word ? probe.played.deferred : 0;
+    return v->is_found && v->check + 1 == last->word ? probe.played.postponed : 0;
 }
 
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,

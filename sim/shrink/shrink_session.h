@@ -3,7 +3,7 @@
 #ifndef SHRINK_SESSION_H
 #define SHRINK_SESSION_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "scenario.h"
 #include "signature.h"
 #include "supervisor.h"

@@ -9,7 +9,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "clock.h"
 #include "crash_trap.h"
 #include "node_cost.h"

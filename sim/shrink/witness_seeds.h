@@ -5,7 +5,7 @@
 #ifndef WITNESS_SEEDS_H
 #define WITNESS_SEEDS_H
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "trial.h"
 
 /* Tries the seeds after `seed`, for a few seconds of work that do not count for the trials. Returns the

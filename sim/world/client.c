@@ -355,7 +355,7 @@ void client_pause(struct cluster *c, uint64_t more_us) {
     }
 }
 
-void client_rush(struct cluster *c, node_id leader) {
+void client_redirect_all(struct cluster *c, node_id leader) {
     struct event events[CONFIG_CLIENTS_MAX + 1];
     uint32_t count = take_events(c, events);
     for (uint32_t i = 0; i < count; i++) {

@@ -20,7 +20,7 @@ bool client_may_ask(const struct cluster *c, node_id id);
 /* Delays the next event of each client, except one that is being handled. */
 void client_pause(struct cluster *c, uint64_t more_us);
 /* All clients stop waiting, and send their next request or retry to that node at once. */
-void client_rush(struct cluster *c, node_id leader);
+void client_redirect_all(struct cluster *c, node_id leader);
 /* Delivers the answers and the ends of reads that are in the step record. To be called after a
  * step. */
 void client_hear(struct cluster *c);

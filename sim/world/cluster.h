@@ -215,9 +215,9 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among);
 static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
     return c->processes[id].is_alive ? c->processes[id].backlog : 0;
 }
-/* True if a task of the node may have been stalled at the end of its last event. */
-static inline bool cluster_may_stall(const struct cluster *c, node_id id) {
-    return c->processes[id].may_stall;
+/* True if ACTION_STALL may have delayed a task of the node beyond the end of its last event. */
+static inline bool cluster_may_have_delayed_task(const struct cluster *c, node_id id) {
+    return c->processes[id].may_have_delayed_task;
 }
 
 /* True if the fault phase must add no more entries through this node, because it has never compacted

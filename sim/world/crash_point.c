@@ -5,7 +5,7 @@
 
 void crash_point_take(struct cluster *c, node_id id, enum coverage_point covered) {
     const struct disk_driver *disk = c->disk_driver;
-    c->action.crash = c->processes[id].crash_plan;
+    c->action.crash = c->processes[id].planned_crash;
     c->action.crash.type = ACTION_CRASH_BEFORE;
     c->action.crash.node = id;
     c->action.crash.at_us = c->clock_us;
@@ -25,7 +25,7 @@ void crash_point_take(struct cluster *c, node_id id, enum coverage_point covered
 /* A crash that is already planned for the end of the step says how many writes survive. */
 void crash_point_plan_exit(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
-    if (p->crash_plan.u.crash.point == CRASH_END) return;
-    p->crash_plan = (struct action){.nth = 1, .u.crash.point = CRASH_END};
+    if (p->planned_crash.u.crash.point == CRASH_END) return;
+    p->planned_crash = (struct action){.nth = 1, .u.crash.point = CRASH_END};
     p->crash_before = 1; /* The writes that survive are chosen. */
 }

@@ -5,7 +5,7 @@
 
 #include "cluster.h"
 
-/* The node crashes as its plan says. */
+/* The node crashes as planned. */
 void crash_point_take(struct cluster *c, node_id id, enum coverage_point covered)
     __attribute__((cold));
 /* The node's process exits at the end of its step. That leaves its pending writes to the disk, as a
@@ -15,8 +15,8 @@ void crash_point_plan_exit(struct cluster *c, node_id id) __attribute__((cold));
 /* Lets the node crash if that is planned before this effect. True: it has crashed. */
 static inline bool crash_point_reach(struct cluster *c, node_id id, enum crash_point point,
                                      uint32_t nth, enum coverage_point covered) {
-    const struct action *plan = &c->processes[id].crash_plan;
-    if (plan->u.crash.point != point || plan->nth != nth) return false;
+    const struct action *planned = &c->processes[id].planned_crash;
+    if (planned->u.crash.point != point || planned->nth != nth) return false;
     crash_point_take(c, id, covered);
     return true;
 }

@@ -26,7 +26,7 @@ void downtime_wipe(struct cluster *c, node_id id) {
 
 void downtime_note_corruption(struct cluster *c, node_id id, bool can_start, bool had_snapshot) {
     struct disk *disk = &c->disks[id];
-    c->processes[id].is_spared = true;
+    c->processes[id].is_never_wiped = true;
     if (!can_start) {
         cluster_cover(c, COVERAGE_UNRECOVERABLE);
         disk_clear(disk);

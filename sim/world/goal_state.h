@@ -47,16 +47,16 @@ enum { GOAL_ROUNDS_MAX = 4, GOAL_BURST_REQUESTS = 13 /* For a leader. */ };
 enum { GOAL_LOAD_RATE = 32 };
 
 /* What a run has chosen to do once the live quorum has converged. It does not change. */
-struct goal_plan {
+struct goal_agenda {
     bool has_stay;
-    node_id follower;    /* It restarts in GOAL_STAY, if the leader can spare it; 0: none does. */
+    node_id follower;    /* It restarts in GOAL_STAY, if it is dispensable; 0: none does. */
     node_id target;      /* It gets the leadership, if it can win; 0: there is no transfer. */
     node_id slow;        /* Its disk is slow in GOAL_STAY, in place of that restart; 0: none is. */
     uint32_t removals;   /* The number of voters to remove. */
     bool removes_leader; /* After these, the leader is asked to remove itself. */
     uint32_t round_count;
     enum round_kind rounds[GOAL_ROUNDS_MAX];
-    node_id away;     /* It misses the rounds, if the leader can spare it; 0: no member does. */
+    node_id away;     /* It misses the rounds, if it is dispensable; 0: no member does. */
     bool has_bursts;  /* In the rounds, all nodes get requests of all kinds. */
     node_set outside; /* The nodes outside the live quorum when the faults ended. */
 };
@@ -83,9 +83,9 @@ struct goal {
     uint64_t due_us; /* The deadline of the stage. */
     bool is_idle;    /* Clients propose only to a leader without an entry of its term. */
 
-    struct goal_plan plan;
+    struct goal_agenda agenda;
     bool has_stay, has_transfer,
-        has_leader_removal; /* These parts of the plan have yet to begin. */
+        has_leader_removal; /* These parts of the agenda have yet to begin. */
     uint32_t removals_left, rounds_left, rounds_begun;
     bool has_recalled; /* The members outside the live quorum have had their chance to return. */
     node_set absent;   /* The members that will return to the live quorum. */

@@ -69,7 +69,7 @@ static node_set staying_members(const struct cluster *c, node_id id) {
         const struct node_entry entry = c->impl->entry(node, newest);
         if (entry.type == NODE_MEMBERS) staying &= incoming(&entry.members);
     }
-    bool is_busy = cluster_backlog(c, id) > 0 || cluster_may_stall(c, id);
+    bool is_busy = cluster_backlog(c, id) > 0 || cluster_may_have_delayed_task(c, id);
     return is_busy ? staying & incoming(&c->reports.requested_members) : staying;
 }
 

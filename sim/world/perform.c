@@ -245,7 +245,7 @@ static enum action_status end_faults(struct cluster *c) {
         if (files != NULL) files_end_faults(files);
         c->driver->end_faults(c, id);
         p->crash_before = 0;
-        p->crash_plan.u.crash.point = CRASH_NONE;
+        p->planned_crash.u.crash.point = CRASH_NONE;
         resume(c, id);
         if (p->hung_us > c->clock_us && p->is_syncing)
             schedule_again(c, id, EVENT_SYNC, c->config.sync_us_min);
@@ -310,7 +310,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     case ACTION_SHUTDOWN: return shut_down(c, a->node);
     case ACTION_RESTART: return restart(c, a->node);
     case ACTION_CRASH: return crash(c, a);
-    case ACTION_CRASH_BEFORE: p->crash_plan = *a; return ACTION_OK;
+    case ACTION_CRASH_BEFORE: p->planned_crash = *a; return ACTION_OK;
     case ACTION_STOP: return stop(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
@@ -348,7 +348,8 @@ static void report(const struct cluster *c, const struct performed *p) {
     for (struct observer *o = c->observer; o != NULL; o = o->next) o->observe(o, c, p);
 }
 
-uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRASH_PLAN_MAX]) {
+uint32_t action_planned_crash(const struct cluster *c,
+                              struct action out[ACTION_PLANNED_CRASH_MAX]) {
     if (c->action.crash.u.crash.point == CRASH_NONE) return 0;
     const uint32_t count = c->action.crash_loss.tear_count;
     for (uint32_t i = 0; i < count; i++)
@@ -362,11 +363,11 @@ uint32_t action_crash_plan(const struct cluster *c, struct action out[ACTION_CRA
  * follow the action. */
 static void report_all(const struct cluster *c, const struct action *a, uint32_t fact_from) {
     const struct fact *facts = c->record.facts + fact_from;
-    struct action plan[ACTION_CRASH_PLAN_MAX];
-    const uint32_t count = action_crash_plan(c, plan);
+    struct action planned[ACTION_PLANNED_CRASH_MAX];
+    const uint32_t count = action_planned_crash(c, planned);
     for (uint32_t i = 0; i < count; i++)
-        report(c,
-               &(struct performed){.action = &plan[i], .facts = facts, .is_early = i + 1 < count});
+        report(c, &(struct performed){
+                      .action = &planned[i], .facts = facts, .is_early = i + 1 < count});
     report(c,
            &(struct performed){.action = a,
                                .packet = is_about_packet(a->type) ? &c->action.packet.packet : NULL,

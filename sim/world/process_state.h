@@ -34,7 +34,7 @@ struct process {
     uint64_t full_us; /* The disk is full until then. */
     /* These two decide whether its disk may be wiped (wipe.h). */
     uint64_t stood_term; /* It has started no election in a higher term. */
-    bool is_spared;      /* No wipe can be safe any more. */
+    bool is_never_wiped; /* No wipe can be safe any more. */
     bool is_alive;
     bool has_pre_vote;     /* The option with which this incarnation has started. */
     uint32_t capabilities; /* Those of host.h that the build of this incarnation declares. */
@@ -47,14 +47,14 @@ struct process {
 
     /* What its driver reports after each step. */
     struct node_view view;
-    bool has_started;     /* The event of its start is over. */
-    bool has_more;        /* It has asked for a step on NODE_CONTINUE. */
-    bool has_breached;    /* It broke the contract: its log in memory is not read any more. */
-    bool is_behind;       /* It is in the midst of an event, and `view` is from before. */
-    bool has_deferred;    /* It has deferred its status since it showed that view. */
-    bool may_stall;       /* One of its tasks may have been stalled at the end of its last event. */
-    bool has_only_ticked; /* Its timers have fired for a statement, and it has not acted. */
-    uint32_t backlog;     /* The events that it has not finished, including one that blocks it. */
+    bool has_started;           /* The event of its start is over. */
+    bool has_more;              /* It has asked for a step on NODE_CONTINUE. */
+    bool has_breached;          /* It broke the contract: its log in memory is not read any more. */
+    bool is_behind;             /* It is in the midst of an event, and `view` is from before. */
+    bool has_deferred;          /* It has deferred its status since it showed that view. */
+    bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
+    bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */
+    uint32_t backlog; /* The events that it has not finished, including one that blocks it. */
     struct held_status held; /* Valid while the view is behind. */
     uint64_t transfer_term;  /* The last term in which a leadership transfer made it a candidate. */
 
@@ -95,10 +95,10 @@ struct process {
     } staging;          /* The chunks of a snapshot that have arrived, in order from offset 0. */
 
     /* Its next crash (crash_point.c), by the number of an effect from 1, or by name. */
-    uint32_t crash_before;    /* 0: none. */
-    struct action crash_plan; /* None if u.crash.point is CRASH_NONE. */
-    uint32_t torn;            /* Bit i: the crash loses pending write i, counted from the oldest. */
-    bool is_corrupt;          /* It is down, and a sector of its files has been corrupted. */
+    uint32_t crash_before;       /* 0: none. */
+    struct action planned_crash; /* None if u.crash.point is CRASH_NONE. */
+    uint32_t torn;   /* Bit i: the crash loses pending write i, counted from the oldest. */
+    bool is_corrupt; /* It is down, and a sector of its files has been corrupted. */
 };
 
 #endif

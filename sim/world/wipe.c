@@ -7,7 +7,7 @@ node_set wipe_candidates(const struct cluster *c) {
     if (!wipe_is_declared(c) || c->level < LEVEL_LOG || !node_may_crash(c->impl)) return 0;
     node_set candidates = cluster_voters(c);
     FOR_EACH_NODE (id, candidates)
-        if (c->processes[id].is_spared) candidates &= ~node_bit(id);
+        if (c->processes[id].is_never_wiped) candidates &= ~node_bit(id);
     return candidates;
 }
 
@@ -45,7 +45,8 @@ static bool has_entries(const struct node_view *v, struct loss loss) {
 static bool is_reliable(const struct cluster *c, node_id id) {
     bool has_lost_entries = c->processes[id].is_corrupt || c->disks[id].is_recovering ||
                             wipe_is_behind(c, id) || node_set_has(c->unrecoverable, id);
-    bool is_held_up = c->processes[id].resume_us > c->clock_us || cluster_may_stall(c, id);
+    bool is_held_up =
+        c->processes[id].resume_us > c->clock_us || cluster_may_have_delayed_task(c, id);
     return !has_lost_entries && !is_held_up;
 }
 
@@ -60,7 +61,8 @@ static bool holds_durably(const struct cluster *c, node_set voters, voter_condit
     return true;
 }
 
-static bool takes_only_spare_copies(const struct cluster *c, node_set others, struct loss loss) {
+static bool takes_only_redundant_copies(const struct cluster *c, node_set others,
+                                        struct loss loss) {
     const node_id leader = cluster_leader(c, others);
     return leader != 0 && cluster_view(c, leader)->term == loss.term &&
            holds_durably(c, others, has_entries, loss);
@@ -87,7 +89,7 @@ bool wipe_is_safe(const struct cluster *c, node_id id) {
     const struct loss loss = describe_loss(c, id);
     if (c->disks[id].term > loss.term || c->processes[id].stood_term >= loss.term) return false;
     if (may_have_promised_lease(c, id)) return false;
-    bool keeps_entries = takes_only_spare_copies(c, others, loss) ||
+    bool keeps_entries = takes_only_redundant_copies(c, others, loss) ||
                          (will_report(c, id) && holds_durably(c, others, has_term, loss));
     return keeps_entries && (c->wipe.node == id || !wipe_is_unrepaired(c));
 }
@@ -136,11 +138,11 @@ static bool has_caught_up(const struct cluster *c, node_id id) {
            c->disk_driver->unsynced(c, id) == 0;
 }
 
-/* A node that is spared may be recovering from a corruption instead. */
+/* A node that is never wiped may be recovering from a corruption instead. */
 void wipe_follow(struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     if (p->is_behind) return;
-    if (p->view.is_recovering) c->wipe.is_noticed = c->wipe.is_noticed || !p->is_spared;
+    if (p->view.is_recovering) c->wipe.is_noticed = c->wipe.is_noticed || !p->is_never_wiped;
     else if (has_caught_up(c, id)) c->wipe.behind &= ~node_bit(id);
 }
 

@@ -138,7 +138,7 @@ kill -TERM "$pid"
 ends_with 130
 holds 'summary.ended == "interrupted" and findings == []'
 
-# The seeds of an interrupted round count. This node interrupts its campaign within the first one.
+# The seeds of an interrupted batch count. This node interrupts its campaign within the first one.
 node interrupts 's/^static void \*start(.*/& static int starts; if (++starts == 3000) kill(getppid(), SIGINT);/' \
     's/^#include <inttypes.h>/&\n#include <signal.h>\n#include <unistd.h>\nint kill(pid_t, int);/'
 compare 130 'summary | .ended == "interrupted" and .runs > 0 and .runs < 128' interrupts correct --seeds 1..2000 -j 1

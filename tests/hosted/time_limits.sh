@@ -76,7 +76,7 @@ export HANGS=1
 expect_json 1 '(finding | .seed == 5 and .kind == "hung") and summary.slow_seeds == []' "$@" --time 1s -j 1 --hang-after 3s --no-shrink
 unset HANGS
 
-# A finding that waits for an earlier seed is reported and saved. With so few seeds, each chunk has one.
+# A finding that waits for an earlier seed is reported and saved. With so few seeds, each slice has one.
 export WRONG="$sixth"
 expect_json 1 '(finding | .seed == 6 and .artefact != null) and summary.slow_seeds == [5]' "$@" --seeds 1..6 --time 1s -j 2 --no-shrink
 unset WRONG
@@ -92,7 +92,7 @@ stops() {
     kill "-$_signal" "$pid"
     ends_with 130
 }
-# The first chunk has many seeds. A signal also ends a step that does not return.
+# The first slice has many seeds. A signal also ends a step that does not return.
 export HANGS=1
 stops TERM "$@" --seeds 1..1000 -j 1
 prints "4 passed, 0 failed" "warning: seed 5 was cut off"

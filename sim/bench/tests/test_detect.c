@@ -20,21 +20,21 @@ static void step_abort(void *node, const struct node_event *event, struct node_e
     if (event->type == NODE_PROPOSE) abort();
 }
 
-static struct detect_plan plan_of(const struct node_impl *impl, uint32_t method) {
+static struct detect_experiment experiment_of(const struct node_impl *impl, uint32_t method) {
     static struct mutant mutants[2];
     struct mutant *mutant = &mutants[impl == &node_raft];
     mutant->impl = impl;
-    return (struct detect_plan){.mutant = mutant,
-                                .method = method,
-                                .campaign = {.impl = impl,
-                                             .request = {.profile = PROFILE_SWARM,
-                                                         .nodes_min = 3,
-                                                         .nodes_max = 5,
-                                                         .steps = 300,
-                                                         .log_max = impl->log_max},
-                                             .enabled = CHECK_ALL,
-                                             .seconds = 1,
-                                             .hang_seconds = 30}};
+    return (struct detect_experiment){.mutant = mutant,
+                                      .method = method,
+                                      .campaign = {.impl = impl,
+                                                   .request = {.profile = PROFILE_SWARM,
+                                                               .nodes_min = 3,
+                                                               .nodes_max = 5,
+                                                               .steps = 300,
+                                                               .log_max = impl->log_max},
+                                                   .enabled = CHECK_ALL,
+                                                   .seconds = 1,
+                                                   .hang_seconds = 30}};
 }
 
 /* Goal: campaigns and searches see the death of a node, clients do not; the correct node is silent;
@@ -44,9 +44,9 @@ Test(detect, clients_do_not_see_a_death) {
     enum { ROWS = 4, TRIALS = 2 };
     struct node_impl impl = node_raft;
     impl.step = step_abort;
-    const struct detect_plan rows[ROWS] = {
-        plan_of(&impl, PROFILE_SWARM), plan_of(&node_raft, PROFILE_SWARM),
-        plan_of(&impl, METHOD_EXPLORE), plan_of(&node_raft, METHOD_EXPLORE)};
+    const struct detect_experiment rows[ROWS] = {
+        experiment_of(&impl, PROFILE_SWARM), experiment_of(&node_raft, PROFILE_SWARM),
+        experiment_of(&impl, METHOD_EXPLORE), experiment_of(&node_raft, METHOD_EXPLORE)};
     uint32_t done = 0;
     struct detect_sample samples[ROWS * TRIALS * ORACLE_COUNT] = {{0}};
     struct detection d = {.rows = rows,
@@ -76,7 +76,7 @@ Test(detect, clients_do_not_see_a_death) {
  * does not count. Method: of ten trials, so many have seen the bug, after 1, 2, 3 ... steps. */
 Test(detect, misses_count_as_long) {
     enum { TRIALS = 11, DONE = 10 };
-    struct detect_plan row = {0};
+    struct detect_experiment row = {0};
     for (uint32_t detected = 0; detected <= DONE; detected++) {
         struct detect_sample samples[TRIALS * ORACLE_COUNT] = {{0}};
         struct detection d = {.rows = &row, .row_count = 1, .trials = TRIALS, .samples = samples};

@@ -382,19 +382,19 @@ Test(campaign, overrides_take_the_place_of_what_is_drawn) {
     campaign_draw(&c, 7, NULL, &set, &choices);
     drawn.client_us = 12345;
     cr_expect_eq(memcmp(&drawn, &set, sizeof set), 0);
-    cr_expect(!run(&c, &seen).has_misfit);
+    cr_expect(!run(&c, &seen).has_invalid_seed);
     c.overrides[c.override_count++] = (struct campaign_override){config_find("lease"), 1000};
-    cr_expect(!run(&c, &seen).has_misfit);
+    cr_expect(!run(&c, &seen).has_invalid_seed);
     c.overrides[c.override_count++] = (struct campaign_override){config_find("spares"), 56};
     c.request.nodes_max = 9;
     struct campaign_result result = run(&c, &seen);
-    cr_assert(result.has_misfit);
-    cr_expect_str_eq(result.misfit, "nodes plus spares exceed 63");
-    for (uint64_t seed = 1; seed <= result.misfit_seed; seed++) {
+    cr_assert(result.has_invalid_seed);
+    cr_expect_str_eq(result.invalid_reason, "nodes plus spares exceed 63");
+    for (uint64_t seed = 1; seed <= result.invalid_seed; seed++) {
         campaign_draw(&c, seed, NULL, &set, &choices);
-        cr_expect_eq(config_problem(&set) == NULL, seed < result.misfit_seed);
+        cr_expect_eq(config_problem(&set) == NULL, seed < result.invalid_seed);
     }
-    cr_expect_eq(result.tally.runs, result.misfit_seed - 1);
+    cr_expect_eq(result.tally.runs, result.invalid_seed - 1);
 }
 
 Test(campaign, required_voters_take_the_ids_of_spares) {

@@ -23,7 +23,7 @@ static bool run_trial(void *context, const struct trial_request *request,
     return true;
 }
 
-/* The worker has run every other chunk of 100 seeds. */
+/* The worker has run every other slice of 100 seeds. */
 static struct diagnosis diagnose(bool (*node)(const struct trial_request *)) {
     const struct divergence divergence = {.is_found = true, .first = failed, .second = passed};
     struct seed_list earlier;

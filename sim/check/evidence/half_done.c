@@ -4,7 +4,8 @@
 void half_done_follow(struct checks *k, const struct observation *o) {
     struct node_history *h = &k->nodes[o->node].history;
     if (o->is_first_of_incarnation) return;
-    if (cluster_may_stall(o->cluster, o->node) || o->cluster->disks[o->node].pending > 0)
+    if (cluster_may_have_delayed_task(o->cluster, o->node) ||
+        o->cluster->disks[o->node].pending > 0)
         h->waiting_steps[h->waiting_count++ % HISTORY_WAITS_MAX] = k->found.step;
 }
 

@@ -11,14 +11,15 @@
 
 /* The model checker needs the checkpoints of node.h. */
 static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
-                         struct detect_plan *rows, uint32_t count) {
+                         struct detect_experiment *rows, uint32_t count) {
     for (uint32_t method = 0; method < METHOD_COUNT; method++) {
         if (!(o->methods >> method & 1)) continue;
         if (method == METHOD_EXPLORE && mutant->impl == NULL) continue;
-        struct detect_plan *row = &rows[count++];
+        struct detect_experiment *row = &rows[count++];
         bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
         bool is_hosted = mutant->impl == NULL || (prefers_hosted && mutant_hosted(mutant) != NULL);
-        *row = (struct detect_plan){.mutant = mutant, .method = method, .campaign = o->campaign};
+        *row =
+            (struct detect_experiment){.mutant = mutant, .method = method, .campaign = o->campaign};
         campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
     }
@@ -26,7 +27,7 @@ static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
 }
 
 /* Without names, all mutants take part, and the correct node, in which no check may fire. */
-static uint32_t make_rows(const struct options *o, struct detect_plan *rows) {
+static uint32_t make_rows(const struct options *o, struct detect_experiment *rows) {
     uint32_t count = 0;
     for (size_t i = 0; i <= mutant_count; i++)
         if (!o->has_mutants || o->mutants[i]) count = add_rows(o, &mutant_table[i], rows, count);
@@ -132,7 +133,7 @@ enum exit_code command_detect(const struct options *o) {
         return EXIT_USAGE;
     }
     size_t rows_max = (mutant_count + 1) * METHOD_COUNT;
-    struct detect_plan *rows = calloc(rows_max, sizeof *rows);
+    struct detect_experiment *rows = calloc(rows_max, sizeof *rows);
     struct detect_sample *samples = calloc(rows_max * o->trials * ORACLE_COUNT, sizeof *samples);
     struct detection d = {.rows = rows,
                           .trials = o->trials,

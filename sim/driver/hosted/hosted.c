@@ -89,9 +89,10 @@ static enum crash_point point_of(const struct call *call) {
 static uint32_t find_crash(struct cluster *c, node_id id, const struct instance *in, uint32_t end) {
     struct process *p = &c->processes[id];
     struct hosted_node *h = hosted_node(c, id);
-    struct action *plan = &p->crash_plan;
+    struct action *planned = &p->planned_crash;
     uint32_t counts[CRASH_END] = {0}, total = 0;
-    if (p->crash_before == 0 && plan->u.crash.point == CRASH_NONE && h->crash_call == 0) return end;
+    if (p->crash_before == 0 && planned->u.crash.point == CRASH_NONE && h->crash_call == 0)
+        return end;
     for (uint32_t i = in->next; i < end; i++) {
         enum crash_point point = point_of(&in->calls.items[i]);
         if (point == CRASH_NONE) continue;
@@ -99,13 +100,13 @@ static uint32_t find_crash(struct cluster *c, node_id id, const struct instance 
         total++;
         if (point == CRASH_SAVE && h->crash_call > 0 && --h->crash_call == 0)
             p->crash_before = total;
-        bool is_named = point == plan->u.crash.point && counts[point] == plan->nth;
+        bool is_named = point == planned->u.crash.point && counts[point] == planned->nth;
         if (p->crash_before > 0 ? total != p->crash_before : !is_named) continue;
-        plan->u.crash.point = point;
-        plan->nth = counts[point];
+        planned->u.crash.point = point;
+        planned->nth = counts[point];
         return i;
     }
-    if (p->crash_before > 0) *plan = (struct action){.nth = 1, .u.crash.point = CRASH_END};
+    if (p->crash_before > 0) *planned = (struct action){.nth = 1, .u.crash.point = CRASH_END};
     return end;
 }
 
@@ -146,7 +147,7 @@ static void end_step(struct cluster *c, node_id id, struct instance *in, bool ha
     c->effects.has_more = in->awaited == 0 && instance_is_busy(in);
     c->effects.shut_down = hosted_node(c, id)->wants_exit && !in->is_in_event;
     p->backlog = in->is_in_event + in->inbox_count + in->status.deferred_count;
-    p->may_stall = in->calls.host.now_us < in->stall_end_us;
+    p->may_have_delayed_task = in->calls.host.now_us < in->stall_end_us;
     p->has_only_ticked = in->has_only_ticked;
     if (wipe_is_declared(c)) note_elections(c, id, &in->status.given);
     if (wipe_is_behind(c, id)) wipe_follow(c, id);
@@ -215,7 +216,7 @@ static void note_change(struct cluster *c, const struct instance *in,
                         const struct node_event *event) {
     if (event->type != NODE_CHANGE || c->effects.refused) return;
     c->has_changed = true;
-    FOR_EACH_NODE (id, cluster_ids(c)) c->processes[id].is_spared = true;
+    FOR_EACH_NODE (id, cluster_ids(c)) c->processes[id].is_never_wiped = true;
     c->reports.requested_members = (struct node_members){.voters = event->u.change.voters,
                                                          .outgoing = in->status.members.voters,
                                                          .learners = event->u.change.learners};
@@ -290,7 +291,7 @@ static void step(struct cluster *c, node_id id, const struct node_event *event) 
     bool is_whole = carry_out_step(c, id, event, was_busy);
     c->steps++;
     if (!is_whole) {
-        crash_point_take(c, id, crash_count(c->processes[id].crash_plan.u.crash.point));
+        crash_point_take(c, id, crash_count(c->processes[id].planned_crash.u.crash.point));
         return;
     }
     if (!crash_point_survives_step(c, id)) return;

@@ -75,22 +75,22 @@ static void load_staging(struct process *p, struct bytes_reader *r) {
     p->staging.bytes = bytes_get(r, p->staging.size);
 }
 
-static void save_plan(const struct process *p, struct bytes_writer *w) {
+static void save_planned_crash(const struct process *p, struct bytes_writer *w) {
     bytes_put(w, p->torn);
     bytes_put(w, p->crash_before);
-    bytes_put(w, (uint64_t)p->crash_plan.u.crash.point);
-    if (p->crash_plan.u.crash.point == CRASH_NONE) return;
-    bytes_put(w, p->crash_plan.nth);
-    bytes_put(w, p->crash_plan.u.crash.kept);
+    bytes_put(w, (uint64_t)p->planned_crash.u.crash.point);
+    if (p->planned_crash.u.crash.point == CRASH_NONE) return;
+    bytes_put(w, p->planned_crash.nth);
+    bytes_put(w, p->planned_crash.u.crash.kept);
 }
 
-static void load_plan(struct process *p, struct bytes_reader *r) {
+static void load_planned_crash(struct process *p, struct bytes_reader *r) {
     p->torn = (uint32_t)bytes_get(r, UINT32_MAX);
     p->crash_before = (uint32_t)bytes_get(r, UINT32_MAX);
-    p->crash_plan.u.crash.point = (enum crash_point)bytes_get(r, CRASH_END);
-    if (p->crash_plan.u.crash.point == CRASH_NONE) return;
-    p->crash_plan.nth = (uint32_t)bytes_get(r, UINT32_MAX);
-    p->crash_plan.u.crash.kept = (uint32_t)bytes_get(r, DISK_WRITES_MAX);
+    p->planned_crash.u.crash.point = (enum crash_point)bytes_get(r, CRASH_END);
+    if (p->planned_crash.u.crash.point == CRASH_NONE) return;
+    p->planned_crash.nth = (uint32_t)bytes_get(r, UINT32_MAX);
+    p->planned_crash.u.crash.kept = (uint32_t)bytes_get(r, DISK_WRITES_MAX);
 }
 
 /* A configuration that the snapshot covers is written as none. `members_before`, `staging.source`
@@ -105,7 +105,7 @@ static void save_alive(const struct cluster *c, node_id id, struct bytes_writer 
     if (p->taken.index != 0) bytes_put_word(w, p->taken.state);
     bytes_put(w, (uint64_t)p->timer);
     bytes_put(w, p->timer_us);
-    save_plan(p, w);
+    save_planned_crash(p, w);
     put_time(c, p->resume_us, w);
     put_time(c, p->hung_us, w);
     bytes_put(w, p->durable - p->reported);
@@ -140,7 +140,7 @@ static void load_alive(struct cluster *c, node_id id, struct bytes_reader *r) {
     if (p->taken.index != 0) p->taken.state = bytes_get_word(r);
     p->timer = (enum node_timer)bytes_get(r, NODE_TIMER_HEARTBEAT);
     p->timer_us = bytes_get(r, NODE_TIMER_US_MAX);
-    load_plan(p, r);
+    load_planned_crash(p, r);
     p->resume_us = get_time(c, r);
     p->hung_us = get_time(c, r);
     p->durable = bytes_get(r, NODE_BYTES_MAX);
@@ -271,15 +271,16 @@ static void load_faults(struct cluster *c, struct bytes_reader *r) {
 }
 
 static void save_disturbances(const struct goal *g, struct bytes_writer *w) {
-    const bool flags[] = {g->plan.removes_leader, g->plan.has_bursts,      g->has_recalled,
-                          g->stay.is_silent,      g->removal.is_of_leader, g->removal.keeps_voter,
-                          g->round.has_candidate, g->round.must_slow_disks};
+    const bool flags[] = {g->agenda.removes_leader, g->agenda.has_bursts,    g->has_recalled,
+                          g->stay.is_silent,        g->removal.is_of_leader, g->removal.keeps_voter,
+                          g->round.has_candidate,   g->round.must_slow_disks};
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) bytes_put(w, flags[i]);
-    bytes_put(w, g->plan.slow);
-    bytes_put(w, g->plan.away);
-    bytes_put(w, g->plan.outside);
-    bytes_put(w, g->plan.round_count);
-    for (uint32_t i = 0; i < g->plan.round_count; i++) bytes_put(w, (uint64_t)g->plan.rounds[i]);
+    bytes_put(w, g->agenda.slow);
+    bytes_put(w, g->agenda.away);
+    bytes_put(w, g->agenda.outside);
+    bytes_put(w, g->agenda.round_count);
+    for (uint32_t i = 0; i < g->agenda.round_count; i++)
+        bytes_put(w, (uint64_t)g->agenda.rounds[i]);
     bytes_put(w, g->rounds_begun);
     bytes_put(w, g->rounds_left);
     bytes_put(w, g->absent);
@@ -295,19 +296,19 @@ static void save_disturbances(const struct goal *g, struct bytes_writer *w) {
 }
 
 static void load_disturbances(const struct cluster *c, struct goal *g, struct bytes_reader *r) {
-    bool *const flags[] = {&g->plan.removes_leader,  &g->plan.has_bursts,
-                           &g->has_recalled,         &g->stay.is_silent,
-                           &g->removal.is_of_leader, &g->removal.keeps_voter,
-                           &g->round.has_candidate,  &g->round.must_slow_disks};
+    bool *const flags[] = {&g->agenda.removes_leader, &g->agenda.has_bursts,
+                           &g->has_recalled,          &g->stay.is_silent,
+                           &g->removal.is_of_leader,  &g->removal.keeps_voter,
+                           &g->round.has_candidate,   &g->round.must_slow_disks};
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++) *flags[i] = bytes_get_bool(r);
-    g->plan.slow = (node_id)bytes_get(r, cluster_count(c));
-    g->plan.away = (node_id)bytes_get(r, cluster_count(c));
-    g->plan.outside = bytes_get(r, UINT64_MAX) & cluster_ids(c);
-    g->plan.round_count = (uint32_t)bytes_get(r, GOAL_ROUNDS_MAX);
-    for (uint32_t i = 0; i < g->plan.round_count; i++)
-        g->plan.rounds[i] = (enum round_kind)bytes_get(r, ROUND_KIND_COUNT - 1);
-    g->rounds_begun = (uint32_t)bytes_get(r, g->plan.round_count);
-    g->rounds_left = (uint32_t)bytes_get(r, g->plan.round_count - g->rounds_begun);
+    g->agenda.slow = (node_id)bytes_get(r, cluster_count(c));
+    g->agenda.away = (node_id)bytes_get(r, cluster_count(c));
+    g->agenda.outside = bytes_get(r, UINT64_MAX) & cluster_ids(c);
+    g->agenda.round_count = (uint32_t)bytes_get(r, GOAL_ROUNDS_MAX);
+    for (uint32_t i = 0; i < g->agenda.round_count; i++)
+        g->agenda.rounds[i] = (enum round_kind)bytes_get(r, ROUND_KIND_COUNT - 1);
+    g->rounds_begun = (uint32_t)bytes_get(r, g->agenda.round_count);
+    g->rounds_left = (uint32_t)bytes_get(r, g->agenda.round_count - g->rounds_begun);
     g->absent = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->no_election_us = bytes_get(r, UINT64_MAX);
     g->burst.targets = bytes_get(r, UINT64_MAX) & cluster_ids(c);
@@ -322,14 +323,14 @@ static void load_disturbances(const struct cluster *c, struct goal *g, struct by
 
 static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, (uint64_t)g->stage);
-    bytes_put(w, g->is_idle | (uint32_t)g->plan.has_stay << 1 | (uint32_t)g->has_stay << 2 |
+    bytes_put(w, g->is_idle | (uint32_t)g->agenda.has_stay << 1 | (uint32_t)g->has_stay << 2 |
                      (uint32_t)g->has_transfer << 3 | (uint32_t)g->stay.must_disturb << 4 |
                      (uint32_t)g->transfer.is_refused << 5 | (uint32_t)g->removal.is_refused << 6 |
                      (uint32_t)g->has_leader_removal << 7);
     bytes_put(w, g->due_us);
-    bytes_put(w, g->plan.follower);
-    bytes_put(w, g->plan.target);
-    bytes_put(w, g->plan.removals);
+    bytes_put(w, g->agenda.follower);
+    bytes_put(w, g->agenda.target);
+    bytes_put(w, g->agenda.removals);
     bytes_put(w, g->removals_left);
     bytes_put(w, g->leader);
     bytes_put(w, g->term);
@@ -357,7 +358,7 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->stage = (enum goal_stage)bytes_get(r, GOAL_REACHED);
     uint64_t flags = bytes_get(r, 255);
     g->is_idle = flags & 1;
-    g->plan.has_stay = flags & 2;
+    g->agenda.has_stay = flags & 2;
     g->has_stay = flags & 4;
     g->has_transfer = flags & 8;
     g->stay.must_disturb = flags & 16;
@@ -365,9 +366,9 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->removal.is_refused = flags & 64;
     g->has_leader_removal = flags & 128;
     g->due_us = bytes_get(r, UINT64_MAX);
-    g->plan.follower = (node_id)bytes_get(r, cluster_count(c));
-    g->plan.target = (node_id)bytes_get(r, cluster_count(c));
-    g->plan.removals = (uint32_t)bytes_get(r, NODE_MAX);
+    g->agenda.follower = (node_id)bytes_get(r, cluster_count(c));
+    g->agenda.target = (node_id)bytes_get(r, cluster_count(c));
+    g->agenda.removals = (uint32_t)bytes_get(r, NODE_MAX);
     g->removals_left = (uint32_t)bytes_get(r, NODE_MAX);
     g->leader = (node_id)bytes_get(r, cluster_count(c));
     g->term = bytes_get(r, NODE_BYTES_MAX);

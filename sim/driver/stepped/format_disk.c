@@ -75,7 +75,7 @@ static void crash(struct cluster *c, node_id id, uint32_t kept) {
     load(c, id);
 }
 
-/* A disk with a corrupt sector is spared, because the two faults together may cost more entries than
+/* A disk with a corrupt sector is left alone, because the two faults together may cost more entries than
  * the checks were told of. */
 static bool may_interrupt(const struct cluster *c, node_id id) {
     return !stepped_file_disk(c, id)->is_corrupt && !c->disks[id].is_damaged &&
@@ -86,13 +86,13 @@ static bool may_interrupt(const struct cluster *c, node_id id) {
 static enum action_status perform_interrupt(struct cluster *c, const struct action *a) {
     if (a->nth < 1 || a->nth > FILE_DISK_START_WRITES) return ACTION_WRITE_RANGE;
     struct file_disk *d = stepped_file_disk(c, a->node);
-    const struct interruption plan = {.write = a->nth, .is_kill = !a->u.is_power_loss};
+    const struct interruption planned = {.write = a->nth, .is_kill = !a->u.is_power_loss};
     if (c->processes[a->node].is_alive) {
-        d->planned = plan;
+        d->planned = planned;
         return ACTION_OK;
     }
     if (!may_interrupt(c, a->node)) return ACTION_DISK_CORRUPT;
-    d->current = plan;
+    d->current = planned;
     format_disk_start(c, a->node);
     file_disk_crash(d);
     load(c, a->node);
@@ -178,7 +178,7 @@ static uint32_t newest_sector(const struct cluster *c, node_id id) {
 /* A further corruption makes a sector of the log unreadable. It follows only
  * corruptions that cut the log short, because storage.h does not promise to detect the loss of a record
  * along with its mark, and because a lost sector could hide a misplaced one. An interrupted save also
- * leaves the last record without its mark, so that record is spared. */
+ * leaves the last record without its mark, so that record is left alone. */
 static bool choose_further_sector(struct cluster *c, node_id id, struct action *corruption) {
     const struct file_disk *d = stepped_file_disk(c, id);
     if (d->is_ambiguous) return false;

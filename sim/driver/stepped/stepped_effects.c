@@ -61,7 +61,7 @@ static void issue_writes(struct cluster *c, node_id id) {
 
 /* Finds the effect before which the node crashes. `due` counts the effects from 1 in their order; a
  * higher number means the end of the step. */
-static void find_crash_point(const struct node_effects *e, uint32_t due, struct action *plan) {
+static void find_crash_point(const struct node_effects *e, uint32_t due, struct action *planned) {
     struct {
         enum crash_point point;
         uint32_t count;
@@ -69,16 +69,16 @@ static void find_crash_point(const struct node_effects *e, uint32_t due, struct 
                   {CRASH_SEND, e->packet_count},
                   {CRASH_APPLY, e->apply_snapshot || e->apply_to != 0},
                   {CRASH_ANSWER, e->answer_from != 0 || e->read_count > 0}};
-    plan->nth = 1;
+    planned->nth = 1;
     for (size_t i = 0; i < sizeof points / sizeof points[0]; i++) {
-        plan->u.crash.point = points[i].point;
+        planned->u.crash.point = points[i].point;
         if (due <= points[i].count) {
-            plan->nth = due;
+            planned->nth = due;
             return;
         }
         due -= points[i].count;
     }
-    plan->u.crash.point = CRASH_END;
+    planned->u.crash.point = CRASH_END;
 }
 
 static enum coverage_point crash_count_before_send(const struct node_effects *e, uint32_t i) {
@@ -89,7 +89,7 @@ static enum coverage_point crash_count_before_send(const struct node_effects *e,
 void stepped_effects_carry_out(struct cluster *c, node_id id) {
     const struct node_effects *e = &c->effects;
     struct process *p = &c->processes[id];
-    if (p->crash_before > 0) find_crash_point(e, p->crash_before, &p->crash_plan);
+    if (p->crash_before > 0) find_crash_point(e, p->crash_before, &p->planned_crash);
     if (e->save_chunk) applier_stage_chunk(c, id); /* A crash before it would change nothing. */
     if (e->write != 0) {
         if (crash_point_reach(c, id, CRASH_SAVE, 1, COVERAGE_CRASH_BEFORE_SAVE)) return;

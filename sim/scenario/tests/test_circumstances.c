@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "campaign_plan.h"
+#include "campaign_parameters.h"
 #include "export.h"
 #include "nodes.h"
 #include "scenario_parse.h"

@@ -410,23 +410,23 @@ Test(cluster, late_packets_arrive_during_a_read) {
     }
 }
 
-/* Goal: clients that rush ask the new leader at once, even while they wait for another node. Method:
+/* Goal: redirected clients ask the new leader at once, even while they wait for another node. Method:
  * a client with a session waits for n3, with and without the choice. */
-Test(cluster, clients_rush_to_a_new_leader) {
+Test(cluster, clients_are_redirected_to_a_new_leader) {
     for (uint32_t is_chosen = 0; is_chosen <= 1; is_chosen++) {
         struct cluster_config config = quiet(NODES);
         config.clients = 1;
         begin_run(config);
         world->clients[1] = (struct client){
             .leader = 3, .turn = 3, .session = 1, .wait = CLIENT_READ, .retry_us = UINT64_MAX};
-        forced[CHOICE_RUSH] = is_chosen;
+        forced[CHOICE_REDIRECT] = is_chosen;
         forced[CHOICE_CLIENT_READ] = 1;
         take_office();
         heard_count = 0;
         run_for(1);
         cr_assert_eq(strstr(heard_by(1), "read") != NULL, is_chosen, "%s", heard_by(1));
         cr_assert_eq(strstr(heard_by(1), "propose") != NULL, is_chosen);
-        cr_assert_eq(world->counts[COVERAGE_RUSH], is_chosen);
+        cr_assert_eq(world->counts[COVERAGE_REDIRECT], is_chosen);
     }
 }
 

@@ -1,6 +1,6 @@
-/* survey.c - runs a campaign of the node, then one of the base on the seeds that it needs, and
+/* paired_campaign.c - runs a campaign of the node, then one of the base on the seeds that it needs, and
  * counts the signatures of both. */
-#include "survey.h"
+#include "paired_campaign.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -53,7 +53,7 @@ static bool has_match(const struct occurrences *list, const struct occurrence *o
 
 /* ---- counting ---- */
 
-static void count_node(struct survey *s) {
+static void count_node(struct paired_campaign *s) {
     const struct occurrence *unmatched = NULL;
     for (size_t i = 0; i < s->of_node.count; i++) {
         struct occurrence *o = &s->of_node.items[i];
@@ -70,7 +70,7 @@ static void count_node(struct survey *s) {
 }
 
 /* Returns true if the builds differ in any seed. */
-static bool count(struct survey *s) {
+static bool count(struct paired_campaign *s) {
     struct differential *c = &s->differential;
     bool differs = false;
     c->affected = s->uncompared;
@@ -88,13 +88,14 @@ static bool count(struct survey *s) {
     return differs;
 }
 
-static size_t row_of(struct survey *s, const struct finding *finding) {
+static size_t row_of(struct paired_campaign *s, const struct finding *finding) {
     char signature[FINDING_SIGNATURE_MAX];
     finding_signature(finding, signature);
     return differential_row(&s->differential, signature, finding->kind);
 }
 
-void survey_correct(struct survey *s, struct occurrence *o, const struct finding *actual) {
+void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
+                             const struct finding *actual) {
     struct occurrences *list = &s->of_node;
     if (actual != NULL) o->row = row_of(s, actual);
     else memmove(o, o + 1, (size_t)(list->items + --list->count - o) * sizeof *o);
@@ -104,14 +105,14 @@ void survey_correct(struct survey *s, struct occurrence *o, const struct finding
 /* ---- one campaign ---- */
 
 struct pass {
-    struct survey *survey;
+    struct paired_campaign *paired;
     const uint64_t *picks; /* The seeds of the base; NULL: the node runs. */
     struct campaign_result result;
 };
 
 static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
     struct occurrence *o =
-        add_occurrence(p->picks != NULL ? &p->survey->of_base : &p->survey->of_node);
+        add_occurrence(p->picks != NULL ? &p->paired->of_base : &p->paired->of_node);
     *o = (struct occurrence){.seed = p->picks != NULL ? p->picks[seed] : seed, .row = row};
     return o;
 }
@@ -119,7 +120,7 @@ static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
 static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
                        const struct finding_origin *origin) {
     struct pass *p = context;
-    struct survey *s = p->survey;
+    struct paired_campaign *s = p->paired;
     (void)c;
     if (finding->kind == FINDING_NONDETERMINISTIC)
         s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
@@ -129,19 +130,19 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
 /* The list begins with the signatures that the user has ignored. */
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
     struct pass *p = context;
-    struct ignored earlier = p->survey->campaign->ignored;
-    const struct recovery_times *round = &p->result.tally.recovery;
-    if (p->picks == NULL && seed == round->worst_seed &&
-        round->worst > p->survey->result.tally.recovery.worst) {
-        p->survey->slowest.seed = seed;
-        p->survey->slowest.ignored = *ignored;
+    struct ignored earlier = p->paired->campaign->ignored;
+    const struct recovery_times *batch = &p->result.tally.recovery;
+    if (p->picks == NULL && seed == batch->worst_seed &&
+        batch->worst > p->paired->result.tally.recovery.worst) {
+        p->paired->slowest.seed = seed;
+        p->paired->slowest.ignored = *ignored;
     }
     while (earlier.count < ignored->count) {
         char signature[FINDING_SIGNATURE_MAX];
         struct text t = text_begin(signature, sizeof signature);
         struct ignored_signature item = ignored->items[earlier.count];
         ignored_add_signature(&t, item);
-        size_t row = differential_row(&p->survey->differential, signature, FINDING_VIOLATED);
+        size_t row = differential_row(&p->paired->differential, signature, FINDING_VIOLATED);
         note(p, seed, row)->ignored = earlier;
         earlier.items[earlier.count++] = item;
     }
@@ -149,26 +150,26 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
 
 static void on_killed(void *context, uint64_t seed, int signal_number) {
     const struct pass *p = context;
-    const struct campaign_watcher *w = p->survey->watcher;
+    const struct campaign_watcher *w = p->paired->watcher;
     w->killed(w->context, p->picks != NULL ? p->picks[seed] : seed, signal_number);
 }
 
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
                         double seconds) {
     const struct pass *p = context;
-    const struct campaign_watcher *w = p->survey->watcher;
+    const struct campaign_watcher *w = p->paired->watcher;
     w->progress(w->context, c, tally, seconds);
 }
 
 /* Returns false if the campaign is incomplete. The overall result then has the reason. */
 static bool run_pass(struct pass *p, struct campaign c) {
-    struct survey *s = p->survey;
+    struct paired_campaign *s = p->paired;
     struct occurrences *list = p->picks != NULL ? &s->of_base : &s->of_node;
     const struct campaign_result *r = &p->result;
-    c.is_survey = c.keep_going = true;
+    c.lists_signatures = c.keep_going = true;
     c.seconds = 0;
     /* Whether runs that end at a limit of raftsim are tolerated depends on the size of the whole
-     * campaign, and not on that of this round. */
+     * campaign, and not on that of this batch. */
     if (campaign_tolerates(s->campaign, &(struct run_result){.is_at_limit = true}))
         c.undecided_percent = 100;
     campaign_run(&c,
@@ -184,14 +185,14 @@ static bool run_pass(struct pass *p, struct campaign c) {
     s->result.is_interrupted = r->is_interrupted;
     s->result.is_failed = r->is_failed;
     s->result.error = r->error;
-    s->result.has_misfit = r->has_misfit;
-    s->result.misfit_seed =
-        r->has_misfit && p->picks != NULL ? p->picks[r->misfit_seed] : r->misfit_seed;
-    memcpy(s->result.misfit, r->misfit, sizeof r->misfit);
+    s->result.has_invalid_seed = r->has_invalid_seed;
+    s->result.invalid_seed =
+        r->has_invalid_seed && p->picks != NULL ? p->picks[r->invalid_seed] : r->invalid_seed;
+    memcpy(s->result.invalid_reason, r->invalid_reason, sizeof r->invalid_reason);
     return !interrupt_signal && r->tally.runs == campaign_seeds(&c);
 }
 
-/* ---- a round ---- */
+/* ---- a batch ---- */
 
 static uint64_t seed_at(const struct campaign *c, uint64_t index) {
     return c->first + c->shard - 1 + index * c->shards;
@@ -200,7 +201,7 @@ static uint64_t seed_at(const struct campaign *c, uint64_t index) {
 /* Runs the base on some of the seeds with the indexes from `from` up to `end`. If `is_needed`,
  * these are the sample and the seeds in which the node has a finding; otherwise they are all the
  * others. */
-static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_needed,
+static bool run_base(struct paired_campaign *s, uint64_t from, uint64_t end, bool is_needed,
                      uint64_t *runs) {
     uint64_t *picks = exit_if_null(calloc(end - from, sizeof picks[0])), picked = 0;
     for (uint64_t i = from; i < end; i++) {
@@ -214,7 +215,7 @@ static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_need
     c.last = picked - 1;
     c.shard = c.shards = 1;
     c.check_determinism = false;
-    struct pass pass = {.survey = s, .picks = picks};
+    struct pass pass = {.paired = s, .picks = picks};
     bool is_done = picked == 0 || run_pass(&pass, c);
     struct recovery_times *times = &pass.result.tally.recovery;
     if (times->runs > 0) times->worst_seed = picks[times->worst_seed];
@@ -224,7 +225,7 @@ static bool run_base(struct survey *s, uint64_t from, uint64_t end, bool is_need
     return is_done;
 }
 
-static void add_round(struct survey *s, const struct pass *node) {
+static void add_batch(struct paired_campaign *s, const struct pass *node) {
     struct campaign_result *r = &s->result;
     tally_merge(&r->tally, &node->result.tally);
     r->seed_last = node->result.seed_last;
@@ -238,7 +239,7 @@ static void add_round(struct survey *s, const struct pass *node) {
 }
 
 /* Both builds must have run a seed before its findings can be compared. */
-static void drop_findings(struct survey *s, uint64_t first, bool keeps_seeds) {
+static void drop_findings(struct paired_campaign *s, uint64_t first, bool keeps_seeds) {
     const struct occurrences *list = &s->of_node;
     const size_t kept = find_seed(list, first);
     for (size_t i = kept; i < list->count && keeps_seeds; i++)
@@ -247,13 +248,13 @@ static void drop_findings(struct survey *s, uint64_t first, bool keeps_seeds) {
     s->of_base.count = find_seed(&s->of_base, first);
 }
 
-bool survey_run(struct survey *s, uint64_t seeds) {
+bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds) {
     const uint64_t left = campaign_seeds(s->campaign) - s->seeds;
     const uint64_t end = s->seeds + (seeds < left ? seeds : left);
     struct campaign c = *s->campaign;
     c.first += s->seeds * c.shards;
     c.last = seed_at(s->campaign, end - 1);
-    struct pass node = {.survey = s};
+    struct pass node = {.paired = s};
     uint64_t base_runs = 0;
     bool is_done = run_pass(&node, c) && run_base(s, s->seeds, end, true, &base_runs);
     struct recovery_times times = s->result.tally.recovery;
@@ -269,13 +270,13 @@ bool survey_run(struct survey *s, uint64_t seeds) {
         s->seeds = end;
     }
     const bool keeps_seeds = is_done || (interrupt_signal && node.result.tally.runs > 0);
-    if (keeps_seeds) add_round(s, &node);
+    if (keeps_seeds) add_batch(s, &node);
     if (!is_done) drop_findings(s, c.first, keeps_seeds);
     count(s);
     return is_done;
 }
 
-void survey_free(struct survey *s) {
+void paired_campaign_free(struct paired_campaign *s) {
     differential_free(&s->differential);
     free(s->of_node.items);
     free(s->of_base.items);

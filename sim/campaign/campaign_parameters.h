@@ -1,6 +1,6 @@
-/* campaign_plan.h - the parameters of a campaign, which determine the run of each seed. */
-#ifndef CAMPAIGN_PLAN_H
-#define CAMPAIGN_PLAN_H
+/* campaign_parameters.h - the parameters of a campaign, which determine the run of each seed. */
+#ifndef CAMPAIGN_PARAMETERS_H
+#define CAMPAIGN_PARAMETERS_H
 
 #include "observables.h"
 #include "profile.h"
@@ -33,7 +33,7 @@ struct campaign {
     bool has_known_bugs;    /* check-node: runs known bugs instead of the conformance tests. */
     /* The campaign only lists the signatures of its seeds: a run continues past every finding that
      * it can ignore. */
-    bool is_survey;
+    bool lists_signatures;
     /* If it is not NULL, it holds the seeds to run, and `first` and `last` are its indexes. */
     const uint64_t *picks;
     /* Findings that neither stop nor fail the campaign, which counts them here; may be NULL. */

@@ -1,5 +1,5 @@
-/* campaign_plan.c - derives the configuration and the choices of a run from its seed. */
-#include "campaign_plan.h"
+/* campaign_parameters.c - derives the configuration and the choices of a run from its seed. */
+#include "campaign_parameters.h"
 
 #include "fit.h"
 #include "needs.h"

@@ -1,12 +1,12 @@
-/* survey.h - runs the same seeds on a node and on its base, and counts their signatures.
+/* paired_campaign.h - runs the same seeds on a node and on its base, and counts their signatures.
  *
  * A run continues past every finding that it can ignore, so a seed may have several. While the
  * builds agree, the base runs only the seeds in which the node has a finding, and a sample of the
  * others, which shows if the change has fixed a frequent bug. After the first difference, or once
  * the node seems to recover more slowly, it runs all seeds, so that the counts of the two builds
  * can be compared. */
-#ifndef SURVEY_H
-#define SURVEY_H
+#ifndef PAIRED_CAMPAIGN_H
+#define PAIRED_CAMPAIGN_H
 
 #include "campaign.h"
 #include "differential.h"
@@ -26,11 +26,11 @@ struct occurrences {
     size_t count, capacity;
 };
 
-struct survey {
+struct paired_campaign {
     /* The caller sets these. The campaigns differ only in their nodes. */
     const struct campaign *campaign, *base_campaign;
     /* Its `finding` gets only those of nondeterminism, which cannot be compared. Its `progress` is
-     * called for each of the campaigns that make up a round. */
+     * called for each of the campaigns that make up a batch. */
     const struct campaign_watcher *watcher;
 
     struct differential differential;
@@ -50,10 +50,11 @@ struct survey {
 };
 
 /* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.
- * Of an interrupted round, the seeds that the node has finished count, but their findings do not. */
-bool survey_run(struct survey *s, uint64_t seeds);
+ * Of an interrupted batch, the seeds that the node has finished count, but their findings do not. */
+bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds);
 /* Corrects an occurrence of the node after its seed has run again. NULL: the run has passed. */
-void survey_correct(struct survey *s, struct occurrence *o, const struct finding *actual);
-void survey_free(struct survey *s);
+void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
+                             const struct finding *actual);
+void paired_campaign_free(struct paired_campaign *s);
 
 #endif
