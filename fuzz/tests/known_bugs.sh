@@ -1,8 +1,8 @@
 #!/bin/sh
 # known_bugs.sh RAFTSIM - each scenario in scenarios/bugs reproduces its bug in the mutant that has it, also through host.h,
 # and in no correct node.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../../tests/e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
 
 # reproduces NODE - the scenario $name finds its bug in the node.
 reproduces() {

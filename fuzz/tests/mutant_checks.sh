@@ -1,8 +1,8 @@
 #!/bin/sh
 # mutant_checks.sh RAFTSIM [LIBRARY...] - each check is named by a mutant, which runs through host.h unless the check needs node.h.
 # With the absolute paths of the state machines' mutants, each check must also find one of its mutants while all others are off.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../../tests/e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
 shift
 libraries=$(printf '%s\n' "$@")
 

@@ -1,8 +1,8 @@
 #!/bin/sh
 # node_build.sh RAFTSIM - the build id in a saved run covers exactly the sources on which the run depends: raft/ and sim/ for
 # every node, and for a mutant its patch without the header.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../../tests/e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
 patch=$(echo "$root"/fuzz/mutants/P01-*.patch)
 
 # build_of PATCH - prints the build id that table.sh gives to the mutant of that patch.

@@ -1,8 +1,8 @@
 #!/bin/sh
 # formats.sh RAFTSIM FORMAT - what `raftsim report` writes for a failing run is read by a program that is not ours:
 # protoc for perfetto, mermaid-cli for mermaid. Without that program the test is skipped.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../../tests/e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../../tests/lib.sh"
 here=$root/reports/tests
 
 # A failing run of each kind, and its shrunk scenario.

@@ -1,4 +1,4 @@
-# fake_host.sh - builds programs on the fake host. It needs $root and fail() of tests/e2e/lib.sh.
+# fake_host.sh - builds programs on the fake host. It needs $root and fail() of tests/lib.sh.
 # shellcheck shell=sh disable=SC2154
 
 # link_with_fake_host COMPILER OUTPUT ARGUMENT... - compiles the arguments, and links them with the fake host and its file system.

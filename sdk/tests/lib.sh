@@ -1,5 +1,5 @@
 # lib.sh - the acceptance test of a template, shared by sdk/*/tests/run.sh and lint.sh. Both are called as `SCRIPT RAFTSIM [--full]`.
-# It adds to tests/e2e/lib.sh, and puts the program on the PATH. Before it calls the functions below, a script defines
+# It adds to tests/lib.sh, and puts the program on the PATH. Before it calls the functions below, a script defines
 #
 #   node=PATH           the argument of --node, relative to the project
 #   source=PATH         the file of the project that sdk/LANGUAGE/tests/{vote,sync,commit}.sed edit
@@ -15,8 +15,8 @@ case $#:${2:-} in
 2:--full) is_full=true ;;
 *) echo "usage: $0 RAFTSIM [--full]" >&2 && exit 2 ;;
 esac
-# shellcheck source=tests/e2e/lib.sh
-. "$sdk/../../tests/e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$sdk/../../tests/lib.sh"
 # shellcheck source=sdk/tests/fake_host.sh
 . "$root/sdk/tests/fake_host.sh"
 PATH=${raftsim%/*}:$PATH

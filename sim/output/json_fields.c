@@ -1,4 +1,4 @@
-/* json_fields.c - the meaning of every field. tests/e2e/json_fields.sh compares this table with real
+/* json_fields.c - the meaning of every field. tests/output/json_fields.sh compares this table with real
  * output, and finds a record by the first word of its heading. */
 #include "json_fields.h"
 

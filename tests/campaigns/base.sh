@@ -2,8 +2,8 @@
 # base.sh RAFTSIM - `run --base` fails for a bug that a change adds, and for no other, in every format and in shards.
 # base_nodes.sh has the other kinds of nodes, and sim/compare/tests the rules that judge the counts.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq xmllint
 
 # node NAME SCRIPT... - builds NAME.so from the C template.

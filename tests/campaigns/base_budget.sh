@@ -1,8 +1,8 @@
 #!/bin/sh
 # base_budget.sh RAFTSIM - `run --base` gives up on runs that do not shrink, and stops examining signatures when its budget is spent.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # The node panics after many commands, with their hash as the signature. No command can be removed from such a run, and each seed has a

@@ -2,8 +2,8 @@
 # base_nodes.sh RAFTSIM - `run --base` with nodes of node.h, state machines, programs and threads, and with a node that is slow or
 # nondeterministic. tests/docs/docs_workflows.sh has nodes in Go.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq python3
 
 # adds_bug CODE NODE BASE OPTION... - the node has a new finding, which does not fail a change that removes it.

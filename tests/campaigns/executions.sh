@@ -1,8 +1,8 @@
 #!/bin/sh
 # executions.sh RAFTSIM - a finding is executed as seldom as possible, and the other workers continue meanwhile.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # The node notes in `log` each execution, and each one that lasts for 200 election timeouts: screening ends a stall sooner, and its

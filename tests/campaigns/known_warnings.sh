@@ -1,7 +1,7 @@
 #!/bin/sh
 # known_warnings.sh RAFTSIM - a scenario that no longer applies, and a hit of an entry with the rate 0, are warnings.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # No packet is in flight, so the scenario shows nothing about its bug.

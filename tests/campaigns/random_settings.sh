@@ -2,8 +2,8 @@
 # random_settings.sh RAFTSIM [COMBINATIONS [SEEDS]] - no check fires on the correct core with random combinations of up to
 # three --set values. A combination may be rejected as contradictory, and a run may be inconclusive.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 combinations=${2:-10} seeds=${3:-8}

@@ -1,8 +1,8 @@
 #!/bin/sh
 # released_files.sh RAFTSIM - the files that each release saved still open. The directory `released` holds them unedited.
 # also: sanitizers
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 released=$root/tests/compat/released
 

@@ -1,7 +1,7 @@
 #!/bin/sh
 # released_interface.sh RAFTSIM - every command, option and JSON field of each release still exists.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 released=$root/tests/compat/released
 

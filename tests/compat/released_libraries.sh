@@ -1,7 +1,7 @@
 #!/bin/sh
 # released_libraries.sh RAFTSIM - nodes and state machines that were compiled with the headers of a release still work.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 released=$root/tests/compat/released
 

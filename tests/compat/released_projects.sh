@@ -2,8 +2,8 @@
 # released_projects.sh RAFTSIM - the projects that `new-node` of each release has created still pass, with their own SDK and with the
 # current one.
 # suite: full
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require make c++ go cargo python3 javac java
 unset CARGO_TARGET_DIR
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.

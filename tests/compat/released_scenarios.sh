@@ -5,8 +5,8 @@
 # released/COMMIT/scenarios.tar.gz is `git archive COMMIT` of the *.scn files that need no library. From ab5d47ce on, it has only
 # those that differ from the previous release. Never edit or regenerate it.
 # also: sanitizers
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 grep '^[^#]' "$root/tests/compat/scenario_edits.txt" >edits

@@ -5,8 +5,8 @@
 # `released/VERSION/core.tar.gz` has raft/ and its adapter as they were, with their known bugs. That of f9b74b4 repeats the
 # reply of a later command to a client whose command arrives late (check exactly-once). Both stall under load.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 released=$root/tests/compat/released seeds=1..${2:-250}
 tar xzf "$released/f9b74b4/core.tar.gz"

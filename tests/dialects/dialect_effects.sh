@@ -1,8 +1,8 @@
 #!/bin/sh
 # dialect_effects.sh RAFTSIM - no dialect is a stub: each one changes a run, the checks that are off, or a reported value.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 # fingerprint NODE [SEEDS] - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
 fingerprint() {

@@ -1,7 +1,7 @@
 #!/bin/sh
 # dialect_names.sh RAFTSIM - the name of a node with dialects works in each command, and a wrong one lists the right ones.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 expect 0 "conflicts: ticks" list dialects
 expect 2 "'taks' is no state machine" run --node hosted:raft+taks

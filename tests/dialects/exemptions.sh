@@ -1,7 +1,7 @@
 #!/bin/sh
 # exemptions.sh RAFTSIM - each exemption of the checks has a correct node that fails without it, and campaigns count its uses.
-# shellcheck source=tests/e2e/lib.sh disable=SC2016
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh disable=SC2016
+. "$(dirname "$0")/../lib.sh"
 require jq
 unset RAFTSIM_WITHOUT_EXEMPTION
 scenarios=$root/tests/dialects/exemptions

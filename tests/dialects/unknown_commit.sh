@@ -1,8 +1,8 @@
 #!/bin/sh
 # unknown_commit.sh RAFTSIM - a node need not report its commit index, and a wrong commit is still found.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq python3
 
 late=unknown-commit+late-apply

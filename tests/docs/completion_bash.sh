@@ -1,7 +1,7 @@
 #!/bin/bash
 # completion_bash.sh RAFTSIM - bash completes commands, options, values and files.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 PATH=$(dirname "$raftsim"):$PATH
 rejects 'bash, zsh or fish' completions

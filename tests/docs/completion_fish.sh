@@ -1,8 +1,8 @@
 #!/bin/sh
 # completion_fish.sh RAFTSIM - fish completes commands, options and values.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require fish
 PATH=$(dirname "$raftsim"):$PATH
 exits 0 completions fish

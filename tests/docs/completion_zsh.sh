@@ -1,8 +1,8 @@
 #!/bin/sh
 # completion_zsh.sh RAFTSIM - the completions for zsh are valid syntax, and can be sourced.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require zsh
 
 expect 0 '#compdef raftsim' completions zsh

@@ -2,14 +2,14 @@
 # docs_checker.sh RAFTSIM - docs.sh fails for a page that shows a wrong exit status or wrong output, and --rewrite updates the output.
 # shellcheck disable=SC2016 # The pages contain "$" and backquotes.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 page() { printf '%s\n' 'Some text.' '```console' "$@" '```' 'More text.'; }
 check() {
     code=$1
     shift
-    command_exits "$code" "$root/tests/e2e/docs.sh" "$raftsim" "$@"
+    command_exits "$code" "$root/tests/docs/docs.sh" "$raftsim" "$@"
 }
 # passes LINE... and fails REASON LINE... - the lines are the block of a page.
 passes() {

@@ -1,11 +1,11 @@
 #!/bin/sh
 # docs_installed.sh RAFTSIM - an installed copy finds its files, and the links of its manual resolve.
 # tests/install/package.sh runs the commands of the manual.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 share=$(realpath .)/usr/share/raftsim
-command_exits 0 "$root/tools/install_data.py" "$share"
+command_exits 0 "$root/tools/meson/install_data.py" "$share"
 mkdir usr/bin && cp "$raftsim" usr/bin/raftsim
 raftsim=$work/usr/bin/raftsim
 

@@ -1,8 +1,8 @@
 #!/bin/sh
 # docs_libraft.sh RAFTSIM - the commands in the README of the adapter for libraft exit and print as shown.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 [ -f /usr/include/raft.h ] || skip "libraft-dev is not installed"
 "$root/adapters/libraft/build.sh" ./libraft.so

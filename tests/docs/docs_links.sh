@@ -1,7 +1,7 @@
 #!/bin/sh
 # docs_links.sh RAFTSIM - every relative link in the Markdown pages leads to a file and to a heading, and the check notices a broken one.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 links() { command_exits "$1" python3 -B "$root/tests/docs/links.py" ${2:+"$2"}; }
 

@@ -1,13 +1,13 @@
 #!/bin/sh
 # docs_site.sh RAFTSIM - the site has every page and the generated reference, its links resolve, and it needs no network.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require mkdocs jq node
 
 links() { command_exits "$1" python3 -B "$root/tests/docs/site_links.py" "$2"; }
 
-command_exits 0 "$root/tools/site.py" "$raftsim" site
+command_exits 0 "$root/tools/site/site.py" "$raftsim" site
 links 0 site
 cat out
 
@@ -34,7 +34,7 @@ finds hosted:P07 "Known findings"
 # MkDocs would delete the files of another directory.
 mkdir other
 echo '<a href="none.html">[a](b)</a> <a href="#none"></a> <script src="https://example.org/a.js"></script>' >other/index.html
-command_exits 1 "$root/tools/site.py" "$raftsim" other
+command_exits 1 "$root/tools/site/site.py" "$raftsim" other
 prints "other is neither empty nor an earlier site"
 links 1 other
 prints "none.html: no such file" "#none: no such heading" "a.js: needs a network" "unrendered Markdown: ](b)"

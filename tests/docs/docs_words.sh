@@ -1,7 +1,7 @@
 #!/bin/sh
 # docs_words.sh RAFTSIM - every Markdown page stays within its budget of words, and the check notices each way to exceed the total.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 python3 -B "$root/tests/docs/words.py" || fail "the manual does not fit its budgets"
 

@@ -17,7 +17,7 @@ prints 'undefined function "failed"'
 # The runner, as the earlier steps leave it. setup-go forbids the download of another toolchain.
 mkdir -p usr/bin
 cp "$raftsim" usr/bin/raftsim
-command_exits 0 "$root/tools/install_data.py" "$work/usr/share/raftsim"
+command_exits 0 "$root/tools/meson/install_data.py" "$work/usr/share/raftsim"
 PATH=$work/usr/bin:$PATH
 export GOTOOLCHAIN=local
 

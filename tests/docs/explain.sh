@@ -1,7 +1,7 @@
 #!/bin/sh
 # explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, and suggests a name for a wrong one.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 for name in $("$raftsim" list checks | cut -d ' ' -f 1) aborted/SIGSEGV/node.c:12 hung nondeterminism undecided stalled unmet impossible; do
     exits 0 explain "$name"

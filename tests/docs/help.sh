@@ -1,8 +1,8 @@
 #!/bin/sh
 # help.sh RAFTSIM - the help, the version and the lists of names.
 # also: sanitizers
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 expect 0 "usage" --help
 expect 0 "Examples:" run --help

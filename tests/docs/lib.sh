@@ -1,7 +1,7 @@
-# lib.sh - runs the job for pull requests that the guide shows. It adds to tests/e2e/lib.sh.
+# lib.sh - runs the job for pull requests that the guide shows. It adds to tests/lib.sh.
 # shellcheck shell=sh
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 # block PATTERN - prints the guide's fenced block that matches the pattern.
 block() {

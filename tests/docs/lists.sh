@@ -1,7 +1,7 @@
 #!/bin/sh
 # lists.sh RAFTSIM - the tables that `raftsim list` prints in place of a written reference are complete and correct.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 # Every fault that a scenario can name has a row, whose statement is valid.
 exits 0 list statements

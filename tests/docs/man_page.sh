@@ -1,8 +1,8 @@
 #!/bin/sh
 # man_page.sh RAFTSIM - the man page that the build has generated next to the program formats without warnings, and has the options.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require groff
 manual=$(dirname "$raftsim")/sim/manual/raftsim.1
 

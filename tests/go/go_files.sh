@@ -2,8 +2,8 @@
 # go_files.sh RAFTSIM - in a node with goroutines, packages os and syscall use the simulated disk as they would use Linux, reach no real
 # file, and report what is not simulated. The node is in sdk/go/tests/files.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc jq
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.

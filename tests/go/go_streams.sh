@@ -2,8 +2,8 @@
 # go_streams.sh RAFTSIM - the connections of Host.Listen and Host.Dial give the results of TCP on Linux, and keep their bytes intact under
 # all faults. The node is in sdk/go/tests/streams. sdk/go/tests/goroutines/connections.txt shows their packets.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.

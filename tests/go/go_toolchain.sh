@@ -2,8 +2,8 @@
 # go_toolchain.sh RAFTSIM - with a Go that it does not support, buildnode selects another or says what to do, and so do `raftsim lab`
 # and `raftsim adapters build`. A stand-in for go reports the versions; go_1_24.sh uses a real one.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "the stand-in needs the sources of Go 1.25 to 1.27" ;; esac
 go -C "$root/sdk/go/raftsim" build -trimpath -buildvcs=false -o "$work/buildnode" ./cmd/buildnode || exit 1

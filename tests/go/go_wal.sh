@@ -2,8 +2,8 @@
 # go_wal.sh RAFTSIM - hashicorp/raft-wal and bbolt run unchanged on the simulated disk of a node with goroutines. They survive crashes and
 # power losses, are deterministic, and lose data without their syncs.
 # suite: full
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc jq
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.

@@ -2,8 +2,8 @@
 # goroutines.sh RAFTSIM - Go nodes with goroutines (docs/topics/goroutines.md) are deterministic, obey raftsim's schedule, leak nothing in a
 # crash, and report their failures. The transcripts in sdk/go/tests/goroutines show the details; see sdk/tests/script_driver.c.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 # shellcheck source=sdk/tests/fake_host.sh
 . "$root/sdk/tests/fake_host.sh"
 require go cc

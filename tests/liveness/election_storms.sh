@@ -1,8 +1,8 @@
 #!/bin/sh
 # election_storms.sh RAFTSIM - a long series of needless elections is a finding, even if the cluster converges after it.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # rival NAME COUNT - a node that has caught up with a leader starts an election, the first COUNT times.

@@ -1,7 +1,7 @@
 #!/bin/sh
 # hosted_stalls.sh RAFTSIM - a stall of a node of host.h shows the stacks of its tasks, and shrinks to a scenario that really stalls.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 # After its first restart this node waits for $PAUSE seconds before an election, and after its second one for ever.
 cat >late.sed <<'END'

@@ -1,8 +1,8 @@
 #!/bin/sh
 # long_runs.sh RAFTSIM - some default seeds have a warm-up before or after their faults, which shows leaks and narrow counters. Its findings shrink to a `load`.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.

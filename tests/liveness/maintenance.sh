@@ -2,8 +2,8 @@
 # maintenance.sh RAFTSIM - in the liveness phase, a leader survives the restart of a follower, and removes voters and ends
 # its reads meanwhile. A change that leaves the live quorum without a majority is not the node's fault.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 scenario() { printf '%s\n' 'cluster 3' 'workload rate 20/s clients 1' 'run 2s' "$@" >s.scn; }

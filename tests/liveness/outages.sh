@@ -1,8 +1,8 @@
 #!/bin/sh
 # outages.sh RAFTSIM - connections are reset, nodes shut down cleanly, and followers lose their disks, if the nodes declare that.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.

@@ -1,8 +1,8 @@
 #!/bin/sh
 # recovery_times.sh RAFTSIM - a campaign reports how long the cluster takes to recover, and `--base` warns if that has become much slower.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # ---- one campaign ----

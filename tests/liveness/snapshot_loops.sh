@@ -1,8 +1,8 @@
 #!/bin/sh
 # snapshot_loops.sh RAFTSIM - under load, a follower that installs one snapshot after the other has not caught up.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # slow NAME DELAY SCRIPT... - a snapshot takes DELAY microseconds to arrive, and the follower ignores others meanwhile.

@@ -2,8 +2,8 @@
 # stall_limits.sh RAFTSIM - a run is a stall after a short time without progress under a stable leader, and has the same verdict
 # alone and in any campaign. Neither a limit of raftsim nor --time hides it.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 # ---- the same verdict everywhere ----

@@ -2,8 +2,8 @@
 # stall_messages.sh RAFTSIM - a stall names the node that is stuck, the node that is ahead, and the packets that repeat between
 # them, at every level. The node is the C template, with the bug that $BUG selects.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 
 edit "$root/sdk/c/template/node.c" node.c \

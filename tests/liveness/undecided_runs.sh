@@ -1,8 +1,8 @@
 #!/bin/sh
 # undecided_runs.sh RAFTSIM - runs that end at a limit of raftsim are counted, and fail a campaign only above a share.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq xmllint
 
 # In a cluster of five, a leader begins its term with more entries than raftsim can hold.

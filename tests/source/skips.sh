@@ -1,7 +1,7 @@
 #!/bin/sh
-# skips.sh - tools/test_summary.sh counts the results of a real run of meson, and accepts only the skips that are on its list.
+# skips.sh - tools/ci/test_summary.sh counts the results of a real run of meson, and accepts only the skips that are on its list.
 set -eu
-summary=$(realpath "$(dirname "$0")/../../tools/test_summary.sh")
+summary=$(realpath "$(dirname "$0")/../../tools/ci/test_summary.sh")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"

@@ -1,8 +1,8 @@
 # lib.sh - builds the nodes that test the runtime of threads/. These tests do not run in the build with sanitizers: the runtime and
 # its nodes have a C library of their own, and their heaps and stacks are unknown to a sanitizer.
 # shellcheck shell=sh
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require jq
 nodes=$root/tests/threads/nodes
 printf '%s\n' 'cluster 1' 'run 1s' >second.scn

@@ -1,11 +1,11 @@
 #!/bin/sh
 # adapters_build.sh RAFTSIM - `raftsim adapters build` in an installed copy: versions, checkouts, programs, and each way to fail.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 
 share="$(realpath .)/my usr/share/raftsim"
-command_exits 0 "$root/tools/install_data.py" "$share"
+command_exits 0 "$root/tools/meson/install_data.py" "$share"
 mkdir "my usr/bin" "my checkout" && cp "$raftsim" "my usr/bin/raftsim"
 raftsim="$work/my usr/bin/raftsim"
 

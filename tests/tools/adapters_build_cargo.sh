@@ -1,8 +1,8 @@
 #!/bin/sh
 # adapters_build_cargo.sh RAFTSIM - the build of an adapter in Rust delivers the code of the given checkout, whatever the shared cache holds.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require cargo rustc flock
 
 # Cargo's JSON has to escape this path.

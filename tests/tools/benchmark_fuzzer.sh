@@ -1,8 +1,8 @@
 #!/bin/sh
 # benchmark_fuzzer.sh RAFTSIM - every patch of fuzz/rare still builds, and the benchmark counts findings and misses.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3 patch
 
 # This compiler ignores the counters, and this fuzzer runs a campaign of the correct core.
@@ -11,7 +11,7 @@ printf '%s\n' '#!/bin/sh' 'for word; do shift; case $word in -fsanitize-coverage
     "exec ${CC:-cc} \"\$@\"" >compiler
 printf '%s\n' '#!/bin/sh' "exec '$raftsim' run --seeds 1..100000000 -j 1" >fuzzer
 chmod +x compiler fuzzer
-set -- "$root/tools/benchmark_fuzzer.py" --raftsim "$raftsim" --fuzzer ./fuzzer --compiler "$work/compiler"
+set -- "$root/tools/benchmarks/benchmark_fuzzer.py" --raftsim "$raftsim" --fuzzer ./fuzzer --compiler "$work/compiler"
 
 command_exits 0 "$@" --trials 0 "$root"/fuzz/rare/*.patch
 equal "$(grep -c ' 0 of 0 |$' out)" "$(find "$root/fuzz/rare" -name '*.patch' | wc -l)" "the bugs that build"

@@ -1,14 +1,14 @@
 #!/bin/sh
 # benchmark_fuzzer_etcd.sh RAFTSIM - each sed script of fuzz/rare still changes etcd's raft, which builds with and without counters.
 # suite: full
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3 go
 
-command_exits 0 "$root/tools/benchmark_fuzzer.py" --trials 0 "$root"/fuzz/rare/*.sed
+command_exits 0 "$root/tools/benchmarks/benchmark_fuzzer.py" --trials 0 "$root"/fuzz/rare/*.sed
 matches out ' 0 of 0 \|$'
 
 printf '%s\n' '# file: raft.go' '# signature: panic/' '/no such line/d' >nothing.sed
-command_exits 1 "$root/tools/benchmark_fuzzer.py" nothing.sed
+command_exits 1 "$root/tools/benchmarks/benchmark_fuzzer.py" nothing.sed
 prints 'does not change raft.go'
 finish

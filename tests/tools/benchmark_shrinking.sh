@@ -1,8 +1,8 @@
 #!/bin/sh
 # benchmark_shrinking.sh RAFTSIM - the runner of the shrinking benchmark, on edits of the naive node.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3 jq
 
 mkdir -p built/adapters
@@ -17,7 +17,7 @@ rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >findings.tsv; }
 benchmark() {
     code=$1
     shift
-    command_exits "$code" "$root/tools/benchmark_shrinking.py" --raftsim "$raftsim" --data findings.tsv --built built "$@"
+    command_exits "$code" "$root/tools/benchmarks/benchmark_shrinking.py" --raftsim "$raftsim" --data findings.tsv --built built "$@"
 }
 
 rows "dies,1,$signature" "missing,1,$signature"
@@ -65,7 +65,7 @@ prints "the shrunk scenario gives no finding instead of a/b"
 
 # ---- the real list names nodes that exist ----
 
-grep -v '^#' "$root/tools/shrinking_findings.tsv" | cut -f 1 | while read -r node; do
+grep -v '^#' "$root/tools/benchmarks/shrinking_findings.tsv" | cut -f 1 | while read -r node; do
     case $node in lab/*) file=sdk/lab/tests/${node#lab/}.sed ;; *) file=adapters/${node%@*}/build.sh ;; esac
     [ -f "$root/$file" ] || fail "the benchmark needs $file"
 done

@@ -1,8 +1,8 @@
 #!/bin/sh
 # coverage_adapters.sh RAFTSIM - `raftsim line-coverage` reports the library of an adapter: a release, a checkout, and one with goroutines.
 # suite: full
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc cargo jq llvm-cov-19
 unreached='raftsim-out/line-coverage/unreached.txt'
 

@@ -2,8 +2,8 @@
 # coverage_report.sh RAFTSIM - `raftsim line-coverage` reports the unreached lines of a project in Go or Rust and of its library, with the
 # counts of all workers, and explains what it cannot do. A Go node can also have the counters of the fuzzer.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc cargo jq llvm-cov-19
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
 unset CARGO_TARGET_DIR

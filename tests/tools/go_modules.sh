@@ -2,8 +2,8 @@
 # go_modules.sh RAFTSIM - the Go SDK works in the module of a library without reaching that library's users, in a workspace, and from a
 # vendor directory. Without cgo it says what is missing.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc python3
 export GOFLAGS="${GOFLAGS:-} -trimpath -modcacherw" # Without -trimpath, Go's build cache misses in each new directory.
 export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..1

@@ -1,12 +1,12 @@
 #!/bin/sh
 # mutate_library.sh RAFTSIM - the generator of Go mutants, the test of whether one is real, and the verdict on the maintainers' job.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3
 
 # evaluate CODE - runs Python code with the functions of the tool.
-evaluate() { command_exits 0 env PYTHONPATH="$root/tools" python3 -B -c "from mutate_library import *; $1"; }
+evaluate() { command_exits 0 env PYTHONPATH="$root/tools/benchmarks" python3 -B -c "from mutate_library import *; $1"; }
 
 printf '%b\n' 'func f(a, b int) {' '\tif a < b { // a > b' '\t\ta = b + 1' '\t\tr.logger.Info(a)' '\t}' '\tif err != nil {' '\t}' '}' >f.go
 mutants() { evaluate "print(*generate({'f.go': open('f.go').read()}, $1), sep='\n')"; }
@@ -34,6 +34,6 @@ prints "False exit 1, no scenario of a new finding, errors: rate"
 verdict 0 '{"type": "summary"}'
 prints "False exit 0"
 
-command_exits 2 "$root/tools/mutate_library.py" raft-rs
-command_exits 2 "$root/tools/mutate_library.py" etcd-raft --count 0
+command_exits 2 "$root/tools/benchmarks/mutate_library.py" raft-rs
+command_exits 2 "$root/tools/benchmarks/mutate_library.py" etcd-raft --count 0
 finish

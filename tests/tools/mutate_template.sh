@@ -1,9 +1,9 @@
 #!/bin/sh
 # mutate_template.sh RAFTSIM - the generator of mechanical mutants is reproducible, and changes only the logic of the Rust template.
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3
-tool=$root/tools/mutate_template.py
+tool=$root/tools/benchmarks/mutate_template.py
 
 for list in 1 1.again 2; do
     command_exits 0 "$tool" --list --seed "${list%.again}"

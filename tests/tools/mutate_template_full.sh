@@ -1,10 +1,10 @@
 #!/bin/sh
 # mutate_template_full.sh RAFTSIM - the benchmark of mechanical mutants tells a finding, a survivor and a compiler error apart, and resumes.
 # suite: full
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3 rustc
-tool=$root/tools/mutate_template.py
+tool=$root/tools/benchmarks/mutate_template.py
 
 "$tool" --list >candidates
 # number PATTERN - prints the number of the first candidate that matches.

@@ -1,8 +1,8 @@
 #!/bin/sh
 # project_layouts.sh RAFTSIM - the projects of `new-node` work in a virtual environment of Python, and in a workspace of cargo.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3 cargo
 unset RAFTSIM CARGO_TARGET_DIR
 export RAFTSIM_SEEDS=1..1

@@ -1,8 +1,8 @@
 #!/bin/sh
 # rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are edits of the naive node.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require python3
 
 # Version 1 dies at the first proposal, 2 still does, and 3 has the fix.
@@ -27,7 +27,7 @@ rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/bugs.tsv
 rediscover() {
     code=$1
     shift
-    command_exits "$code" "$root/tools/rediscover.py" --raftsim "$raftsim" --data "my adapters/bugs.tsv" "$@"
+    command_exits "$code" "$root/tools/benchmarks/rediscover.py" --raftsim "$raftsim" --data "my adapters/bugs.tsv" "$@"
     tr '\t' , <out >table
 }
 url=https://example.org dies='aborted/SIGABRT/*'
@@ -117,6 +117,6 @@ rediscover 2 --page "my adapters/bugs.tsv"
 prints "lacks the lines"
 
 # The project's own rows are valid: the unknown name is the first error.
-command_exits 2 "$root/tools/rediscover.py" --raftsim "$raftsim" none
+command_exits 2 "$root/tools/benchmarks/rediscover.py" --raftsim "$raftsim" none
 prints "published.tsv has no rows of 'none'"
 finish

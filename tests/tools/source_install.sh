@@ -1,8 +1,8 @@
 #!/bin/sh
 # source_install.sh RAFTSIM - a build shows its progress only on a terminal, and pip and pipx compile only once. Nothing is compiled.
 # suite: all
-# shellcheck source=tests/e2e/lib.sh disable=SC2016
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh disable=SC2016
+. "$(dirname "$0")/../lib.sh"
 require python3 ninja script
 export PYTHONPATH="$root/tools/release" PYTHONDONTWRITEBYTECODE=1 XDG_CACHE_HOME="$work/cache" TERM=xterm
 
@@ -38,9 +38,9 @@ equal "$(cat out err)" 'a warning' 'the output without a terminal'
 
 # ---- the backend ----
 
-mkdir checkout
+mkdir -p checkout/tools/setup
 (cd "$root" && cp --parents meson.build LICENSE tools/release/*.py "$work/checkout")
-echo 'missing_rows() { :; }; probe_fuzzer() { false; }; probe_wasm() { [ -n "${WASM:-}" ]; }' >checkout/tools/dependencies.sh
+echo 'missing_rows() { :; }; probe_fuzzer() { false; }; probe_wasm() { [ -n "${WASM:-}" ]; }' >checkout/tools/setup/dependencies.sh
 export PYTHONPATH="$work/checkout/tools/release"
 
 # wheel OUTPUT - builds a wheel. In place of the compilation, the backend prints "compiled".

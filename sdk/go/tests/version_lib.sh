@@ -1,7 +1,7 @@
 # version_lib.sh - shared by tests/go/go_1_NN.sh, each of which puts a real toolchain from the Go proxy first on the PATH.
 # shellcheck shell=sh
-# shellcheck source=tests/e2e/lib.sh
-. "$(dirname "$0")/../e2e/lib.sh"
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
 require go cc jq
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.

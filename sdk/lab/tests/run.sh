@@ -33,7 +33,7 @@ finds() {
 
 (cd "$sdk" && go test -trimpath ./builder ./driver) >out 2>err || { fail "the unit tests fail"; cat out err >&2; }
 
-succeeds "$root/tools/install_data.py" "$work/usr local/share/raftsim"
+succeeds "$root/tools/meson/install_data.py" "$work/usr local/share/raftsim"
 mkdir "usr local/bin" && cp "$raftsim" "usr local/bin"
 solution "my lab" 2026
 before=$(find "my lab" "usr local" -printf '%p %T@\n')

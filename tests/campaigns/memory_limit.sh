@@ -1,0 +1,75 @@
+#!/bin/sh
+# memory_limit.sh RAFTSIM - under ulimit -v, a shortage of raftsim's own memory is an internal error and never a finding, while a node
+# that fails for another reason is still reported.
+# suite: all
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require go cc
+
+# limited KIB CODE ARGUMENT... - runs raftsim with that much address space.
+limited() {
+    kib=$1 code=$2
+    shift 2
+    # shellcheck disable=SC2016 # The inner shell expands these.
+    command_exits "$code" sh -c 'ulimit -v "$0" && exec "$@"' "$kib" "$raftsim" "$@"
+}
+
+# is_short KIB ARGUMENT... - raftsim blames its own memory, and not the node.
+is_short() {
+    kib=$1
+    shift
+    limited "$kib" 5 "$@"
+    cat out err >both
+    matches both 'out of memory|Cannot allocate memory'
+    for word in violation aborted --known; do lacks both "$word"; done
+}
+
+# greedy NAME CODE - builds NAME.so from the C template, which runs the code in each start.
+greedy() {
+    edit "$root/sdk/c/template/node.c" "$1.c" "s/^static void recover(struct node \*n) {/& struct host *h = n->sim.host; (void)h; $2/"
+    library "$1.c" "$1.so" -I"$root/sdk/c/include"
+}
+
+printf '%s\n' 'cluster 3' 'run 10ms' >short.scn
+# Files are sparse, so only written bytes need memory.
+greedy files 'static char bytes[1 << 20]; memset(bytes, 1, sizeof bytes); int file = h->open(h, "big", HOST_CREATE);\
+    for (int i = 0; i < 64; i++) raftsim_check(\&n->sim, h->pwrite(h, file, bytes, sizeof bytes, i << 20), "write");'
+greedy packets 'static char bytes[1 << 20]; for (int i = 0; i < 100; i++) h->send(h, 1 + (n->sim.config.id == 1), bytes, sizeof bytes, 0, 0);'
+for node in files packets; do
+    exits 0 replay short.scn --node ./$node.so
+    is_short 300000 run --node ./$node.so --seeds 1..2 -j 1
+    is_short 300000 run --node ./$node.so --seed 1
+    is_short 300000 replay short.scn --node ./$node.so
+done
+greedy aborting 'abort();'
+limited 300000 1 run --node ./aborting.so --seed 1 --no-shrink -v
+prints "aborted/SIGABRT"
+
+# ---- a runtime that is loaded once by raftsim, and again by each child ----
+
+exits 0 new-node go sample
+cat >sample/fail.go <<'END'
+package main
+
+import "os"
+
+// With FAIL_AT_RELOAD, every load but the first one panics.
+func init() {
+	if marker := os.Getenv("FAIL_AT_RELOAD"); marker != "" {
+		if _, err := os.Stat(marker); err == nil {
+			panic("a bug in init")
+		}
+		_ = os.WriteFile(marker, nil, 0o600)
+	}
+}
+END
+(cd sample && command_exits 0 go build -trimpath -buildmode=c-shared -o ../go.so .)
+for kib in $(seq 400000 200000 2600000); do is_short "$kib" run --node ./go.so --seeds 1..2 -j 1 --no-shrink; done
+limited 3600000 0 run --node ./go.so --seeds 1..2 -j 1
+export FAIL_AT_RELOAD="$PWD/loaded"
+for kib in 2800000 3600000; do
+    rm -f loaded
+    limited $kib 1 run --node ./go.so --seeds 1..2 -j 1 --no-shrink
+    prints "before any node was called"
+done
+finish

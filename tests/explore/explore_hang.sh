@@ -1,0 +1,74 @@
+#!/bin/sh
+# explore_hang.sh RAFTSIM - explore reports a node that hangs, with the path, and keeps to --time and signals whatever the node
+# does. The node is the core, with the fault that $FAULT names.
+# suite: all
+# also: sanitizers
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require jq
+
+cat >faulty.c <<'END'
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+#include "raftsim/node.h"
+extern const struct node_impl core;
+struct node_impl faulty __asm__("raftsim_node");
+static pid_t program;
+static bool is(const char *fault) { return strcmp(getenv("FAULT"), fault) == 0; }
+static void start(void *node, const struct node_config *config, const struct disk *disk, struct node_effects *out) {
+    static int starts;
+    while (is("start")) pause();
+    if (is("crash") && getpid() != program && ++starts == 30) kill(program, SIGINT), usleep(200000);
+    core.start(node, config, disk, out);
+}
+static void step(void *node, const struct node_event *event, struct node_effects *out) {
+    struct node_view view;
+    if (is("slow")) usleep(5000);
+    core.step(node, event, out);
+    core.view(node, &view);
+    if (view.role != NODE_LEADER || is("slow") || is("none")) return;
+    if (is("crash")) abort();
+    if (is("terminate")) kill(program, SIGTERM);
+    for (;;)
+        if (is("sleep")) pause();
+}
+__attribute__((constructor)) static void wrap(void) {
+    program = getpid();
+    faulty = core;
+    faulty.supports &= ~NODE_HAS_FORMAT;
+    faulty.start = start;
+    faulty.step = step;
+}
+END
+core_objects
+core_cc -shared faulty.c core/*.o -o faulty.so
+
+# explores FAULT CODE TEXT OPTION... - the search exits by itself, long before the default of --hang-after.
+explores() {
+    fault=$1 code=$2 text=$3
+    shift 3
+    command_exits "$code" env FAULT="$fault" timeout -s KILL 20 "$raftsim" explore --node ./faulty.so --proposals 0 --out "$fault" "$@"
+    prints "$text"
+}
+
+explores spin 1 'does not return in n1' --timeouts 1 --time 1s
+has out 'deliver n2 -> n1 vote-reply'
+printf 'expect leader n1\n' | cat spin/*-hung.scn - >path.scn
+FAULT=none "$raftsim" replay path.scn >out || fail "the saved path does not lead to the hang: $(cat out)"
+explores sleep 1 hung --timeouts 1 --hang-after 1s -j 2 --format json
+holds 'finding.kind == "hung"'
+explores terminate 130 'does not return in n1' --timeouts 1 -j 2
+explores start 1 'hangs before the search begins' --time 1s
+
+# A slow node is not hung. The search stops within a batch of states, and can be resumed from there.
+explores slow 3 'reached its time limit' --timeouts 2 --time 1s --continue saved
+explores none 0 'no check fails' --timeouts 2 --continue saved
+resumed=$(grep ' states, ' out)
+explores none 0 "$resumed" --timeouts 2
+
+explores crash 1 'cut short' --timeouts 1
+has out 'in step'
+has out 'shrink crash/faulty.so-explored-aborted-shrunk.scn -o crash/faulty.so-explored-aborted-shrunk.scn'
+finish

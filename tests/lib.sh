@@ -1,0 +1,256 @@
+# lib.sh - shared by all shell tests. A test gets the program as its first argument, sources this file, makes its assertions
+# in an empty directory that is removed afterwards, and ends with `finish`. A failed assertion does not stop the test.
+#
+# Each script in a directory of tests/ is one test (tools/meson/glob.sh). Lines in its header say when it runs:
+#   "# suite: all"        only in `./dev test --all`      "# also: tiny"        also with a log of 16 entries
+#   "# suite: full"       only in `.ci/run --full`        "# also: sanitizers"  also in the build with sanitizers
+#
+# Variables: $raftsim (the program), $root (the checkout), $data (tests/data), $work (the current directory).
+# The functions prefix their own variables with an underscore, because sh has no local ones.
+# shellcheck shell=sh disable=SC2034
+set -u
+[ $# -eq 0 ] || raftsim=$(realpath "$1")
+root=$(dirname "$(realpath "$0")")
+while [ ! -f "$root/tests/lib.sh" ] && [ "$root" != / ]; do root=$(dirname "$root"); done
+data=$root/tests/data
+_scratch=$(mktemp -d) || exit 1
+work=$_scratch/work
+mkdir "$work" && cd "$work" || exit 1
+unset GITHUB_ACTIONS GITHUB_STEP_SUMMARY NO_COLOR
+
+# ---- the verdict ----
+
+# cleanup - a test that starts servers redefines this function to stop them.
+cleanup() { :; }
+
+# A failure outweighs any exit status, including that of a skip.
+_leave() {
+    _status=$?
+    [ -z "${pid:-}" ] || kill -KILL "$pid" 2>/dev/null
+    cleanup
+    [ ! -e "$_scratch/failed" ] || _status=1
+    rm -rf "$_scratch"
+    exit "$_status"
+}
+trap _leave EXIT
+trap 'exit 1' HUP INT TERM
+
+# fail REASON - records the failure in a file, so that it also counts in a pipeline or a subshell.
+fail() {
+    printf 'FAILED: %s\n' "$*" >&2
+    : >"$_scratch/failed"
+}
+
+skip() {
+    printf 'skipped: %s\n' "$*"
+    exit 77
+}
+
+# require TOOL... - skips the whole test unless all tools are installed.
+require() {
+    for _tool; do command -v "$_tool" >/dev/null || skip "$_tool is not installed"; done
+}
+
+finish() {
+    [ -e "$_scratch/failed" ] || echo passed
+    exit 0
+}
+
+# ---- assertions about a command; its output stays in the files `out` and `err` ----
+
+# command_exits CODE COMMAND...
+command_exits() {
+    _code=$1 _status=0
+    shift
+    "$@" >out 2>err </dev/null || _status=$?
+    [ "$_status" -eq "$_code" ] || { fail "$*: exit $_status, not $_code"; tail -n 5 out err >&2; }
+}
+
+# prints TEXT... - the last command printed each text, on either stream.
+prints() {
+    for _text; do
+        grep -qF -e "$_text" out err || { fail "the output lacks '$_text'"; tail -n 5 out err >&2; }
+    done
+}
+
+# exits CODE ARGUMENT... - runs raftsim.
+exits() {
+    _code=$1
+    shift
+    command_exits "$_code" "$raftsim" "$@"
+}
+
+# expect CODE TEXT ARGUMENT... - raftsim exits with the code and prints the text.
+expect() {
+    _code=$1 _text=$2
+    shift 2
+    exits "$_code" "$@"
+    grep -qF -e "$_text" out err || { fail "raftsim $*: does not print '$_text'"; tail -n 5 out err >&2; }
+}
+
+# rejects TEXT ARGUMENT... - raftsim exits with 2, and prints only one line, with the text, on standard error.
+rejects() {
+    expect 2 "$@"
+    shift
+    if [ "$(wc -l <err)" -ne 1 ] || [ -s out ]; then fail "raftsim $*: prints more than one line of error"; fi
+}
+
+# expect_json CODE CONDITION ARGUMENT... - with --format json, raftsim exits with the code and its records meet the condition.
+expect_json() {
+    _code=$1 _condition=$2
+    shift 2
+    exits "$_code" "$@" --format json
+    holds "$_condition" || fail "in the output of raftsim $*"
+}
+
+# ---- assertions about values and files ----
+
+# equal ACTUAL EXPECTED SUBJECT
+equal() { [ "$1" = "$2" ] || fail "$3: '$1' instead of '$2'"; }
+
+# has FILE TEXT, lacks FILE TEXT, matches FILE EXTENDED_REGEX, is_empty FILE
+has() { grep -qF -e "$2" "$1" || fail "$1 lacks '$2'"; }
+lacks() { if [ ! -f "$1" ] || grep -qF -e "$2" "$1"; then fail "$1 is missing or contains '$2'"; fi; }
+matches() { grep -qE -e "$2" "$1" || { fail "no line of $1 matches '$2'"; tail -n 5 "$1" >&2; }; }
+is_empty() { [ ! -s "$1" ] || fail "$1 is not empty: $(head -n 3 "$1")"; }
+
+# query FILTER [FILE] - applies a jq filter to the array of all records in the file (default: out). The filter may use
+# `records(TYPE)` and `findings`, which are arrays, and `finding` and `summary`, which are the first such records.
+query() {
+    jq -rcs 'def records(t): map(select(.type == t)); def findings: records("finding"); def finding: findings[0];
+        def summary: records("summary")[0]; '"$1" "${2:-out}"
+}
+
+# holds CONDITION [FILE] - the filter yields exactly one value, true.
+holds() {
+    [ "$(query "$@")" = true ] && return
+    fail "${2:-out} does not meet: $1"
+    tail -n 3 "${2:-out}" | cut -c 1-600 >&2
+    return 1
+}
+
+# valid_junit FILE - validates the file against the schema. The test must require xmllint.
+valid_junit() { xmllint --noout --schema "$data/junit.xsd" "$1" 2>xmllint.log || fail "$1: $(cat xmllint.log)"; }
+
+# ---- background processes ----
+
+# wait_for COMMAND... - polls until the command succeeds. The test ends if that takes more than a minute.
+wait_for() {
+    _deadline=$(($(date +%s) + 60))
+    until "$@"; do
+        [ "$(date +%s)" -lt "$_deadline" ] || { fail "timed out waiting for: $*"; exit 1; }
+        sleep 0.05
+    done
+}
+
+# start COMMAND... - runs the command in the background as process $pid, with the outputs background.out and background.err.
+start() {
+    "$@" >background.out 2>background.err </dev/null &
+    pid=$!
+}
+
+# ends_with CODE - waits for the process of `start`, and moves its output to `out` and `err`.
+ends_with() {
+    _status=0
+    wait "$pid" 2>/dev/null || _status=$?
+    pid=
+    mv background.out out && mv background.err err
+    [ "$_status" -eq "$1" ] || { fail "background process: exit $_status, not $1"; tail -n 5 out err >&2; }
+}
+
+# children PID - prints the ids of the child processes, and fails if there is none.
+children() { grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f 3 | grep .; }
+
+# ---- nodes and state machines ----
+
+# library SOURCE OUTPUT OPTION... - builds a node or a state machine.
+library() {
+    _source=$1 _output=$2
+    shift 2
+    ${CC:-cc} -shared -fPIC -O1 -w -I"$root/include" "$@" "$_source" -o "$_output" || fail "$_output does not build"
+}
+
+# edit SOURCE OUTPUT SCRIPT... - copies a file through sed. Each script must change it, so that none goes stale unnoticed.
+edit() {
+    _output=$2
+    cp "$1" "$_output" || fail "cannot copy $1"
+    shift 2
+    for _script; do
+        sed -i.before -e "$_script" "$_output"
+        ! cmp -s "$_output.before" "$_output" || fail "'$_script' does not change $_output"
+        rm -f "$_output.before"
+    done
+}
+
+# naive NAME SCRIPT... - builds NAME.so from the naive node, edited by the sed scripts. It is not optimised, because compiling
+# takes longer than most of its runs.
+naive() {
+    _name=$1
+    shift
+    edit "$root/sim/node/node_naive.c" "$_name.c" "$@"
+    library "$_name.c" "$_name.so" -O0 -Dnode_naive=raftsim_node
+}
+
+# variant NAME [SCRIPT]... - builds NAME.so from the C template, edited by the sed scripts, behind the filter of data/variant.c.
+variant() {
+    _name=$1
+    shift
+    mkdir "$_name.d"
+    edit "$root/sdk/c/template/node.c" "$_name.d/node.c" "$@"
+    library "$data/variant.c" "$_name.so" -I"$_name.d" -I"$root/sdk/c/include"
+}
+
+# store OUTPUT - builds a queue that prints $CHATTER without a newline, and whose invariant reports $COMPLAINT once it holds
+# two jobs.
+store() {
+    # shellcheck disable=SC1004 # The line breaks are for sed.
+    edit "$root/examples/machine/queue.c" store.c \
+        's/^    unsigned job;/&\n    if (getenv("CHATTER") != NULL) printf("%s", getenv("CHATTER"));/' \
+        's/^const struct machine_impl/static size_t invariant(void *m, char *text, size_t max) {\
+    return ((struct queue *)m)->count < 2 ? 0 : snprintf(text, max, "%s", getenv("COMPLAINT"));\
+}\n&/' 's/^    \.draw = draw,/& .invariant = invariant,/'
+    library store.c "$1" -include stdlib.h
+}
+
+# core_cc ARGUMENT... - compiles sources of the core and its adapter, which exports the node as `core`.
+core_cc() {
+    ${CC:-cc} -fPIC -O0 -w -I"$root/raft" -I"$root/include" -I"$root/sim/node" -I"$root/sim/base" -DNODE_RAFT=core \
+        '-DNODE_RAFT_NAME="core"' -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536 "$@" || fail "the core does not build"
+}
+
+# core_objects - compiles the core and its adapter into core/*.o.
+core_objects() (
+    mkdir core && cd core || exit 1
+    cp "$root"/raft/*.c . && rm example.c
+    for _file in node/node_raft node/raft_bytes node/node_bytes node/disk base/text; do cp "$root/sim/$_file.c" .; done
+    core_cc -c ./*.c
+)
+
+# behaves_like_naive LIBRARY SEEDS - the library gives the digests of the built-in naive node. The test must require jq.
+behaves_like_naive() {
+    for _profile in calm lossy split crashy swarm; do
+        exits 0 run --node naive --profile $_profile --seeds "1..$2" --nodes 3..7 --format json
+        expect_json 0 "summary.digest == \"$(query summary.digest)\"" run --node "$1" --profile $_profile --seeds "1..$2" --nodes 3..7
+    done
+}
+
+# levels_are_monotonic FEW MANY TOP OPTION... - if a level has a finding within FEW seeds, then every higher one up to TOP has one
+# within MANY. A higher level aims its faults differently, so the same seed need not fail there.
+levels_are_monotonic() {
+    _seeds=$1 _many=$2 _top=$3 _found_at=
+    shift 3
+    for _level in $(seq 0 "$_top"); do
+        [ -n "$_found_at" ] || [ "$_level" -lt "$_top" ] || break
+        if "$raftsim" run "$@" --level "$_level" --seeds "1..$_seeds" --no-shrink --format json | grep '"type":"finding"' |
+            grep -qv '"kind":"undecided"'; then
+            _seeds=$_many _found_at=${_found_at:-$_level}
+        elif [ -n "$_found_at" ]; then
+            fail "$*: level $_found_at has a finding, but level $_level has none in $_many seeds"
+        fi
+    done
+}
+
+# ---- documentation ----
+
+# check_pages PAGE - runs the commands of a page or of a group of pages (tests/docs/commands.py).
+check_pages() { "$root/tests/docs/docs.sh" "$raftsim" "$1" || fail "tests/docs/docs.sh RAFTSIM --rewrite PAGE updates shown output"; }

@@ -1,0 +1,34 @@
+#!/bin/sh
+# github_actions.sh RAFTSIM - annotations and the step summary of GitHub Actions.
+# also: sanitizers
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+
+printf 'cluster 3\nmode manual\ntimeout n1\nsettle\nexpect leader n2\n' >bad.scn
+exits 1 replay bad.scn --github
+matches out '^::error file=bad.scn,line=5,col=8,title=unmet::expected leader n2, but'
+exits 1 replay bad.scn
+! grep '^::' out || fail "an annotation outside GitHub Actions"
+
+export GITHUB_ACTIONS=true GITHUB_STEP_SUMMARY="$work/summary.md"
+exits 1 run --node mutant:P01 --nodes 3 --seeds 1..30 --keep-going
+[ "$(grep -c '^violation ' out)" -gt 12 ] || fail "too few findings to test the limit of annotations"
+[ "$(grep -c '^::error title=violation ' out)" -le 12 ] || fail "more annotations than GitHub shows"
+matches out '^::error title=violation promise-durable%2C seed [0-9]+::step [0-9]+: .*%0A.* run --seed [0-9]+'
+grep -A1 '^```mermaid$' summary.md | grep -q '^sequenceDiagram$' || fail "the summary has no diagram"
+[ $(($(grep -c '^```' summary.md) % 2)) -eq 0 ] || fail "a code block of the summary is not closed"
+
+# The annotation and the summary describe the run of the diagram and the scenario, as the terminal does.
+rm summary.md
+exits 1 run --node hosted:R01 --nodes 3
+grep '^::error' out >annotation
+sed -n '/^violation/,/^  usual cause/{/^ /s/^ *//p}' out >shrunk
+[ "$(wc -l <shrunk)" -ge 3 ] || fail "the finding has no evidence"
+while read -r line; do has annotation "$line" && has summary.md "$line"; done <shrunk
+has annotation "%0Ashrunk scenario:%0A"
+
+# With JSON, annotations go to standard error.
+exits 1 run --node mutant:P01 --nodes 3 --format json --no-shrink
+! grep '^::' out || fail "an annotation among the JSON"
+matches err '^::error'
+finish

@@ -1,0 +1,63 @@
+#!/bin/sh
+# json_fields.sh RAFTSIM - `raftsim list json` documents every field of the JSON output, and no other.
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require jq
+
+exits 0 list json
+mv out listed
+
+# documented WORD - prints the names in the first column of the sections whose heading starts with that word.
+documented() {
+    awk -F '  +' -v word="$1" '/^[^ ]/ { is_wanted = $0 ~ "^" word "[, ].*:$" } /^ / && is_wanted { print $2 }' listed |
+        sed 's/, /\n/g' | sort -u
+}
+
+# collect CODE ARGUMENT...
+collect() {
+    exits "$@" --format json
+    cat out >>all.json
+}
+collect 1 run --node mutant:P01
+collect 3 run --seed 1 --until-covered 1 --sequences
+collect 0 run --seed 1 --base raft
+collect 0 run --seed 1 --verbose
+collect 0 run --seed 1 --trace --last 50
+collect 0 replay raftsim-out/*.scn
+grep -v '^expect violation' raftsim-out/*.scn >fails.scn
+collect 1 replay fails.scn raftsim-out/*.scn
+collect 0 replay raftsim-out/*.run --check election-safety
+collect 0 check-node naive
+collect 0 check-node naive --known-bugs
+collect 0 check-node hosted:raft --propose --seeds 1..1 --level 0
+collect 0 check-machine kv
+collect 0 explore --timeouts 1 --proposals 0
+collect 0 detect --mutants P01 --tries 1 --budget 1s --method swarm
+
+for type in finding action error summary scenario held situation machine-test known-bug flag declaration exploration detection; do
+    documented "$(echo $type | sed s/error/warning/)" >expected
+    {
+        query "records(\"$type\")[] | keys[] | select(. != \"type\")" all.json
+        # Only the finding of a process that dies has these fields.
+        [ $type != finding ] || printf '%s\n' signal exit at_node at_event assertion
+        # tests/campaigns/nondeterminism.sh checks these.
+        case $type in
+        finding) printf '%s\n' original nondeterminism ;;
+        scenario) echo nondeterminism ;;
+        esac
+        # These belong to a node of host.h, and hosted_findings.sh checks them.
+        case $type in
+        finding | scenario) echo backtrace ;;
+        action) echo log ;;
+        summary) printf '%s\n' level checks_off signatures_off faults_off ;;
+        esac
+        case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs.sh checks it.
+        [ $type != finding ] || echo node_options # tests/nodes/node_options.sh checks it.
+        [ $type != scenario ] || echo waits_for # Only a stall has it.
+    } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
+done
+
+# Each kind of warning and error in the sources is listed.
+kinds=$(find "$root/sim" -name '*.c' ! -path '*/tests/*' -exec cat {} + | tr -d '\n' | grep -oE 'verdict_add\([^";]*"[a-z-]+"' | cut -d '"' -f 2 | sort -u)
+equal "$(documented 'The kinds' | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
+finish

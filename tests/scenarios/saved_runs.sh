@@ -1,0 +1,50 @@
+#!/bin/sh
+# saved_runs.sh RAFTSIM - a saved run replays, also on another build, and a malformed one is rejected with its cause.
+# also: sanitizers
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require jq
+violation='finding | .kind == "violation" and .check == "promise-durable"'
+
+exits 1 run --node mutant:P01 --seeds 1..50 --no-shrink
+mv raftsim-out/*.run saved.run
+expect 1 "violation promise-durable" replay saved.run
+expect_json 1 "$violation" replay saved.run
+expect_json 1 "$violation" replay saved.run --no-fork
+expect 0 "page.html" report saved.run -o page.html
+has page.html "violation promise-durable"
+rejects "--output: cannot write no/such/page.html" report saved.run -o no/such/page.html
+
+# The name does not decide the format, and compression is optional.
+cp saved.run saved.bin
+expect_json 1 "$violation" replay saved.bin
+# shellcheck disable=SC2016 # The inner shell expands it.
+command_exits 1 sh -c 'cat saved.run | "$0" replay /dev/stdin' "$raftsim"
+prints "violation promise-durable"
+gzip -dc <saved.run >plain
+expect_json 1 "$violation" replay plain
+
+head -n 40 plain >short
+rejects "short:41:1: the file is truncated" replay short
+head -c 300 saved.run >torn
+rejects "or truncated" replay torn
+edit plain version 's/^raftsim-run 1/raftsim-run 7/'
+rejects "version:1:13: " replay version
+prints "version 7; expected 1"
+edit plain nobody 's/^node .*/node mutant:X99/'
+rejects "node 'mutant:X99': expected one of 'raftsim list nodes'" replay nobody
+edit plain digest 's/^digest .*/digest 0000000000000001/'
+expect 4 "the same build" replay digest
+
+# Another build replays the actions, or the choices if the file has no actions.
+edit digest build 's/^build .*/build other/'
+expect 1 "saved by build other" replay build
+has err "its actions"
+expect_json 1 "$violation" replay build --no-fork
+expect 1 "becomes candidate" replay build --trace
+expect 0 "expect violation promise-durable" shrink build
+expect 0 "other.html" report build -o other.html
+has other.html "violation promise-durable"
+edit build choices '/^actions /,/^end$/{/^end$/!d;}'
+expect 3 "this build does not reproduce the run" replay choices
+finish

@@ -1,0 +1,18 @@
+#!/bin/sh
+# shrink_hang.sh RAFTSIM - shrinking keeps to its time limit even if the node hangs.
+# suite: all
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+
+naive hanging '/^static void receive_timeout/,/^}/s/^    send_all(n);/    while (n->term > 2) continue;\n&/'
+exits 1 run --node ./hanging.so --hang-after 1 --no-shrink
+command_exits 3 timeout -k 1 20 "$raftsim" shrink --time 1s raftsim-out/*-hung.run
+has err "replay exceeded the time limit"
+
+# Ctrl-C is not reported as that limit.
+start "$raftsim" shrink raftsim-out/*-hung.run
+wait_for children "$pid" >/dev/null
+kill -INT "$pid"
+ends_with 130
+has err "shrinking was interrupted"
+finish

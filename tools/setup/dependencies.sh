@@ -1,0 +1,157 @@
+# dependencies.sh - finds and installs the dependencies in tools/setup/dependencies.txt. ./dev sources it in the root of the checkout.
+# shellcheck shell=sh disable=SC2086 # Lists of packages, CC and the compiler's flags are split into words.
+
+say() { printf '%s\n' "$*" >&2; }
+
+# ---- probes: each fails if its dependency is missing, and may print a text that contains the version ----
+
+probe_command() { command -v "$1" >/dev/null && { [ "$minimum" = - ] || "$1" --version; }; }
+probe_go() { "$1" version; }
+probe_jdk() { "$1" --jdk; }
+probe_module() { pkg-config --modversion "$1"; }
+probe_file() { [ -e "$1" ]; }
+probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
+
+preprocess() { ${CC:-cc} -std=c17 ${CPPFLAGS:-} ${CFLAGS:-} -E -P -x c -; }
+probe_header() { echo "#include <$1>" | preprocess >/dev/null; }
+probe_xxhash() {
+    probe_header "$1" && printf '#include <%s>\nXXH_VERSION_MAJOR.XXH_VERSION_MINOR\n' "$1" | preprocess | tail -n 1 | tr -d ' '
+}
+
+# Each version of LLVM's tools formats and warns differently, so the project uses one that Debian 12 and 13 both have.
+llvm=19
+
+# The following probes also set `tool` to the program that they found.
+probe_llvm() {
+    for tool in "$1-$llvm" "$1"; do
+        case $("$tool" --version 2>/dev/null) in *"version $llvm."*) return 0 ;; esac
+    done
+    return 1
+}
+
+# links CLANG SOURCE OPTION... - succeeds if CLANG-19 or CLANG builds a program from the source text.
+links() {
+    clang=$1 source=$2
+    shift 2
+    for tool in "$clang-$llvm" "$clang"; do
+        echo "$source" | "$tool" "$@" -x c - -o /dev/null 2>/dev/null && return 0
+    done
+    return 1
+}
+probe_fuzzer() { links "$1" 'int LLVMFuzzerTestOneInput(void) { return 0; }' -fsanitize=fuzzer; }
+probe_wasm() { links "$1" 'int main(void) { return 0; }' --target=wasm32-wasi --sysroot=/usr; }
+
+# ---- the table ----
+
+# row_for NAME GROUP MINIMUM - prints a row of the table for another group, with another minimum version.
+row_for() { awk -v name="$1" -v group="$2" -v minimum="$3" '$1 == name { $2 = group; $4 = minimum; print }' tools/setup/dependencies.txt; }
+
+# all_rows - prints the table, and rows of the same form for the adapters and for debian/control.
+all_rows() {
+    grep '^[^#]' tools/setup/dependencies.txt
+    for needs in adapters/*/needs; do
+        adapter=${needs%/needs}
+        group=adapter-${adapter#adapters/}
+        while IFS='=' read -r need package; do
+            case $need in
+            go) row_for go "$group" "$(sed -n 's/^go \([0-9]*\.[0-9]*\).*/\1/p' "$adapter/go.mod")" && continue ;;
+            cargo) row_for cargo "$group" "$(sed -n 's/^rust-version = "\(.*\)"/\1/p' "$adapter/Cargo.toml")" && continue ;;
+            /usr/include/*) probe=header:${need#/usr/include/} ;;
+            /*) probe=file:$need ;;
+            *) probe=command:$need ;;
+            esac
+            echo "$package long,lint,$group $probe - $package - -"
+        done <"$needs"
+    done
+    for package in build-essential $(sed -n '/^Build-Depends:/,/^[A-Z]/p' debian/control |
+        sed -e 's/^Build-Depends://' -e '/^[A-Z]/d' -e 's/([^)]*)//g' -e 's/,/ /g' -e 's/debhelper-compat/debhelper/'); do
+        echo "$package package deb:$package - $package - -"
+    done
+}
+
+# missing_rows GROUP... - prints "DEBIAN FEDORA CONDA NAME PROBLEM" for each dependency that is missing or too old.
+missing_rows() {
+    all_rows | while read -r name groups probe minimum debian fedora conda; do
+        is_wanted=false
+        for group; do
+            case ,$groups, in *,"$group",*) is_wanted=true ;; esac
+        done
+        $is_wanted || continue
+        if ! found=$("probe_${probe%%:*}" "${probe#*:}" 2>/dev/null </dev/null); then
+            echo "$debian $fedora $conda $name not found"
+        elif [ "$minimum" != - ]; then
+            version=$(echo "$found" | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1)
+            printf '%s\n' "$minimum" "$version" | sort -C -V ||
+                echo "$debian $fedora $conda $name version ${version:-unknown} found, but $minimum or later is required"
+        fi
+    done
+}
+
+# packages COLUMN - prints the packages in that column of `missing`, each after a space.
+packages() { echo "$missing" | awk -v column="$1" '$column != "-" { print $column }' | tr , '\n' | sort -u | sed 's/^/ /' | tr -d '\n'; }
+
+# advise SYSTEM COLUMN COMMAND - prints the command that installs `missing` on that system.
+advise() {
+    names=$(packages "$2")
+    others=$(echo "$missing" | awk -v column="$2" '$column == "-" { printf " %s", $4 }')
+    printf '  %-12s %s\n' "$1:" "${names:+$3$names}${names:+${others:+  }}${others:+# no known package for:$others}" >&2
+}
+
+apt_install() {
+    $sudo apt-get update -qq >&2 &&
+        $sudo env DEBIAN_FRONTEND=noninteractive apt-get install -o DPkg::Lock::Timeout=600 -y -qq --no-install-recommends "$@" >/dev/null
+}
+
+# pinned NAME VERSION CLIENT ROWS - if a row that matches ROWS is in `missing`, sets `toolchain` to the directory of that release.
+# The program CLIENT installs it the first time.
+pinned() {
+    echo "$missing" | cut -d ' ' -f 4 | grep -qxE "$4" || return 1
+    toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/toolchains/$1-$2
+    if [ ! -d "$toolchain" ]; then
+        $may_download && command -v "$3" >/dev/null || return 1
+        say "dev: installing $1 $2 for ./dev only, in $toolchain"
+        tools/setup/toolchain.sh "$1" "$2" "$toolchain" >&2 || { say "dev: the installation failed" && return 1; }
+    fi
+}
+
+# find_missing GROUP... - sets `missing`, after it has replaced a Go, Rust or JDK that is missing or too old. Fails if nothing is missing.
+# The JDK is only for Java nodes with threads, and stays off the PATH so that the others are tested with the system's.
+find_missing() {
+    missing=$(missing_rows "$@")
+    if pinned go 1.26.8 go 'go|gofmt'; then export PATH="$toolchain/bin:$PATH" && unset GOROOT && missing=$(missing_rows "$@"); fi
+    if pinned rust 1.95.0 pip3 'cargo|rustc|rustfmt|clippy'; then export PATH="$toolchain/bin:$PATH" && missing=$(missing_rows "$@"); fi
+    if pinned jdk 25.0.2 pip3 JDK-25; then export RAFTSIM_JDK="$toolchain/lib/jvm" && missing=$(missing_rows "$@"); fi
+    [ -n "$missing" ]
+}
+
+# select_toolchains - uses the pinned releases where they are necessary and already installed, so that optional tests do not skip.
+select_toolchains() {
+    may_download=false
+    find_missing toolchains || true
+}
+
+# require GROUP... - installs the missing dependencies of these groups. If that is impossible, exits with status 2.
+require() {
+    may_download=true
+    find_missing "$@" || return 0
+    sudo=sudo
+    [ "$(id -u)" -ne 0 ] || sudo=
+    if command -v apt-get >/dev/null && command -v "${sudo:-apt-get}" >/dev/null; then
+        say "dev: installing missing dependencies: ${sudo:+sudo }apt-get install$(packages 1)"
+        # shellcheck disable=SC2046
+        apt_install $(packages 1) || say "dev: the installation failed"
+        find_missing "$@" || return 0
+    fi
+    report_missing
+}
+
+# report_missing - names the dependencies in `missing` and their packages, and exits with status 2.
+report_missing() {
+    say "dev: missing dependencies:"
+    echo "$missing" | awk '{ $1 = $2 = $3 = ""; $4 = $4 ":"; sub(/^ +/, "  "); print }' >&2
+    say "Install them with one of these commands (apt-get and dnf need root):"
+    advise Debian 1 "apt-get install"
+    advise Fedora 2 "dnf install"
+    advise conda-forge 3 "conda install -c conda-forge"
+    exit 2
+}
