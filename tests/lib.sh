@@ -51,6 +51,9 @@ require() {
     for _tool; do command -v "$_tool" >/dev/null || skip "$_tool is not installed"; done
 }
 
+# is_full - succeeds in `.ci/run --full`, and with FULL=1. It guards larger campaigns, and variations of what the test already shows.
+is_full() { [ -n "${FULL:-}" ]; }
+
 finish() {
     [ -e "$_scratch/failed" ] || echo passed
     exit 0
