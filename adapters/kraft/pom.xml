@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>raftsim</groupId>
   <artifactId>kraft-adapter</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
 
   <properties>
     <kafka.version>4.4.0</kafka.version>

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>raftsim</groupId>
   <artifactId>microraft-adapter</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
 
   <properties>
     <microraft.version>0.9</microraft.version>

@@ -4,7 +4,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>raftsim</groupId>
   <artifactId>ratis-reproduce</artifactId>
-  <version>0.5.0</version>
+  <version>0.6.0</version>
 
   <properties>
     <library.version>3.2.0</library.version>
