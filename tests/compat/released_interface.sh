@@ -1,5 +1,5 @@
 #!/bin/sh
-# released_interface.sh RAFTSIM - every command, option and JSON field of each release still exists.
+# released_interface.sh RAFTSIM - every command, option, JSON field and listed name of each release still exists.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
@@ -18,18 +18,28 @@ for file in "$released"/*/options; do
     done <"$file"
 done
 
+# A file in `lists` is the output of `raftsim list` for that topic. Each row begins with a name.
+names() { awk '{ print $1 }' "$1" | sort -u; }
+for file in "$released"/*/lists/*; do
+    exits 0 list "${file##*/}"
+    names out >current
+    equal "$(names "$file" | comm -23 - current | xargs)" "" "the missing names of raftsim list ${file##*/}"
+done
+
 # A finding lists only the events of its own run, which differs between versions. This error lists all of them.
 echo 'panic/* | A reason | | when no-such-event' >known.txt
 exits 2 run --known known.txt
 events=$(sed 's/.* crash,/crash,/; s/ //g' err)
 
-# A file `json` has pairs of lines: a command, and the names of the fields that it printed.
+# A file `json` has pairs of lines: a command, and the names of the fields that it printed. The members of `exemptions` and `rule_cases`
+# are not among them, because they depend on the runs. Most releases have the same commands, and each runs only once.
 cp "$released"/f9b74b4/P01.scn .
 for file in "$released"/*/json; do
     while read -r command && read -r names; do
+        output=$(echo "$command" | cksum | tr ' ' -).json
         # shellcheck disable=SC2086 # The command is a list of words.
-        "$raftsim" $command --format json >out 2>err </dev/null
-        equal "$(query "(\"$names\" | split(\",\")) - [.. | objects | keys[]] - (\"$events\" | split(\",\"))")" "[]" \
+        [ -f "$output" ] || "$raftsim" $command --format json >"$output" 2>err </dev/null
+        equal "$(query "(\"$names\" | split(\",\")) - [.. | objects | keys[]] - (\"$events\" | split(\",\"))" "$output")" "[]" \
             "the missing fields of raftsim $command"
     done <"$file"
 done

@@ -10,7 +10,7 @@ old_library() { ${CC:-cc} -shared -fPIC -O1 -w -I"$1" "$2" -o "$3" || fail "$3 d
 
 for name in minimal callbacks; do
     old_library "$released/f9b74b4/node" "$released/f9b74b4/node/$name.c" $name.so
-    expect 0 "ok    wins an election" check-node ./$name.so
+    expect 0 "ok    wins an election" check-node ./$name.so -v
     for profile in mixed crashy changes reads; do exits 0 run --node ./$name.so --profile $profile --seeds 1..100 --nodes 1..7; done
 done
 
@@ -59,4 +59,25 @@ sdk_library writer.so tests/threads/nodes/writer_store.c
 expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace --set schedules=off
 expect 1 "required: pthread_cond_timedwait" run --node ./threads.so --seeds 1..20 --steps 200 --no-shrink
 exits 0 run --machine ./writer.so --seeds 1..5 --profile crashy
+
+mkdir ../0.5.0 && cd ../0.5.0 || exit 1
+tar -xzf "$released/dabf38cc/libraries.tar.gz"
+for file in adapters/*/known.txt; do exits 0 merge "$released"/dabf38cc/shards/*.json --known "$file"; done
+
+sdk_library template.so sdk/c/template/node.c
+exits 0 run --node ./template.so --seeds 1..20
+exits 0 replay --node ./template.so "$released/dabf38cc/kept"
+
+# kept NAME CHECK SCRIPT - `keep` of that release saved the scenario NAME for the template with this edit, which still fails it.
+kept() {
+    edit sdk/c/template/node.c "$1.c" "$3"
+    sdk_library "$1.so" "$1.c"
+    expect 1 "violation $2" replay --node "./$1.so" "$released/dabf38cc/kept/$1.scn"
+}
+kept vote leader-completeness 's/ && is_up_to_date//'
+kept commit commit-quorum '/(5.4.2)/d'
+kept sync promise-durable '/record_log_sync/d' # This one was a failed test of check-node.
+
+sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
+expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace
 finish

@@ -24,7 +24,7 @@ project() {
     builds_and_passes
 }
 
-for release in f0943179 ab5d47ce; do
+for release in f0943179 ab5d47ce dabf38cc; do
     mkdir "$work/$release"
     tar -xzf "$root/tests/compat/released/$release/projects.tar.gz" -C "$work/$release"
     project c include ./libnode.so 'make -B'
@@ -33,6 +33,6 @@ for release in f0943179 ab5d47ce; do
     project rust raftsim target/debug/libnode.so 'cargo build'
     project python raftsim ./node.py true
     project java src/main/java/raftsim ./node.sh 'rm -rf target && javac -d target/classes src/main/java/*/*.java'
+    [ "$release" = f0943179 ] || project threads include ./libnode.so 'make -B'
 done
-project threads include ./libnode.so 'make -B'
 finish
