@@ -98,7 +98,6 @@ def execute(commands: list[Command], raftsim: Path, setup: str, in_checkout: boo
         if in_checkout:
             (checkout / "build").mkdir()
             (checkout / "build/raftsim").symlink_to(raftsim)
-            (checkout / "dev").symlink_to(STAND_INS / "dev")
             for directory in SOURCES:
                 (checkout / directory).symlink_to(ROOT / directory)
         script = ["set -o pipefail", f"{{ {setup}; }} >/dev/null || exit"]

@@ -33,7 +33,6 @@ fails "exit status 127" '$ no-such-command' '...'
 fails "exit status 0" '$ true' '[exit status 1]'
 fails "exit status 1" '$ false | cat'
 fails "exit status 2" '$ raftsim run --no-such-option' '...'
-command_exits 2 "$root/tests/docs/stand-ins/dev" no-such-command
 # A page for users has no checkout.
 fails "exit status 127" '$ build/raftsim --version' '...'
 fails "exit status 1" '$ xdg-open none.html'
