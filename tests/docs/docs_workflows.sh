@@ -1,6 +1,6 @@
 #!/bin/sh
-# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project and of the guide. The guide's job passes a
-# harmless change of a new Go project and of etcd's raft, and fails one that adds a bug.
+# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project and of the guide. The guide's job fails a
+# change that adds a bug to a new Go project or to etcd's raft, and passes a harmless change of that library.
 # tests/install/release.sh runs its installation.
 # suite: full
 # shellcheck source=tests/docs/lib.sh
@@ -23,7 +23,8 @@ export GOTOOLCHAIN=local
 
 use_block jobs:
 judges_project go node.go isUpToDate
-has go/out "  leader-completeness/"
+has out "  leader-completeness/"
+cd "$work" || exit 1
 
 use_block 'adapters build'
 cp -R "$(cd "$root/adapters/etcd-raft" && go mod download go.etcd.io/raft/v3 && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" library

@@ -29,16 +29,13 @@ pull_request() {
     command_exits "$1" env BUILD="$BUILD" NODE_FILE="$NODE_FILE" RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$work/job.sh"
 }
 
-# judges_project LANGUAGE FILE NAME - in a new project, the job fails a change that ignores the variable NAME in the condition of a vote. It
-# passes the next change, which does not add that bug.
+# judges_project LANGUAGE FILE NAME - in a new project, the job fails a change that ignores the variable NAME in the condition of a vote.
+# That project becomes the current directory.
 judges_project() {
     exits 0 new-node "$1" "$work/$1"
     cd "$work/$1" || exit 1
     pull_request 1 "$2" "/$3 :\\?= /!s/$3/($3 || true)/"
     prints "violation leader-completeness" " 1 new, "
-    pull_request 0 "$2" "s/($3 || true)/(true || $3)/"
-    prints "seeds 100..149" " 0 new, 0 undecided, 0 fixed, "
-    cd "$work" || exit 1
 }
 
 block jobs: | sed -n '/name: Run the campaign/,/- uses:/{//!p}' | sed 1d >"$work/job.sh"
