@@ -1,6 +1,6 @@
 #!/bin/sh
 # hosted_detection.sh RAFTSIM - the default campaign finds every mutant through host.h, except those that docs/evidence/benchmarks.md lists.
-# This is the first of that page's ten trials. Its seeds are fixed, so the larger budget only allows for a slow machine.
+# This is the first of that page's trials. Its seeds are fixed, so the larger budget only allows for a slow machine.
 # suite: full
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
