@@ -57,5 +57,5 @@ found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | w
 states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
 states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
 states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
-states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
+[ ! -f rediscovered.tsv ] || states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
 exit $code
