@@ -10,7 +10,7 @@ permissions:
 jobs:
   debian:
     runs-on: ubuntu-latest
-    timeout-minutes: ${{ github.event_name == 'schedule' && 240 || 60 }}
+    timeout-minutes: ${{ github.event_name == 'schedule' && 150 || 60 }}
     strategy:
       fail-fast: false
       matrix:
@@ -18,17 +18,13 @@ jobs:
     container:
       image: debian:${{ matrix.release }}
       # Tests wait for orphaned processes to disappear, which needs an init process. Docker's default restrictions keep gdb and the
-      # sanitizers from turning address randomization off, and the nightly tests from mounting /proc in a chroot.
+      # sanitizers from turning address randomization off.
       options: --init --privileged
     steps:
       - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
       # The checkout belongs to the runner's user, so git, and Go through git, would refuse it to root.
       - run: git config --system --add safe.directory '*'
-      - if: github.event_name == 'schedule'
-        uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
       # It installs all that it needs, including a newer Go and Rust than Debian's, and fails if a test is skipped for lack of it.
       - run: .ci/run ${{ github.event_name == 'schedule' && '--full' || '' }}
       - uses: actions/upload-artifact@v7

@@ -1,4 +1,4 @@
-# A tag vVERSION builds the release files, tests them in fresh Debian roots, and attaches them to a draft release.
+# A tag vVERSION tests each way of installing raftsim, and attaches the release files to a draft release.
 name: release
 on:
   push:
@@ -8,18 +8,21 @@ permissions:
 jobs:
   build:
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: 150
     container:
       image: debian:12
-      options: --privileged # The test mounts /proc in its chroots.
+      options: --init --privileged # The tests mount /proc in their chroots.
     steps:
-      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates debootstrap git
+      - run: apt-get update -qq && apt-get install -y -qq --no-install-recommends ca-certificates git
       - uses: actions/checkout@v7
       - name: Compare the tag with the version
         run: |
           grep -Fx "  version: '${GITHUB_REF_NAME#v}'," meson.build
-      - run: ./dev release
-      - run: tests/install/release.sh
+      - run: git config --system --add safe.directory '*'
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
+      - run: .ci/run --release
       - uses: actions/upload-artifact@v7
         with:
           name: release

@@ -6,11 +6,8 @@ columns  Each mutant is still found in each dialect, unless there is a stated re
 levels   A mutant that one level finds is found at every higher level, whatever the node declares and reports.
 """
 import argparse
-import contextlib
-import os
 import shlex
 import sys
-from pathlib import Path
 
 from columns import run_columns
 from levels import run_levels
@@ -52,17 +49,8 @@ def parse_options() -> argparse.Namespace:
     return options
 
 
-def apply_nice_value_to_session() -> None:
-    """Meson starts each test in its own session. If Linux schedules sessions as groups ("autogroup" in sched(7)), `nice` has
-    no effect until the group has the value, too."""
-    if os.getsid(0) == os.getpid() and os.nice(0) > 0:
-        with contextlib.suppress(OSError):
-            Path("/proc/self/autogroup").write_text(str(os.nice(0)))
-
-
 def main() -> int:
     options = parse_options()
-    apply_nice_value_to_session()
     program = Program(options.raftsim)
     if options.seed is None:
         options.seed = seed_of_commit(program) if options.sample else WHOLE_MATRIX_SEED

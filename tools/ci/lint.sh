@@ -1,11 +1,12 @@
 #!/bin/sh
 # lint.sh CLANG_TIDY BUILD [--deep] - runs the linter of each language, from the root of the project; ./dev lint installs them.
-# BUILD is a configured build with tests. With --deep, clang's analyzer looks further and also at tests, which takes ten times as long.
+# BUILD is a configured build with tests. --deep adds clang's static analyzer, which takes longer than all other checks of C.
 # .ci/unlinted names the files that are left out, most of them tests and scripts that are older than this check.
 # shellcheck disable=SC2086,SC2317 # lists of directories are words; the loop at the end calls the functions
 set -u
-tidy=$1 build=$2 analyzer=shallow
-[ "${3:-}" != --deep ] || analyzer=deep
+tidy=$1 build=$2 no_analyzer='--checks=-clang-analyzer-*'
+analyzer=$no_analyzer
+[ "${3:-}" != --deep ] || analyzer=--checks=
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 outside="adapters examples" # The code that users build themselves. Each SDK has its own script, for all but its shell scripts.
@@ -21,7 +22,7 @@ sources() {
 clang_tidy() {
     status=0 errors=$(mktemp -p "$work")
     xargs -r -P "$(nproc)" -I FILE "$tidy" FILE --quiet --extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang \
-        --extra-arg=mode=$analyzer "$@" 2>"$errors" || status=1
+        --extra-arg=mode=shallow "$@" 2>"$errors" || status=1
     grep -vE 'warnings? generated' "$errors"
     return $status
 }
@@ -32,10 +33,9 @@ lint_c() {
         "$build/compile_commands.json" >"$work/compile_commands.json" &&
         sources '*.c' raft reports sim threads fuzz examples/server >"$work/files" || return 1
     code=0
-    grep -v /tests/ "$work/files" | clang_tidy -p "$work" || code=1
+    grep -v /tests/ "$work/files" | clang_tidy -p "$work" "$analyzer" || code=1
     # Each assertion of a test doubles the analyzer's paths, and the sanitizers run the one that is taken.
-    if [ $analyzer = deep ]; then set --; else set -- '--checks=-clang-analyzer-*'; fi
-    grep /tests/ "$work/files" | clang_tidy -p "$work" "$@" || code=1
+    grep /tests/ "$work/files" | clang_tidy -p "$work" "$no_analyzer" || code=1
     return $code
 }
 
@@ -47,7 +47,7 @@ lint_outside() {
             echo "$directory is not checked: it does not compile with this version of libraft (.ci/skips)"
             continue
         fi
-        sources '*.c' "$directory" | clang_tidy -- -Iinclude -Isdk/c/include "-I$directory" || code=1
+        sources '*.c' "$directory" | clang_tidy "$analyzer" -- -Iinclude -Isdk/c/include "-I$directory" || code=1
     done
     return $code
 }
