@@ -30,7 +30,7 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "configuration may be outdated.",
     [VARIANT_STALL_LATER_TERM] =
         "A node does not reply to a message of an earlier term, or the sender does not adopt the "
-        "term of that reply.",
+        "term of that reply, or a candidate never starts another election.",
     [VARIANT_STALL_KEEPS_LEADER] =
         "A voter never forgets a leader that has gone, and so refuses every candidate.",
     [VARIANT_STALL_SPLIT_VOTES] =
@@ -53,7 +53,7 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "and so rejects the next append.",
     [VARIANT_STALL_CONFLICT] =
         "The follower does not truncate its log at a conflict, or the leader does not lower its "
-        "next index after a rejection.",
+        "next index after a rejection, because of a wrong hint or an old match index.",
     [VARIANT_STALL_MISSING] =
         "The leader does not lower its next index after a rejection, does not resend lost entries, "
         "or sends no snapshot for compacted ones.",
@@ -91,8 +91,8 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "The candidate counts the votes of learners or removed nodes, or its own although it is no "
         "voter.",
     [VARIANT_VOTES_TOO_FEW] =
-        "The candidate counts a vote twice, counts a refusal or a vote of an earlier term, or takes "
-        "half of the voters for a majority.",
+        "The candidate keeps the votes of an earlier election, counts a late, duplicated or refusing "
+        "reply, or takes half of the voters for a majority.",
 
     [VARIANT_LOGS_SNAPSHOT] =
         "The node keeps the entries after an installed snapshot without comparing the term of the "
@@ -128,8 +128,8 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "A follower truncates its log on a late or duplicated append, or for a snapshot, although "
         "its entries do not conflict.",
     [VARIANT_COPIES_UNSYNCED] =
-        "An entry is acknowledged or counted before its file and directory are synced, or a restart "
-        "does not sync what it reads.",
+        "An entry is acknowledged or counted before its file and directory are synced, a restart "
+        "does not sync what it reads, or the majority is wrong.",
     [VARIANT_COPIES_ABSENT] =
         "A match index comes from a stale reply, an earlier term or the leader's own log, a "
         "follower acknowledges more than it has verified, or the majority is wrong.",
@@ -265,8 +265,8 @@ static const char *const message_causes[MESSAGE_COUNT] = {
         "An entry is committed too early, or a node loses a vote or an entry; level 2 shows the "
         "first wrong step.",
     [MESSAGE_APPLY_SKIPPED] =
-        "The applied index advances although the command was not delivered, or a snapshot and later "
-        "commands are delivered in the wrong order.",
+        "A restart does not restore the snapshot, the applied index advances without the command, "
+        "or a snapshot and later commands are delivered in the wrong order.",
     [MESSAGE_COMMAND_NOT_APPLIED] =
         "The applied index advances although the command was not delivered to the state machine.",
     [MESSAGE_RESTORE_WRONG] =
@@ -357,7 +357,8 @@ static const char *const message_causes[MESSAGE_COUNT] = {
         "A follower truncates its log on a late or duplicated append, or for a snapshot, although "
         "its entries do not conflict.",
     [MESSAGE_PROBE_PANICKED] =
-        "Recovery does not expect a torn or missing file, as a power loss can leave it.",
+        "The node writes a file that its recovery cannot read, or recovery does not expect a torn "
+        "or missing file, as a power loss can leave it.",
 };
 
 /* clang-format on */

@@ -725,6 +725,12 @@ const struct explanation kind_explanations[] = {
 
 const struct explanation signature_explanations[] = {
     {
+        .name = "acknowledged/refused-but-executed",
+        .lab =
+            "Start returns false although it has appended the command, because it appends without "
+            "testing its role, or reads that role again after it has released the lock.\n",
+    },
+    {
         .name = "contract/host-reply-from-other-node",
         .details =
             "A client gets a reply only from the node that it has asked, unless the node declares "

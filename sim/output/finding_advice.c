@@ -43,8 +43,21 @@ static void print_lab_causes(const char *causes) {
     }
 }
 
+#define FIELD(name) FIELD_##name,
+enum { VIOLATION_FIELDS(FIELD, FIELD, FIELD) };
+#undef FIELD
+
+/* The disks of the voters are not to blame if their votes have not even reached the winner. */
+static bool has_won_early(const struct violation *v) {
+    for (uint32_t i = 0; v->message == MESSAGE_VOTES_NOT_DURABLE && i < v->field_count; i++)
+        if (v->fields[i].name == FIELD_voters) return true;
+    return false;
+}
+
 const char *advice_cause(const struct violation *v) {
-    return v->is_found ? explanation_cause(v->message, v->variant, v->blocked_call[0] != 0) : NULL;
+    if (!v->is_found) return NULL;
+    const enum variant_id variant = has_won_early(v) ? VARIANT_VOTES_TOO_FEW : v->variant;
+    return explanation_cause(v->message, variant, v->blocked_call[0] != 0);
 }
 
 /* The causes of the lab are in the words of the course, but those of a variant are more specific.
@@ -90,7 +103,7 @@ static void print_way_out(enum wording wording, const struct violation *v) {
              message_signature(v->message).text);
     struct text t = text_begin(note, sizeof note);
     wording_add(&t, wording, words);
-    output_wrapped(stdout, "  note: ", note);
+    output_line(stdout, "  note: ", note);
 }
 
 /* A consequence says more than the class of the message. */

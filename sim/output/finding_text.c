@@ -276,6 +276,12 @@ static struct advice_context advice_of(const struct finding_context *context,
                                    .is_verbose = context->is_verbose};
 }
 
+/* True if the text has only one line, and the sentence contains it. */
+static bool is_repeated(const char *text, const char *sentence) {
+    const size_t length = strcspn(text, "\n");
+    return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != NULL;
+}
+
 /* The stacks of a stall are long, and seldom matter unless a task is blocked. */
 static void print_shrunk_run(const struct finding_context *context,
                              const struct advice_context *advice) {
@@ -284,7 +290,8 @@ static void print_shrunk_run(const struct finding_context *context,
     const struct violation *v = &shrunk->violation;
     advice_print_line(advice->wording, "  ", shrunk->sentence);
     advice_print_evidence(advice->wording, v);
-    advice_print_lines(advice->wording, "waits for", d->waits_for);
+    if (!is_repeated(d->waits_for, shrunk->sentence))
+        advice_print_lines(advice->wording, "waits for", d->waits_for);
     if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
         finding_print_backtrace(d->backtrace, context->is_verbose);
     advice_print_cause(advice, v);
@@ -361,7 +368,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     /* Only `lab` builds a solution again, and it keeps its failures by itself. */
     if (wording == WORDING_LAB)
         puts("  after a fix: raftsim lab, which replays this finding first");
-    else print_keep(f, context);
+    else if (context->is_verbose) print_keep(f, context);
 }
 
 void finding_print(enum output_format format, const struct finding *finding,

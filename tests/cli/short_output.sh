@@ -24,7 +24,7 @@ lacks out --sometimes
 
 set -- run --node mutant:R01 --nodes 3 --check state-machine-safety
 expect 1 "shrunk scenario:" "$@" --out a/b
-for text in "last actions" "original run" "before shrinking" "first found in" "logs:" "rule:" "saved run"; do lacks out "$text"; done
+for text in "last actions" "original run" "before shrinking" "first found in" "logs:" "rule:" "saved run" "keep:"; do lacks out "$text"; done
 ends_in "[0-9]+ passed, 1 failed"
 equal "$(grep -c 'reproduce:' out)" 1 "the number of commands"
 # The first message is that of the scenario, whose nodes and indexes differ from those of the run. A title has no double quotes.
@@ -36,7 +36,7 @@ matches out "^  (before shrinking \(other node numbers\)|first found in): seed [
 # The usual finding fits in 25 lines, without the line that names the bug of a mutant.
 for mutant in E01 E03 P01 P03 R01 R10 C14; do
     exits 1 run --node "hosted:$mutant" --nodes 3
-    sed -n '/^violation/,/^  keep:/p' out | grep -vc '^  injected bug' >>lengths
+    sed -n '/^violation/,/^  explain:/p' out | grep -vc '^  injected bug' >>lengths
 done
 [ "$(sort -n lengths | sed -n 4p)" -le 25 ] || fail "most findings have more than 25 lines: $(xargs <lengths)"
 

@@ -32,6 +32,12 @@ fails hosted:E02 'cluster 5' 'timeout n1' 'deliver n1 -> n2 vote' 'duplicate n2 
     'deliver n2 -> n1 vote-reply'
 prints 'n1 received a vote reply from n2' 'that node has already replied in this election'
 
+# The votes of its first term let n1 win as soon as it starts an election. The unsynced disks of its voters are not to blame.
+sample kept 's/^    n->votes = 0;//'
+fails ./kept.so 'cluster 3' 'set disk manual' 'timeout n1' settle 'timeout n2' settle 'timeout n1' settle
+prints 'without a quorum' 'usual cause: The candidate keeps the votes of an earlier election'
+lacks out 'has written its vote'
+
 # ---- restarts ----
 
 sample eager 's/^    recover(n);/& commit_to(n, last(n));/'

@@ -18,14 +18,15 @@ cp out finding
 prints "  consequence: " "  usual cause: The leader commits by counting copies"
 lacks out "--known"
 matches out '^level 3; off: 2 checks, 4 rules, [0-9] disk faults? \(-v lists them\)$'
-equal "$(grep -A 2 '^  reproduce: ' out | cut -d : -f 1 | tr -d '\n')" "  reproduce  explain  keep" "the last lines of the finding"
-matches out '^  keep: .* keep raftsim-out/.*\.scn$'
+equal "$(grep -A 2 '^  reproduce: ' out | cut -d : -f 1 | tr -d '\n')" "  reproduce  explain" "the last lines of the finding"
 runs explain 0
 prints commit-quorum/old-term-entry
+exits 1 "$@" -v
+cp out finding
+matches out '^  keep: .* keep raftsim-out/.*\.scn$'
 runs keep 0
-exits 1 "$@" --no-shrink
-matches out '^  keep: .* keep raftsim-out/.*\.run$'
 expect 1 "--known file: commit-quorum/old-term-entry" "$@" --no-shrink -v
+matches out '^  keep: .* keep raftsim-out/.*\.run$'
 prints "checks that are off: recovery, shadow" "  rule: an entry is committed only if it is of the committing term"
 
 printf '%s\n' 'node hosted:C01' 'mode manual' 'set batch-max 1' 'isolate n3' 'timeout n1' 'deliver n1 -> n2 vote' 'timeout n2' settle \

@@ -112,7 +112,8 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
                .other = by.follower, .index = index, .entry = record_text(k, record).text,
                .peer = source, .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .reason = missing_copies_text(k, missing, index, record).text);
-    check_variant(&k->found, classify_copies(k, index, record, members, durable));
+    const enum variant_id variant = classify_copies(k, index, record, members, durable);
+    check_variant(&k->found, variant);
     cite_created(k, record);
     cite_commit(k, o);
     check_cite(&k->found, 0, 0, "entry %llu is durable on %s of %s",
@@ -122,7 +123,8 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     FOR_EACH_NODE (id, missing)
         if (id != source) cite_missing_copy(k, id, index, record);
     FOR_EACH_NODE (id, missing & ~node_bit(by.id))
-        if (id != source) cite_last_packet(k, by.id, id, record);
+        if (id != source && missing_copy_variant(k, id, index, record) == variant)
+            cite_last_packet(k, by.id, id, record);
     consequence_of_commit(k, record, o->before->commit);
 }
 

@@ -9,13 +9,24 @@
 #include "leaders.h"
 #include "unseen.h"
 
+/* Returns the event in which the new leader has started its election; NULL: unknown. If no status
+ * has shown a candidate, a node without tasks has started and won it in one event. */
+static const struct history_event *election_start(const struct checks *k,
+                                                  const struct observation *o) {
+    const struct history_event *start = history_role(k, o->node, o->after->term, NODE_CANDIDATE);
+    if (start != NULL || !sees(k, SEES_WHOLE_EVENTS)) return start;
+    start = history_term(k, o->node, o->after->term);
+    return start != NULL && start->type == HISTORY_CHANGE && start->role == NODE_LEADER ? start
+                                                                                        : NULL;
+}
+
 /* Returns a step before which the node has sent no vote for the new leader. */
 static uint64_t earliest_vote_step(const struct checks *k, const struct observation *o,
                                    node_id id) {
     uint64_t term = o->after->term;
     const struct history_event *vote = history_vote(k, id, term, o->node);
     if (vote != NULL) return vote->cause_step;
-    const struct history_event *start = history_role(k, o->node, term, NODE_CANDIDATE);
+    const struct history_event *start = election_start(k, o);
     if (start == NULL || k->nodes[o->node].unseen.interrupted_term >= term) return 0;
     /* If no view and no crash of the node can hide a vote, it can be voting only in its present event. */
     const struct node_view *v = cluster_view(o->cluster, id);
@@ -109,7 +120,7 @@ static void cite_voters(struct checks *k, const struct observation *o, node_set 
 }
 
 static void cite_election(struct checks *k, const struct observation *o) {
-    history_cite(k, o->node, history_role(k, o->node, o->after->term, NODE_CANDIDATE));
+    history_cite(k, o->node, election_start(k, o));
     history_cite_packet(k, o);
     history_cite_members(k, o->node);
 }
