@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "clock.h"
+#include "harmless.h"
 #include "known.h"
 #include "probe.h"
 #include "supervisor.h"
@@ -152,17 +153,33 @@ static bool differs_when_repeated(const struct campaign *campaign, struct simula
     return true;
 }
 
-/* Returns true if the finding is harmless, so that its seed must run again without it. `ignored` then
- * has its signature, and `h` its entry. To start again repeats the beginning of the run, but it is then exactly the run that a later finding
- * reproduces. */
-static bool ignore_if_harmless(const struct campaign *campaign, const struct finding *finding,
-                               struct ignored *ignored, struct slice_harmless *h) {
-    if (campaign->lists_signatures)
-        return finding->kind == FINDING_VIOLATED &&
-               ignored_add(ignored, &finding->result.violation);
-    const struct known_entry *entry = known_find_harmless(campaign->known, finding);
-    if (entry == NULL || !ignored_add(ignored, &finding->result.violation)) return false;
-    uint32_t index = (uint32_t)(entry - campaign->known->entries), i = 0;
+/* The slice's current seed. */
+struct seed_runs {
+    const struct campaign *campaign;
+    struct simulator *simulator;
+    struct sequence_watch *sequences;
+    struct slice *slice;
+    struct slice_harmless *harmless;
+};
+
+static const struct finding *run_once(void *context) {
+    const struct seed_runs *r = context;
+    struct finding *finding = slice_current(r->slice);
+    *finding = (struct finding){0};
+    subprocess_beat();
+    if (r->sequences != NULL) sequence_watch_begin(r->sequences);
+    begin_timing(r->slice);
+    run_seed(r->campaign, r->simulator, r->slice->seed, &r->slice->ignored, finding);
+    return finding_classify(finding) ? finding : NULL;
+}
+
+/* An entry counts once for a seed, however many of its signatures the seed has. */
+static bool note_harmless(void *context, const struct known_entry *entry) {
+    const struct seed_runs *r = context;
+    struct slice_harmless *h = r->harmless;
+    end_timing(r->slice, TIME_REPETITIONS);
+    if (entry == NULL) return true;
+    uint32_t index = (uint32_t)(entry - r->campaign->known->entries), i = 0;
     while (i < h->count && h->entries[i] != index) i++;
     h->entries[i] = index;
     if (i == h->count) h->count++;
@@ -172,24 +189,20 @@ static bool ignore_if_harmless(const struct campaign *campaign, const struct fin
 /* Runs the slice's current seed, as often as its findings require. Returns true if it has one. */
 static bool decide_seed(const struct campaign *campaign, struct simulator *s,
                         struct sequence_watch *sequences, struct slice *slice) {
-    struct finding *finding = slice_current(slice);
-    struct slice_harmless *harmless = &slice->harmless[slice_results(slice)->tally.runs];
-    harmless->count = 0;
+    struct seed_runs runs = {campaign, s, sequences, slice,
+                             &slice->harmless[slice_results(slice)->tally.runs]};
+    const struct harmless_loop loop = {.known = campaign->known,
+                                       .ignores_all = campaign->lists_signatures,
+                                       .ignored = &slice->ignored,
+                                       .run = run_once,
+                                       .on_ignored = note_harmless,
+                                       .context = &runs};
+    runs.harmless->count = 0;
     slice->ignored = campaign->ignored;
-    for (;;) {
-        *finding = (struct finding){0};
-        subprocess_beat();
-        if (sequences != NULL) sequence_watch_begin(sequences);
-        begin_timing(slice);
-        run_seed(campaign, s, slice->seed, &slice->ignored, finding);
-        bool has_failed = finding_classify(finding);
-        if (has_failed && ignore_if_harmless(campaign, finding, &slice->ignored, harmless)) {
-            end_timing(slice, TIME_REPETITIONS);
-            continue;
-        }
-        end_timing(slice, finding->result.outcome == RUN_STALLED ? TIME_STALLS : TIME_RUNS);
-        return has_failed;
-    }
+    const bool has_failed = harmless_loop_run(&loop) != NULL;
+    end_timing(slice,
+               slice_current(slice)->result.outcome == RUN_STALLED ? TIME_STALLS : TIME_RUNS);
+    return has_failed;
 }
 
 /* Returns the finding of the slice's current seed, or NULL. `sequences` observes the run; it may be

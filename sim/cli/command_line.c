@@ -41,14 +41,14 @@ enum { SEEDS_DEFAULT = 1000 };
  * defaults of `run`, because several of them run campaigns or save files. */
 static void set_defaults(struct options *o) {
     *o = (struct options){
-        .campaign = {.impl = &node_raft,
-                     .request = PROFILE_REQUEST_DEFAULT,
-                     .first = 1,
-                     .last = SEEDS_DEFAULT,
-                     .shard = 1,
-                     .shards = 1},
+        .common.campaign = {.impl = &node_raft,
+                            .request = PROFILE_REQUEST_DEFAULT,
+                            .first = 1,
+                            .last = SEEDS_DEFAULT,
+                            .shard = 1,
+                            .shards = 1},
+        .common.out_dir = "raftsim-out",
         .methods = 1u << PROFILE_SWARM | 1u << PROFILE_MIXED | 1u << METHOD_EXPLORE,
-        .out_dir = "raftsim-out",
         .bounds = {.command_first = 1},
         .explore_limits = {.memory = (size_t)4 << 30},
     };
@@ -115,21 +115,21 @@ static bool check_node_option(const struct node_impl *impl, const char *argument
 }
 
 static bool check_node_options(const struct options *o) {
-    const struct option_values *given = &o->campaign.option_overrides;
+    const struct option_values *given = &o->common.campaign.option_overrides;
     for (const struct option_value *v = given->items; v < given->items + given->count; v++) {
         char argument[OPTION_NAME_SIZE + sizeof "=4294967295"];
         struct text t = text_begin(argument, sizeof argument);
         text_add(&t, "%s=%u", v->name, v->value);
-        if (!check_node_option(o->campaign.impl, argument, v->value)) return false;
+        if (!check_node_option(o->common.campaign.impl, argument, v->value)) return false;
     }
     return o->malformed_option == NULL ||
-           check_node_option(o->campaign.impl, o->malformed_option, UINT64_MAX);
+           check_node_option(o->common.campaign.impl, o->malformed_option, UINT64_MAX);
 }
 
 /* A bare number selects one seed, as in all releases, but users often mean a count. `lab` leaves the
  * note to the `run` that it starts. */
 static void note_single_seed(const struct options *o) {
-    const uint64_t seed = o->campaign.first;
+    const uint64_t seed = o->common.campaign.first;
     if (!o->has_bare_seeds || seed < 2 || strcmp(o->command->name, "lab") == 0) return;
     output_remark("note: --seeds %" PRIu64 " runs only that seed; for %" PRIu64
                   " seeds, write --seeds 1..%" PRIu64,
@@ -140,9 +140,9 @@ static void note_single_seed(const struct options *o) {
 static void note_project(const struct options *o) {
     bool is_campaign =
         strcmp(o->command->name, "run") == 0 || strcmp(o->command->name, "fuzz") == 0;
-    if (o->has_node) project_note_print(o->campaign.impl->name);
+    if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
-    else if (is_campaign && o->machine == NULL) project_note_print(NULL);
+    else if (is_campaign && o->common.machine == NULL) project_note_print(NULL);
 }
 
 /* Both builds share a process, in which the dynamic linker would give the base the node's library. */
@@ -158,42 +158,47 @@ static bool check_dependencies(const struct node_impl *node, const struct node_i
 }
 
 static bool open_base(struct options *o) {
-    struct campaign base = o->campaign;
+    struct campaign base = o->common.campaign;
     program_fix_option();
     o->base = node_open_argument(o->base_name, &o->node_problem);
-    if (o->base != NULL && o->machine != NULL)
-        o->base = node_with_machine(o->base, o->machine, o->model != NULL ? o->model : "",
-                                    &o->node_problem);
+    if (o->base != NULL && o->common.machine != NULL)
+        o->base =
+            node_with_machine(o->base, o->common.machine,
+                              o->common.model != NULL ? o->common.model : "", &o->node_problem);
     if (o->base == NULL) return fail("--base '%s': %s", o->base_name, o->node_problem.text);
     campaign_set_node(&base, o->base);
-    return check_dependencies(o->campaign.impl, o->base) && check_requirements(&base);
+    return check_dependencies(o->common.campaign.impl, o->base) && check_requirements(&base);
 }
 
 /* Completes and checks what depends on several options. */
 static bool complete(struct options *o) {
-    struct campaign *c = &o->campaign;
+    struct campaign *c = &o->common.campaign;
     if (o->upgrade != NULL) {
         c->impl = node_with_upgrade(c->impl, o->upgrade, &o->node_problem);
         if (c->impl == NULL)
             return fail("--upgrade '%s': %s", o->upgrade->name, o->node_problem.text);
     }
-    if (o->machine != NULL) {
-        c->impl = node_with_machine(c->impl, o->machine, o->model != NULL ? o->model : "",
-                                    &o->node_problem);
-        if (c->impl == NULL) return fail("--machine '%s': %s", o->machine, o->node_problem.text);
+    if (o->common.machine != NULL) {
+        c->impl =
+            node_with_machine(c->impl, o->common.machine,
+                              o->common.model != NULL ? o->common.model : "", &o->node_problem);
+        if (c->impl == NULL)
+            return fail("--machine '%s': %s", o->common.machine, o->node_problem.text);
     }
-    if (o->model != NULL && o->machine == NULL && o->file == NULL && o->file_count == 0)
+    if (o->common.model != NULL && o->common.machine == NULL && o->file == NULL &&
+        o->file_count == 0)
         return fail("--model needs a state machine; add --machine");
-    if ((c->seconds > 0 || c->until_covered > 0) && !o->has_seeds) c->last = UINT64_MAX / 2;
-    if (!o->has_checks) c->enabled = CHECK_ALL;
+    if ((c->seconds > 0 || c->until_covered > 0) && !o->common.has_seeds) c->last = UINT64_MAX / 2;
+    if (!o->common.has_checks) c->enabled = CHECK_ALL;
     campaign_set_node(c, c->impl);
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_node_options(o) || !check_settings(c) || !check_requirements(c)) return false;
     if (o->base_name != NULL && !open_base(o)) return false;
     note_single_seed(o);
     note_project(o);
-    if (o->trace_until > 0 || o->trace_last > 0 || o->trace_nodes != 0 || o->trace_logs)
-        o->has_trace = true;
+    if (o->common.trace_until > 0 || o->common.trace_last > 0 || o->common.trace_nodes != 0 ||
+        o->common.trace_logs)
+        o->common.has_trace = true;
     if (c->last - c->first >= c->shard - 1) return true;
     return fail("--shard %u/%u: none of the seeds %" PRIu64 "..%" PRIu64 " is in this shard",
                 c->shard, c->shards, c->first, c->last);
@@ -247,7 +252,7 @@ static bool set_option(struct options *o, int key, const char *value) {
         o->given[o->given_count] = (struct given_option){row, value};
     o->given_count++;
     bool is_set = option_set(row, o, value);
-    if (strcmp(row->name, "jobs") == 0) o->shrink_workers = o->campaign.workers;
+    if (strcmp(row->name, "jobs") == 0) o->common.shrink_workers = o->common.campaign.workers;
     if (is_set) return true;
     if (o->node_problem.text[0] != 0)
         return fail("--%s '%s': %s", row->name, value, o->node_problem.text);
@@ -263,7 +268,7 @@ static void set_default_workers(struct options *o) {
     const char *name = o->command->name;
     const bool is_serial = strcmp(name, "detect") == 0 || strcmp(name, "explore") == 0;
     const uint32_t cpus = is_serial ? 1 : cpu_count();
-    o->campaign.workers = cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX;
+    o->common.campaign.workers = cpus < CAMPAIGN_WORKERS_MAX ? cpus : CAMPAIGN_WORKERS_MAX;
 }
 
 /* Users expect --node wherever a node is tested, and getopt_long() would take it for --nodes. With a
@@ -320,7 +325,7 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         long_index = -1;
     }
     int arguments = argc - optind;
-    if (arguments == 1 && strcmp(command->name, "run") == 0 && !o->has_node &&
+    if (arguments == 1 && strcmp(command->name, "run") == 0 && !o->common.has_node &&
         access(argv[optind], F_OK) == 0)
         return fail("unexpected argument '%s'; name a node with --node, or replay a file with "
                     "'raftsim replay'",
@@ -351,7 +356,7 @@ static bool parse_command(struct options *o, int argc, char **argv) {
 
 bool command_line_parse(struct options *o, int argc, char **argv) {
     set_defaults(o);
-    o->program = argc > 0 ? argv[0] : "raftsim";
+    o->common.program = argc > 0 ? argv[0] : "raftsim";
     if (argc < 2) {
         help_print(stderr, NULL);
         return false;

@@ -1,5 +1,5 @@
 /* option_table.c - one row for each option, at the end of the file. The functions before the table
- * parse and print the values that are not a flag, a number, a duration or a path. */
+ * parse the values that are not a flag, a number, a duration or a path. */
 #include "option_table.h"
 
 #include <assert.h>
@@ -8,7 +8,6 @@
 #include <string.h>
 
 #include "detect.h"
-#include "node_name.h"
 #include "parse.h"
 #include "report_formats.h"
 #include "setting.h"
@@ -28,74 +27,54 @@ static bool copy_name(const char *text, const char *ends, char name[NAME_SIZE]) 
 /* ---- seeds and the size of a run ---- */
 
 static bool set_seeds(struct options *o, const char *value) {
-    o->has_seeds = true;
+    o->common.has_seeds = true;
     o->has_bare_seeds = strstr(value, "..") == NULL;
-    return parse_range(value, UINT64_MAX / 2, &o->campaign.first, &o->campaign.last);
+    return parse_range(value, UINT64_MAX / 2, &o->common.campaign.first, &o->common.campaign.last);
 }
 
 static bool set_seed(struct options *o, const char *value) {
-    bool is_valid = set_seeds(o, value) && o->campaign.first == o->campaign.last;
+    bool is_valid = set_seeds(o, value) && o->common.campaign.first == o->common.campaign.last;
     o->has_bare_seeds = false;
     return is_valid;
 }
 
 static bool set_after(struct options *o, const char *value) {
-    return seed_list_parse(value, &o->campaign.after);
-}
-
-static void print_after(const struct campaign *c, struct text *out) {
-    if (c->after.range_count > 0) text_add(out, " --after ");
-    seed_list_print(&c->after, out);
+    return seed_list_parse(value, &o->common.campaign.after);
 }
 
 static bool set_shard(struct options *o, const char *value) {
     uint64_t shard, shards;
     if (strcmp(value, "auto") == 0) {
         struct text problem = text_begin(o->problem, sizeof o->problem);
-        return shard_find(&o->campaign.shard, &o->campaign.shards, &problem);
+        return shard_find(&o->common.campaign.shard, &o->common.campaign.shards, &problem);
     }
     const char *end = parse_number(value, UINT32_MAX, &shard);
     if (end == NULL || *end != '/') return false;
     end = parse_number(end + 1, UINT32_MAX, &shards);
     if (end == NULL || *end != 0 || shard < 1 || shard > shards) return false;
-    o->campaign.shard = (uint32_t)shard;
-    o->campaign.shards = (uint32_t)shards;
+    o->common.campaign.shard = (uint32_t)shard;
+    o->common.campaign.shards = (uint32_t)shards;
     return true;
 }
 
 static bool set_nodes(struct options *o, const char *value) {
     uint64_t min, max;
     if (!parse_range(value, NODE_MAX, &min, &max) || min < 1) return false;
-    o->campaign.request.nodes_min = (uint32_t)min;
-    o->campaign.request.nodes_max = (uint32_t)max;
+    o->common.campaign.request.nodes_min = (uint32_t)min;
+    o->common.campaign.request.nodes_max = (uint32_t)max;
     return true;
-}
-
-static void print_nodes(const struct campaign *c, struct text *out) {
-    text_add(out, " --nodes %u", c->request.nodes_min);
-    if (c->request.nodes_max != c->request.nodes_min) text_add(out, "..%u", c->request.nodes_max);
 }
 
 static bool set_steps(struct options *o, const char *value) {
     uint64_t min, max;
     if (!parse_range(value, UINT32_MAX, &min, &max) || (min == 0 && max > 0)) return false;
-    o->campaign.request.steps = (uint32_t)max;
-    o->campaign.request.steps_min = min < max ? (uint32_t)min : 0;
+    o->common.campaign.request.steps = (uint32_t)max;
+    o->common.campaign.request.steps_min = min < max ? (uint32_t)min : 0;
     return true;
 }
 
-static void print_steps(const struct campaign *c, struct text *out) {
-    text_add(out, " --steps ");
-    if (c->request.steps_min > 0) text_add(out, "%u..", c->request.steps_min);
-    text_add(out, "%u", c->request.steps);
-}
-
 static bool set_profile(struct options *o, const char *value) {
-    return profile_find(value, &o->campaign.request.profile);
-}
-
-static void print_profile(const struct campaign *c, struct text *out) {
-    text_add(out, " --profile %s", profile_table[c->request.profile].name);
+    return profile_find(value, &o->common.campaign.request.profile);
 }
 
 /* A field that is set twice keeps its place and gets the last value. */
@@ -114,7 +93,7 @@ static bool set_node_option(struct options *o, const char *name, const char *arg
         return false;
     }
     const char *value = argument + strlen(name) + 1;
-    if (option_values_parse(&o->campaign.option_overrides, name, value) != NULL)
+    if (option_values_parse(&o->common.campaign.option_overrides, name, value) != NULL)
         o->malformed_option = argument;
     return true;
 }
@@ -131,7 +110,7 @@ static bool set_override(struct options *o, const char *value) {
         fputs("raftsim: warning: --set disk=manual has no effect outside manual mode\n", stderr);
     for (field = config_fields; field < config_fields + CONFIG_FIELD_COUNT; field++)
         if (given.assigned & config_bit(field))
-            add_override(&o->campaign, field, config_get(&given.config, field));
+            add_override(&o->common.campaign, field, config_get(&given.config, field));
     return true;
 }
 
@@ -139,28 +118,17 @@ static bool set_override(struct options *o, const char *value) {
 static bool set_level(struct options *o, const char *value) {
     if (value[0] < '0' || value[0] > '3' || value[1] != 0) return false;
     uint32_t observe = value[0] == '3' ? OBSERVE_ALL : OBSERVE_CALLS + (uint32_t)(value[0] - '0');
-    add_override(&o->campaign, config_find("observe"), observe);
-    o->observe = observe;
+    add_override(&o->common.campaign, config_find("observe"), observe);
+    o->common.observe = observe;
     return true;
-}
-
-void option_print_level(const struct options *o, struct text *out) {
-    if (o->observe != OBSERVE_ALL) text_add(out, " --level %u", o->observe - OBSERVE_CALLS);
-}
-
-static void print_overrides(const struct campaign *c, struct text *out) {
-    for (uint32_t i = 0; i < c->override_count; i++)
-        text_add(out, " --set %s=%s", c->overrides[i].field->name,
-                 setting_show(c->overrides[i].field, c->overrides[i].value));
-    option_values_print(&c->option_overrides, " --set ", out);
 }
 
 /* ---- implementations ---- */
 
 static bool set_node(struct options *o, const char *value) {
-    o->has_node = true;
-    o->campaign.impl = node_open_argument(value, &o->node_problem);
-    return o->campaign.impl != NULL;
+    o->common.has_node = true;
+    o->common.campaign.impl = node_open_argument(value, &o->node_problem);
+    return o->common.campaign.impl != NULL;
 }
 
 /* Parses a list such as "n1,n3". */
@@ -175,7 +143,7 @@ static bool set_trace_nodes(struct options *o, const char *text) {
         if (*end == 0) break;
         text = end + 1;
     }
-    o->trace_nodes = nodes;
+    o->common.trace_nodes = nodes;
     return true;
 }
 
@@ -198,7 +166,7 @@ static bool set_base(struct options *o, const char *value) {
 
 static bool set_machine(struct options *o, const char *value) {
     struct shared_error error = {""};
-    o->machine = value;
+    o->common.machine = value;
     if (machine_open(value, &error) != NULL) return true;
     snprintf(o->node_problem.text, sizeof o->node_problem.text, "%s", error.text);
     return false;
@@ -206,43 +174,10 @@ static bool set_machine(struct options *o, const char *value) {
 
 static bool set_model(struct options *o, const char *value) {
     struct shared_error error = {""};
-    o->model = value;
+    o->common.model = value;
     if (machine_open_model(value, &error) != NULL) return true;
     snprintf(o->node_problem.text, sizeof o->node_problem.text, "%s", error.text);
     return false;
-}
-
-/* The parts come from the name alone, because `merge` loads no library. */
-static struct node_name parts_of(const struct campaign *c) {
-    struct node_name parts = {0};
-    node_name_parse(c->impl->name, &parts);
-    return parts;
-}
-
-static void add_part(const char *option, const char *part, struct text *out) {
-    if (part[0] == 0) return;
-    text_add(out, " --%s ", option);
-    text_add_quoted(out, part);
-}
-
-static void print_node(const struct campaign *c, struct text *out) {
-    struct node_name parts = parts_of(c);
-    add_part("node", parts.node, out);
-}
-
-static void print_upgrade(const struct campaign *c, struct text *out) {
-    struct node_name parts = parts_of(c);
-    add_part("upgrade", parts.upgrade, out);
-}
-
-static void print_machine(const struct campaign *c, struct text *out) {
-    struct node_name parts = parts_of(c);
-    add_part("machine", parts.machine, out);
-}
-
-static void print_model(const struct campaign *c, struct text *out) {
-    struct node_name parts = parts_of(c);
-    add_part("model", parts.model, out);
 }
 
 /* ---- checks ---- */
@@ -267,35 +202,18 @@ static bool set_check(struct options *o, const char *value) {
     char name[NAME_SIZE];
     for (;;) {
         if (!copy_name(value, ",", name)) return false;
-        if (!add_check(name, !o->has_checks, &o->campaign.enabled)) return false;
-        o->has_checks = true;
+        if (!add_check(name, !o->common.has_checks, &o->common.campaign.enabled)) return false;
+        o->common.has_checks = true;
         value += strlen(name);
         if (*value == 0) return true;
         value++;
     }
 }
 
-/* The shorter of two lists: the checks that are enabled, or "all" without the others. */
-void option_print_checks(const struct campaign *c, struct text *out) {
-    if (c->enabled == CHECK_ALL) return;
-    bool is_most = __builtin_popcountll(c->enabled) > CHECK_COUNT / 2;
-    const char *before = is_most ? "all,-" : "";
-    text_add(out, " --check ");
-    for (int i = 0; i < CHECK_COUNT; i++) {
-        if ((c->enabled >> i & 1) == is_most) continue;
-        text_add(out, "%s%s", before, check_table[i].name);
-        before = is_most ? ",-" : ",";
-    }
-}
-
 static bool set_ignore(struct options *o, const char *value) {
-    const char *problem = ignored_parse(&o->campaign.ignored, value);
+    const char *problem = ignored_parse(&o->common.campaign.ignored, value);
     if (problem != NULL) snprintf(o->problem, sizeof o->problem, "%s", problem);
     return problem == NULL;
-}
-
-static void print_ignored(const struct campaign *c, struct text *out) {
-    ignored_print(&c->ignored, " --ignore ", "", out);
 }
 
 /* "pass", its released spelling "held", or the name of a check. */
@@ -394,12 +312,12 @@ static bool set_library(struct options *o, const char *value) {
 static bool set_out(struct options *o, const char *value) {
     static char path[PATH_MAX];
     int length = snprintf(path, sizeof path, "%s%s", value[0] == '-' ? "./" : "", value);
-    o->out_dir = path;
+    o->common.out_dir = path;
     return length > 0 && (size_t)length < sizeof path;
 }
 
 static bool set_format(struct options *o, const char *value) {
-    o->format = strcmp(value, "json") == 0 ? OUTPUT_JSON : OUTPUT_TEXT;
+    o->common.format = strcmp(value, "json") == 0 ? OUTPUT_JSON : OUTPUT_TEXT;
     return strcmp(value, "json") == 0 || strcmp(value, "text") == 0;
 }
 
@@ -446,7 +364,7 @@ static const char a_node[] = "one of 'raftsim list nodes', a shared library or a
 static const char a_check_list[] =
     "all or names from 'raftsim list checks', separated by commas; -NAME disables a check";
 
-/* The reproduction command, and each group of --help, list the options in this order. */
+/* Each group of --help lists the options in this order. */
 const struct option_row option_table[] = {
     OPTION(RUNNING, "seed", "run", "run one seed", CUSTOM("S", set_seed, a_seed)),
     OPTION(RUNNING, "seeds", "run", "run a range of seeds (default 1..1000)",
@@ -458,9 +376,9 @@ const struct option_row option_table[] = {
     OPTION(DEBUGGING, "after", "run replay",
            "first run these seeds in the same process, and ignore their results",
            CUSTOM("SEEDS", set_after, "seeds and ranges such as 3,10..20,31..39/2"),
-           .is_reproduced = true, .print = print_after),
+           .is_reproduced = true),
     OPTION(RUNNING, "time", "run", "run for this time (s, m or h), or until --seeds are done",
-           DURATION("60s", campaign.seconds)),
+           DURATION("60s", common.campaign.seconds)),
     OPTION(RUNNING, "mutants", "detect",
            "test only these mutants (default: all, and the correct node)",
            CUSTOM("A,B", set_mutants, "one of 'raftsim list mutants', or a comma-separated list")),
@@ -473,16 +391,16 @@ const struct option_row option_table[] = {
     OPTION(RUNNING, "trials", "detect", "run N trials per mutant and method (default 30)",
            NUMBER("N", trials, 1, DETECT_TRIALS_MAX), .alias = "tries", .initial = 30),
     OPTION(RUNNING, "budget", "detect", "limit the CPU time of a trial (default 60s)",
-           DURATION("60s", campaign.seconds), .initial = 60),
+           DURATION("60s", common.campaign.seconds), .initial = 60),
     OPTION(OUTPUT, "client", "detect",
            "also measure the time to a violation that a client can observe", FLAG(has_client)),
     OPTION(OUTPUT, "shrink", "detect", "shrink the first N trials of each profile",
            NUMBER("N", shrunk_trials, 1, DETECT_TRIALS_MAX)),
     OPTION(RUNNING, "until-covered", "run",
            "stop once every coverage point is hit and N more seeds add no coverage",
-           NUMBER("N", campaign.until_covered, 1, UINT32_MAX)),
+           NUMBER("N", common.campaign.until_covered, 1, UINT32_MAX)),
     OPTION(RUNNING, "time", "fuzz", "stop after this time, or at the first finding (default 60s)",
-           DURATION("60s", campaign.seconds)),
+           DURATION("60s", common.campaign.seconds)),
     OPTION(OUTPUT, "output", "shrink report",
            "write to FILE (default: shrink to stdout, report next to its input)", PATH(output),
            .letter = 'o'),
@@ -493,26 +411,27 @@ const struct option_row option_table[] = {
     OPTION(CLUSTER, "node", "list", "list the options of this implementation",
            CUSTOM("NAME", set_node, a_node)),
     OPTION(RUNNING, "time", "shrink", "stop after this time (default: when no reduction succeeds)",
-           DURATION("60s", campaign.seconds)),
+           DURATION("60s", common.campaign.seconds)),
     OPTION(OUTPUT, "format", "report", "write a format from 'raftsim list formats' (default html)",
            CUSTOM("NAME", set_report, "one of 'raftsim list formats'")),
     OPTION(OUTPUT, "play", "report",
            "embed the simulator in the HTML report; same as --format play", .kind = OPTION_CUSTOM,
            .set = set_play),
     OPTION(OUTPUT, "no-shrink", "report", "omit the shrunk run, which takes seconds to compute",
-           FLAG(no_shrink)),
+           FLAG(common.no_shrink)),
     OPTION(RUNNING, "seed", "shrink report",
            "use this seed for a scenario (default: its own, or 1)", CUSTOM("S", set_seed, a_seed)),
     OPTION(CLUSTER, "node", "shrink report",
            "run a scenario with this implementation instead of its own",
            CUSTOM("NAME", set_node, a_node)),
     OPTION(DEBUGGING, "export", "run replay",
-           "save the run as a scenario, which is independent of seed and build", PATH(export)),
+           "save the run as a scenario, which is independent of seed and build",
+           PATH(common.export)),
     OPTION(DEBUGGING, "explain", "run replay",
-           "add comments on the key events to the exported scenario", FLAG(is_explained)),
+           "add comments on the key events to the exported scenario", FLAG(common.is_explained)),
     OPTION(RUNNING, "jobs", "run replay shrink report detect explore fuzz check-node",
            "use N workers (default: all usable CPUs; 1 for detect and explore)",
-           NUMBER("N", campaign.workers, 1, CAMPAIGN_WORKERS_MAX), .letter = 'j'),
+           NUMBER("N", common.campaign.workers, 1, CAMPAIGN_WORKERS_MAX), .letter = 'j'),
     OPTION(RUNNING, "shard", "run",
            "run shard I of N; auto reads both from Slurm, Kubernetes or CI",
            CUSTOM("I/N, auto", set_shard, "I/N with 1 <= I <= N, or auto")),
@@ -524,43 +443,39 @@ const struct option_row option_table[] = {
     OPTION(CLUSTER, "nodes", "run detect fuzz",
            "set the number of voters; each seed picks from a range (default 1..5)",
            CUSTOM("5, 3..7", set_nodes, "a number of nodes or a range in 1..63"),
-           .is_reproduced = true, .print = print_nodes),
+           .is_reproduced = true),
     OPTION(CLUSTER, "steps", "run detect",
            "set the number of steps before the liveness phase (default 250..2000)",
            CUSTOM("N, 9..99", set_steps,
                   "a number up to 4294967295 or a range that starts at 1 or above"),
-           .is_reproduced = true, .print = print_steps),
+           .is_reproduced = true),
     OPTION(CLUSTER, "profile", "run",
            "select the faults, from 'raftsim list profiles' (default mixed)",
-           CUSTOM("NAME", set_profile, "one of 'raftsim list profiles'"), .is_reproduced = true,
-           .print = print_profile),
+           CUSTOM("NAME", set_profile, "one of 'raftsim list profiles'"), .is_reproduced = true),
     OPTION(CLUSTER, "node", "run", "test raft (default), mutant:ID, a library or a program",
-           CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .print = print_node,
-           .loads_code = true),
+           CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .loads_code = true),
     OPTION(CHECKS, "base", "run", "fail only for findings that this earlier build does not have",
            CUSTOM("NAME", set_base, a_node), .loads_code = true),
     OPTION(CLUSTER, "upgrade", "run explore fuzz",
            "test rolling upgrades from --node to this build, and rollbacks",
-           CUSTOM("NAME", set_upgrade, a_node), .is_reproduced = true, .print = print_upgrade,
-           .loads_code = true),
+           CUSTOM("NAME", set_upgrade, a_node), .is_reproduced = true, .loads_code = true),
     OPTION(CLUSTER, "machine", "run replay shrink report bench fuzz",
            "replicate this state machine: kv, bank, objects or ./libstore.so",
            CUSTOM("NAME", set_machine, "one of 'raftsim list machines', or a shared library"),
-           .is_reproduced = true, .print = print_machine, .loads_code = true),
+           .is_reproduced = true, .loads_code = true),
     OPTION(CLUSTER, "model", "run replay shrink report bench fuzz check-machine",
            "compare the state machine's replies with those of this one",
            CUSTOM("NAME", set_model, "one of 'raftsim list machines', or a shared library"),
-           .is_reproduced = true, .print = print_model, .loads_code = true),
+           .is_reproduced = true, .loads_code = true),
     OPTION(CHECKS, "check", "run explore fuzz",
            "enable only these checks, or all except some; may be repeated",
-           CUSTOM("A,B  all,-A", set_check, a_check_list), .is_reproduced = true,
-           .print = option_print_checks),
+           CUSTOM("A,B  all,-A", set_check, a_check_list), .is_reproduced = true),
     OPTION(CHECKS, "check", "replay shrink report",
            "enable only these checks; a scenario may disable more",
            CUSTOM("A,B  all,-A", set_check, a_check_list)),
     OPTION(CHECKS, "ignore", "run", "continue past violations with this signature; may be repeated",
            CUSTOM("SIGNATURE", set_ignore, "one of 'raftsim list ignorable'"),
-           .is_reproduced = true, .print = print_ignored),
+           .is_reproduced = true),
     OPTION(CHECKS, "level", "run fuzz detect replay check-node",
            "check only what a node of this level reports (sets 'observe')",
            CUSTOM("N", set_level, "0, 1, 2 or 3")),
@@ -568,52 +483,53 @@ const struct option_row option_table[] = {
            "fix a setting ('raftsim list config') or an option of the node",
            CUSTOM("NAME=VALUE", set_override,
                   "NAME=VALUE with a name and a value of 'raftsim list config'"),
-           .is_reproduced = true, .print = print_overrides),
+           .is_reproduced = true),
     OPTION(CHECKS, "check-determinism", "run", "run each seed twice, and compare the results",
-           FLAG(campaign.check_determinism), .is_reproduced = true),
+           FLAG(common.campaign.check_determinism), .is_reproduced = true),
     OPTION(RUNNING, "keep-going", "run fuzz", "continue after a finding",
-           FLAG(campaign.keep_going)),
+           FLAG(common.campaign.keep_going)),
     OPTION(OUTPUT, "out", "run check-node explore fuzz merge",
            "save findings in DIR (default raftsim-out)", CUSTOM("DIR", set_out, "a directory")),
     OPTION(CHECKS, "hang-after", "run explore",
            "report a node as hung after this time without progress (default 30s)",
-           DURATION("30s", campaign.hang_seconds), .initial = CAMPAIGN_HANG_SECONDS,
+           DURATION("30s", common.campaign.hang_seconds), .initial = CAMPAIGN_HANG_SECONDS,
            .is_reproduced = true),
     OPTION(OUTPUT, "no-shrink", "run fuzz", "do not shrink findings or write their HTML reports",
-           FLAG(no_shrink)),
+           FLAG(common.no_shrink)),
     OPTION(OUTPUT, "coverage", "run merge", "print how often each coverage point was hit",
-           FLAG(has_coverage), .alias = "sometimes"),
+           FLAG(common.has_coverage), .alias = "sometimes"),
     OPTION(CHECKS, "known", "run fuzz merge check-node",
-           "accept the findings that FILE lists as known", PATH(known)),
+           "accept the findings that FILE lists as known", PATH(common.known)),
     OPTION(CHECKS, "known", "shrink",
-           "do not shrink a new finding into one that FILE lists as known", PATH(known)),
+           "do not shrink a new finding into one that FILE lists as known", PATH(common.known)),
     OPTION(CHECKS, "update-rates", "run merge", "write the measured rates into the file of --known",
-           FLAG(updates_rates)),
+           FLAG(common.updates_rates)),
     OPTION(CHECKS, "max-undecided", "run merge",
            "allow this share of runs to end at a limit of raftsim (default 1)",
-           NUMBER("PERCENT", campaign.undecided_percent, 0, 100), .initial = 1),
+           NUMBER("PERCENT", common.campaign.undecided_percent, 0, 100), .initial = 1),
     OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
-           "print the last actions and node states of a failure, and what is off", FLAG(is_verbose),
-           .letter = 'v'),
+           "print the last actions and node states of a failure, and what is off",
+           FLAG(common.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "verbose", "explain", "add the exemptions, and the causes in the MIT 6.5840 lab",
-           FLAG(is_verbose), .letter = 'v'),
+           FLAG(common.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",
-           FLAG(campaign.has_sequences)),
+           FLAG(common.campaign.has_sequences)),
     OPTION(CLUSTER, "node", "replay",
            "use this implementation (saved runs: only a library or a program)",
            CUSTOM("NAME", set_node_or_trace, a_node)),
     OPTION(CHECKS, "expect", "replay",
            "replace a scenario's expectations: no check fails, or CHECK does",
            CUSTOM("pass, CHECK", set_expect, "pass or one of 'raftsim list checks'")),
-    OPTION(OUTPUT, "junit", "run replay merge", "also write the results as JUnit XML", PATH(junit)),
+    OPTION(OUTPUT, "junit", "run replay merge", "also write the results as JUnit XML",
+           PATH(common.junit)),
     OPTION(OUTPUT, "github", "run replay merge",
            "annotate failures for GitHub Actions (default if GITHUB_ACTIONS=true)",
-           FLAG(is_github)),
+           FLAG(common.is_github)),
     OPTION(CHECKS, "warnings-as-errors", "run merge",
            "fail for a capability that never worked, a slow seed or a stale known finding",
-           FLAG(warnings_are_errors)),
+           FLAG(common.warnings_are_errors)),
     OPTION(OUTPUT, "quiet", "run replay detect explore fuzz", "print only failures and warnings",
-           FLAG(is_quiet), .letter = 'q'),
+           FLAG(common.is_quiet), .letter = 'q'),
     OPTION(OUTPUT, "threads", "new-node",
            "create a sample with threads, blocking RPC and ordinary files (cpp and java)",
            FLAG(has_threads)),
@@ -623,16 +539,17 @@ const struct option_row option_table[] = {
            "list the files that would change, and exit with status 1 if any would",
            FLAG(is_checked)),
     OPTION(DEBUGGING, "no-fork", "replay", "run the nodes in this process, for a debugger",
-           FLAG(no_fork)),
-    OPTION(DEBUGGING, "trace", "run replay", "print each action and its effects", FLAG(has_trace)),
+           FLAG(common.no_fork)),
+    OPTION(DEBUGGING, "trace", "run replay", "print each action and its effects",
+           FLAG(common.has_trace)),
     OPTION(DEBUGGING, "until", "run replay", "end the trace after this step",
-           NUMBER("STEP", trace_until, 1, UINT64_MAX)),
+           NUMBER("STEP", common.trace_until, 1, UINT64_MAX)),
     OPTION(DEBUGGING, "last", "run replay", "trace only the last N actions",
-           NUMBER("N", trace_last, 1, TRACE_LAST_MAX)),
+           NUMBER("N", common.trace_last, 1, TRACE_LAST_MAX)),
     OPTION(DEBUGGING, "trace-nodes", "run replay", "trace only the actions of these nodes",
            CUSTOM("n1,n3", set_trace_nodes, "nodes such as n1,n3")),
     OPTION(DEBUGGING, "logs", "run replay", "trace each node's Raft log whenever it changes",
-           FLAG(trace_logs)),
+           FLAG(common.trace_logs)),
     OPTION(CLUSTER, "nodes", "explore", "start a new cluster with N voters (default 3)",
            NUMBER("N", explore_nodes, 1, EXPLORE_NODES_MAX), .initial = 3),
     OPTION(BOUNDS, "timeouts", "explore", "allow N election timeouts (default 2)",
@@ -679,9 +596,9 @@ const struct option_row option_table[] = {
            CUSTOM("NAME", set_library, "the path of a Go module, or the name of a crate")),
     OPTION(CHECKS, "known-bugs", "check-node",
            "try to reproduce the bugs reported in other Raft implementations",
-           FLAG(campaign.has_known_bugs)),
+           FLAG(common.campaign.has_known_bugs)),
     OPTION(DEBUGGING, "verbose", "check-node",
-           "print every test, and the checks and faults that are off", FLAG(is_verbose),
+           "print every test, and the checks and faults that are off", FLAG(common.is_verbose),
            .letter = 'v'),
     OPTION(CHECKS, "propose", "check-node",
            "try the flags that need no code, and print the declaration", FLAG(proposes)),

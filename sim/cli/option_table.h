@@ -1,16 +1,15 @@
 /* option_table.h - the options of all commands, one row each.
  *
- * The parser (command_line.c), --help (help.c), the man page (manual.c), the shell completions
- * (completion.c) and the reproduction command all read this table. A row declares the kind of its
- * value and the field of struct options that receives it, and option_value.c does the rest. Only a
- * value with a syntax of its own needs a function. */
+ * The parser (command_line.c), --help (help.c), the man page (manual.c) and the shell completions
+ * (completion.c) all read this table. A row declares the kind of its value and the field of
+ * struct options that receives it, and option_value.c does the rest. Only a value with a syntax of
+ * its own needs a function. */
 #ifndef OPTION_TABLE_H
 #define OPTION_TABLE_H
 
 #include <stdio.h>
 
 #include "options.h"
-#include "text.h"
 
 enum option_kind {
     OPTION_FLAG,     /* It takes no value, and sets a bool. */
@@ -43,13 +42,11 @@ struct option_row {
     uint64_t initial; /* The default of a number or a duration. */
     /* Returns false if the value is invalid, and may explain why in o->problem. */
     bool (*set)(struct options *o, const char *value);
-    /* Appends a space and a custom option to the reproduction command. */
-    void (*print)(const struct campaign *c, struct text *out);
     enum option_kind kind;
     enum option_group group;
     char letter; /* The short form, as in -j; 0: there is none. */
-    /* The option affects the result of a seed, so the reproduction command repeats it. Its field
-     * must be in struct campaign. */
+    /* The option affects the result of a seed, so repro_add_options() must print it (test
+     * `options`). Its field must be in struct campaign. */
     bool is_reproduced;
     bool loads_code; /* The value may name a shared library, so no data file may supply it. */
 };
@@ -69,20 +66,9 @@ void option_set_defaults(struct options *o, const char *command);
 /* Parses and stores the value, which a flag ignores. Returns false if it is invalid. */
 bool option_set(const struct option_row *row, struct options *o, const char *value);
 
-/* Appends the options that reproduce any seed of the campaign, each after a space. */
-void option_print_repro(const struct campaign *c, struct text *out);
-/* Appends those of them that name the code under test. */
-void option_print_node(const struct campaign *c, struct text *out);
-/* Appends those on which the rate of a known finding depends, unless they are as in `defaults`. */
-void option_print_sampling(const struct campaign *c, const struct campaign *defaults,
-                           struct text *out);
-/* Applies such options to the campaign, and overwrites `words`. It skips those that load a library,
+/* Applies the options of repro_add_options() to the campaign, and overwrites `words`. It skips those that load a library,
  * because a data file must not run code and the library need not exist on this machine. Returns
  * false if a value is invalid. */
 bool option_read_repro(char *words, struct campaign *c);
-/* Appends a space and --check, unless all checks are enabled. */
-void option_print_checks(const struct campaign *c, struct text *out);
-/* Adds --level, if it lowers the level. */
-void option_print_level(const struct options *o, struct text *out);
 
 #endif

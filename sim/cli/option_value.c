@@ -1,9 +1,7 @@
-/* option_value.c - stores and prints the value of an option as its row describes it. */
+/* option_value.c - stores the value of an option as its row describes it. */
 #include <assert.h>
-#include <inttypes.h>
 #include <string.h>
 
-#include "node_mixed.h"
 #include "option_table.h"
 #include "parse.h"
 
@@ -63,11 +61,6 @@ static void store_integer(const struct option_row *row, void *field, uint64_t va
     else *(uint64_t *)field = value;
 }
 
-static uint64_t load_integer(const struct option_row *row, const void *field) {
-    if (row->size == sizeof(uint8_t)) return *(const uint8_t *)field;
-    return row->size == sizeof(uint32_t) ? *(const uint32_t *)field : *(const uint64_t *)field;
-}
-
 void option_set_defaults(struct options *o, const char *command) {
     for (const struct option_row *row = option_table; row < option_table + option_count; row++)
         if (row->initial != 0 && option_is_of(row, command))
@@ -98,52 +91,7 @@ bool option_set(const struct option_row *row, struct options *o, const char *val
     return false;
 }
 
-/* ---- the reproduction command ---- */
-
-/* An option that has its default is left out. */
-static void print_option(const struct option_row *row, struct options *o, struct text *out) {
-    const void *field = field_of(row, o);
-    switch (row->kind) {
-    case OPTION_FLAG:
-        if (*(const bool *)field) text_add(out, " --%s", row->name);
-        return;
-    case OPTION_NUMBER:
-    case OPTION_DURATION:
-        if (load_integer(row, field) == row->initial) return;
-        text_add(out, " --%s %" PRIu64 "%s", row->name, load_integer(row, field),
-                 row->kind == OPTION_DURATION ? "s" : "");
-        return;
-    case OPTION_PATH: break; /* A saved run could not hold the file that it depends on. */
-    case OPTION_CUSTOM: row->print(&o->campaign, out); return;
-    }
-    assert(false);
-}
-
-void option_print_repro(const struct campaign *c, struct text *out) {
-    struct options o = {.campaign = *c};
-    for (size_t i = 0; i < option_count; i++)
-        if (option_table[i].is_reproduced) print_option(&option_table[i], &o, out);
-}
-
-void option_print_node(const struct campaign *c, struct text *out) {
-    for (size_t i = 0; i < option_count; i++)
-        if (option_table[i].is_reproduced && option_table[i].loads_code)
-            option_table[i].print(c, out);
-}
-
-/* The paths of libraries are left out, because they differ between machines. */
-void option_print_sampling(const struct campaign *c, const struct campaign *defaults,
-                           struct text *out) {
-    for (const struct option_row *row = option_table; row < option_table + option_count; row++) {
-        char given[OUTPUT_COMMAND_MAX], usual[OUTPUT_TEXT_MAX];
-        struct text g = text_begin(given, sizeof given), u = text_begin(usual, sizeof usual);
-        if (!row->is_reproduced || row->kind != OPTION_CUSTOM || row->loads_code) continue;
-        row->print(c, &g);
-        row->print(defaults, &u);
-        if (strcmp(given, usual) != 0) text_add(out, "%s", given);
-    }
-    if (c->impl->supports & NODE_HAS_BUILDS) text_add(out, " --upgrade");
-}
+/* ---- reading a reproduction command back ---- */
 
 /* Cuts the next shell word off the text, with its quotes. Returns NULL at the end. */
 static char *take_word(char **text) {
@@ -166,7 +114,7 @@ static const struct option_row *find_reproduced(const char *word) {
 }
 
 bool option_read_repro(char *words, struct campaign *c) {
-    struct options o = {.campaign = *c};
+    struct options o = {.common.campaign = *c};
     option_set_defaults(&o, "run");
     for (char *word = take_word(&words); word != NULL; word = take_word(&words)) {
         const struct option_row *row = find_reproduced(word);
@@ -174,6 +122,6 @@ bool option_read_repro(char *words, struct campaign *c) {
         const char *value = row->argument != NULL ? take_word(&words) : "";
         if (value == NULL || (!row->loads_code && !option_set(row, &o, value))) return false;
     }
-    *c = o.campaign;
+    *c = o.common.campaign;
     return true;
 }

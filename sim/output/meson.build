@@ -18,6 +18,7 @@ module_sources = files(
   'nondeterminism.c',
   'output.c',
   'progress_line.c',
+  'project_note.c',
   'proposal_output.c',
   'report_events.c',
   'report_formats.c',

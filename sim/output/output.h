@@ -1,7 +1,7 @@
 /* output.h - the basics of terminal output: escaping of users' text, diagnostics and colours.
  *
  * This module turns the results of the modules below it into text, JSON, JUnit XML, GitHub
- * annotations and report files. It does not see the command line: sim/cli passes what it needs. */
+ * annotations and report files. It does not see the command line: its callers pass what it needs. */
 #ifndef OUTPUT_H
 #define OUTPUT_H
 

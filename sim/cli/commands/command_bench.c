@@ -85,17 +85,17 @@ enum exit_code command_bench(const struct options *o) {
     struct step_measure m = {0};
     bool is_settled = true;
     struct simulator s;
-    const struct node_impl *impl = o->campaign.impl;
+    const struct node_impl *impl = o->common.campaign.impl;
     if (!simulator_new(&s, impl, CHECK_ALL)) {
         fprintf(stderr, "raftsim: cannot allocate the simulator: out of memory\n");
         return EXIT_INTERNAL;
     }
-    if (o->format == OUTPUT_TEXT)
+    if (o->common.format == OUTPUT_TEXT)
         printf("%5s %10s %10s %10s %8s %10s %8s %10s %12s\n", "nodes", "pending", "queue ns",
                "step ns", "ratio", "commits/k", "reset", "runs/s", "instructions");
     for (size_t i = 0; i < sizeof sizes / sizeof sizes[0]; i++) {
         step_measure(&s, sizes[i], o->quick, &m);
-        if (o->format == OUTPUT_TEXT) show_text(&m);
+        if (o->common.format == OUTPUT_TEXT) show_text(&m);
         else show_json(&m);
         fflush(stdout);
         is_settled &= m.is_settled;
@@ -105,8 +105,9 @@ enum exit_code command_bench(const struct options *o) {
     for (uint32_t i = 0; i < checkpoint_count; i++)
         checkpoint_measure(&s, 3 + 2 * i, o->quick, &checkpoints[i]);
     simulator_free(&s);
-    show_memory(impl, &m, o->format);
-    for (uint32_t i = 0; i < checkpoint_count; i++) show_checkpoint(&checkpoints[i], o->format);
+    show_memory(impl, &m, o->common.format);
+    for (uint32_t i = 0; i < checkpoint_count; i++)
+        show_checkpoint(&checkpoints[i], o->common.format);
     if (!is_settled)
         fprintf(stderr, "raftsim: warning: the timings vary too much; repeat on an idle machine\n");
     return EXIT_PASSED;

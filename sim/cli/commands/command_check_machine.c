@@ -52,12 +52,12 @@ static void print_text(const struct test_outcome *t) {
 static void print_next(const struct options *o) {
     char next[OUTPUT_TEXT_MAX];
     struct text t = text_begin(next, sizeof next);
-    text_add_quoted(&t, o->program);
+    text_add_quoted(&t, o->common.program);
     text_add(&t, " run --machine ");
     text_add_quoted(&t, o->file);
-    if (o->model != NULL) {
+    if (o->common.model != NULL) {
         text_add(&t, " --model ");
-        text_add_quoted(&t, o->model);
+        text_add_quoted(&t, o->common.model);
     }
     printf("next: %s\n", next);
 }
@@ -79,7 +79,7 @@ enum exit_code command_check_machine(const struct options *o) {
         return EXIT_USAGE;
     }
     const struct machine_impl *model =
-        o->model != NULL ? machine_open_model(o->model, &error) : NULL;
+        o->common.model != NULL ? machine_open_model(o->common.model, &error) : NULL;
     interrupt_catch();
     assert(machine_suite_count <= TESTS_MAX);
     for (struct test_outcome *t = outcomes; t < outcomes + machine_suite_count; t++) {
@@ -92,13 +92,13 @@ enum exit_code command_check_machine(const struct options *o) {
             return EXIT_INTERNAL;
         }
         t->same_as = find_same(outcomes, t);
-        (o->format == OUTPUT_JSON ? print_json : print_text)(t);
+        (o->common.format == OUTPUT_JSON ? print_json : print_text)(t);
         ++*(t->missing != NULL     ? &line.skipped
             : t->result.has_failed ? &line.failed
                                    : &line.passed);
     }
     line.seconds = clock_seconds() - start;
-    if (o->format == OUTPUT_TEXT) {
+    if (o->common.format == OUTPUT_TEXT) {
         putchar('\n');
         if (line.failed == 0) print_next(o);
         last_line_print(&line);

@@ -18,8 +18,8 @@ static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
         struct detect_experiment *row = &rows[count++];
         bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
         bool is_hosted = mutant->impl == NULL || (prefers_hosted && mutant_hosted(mutant) != NULL);
-        *row =
-            (struct detect_experiment){.mutant = mutant, .method = method, .campaign = o->campaign};
+        *row = (struct detect_experiment){
+            .mutant = mutant, .method = method, .campaign = o->common.campaign};
         campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
         if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
     }
@@ -110,7 +110,7 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         fprintf(stderr, "raftsim: --method explore needs node.h, but these mutants need host.h\n");
         return EXIT_USAGE;
     }
-    struct watch watch = {.is_quiet = o->is_quiet};
+    struct watch watch = {.is_quiet = o->common.is_quiet};
     d->progress = show_progress;
     d->context = &watch;
     interrupt_catch();
@@ -122,7 +122,7 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         fprintf(stderr, "raftsim: %s\n", problem);
         return EXIT_INTERNAL;
     }
-    detect_table_print(d, o->format);
+    detect_table_print(d, o->common.format);
     return interrupt_signal ? EXIT_INTERRUPTED : detection_exit_code(d);
 }
 
@@ -137,7 +137,7 @@ enum exit_code command_detect(const struct options *o) {
     struct detect_sample *samples = calloc(rows_max * o->trials * ORACLE_COUNT, sizeof *samples);
     struct detection d = {.rows = rows,
                           .trials = o->trials,
-                          .workers = o->campaign.workers,
+                          .workers = o->common.campaign.workers,
                           .has_client = o->has_client,
                           .shrunk_trials = o->shrunk_trials,
                           .samples = samples};

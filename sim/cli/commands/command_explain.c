@@ -5,7 +5,7 @@
 #include "explanation_text.h"
 
 enum exit_code command_explain(const struct options *o) {
-    if (explanation_print(o->file, o->is_verbose)) return EXIT_PASSED;
+    if (explanation_print(o->file, o->common.is_verbose)) return EXIT_PASSED;
     if (access(o->file, F_OK) == 0) {
         output_remark("'%.200s' is a file; name the check or the signature that 'raftsim replay' "
                       "prints for it",

@@ -51,12 +51,13 @@ static enum exit_code build(const struct options *o, const char *sdk, const char
                             char output[BUILD_OUTPUT_SIZE]) {
     struct words w = {0};
     add(&w, "%s/lab/build.sh", sdk);
-    add(&w, "%s", o->program);
+    add(&w, "%s", o->common.program);
     add(&w, "%s", directory);
     for (size_t i = 0; i < o->given_count; i++) add_option(&w, &o->given[i]);
-    if (!o->is_quiet) fputs("preparing the build; the first one can take a few minutes\n", stderr);
-    enum exit_code code =
-        build_script_run((const char *const *)w.items, o->is_quiet ? NULL : "the lab", output);
+    if (!o->common.is_quiet)
+        fputs("preparing the build; the first one can take a few minutes\n", stderr);
+    enum exit_code code = build_script_run((const char *const *)w.items,
+                                           o->common.is_quiet ? NULL : "the lab", output);
     free_words(&w);
     return code;
 }
@@ -67,7 +68,7 @@ static enum exit_code become_run(const struct options *o, char *output) {
     static const char *const of_seeds[] = {"seed",  "seeds",        "continue",
                                            "shard", "update-rates", NULL};
     struct words w = {0};
-    add(&w, "%s", o->program);
+    add(&w, "%s", o->common.program);
     add(&w, "run");
     for (const char *line; (line = strsep(&output, "\n")) != NULL;)
         if (line[0] == '-') add(&w, "%s", line);
@@ -77,8 +78,8 @@ static enum exit_code become_run(const struct options *o, char *output) {
         if (!is_among(&o->given[i], of_builder)) add_option(&w, &o->given[i]);
     }
     if (!selects_seeds) add(&w, "--recheck");
-    execvp(o->program, w.items);
-    output_remark("cannot execute %s: %s", o->program, strerror(errno));
+    execvp(o->common.program, w.items);
+    output_remark("cannot execute %s: %s", o->common.program, strerror(errno));
     free_words(&w);
     return EXIT_INTERNAL;
 }

@@ -40,7 +40,8 @@ enum exit_code command_line_coverage(const struct options *o) {
     }
     char script[PATH_MAX + sizeof "/coverage/line_coverage.sh"];
     snprintf(script, sizeof script, "%s/coverage/line_coverage.sh", sdk);
-    const char *const fixed[] = {script, o->program, o->out_dir, o->file, o->checkout, o->library};
+    const char *const fixed[] = {script,  o->common.program, o->common.out_dir,
+                                 o->file, o->checkout,       o->library};
     enum { FIXED = sizeof fixed / sizeof fixed[0] };
     char *words[FIXED + OPTIONS_GIVEN_MAX + 1] = {0};
     size_t count = 0;

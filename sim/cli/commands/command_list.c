@@ -167,13 +167,13 @@ static void list_json(void) { json_fields_print(stdout); }
 
 /* Prints the name, the default and the values, like the first columns of the settings. */
 static enum exit_code list_options(const struct options *o) {
-    if (!o->has_node) {
+    if (!o->common.has_node) {
         fputs("raftsim: list options needs --node NODE; for the options of a command, see "
               "'raftsim COMMAND --help'\n",
               stderr);
         return EXIT_USAGE;
     }
-    const struct host_impl *host = node_declarations(o->campaign.impl);
+    const struct host_impl *host = node_declarations(o->common.campaign.impl);
     const uint32_t count = declared_options_count(host);
     if (count == 0) fputs("raftsim: the node declares no options\n", stderr);
     for (const struct host_option *option = host->options; option < host->options + count;
@@ -340,7 +340,7 @@ static bool list_topic(const struct topic *table, size_t count, const char *name
 
 enum exit_code command_list(const struct options *o) {
     if (o->file != NULL && strcmp(o->file, "options") == 0) return list_options(o);
-    if (o->has_node) {
+    if (o->common.has_node) {
         fputs("raftsim: --node applies only to 'raftsim list options'\n", stderr);
         return EXIT_USAGE;
     }

@@ -206,7 +206,7 @@ enum exit_code command_new_node(const struct options *o) {
         snprintf(sdk, sizeof sdk, "%s%s", languages[i], o->has_threads ? "/threads" : "");
         struct text commands = text_begin(first_commands, sizeof first_commands);
         if (!create_project(sdk, o->files[1], &commands)) return EXIT_USAGE;
-        print_commands(o->files[1], o->program, first_commands);
+        print_commands(o->files[1], o->common.program, first_commands);
         return EXIT_PASSED;
     }
     output_remark("unknown language '%s': expected c, cpp, rust, go, python or java", o->files[0]);

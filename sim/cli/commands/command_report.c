@@ -13,18 +13,19 @@
 static struct report_run describe_run(const struct options *o, const char *path,
                                       const struct shrink_input *run) {
     return (struct report_run){.run = *run,
-                               .program = o->program,
+                               .program = o->common.program,
                                .file = path,
-                               .has_node = run->scenario != NULL && o->has_node,
-                               .has_seed = run->scenario != NULL && o->has_seeds,
-                               .may_shrink = !o->no_shrink};
+                               .has_node = run->scenario != NULL && o->common.has_node,
+                               .has_seed = run->scenario != NULL && o->common.has_seeds,
+                               .may_shrink = !o->common.no_shrink};
 }
 
 static bool prepare_scenario(const void *options, const char *path, const struct scenario *scenario,
                              struct report_run *out) {
+    const struct options *o = options;
     struct shrink_input run;
-    if (!run_file_use_scenario(options, path, scenario, &run)) return false;
-    *out = describe_run(options, path, &run);
+    if (!run_file_use_scenario(&o->common, path, scenario, &run)) return false;
+    *out = describe_run(o, path, &run);
     return true;
 }
 
@@ -84,7 +85,7 @@ static enum exit_code report_file(const struct options *o, const struct run_file
 enum exit_code command_report(const struct options *o) {
     struct run_file file;
     if (path_is_directory(o->file)) return report_directory(o);
-    if (!run_file_open(&file, o, o->file)) return EXIT_USAGE;
+    if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
     enum exit_code code = report_file(o, &file);
     run_file_close(&file);
     return code;

@@ -1,7 +1,7 @@
 /* command_shrink.c - raftsim shrink: finds the shortest scenario that fails in the same way. */
 #include "commands.h"
 #include "interrupt.h"
-#include "known_option.h"
+#include "known_policy.h"
 #include "run_file.h"
 #include "shrink_output.h"
 #include "store.h"
@@ -12,7 +12,7 @@ static void report_cut(const struct options *o, const struct shrink_input *input
     const char *output = o->output != NULL ? o->output : "shrunk.scn";
     if (r->text != NULL && o->output == NULL)
         fprintf(stderr, "raftsim: save the scenario on standard output as %s\n", output);
-    shrink_print_resume(input, o->program, r->text != NULL ? output : o->file, output);
+    shrink_print_resume(input, o->common.program, r->text != NULL ? output : o->file, output);
 }
 
 static enum exit_code show(const struct options *o, const struct shrink_result *r) {
@@ -34,14 +34,14 @@ enum exit_code command_shrink(const struct options *o) {
         output_remark("%s", error.text);
         return EXIT_USAGE;
     }
-    if (!run_file_open(&file, o, o->file)) return EXIT_USAGE;
+    if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
     struct known_list known;
-    if (!known_option_load(o, &known)) {
+    if (!known_policy_load(&o->common, &known)) {
         run_file_close(&file);
         return EXIT_USAGE;
     }
     file.run.known = &known;
-    file.run.seconds = o->campaign.seconds;
+    file.run.seconds = o->common.campaign.seconds;
     interrupt_catch();
     bool is_done = shrink_and_save(&file.run, o->output, &result);
     enum exit_code code = is_done ? show(o, &result) : EXIT_INTERNAL;

@@ -7,8 +7,6 @@
 enum exit_code command_run(const struct options *o);
 enum exit_code command_merge(const struct options *o);
 enum exit_code command_replay(const struct options *o);
-/* The part of `replay` for scenarios. */
-enum exit_code command_scenario(const struct options *o);
 enum exit_code command_shrink(const struct options *o);
 enum exit_code command_keep(const struct options *o);
 enum exit_code command_fmt(const struct options *o);

@@ -9,6 +9,7 @@
 #include "cpu_count.h"
 #include "option_table.h"
 #include "play_page.h"
+#include "repro_command.h"
 
 /* The tests need no mutants and no WebAssembly engine. */
 const struct mutant mutant_table[1];
@@ -37,7 +38,7 @@ static struct options parsed(const char *line) {
 
 static const char *repro_of(const struct campaign *c, char out[LINE_SIZE]) {
     struct text t = text_begin(out, LINE_SIZE);
-    option_print_repro(c, &t);
+    repro_add_options(c, &t);
     cr_assert(!t.is_cut);
     return out;
 }
@@ -59,10 +60,9 @@ Test(options, every_row_is_consistent) {
             }
         }
         cr_expect(named == 0 || named == known, "--%s names an unknown command", row->name);
-        cr_expect_eq(row->print != NULL, row->is_reproduced && row->set != NULL, "--%s", row->name);
         bool is_in_campaign =
-            row->offset - offsetof(struct options, campaign) < sizeof(struct campaign);
-        if (row->is_reproduced) cr_expect(row->print != NULL || is_in_campaign, "--%s", row->name);
+            row->offset - offsetof(struct options, common.campaign) < sizeof(struct campaign);
+        if (row->is_reproduced) cr_expect(row->set != NULL || is_in_campaign, "--%s", row->name);
         if (row->initial == 0) continue;
         char stated[40];
         snprintf(stated, sizeof stated, "(default %" PRIu64 "%s)", row->initial,
@@ -74,11 +74,11 @@ Test(options, every_row_is_consistent) {
 
 Test(options, defaults_belong_to_their_command) {
     struct options detect = parsed("detect"), explore = parsed("explore"), list = parsed("list");
-    cr_expect(detect.trials == 30 && detect.campaign.seconds == 60);
+    cr_expect(detect.trials == 30 && detect.common.campaign.seconds == 60);
     cr_expect(explore.explore_nodes == 3 && explore.bounds.most[BOUND_TIMEOUTS] == 2);
-    cr_expect(list.campaign.seconds == 0 && list.campaign.workers == cpu_count());
-    cr_expect(detect.campaign.workers == 1 && explore.campaign.workers == 1);
-    cr_expect_eq(list.campaign.hang_seconds, CAMPAIGN_HANG_SECONDS);
+    cr_expect(list.common.campaign.seconds == 0 && list.common.campaign.workers == cpu_count());
+    cr_expect(detect.common.campaign.workers == 1 && explore.common.campaign.workers == 1);
+    cr_expect_eq(list.common.campaign.hang_seconds, CAMPAIGN_HANG_SECONDS);
 }
 
 Test(options, values_reach_fields_of_every_width) {
@@ -88,8 +88,9 @@ Test(options, values_reach_fields_of_every_width) {
     cr_expect(o.explore_limits.depth == UINT32_MAX && o.explore_limits.memory == 2000000000);
     cr_expect_eq(parsed("explore --max-memory 500M").explore_limits.memory, 500 << 20);
     o = parsed("run --until 18446744073709551615 --time 1.5m --junit x.xml -q");
-    cr_expect(o.trace_until == UINT64_MAX && o.campaign.seconds == 90 && o.is_quiet);
-    cr_expect_str_eq(o.junit, "x.xml");
+    cr_expect(o.common.trace_until == UINT64_MAX && o.common.campaign.seconds == 90 &&
+              o.common.is_quiet);
+    cr_expect_str_eq(o.common.junit, "x.xml");
 }
 
 Test(options, invalid_values_are_rejected, .init = cr_redirect_stderr) {
@@ -148,24 +149,25 @@ Test(options, every_option_that_changes_a_campaign_is_reproduced) {
         struct text t = text_begin(given, sizeof given);
         add_example(&t, row);
         struct options o = parsed("run");
-        cr_expect(strstr(repro_of(&o.campaign, printed), given) == NULL, "%s", given);
+        cr_expect(strstr(repro_of(&o.common.campaign, printed), given) == NULL, "%s", given);
         if (row->is_reproduced) {
             bool needs_machine = strcmp(row->name, "model") == 0;
             snprintf(line, sizeof line, "run%s%s", needs_machine ? " --machine kv" : "", given);
             o = parsed(line);
-            cr_expect(strstr(repro_of(&o.campaign, printed), given) != NULL, "%s", given);
+            cr_expect(strstr(repro_of(&o.common.campaign, printed), given) != NULL, "%s", given);
             continue;
         }
         if (strcmp(row->name, "level") ==
             0) { /* It is printed as the setting that it stands for. */
             o = parsed("run --level 1");
-            cr_expect(strstr(repro_of(&o.campaign, printed), " --set observe=role") != NULL);
+            cr_expect(strstr(repro_of(&o.common.campaign, printed), " --set observe=role") != NULL);
             continue;
         }
-        unsigned char before[sizeof o.campaign];
-        memcpy(before, &o.campaign, sizeof before);
+        unsigned char before[sizeof o.common.campaign];
+        memcpy(before, &o.common.campaign, sizeof before);
         cr_assert(option_set(row, &o, strrchr(given, ' ') + 1), "%s", given);
-        cr_expect_arr_eq(before, &o.campaign, sizeof before, "--%s needs is_reproduced", row->name);
+        cr_expect_arr_eq(before, &o.common.campaign, sizeof before, "--%s needs is_reproduced",
+                         row->name);
     }
 }
 
@@ -178,16 +180,16 @@ Test(options, the_reproduction_options_read_back) {
     for (const struct option_row *row = option_table; row < option_table + option_count; row++)
         if (row->is_reproduced && strcmp(row->name, "upgrade") != 0) add_example(&t, row);
     struct options o = parsed(line);
-    snprintf(line, sizeof line, "run%s", repro_of(&o.campaign, first));
+    snprintf(line, sizeof line, "run%s", repro_of(&o.common.campaign, first));
     o = parsed(line);
-    cr_expect_str_eq(repro_of(&o.campaign, second), first);
+    cr_expect_str_eq(repro_of(&o.common.campaign, second), first);
 }
 
 Test(options, settings_are_reproduced_in_readable_form) {
     char printed[LINE_SIZE];
     struct options o = parsed("run --set latency-max=7 --set check-quorum=255 --set pre-vote=10 "
                               "--set latency=1ms..1.5s --set snapshot=200000 --set disk=auto");
-    cr_expect_str_eq(strstr(repro_of(&o.campaign, printed), " --set"),
+    cr_expect_str_eq(strstr(repro_of(&o.common.campaign, printed), " --set"),
                      " --set latency-max=1500ms --set check-quorum=on --set pre-vote=n1,n3"
                      " --set latency-min=1ms --set snapshot=200KB");
 }

@@ -1,0 +1,26 @@
+/* harmless.h - runs past harmless findings.
+ *
+ * The run starts again with the finding's signature among those that the checks ignore (ignored.h). That
+ * repeats its beginning, but it is then exactly the run that a later finding reproduces. */
+#ifndef HARMLESS_H
+#define HARMLESS_H
+
+#include "finding.h"
+#include "known.h"
+
+struct harmless_loop {
+    const struct known_list *known; /* May be NULL. */
+    bool ignores_all;               /* Every violation that can be ignored counts as harmless. */
+    struct ignored *ignored;        /* Gets the signatures. */
+    /* Runs once with that list, and returns the finding. NULL ends the loop. */
+    const struct finding *(*run)(void *context);
+    /* May be NULL. It is called after the list has got a signature, and returns false to end the loop.
+     * With `ignores_all`, the entry is NULL. */
+    bool (*on_ignored)(void *context, const struct known_entry *entry);
+    void *context;
+};
+
+/* Returns the result of the last run. */
+const struct finding *harmless_loop_run(const struct harmless_loop *loop);
+
+#endif

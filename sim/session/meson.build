@@ -1,0 +1,14 @@
+module_sources = files(
+  'base_session.c',
+  'build_script.c',
+  'campaign_session.c',
+  'conformance_session.c',
+  'explore_session.c',
+  'fuzz_session.c',
+  'known_bug_session.c',
+  'merge_session.c',
+  'node_check.c',
+  'proposal_session.c',
+  'replay_session.c',
+  'scenario_session.c',
+)

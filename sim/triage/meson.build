@@ -1,0 +1,16 @@
+module_sources = files(
+  'fuzz_finding.c',
+  'known_policy.c',
+  'node_choice.c',
+  'recheck.c',
+  'regression_test.c',
+  'repetition.c',
+  'repro_command.c',
+  'run_file.c',
+  'run_findings.c',
+  'run_record.c',
+  'scenario_repetition.c',
+  'stored_finding.c',
+  'tracing.c',
+  'trial_process.c',
+)
