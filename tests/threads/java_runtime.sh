@@ -34,6 +34,12 @@ command_exits 1 env UNLOCKED=1 "$raftsim" replay --node ./node.sh calls.scn
 tr -s ' \n' ' ' <out >joined
 has joined 'or return a null status'
 
+# An injected error reaches a node that has not declared any. A store to a mapping cannot fail, so its sync must make it durable.
+printf '%s\n' 'cluster 1' 'set file-errors on' 'disk n1 fail write' 'propose n1 "create"' 'run 1s' 'disk n1 fail write' \
+    'propose n1 "store"' 'run 1s' 'crash n1' 'restart n1' 'propose n1 "read"' 'run 1s' >errors.scn
+command_exits 0 env ERRORS=1 "$raftsim" replay --node ./node.sh --trace --expect pass errors.scn
+prints 'handled Input/output error' 'the file has 2' 'the file has 7'
+
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
 handle=0
 for command in hibernate starve deadlock throw exit listen select spawn load symlink bean shared; do

@@ -1,8 +1,10 @@
 import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.channels.FileChannel;
 import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +65,8 @@ public final class Commands implements Node {
             default -> {
                 if (System.getenv("UNLOCKED") != null) {
                     syncWithoutLock();
+                } else if (System.getenv("ERRORS") != null) {
+                    meetErrors();
                 } else {
                     succeed();
                 }
@@ -88,6 +92,25 @@ public final class Commands implements Node {
         term++;
         sync();
         term--;
+    }
+
+    /** The first command creates a file, and later ones store to its mapping. */
+    private void meetErrors() throws IOException {
+        try (RandomAccessFile file = new RandomAccessFile("errors", "rwd")) {
+            if (file.length() > 0) {
+                host.log("the file has " + file.read());
+                var mapping = file.getChannel().map(FileChannel.MapMode.READ_WRITE, 0, 1);
+                mapping.put((byte) 7);
+                mapping.force();
+                return;
+            }
+            try {
+                file.write(1);
+            } catch (IOException error) {
+                host.log("handled " + error.getMessage());
+                file.write(2);
+            }
+        }
     }
 
     private static void sync() throws IOException {

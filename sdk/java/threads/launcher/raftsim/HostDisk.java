@@ -13,14 +13,14 @@ import jdk.internal.raftsim.Disk;
 /**
  * A node's disk, through the pipe. Round trips take most of the time of a run, so it avoids them in
  * two ways. Only this incarnation changes the disk, so an answer is kept until it makes a change.
- * And unless the node has declared that it handles errors, writes and syncs get no answer.
+ * And raftsim injects no errors into a probe, so its writes and syncs get no answer.
  */
 final class HostDisk implements Disk {
     /** raftsim limits the length of a line. */
     private static final int CHUNK_MAX = 1 << 20;
 
     private final Host host; // It is null for the main method, which has no files.
-    private final boolean handlesErrors;
+    private final boolean isProbe;
     private final Map<String, List<?>> listings = new HashMap<>();
     private final Map<String, Stat> statsOfOthers = new HashMap<>(); // Directories, and errors.
     private final Map<String, Stat> statsByPath = new HashMap<>();
@@ -30,9 +30,9 @@ final class HostDisk implements Disk {
     private boolean syncsBlockNode = true;
     private boolean hasTemporaryDirectory;
 
-    HostDisk(Host host, boolean handlesErrors) {
+    HostDisk(Host host, boolean isProbe) {
         this.host = host;
-        this.handlesErrors = handlesErrors;
+        this.isProbe = isProbe;
     }
 
     /** Until here a sync has blocked the whole node, so that no status shows half a recovery. */
@@ -160,7 +160,7 @@ final class HostDisk implements Disk {
     private Stat describe(JsonWriter call) {
         JsonObject answer = ask(call);
         int result = (int) answer.number("result");
-        return result < 0 ? Stat.failure(result) : new Stat(0, answer.number("id"),
+        return result < 0 ? new Stat(result, 0, 0, 0, false) : new Stat(0, answer.number("id"),
                 answer.number("size"), answer.integer("links"), answer.flag("is_directory"));
     }
 
@@ -221,7 +221,7 @@ final class HostDisk implements Disk {
 
     private int changeName(JsonWriter call) {
         int result = result(call);
-        if (host != null && result != EEXIST && result != ENOENT) {
+        if (result != EEXIST && result != ENOENT) {
             listings.clear();
             statsOfOthers.clear();
             forgetSizes();
@@ -237,7 +237,7 @@ final class HostDisk implements Disk {
 
     /** Makes a call that fails only if raftsim injects an error, and returns its result. */
     private int post(JsonWriter call, int success) {
-        if (handlesErrors) {
+        if (!isProbe) {
             return result(call);
         }
         host.call(call.put("no_reply", true));

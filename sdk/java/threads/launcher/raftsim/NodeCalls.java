@@ -84,7 +84,8 @@ public final class NodeCalls {
 
     @Of("raftsim.Raftsim")
     public static void serve(Declaration declaration, Node.Factory factory) {
-        ThreadedMain.accept(declaration, factory);
+        ThreadedMain.declaration = declaration;
+        ThreadedMain.factory = factory;
         while (true) {
             LockSupport.park();
         }

@@ -39,7 +39,7 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
 
     private final Set<String> shared = new HashSet<>(); // Internal names, which have slashes.
     private final Map<String, Optional<ClassModel>> models = new HashMap<>();
-    private final Map<String, Optional<Table>> tables = new HashMap<>();
+    private final Map<String, Table> tables = new HashMap<>(); // A value may be null.
     private final Map<String, List<URL>> resources = new HashMap<>();
     private final List<Table> tablesById = new ArrayList<>();
 
@@ -151,9 +151,9 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
                     table = null;
                 }
             }
-            tables.put(name, Optional.ofNullable(table));
+            tables.put(name, table);
         }
-        return tables.get(name).orElse(null);
+        return tables.get(name);
     }
 
     /**

@@ -15,7 +15,6 @@ import jdk.internal.raftsim.FilePaths;
 import jdk.internal.raftsim.Incarnation;
 import jdk.internal.raftsim.ProcessHooks;
 import jdk.internal.raftsim.Statics;
-import jdk.internal.raftsim.ThreadHooks;
 
 /** The main class of the JVM that java.sh starts. It runs the user's, and then serves its nodes. */
 final class ThreadedMain {
@@ -28,8 +27,9 @@ final class ThreadedMain {
             "java.util.concurrent.CompletableFuture", "jdk.internal.raftsim.Task",
             "java.util.concurrent.ThreadLocalRandom");
 
-    private static Declaration declaration;
-    private static Node.Factory factory;
+    // These are the arguments of the user's call of Raftsim.serve.
+    static Declaration declaration;
+    static Node.Factory factory;
 
     private ThreadedMain() {}
 
@@ -60,16 +60,8 @@ final class ThreadedMain {
 
         runMain(classes, arguments[2]);
         declaration.addThreads(STALL_POINTS);
-        boolean handlesErrors = declaration.has(Declaration.Capability.FILE_ERRORS);
-        Raftsim.serve(declaration, (host, config) -> new ThreadedNode(host, config, factory,
-                        new HostDisk(host, handlesErrors && !config.isProbe())),
+        Raftsim.serve(declaration, (host, config) -> new ThreadedNode(host, config, factory),
                 " " + runtime.getFileName() + " " + shared);
-    }
-
-    /** Takes the arguments of the user's call of {@link Raftsim#serve}. */
-    static void accept(Declaration declared, Node.Factory starter) {
-        declaration = declared;
-        factory = starter;
     }
 
     /** Returns the real paths of the elements that exist, with the JAR files for each DIR/*. */
@@ -94,16 +86,14 @@ final class ThreadedMain {
 
     /** The user's classes run only inside an incarnation, so the main method gets its own. */
     private static void runMain(NodeClasses classes, String name) {
-        Incarnation setup = new Incarnation(0, new HostDisk(null, true));
+        Incarnation setup = new Incarnation(0, new HostDisk(null, false), 0);
         setup.scheduler.spawn("main", () -> {
+            Method main = classes.loadClass(name).getMethod("main", String[].class);
+            main.setAccessible(true);
             try {
-                Method main = classes.loadClass(name).getMethod("main", String[].class);
-                main.setAccessible(true);
                 main.invoke(null, (Object) new String[0]);
             } catch (InvocationTargetException error) {
-                ThreadHooks.fail(error.getCause());
-            } catch (ReflectiveOperationException | LinkageError error) {
-                ThreadHooks.fail(error);
+                throw error.getCause();
             }
         });
         setup.scheduler.runUntilIdle();

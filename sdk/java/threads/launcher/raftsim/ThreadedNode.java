@@ -9,7 +9,6 @@ import jdk.internal.raftsim.Incarnation;
 import jdk.internal.raftsim.Observers;
 import jdk.internal.raftsim.Scheduler;
 import jdk.internal.raftsim.Task;
-import jdk.internal.raftsim.ThreadHooks;
 
 /** The node that the SDK sees. It runs each event of the user's node in a new thread. */
 final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, Instance.Observed {
@@ -40,17 +39,13 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
     /** For how long the status has met a lock, without the times of syncs and stalls; or -1. */
     private long lockedNanos = -1;
 
-    private interface Event {
-        void run() throws Exception;
-    }
-
-    ThreadedNode(Host host, Config config, Node.Factory factory, HostDisk disk) {
+    ThreadedNode(Host host, Config config, Node.Factory factory) {
         this.host = host;
         this.config = config;
-        this.disk = disk;
-        incarnation = new Incarnation(config.seed(), disk);
+        disk = new HostDisk(host, config.isProbe());
+        incarnation = new Incarnation(config.seed(), disk,
+                config.heartbeat().toNanos() / SLACKS_PER_HEARTBEAT);
         scheduler = incarnation.scheduler;
-        scheduler.setSlack(config.heartbeat().toNanos() / SLACKS_PER_HEARTBEAT);
         start(factory);
         disk.endStart();
         endEvent();
@@ -61,9 +56,8 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
      * while the factory waits. That only shortens timeouts, on which nothing but a lease may rely.
      */
     private void start(Node.Factory factory) {
-        incarnation.setWallOffset(host.wallOffsetNanos());
-        scheduler.advance(host.eventNanos());
-        spawn("start", () -> node = factory.start(host, config));
+        scheduler.advance(host.eventNanos(), host.wallOffsetNanos(), 0);
+        scheduler.spawn("start", () -> node = factory.start(host, config));
         scheduler.runUntilIdle();
         while (node == null && scheduler.failure() == null) {
             long next = scheduler.nextDeadline();
@@ -73,38 +67,26 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
                 return;
             }
             aheadNanos = next - host.eventNanos();
-            scheduler.advance(next);
+            scheduler.advance(next, host.wallOffsetNanos(), 0);
             scheduler.runUntilIdle();
         }
         // A node may sleep to outlast a lease that it granted before its crash (D 6.4.1).
         listensAt = config.lease().isZero() ? 0 : host.eventNanos() + aheadNanos;
     }
 
-    private void spawn(String name, Event event) {
-        scheduler.spawn(name, () -> {
-            try {
-                event.run();
-            } catch (Throwable error) {
-                ThreadHooks.fail(error);
-            }
-        });
-    }
-
     /** Runs the threads until all wait. Without an event, only those whose deadline has come. */
-    private void handle(String name, Event event) {
+    private void handle(String name, Scheduler.Body event) {
         long now = host.eventNanos() + aheadNanos;
         if (lockedNanos >= 0 && !isExcused()) {
             lockedNanos += now - incarnation.nanos();
         }
         mayDefer = true;
-        incarnation.setWallOffset(host.wallOffsetNanos());
         Schedule schedule = host.schedule();
-        scheduler.setOrder(schedule.seed());
-        scheduler.advance(now);
+        scheduler.advance(now, host.wallOffsetNanos(), schedule.seed());
         scheduler.points.setStall(schedule.stallPoint(), schedule.stall().toNanos(),
                 config.isTracing() ? host::log : null);
         if (event != null) {
-            spawn(name, event);
+            scheduler.spawn(name, event);
         }
         scheduler.runUntilIdle();
         if (scheduler.points.cancelStall()) {

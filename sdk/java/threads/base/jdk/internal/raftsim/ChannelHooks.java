@@ -11,7 +11,8 @@ import sun.nio.ch.IOStatus;
 
 /** The native methods behind FileChannel and MappedByteBuffer. */
 public final class ChannelHooks {
-    private static final String FILES = "sun.nio.ch.UnixFileDispatcherImpl";
+    static final String FILES = "sun.nio.ch.UnixFileDispatcherImpl";
+
     private static final String MAPPED = "java.nio.MappedMemoryUtils";
     private static final int IOVEC_SIZE = 16;
 
@@ -97,16 +98,6 @@ public final class ChannelHooks {
     @Replaces(in = FILES, when = "isSimulated")
     public static int truncate0(FileDescriptor file, long size) throws IOException {
         return (int) check(get(file).truncate(size));
-    }
-
-    @Replaces(in = FILES, when = "isSimulated")
-    public static long size0(FileDescriptor file) throws IOException {
-        return check(get(file).size());
-    }
-
-    @Replaces(in = FILES, when = "isSimulated")
-    public static int available0(FileDescriptor file) throws IOException {
-        return StreamHooks.available0(file);
     }
 
     /** A node is one process, within which the JDK itself keeps locks apart. */

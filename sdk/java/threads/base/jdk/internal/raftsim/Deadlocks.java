@@ -16,7 +16,7 @@ final class Deadlocks {
 
     /** Returns the thread that holds the lock for which this one waits without a deadline. */
     static Task holder(Task task) {
-        if (task.isReady || task.deadline != Task.NEVER) {
+        if (task.isReady || task.deadline != Scheduler.NEVER) {
             return null;
         }
         if (task.wanted != null) {

@@ -15,12 +15,7 @@ public interface Disk {
     int EINVAL = -22;
 
     /** Describes a file or a directory, unless the result is negative. */
-    record Stat(int result, long id, long size, int links, boolean isDirectory) {
-        /** Returns a failure. */
-        public static Stat failure(int result) {
-            return new Stat(result, 0, 0, 0, false);
-        }
-    }
+    record Stat(int result, long id, long size, int links, boolean isDirectory) {}
 
     /** Returns a handle for reading and writing. */
     int open(String path, boolean creates, boolean isExclusive, boolean truncates);

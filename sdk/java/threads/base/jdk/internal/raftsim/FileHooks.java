@@ -1,5 +1,7 @@
 package jdk.internal.raftsim;
 
+import static jdk.internal.raftsim.OpenFiles.disk;
+
 import java.io.File;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -18,10 +20,6 @@ public final class FileHooks {
     private static final int DIRECTORY = 4;
 
     private FileHooks() {}
-
-    private static Disk disk() {
-        return OpenFiles.current().disk;
-    }
 
     private static String path(File file) {
         return FilePaths.normalize(file.getPath());
@@ -84,7 +82,7 @@ public final class FileHooks {
 
     @Replaces(in = FILES)
     public static boolean createFileExclusively0(Object files, String path) throws IOException {
-        int number = OpenFiles.current().open(path, OpenFiles.CREATE | OpenFiles.EXCLUSIVE);
+        int number = OpenFiles.open(path, OpenFiles.CREATE | OpenFiles.EXCLUSIVE);
         if (number == Disk.EEXIST || number == Disk.EISDIR) {
             return false;
         }

@@ -21,7 +21,7 @@ public final class Incarnation {
     static Incarnation setup;
 
     /** The threads. */
-    public final Scheduler scheduler = new Scheduler(this);
+    public final Scheduler scheduler;
 
     final OpenFiles files;
     final long seed;
@@ -37,9 +37,10 @@ public final class Incarnation {
     private final Map<String, Object> singletons = new HashMap<>();
     private final Map<String, Integer> streamCounts = new HashMap<>();
 
-    /** Creates an incarnation without threads. The first one is that of the main method. */
-    public Incarnation(long seed, Disk disk) {
+    /** The first one is that of the main method. {@link Scheduler} explains the slack. */
+    public Incarnation(long seed, Disk disk, long slackNanos) {
         this.seed = seed;
+        scheduler = new Scheduler(this, slackNanos);
         files = new OpenFiles(disk);
         if (setup == null) {
             setup = this;
@@ -48,11 +49,6 @@ public final class Incarnation {
 
     static Incarnation current() {
         return Scheduler.running.incarnation;
-    }
-
-    /** Sets the difference between the wall clock and the monotonic one. */
-    public void setWallOffset(long offsetNanos) {
-        wallOffsetNanos = offsetNanos;
     }
 
     /** Returns the monotonic clock. */

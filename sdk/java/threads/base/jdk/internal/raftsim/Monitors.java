@@ -50,7 +50,7 @@ public final class Monitors {
             }
             monitor.entering.add(task);
             task.wanted = monitor;
-            task.scheduler.block(Task.NEVER, Task.BLOCKED);
+            task.scheduler.block(Scheduler.NEVER, Task.BLOCKED);
             task.wanted = null;
             monitor = find(object);
         }
@@ -64,8 +64,7 @@ public final class Monitors {
 
     /** Replaces the instruction monitorexit. */
     public static void exit(Object object) {
-        if (!Scheduler.isInside() || Scheduler.running.passedLocks.size() > 0
-                && Observers.leave(object)) {
+        if (!Scheduler.isInside() || Observers.leave(object)) {
             return;
         }
         Monitor monitor = owned(object);
@@ -128,8 +127,8 @@ public final class Monitors {
         monitor.waiting.add(task);
         monitor.depth = 1;
         exit(object);
-        boolean isEndless = millis == 0 && nanos == 0 || millis > Task.NEVER / 2_000_000;
-        task.scheduler.blockInterruptibly(isEndless ? Task.NEVER : millis * 1_000_000 + nanos);
+        boolean isEndless = millis == 0 && nanos == 0 || millis > Scheduler.NEVER / 2_000_000;
+        task.scheduler.blockInterruptibly(isEndless ? Scheduler.NEVER : millis * 1_000_000 + nanos);
         enter(object);
         owned(object).depth = depth;
         boolean wasNotified = !monitor.waiting.remove(task);

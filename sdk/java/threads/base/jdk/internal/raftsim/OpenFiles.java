@@ -24,9 +24,7 @@ public final class OpenFiles {
     /** It counts through all nodes, so that a file of another node is a bad descriptor. */
     private static int opened;
 
-    /** The node's disk. */
-    public final Disk disk;
-
+    final Disk disk;
     final Mappings mappings = new Mappings();
     private final Map<Integer, OpenFile> byNumber = new HashMap<>();
 
@@ -34,12 +32,16 @@ public final class OpenFiles {
         this.disk = disk;
     }
 
-    /** Returns those of the running node. */
-    public static OpenFiles current() {
+    static OpenFiles current() {
         return Incarnation.current().files;
     }
 
-    /** Returns whether a number is that of a simulated file. */
+    /** Returns that of the running node. */
+    public static Disk disk() {
+        return current().disk;
+    }
+
+    /** It also holds in the cleaner's thread, which must not close a real descriptor instead. */
     public static boolean isSimulated(int number) {
         return number >= FIRST_NUMBER;
     }
@@ -54,16 +56,16 @@ public final class OpenFiles {
     }
 
     /** Returns the number of the new descriptor, or a negated errno. */
-    public int open(String path, int flags) {
+    public static int open(String path, int flags) {
         String normal = FilePaths.normalize(path);
-        int handle = path.isEmpty() ? Disk.ENOENT : disk.open(normal, (flags & CREATE) != 0,
+        int handle = path.isEmpty() ? Disk.ENOENT : disk().open(normal, (flags & CREATE) != 0,
                 (flags & EXCLUSIVE) != 0, (flags & TRUNCATE) != 0);
         boolean isDirectory = handle == Disk.EISDIR && !mayChange(flags);
         if (handle < 0 && !isDirectory) {
             return handle;
         }
         int number = FIRST_NUMBER + opened++ % FIRST_NUMBER;
-        byNumber.put(number, new OpenFile(this, normal, handle, flags));
+        current().byNumber.put(number, new OpenFile(current(), normal, handle, flags));
         return number;
     }
 
@@ -79,6 +81,8 @@ public final class OpenFiles {
     }
 
     /** The JDK's cleaner also calls this, for files of nodes that have crashed. */
+    @Replaces(in = {"sun.nio.fs.UnixNativeDispatcher", "java.io.FileCleanable"},
+            names = {"close0", "cleanupClose0"}, when = "isSimulated")
     public static void close(int number) {
         OpenFile file = find(number);
         if (file != null) {

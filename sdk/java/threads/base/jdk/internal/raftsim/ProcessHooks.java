@@ -44,7 +44,7 @@ public final class ProcessHooks {
     /** Ends the node with a finding that names this call. */
     public static void refuse(String call) {
         String place = Stacks.place(new Throwable().getStackTrace());
-        Scheduler.running.scheduler.fail(new Failure("unsupported call: " + call,
+        Scheduler.fail(new Failure("unsupported call: " + call,
                 place + " calls " + call + ", which raftsim does not simulate"));
     }
 
@@ -65,7 +65,7 @@ public final class ProcessHooks {
     @Replaces(in = RUNTIME, names = {"exit", "halt"})
     public static void exit(Runtime runtime, int status) {
         StackTraceElement[] stack = new Throwable().getStackTrace();
-        Scheduler.running.scheduler.fail(new Failure("exit in " + Stacks.method(stack),
+        Scheduler.fail(new Failure("exit in " + Stacks.method(stack),
                 Stacks.place(stack) + " ends the process with the status " + status));
     }
 

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  */
 public final class Scheduler {
     /** The deadline of a node whose threads all wait without one. */
-    public static final long NEVER = Task.NEVER;
+    public static final long NEVER = Long.MAX_VALUE;
 
     private static final int SWITCHES_MAX = 1_000_000;
     private static final int THREADS_MAX = 10_000;
@@ -34,16 +34,23 @@ public final class Scheduler {
     final List<Monitors.Monitor> monitors = new ArrayList<>(); // Only those in use.
 
     private final Incarnation incarnation;
+    private final long slackNanos;
     private final List<Task> ready = new ArrayList<>();
     private final TreeSet<Task> timed = new TreeSet<>();
     private SplittableRandom shuffle; // Null: first in, first out.
-    private long slackNanos;
     private long waitCount;
     private boolean hasNewLockWait;
     private Failure failure;
 
-    Scheduler(Incarnation incarnation) {
+    /** The code of a thread that the runtime starts. */
+    public interface Body {
+        /** Runs in that thread. */
+        void run() throws Throwable;
+    }
+
+    Scheduler(Incarnation incarnation, long slackNanos) {
         this.incarnation = incarnation;
+        this.slackNanos = slackNanos;
     }
 
     /** Returns whether the caller is a thread of a node. */
@@ -64,18 +71,14 @@ public final class Scheduler {
 
     // ---- for the event loop ----
 
-    /** Sets the time by which the effects of a ticker may be late. */
-    public void setSlack(long nanos) {
-        slackNanos = nanos;
-    }
-
-    /** Sets the order of the threads in this event; 0 is first in, first out. */
-    public void setOrder(long seed) {
-        shuffle = seed == 0 ? null : new SplittableRandom(incarnation.seed ^ seed);
-    }
-
-    /** Runs the missed ticks, sets the clock, and wakes the threads whose deadline has come. */
-    public void advance(long nanos) {
+    /**
+     * Runs the missed ticks, sets the clocks, and wakes the threads whose deadline has come.
+     *
+     * @param order the seed of the order of the threads from now on; 0 is first in, first out
+     */
+    public void advance(long nanos, long wallOffsetNanos, long order) {
+        incarnation.wallOffsetNanos = wallOffsetNanos;
+        shuffle = order == 0 ? null : new SplittableRandom(incarnation.seed ^ order);
         while (failure == null && !timed.isEmpty() && isTicker(timed.first())
                 && timed.first().deadline < nanos) {
             // A node that was paused must see its clock jump.
@@ -95,9 +98,15 @@ public final class Scheduler {
         }
     }
 
-    /** Adds a thread, which runs in the next call of {@link #runUntilIdle}. */
-    public void spawn(String name, Runnable body) {
-        wake(newTask(name, body));
+    /** Adds a thread for the next {@link #runUntilIdle}. Whatever it throws ends the node. */
+    public void spawn(String name, Body body) {
+        wake(newTask(name, () -> {
+            try {
+                body.run();
+            } catch (Throwable error) {
+                fail(new Failure(error));
+            }
+        }));
     }
 
     /** Runs threads until all wait, or the node fails. */
@@ -107,7 +116,7 @@ public final class Scheduler {
                 failure = new Failure("busy loop", "the threads wake each other without end");
                 return;
             }
-            resume(ready.remove(shuffle == null ? 0 : shuffle.nextInt(ready.size())));
+            resume(ready.remove(select(ready.size())));
         }
         if (failure == null && hasNewLockWait) {
             hasNewLockWait = false;
@@ -165,13 +174,7 @@ public final class Scheduler {
         Thread thread = new Thread(null, body, name, 0, false);
         thread.setContextClassLoader(Thread.currentThread().getContextClassLoader());
         Fields.setLong(thread, "tid", incarnation.nextThreadId++);
-        return add(thread);
-    }
-
-    private Task add(Thread thread) {
-        Task task = new Task(this, incarnation, thread);
-        tasks.add(task);
-        return task;
+        return new Task(incarnation, thread);
     }
 
     private void resume(Task task) {
@@ -192,7 +195,7 @@ public final class Scheduler {
         if (tasks.size() >= THREADS_MAX) {
             fail(new Failure("too many threads", "raftsim allows a node " + THREADS_MAX));
         }
-        Task task = add(thread);
+        Task task = new Task(incarnation, thread);
         task.setState(Task.RUNNABLE);
         wake(task);
     }
@@ -243,10 +246,10 @@ public final class Scheduler {
         return shuffle == null ? 0 : shuffle.nextInt(count);
     }
 
-    /** Ends the node. It does not return, so the node's code cannot catch the failure. */
-    void fail(Failure cause) {
-        if (failure == null) {
-            failure = cause;
+    /** Ends the running node. It does not return, so the node's code cannot catch the failure. */
+    static void fail(Failure cause) {
+        if (running.scheduler.failure == null) {
+            running.scheduler.failure = cause;
         }
         running.suspend();
     }

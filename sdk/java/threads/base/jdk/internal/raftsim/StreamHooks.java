@@ -72,7 +72,7 @@ public final class StreamHooks {
     }
 
     private static void open(Object stream, String path, int flags) throws IOException {
-        int number = OpenFiles.current().open(path, flags);
+        int number = OpenFiles.open(path, flags);
         if (number >= 0 && OpenFiles.find(number).handle == Disk.EISDIR) {
             OpenFiles.close(number);
             number = Disk.EISDIR;
@@ -115,7 +115,8 @@ public final class StreamHooks {
         }
     }
 
-    @Replaces(in = {INPUT, RANDOM}, when = "isSimulated")
+    @Replaces(in = {INPUT, RANDOM, ChannelHooks.FILES}, names = {"length0", "size0"},
+            when = "isSimulated")
     public static long length0(Object stream) throws IOException {
         return check(file(stream).size());
     }
@@ -149,7 +150,7 @@ public final class StreamHooks {
         return count;
     }
 
-    @Replaces(in = INPUT, when = "isSimulated")
+    @Replaces(in = {INPUT, ChannelHooks.FILES}, when = "isSimulated")
     public static int available0(Object stream) throws IOException {
         return Math.clamp(length0(stream) - position(stream), 0, Integer.MAX_VALUE);
     }
@@ -171,15 +172,5 @@ public final class StreamHooks {
     public static void close0(FileDescriptor descriptor) {
         OpenFiles.close(OpenFiles.number(descriptor));
         SharedSecrets.getJavaIOFileDescriptorAccess().set(descriptor, -1);
-    }
-
-    /** It also holds in the cleaner's thread, which must not close a real descriptor instead. */
-    public static boolean isSimulatedNumber(int number) {
-        return OpenFiles.isSimulated(number);
-    }
-
-    @Replaces(in = "java.io.FileCleanable", when = "isSimulatedNumber")
-    public static void cleanupClose0(int number) {
-        OpenFiles.close(number);
     }
 }

@@ -8,8 +8,6 @@ import jdk.internal.vm.ContinuationScope;
 
 /** The body of one thread of a node. */
 public final class Task extends Continuation implements Comparable<Task> {
-    static final long NEVER = Long.MAX_VALUE;
-
     private static final ContinuationScope SCOPE = new ContinuationScope("raftsim");
     private static final long HOLDER = Fields.offset(Thread.class, "holder");
     private static final long STATUS = Fields.offset(
@@ -30,7 +28,7 @@ public final class Task extends Continuation implements Comparable<Task> {
     SplittableRandom random;
 
     boolean isReady;
-    long deadline = NEVER;
+    long deadline = Scheduler.NEVER;
     long waitNumber; // It orders equal deadlines.
     int shortWaits; // The number of consecutive ones that have expired.
     boolean isInterruptible;
@@ -44,14 +42,15 @@ public final class Task extends Continuation implements Comparable<Task> {
     final List<Object> passedLocks = new ArrayList<>(0);
     Statics.Initializer initializer; // The innermost one that it runs, or null.
 
-    Task(Scheduler scheduler, Incarnation incarnation, Thread thread) {
+    Task(Incarnation incarnation, Thread thread) {
         super(SCOPE, Task::runThread);
-        this.scheduler = scheduler;
+        scheduler = incarnation.scheduler;
         this.incarnation = incarnation;
         this.thread = thread;
         random = incarnation.newStream(thread.getName());
         ThreadAccess.seed(thread, random);
         ThreadAccess.setBody(thread, this);
+        scheduler.tasks.add(this);
     }
 
     /** Returns null for a real thread, and for one that has not started or has crashed. */
@@ -74,7 +73,7 @@ public final class Task extends Continuation implements Comparable<Task> {
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
         } catch (Throwable inHandler) {
-            scheduler.fail(new Failure(inHandler));
+            Scheduler.fail(new Failure(inHandler));
         }
     }
 

@@ -1,5 +1,6 @@
 package jdk.internal.raftsim;
 
+import java.util.Arrays;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 import jdk.internal.misc.InnocuousThread;
@@ -53,7 +54,7 @@ public final class ThreadHooks {
     @Replaces(in = THREAD)
     public static void sleepNanos0(long nanos) throws InterruptedException {
         Incarnation incarnation = Incarnation.current();
-        long end = incarnation.nanos + Math.min(nanos, Task.NEVER / 2);
+        long end = incarnation.nanos + Math.min(nanos, Scheduler.NEVER / 2);
         if (nanos == 0) {
             Points.yieldToOthers();
         }
@@ -74,10 +75,10 @@ public final class ThreadHooks {
     @Replaces(in = UNSAFE)
     public static void park(Object unsafe, boolean isAbsolute, long time) {
         Task task = Scheduler.running;
-        long nanos = time == 0 ? Task.NEVER : time;
+        long nanos = time == 0 ? Scheduler.NEVER : time;
         if (isAbsolute) {
             long millis = Math.max(time, 0) - ClockHooks.currentTimeMillis();
-            nanos = Math.min(millis, Task.NEVER / 1_000_000) * 1_000_000;
+            nanos = Math.min(millis, Scheduler.NEVER / 1_000_000) * 1_000_000;
         }
         if (!task.hasPermit && nanos > 0) {
             task.scheduler.blockInterruptibly(nanos);
@@ -109,11 +110,8 @@ public final class ThreadHooks {
 
     @Replaces(in = THREAD)
     public static StackTraceElement[][] dumpThreads(Thread[] threads) {
-        StackTraceElement[][] stacks = new StackTraceElement[threads.length][];
-        for (int i = 0; i < threads.length; i++) {
-            stacks[i] = threads[i].getStackTrace();
-        }
-        return stacks;
+        return Arrays.stream(threads).map(Thread::getStackTrace)
+                .toArray(StackTraceElement[][]::new);
     }
 
     @Replaces(in = THREAD)
@@ -142,12 +140,7 @@ public final class ThreadHooks {
     @Replaces(in = THREAD)
     public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
         Thread.UncaughtExceptionHandler own = Incarnation.current().defaultHandler;
-        return own != null ? own : (_, error) -> fail(error);
-    }
-
-    /** Ends the running node with a finding. */
-    public static void fail(Throwable error) {
-        Scheduler.running.scheduler.fail(new Failure(error));
+        return own != null ? own : (_, error) -> Scheduler.fail(new Failure(error));
     }
 
     // ---- the JDK's static state, of which each node needs its own ----

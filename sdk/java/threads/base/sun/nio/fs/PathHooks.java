@@ -1,5 +1,7 @@
 package sun.nio.fs;
 
+import static jdk.internal.raftsim.OpenFiles.disk;
+
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.NotDirectoryException;
@@ -33,10 +35,6 @@ public final class PathHooks {
     @Replaces(in = UNIX)
     public static byte[] strerror(int errno) {
         return Util.toBytes(OpenFiles.errorText(-errno));
-    }
-
-    private static Disk disk() {
-        return OpenFiles.current().disk;
     }
 
     private static String path(long address) {
@@ -82,12 +80,7 @@ public final class PathHooks {
 
     @Replaces(in = UNIX, when = "opensSimulated")
     public static int open0(long path, int flags) throws UnixException {
-        return check(OpenFiles.current().open(path(path), flags));
-    }
-
-    @Replaces(in = UNIX, when = "isSimulatedNumber")
-    public static void close0(int number) {
-        OpenFiles.close(number);
+        return check(OpenFiles.open(path(path), flags));
     }
 
     @Replaces(in = LINUX)
