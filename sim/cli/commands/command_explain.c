@@ -3,10 +3,11 @@
 
 #include "commands.h"
 #include "explanation_text.h"
+#include "path.h"
 
 enum exit_code command_explain(const struct options *o) {
     if (explanation_print(o->file, o->common.is_verbose)) return EXIT_PASSED;
-    if (access(o->file, F_OK) == 0) {
+    if (access(o->file, F_OK) == 0 && !path_is_directory(o->file)) {
         output_remark("'%.200s' is a file; name the check or the signature that 'raftsim replay' "
                       "prints for it",
                       o->file);
