@@ -11,7 +11,7 @@
 set -u
 [ $# -eq 0 ] || raftsim=$(realpath "$1")
 root=$(dirname "$(realpath "$0")")
-while [ ! -f "$root/tests/lib.sh" ] && [ "$root" != / ]; do root=$(dirname "$root"); done
+while [ ! -f "$root/meson_options.txt" ] && [ "$root" != / ]; do root=$(dirname "$root"); done
 data=$root/tests/data
 _scratch=$(mktemp -d) || exit 1
 work=$_scratch/work
