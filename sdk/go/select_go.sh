@@ -1,10 +1,13 @@
 # select_go.sh - sourced by the scripts that build Go nodes: `raftsim lab` and `raftsim adapters build`.
 # shellcheck shell=sh
 
+# go_program PACKAGE FILE - builds a program. Go's cache keeps the programs of `go run`, whereas `go build` links them each time.
+go_program() { go run -trimpath -buildvcs=false -exec cp "$1" "$2"; }
+
 # select_go ROOT BUILDNODE - compiles buildnode from ROOT/sdk/go into the file BUILDNODE, and exports the GOTOOLCHAIN with which later
 # go commands use a Go that it supports. If there is none, it says what to do and returns 3.
 select_go() {
-    if ! (cd "$1/sdk/go/raftsim" && GO111MODULE=on GOWORK=off GOFLAGS='' go build -trimpath -buildvcs=false -o "$2" ./cmd/buildnode); then
+    if ! (cd "$1/sdk/go/raftsim" && export GO111MODULE=on GOWORK=off GOFLAGS='' && go_program ./cmd/buildnode "$2"); then
         echo "raftsim: cannot compile buildnode with $(cd / && go version); it needs Go 1.21 or later, from https://go.dev/dl/" >&2
         return 1
     fi

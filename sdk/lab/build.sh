@@ -22,5 +22,5 @@ echo 'step: compiling the build tools (1 of 4)'
 # shellcheck source=sdk/go/select_go.sh
 . "$lab/../go/select_go.sh"
 select_go "$lab/../.." "$work/buildnode" || exit $(($? == 3 ? 2 : 5))
-(cd "$lab" && go build -trimpath -buildvcs=false -o "$work/" ./builder) || exit 5
+(cd "$lab" && go_program ./builder "$work/builder") || exit 5
 "$work/builder" "$lab" "$work" "$@"
