@@ -48,7 +48,16 @@ skip() {
 
 # require TOOL... - skips the whole test unless all tools are installed.
 require() {
-    for _tool; do command -v "$_tool" >/dev/null || skip "$_tool is not installed"; done
+    for _tool; do
+        command -v "$_tool" >/dev/null || skip "$_tool is not installed"
+        [ "$_tool" != python3 ] || _skip_python_shim
+    done
+}
+
+# The shim of a version manager such as pyenv takes longer to start than Python itself.
+_skip_python_shim() {
+    case $(command -v python3) in */shims/*) ;; *) return 0 ;; esac
+    PATH=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))'):$PATH
 }
 
 # is_full - succeeds in `.ci/run --full`, and with FULL=1. It guards larger campaigns, and variations of what the test already shows.
@@ -165,6 +174,16 @@ ends_with() {
 children() { grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f 3 | grep .; }
 
 # ---- nodes and state machines ----
+
+# quick_go_builds - without -trimpath, Go's build cache misses in each new directory. Debug information takes half the time of a link.
+quick_go_builds() { export GOFLAGS="${GOFLAGS:-} -trimpath -ldflags=-w"; }
+
+# without_shrinking - writes the program $work/without-shrinking, a raftsim for the variable RAFTSIM of a project's own test.
+without_shrinking() {
+    # shellcheck disable=SC2016 # The script expands them.
+    printf '#!/bin/sh\n[ "$1" != run ] || set -- "$@" --no-shrink\nexec "%s" "$@"\n' "$raftsim" >"$work/without-shrinking"
+    chmod +x "$work/without-shrinking"
+}
 
 # library SOURCE OUTPUT OPTION... - builds a node or a state machine.
 library() {
