@@ -7,10 +7,14 @@ link_with_fake_host() {
     shift 2
     set -- -D_GNU_SOURCE -I"$root/include" -I"$root/sdk/tests" -I"$root/sim/files" -I"$root/sim/base" "$@"
     _base=$root/sim/base
+    mkdir -p "$work/fake_host"
+    # ccache serves only a command that compiles one file.
+    for _file in "$root/sdk/tests/fake_host.c" "$root"/sim/files/*.c \
+        "$_base/choice.c" "$_base/limit.c" "$_base/shortage.c" "$_base/spelling.c" "$_base/text.c"; do
+        ${CC:-cc} -c "$1" "$2" "$3" "$4" "$5" "$_file" -o "$work/fake_host/${_file##*/}.o" || fail "$_file does not compile"
+    done
     # shellcheck disable=SC2086 # A compiler may have several words.
-    ${CC:-cc} -r "$1" "$2" "$3" "$4" "$5" "$root/sdk/tests/fake_host.c" "$root"/sim/files/*.c \
-        "$_base/choice.c" "$_base/limit.c" "$_base/shortage.c" "$_base/spelling.c" "$_base/text.c" -o "$work/fake_host.o" &&
-        $_compiler "$@" "$work/fake_host.o" -ldl -o "$_output" && return
+    $_compiler "$@" "$work"/fake_host/*.o -ldl -o "$_output" && return
     fail "$_output does not build"
     exit 1
 }

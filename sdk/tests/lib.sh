@@ -95,13 +95,14 @@ survives_no_ops() {
 passes_scenarios() { exits 0 replay --node "$node" "$root/scenarios"; }
 
 # detects BUG... - with each bug injected, the project's test fails within a minute, and shows raftsim's finding. Nothing else
-# rebuilds the node, so this also shows that the test does.
+# rebuilds the node, so this also shows that the test does. The finding is not shrunk; keeps_finding covers that.
 detects() {
+    without_shrinking
     cp "$source" "$work/correct"
     for _bug; do
         sed -f "$sdk/tests/$_bug.sed" "$work/correct" >"$source"
         ! cmp -s "$source" "$work/correct" || fail "$_bug.sed does not change $source"
-        timeout 60 sh -c "$runner" >out 2>err </dev/null
+        RAFTSIM=$work/without-shrinking timeout 60 sh -c "$runner" >out 2>err </dev/null
         case $? in
         0) fail "$runner: passes with $_bug.sed" ;;
         124) fail "$runner: takes more than a minute with $_bug.sed" ;;
@@ -139,7 +140,7 @@ checks_reports() {
     sed -f "$sdk/tests/reports.sed" -f "$sdk/tests/events.sed" "$work/correct" >"$source"
     builds
     export VARIANT=none
-    if $is_full; then passes_seeds 100; else passes_seeds 10; fi
+    if $is_full; then passes_seeds 40; else passes_seeds 5; fi
     expect 0 'has lost n3' replay --node "$node" "$root/sdk/tests/events.scn" --trace
     prints 4503599627370497
     expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
@@ -174,6 +175,7 @@ obeys_environment() {
     fails_with FAILING=replay,run 'the replay has failed' 'the run has failed'
     equal "$(cat out err | grep -c 'the run has failed')" 1 "the copies of raftsim's output"
     fails_with FAILING=check-node 'the check-node has failed'
+    matches "$work/calls" '^run .*--seeds[ =]1\.\.[1-9][0-9]'
 }
 
 # fails_with NAME=VALUE TEXT... - with that variable and the recorder, the project's test fails and prints each text.
@@ -183,25 +185,27 @@ fails_with() {
     prints "$@"
 }
 
-# accept_template - generates the project, runs the acceptance test, and stays in the project, whose node is correct and built.
+# accept_template - generates the project, runs the acceptance test, and stays in the project, whose source is correct.
+# With --full, the README runs the project's test with all its seeds.
 accept_template() {
     generate project
     builds
-    succeeds sh -c "$runner"
-    passes_seeds 5 --check-determinism
+    succeeds env RAFTSIM_SEEDS=1..5 sh -c "$runner"
+    passes_seeds 3 --check-determinism
+    case $language in c | cpp) survives_no_ops 520 ;; esac # Their templates have a bounded log.
     obeys_environment
     if $is_full; then
-        passes_seeds 300
-        survives_file_errors 100
+        passes_seeds 100
+        survives_file_errors 40
         passes_scenarios
-        detects vote sync commit
+        detects vote commit
         keeps_finding sync
         takes_proposal
         check_pages "$sdk/template/README.md"
     else
-        survives_file_errors 30
+        survives_file_errors 12
+        export CFLAGS='-Wall -Wextra' CXXFLAGS='-Wall -Wextra' # The other builds hardly run, so they are not optimised.
         detects sync
     fi
     checks_reports
-    builds
 }

@@ -9,7 +9,6 @@ link_with_fake_host "${CC:-cc}" test_sdk -I"$sdk/include" "$sdk/tests/test_sdk.c
 succeeds ./test_sdk
 
 accept_template
-survives_no_ops 520
 keeps_finding commit
 
 succeeds make -C "$sdk" install PREFIX="$work/installed prefix"

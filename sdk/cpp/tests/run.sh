@@ -9,7 +9,6 @@ link_with_fake_host c++ test_sdk -std=c++17 -I"$root/sdk/c/include" -I"$sdk/incl
 succeeds ./test_sdk
 
 accept_template
-survives_no_ops 520
 
 # An exception of the standard library has the backtrace of its throw, which starts in that library.
 edit node.cpp panic.cpp 's/^    void compact() override {$/&\n        at(last() + 1);/'

@@ -4,7 +4,7 @@
 . "$(dirname "$0")/../../tests/lib.sh"
 require go cc
 node=./libnode.so source=node.go build='go build -buildmode=c-shared -o libnode.so' runner='go test .'
-export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+quick_go_builds
 
 cmp "$root/include/raftsim/host.h" "$sdk/raftsim/host.h" || fail "copy include/raftsim/host.h to sdk/go/raftsim"
 accept_template

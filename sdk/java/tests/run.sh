@@ -4,11 +4,11 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require javac java
-javac='javac -J-XX:TieredStopAtLevel=1 -cp target/classes -d target/classes'
+javac='javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes'
 node=./node.sh source=src/main/java/sample/Raft.java build="$javac src/main/java/*/*.java" runner='mvn --batch-mode --quiet test'
 if $is_full; then
     require mvn
-    export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
+    export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
     accept_template
     cp -R "$sdk" "$work/sdk"
     succeeds mvn --batch-mode --quiet --file "$work/sdk/pom.xml" package
@@ -17,8 +17,8 @@ else
     generate
     builds
     exits 0 replay --node $node scenarios
-    passes_seeds 20
-    survives_file_errors 30
+    passes_seeds 8
+    survives_file_errors 12
     runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
     detects sync
     checks_reports

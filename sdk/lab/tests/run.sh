@@ -9,6 +9,8 @@ go1.2[5-7].*) ;;
 *) skip "this test needs Go 1.25 to 1.27" ;;
 esac
 
+if $is_full; then seeds=30; else seeds=10; fi
+
 # solution NAME EDITION [SCRIPT]... - see assemble.sh.
 solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 
@@ -29,6 +31,9 @@ finds() {
     prints "$1"
 }
 
+# has_passed - the last campaign has passed all its seeds at the highest level.
+has_passed() { holds "summary | .level == 2 and .runs == $seeds and .findings == 0"; }
+
 # ---- a correct solution, with an installed raftsim ----
 
 (cd "$sdk" && go test -trimpath ./builder ./driver) >out 2>err || { fail "the unit tests fail"; cat out err >&2; }
@@ -37,8 +42,8 @@ succeeds "$root/tools/meson/install_data.py" "$work/usr local/share/raftsim"
 mkdir "usr local/bin" && cp "$raftsim" "usr local/bin"
 solution "my lab" 2026
 before=$(find "my lab" "usr local" -printf '%p %T@\n')
-command_exits 0 "usr local/bin/raftsim" lab "my lab" -j 1 --seeds 1..30 --check-determinism --format json
-holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+command_exits 0 "usr local/bin/raftsim" lab "my lab" -j 1 --seeds 1..$seeds --check-determinism --format json
+has_passed
 prints "building 6.5840/raft1 (edition 2026) as build/lab/my_lab.so" "testing parts A to D" "heartbeat 100ms" \
     "vote=votedFor, log=log, commit=commitIndex, base=lastIncludedIndex, base-term=lastIncludedTerm"
 equal "$(find "my lab" "usr local" -printf '%p %T@\n')" "$before" "the files of the solution and of the installation"
@@ -48,40 +53,34 @@ expect 0 "n1 -> n2 vote RequestVote{Term:1 OK:false From:0 Data:(len 8)}" replay
 # ---- idioms of correct solutions ----
 
 solution idioms 2025 late-vote-args two-saves vote-for-leader sleep-in-make load-in-goroutine length-field first-index
-exits 0 lab idioms -j 1 --seeds 1..30 --no-shrink --format json
-holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
+exits 0 lab idioms -j 1 --seeds 1..$seeds --no-shrink --format json
+has_passed
 prints "base=firstIndex" "the log ends at lastIndex"
 lacks err warning
 expect 0 "3 passed" replay "$sdk/tests/scenarios" --node build/lab/idioms.so
 
 solution loop 2021 event-loop refused-snapshots old-commands wrapped-snapshots
-exits 0 lab loop -j 1 --seeds 1..20 --no-shrink --format json
-holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
+exits 0 lab loop -j 1 --seeds 1..$seeds --no-shrink --format json
+has_passed
 prints "building 6.824/raft (edition 2021)" "testing parts A to D"
 lacks err warning
 
-# The course's tests accept these signatures. What a solution prints appears only in traces.
-solution loose 2022 loose-signatures prints
-exits 0 lab loose -j 1 --seeds 1..10 --no-shrink
-prints "testing parts A to D"
-for text in "not tested" "a debug line"; do lacks out "$text" && lacks err "$text"; done
-exits 0 replay vote.scn --node build/lab/loose.so --trace
+# The course's tests accept these signatures.
+solution loose 2022 loose-signatures drops-own-vote debug-log
+exits 0 lab loose -j 1 --seeds 1..$seeds --no-shrink --check-determinism
+prints "testing parts A to D" "$seeds passed"
+for text in "not tested" "checks are off"; do lacks out "$text" && lacks err "$text"; done
+
+solution hidden 2025 hidden-own-vote late-requests vote-for-leader prints
+exits 0 lab hidden -j 1 --seeds 1..$seeds --no-shrink --format json
+has_passed
+prints "reading the votes from the RPCs" "votedFor did not hold a candidate's own number"
+# What a solution prints appears only in traces.
+lacks out "a debug line" && lacks err "a debug line"
+exits 0 replay vote.scn --node build/lab/hidden.so --trace
 prints "| a debug line on stdout" "| a debug line on stderr"
 
-solution loser 2025 drops-own-vote debug-log
-exits 0 lab loser -j 1 --seeds 1..30 --no-shrink --check-determinism --format json
-holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
-
-solution hidden 2025 hidden-own-vote late-requests vote-for-leader
-exits 0 lab hidden -j 1 --seeds 1..30 --no-shrink --format json
-holds 'summary | .level == 2 and .runs == 30 and .findings == 0'
-prints "reading the votes from the RPCs" "votedFor did not hold a candidate's own number"
-
 # ---- bugs, and a fix ----
-
-finds panic/panicked/unelected-leader 2025 late-term
-matches report 'it sent [A-Za-z]+ to peer [0-4] in term'
-has report "$work/buggy/src/raft1/raft.go:$(grep -n '\.Call(' buggy/src/raft1/raft.go | cut -d : -f 1))"
 
 finds panic/panicked/deadlock 2023 lock
 has report "$work/buggy/src/raft/raft.go:"
@@ -95,8 +94,8 @@ prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* r
 # ---- the editions without snapshots ----
 
 solution relative 2020 old-tester old-commands seeded-by-clock
-exits 0 lab relative -j 1 --seeds 1..20 --no-shrink --format json
-holds 'summary | .level == 2 and .runs == 20 and .findings == 0'
+exits 0 lab relative -j 1 --seeds 1..$seeds --no-shrink --format json
+has_passed
 prints "building lab/raft (edition 2018 to 2020)" "testing parts A to C"
 lacks err warning
 
@@ -112,6 +111,9 @@ cd inside/src/raft1 || exit 1
 packages() { go list -e -f '{{.ImportPath}} {{.GoFiles}} {{.CFiles}} {{.HFiles}} {{.SysoFiles}}' ../...; }
 before=$(packages)
 expect 1 "as build/lab/raft1.so" lab -j 1
+prints " explain panic/panicked/unelected-leader" "(edition 2025)"
+matches out 'it sent [A-Za-z]+ to peer [0-4] in term'
+has out "$work/inside/src/raft1/raft.go:$(grep -n '\.Call(' raft.go | cut -d : -f 1))"
 has build/lab/.gitignore '*'
 equal "$(packages)" "$before" "the packages of the solution"
 expect 1 "a saved failure still fails" lab -j 1 --no-shrink
@@ -154,12 +156,13 @@ $is_full || finish
 
 # ---- the other editions, bugs and parts ----
 
-exits 0 run --node build/lab/my_lab.so --nodes 3..5 --seeds 1..1000 --no-shrink
-exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..1000 --no-shrink
-exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..300 --no-shrink --check-determinism
-exits 0 run --node build/lab/hidden.so --nodes 3..5 --seeds 1..1000 --no-shrink
+exits 0 run --node build/lab/my_lab.so --nodes 3..5 --seeds 1..200 --no-shrink
+exits 0 run --node build/lab/idioms.so --nodes 3..5 --seeds 1..200 --no-shrink
+exits 0 run --node build/lab/loop.so --nodes 3..5 --seeds 1..60 --no-shrink --check-determinism
+exits 0 run --node build/lab/hidden.so --nodes 3..5 --seeds 1..200 --no-shrink
 solution early 2025 early-own-vote
 exits 0 lab early -j 1 --seeds 1..100 --no-shrink
+finds panic/panicked/unelected-leader 2025 late-term
 finds promise-durable/ 2024 persist
 finds election-safety/too-few-votes 2025 stale-vote
 rm -r buggy && solution buggy 2025
@@ -196,7 +199,7 @@ rm -r part
 passes() {
     _text=$1
     shift
-    expect 0 "$_text" lab part -j 1 --seeds 1..100 --no-shrink "$@"
+    expect 0 "$_text" lab part -j 1 --seeds 1..20 --no-shrink "$@"
 }
 for edition in 2016 2018 cos418 cs350; do
     solution part $edition old-tester

@@ -3,6 +3,7 @@
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require python3 pytest jq
+unset PYTHONDONTWRITEBYTECODE # Each of many processes would compile the SDK again.
 node=./node.py source=node.py build='' runner='pytest -q'
 accept_template
 

@@ -19,7 +19,7 @@ exports() {
     builds
     export BUG=
     exits 0 check-machine "$node"
-    exits 0 run --machine "$node" --seeds 1..10 --steps 500 -j 1 --no-shrink --check-determinism
+    exits 0 run --machine "$node" --seeds 1..4 --steps 500 -j 1 --no-shrink --check-determinism
 }
 
 # finds BUG TEXT

@@ -4,6 +4,9 @@
 . "$(dirname "$0")/../../tests/lib.sh"
 require cargo jq
 unset CARGO_TARGET_DIR
+# Most builds hardly run, and each replaces the whole source.
+export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=1
+$is_full || export CARGO_PROFILE_DEV_OPT_LEVEL=0
 node=target/debug/libnode.so source=src/lib.rs build='cargo build' runner='cargo test'
 accept_template
 succeeds cargo test -p raftsim --lib
