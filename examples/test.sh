@@ -1,8 +1,8 @@
 #!/bin/sh
-# test.sh BUILD FOLDER [SEEDS] - the example builds against an installed raftsim alone, outside the tree, by the lines in
-# its head, and every check holds in seeds of all profiles.
+# test.sh BUILD FOLDER - the example builds against an installed raftsim alone, outside the tree, by the lines in
+# its head, and every check holds in seeds of all profiles. FULL=1 runs more seeds.
 set -eu
-build=$(realpath "$1") name=$2 seeds=${3:-500}
+build=$(realpath "$1") name=$2 seeds=500
 source=$(dirname "$(realpath "$0")")/$name
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -17,6 +17,10 @@ cp "$source"/*.[ch] "$work"
 cd "$work"
 sed -n 's/^ \*     \(headers=.*\|cc .*\|raftsim .*\)/\1/p' "$name.c" >lines
 [ "$(wc -l <lines)" -eq 4 ]
+if [ -z "${FULL:-}" ]; then
+    seeds=40
+    sed -i 's/^raftsim run .*/& --seeds 1..100/' lines
+fi
 sh -e ./lines >out || { cat out; exit 1; }
 for profile in calm lossy split crashy swarm; do
     raftsim run --node "./lib$name.so" --profile $profile --seeds "1..$seeds" --nodes 1..7 >out || { cat out; exit 1; }
