@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../lib.sh"
 require go cc
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
-export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+quick_go_builds
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/streams" .
 (cd streams && go run raftsim/cmd/buildnode -o ../node.so && go build -o ../native ./native) || { fail "the build"; exit 1; }

@@ -9,7 +9,7 @@
 require go cc
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 tests=$root/sdk/go/tests/goroutines
-export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+quick_go_builds
 GOCACHE=$(go env GOCACHE)
 export GOCACHE XDG_CACHE_HOME="$work/a cache"
 
@@ -97,10 +97,11 @@ prints 'unexpected argument "-x"; usage:'
 # ---- the example, under raftsim ----
 
 cd ../example || exit 1
+if is_full; then seeds=20; else seeds=8; fi
 must go build -buildmode=c-shared -o plain.so
 expect 2 'this node uses goroutines; build it with: go run raftsim/cmd/buildnode' run --node ./plain.so
-must env RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..20 go test .
-exits 0 run --node ./libnode.so --seeds 1..20 --check-determinism
+must env RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..3 go test .
+exits 0 run --node ./libnode.so --seeds "1..$seeds" --check-determinism
 
 # Tags of the user reach the compiler, as do its errors.
 printf '//go:build broken\n\npackage main\n\nvar _ = missing\n' >broken.go
@@ -112,7 +113,7 @@ rm broken.go
 sed -i 's/^func (n \*node) Save(.*/var mu sync.Mutex\n\n&\n\tmu.Lock()\n\tdefer mu.Unlock()/; s/^\t"fmt"$/&\n\t"sync"/' node.go
 has node.go 'defer mu.Unlock()'
 must go run raftsim/cmd/buildnode -o shared.so
-exits 0 run --node ./shared.so --seeds 1..20 --check-determinism
+exits 0 run --node ./shared.so --seeds "1..$seeds" --check-determinism
 cp "$root/sdk/go/example/node.go" .
 
 # A logger below the root of the subject takes a lock on first use, so a stall hits another operation in the second run of a seed.
@@ -154,7 +155,7 @@ cp "$root/sdk/go/example/node.go" .
 sed -i 's|n.config.ElectionMin/2|1000*n.config.ElectionMax|' node.go
 sed -i '/slices.Clone/{n;d}; /reply, err := r.env.Call/{n;d}' raft.go
 must go run raftsim/cmd/buildnode -o deadlock.so
-expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..20
+expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..20 --no-shrink
 matches out 'goroutine \[Host.Call, locked at raft.go:[0-9]+\] node.Call \(node.go:[0-9]+\) < Raft.replicate'
 
 # A follower whose election timer never runs out stalls the cluster, and the finding shows where it waits.

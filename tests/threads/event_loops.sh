@@ -20,6 +20,7 @@ done
 # The adapters share this directory and its lock. Cargo may mistake another checkout's build of the node for this one's.
 export CARGO_TARGET_DIR="${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/cargo"
 mkdir -p "$CARGO_TARGET_DIR"
+[ "$seeds" -gt 10 ] || export CARGO_PROFILE_DEV_OPT_LEVEL=0 # Optimising takes longer than a few seeds.
 (
     flock 9
     cd "$root/tests/threads/tokio" && cargo clean --quiet --locked --package tokio-node &&

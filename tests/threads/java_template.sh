@@ -9,7 +9,7 @@ exits 0 new-node java --threads project
 cd project || exit 1
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac src/main/java/*/*.java
-exits 0 run --node ./node.sh --seeds 1..10 -j 1 --check-determinism
+exits 0 run --node ./node.sh --seeds "1..$(is_full && echo 10 || echo 4)" -j 1 --check-determinism
 
 applier=src/main/java/sample/Applier.java
 edit "$threads_sdk/template/$applier" $applier "$(cat "$root/sdk/java/tests/threads/deadlock.sed")"

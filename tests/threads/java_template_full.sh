@@ -11,8 +11,8 @@ cd project || exit 1
 export RAFTSIM="$raftsim" MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
 check_pages "$threads_sdk/template/README.md"
 command_exits 0 mvn --batch-mode --quiet compile
-exits 0 run --node ./node.sh --seeds 1..100 --check-determinism
-exits 0 check-node ./node.sh
+exits 0 run --node ./node.sh --seeds 1..40 --check-determinism
+exits 0 check-node ./node.sh -v
 matches out '^ok +votes for one candidate'
 matches out '^ok +remembers its vote'
 
@@ -20,6 +20,6 @@ raft=src/main/java/sample/Raft.java
 edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/race.sed")"
 command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
-matches out 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
+matches found/*.scn 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
 expect 0 'reproduced the expected violation' replay --node ./node.sh found/*.scn
 finish

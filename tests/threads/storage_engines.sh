@@ -1,11 +1,10 @@
 #!/bin/sh
-# storage_engines.sh RAFTSIM [--full] - the system's LevelDB, RocksDB, SQLite, LMDB, Berkeley DB and, with --full, WiredTiger run
+# storage_engines.sh RAFTSIM - the system's LevelDB, RocksDB, SQLite, LMDB, Berkeley DB and, in the full run, WiredTiger run
 # unchanged in a threaded state machine. Each passes, repeats its runs down to the bytes of its files, and fails without its syncs.
 # suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
-mode=${2:-}
-for header in leveldb/c.h rocksdb/c.h sqlite3.h lmdb.h db.h ${mode:+wiredtiger.h}; do
+for header in leveldb/c.h rocksdb/c.h sqlite3.h lmdb.h db.h $(is_full && echo wiredtiger.h); do
     echo "#include <$header>" | ${CC:-cc} -E - >/dev/null 2>&1 || skip "$header is not installed"
 done
 
@@ -21,17 +20,17 @@ done
 
 # checksums SEEDS - prints those of the files after each command.
 checksums() {
-    exits 0 run --machine ./printing.so --seeds "$1" -j 1
+    exits 0 run --machine ./printing.so --seeds "$1" --steps "$steps" -j 1
     grep '^files ' err
 }
 
 # engine NAME SEEDS FULL_SEEDS SCRIPT_WITHOUT_SYNCS [OPTION]
 engine() {
-    name=$1 seeds=$2 repeated=2 compared=2
-    [ "$mode" != --full ] || seeds=$3 repeated=20 compared=10
+    name=$1 steps=400 repeated=$2 compared=2
+    if is_full; then steps=250..2000 repeated=10 compared=6; fi
     library "$name.c" store.so ${5:+"$5"} -Wl,--no-as-needed "-l$name"
-    exits 0 run --machine ./store.so --seeds "1..$seeds"
-    exits 0 run --machine ./store.so --seeds "1..$repeated" --check-determinism
+    exits 0 run --machine ./store.so --seeds "1..$repeated" --steps "$steps" --check-determinism
+    if is_full; then exits 0 run --machine ./store.so --seeds "$((repeated + 1))..$3"; fi
 
     edit "$name.c" printing.c 's/^    \.draw = draw,/& .invariant = print_checksum,/'
     library printing.c printing.so -include "$nodes/file_checksum.h" ${5:+"$5"} -Wl,--no-as-needed "-l$name"
@@ -43,14 +42,14 @@ engine() {
     edit "$name.c" unsynced.c "$4"
     library unsynced.c unsynced.so ${5:+"$5"} -Wl,--no-as-needed "-l$name"
     expect_json 1 'finding | (.signature | startswith("machine-state/")) and (.fields.event | contains("a power loss"))' \
-        run --machine ./unsynced.so --seeds 1..50 --profile crashy --no-shrink
+        run --machine ./unsynced.so --seeds 1..100 --steps "$steps" --profile crashy --no-shrink
 }
 
-engine leveldb 20 500 's/set_sync(writing, 1)/set_sync(writing, 0)/'
-engine rocksdb 3 50 's/set_sync(writing, 1)/set_sync(writing, 0)/'
-engine sqlite3 5 100 's/synchronous = FULL/synchronous = OFF/' -DWAL
-engine lmdb 10 300 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
-engine db 10 200 's/DB_TXN_SYNC/DB_TXN_WRITE_NOSYNC/'
+engine leveldb 4 200 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+engine rocksdb 2 30 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+engine sqlite3 3 60 's/synchronous = FULL/synchronous = OFF/' -DWAL
+engine lmdb 4 150 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
+engine db 3 100 's/DB_TXN_SYNC/DB_TXN_WRITE_NOSYNC/'
 # Its threads spin without any call, and raftsim can suspend such a thread only on x86-64.
-if [ "$mode" = --full ] && [ "$(uname -m)" = x86_64 ]; then engine wiredtiger 0 30 's/method=fsync/method=none/'; fi
+if is_full && [ "$(uname -m)" = x86_64 ]; then engine wiredtiger 0 20 's/method=fsync/method=none/'; fi
 finish

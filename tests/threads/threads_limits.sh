@@ -18,7 +18,7 @@ prints "deadlock behind a lock in await_nobody" "[condition]: await_nobody"
 expect_json 1 'finding.signature == "panic/panicked/deadlock-behind-a-lock-in-await_nobody"' \
     run --node ./failing.so --seeds 1..20 --nodes 1 --profile calm --no-shrink
 echo 'panic/panicked/too-many-threads | the lock is never released' >known.txt
-exits 0 run --node ./failing.so --seeds 1..20 --nodes 1 --profile calm --no-shrink --known known.txt
+exits 0 run --node ./failing.so --seed "$(query finding.seed)" --nodes 1 --profile calm --no-shrink --known known.txt
 
 # Each event starts a thread, and one statement replaces the thousand events that the deadlock needs.
 export CASE=keeps-mutex

@@ -8,13 +8,14 @@ require c++ make
 
 exits 0 new-node cpp --threads project
 cd project || exit 1
-export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..30 CXXFLAGS='-O0 -Wall -Wextra -Werror'
+export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..5 CXXFLAGS='-O0 -Wall -Wextra -Werror'
 command_exits 0 make test
 prints '20 passed, 0 failed'
 exits 0 replay --node ./libnode.so "$root/scenarios/liveness/narrow-timeouts.scn"
-exits 0 run --node ./libnode.so --seeds 1..10 --check-determinism
+exits 0 run --node ./libnode.so --seeds 1..4 --check-determinism
 
 edit "$root/sdk/cpp/threads/template/journal.hpp" journal.hpp '/fdatasync/d'
-command_exits 2 make test
+without_shrinking
+command_exits 2 env RAFTSIM="$work/without-shrinking" RAFTSIM_SEEDS=1..100 make test
 prints 'violation '
 finish

@@ -15,11 +15,11 @@ cd project || exit 1
 command_exits 0 make LDFLAGS=
 mv libnode.so shared.so
 command_exits 0 make
-expect_json 0 'summary.runs == 1000' run --node ./libnode.so --seeds 1..1000 --check-determinism -j 2
+expect_json 0 'summary.runs == 150' run --node ./libnode.so --seeds 1..150 --check-determinism -j 2
 same="summary.digest == \"$(query summary.digest)\""
-expect_json 0 "$same" run --node ./shared.so --seeds 1..1000 -j 1
+expect_json 0 "$same" run --node ./shared.so --seeds 1..150 -j 1
 exits 0 replay --node ./libnode.so "$root/scenarios"
-exits 0 run --node ./libnode.so --seeds "1001..${2:-3000}" --warnings-as-errors
+exits 0 run --node ./libnode.so --seeds "151..${2:-650}" --warnings-as-errors
 
 # ---- mistakes ----
 

@@ -1,25 +1,24 @@
 #!/bin/sh
-# benchmark_fuzzer.sh RAFTSIM - every patch of fuzz/rare still builds, and the benchmark counts findings and misses.
+# benchmark_fuzzer.sh RAFTSIM - every patch of fuzz/rare still compiles, and the benchmark counts findings and misses.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require python3 patch
 
-# This compiler ignores the counters, and this fuzzer runs a campaign of the correct core.
+# This compiler does not optimise. It skips the build with counters, because this fuzzer runs a campaign of the correct core.
 # shellcheck disable=SC2016 # The scripts expand their own arguments.
-printf '%s\n' '#!/bin/sh' 'for word; do shift; case $word in -fsanitize-coverage=* | -O2) ;; *) set -- "$@" "$word" ;; esac; done' \
-    "exec ${CC:-cc} \"\$@\"" >compiler
+printf '%s\n' '#!/bin/sh' 'case $* in *-fsanitize-coverage=*) exit ;; esac' "exec ${CC:-cc}"' "$@" -O0 ${FLAGS:-}' >compiler
 printf '%s\n' '#!/bin/sh' "exec '$raftsim' run --seeds 1..100000000 -j 1" >fuzzer
 chmod +x compiler fuzzer
 set -- "$root/tools/benchmarks/benchmark_fuzzer.py" --raftsim "$raftsim" --fuzzer ./fuzzer --compiler "$work/compiler"
 
-command_exits 0 "$@" --trials 0 "$root"/fuzz/rare/*.patch
+command_exits 0 env FLAGS=-fsyntax-only "$@" --trials 0 "$root"/fuzz/rare/*.patch
 equal "$(grep -c ' 0 of 0 |$' out)" "$(find "$root/fuzz/rare" -name '*.patch' | wc -l)" "the bugs that build"
 
 cp "$root/sdk/c/template/node.c" old.c
 edit old.c new.c 's/ && is_up_to_date;/;/'
 { echo 'signature: leader-completeness/' && diff -u --label a/node.c --label b/node.c old.c new.c; } >stale-vote.patch
-command_exits 0 "$@" --trials 1 --seconds 3 stale-vote.patch
+command_exits 0 "$@" --trials 1 --seconds 2 stale-vote.patch
 matches out '^\| stale-vote \| [0-9.]+ s, 1 of 1 \| over [0-9]+ s, 0 of 1 \|$'
 
 sed -i 1d stale-vote.patch

@@ -5,8 +5,9 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc cargo jq llvm-cov-19
-export GOFLAGS="${GOFLAGS:-} -trimpath" # Without it, Go's build cache misses in each new directory.
+quick_go_builds
 unset CARGO_TARGET_DIR
+export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=0 # Line counters need neither.
 report='raftsim-out/line-coverage'
 
 rejects "neither go.mod nor Cargo.toml" line-coverage
@@ -18,11 +19,11 @@ rejects "cannot add counters to libraft" adapters build libraft --fuzz
 
 # workers_add_up FUNCTION - FUNCTION prints how often the last campaign has started a node.
 workers_add_up() {
-    expect 0 '10 passed' line-coverage --seeds 1..10 --nodes 3 --profile calm
+    expect 0 '10 passed' line-coverage --seeds 1..10 --nodes 3 --profile calm --steps 200
     first=$($1)
-    expect 0 '30 passed' line-coverage --seeds 11..40 --nodes 3 --profile calm
+    expect 0 '30 passed' line-coverage --seeds 11..40 --nodes 3 --profile calm --steps 200
     second=$($1)
-    expect 0 '40 passed' line-coverage --seeds 1..40 --nodes 3 --profile calm -j 2
+    expect 0 '40 passed' line-coverage --seeds 1..40 --nodes 3 --profile calm --steps 200 -j 2
     [ "$first" -ge 30 ] || fail "10 runs of 3 nodes counted '$first' starts"
     equal "$($1)" "$((first + second))" "the starts in two workers"
 }

@@ -5,7 +5,8 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require go cc python3
-export GOFLAGS="${GOFLAGS:-} -trimpath -modcacherw" # Without -trimpath, Go's build cache misses in each new directory.
+quick_go_builds
+GOFLAGS="$GOFLAGS -modcacherw"
 export RAFTSIM="$raftsim" RAFTSIM_SEEDS=1..1
 unset GOWORK
 
