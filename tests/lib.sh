@@ -57,7 +57,9 @@ require() {
 # The shim of a version manager such as pyenv takes longer to start than Python itself.
 _skip_python_shim() {
     case $(command -v python3) in */shims/*) ;; *) return 0 ;; esac
-    PATH=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))'):$PATH
+    _python=$(python3 -c 'import os, sys; print(os.path.dirname(sys.executable))')
+    # A directory such as /usr/bin keeps its place, or it would hide the selected Go and Rust.
+    case :$PATH: in *:"$_python":*) ;; *) PATH=$_python:$PATH ;; esac
 }
 
 # is_full - succeeds in `.ci/run --full`, and with FULL=1. It guards larger campaigns, and variations of what the test already shows.
