@@ -106,6 +106,23 @@ expect_json() {
     holds "$_condition" || fail "in the output of raftsim $*"
 }
 
+# search LAST CONDITION OPTION... - some finding of the seeds up to LAST meets the jq condition. The seeds run in growing batches, with
+# --keep-going and without shrinking, until one does. Its seed is then $seed, and its record is the only one in `out`.
+search() {
+    _last=$1 _condition=$2 _first=1
+    shift 2
+    while [ $_first -le "$_last" ]; do
+        _end=$((2 * _first + 8 < _last ? 2 * _first + 8 : _last))
+        "$raftsim" run "$@" --seeds "$_first..$_end" --keep-going --no-shrink --format json >batch.json 2>err </dev/null
+        query "first(findings[] | select($_condition))" batch.json >out
+        seed=$(query 'finding.seed // empty')
+        [ -z "$seed" ] || return 0
+        _first=$((_end + 1))
+    done
+    fail "raftsim run $*: no finding in $_last seeds meets: $_condition"
+    tail -n 3 err >&2
+}
+
 # ---- assertions about values and files ----
 
 # equal ACTUAL EXPECTED SUBJECT
@@ -194,13 +211,22 @@ naive() {
     library "$_name.c" "$_name.so" -O0 -Dnode_naive=raftsim_node
 }
 
+# template NAME [SCRIPT]... - builds NAME.so from NAME.c, the C template edited by the sed scripts. -Og compiles much faster than -O1,
+# and a campaign is hardly slower.
+template() {
+    _name=$1
+    shift
+    edit "$root/sdk/c/template/node.c" "$_name.c" "$@"
+    library "$_name.c" "$_name.so" -Og -I"$root/sdk/c/include"
+}
+
 # variant NAME [SCRIPT]... - builds NAME.so from the C template, edited by the sed scripts, behind the filter of data/variant.c.
 variant() {
     _name=$1
     shift
     mkdir "$_name.d"
     edit "$root/sdk/c/template/node.c" "$_name.d/node.c" "$@"
-    library "$data/variant.c" "$_name.so" -I"$_name.d" -I"$root/sdk/c/include"
+    library "$data/variant.c" "$_name.so" -O0 -I"$_name.d" -I"$root/sdk/c/include"
 }
 
 # store OUTPUT - builds a queue that prints $CHATTER without a newline, and whose invariant reports $COMPLAINT once it holds
