@@ -1,12 +1,13 @@
 #!/bin/sh
-# random_settings.sh RAFTSIM [COMBINATIONS [SEEDS]] - no check fires on the correct core with random combinations of up to
+# random_settings.sh RAFTSIM - no check fires on the correct core with random combinations of up to
 # three --set values. A combination may be rejected as contradictory, and a run may be inconclusive.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-combinations=${2:-10} seeds=${3:-8}
+combinations=10 seeds=8
+if is_full; then combinations=200; fi
 
 # wipe-same-id and excess-corruption are left out, because they leave Raft's fault model.
 # Shorter heartbeats would take minutes to simulate when another value makes election timeouts last many seconds.

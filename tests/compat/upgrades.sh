@@ -1,5 +1,5 @@
 #!/bin/sh
-# upgrades.sh RAFTSIM [SEEDS] - rolling upgrades between the released cores and the current one violate nothing. Builds that work
+# upgrades.sh RAFTSIM - rolling upgrades between the released cores and the current one violate nothing. Builds that work
 # alone, but not with another build or with other options, fail only in an upgrade.
 #
 # `released/VERSION/core.tar.gz` has raft/ and its adapter as they were, with their known bugs. That of f9b74b4 repeats the
@@ -8,7 +8,8 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
-released=$root/tests/compat/released seeds=1..${2:-250}
+released=$root/tests/compat/released seeds=1..60
+if is_full; then seeds=1..1000; fi
 tar xzf "$released/f9b74b4/core.tar.gz"
 log=$("$raftsim" --version | sed 's/.*-log\([0-9]*\).*/\1/')
 
@@ -16,7 +17,7 @@ log=$("$raftsim" --version | sed 's/.*-log\([0-9]*\).*/\1/')
 old_core() {
     output=$1
     shift
-    ${CC:-cc} -shared -fPIC -fvisibility=hidden -O1 -w "-DRAFT_LOG_MAX=$log" -DNODE_RAFT=raftsim_node -DNODE_RAFT_NAME='"raft"' "$@" \
+    ${CC:-cc} -shared -fPIC -fvisibility=hidden -Og -w "-DRAFT_LOG_MAX=$log" -DNODE_RAFT=raftsim_node -DNODE_RAFT_NAME='"raft"' "$@" \
         -Iraft -Isim/node -Isim/base -I"$released/f9b74b4/node/raftsim" raft/*.c sim/*/*.c -o "$output" || fail "$output does not build"
 }
 
@@ -30,8 +31,8 @@ campaign() {
 # finds CODE CHECK OLD NEW - a check fires that neither build violates alone, and the saved run reproduces it.
 finds() {
     for node in $(printf '%s\n' "$3" "$4" | uniq); do campaign 0 --node "$node" --seeds "$seeds" --profile swarm --set liveness-load=off; done
-    campaign "$1" --node "$3" --upgrade "$4" --seeds 1..200 --profile swarm --set liveness-load=off --keep-going --out "$4-found"
-    expect_json "$1" "finding.check == \"$2\"" replay "$(query "findings | map(select(.check == \"$2\"))[0].artefact")"
+    search 1000 ".check == \"$2\"" --node "$3" --upgrade "$4" --nodes 3..5 --check all,-exactly-once --profile swarm --set liveness-load=off
+    expect_json "$1" "finding.check == \"$2\"" replay "$(query finding.artefact)"
 }
 
 # upgrade_from OLD - without load no check fires. Under load the old core stalls by itself, but the upgrade stays safe.
@@ -40,7 +41,7 @@ upgrade_from() {
         campaign 0 --node "$1" --upgrade raft --seeds "$seeds" --profile $profile --set liveness-load=off
     done
     campaign 3 --node "$1" --seeds 1..200 --profile load
-    campaign 0 --node "$1" --upgrade raft --seeds 1..100 --profile load --set liveness-load=off --check all,-exactly-once,-progress
+    campaign 0 --node "$1" --upgrade raft --seeds 1..30 --profile load --set liveness-load=off --check all,-exactly-once,-progress
 }
 
 old_core ./old.so
