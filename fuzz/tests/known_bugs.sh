@@ -21,11 +21,20 @@ for scenario in "$root"/scenarios/bugs/*.scn; do
     name=${scenario##*/}
     id=${name%%-*}
     count=$((count + 1))
-    reproduces "mutant:$id"
     matches "$scenario" '^found "[^"]*" 20[0-9][0-9] "https://'
-    if ! grep -q "^hosted:$id " nodes || ! grep -qF "/$name" conclusive; then continue; fi
+    if ! grep -q "^hosted:$id " nodes || ! grep -qF "/$name" conclusive; then
+        reproduces "mutant:$id"
+        continue
+    fi
     hosted_count=$((hosted_count + 1))
+    # check-node replays all scenarios, so most of them are only replayed alone.
+    if ! is_full && [ $((hosted_count % 5)) -ne 0 ]; then
+        "$raftsim" replay "$scenario" --node "hosted:$id" >out 2>&1
+        matches out '^FAIL '
+        continue
+    fi
     reproduces "hosted:$id"
+    if is_full; then reproduces "mutant:$id"; fi
     # A lower level may be too low for the scenario, but must not hide the bug.
     for level in 0 1 2; do
         "$raftsim" replay "$scenario" --node "hosted:$id" --level $level >out 2>&1

@@ -6,13 +6,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq xmllint
 
-# node NAME SCRIPT... - builds NAME.so from the C template.
-node() {
-    _name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$_name.c" "$@"
-    library "$_name.c" "$_name.so" -I"$root/sdk/c/include"
-}
 # with STATUS - prints the filter for the rows with that status.
 with() { echo "[summary.base.signatures[] | select(.status == \"$1\")]"; }
 # compare CODE CONDITION NODE BASE OPTION...
@@ -26,11 +19,11 @@ compare() {
 unsaved_vote='/n->vote = from;/{n;d}'
 stale_vote='s/ && is_up_to_date;/;/'
 heartbeats='s/n->sim.config.heartbeat_us :/n->sim.config.heartbeat_us * 9 \/ 10 :/'
-node correct
-node old "$unsaved_vote"
-node faster "$stale_vote" "$heartbeats"
-node worse "$unsaved_vote" "$stale_vote"
-node other "$stale_vote"
+template correct
+template old "$unsaved_vote"
+template faster "$stale_vote" "$heartbeats"
+template worse "$unsaved_vote" "$stale_vote"
+template other "$stale_vote"
 
 # ---- the four statuses ----
 
@@ -62,7 +55,7 @@ compare 3 'records("error")[0].kind == "undecided-finding"' other old --seed "$s
 
 # crashes_after COUNT - builds a node that crashes if it starts that many elections without getting a packet.
 crashes_after() {
-    node "after$1" 's/^struct node {/& int lonely;/' 's/^static void receive(.*/& ((struct node *)node)->lonely = 0;/' \
+    template "after$1" 's/^struct node {/& int lonely;/' 's/^static void receive(.*/& ((struct node *)node)->lonely = 0;/' \
         "s/^static void start_election(.*/& if (++n->lonely == $1) abort();/"
 }
 crashes_after 4
@@ -139,7 +132,7 @@ ends_with 130
 holds 'summary.ended == "interrupted" and findings == []'
 
 # The seeds of an interrupted batch count. This node interrupts its campaign within the first one.
-node interrupts 's/^static void \*start(.*/& static int starts; if (++starts == 3000) kill(getppid(), SIGINT);/' \
+template interrupts 's/^static void \*start(.*/& static int starts; if (++starts == 3000) kill(getppid(), SIGINT);/' \
     's/^#include <inttypes.h>/&\n#include <signal.h>\n#include <unistd.h>\nint kill(pid_t, int);/'
 compare 130 'summary | .ended == "interrupted" and .runs > 0 and .runs < 128' interrupts correct --seeds 1..2000 -j 1
 
@@ -154,7 +147,7 @@ for side in a b; do
     mkdir $side
     echo 'int version;' >$side/mine.c
     library $side/mine.c $side/libmine.so -Wl,-soname,libmine.so
-    library correct.c $side.so -I"$root/sdk/c/include" -L$side -Wl,--no-as-needed,-rpath,"$work/$side" -lmine
+    library correct.c $side.so -Og -I"$root/sdk/c/include" -L$side -Wl,--no-as-needed,-rpath,"$work/$side" -lmine
 done
 rejects "the builds need different files of libmine.so" run --node ./a.so --base ./b.so
 cp a.so same.so

@@ -17,7 +17,7 @@ adds_bug() {
 adds_bug 1 mutant:P02 raft --seeds 1..400 --steps 300
 adds_bug 1 hosted:P01 hosted:raft --seeds 1..4 --steps 100 --machine bank
 holds 'summary.base.node == "hosted:raft+bank"'
-adds_bug 3 hosted:E06 hosted:raft --seeds 1..128
+adds_bug 3 hosted:C10 hosted:raft --seeds 1..32 --nodes 1 --steps 100
 
 exits 0 new-node python old
 exits 0 new-node python new
@@ -28,14 +28,13 @@ adds_bug 1 new/node.py old/node.py --seeds 1..2 --steps 40 --nodes 3
 expect 1 "--node new/node.py" run --node new/node.py --base old/node.py --seed 1 --steps 40 --nodes 3
 lacks out "--node old/node.py"
 
-if command -v c++ >/dev/null && exits 0 new-node cpp --threads threads && (cd threads && CXXFLAGS=-O0 make libnode.so >/dev/null); then
-    mv threads/libnode.so threaded.so
-    edit "$root/sdk/cpp/threads/template/journal.hpp" threads/journal.hpp '/fdatasync/d'
-    command_exits 0 env CXXFLAGS=-O0 make -C threads libnode.so
-    adds_bug 1 threads/libnode.so ./threaded.so --seeds 1..2 --steps 100 --nodes 3
-else
-    fail "the template with threads does not build"
-fi
+# The template with threads is compiled once. In the second library, its calls of fdatasync() do nothing.
+exits 0 new-node cpp --threads threads
+command_exits 0 c++ -std=c++17 -fPIC -Ithreads/include -c threads/node.cpp
+echo '__attribute__((visibility("hidden"))) int fdatasync(int file) { return 0; }' >unsynced.c
+command_exits 0 c++ -shared -pthread node.o -o threaded.so
+command_exits 0 c++ -shared -pthread node.o -x c unsynced.c -o unsynced.so
+adds_bug 1 ./unsynced.so ./threaded.so --seeds 1..2 --steps 100 --nodes 3
 
 # No base excuses nondeterminism.
 variant random

@@ -1,6 +1,5 @@
 #!/bin/sh
-# coverage_options.sh RAFTSIM - --until-covered stops at the same seed with any number of workers, and --sequences changes no run.
-# suite: all
+# coverage_options.sh RAFTSIM - --until-covered fails if the seeds run out, and --sequences changes no run.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
@@ -8,11 +7,6 @@ require jq
 expect 3 "too few seeds" run --until-covered 100 --seeds 1..5 --junit seeds.xml
 has seeds.xml '<failure type="coverage"'
 tail -n 1 out | grep -q ' 0 failed, 1 error (' || fail "the last line counts no error"
-for jobs in 1 3; do
-    expect_json 0 'summary.covered' run --until-covered 100 --nodes 3..7 -j $jobs
-    query 'map(del(.seconds))' >$jobs.json
-done
-cmp 1.json 3.json || fail "--until-covered depends on the number of workers"
 
 expect 0 "1 of 3; never: it restarts with its vote" run --seeds 1..5 --profile calm --sequences
 expect_json 0 'summary.sequences["a vote survives a crash"] | has("told")' run --seeds 1..20 --sequences

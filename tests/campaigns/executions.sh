@@ -48,7 +48,7 @@ static bool is_deaf(struct host *host, const struct host_config *config) {
 END
 edit "$root/sdk/c/template/node.c" counted.c 's/^    return n;/    begin(host, config);\n&/' \
     's/^    else start_election(n);/    else if (!is_deaf(n->sim.host, \&n->sim.config)) start_election(n);/'
-library counted.c counted.so -I"$root/sdk/c/include" -include counted.h
+library counted.c counted.so -Og -I"$root/sdk/c/include" -include counted.h
 set -- run --node ./counted.so --profile calm --nodes 3 --steps 20 --no-shrink
 export BUG DEAF=0
 

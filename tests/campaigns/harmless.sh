@@ -9,8 +9,7 @@ require jq xmllint
 # ---- a harmless bug alone ----
 
 # This node declares check-quorum, but its leaders stay.
-edit "$root/sdk/c/template/node.c" stays.c 's/capabilities = /&HOST_CHECK_QUORUM | /'
-library stays.c stays.so -I"$root/sdk/c/include"
+template stays 's/capabilities = /&HOST_CHECK_QUORUM | /'
 stays=check-quorum/leads-without-quorum
 set -- run --node ./stays.so --seeds 1..30 --nodes 3 --steps 600 --profile split --set check-quorum=on --no-shrink
 expect_json 1 "findings | length >= 3 and all(.signature == \"$stays\")" "$@" --keep-going

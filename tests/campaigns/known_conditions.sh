@@ -79,9 +79,8 @@ exits 0 shrink kept/*.scn
 matches out '^cluster [123]$'
 
 # A crash has the circumstances of its dead process, and shrinks within them, too. An option of the node is a setting like any other.
-edit "$root/sdk/c/template/node.c" dies.c 's/\.capabilities = /.options = {{"fragile", 3, {7, 8, 9}}}, &HOST_OPTIONS | /' \
+template dies 's/\.capabilities = /.options = {{"fragile", 3, {7, 8, 9}}}, &HOST_OPTIONS | /' \
     '1i #include <stdlib.h>' 's/^static void \*start(.*{$/&\n    if (config->id == 1 \&\& config->options[0] != 7) abort();/'
-library dies.c dies.so -I"$root/sdk/c/include"
 set -- --node ./dies.so --seeds 1..20 --steps 50
 expect 1 "REASON | when fragile!=7" run "$@" -v
 pattern=$(sed -n 's/.*--known file: \(.*\) | REASON.*/\1/p' out)

@@ -10,8 +10,7 @@ require jq
 solution() {
     _name=$1
     shift
-    edit "$root/sdk/c/template/node.c" "$_name.c" "\$a const char language[] = \" Go buildinf: raftsimlab/driver.Register\";" "$@"
-    library "$_name.c" "$_name.so" -I"$root/sdk/c/include"
+    template "$_name" "\$a const char language[] = \" Go buildinf: raftsimlab/driver.Register\";" "$@"
 }
 
 # ---- cluster sizes ----
@@ -35,7 +34,8 @@ grep -A 1 'before shrinking' out | grep -q ' step ' || fail "-v does not describ
 # A restarted follower never commits again. In the liveness phase it then falls below a commit index that it has reached there.
 solution forgetful 's/^    if (reply.accepted) commit_to/    if (reply.accepted \&\& !n->has_restarted) commit_to/' \
     's/^    uint32_t vote, leader;/&\n    bool has_restarted;/' 's/^    recover(n);/&\n    n->has_restarted = n->term > 0;/'
-expect 3 "is back at commit index" run --node ./forgetful.so --nodes 3 --seeds 1..1000 -j 1 --keep-going --no-shrink
+search 1000 'tostring | contains("is back at commit index")' --node ./forgetful.so --nodes 3
+expect 3 "is back at commit index" run --node ./forgetful.so --nodes 3 --seed "$seed" --no-shrink
 
 # ---- the summary ----
 

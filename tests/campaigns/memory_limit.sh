@@ -26,8 +26,7 @@ is_short() {
 
 # greedy NAME CODE - builds NAME.so from the C template, which runs the code in each start.
 greedy() {
-    edit "$root/sdk/c/template/node.c" "$1.c" "s/^static void recover(struct node \*n) {/& struct host *h = n->sim.host; (void)h; $2/"
-    library "$1.c" "$1.so" -I"$root/sdk/c/include"
+    template "$1" "s/^static void recover(struct node \*n) {/& struct host *h = n->sim.host; (void)h; $2/"
 }
 
 printf '%s\n' 'cluster 3' 'run 10ms' >short.scn

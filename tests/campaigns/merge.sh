@@ -90,7 +90,7 @@ merge 2 "truncated or malformed" other
 
 # ---- findings ----
 
-buggy() { "$raftsim" run --node mutant:C01 --nodes 3..5 --seeds 1..22 --keep-going "$@"; }
+buggy() { "$raftsim" run --node mutant:P03 --nodes 3..5 --steps 100 --seeds 1..22 --keep-going "$@"; }
 mkdir job-1 job-2
 (cd job-1 && buggy --shard 1/2 --format json >part.json)
 (cd job-2 && buggy --shard 2/2 --format json >part.json)

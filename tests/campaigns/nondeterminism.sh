@@ -8,7 +8,7 @@
 require jq xmllint python3
 
 edit "$root/sdk/c/template/node.c" flaky.c 's/^    return n;/    misbehave(host, config);\n&/'
-library flaky.c 'flaky node.so' -I"$root/sdk/c/include" -include "$data/flaky.h"
+library flaky.c 'flaky node.so' -Og -I"$root/sdk/c/include" -include "$data/flaky.h"
 set -- run --node './flaky node.so' --steps 20
 export FLAKY
 

@@ -39,7 +39,7 @@ static void misbehave(struct host *host, const struct host_config *config) {
 }
 END
 edit "$root/sdk/c/template/node.c" slow.c 's/^    recover(n);/    misbehave(host, config);\n&/; s/^    (void)id;/    if (crawls(n->sim.host)) return;\n&/'
-library slow.c slow.so -I"$root/sdk/c/include" -include slow.h
+library slow.c slow.so -Og -I"$root/sdk/c/include" -include slow.h
 set -- run --node ./slow.so --steps 50 --hang-after 1h
 key() { LOG=1 "$raftsim" run --node ./slow.so --steps 50 --seed "$1" 2>&1 | sed -n 's/^key //p' | head -n 1; }
 fifth=$(key 5) sixth=$(key 6)

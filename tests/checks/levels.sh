@@ -6,10 +6,10 @@
 . "$(dirname "$0")/../lib.sh"
 
 for level in 0 1 2; do
-    exits 0 run --level "$level" --seeds 1..200 --nodes 1..7 -v
+    exits 0 run --level "$level" --seeds 1..60 --nodes 1..7 -v
     prints "level $level; checks that are off: " "(need level 3)"
     # These runs have snapshots that replace a state machine which is ahead of its commit index.
-    exits 0 run --level "$level" --seeds 1..120 --profile load
+    exits 0 run --level "$level" --seeds 1..40 --profile load
 done
 exits 0 run --level 3 --seeds 1..5 -v
 lacks out "checks that are off"

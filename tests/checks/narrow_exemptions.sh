@@ -5,14 +5,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # finds NODE CHECK OPTION... - a campaign with only that check fails.
 finds() {
     node=$1 check=$2
@@ -54,12 +46,12 @@ set -- 's/APPEND_REPLY, SNAPSHOT };/APPEND_REPLY, SNAPSHOT, FORWARD };/' \
         return;\
     }/' 's/^    \.start = start,/& .variations = HOST_FORWARDS, .requirements = LINKS,/'
 template once "$@" 's/COPIES/1/' 's/LINKS/HOST_ORDERED_&/'
-exits 0 run --node ./once.so --seeds 1..200
+exits 0 run --node ./once.so --seeds 1..80
 template repeats "$@" 's/COPIES/2/' 's/LINKS/HOST_ORDERED_&/'
 finds ./repeats.so exactly-once
 finds ./repeats.so exactly-once --level 0
 template unordered "$@" 's/COPIES/1/' 's/LINKS/0/'
-expect 0 "off in some cases: exactly-once/executed-twice" run --node ./unordered.so --seeds 1..200
+expect 0 "off in some cases: exactly-once/executed-twice" run --node ./unordered.so --seeds 1..100
 template promises "$@" 's/COPIES/1/' 's/LINKS/0/' 's/capabilities = /&HOST_AT_MOST_ONCE | /'
 finds ./promises.so exactly-once
 

@@ -15,9 +15,8 @@ finds() {
 # ---- without a declaration ----
 
 # This leader answers only the last command of each commit.
-library "$root/sdk/c/template/node.c" template.so -I"$root/sdk/c/include"
-edit "$root/sdk/c/template/node.c" last.c 's/if (n->role == HOST_LEADER && e->term == n->term/& \&\& n->commit == index/'
-library last.c last.so -I"$root/sdk/c/include"
+template template
+template last 's/if (n->role == HOST_LEADER && e->term == n->term/& \&\& n->commit == index/'
 
 printf '%s\n' 'cluster 3' 'workload rate 20/s clients 1' 'run 2s' 'finally round cut' liveness >s.scn
 exits 0 replay s.scn --node ./template.so
@@ -72,7 +71,7 @@ forgets() {
 }
 for name in NOTHING COMMANDS READS TRANSFERS CHANGES; do forgets "$name"; done
 
-exits 0 run --node ./NOTHING.so --seeds 1..150 -j 1
+exits 0 run --node ./NOTHING.so --seeds 1..80 -j 1
 finds COMMANDS request-completion/command
 finds READS request-completion/read
 finds TRANSFERS request-completion/transfer

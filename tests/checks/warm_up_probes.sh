@@ -6,9 +6,8 @@
 # early NAME INDEX - builds the C template with a follower that acknowledges this one entry before it stores it. The follower
 # is blocked in its sync when the leader commits, so only a probe can show that.
 early() {
-    edit "$root/sdk/c/template/node.c" "$1.c" \
+    template "$1" \
         "s/^            persist(n, index);/            if (index <= $2 \&\& $2 <= reply.index) send_message(n, n->leader, reply, 0);\n&/"
-    library "$1.c" "$1.so" -I"$root/sdk/c/include"
 }
 
 # An early acknowledgement reaches the leader before the sync ends.

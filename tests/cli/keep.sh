@@ -70,7 +70,7 @@ cp correct.so crash.so
 expect 0 'right only if the bug is fixed' keep crash/*.run -o late.scn
 has late.scn 'expect no violation'
 
-naive hang "$in_timeout    while (n->term > 2) continue;\n&/"
+naive hang "$in_timeout    int pause(void);\n    while (n->term > 2) pause();\n&/"
 exits 1 run --node ./hang.so --hang-after 1 --out hang
 rejects 'a hang has no scenario' keep hang/*.run
 

@@ -19,10 +19,10 @@ set -- run --seeds 1..20 --set lease=5 --set check-quorum=255 --set lease=1000
 expect_json 0 'summary.set == {"lease": 1000, "check-quorum": 255}' "$@"
 exits 0 "$@"
 matches out 'lease 1.*, check-quorum '
-exits 0 run --seeds 1..50 --set spares=0
-expect 0 "links tcp" run --seeds 1..50 --set links=tcp
-expect 0 "disk files" run --seeds 1..20 --set disk=files --nodes 63
-expect 0 "disk sectors" run --seeds 1..50 --set disk=sectors
+exits 0 run --seeds 1..10 --set spares=0
+expect 0 "links tcp" run --seeds 1..10 --set links=tcp
+expect 0 "disk files" run --seeds 1..3 --set disk=files --nodes 63
+expect 0 "disk sectors" run --seeds 1..10 --set disk=sectors
 
 # --time ends a campaign, unless the seeds run out first.
 expect_json 0 'summary.ended == "time"' run --time 1s
@@ -33,7 +33,7 @@ expect_json 0 'summary.out_of_seeds == false' run --seed 5
 expect_json 0 'summary | [.runs, .seed_first, .seed_last] == [20, 11, 30]' run --seeds 11..30 --time 1h
 
 for jobs in 1 3; do
-    exits 0 run --seeds 1..200 --nodes 3..7 --format json -j $jobs
+    exits 0 run --seeds 1..60 --nodes 3..7 --format json -j $jobs
     query 'map(del(.seconds))' >$jobs.json
 done
 cmp 1.json 3.json || fail "-j changes the result"

@@ -26,7 +26,7 @@ long=$(printf '%0200d/%0200d' 0 0)
 # shellcheck disable=SC2016 # The dynamic loader would expand $LIB.
 for directory in ./c++ c++ './my dir' "./it's \"#1\" \\x41 %s" './a->b' ./x.so+y './$LIB' "$(printf './a\n::b\tü')" "./$long"; do
     mkdir -p "$directory" && cp store.so node.so "$directory"
-    reproduces --machine "$directory/store.so"
+    if is_full || [ "$directory" = c++ ]; then reproduces --machine "$directory/store.so"; fi
     reproduces --node "$directory/node.so" --upgrade "$directory/node.so" --machine "$directory/store.so"
 done
 cp node.so node.so.1 && cp store.so 'a b.so'

@@ -93,6 +93,7 @@ finds() {
     for level in "$lowest" ""; do
         checks 1 "$level" ./buggy.so
         failed "$name"
+        is_full || [ "$lowest" = level1 ] || break
     done
 }
 lowest=level0

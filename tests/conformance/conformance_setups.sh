@@ -16,13 +16,14 @@ eager='s/^    recover(n);/&\n    if (config->voters >> config->id \& 1) start_el
 variant quiet "$quiet"
 variant eager "$eager"
 for node in ./quiet.so ./eager.so; do
-    for VARIANT in "" "ticks late_apply"; do
-        export VARIANT
+    if is_full || [ $node = ./quiet.so ]; then
+        export VARIANT="ticks late_apply"
         expect 0 "20 passed, 0 failed" check-node $node
-    done
-    export VARIANT=level0
-    expect 0 "14 passed, 0 failed" check-node $node
+        export VARIANT=level0
+        expect 0 "14 passed, 0 failed" check-node $node
+    fi
     export VARIANT=
+    expect 0 "20 passed, 0 failed" check-node $node
     expect_json 0 'map(select(.answer == "not here")) | length >= 19' check-node $node --known-bugs
     exits 0 replay "$root/scenarios" --node $node
 done

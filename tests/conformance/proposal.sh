@@ -5,13 +5,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq script
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    _name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$_name.c" "$@"
-    library "$_name.c" "$_name.so" -I"$root/sdk/c/include"
-}
 # answer FLAG ANSWER, proposes FLAG true|false
 answer() { holds "records(\"flag\") | map(select(.flag == \"$1\").answer) == [\"$2\"]"; }
 proposes() { holds "records(\"declaration\")[0].capabilities | any(. == \"$1\") == $2"; }

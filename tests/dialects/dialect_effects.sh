@@ -4,10 +4,22 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-# fingerprint NODE [SEEDS] - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
+# fingerprint NODE SEEDS - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
 fingerprint() {
-    "$raftsim" run --node "$1" --seeds "1..${2:-12}" --check contract --format json |
-        jq -c 'select(.type == "summary") | [.digest, .checks_off, .signatures_off, .signatures_partly_off]'
+    "$raftsim" run --node "$1" --seeds "$2" --check contract --format json | grep '"type":"summary"' |
+        grep -oE '"digest":"[^"]*"|"(checks|signatures|signatures_partly)_off":\[[^]]*\]'
+}
+
+# changes_runs DIALECT BASE - most dialects differ in the first seeds, and some only in rare situations. The fingerprints of a base
+# are kept in files.
+changes_runs() {
+    for seeds in 1..3 4..12 13..40 41..100 101..200; do
+        [ -e "$2-$seeds" ] || fingerprint "$2" $seeds >"$2-$seeds"
+        own=$(fingerprint "hosted:raft+$1" $seeds)
+        [ -n "$own" ] || return 1
+        [ "$own" = "$(cat "$2-$seeds")" ] || return 0
+    done
+    return 1
 }
 
 # differs DIALECT STATEMENT... - the last statement is an expectation that holds in the dialect, and not in the core.
@@ -35,8 +47,7 @@ expect 0 "exits over a file error" replay error.scn --node hosted:raft --trace
 exits 0 replay error.scn --node hosted:raft+exits-on-file-error --trace
 lacks out "exits over a file error"
 
-core=$(fingerprint hosted:raft)
-[ "$(fingerprint hosted:raft+no-labels)" = "$core" ] || fail "the wrapper itself changes the runs"
+equal "$(fingerprint hosted:raft+no-labels 1..12)" "$(fingerprint hosted:raft 1..12)" "the runs in the wrapper alone"
 
 exits 0 list dialects
 awk '/^[a-z]/ { printf "%s%s", separator, $1; separator = "\n" } /^  includes: / { printf " %s", $2 } END { print "" }' out >dialects
@@ -45,13 +56,6 @@ while read -r dialect included; do
     # No command shows the reports of stale-matches, so the unit test `dialects` reads them.
     case $dialect in no-labels | high-indexes | exits-on-file-error | stale-matches) continue ;; esac
     [ ! -e "$dialect.scn" ] || continue
-    base=$core
-    [ -z "$included" ] || base=$(fingerprint "hosted:raft+$included")
-    own=$(fingerprint "hosted:raft+$dialect")
-    # Some dialects differ only in rare situations.
-    if [ "$own" = "$base" ]; then
-        base=$(fingerprint "hosted:raft${included:++$included}" 200) own=$(fingerprint "hosted:raft+$dialect" 200)
-    fi
-    if [ -z "$own" ] || [ "$own" = "$base" ]; then fail "$dialect changes nothing"; fi
+    changes_runs "$dialect" "hosted:raft${included:++$included}" || fail "$dialect changes nothing"
 done <dialects
 finish

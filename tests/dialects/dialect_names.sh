@@ -24,7 +24,7 @@ digest=$(jq -r 'select(.type == "summary").digest' out)
 expect_json 0 "summary.digest == \"$digest\"" run --node hosted:raft+sync-first+deferred-status+forwards --seeds 1..10
 
 # The saved run and the shrunk scenario name the node.
-expect 1 "injected bug: a voter does not check" run --node hosted:E01+late-sends+forwards --out saved
-expect_json 1 'finding.check == "leader-completeness"' replay saved/*.run
-expect_json 0 '.[0].node == "hosted:E01+late-sends+forwards"' replay saved/*.scn
+expect 1 "injected bug: a vote is sent before" run --node hosted:P01+late-sends+forwards --out saved
+expect_json 1 'finding.check == "promise-durable"' replay saved/*.run
+expect_json 0 '.[0].node == "hosted:P01+late-sends+forwards"' replay saved/*.scn
 finish

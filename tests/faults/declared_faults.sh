@@ -9,9 +9,8 @@ missed='[records("warning")[] | select(.kind == "fault") | .text | capture("decl
 
 # node NAME FLAGS - builds NAME.so from the C template with these further capabilities, and a leader that repairs a wiped follower.
 node() {
-    edit "$root/sdk/c/template/node.c" "$1.c" "s/\.capabilities = /&$2 | /" \
+    template "$1" "s/\.capabilities = /&$2 | /" \
         's/^    if (m->index < n->match\[from\]) return;/    if (!m->accepted \&\& m->index < n->match[from]) n->match[from] = 0;\n&/'
-    library "$1.c" "$1.so" -I"$root/sdk/c/include"
 }
 
 # The template has no check-quorum, without which no disk hangs for ever. It gets all other faults.

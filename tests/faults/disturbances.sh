@@ -70,10 +70,9 @@ finds waits 1 stability/leader-disrupted
 # ---- an election while a member is away ----
 
 # A leader that is elected again keeps the match indexes of the nodes that have not voted for it.
-edit "$root/sdk/c/template/node.c" stale.c 's/^        n->match\[peer\] = 0;/        if (n->votes \& bit(peer)) n->match[peer] = 0;/'
-library stale.c stale.so -I"$root/sdk/c/include"
-# It also stalls the member when that returns, and either finding may come first.
-exits 1 run --node ./stale.so --seeds 1..3000 --keep-going --no-shrink -j 1 --out stale
+template stale 's/^        n->match\[peer\] = 0;/        if (n->votes \& bit(peer)) n->match[peer] = 0;/'
+# It also stalls the member when that returns, which would otherwise end the campaign.
+exits 1 run --node ./stale.so --seeds 1..3000 --check commit-quorum --no-shrink -j 1
 prints commit-quorum/too-few-copies
 
 # This leader gives up on a learner that has not answered soon after its election.

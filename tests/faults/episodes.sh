@@ -6,14 +6,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts. It has no leadership transfers.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # finds NAME SIGNATURE OPTION... - the first finding in NAME.so has a signature that starts so. About one seed in 40 has the bug's episode.
 finds() {
     name=$1 signature=$2
@@ -37,6 +29,6 @@ mkdir core && cd core || exit 1
 cp "$root"/raft/*.c . && rm example.c storage.c
 edit "$root/raft/leader.c" leader.c 's/^    bool is_alone = /    int count = __builtin_popcountll(heard \& (r->members.voters | r->members.learners));\
 &(r->members.outgoing != 0 || 2 * count <= __builtin_popcountll(r->members.voters)) \&\& /'
-library "$root/raft/host/core.c" learners.so -I"$root/raft" -I"$root/sdk/c/include" ./*.c
+library "$root/raft/host/core.c" learners.so -Og -I"$root/raft" -I"$root/sdk/c/include" ./*.c
 finds learners check-quorum/ --nodes 3 --set check-quorum=on
 finish

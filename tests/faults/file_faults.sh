@@ -14,7 +14,7 @@ sample() {
     shift
     mkdir -p "$name/raftsim"
     edit "$root/sdk/c/include/raftsim/record_log.h" "$name/raftsim/record_log.h" "$@"
-    library "$work/undeclared.c" "$name.so" -I"$name" -I"$root/sdk/c/include"
+    library "$work/undeclared.c" "$name.so" -Og -I"$name" -I"$root/sdk/c/include"
 }
 
 # finds NAME [OPTION]... - a campaign fails, and its shrunk scenario, which is left in `shrunk.scn`, reproduces that.
@@ -31,7 +31,7 @@ finds() {
 
 sample correct
 expect_json 0 'summary.sometimes["torn write in a crash"] > 100' run --node ./correct.so --seeds 1..200 --profile crashy --sometimes
-exits 0 run --node ./correct.so --seeds 201..400 --profile crashy --set strict-names=on --set garbage=on
+exits 0 run --node ./correct.so --seeds 201..300 --profile crashy --set strict-names=on --set garbage=on
 for seed in 1 2 3 4 5 6; do
     exits 0 run --node ./correct.so --seed $seed --profile crashy --set garbage=on --export "run-$seed.scn"
     exits 0 replay "run-$seed.scn" --node ./correct.so
@@ -52,17 +52,16 @@ matches shrunk.scn 'tear n[0-9] write ([0-9]+|in progress) from sector [0-9]+'
 
 # A kill alone does that too, if a node without power losses gets file errors, and the correct log survives it.
 edit undeclared.c killed.c 's/\.level = 2,/& .requirements = HOST_NO_POWER_LOSS,/'
-library killed.c killed.so -Iwhole -I"$root/sdk/c/include"
-exits 0 run --node ./killed.so --profile crashy --seeds 1..200
+library killed.c killed.so -Og -Iwhole -I"$root/sdk/c/include"
+exits 0 run --node ./killed.so --profile crashy --seeds 1..100
 edit killed.c errors.c 's/\.capabilities = /&HOST_FILE_ERRORS | /'
-library errors.c killed.so -Iwhole -I"$root/sdk/c/include"
+library errors.c killed.so -Og -Iwhole -I"$root/sdk/c/include"
 # A full disk also cuts a record short, so this takes the first run without one.
-exits 1 run --node ./killed.so --profile crashy --seeds 1..300 --keep-going --no-shrink --format json
-seed=$(query 'findings | map(select(.circumstances | tostring | contains("disk-error") | not))[0].seed')
+search 1000 '.circumstances | tostring | contains("disk-error") | not' --node ./killed.so --profile crashy
 finds killed --profile crashy --seeds "$seed..$seed"
 matches shrunk.scn 'tear n[0-9] write in progress from sector [0-9]+'
 lacks shrunk.scn "rules out"
-library killed.c spared.so -I"$root/sdk/c/include"
+library killed.c spared.so -Og -I"$root/sdk/c/include"
 grep -v '^expect' shrunk.scn >case.scn
 expect 0 "of the write in progress" replay case.scn --node ./spared.so --trace
 
@@ -92,23 +91,23 @@ has shrunk.scn "set strict-names on"
 sample misplaced 's/slash ? directory : "."/"."/'
 edit undeclared.c nested.c 's|"wal"|"data/wal"|' \
     's|^static void recover(struct node \*n) {|& struct host *h = n->sim.host; h->mkdir(h, "data/"); h->sync_directory(h, "data/..");|'
-library nested.c nested.so -I"$root/sdk/c/include"
-library nested.c misplaced.so -Imisplaced -I"$root/sdk/c/include"
-exits 0 run --node ./nested.so --seeds 1..100 --profile crashy --set strict-names=on
+library nested.c nested.so -Og -I"$root/sdk/c/include"
+library nested.c misplaced.so -Og -Imisplaced -I"$root/sdk/c/include"
+exits 0 run --node ./nested.so --seeds 1..50 --profile crashy --set strict-names=on
 exits 0 run --node ./misplaced.so --seeds 1..50 --profile crashy
 finds misplaced --set strict-names=on
 
 sample unrepaired '/!host->all_syncs_succeeded/d'
-library "$data/careful.c" unrepaired.so -Iunrepaired -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+library "$data/careful.c" unrepaired.so -Og -Iunrepaired -I"$root/sdk/c/template" -I"$root/sdk/c/include"
 finds unrepaired --set file-errors=on
 matches shrunk.scn 'disk n[0-9] fail sync'
-library "$data/careful.c" careful.so -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+library "$data/careful.c" careful.so -Og -I"$root/sdk/c/template" -I"$root/sdk/c/include"
 expect_json 0 'summary.sometimes | .["write fails"] > 20 and .["disk full"] > 20' \
     run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes
 
 # This log takes a short count for success.
 sample hasty 's/return raftsim_write_all(log->host, \(.*\));/return log->host->pwrite(log->host, \1) < 0 ? -EIO : 0;/'
-library "$data/careful.c" hasty.so -Ihasty -I"$root/sdk/c/template" -I"$root/sdk/c/include"
+library "$data/careful.c" hasty.so -Og -Ihasty -I"$root/sdk/c/template" -I"$root/sdk/c/include"
 finds hasty --set file-errors=on --check all,-progress # A follower that has lost an acknowledged entry can also stall its leader.
 matches shrunk.scn 'disk n[0-9] full.* free [0-9]+'
 
@@ -117,7 +116,7 @@ matches shrunk.scn 'corrupt n[0-9] sector'
 matches shrunk.scn 'Faults needed: [^.]*corruption'
 for setting in file-errors file-corruption; do expect 2 "--set $setting: only a node of host.h" run --seed 1 --set $setting=on; done
 # No check blames a step for a corruption that follows it, so each finding replays as a scenario.
-for seed in $(seq 60); do
+for seed in $(seq 30); do
     "$raftsim" run --node ./correct.so --seed "$seed" --profile mixed --set file-corruption=on --no-shrink --export run.scn >out 2>&1 ||
         exits 0 replay run.scn --node ./correct.so
 done

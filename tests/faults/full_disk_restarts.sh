@@ -4,8 +4,7 @@
 . "$(dirname "$0")/../lib.sh"
 
 # This node writes at each start, so every start fails until the disk has room.
-edit "$root/sdk/c/template/node.c" writer.c 's/^    recover(n);/&\n    persist(n, last(n) + 1);/'
-library writer.c writer.so -I"$root/sdk/c/include"
+template writer 's/^    recover(n);/&\n    persist(n, last(n) + 1);/'
 printf '%s\n' 'cluster 3' 'set file-errors on' 'set down-max 1ms' 'set hang-max 1s' 'disk n1 full until 1s' 'run 2s' >full.scn
 exits 0 replay full.scn --node ./writer.so --trace
 failures=$(grep -c 'No space left' out)

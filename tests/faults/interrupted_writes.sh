@@ -6,14 +6,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # ---- the first start ----
 
 # The node refuses a file that lacks its magic number. With $GREETS it sends a packet between the creation and the write.
@@ -42,15 +34,16 @@ expect 0 "reproduced the expected violation" replay found.scn
 expect 1 HOST_NO_CREATION_CRASH replay found.scn --expect pass
 expect 0 "needs a crash during a first start" replay found.scn --node ./spared.so
 
-expect 0 ", creation-crash off, " run --node ./spared.so --seeds 1..300
-exits 0 run --node ./fragile.so --seeds 1..300 --set creation-crash=off
+expect 0 ", creation-crash off, " run --node ./spared.so --seeds 1..100
+exits 0 run --node ./fragile.so --seeds 1..100 --profile crashy --set creation-crash=off
 export GREETS=1
-exits 0 run --node ./spared.so --seeds 1..100 --profile crashy --set creation-crash=on --set sync-max=20ms
+exits 0 run --node ./spared.so --seeds 1..50 --profile crashy --set creation-crash=on --set sync-max=20ms
 unset GREETS
 
 echo 'panic/* | The creation is not atomic | | when creation-crash' >known.txt
 expect 0 "The creation is not atomic" run --node ./fragile.so --seeds 1..300 --profile crashy --known known.txt
-expect 0 "HOST_NO_CREATION_CRASH: it would hide " check-node ./fragile.so --propose --seeds 1..1000
+# The fault is rare, so a hint needs many seeds. tests/conformance/proposal.sh has the hints of other requirements.
+if is_full; then expect 0 "HOST_NO_CREATION_CRASH: it would hide " check-node ./fragile.so --propose --seeds 1..1000; fi
 
 # A scenario without the setting begins with the files in place. The requirement also covers the start after a wipe.
 printf '%s\n' 'mode manual' 'set disk manual' 'crash n1' 'restart n1' settle 'crash n1' 'wipe n1' 'restart n1' \

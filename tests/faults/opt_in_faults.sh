@@ -5,16 +5,10 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# sample NAME [SCRIPT]... - builds NAME.so from the C template, which declares all opt-in faults but corruption.
-sample() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
 undeclare='s/HOST_STRICT_NAMES\|HOST_GARBAGE\|HOST_FILE_ERRORS/0/g'
-sample declared
-sample undeclared "$undeclare"
+# The template declares all opt-in faults but corruption.
+template declared
+template undeclared "$undeclare"
 
 # ---- the faults that are off ----
 
@@ -55,16 +49,16 @@ reuses_index='/^static void append(/,/^}/s/^    persist(n, last(n));/    replica
     if (record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size) < 0) n->log.size -= sizeof *e;\
     else raftsim_check(\&n->sim, record_log_sync(\&n->wal), "sync");/'
 # A next index beyond the dropped entry would make it read past its log, which is undefined behaviour.
-sample reusing "$reuses_index" 's/^    const bool is_compacted = /    n->next[peer] = min(n->next[peer], last(n) + 1);\n&/'
+template reusing "$reuses_index" 's/^    const bool is_compacted = /    n->next[peer] = min(n->next[peer], last(n) + 1);\n&/'
 exits 1 run --node ./reusing.so --seeds 1..3000 --out reusing
 cat reusing/*.scn >shrunk.scn
 matches shrunk.scn 'disk n[0-9] (fail write|full)'
 expect 0 "reproduced the expected violation" replay shrunk.scn --node ./reusing.so
 exits 1 replay reusing/*.run
-exits 0 run --node ./reusing.so --seeds 1..300 --set file-errors=off
+exits 0 run --node ./reusing.so --seeds 1..80 --set file-errors=off
 
 # The record log takes a corrupt record for a torn tail.
-sample corruptible 's/HOST_FILE_ERRORS/& | HOST_FILE_CORRUPTION/'
+template corruptible 's/HOST_FILE_ERRORS/& | HOST_FILE_CORRUPTION/'
 exits 1 run --node ./corruptible.so --seeds 1..3000 --out corruptible -v
 lacks out 'faults that are off'
 cat corruptible/*.scn >shrunk.scn
@@ -94,18 +88,18 @@ exits 0 replay case.scn --node ./declared.so
 mkdir -p deaf/raftsim
 edit "$root/sdk/c/include/raftsim/sdk.h" deaf/raftsim/sdk.h 's/^    return size < 0 ? (int)size : 0;/    return 0;/'
 cp "$root/sdk/c/include/raftsim/record_log.h" deaf/raftsim
-library declared.c deaf.so -Ideaf
+library declared.c deaf.so -Og -Ideaf
 exits 1 run --node ./deaf.so --seeds 1..3000 --out deaf
 cat deaf/*.scn >shrunk.scn
 matches shrunk.scn 'disk n[0-9] fail read'
-exits 0 run --node ./deaf.so --seeds 1..300 --set file-errors=off
+exits 0 run --node ./deaf.so --seeds 1..80 --set file-errors=off
 
 # ---- other panics ----
 
 scenario 'disk n1 full' 'propose n1 "x"' settle
 # Another panic is a finding, even if it follows an error. So is an error that raftsim has not injected.
-sample confused 's/^    raftsim_check(&n->sim, record_log_append(.*/    if (record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size) < 0) raftsim_panic(\&n->sim, "null index");/'
+template confused 's/^    raftsim_check(&n->sim, record_log_append(.*/    if (record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size) < 0) raftsim_panic(\&n->sim, "null index");/'
 expect 1 "null index" replay case.scn --node ./confused.so
-sample inventing 's/^static void compact(void \*node) {$/&\n    raftsim_check(node, -EIO, "invent");/'
+template inventing 's/^static void compact(void \*node) {$/&\n    raftsim_check(node, -EIO, "invent");/'
 expect 1 "cannot invent" run --node ./inventing.so --seeds 1..20 --no-shrink
 finish

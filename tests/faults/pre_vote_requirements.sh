@@ -6,11 +6,10 @@
 
 # picky NAME DECLARATION - builds NAME.so from the C template. It panics if the sender of a packet has another pre_vote.
 picky() {
-    edit "$root/sdk/c/template/node.c" "$1.c" 's/^    uint64_t term, commit;$/    uint64_t term, commit, pre_vote;/' \
+    template "$1" 's/^    uint64_t term, commit;$/    uint64_t term, commit, pre_vote;/' \
         's/^    m.term = n->term;/& m.pre_vote = n->sim.config.pre_vote;/' \
         's/^    memcpy(&m, bytes, sizeof m);/& if (m.pre_vote != n->sim.config.pre_vote) raftsim_panic(\&n->sim, "unequal");/' \
         "s/^    .capabilities = /$2/"
-    library "$1.c" "$1.so" -I"$root/sdk/c/include"
 }
 picky undeclared '& HOST_PRE_VOTE | '
 picky equal '.requirements = HOST_EQUAL_PRE_VOTE, &'

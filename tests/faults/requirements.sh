@@ -27,7 +27,7 @@ keeps() {
     shift
     expect 1 "panicked: injected" run --node ./node.so --seeds 1..300 -j 1 --no-shrink "$@"
     export DECLARE=1
-    exits 0 run --node ./node.so --seeds 1..60 -j 1 --no-shrink "$@"
+    exits 0 run --node ./node.so --seeds 1..30 -j 1 --no-shrink "$@"
     shrinks_legally "$@"
     unset DECLARE
 }

@@ -7,14 +7,14 @@
 require jq
 
 mkdir objects
-(cd objects && cp "$root"/raft/*.c . && rm example.c && core_cc -O1 -c ./*.c)
+(cd objects && cp "$root"/raft/*.c . && rm example.c && core_cc -Og -c ./*.c)
 
 # finds SIGNATURE SCRIPT... - the first finding of its check in the core's adapter, edited by the sed scripts, has that signature.
 finds() {
     signature=$1
     shift
     edit "$root/raft/host/core.c" wrong.c "$@"
-    core_cc -O1 -shared -I"$root/raft/host" -I"$root/sdk/c/include" wrong.c objects/*.o -o wrong.so
+    core_cc -Og -shared -I"$root/raft/host" -I"$root/sdk/c/include" wrong.c objects/*.o -o wrong.so
     expect_json 1 "finding.signature == \"$signature\"" run --node ./wrong.so --check "${signature%%/*}" --seeds 1..3000 --no-shrink
 }
 after_copy='s/^    assert(m.source == from && head <= size);/&\n    struct node *n = node;\n    const struct raft *r = \&n->raft;\n'

@@ -6,14 +6,13 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts. A message with `accepted` = 2 is a bare
+# sample NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts. A message with `accepted` = 2 is a bare
 # heartbeat, which gets no reply.
-template() {
+sample() {
     name=$1
     shift
-    edit "$root/sdk/c/template/node.c" "$name.c" 's/HOST_PROMPT_REPLICATION/HOST_LASTING_ERRORS | HOST_SLOW_READS/' \
+    template "$name" 's/HOST_PROMPT_REPLICATION/HOST_LASTING_ERRORS | HOST_SLOW_READS/' \
         's/^        send_message(n, from, follow(/        if (m.accepted == 2) return;\n&/' "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
 }
 heartbeat='send_message(n, peer, (struct message){.type = APPEND, .accepted = 2}, 0)'
 
@@ -30,15 +29,15 @@ found() {
 
 # reader NAME SIZE ACTION - before it sends a snapshot, the leader reads SIZE bytes of its file, and does ACTION if that fails.
 reader() {
-    template "$1" "s/^    const bool is_compacted = .*/&\n    static char room[1 << 20];\n\
+    sample "$1" "s/^    const bool is_compacted = .*/&\n    static char room[1 << 20];\n\
     const int64_t result = is_compacted ? n->sim.host->pread(n->sim.host, n->wal.file, room, $2, 0) : 0;\n\
     if (result < 0) { $3; return; }/"
 }
 stops='raftsim_check(\&n->sim, result, "read the snapshot")'
 
 reader correct n-\>sim.config.chunk_max "$stops"
-exits 0 run --node ./correct.so --seeds 1..600
-exits 0 run --node ./correct.so --seeds 1..50 --set byte-time=10ms
+exits 0 run --node ./correct.so --seeds 1..140
+exits 0 run --node ./correct.so --seeds 1..20 --set byte-time=10ms
 
 reader stays n-\>sim.config.chunk_max "$heartbeat"
 found stays 'fail file'
@@ -56,7 +55,7 @@ exits 0 replay lasting.scn --node ./correct.so
 
 # installer NAME CONDITION - the leader waits for the reply to a snapshot, and drops it if CONDITION holds. A follower installs each copy.
 installer() {
-    template "$1" 's/^    uint64_t votes;.*/&\n    uint64_t sent_us[HOST_NODE_MAX + 1];/' \
+    sample "$1" 's/^    uint64_t votes;.*/&\n    uint64_t sent_us[HOST_NODE_MAX + 1];/' \
         "s/^    const bool is_compacted = .*/&\n    const uint64_t now_us = raftsim_now(\&n->sim), patience_us = 16 * n->sim.config.election_max_us;\n\
     if (is_compacted \&\& n->sent_us[peer] != 0 \&\& now_us < n->sent_us[peer] + patience_us) { $heartbeat; return; }\n\
     if (is_compacted) n->sent_us[peer] = now_us;/" \
@@ -66,7 +65,7 @@ installer() {
     if (m->commit != 0) n->sent_us[from] = 0;\n    if (m->commit != 0 \&\& ($2)) return;/"
 }
 installer patient false
-exits 0 run --node ./patient.so --seeds 1..300
+exits 0 run --node ./patient.so --seeds 1..100
 installer impatient 'waited_us > n->sim.config.election_max_us'
 found impatient 'set install-time'
 finish

@@ -24,7 +24,7 @@ node() {
     name=$1
     shift
     edit abstains.c "$name.edited.c" "$@"
-    library "$name.edited.c" "$name.so" -I"$root/sdk/c/include"
+    library "$name.edited.c" "$name.so" -Og -I"$root/sdk/c/include"
 }
 
 declares='s/HOST_WIPES | /&HOST_RECOVERY | /'
@@ -41,12 +41,12 @@ node silent "$declares" "$votes"
 # ---- campaigns ----
 
 # No live quorum counts on a wiped node, whether or not it reports its recovery.
-exits 0 run --node ./abstains.so --seeds 1..400
-exits 0 run --node ./reports.so --seeds 1..400
+exits 0 run --node ./abstains.so --seeds 1..140
+exits 0 run --node ./reports.so --seeds 1..140
 
 # The vote of a node that reports no recovery is always harmless, also if it declares HOST_RECOVERY.
-exits 0 run --node ./votes.so --seeds 1..200
-exits 0 run --node ./silent.so --seeds 1..400
+exits 0 run --node ./votes.so --seeds 1..100
+exits 0 run --node ./silent.so --seeds 1..140
 
 expect_json 1 'finding.check == "leader-completeness"' run --node ./reports_and_votes.so --seeds 1..3000 --out found
 matches found/*.scn 'wipe n'

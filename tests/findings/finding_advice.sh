@@ -12,7 +12,7 @@ runs() { command_exits "$2" sh -c "$(sed -n "s/^  $1: *//p" finding)"; }
 
 # ---- the rule, the packets and the commands ----
 
-set -- run --node hosted:C01 --seeds 1..200 -j 1
+set -- run --node hosted:C01 --seeds 1..200 -j 1 --nodes 3 --profile split --steps 500 --set batch-max=1
 exits 1 "$@"
 cp out finding
 prints "  consequence: " "  usual cause: The leader commits by counting copies"

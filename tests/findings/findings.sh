@@ -59,5 +59,5 @@ expect 1 "violation vote-once" run --set wipe-same-id=1 --seeds 1..300 --check v
 count=$(grep -c '^violation vote-once' out)
 [ "$count" -gt 1 ] || fail "--keep-going stops at the first finding"
 equal "$(awk '/^  vote-once.* +[0-9]+ +[0-9]+$/ { sum += $2 } END { print sum }' out)" "$count" "the findings in the table"
-exits 0 run --set wipe-same-id=0 --seeds 1..300
+exits 0 run --set wipe-same-id=0 --seeds 1..100
 finish

@@ -25,24 +25,16 @@ confirmations='
         [$trace[] | select(.step == $item.step and (.action | test("n\($item.node)\\b"))) | .caused | shows($item.text)] as $results |
         if $results != [] then $results | any elif any($trace[]; .step == $item.step) then empty else false end]'
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
-# explains LEVEL CHECK MESSAGE - the first finding of the check in the last template has a message that matches the regular
+# explains NODE LEVEL CHECK MESSAGE - the first finding of the check in NODE.so has a message that matches the regular
 # expression, and the trace confirms at least two of its cited steps and contradicts none.
 explains() {
-    message=$3
-    set -- --node "./$name.so" --level "$1" --check "$2" --nodes 3..5 --no-shrink --format json
+    node=$1 message=$4
+    set -- --node "./$node.so" --level "$2" --check "$3" --nodes 3..5 --no-shrink --format json
     exits 1 run "$@" --seeds 1..2000
     exits 1 run "$@" --seed "$(query finding.seed)" --trace
     query finding.text >text
     matches text "^$message\$"
-    holds "$confirmations | length >= 2 and all" || fail "in the evidence of $name"
+    holds "$confirmations | length >= 2 and all" || fail "in the evidence of $node"
 }
 
 n='n[0-9]' number='[0-9]+' command='c[0-9]+\.[0-9]+'
@@ -50,7 +42,7 @@ entry="($command|a no-op) of term $number"
 
 # A follower commits entries that it has not compared with the leader's.
 template unverified 's/commit_to(n, min(m->commit, reply.index))/commit_to(n, min(m->commit, last(n)))/'
-explains 2 state-machine-safety "$n treats index $number as committed, but has $entry at index $number, where $entry was committed by $n in step $number"
+explains unverified 2 state-machine-safety "$n treats index $number as committed, but has $entry at index $number, where $entry was committed by $n in step $number"
 
 # One message has too few entries to reach the conflict at index 9, where n3 keeps "x=8".
 {
@@ -70,14 +62,14 @@ done
 
 template suffix 's/^    n->base = n->commit = index;/    const size_t cut = (index - n->base) * sizeof(struct entry);\n&/' \
     's/^    n->log.size = 0;/    n->log.size = n->log.size > cut ? n->log.size - cut : 0;\n    if (n->log.size > 0) memmove(n->log.bytes, n->log.bytes + cut, n->log.size);/'
-explains 2 log-matching "$n kept entry $number of term $number after installing a snapshot at index $number in step $number, although its log conflicts with that snapshot: at index $number it had $entry, but $entry was committed there by $n in step $number"
+explains suffix 2 log-matching "$n kept entry $number of term $number after installing a snapshot at index $number in step $number, although its log conflicts with that snapshot: at index $number it had $entry, but $entry was committed there by $n in step $number"
 
 template backwards 's/^    if (m->index < n->base) {/    if (m->type == SNAPSHOT \&\& m->index < n->commit) n->sim.host->restore(n->sim.host, m->index, rest, size);\n&/'
 for level in 2 0; do
-    explains "$level" state-machine-safety "$n (moved its state machine back from index $number to $number by restoring a snapshot in step $number; .*|rolled back to a snapshot at index $number in step $number, after applying entry $number, .*)"
+    explains backwards "$level" state-machine-safety "$n (moved its state machine back from index $number to $number by restoring a snapshot in step $number; .*|rolled back to a snapshot at index $number in step $number, after applying entry $number, .*)"
 done
 
 template unsynced 's/^            persist(n, index);/            n->scratch.size = 0, add_state(n, index), record_log_append(\&n->wal, n->scratch.bytes, n->scratch.size);/'
-explains 2 commit-quorum "leader $n of term $number committed entry $number \($entry\) on a packet from ($n), but it is durable on only .*\2.* would lose it in a power loss.*"
-explains 2 committed-durability "entry $number \($entry\) was committed by $n in step $number, but $n could win an election without it, .* lost it in (a crash|crashes).*"
+explains unsynced 2 commit-quorum "leader $n of term $number committed entry $number \($entry\) on a packet from ($n), but it is durable on only .*\2.* would lose it in a power loss.*"
+explains unsynced 2 committed-durability "entry $number \($entry\) was committed by $n in step $number, but $n could win an election without it, .* lost it in (a crash|crashes).*"
 finish

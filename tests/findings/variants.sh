@@ -13,22 +13,20 @@ finds() {
 }
 finds RD01 read-quorum leader-not-confirmed@replies-missing
 finds RD09 linearizable-reads stale-read@only-voter --nodes 1
-expect_json 1 'findings | any(.variant == "at-follower")' run --node hosted:RD09 --check linearizable-reads --set voters-min=3 \
-    --ignore linearizable-reads/old-read-index --seeds 1..1500 --keep-going --no-shrink
+search 5000 '.variant == "at-follower"' --node hosted:RD09 --check linearizable-reads --set voters-min=3 \
+    --ignore linearizable-reads/old-read-index --profile reads --nodes 3
 expect_json 1 '.[0].variant == "new-leader"' replay "$root/fuzz/mutants/scenarios/RD09.scn" --node hosted:RD09 --expect pass
 finds C15 commit-quorum too-few-copies@not-synced
-expect_json 1 'findings | any(.signature == "match-truth/match-not-durable" and .variant == "never-stored")' \
-    run --node hosted:R08 --check match-truth --seeds 1..100 --keep-going --no-shrink
+search 1000 '.signature == "match-truth/match-not-durable" and .variant == "never-stored"' --node hosted:R08 --check match-truth
 
 # The leaders of this node refuse every command. In a cluster of four, they also say that a task is blocked.
-edit "$root/sdk/c/template/node.c" node.c \
+template node \
     's/^static void \*start(.*/static const char *stacks(void *node) {\
     return ((struct node *)node)->sim.config.node_count == 4 ? "task apply\\nblocked in Log.apply(x) for ever" : "task not blocked in f";\
 }\n&/' \
     's/^    \.start = start,/& .stacks = stacks, .variations = HOST_TASKS,/' \
     's/ | HOST_TIMER_RESETS//' \
     '/^static void propose(/,/^}/s/n->role != HOST_LEADER/true/'
-library node.c node.so -I"$root/sdk/c/include"
 set -- --node ./node.so --nodes 3..4 --profile calm --steps 30 --seeds 1..8
 stall=progress/not-converged/clients blocked=blocked-in-Log.apply-x-
 

@@ -6,37 +6,29 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# sample NAME [SCRIPT]... - builds NAME.so from the C template.
-sample() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # finds NODE [OPTION]... - a campaign has a finding, whose record is left in `out`.
 finds() { exits 1 run --seeds 1..500 -j 1 --no-shrink --format json --node "$@"; }
 
 # ---- the node at fault ----
 
 # Its voters sync before they reply, so one that is still syncing is innocent.
-sample half 's/return 2 \* __builtin_popcountll(set & voters) >/&=/'
+template half 's/return 2 \* __builtin_popcountll(set & voters) >/&=/'
 finds ./half.so --nodes 4 --check promise-durable
 holds 'finding | (.text | test("without a quorum: only the votes of n. and n. can")) and (.fields | has("voter") | not)'
 
 # The candidate counts a reply of its previous term, while the voter is still writing its vote for the new one.
-sample stale 's/^    if (m.term > n->term) {/    if (m.type == VOTE_REPLY \&\& m.term < n->term) m.term = n->term;\n&/'
+template stale 's/^    if (m.term > n->term) {/    if (m.type == VOTE_REPLY \&\& m.term < n->term) m.term = n->term;\n&/'
 printf 'cluster 3\nmode manual\nset disk manual\ntimeout n1\ntimeout n1\nsettle\n' >stale.scn
 expect_json 1 'records("scenario")[0] | (.text | contains("without a quorum: only the votes of n1 can")) and (.fields | has("voter") | not)' \
     replay stale.scn --node ./stale.so
 
 # The vote is in the files, so the message must not say that it was never persisted.
-sample resets 's/^    recover(n);/& n->vote = 0;/'
+template resets 's/^    recover(n);/& n->vote = 0;/'
 finds ./resets.so --nodes 3
 holds 'finding | .fields.voter != .fields.node and (.text | endswith("or does not restore it when it starts"))
     and any(.evidence[]; .text | endswith("with no vote, although it has synced all that it has written"))'
 
-sample spare 's/\.capabilities = /.change = change, &HOST_MEMBERSHIP | /' \
+template spare 's/\.capabilities = /.change = change, &HOST_MEMBERSHIP | /' \
     's/^static void compact(/static void change(void *n, uint64_t r, const struct host_members *m, bool j) { (void)n, (void)r, (void)m, (void)j; }\n&/' \
     's/^    out->role = n->role;/& out->members.voters = n->sim.config.voters;/'
 finds ./spare.so --nodes 3 --set spares=2 --check election-safety
@@ -49,8 +41,8 @@ holds 'finding | .signature == "election-safety/too-few-votes" and .fields.count
 mark='s/^    raftsim_check(&n->sim, record_log_rewrite.*/& struct host *h = n->sim.host;\
     h->close(h, h->open(h, "new", HOST_CREATE)); h->rename(h, "new", "marker");/'
 is_unmarked='n->base > 0 \&\& host->open(host, "marker", 0) < 0'
-sample panics "$mark" "s/^    recover(n);/& if ($is_unmarked) raftsim_panic(\&n->sim, \"snapshot %d has no marker\", (int)n->base);/"
-sample aborts "$mark" "s/^    recover(n);/& if ($is_unmarked) abort();/"
+template panics "$mark" "s/^    recover(n);/& if ($is_unmarked) raftsim_panic(\&n->sim, \"snapshot %d has no marker\", (int)n->base);/"
+template aborts "$mark" "s/^    recover(n);/& if ($is_unmarked) abort();/"
 finds ./panics.so --nodes 3 --profile calm
 holds 'finding | .signature == "panic/after-power-loss/snapshot--d-has-no-marker" and .fields.kind == "snapshot %d has no marker"
     and (.text | test("^n. would panic after a power loss: snapshot [0-9]+ has no marker$"))

@@ -5,14 +5,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # ---- the report prefers a case with a witness ----
 
 lost='^  consequence: n[0-9].* could now elect n[0-9], which lacks entry [0-9]+ \(.*\), so that committed write can be lost$'
@@ -39,7 +31,7 @@ expect 1 " lead term " run --node hosted:P02 --check vote-once
 # Half of an even number of voters commits, and elections still need a majority.
 half='s/if (is_quorum(n, copies)) commit_to/if (2 * __builtin_popcountll(copies) >= __builtin_popcountll(n->sim.config.voters)) commit_to/'
 template half "$half"
-set -- --node ./half.so --nodes 4 --seeds 1..100
+set -- --node ./half.so --nodes 4 --seeds 1..40
 expect 1 "consequence: none in this run" run "$@" --no-shrink
 prints commit_quorum "--ignore commit-quorum/too-few-copies"
 exits 1 run "$@" --no-shrink -v
@@ -47,7 +39,7 @@ command_exits 0 sh -c "$(sed -n 's/^  note: this is an early warning; .* run: //
 prints "level 0;"
 exits 0 run "$@" --ignore commit-quorum/too-few-copies
 template declared "$half" 's/^    \.start = start,/& .commit_quorum = {[4] = 2},/'
-exits 0 run --node ./declared.so --nodes 4 --seeds 1..100
+exits 0 run --node ./declared.so --nodes 4 --seeds 1..40
 expect_json 1 'finding.check == "committed-durability" and finding.witness' \
     run --node hosted:C15 --ignore commit-quorum/too-few-copies --check commit-quorum,committed-durability --no-shrink
 

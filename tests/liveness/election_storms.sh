@@ -7,14 +7,13 @@ require jq
 
 # rival NAME COUNT - a node that has caught up with a leader starts an election, the first COUNT times.
 rival() {
-    edit "$root/sdk/c/template/node.c" "$1.c" 's/^struct node {/&\n    unsigned challenges;/' \
+    template "$1" 's/^struct node {/&\n    unsigned challenges;/' \
         "s/^        send_message(n, from, follow(.*/&\n        if (n->commit == last(n) \&\& n->challenges++ < $2) start_election(n);/"
-    library "$1.c" "$1.so" -I"$root/sdk/c/include"
 }
 rival stormy 100
 rival brief 4
 edit stormy.c endless.c 's/challenges++ < 100/challenges == 0/' 's/^static void start_election(.*/static void compact(void *node);\n&\n    compact(n);/'
-library endless.c endless.so -I"$root/sdk/c/include"
+library endless.c endless.so -Og -I"$root/sdk/c/include"
 
 printf '%s\n' 'cluster 3' liveness >s.scn
 expect 1 "16 leaders in a row were deposed" replay s.scn --node ./stormy.so
@@ -27,7 +26,6 @@ expect_json 1 'finding.signature == "stability/election-storm"' run --node ./sto
 expect 0 "reproduced the expected violation of stability" replay stormy/*.scn
 
 # Elections that nobody wins are no storm, however many there are.
-edit "$root/sdk/c/template/node.c" undecided.c 's/const bool grants = /&n->term > 40 \&\& /'
-library undecided.c undecided.so -I"$root/sdk/c/include"
+template undecided 's/const bool grants = /&n->term > 40 \&\& /'
 exits 0 replay s.scn --node ./undecided.so
 finish

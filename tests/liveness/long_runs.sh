@@ -5,14 +5,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # found NAME CODE - the default campaign finds the node, and the finding replays from its saved run and from a short scenario.
 found() {
     exits "$2" run --node "./$1.so" --seeds 1..3000 --out "$1"

@@ -11,12 +11,11 @@ scenario() { printf '%s\n' 'cluster 3' 'workload rate 20/s clients 1' 'run 2s' "
 # ---- a restart ----
 
 # This leader sends only every 64th packet to a follower that has ignored the last 8.
-library "$root/sdk/c/template/node.c" template.so -I"$root/sdk/c/include"
-edit "$root/sdk/c/template/node.c" backoff.c \
+template template
+template backoff \
     's/^struct node {/&\n    unsigned ignored[64];/' \
     's/^static void replicate(.*/&\n    if (++n->ignored[peer] > 8 \&\& n->ignored[peer] % 64 != 0) return;/' \
     's/^    memcpy(&m, bytes, sizeof m);/&\n    n->ignored[from] = 0;/'
-library backoff.c backoff.so -I"$root/sdk/c/include"
 
 scenario 'liveness steady'
 exits 0 replay s.scn --node ./backoff.so
@@ -26,14 +25,14 @@ expect 1 "after its restart, although" replay s.scn --node ./backoff.so
 prints "received its last packet from"
 # A leader with tasks may be waiting for a reply instead, unless it is told of the reset. It must still stay while the follower is down.
 edit backoff.c told.c 's/ | HOST_TIMER_RESETS,/, .variations = HOST_TASKS,/'
-library told.c told.so -I"$root/sdk/c/include"
+library told.c told.so -Og -I"$root/sdk/c/include"
 expect_json 1 'finding.signature == "stability/election-after-restart"' run --node ./told.so --seeds 1..3000 --no-shrink --out told
 edit told.c tasks.c 's/ HOST_DISCONNECTS |//'
-library tasks.c tasks.so -I"$root/sdk/c/include"
+library tasks.c tasks.so -Og -I"$root/sdk/c/include"
 exits 0 replay s.scn --node ./tasks.so
 expect 0 "HOST_DISCONNECTS or no HOST_TASKS" run --node ./tasks.so --seed 1 -v
 edit tasks.c blocked.c 's/^static void replicate_to_all(.*/&\n    for (int i = 0; i < 64; i++) if (n->ignored[i] > 8) return;/'
-library blocked.c blocked.so -I"$root/sdk/c/include"
+library blocked.c blocked.so -Og -I"$root/sdk/c/include"
 expect_json 1 'records("scenario")[0].outcome == "violation"' replay s.scn --node ./blocked.so
 expect 1 "was a healthy leader" replay s.scn --node ./blocked.so
 # A bare quorum cannot spare a follower.

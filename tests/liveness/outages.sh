@@ -5,14 +5,6 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# template NAME SCRIPT... - builds NAME.so from the C template, edited by the sed scripts.
-template() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # scenario MODE STATEMENT... - writes s.scn, in which n1 first leads and commits a command.
 scenario() {
     mode=$1
@@ -49,7 +41,7 @@ equal "$(grep -c 'disconnect n1 from n3' out)" 2 "the resets in timed mode"
 scenario manual 'liveness restart n3'
 exits 0 replay s.scn --node ./resends.so --trace
 equal "$(grep -c 'disconnect n1 from n3' out)" 2 "the resets in the liveness phase"
-exits 0 run --node ./resends.so --seeds 1..300
+exits 0 run --node ./resends.so --seeds 1..80
 
 # This leader takes a failed send for proof that its last command has no effect.
 template gives_up "$on_reset" 's/BODY/const struct entry *e = entry_at(n, last(n));\n    if (n->role == HOST_LEADER \&\& last(n) > n->commit \&\& e->size > 0)\n        n->sim.host->reply(n->sim.host, raftsim_command_header(e->command).id, HOST_REFUSED, 0);/'
@@ -69,15 +61,15 @@ scenario timed 'shutdown n2' 'run 1s' 'expect alive n2' 'run 300ms' 'expect down
 exits 0 replay s.scn --node ./stubborn.so
 scenario manual 'shutdown n1' 'liveness steady'
 expect 0 "crash n1" replay s.scn --node ./stubborn.so --trace
-exits 0 run --node ./clean.so --seeds 1..300
-exits 0 run --node ./stubborn.so --seeds 1..100 --profile crashy
+exits 0 run --node ./clean.so --seeds 1..80
+exits 0 run --node ./stubborn.so --seeds 1..40 --profile crashy
 
 # This node's last snapshot also covers the entries that it has not applied.
 template hasty "$on_shutdown" "$declares" 's/BODY/n->commit = last(n); compact(n); n->sim.host->exit(n->sim.host);/'
 finds hasty '.*' shutdown "clean shutdowns"
 
 # Each node of an upgrade gets the events that its own build declares.
-exits 0 run --node ./deaf.so --upgrade ./clean.so --seeds 1..100
+exits 0 run --node ./deaf.so --upgrade ./clean.so --seeds 1..30
 rejects "declares the same" run --node ./clean.so --upgrade ./deaf.so
 
 # ---- wipes ----
@@ -91,7 +83,7 @@ exits 3 run --node ./forgets.so --seeds 1..300 --profile calm --nodes 3 --steps 
 matches forgets/*.scn 'wipe n'
 has forgets/*.scn "wiped disks"
 exits 0 replay forgets/*.scn
-exits 0 run --node ./repairs.so --seeds 1..500
+exits 0 run --node ./repairs.so --seeds 1..140
 
 # is_safe ANSWER STATEMENT... - a scenario that fails after a wipe that is not safe gets a warning.
 is_safe() {

@@ -30,8 +30,7 @@ expect_json 1 'summary.recovery == null' run --node hosted:P01 --seed 1 --no-shr
 node() {
     _name=$1
     shift
-    edit "$root/sdk/c/template/node.c" "$_name.c" 's/ | HOST_PROMPT_REPLICATION//' "$@"
-    library "$_name.c" "$_name.so" -I"$root/sdk/c/include"
+    template "$_name" 's/ | HOST_PROMPT_REPLICATION//' "$@"
 }
 timeouts() { echo "s/^    *\.level = .*/& .election_min_us = ${1}000, .election_max_us = ${2}000, .heartbeat_us = ${3}000,/"; }
 node old "$(timeouts 150 300 30)"
@@ -50,7 +49,9 @@ expect_json 3 'records("error") | map(.kind) == ["slow-recovery"]' run --node ./
 for shard in 1 2; do exits 0 run --node ./slow.so --base ./old.so "$@" --shard $shard/2 --format json && mv out $shard.json; done
 expect 0 "recovery has become much slower" merge 1.json 2.json
 
-for pair in old:old old:slow shorter:old longer:old old:shorter old:longer; do
+pairs='old:slow shorter:old longer:old'
+if is_full; then pairs="$pairs old:old old:shorter old:longer"; fi
+for pair in $pairs; do
     expect_json 0 'records("warning") | all(.kind != "slow-recovery")' run --node "./${pair%:*}.so" --base "./${pair#*:}.so" "$@"
 done
 finish

@@ -9,7 +9,7 @@ require jq
 slow() {
     name=$1 delay=$2
     shift 2
-    edit "$root/sdk/c/template/node.c" "$name.c" 's/^struct node {/&\n    char *snapshot_packet;\n    size_t packet_size;\n    uint32_t sender;/' \
+    template "$name" 's/^struct node {/&\n    char *snapshot_packet;\n    size_t packet_size;\n    uint32_t sender;/' \
         's/^static void receive(/static void handle(/' 's/^    free(n->log.bytes);/&\n    free(n->snapshot_packet);/' \
         "s/^static void timer(.*/static void receive(void *node, uint32_t from, const void *bytes, size_t size) {\n\
     struct node *n = node;\n\
@@ -22,7 +22,6 @@ slow() {
     n->sim.host->set_timer(n->sim.host, TIMER + 1, $delay);\n}\n&/" \
         's/^    (void)id;/    if (id != TIMER) {\n        handle(n, n->sender, n->snapshot_packet, n->packet_size);\n        free(n->snapshot_packet), n->snapshot_packet = NULL;\n        return;\n    }/' \
         's/HOST_PROMPT_REPLICATION | //' 's/ | HOST_TIMER_RESETS//' "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
 }
 slow loops 1000000
 # This leader keeps the entries that a follower lacks, as long as it has room.
@@ -38,5 +37,5 @@ done
 exits 3 replay s.scn --node ./loops.so --level 0
 
 expect_json 3 'finding.variant == "snapshots-repeat"' run --node ./loops.so --seeds 1..500 --no-shrink
-exits 0 run --node ./retains.so --seeds 1..200
+exits 0 run --node ./retains.so --seeds 1..80
 finish

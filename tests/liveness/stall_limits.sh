@@ -48,7 +48,7 @@ edit "$root/sdk/c/template/node.c" limits.c 's/LOG_MAX = 512/LOG_MAX = 1 << 20/'
     's/^    (void)id;/    for (uint64_t i = 0; n->role == HOST_LEADER \&\& i < number("FLOOD"); i++) append(n, \&(struct entry){.term = n->term});\
     if (n->role == HOST_LEADER \&\& !is_before(\&n->sim, 30) \&\& number("CRAWL") != 0) nanosleep(\&(struct timespec){0, 1000 * (long)number("CRAWL")}, NULL);/' \
     's/ | HOST_PROMPT_REPLICATION//'
-library limits.c limits.so -I"$root/sdk/c/include" -include outage.h
+library limits.c limits.so -Og -I"$root/sdk/c/include" -include outage.h
 set -- run --node ./limits.so --profile calm --nodes 3 --steps 0 --set client=10ms --set retry=100ms --no-shrink
 
 export CLOSED=40
@@ -81,6 +81,5 @@ unset FLOOD
 
 # ---- configurations ----
 
-expect_json 3 'findings | any(.evidence | any(.text | test("^n[0-9,n]+ ha(s|ve) voters [{]n")))' \
-    run --node hosted:T03 --profile changes --seeds 1..300 --keep-going --no-shrink
+search 1000 '.kind == "stalled" and (.evidence | any(.text | test("^n[0-9,n]+ ha(s|ve) voters [{]n")))' --node hosted:T03 --profile changes
 finish

@@ -6,7 +6,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-edit "$root/sdk/c/template/node.c" node.c \
+template node \
     's/^static uint64_t min(/static bool has(const char *bug) { return strcmp(getenv("BUG"), bug) == 0; }\n&/' \
     's/^    if (m->index < n->base) {/    if (has("loop") \&\& n->sim.config.id == 3 \&\& m->type == APPEND) {\n        reply.accepted = false, reply.index = 0;\n    } else if (m->index < n->base) {/' \
     's/^    if (m->index < n->match\[from\]) return;/    if (has("loop") \&\& from == 3) n->match[3] = 0, n->next[3] = m->index + 1, replicate(n, 3);\n    if (has("loop") \&\& from == 3) return;\n&/' \
@@ -15,7 +15,6 @@ edit "$root/sdk/c/template/node.c" node.c \
     's/const bool grants = /&!has("no-vote") \&\& /' \
     's/^    (void)id;/    if (has("skeleton")) return;/' \
     's/ | HOST_PROMPT_REPLICATION//'
-library node.c node.so -I"$root/sdk/c/include"
 
 # stalls BUG SIGNATURE PATTERN OPTION... - one of the first seeds has that signature and variant, and a message that matches. It depends
 # on the live quorum which stall a bug causes.

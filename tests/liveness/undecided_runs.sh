@@ -6,10 +6,9 @@
 require jq xmllint
 
 # In a cluster of five, a leader begins its term with more entries than raftsim can hold.
-edit "$root/sdk/c/template/node.c" node.c \
+template node \
     's/^    append(n, &(struct entry){.term = n->term});/    for (int i = 0; n->sim.config.node_count == 5 \&\& i < 1100; i++)\
         raftsim_buffer_add(\&n->log, \&(struct entry){.term = n->term}, sizeof(struct entry));\n&/'
-library node.c node.so -I"$root/sdk/c/include"
 set -- run --node ./node.so --steps 50 --profile calm --check all,-progress --seeds 1..100
 
 # With a share of 0, each is a finding.

@@ -6,21 +6,13 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-# sample NAME SCRIPT... - builds NAME.so from the C template, which declares HOST_TIMER_RESETS.
-sample() {
-    name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$name.c" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
-}
-
 # ---- declarations ----
 
-sample next 's/HOST_TIMER_RESETS/HOST_NEXT_INDEXES/'
+template next 's/HOST_TIMER_RESETS/HOST_NEXT_INDEXES/'
 rejects "next indexes, which need level 3" run --node ./next.so
-sample low 's/HOST_TIMER_RESETS/HOST_RECOVERY/' 's/\.level = .*/.level = 1,/'
+template low 's/HOST_TIMER_RESETS/HOST_RECOVERY/' 's/\.level = .*/.level = 1,/'
 rejects "recovery, which needs level 2" run --node ./low.so
-sample tasks 's/\.command_max = /.variations = HOST_TASKS, &/'
+template tasks 's/\.command_max = /.variations = HOST_TASKS, &/'
 expect_json 0 'summary.signatures_off | all(startswith("contact/") | not)' run --node ./tasks.so --seeds 1..20
 
 # A rejected message does not reset the timer of this mutant. Below level 2, the summary says that the check is off.
@@ -28,7 +20,7 @@ expect 1 contact/election-timer-not-reset run --node hosted:L16 --check contact 
 expect_json 0 'summary.checks_off | any(. == "contact")' run --node hosted:L16 --level 1 --seed 1
 
 # Only roles show whether a leadership transfer has worked, so level 0 gives no warning.
-sample clinging 's/HOST_TIMER_RESETS/HOST_TRANSFERS/' 's/^    \.start = start,/& .transfer = transfer,/' \
+template clinging 's/HOST_TIMER_RESETS/HOST_TRANSFERS/' 's/^    \.start = start,/& .transfer = transfer,/' \
     's/^const struct host_impl raftsim_host/static void transfer(void *node, uint64_t request, uint32_t target) {}\n&/'
 set -- run --node ./clinging.so --seeds 1..120 --steps 400 --set operator=20ms --check all,-progress,-transfer
 expect 0 'leadership transfer never worked' "$@" --level 1
@@ -56,7 +48,7 @@ names_no_header() {
     names_no_flag "$@"
     if grep -E 'NODE_[A-Z]|node\.h' out; then fail "raftsim $* names node.h"; fi
 }
-sample pretender 's/HOST_TIMER_RESETS/HOST_PRE_VOTE/'
+template pretender 's/HOST_TIMER_RESETS/HOST_PRE_VOTE/'
 names_no_header run --node ./pretender.so --seeds 1..60 --steps 300 --set pre-vote=255 --check all,-pre-vote --junit seeds.xml
 has out "pre-vote never worked"
 if grep -E "$flags" seeds.xml; then fail "the JUnit report names a flag of node.h"; fi
@@ -65,7 +57,7 @@ names_no_header replay "$root/scenarios" --node ./pretender.so
 echo 'expect lost disk n3' >inner.scn
 names_no_header replay inner.scn --node ./pretender.so
 has out "needs state that no level reveals"
-sample breaker 's/out->vote = n->vote;/out->vote = 99;/'
+template breaker 's/out->vote = n->vote;/out->vote = 99;/'
 names_no_header run --node ./breaker.so --seed 1
 has out "violation contract"
 names_no_header replay raftsim-out/breaker*.scn --expect pass

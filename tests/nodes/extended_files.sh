@@ -56,8 +56,7 @@ replays 1 ./deaf.so 'timer n1'
 prints 'n1 called sync_directory_async(), but has no function synced()'
 
 # A new version of a node may begin to use the calls.
-library "$root/sdk/c/template/node.c" old.so -I"$root/sdk/c/include"
-edit "$root/sdk/c/template/node.c" new.c 's/\.capabilities = /&HOST_EXTENDED_FILES | /'
-library new.c new.so -I"$root/sdk/c/include"
+template old
+template new 's/\.capabilities = /&HOST_EXTENDED_FILES | /'
 exits 0 run --node ./old.so --upgrade ./new.so --seeds 1..5
 finish

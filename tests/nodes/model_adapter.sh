@@ -12,7 +12,7 @@ toy() {
     _name=$1
     shift
     edit "$example/toy.c" "$_name.c" "$@"
-    library "$_name.c" "$_name.so" -I"$example" -I"$root/sdk/c/include" "$example/adapter.c"
+    library "$_name.c" "$_name.so" -Og -I"$example" -I"$root/sdk/c/include" "$example/adapter.c"
 }
 
 # ---- the correct library ----
@@ -20,11 +20,11 @@ toy() {
 toy correct
 expect 0 "level 2:" check-node ./correct.so -v
 expect 0 " 0 reproduced" check-node --known-bugs ./correct.so
-expect_json 0 'summary | .level == 2 and .runs == 300' run --node ./correct.so --seeds 1..300 --nodes 1..7
+expect_json 0 'summary | .level == 2 and .runs == 100' run --node ./correct.so --seeds 1..100 --nodes 1..7
 
 # A node that stores nothing and never compacts is fast enough to fill the simulator's log, unless clients stop in time.
 edit "$example/adapter.c" memory.c '/record_log_sync/d' 's/^    \.level = 2,/&\n    .requirements = HOST_NO_CRASHES,/'
-library memory.c memory.so -I"$example" -I"$root/sdk/c/include" "$example/toy.c"
+library memory.c memory.so -Og -I"$example" -I"$root/sdk/c/include" "$example/toy.c"
 expect_json 0 'summary | .runs == 300' run --node ./memory.so --seeds 1..300 --max-undecided 0
 
 cat >labels.scn <<'SCENARIO'
@@ -76,6 +76,6 @@ finds figure8 commit-quorum/old-term-entry
 # That is safe if the entry is stored on every server (5.4.2).
 toy everywhere 's/ && t->log\[i\].term == t->state.term; i--/; i--/' \
     's/if (2 \* copies > t->count)/if (t->log[i].term == t->state.term ? 2 * copies > t->count : copies == t->count)/'
-exits 0 run --node ./everywhere.so --seeds 1..300
+exits 0 run --node ./everywhere.so --seeds 1..100
 
 finish

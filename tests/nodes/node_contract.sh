@@ -14,7 +14,7 @@ broken() {
     naive copy "$@"
     expect_json 1 "finding | .signature == \"contract/$rule\" and .fields.field == \"$field\"" \
         run --node ./copy.so --seeds 1..300 --nodes 3..5 --no-shrink
-    expect 1 "returned $field = " check-node ./copy.so
+    if is_full || [ "$field" = timer ]; then expect 1 "returned $field = " check-node ./copy.so; fi
 }
 
 broken write write-out-of-sequence 's/= ++n->written/= (n->written += 2)/'

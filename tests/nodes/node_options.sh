@@ -9,9 +9,8 @@ require jq
 sample() {
     name=$1 options=$2
     shift 2
-    edit "$root/sdk/c/template/node.c" "$name.c" 's/\.capabilities = /&HOST_OPTIONS | /' \
+    template "$name" 's/\.capabilities = /&HOST_OPTIONS | /' \
         "s/^    \\.command_max = /    .options = {$options},\\n&/" "$@"
-    library "$name.c" "$name.so" -I"$root/sdk/c/include"
 }
 
 # The node fails in a proposal with mode 30 or 40, and in a probe with mode 20.
@@ -33,7 +32,7 @@ expect_json 1 '[findings[].node_options.mode] | unique == [20, 30, 40]' run --no
 expect 1 'a probe has it' run --node ./node.so --seeds 1..20 --set mode=20 --no-shrink
 
 # Options change nothing else of a seed.
-library "$root/sdk/c/template/node.c" plain.so -I"$root/sdk/c/include"
+template plain
 exits 0 run --node ./plain.so --seeds 1..20 --format json
 expect_json 0 "summary.digest == \"$(query summary.digest)\"" run --node ./node.so --seeds 1..20 --set mode=10
 

@@ -6,11 +6,10 @@
 require jq
 
 # This follower ends the event by restoring its snapshot once more, and logging that.
-edit "$root/sdk/c/template/node.c" node.c 's/^        send_message(n, from, follow(.*/&\
+template node 's/^        send_message(n, from, follow(.*/&\
         if (m.type != SNAPSHOT || n->commit != n->base) return;\
         n->sim.host->restore(n->sim.host, n->base, n->snapshot.bytes, n->snapshot.size);\
         n->sim.host->log(n->sim.host, "restored again");/'
-library node.c node.so -I"$root/sdk/c/include"
 
 set -- run --node ./node.so --nodes 3 --steps 500 --set install-time=10ms --set compact-after=4 --format json
 for seed in $(seq 20); do

@@ -5,9 +5,8 @@
 . "$(dirname "$0")/../lib.sh"
 
 # The node panics after 100 requests, or at the first one after a snapshot.
-edit "$root/sdk/c/template/node.c" slow.c 's/^    enum host_role role;/&\n    unsigned requests;/' \
+template slow 's/^    enum host_role role;/&\n    unsigned requests;/' \
     '/^static void propose(/,/^}/s/^    struct node \*n = node;/&\n    if (++n->requests >= 100 || n->base > 0) n->sim.host->panic(n->sim.host, "wrong", "a bug");/'
-library slow.c slow.so -I"$root/sdk/c/include"
 
 # The seed never takes a snapshot, so its scenario needs all requests. A run with early snapshots needs only a few.
 set -- run --node ./slow.so --profile calm --nodes 3 --seed 1 --steps 2000 --set compact-after=512

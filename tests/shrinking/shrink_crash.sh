@@ -6,10 +6,9 @@
 require jq
 
 # The node promises its votes, and forgets them when it starts. While it is alive, its status is believed.
-edit "$root/sdk/c/template/node.c" forgets.c 's/^    recover(n);/& n->vote = 0;/' 's/\.level = 2,/.level = 3,/' \
+template forgets 's/^    recover(n);/& n->vote = 0;/' 's/\.level = 2,/.level = 3,/' \
     's/^    const bool is_refusal = /    const struct host_promise vote = {HOST_PROMISE_VOTE, to, m.term, 0, 0};\
     if (m.type == VOTE_REPLY \&\& m.accepted) return n->sim.host->send(n->sim.host, to, \&m, sizeof m, "vote-reply", \&vote);\n&/'
-library forgets.c forgets.so -I"$root/sdk/c/include"
 set -- run --node ./forgets.so --nodes 3 --check promise-durable --ignore promise-durable/elected-by-volatile-votes
 
 expect_json 1 'findings | length > 0' "$@" --seeds 1..300 --keep-going --no-shrink -j 1
@@ -28,7 +27,7 @@ done
 
 # After each new term, this node writes a vote that it has never cast, and it aborts once it has recovered one. The check of that vote needs
 # the write to be pending, so a crash right after the step hides it from a seeded run, but not from the run's scenario.
-edit "$root/sdk/c/template/node.c" forges.c 's/^struct node {/& bool is_forged;/' \
+template forges 's/^struct node {/& bool is_forged;/' \
     's/^            n->vote = saved.vote;/& n->is_forged = saved.index_term == 1;/' \
     's/^static void \(timer\|receive\)(.*/& if (((struct node *)node)->is_forged) abort();/' \
     's/^        if (was_leader) reset_timer(n);/&\
@@ -36,7 +35,6 @@ edit "$root/sdk/c/template/node.c" forges.c 's/^struct node {/& bool is_forged;/
         record_log_append(\&n->wal, \&forged, sizeof forged);\
         record_log_sync_async(\&n->wal, 1);/' \
     's/^static void stop(/static void synced(void *node, uint64_t token) {}\n&/' 's/\.stop = stop,/& .synced = synced,/'
-library forges.c forges.so -I"$root/sdk/c/include"
 set -- run --node ./forges.so --nodes 3 --steps 200 -j 1
 
 exits 1 "$@" --seeds 1..2000 --keep-going --no-shrink --format json
