@@ -22,7 +22,7 @@ expect 0 ' skipped, ' replay other/impossible.scn
 expect 0 '1 passed' replay other/impossible.scn
 
 # A scenario with a corrupt sector keeps the setting without which a correct node would fail it.
-exits 1 run --node hosted:RC02 --out corrupt
+exits 1 run --node hosted:RC02 --nodes 3 --profile crashy --steps 400 --set file-corruption=on --seeds 1..5000 --out corrupt
 exits 0 keep corrupt/*.scn -o corrupt.scn
 has corrupt.scn 'set file-corruption'
 exits 1 replay corrupt.scn
