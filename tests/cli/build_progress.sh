@@ -8,7 +8,7 @@ require script cc
 mkdir tools scratch
 cat >tools/go <<'END'
 #!/bin/sh
-[ "$1" = build ] || { echo cc && exit 0; }
+[ "$1" = run ] || { echo cc && exit 0; }
 printf 'go: a message' >&2 && sleep 0.3 && echo ' in two parts' >&2
 echo $$ >"$WORK/compiler"
 until [ -e "$WORK/fails" ]; do sleep 0.05; done
@@ -59,9 +59,8 @@ lacks out preparing
 # The campaign has a worker for each CPU, unless -j says otherwise. This builder builds nothing.
 cat >tools/go <<'END'
 #!/bin/sh
-[ "$1" = build ] || { echo cc && exit 0; }
+[ "$1" = run ] || { echo cc && exit 0; }
 for output; do case $output in /*) break ;; esac; done
-[ ! -d "$output" ] || output=$output/builder
 printf '#!/bin/sh\necho --node=raft\n' >"$output" && chmod +x "$output"
 END
 # shellcheck disable=SC2317 # wait_for calls it.
