@@ -6,6 +6,10 @@
 # shellcheck source=adapters/cargo_lib.sh
 . "$here/../cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
+# Clients fill the log during the first half of this stall. The heartbeats of its second half are no message storm.
+sed -e '/^expect/d' -e 's/^mode manual/&\nset clients 2\nset retry 100ms\nset client 20ms/' \
+    "$here/findings/requested-snapshot-never-comes.scn" >quiet.scn
+expect 3 progress/not-converged/replication replay quiet.scn --node "$node"
 known_bugs 43 R12
 # A hung disk blocks the default server. With asynchronous writes, the watchdog ends its leadership.
 sed '/^cluster/a set option async-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
