@@ -224,7 +224,12 @@ class Server(raftsim.Node):
 
     def tick(self) -> None:
         """The library's own loop ticks after each packet, and periodically. Of the periodic ticks, only those at a deadline are needed."""
+        start_us, dumper = self.host.now_us(), self.private("serializer")
         self.raft.doTick()
+        # A leader spins for a whole heartbeat interval while its dump is written. That moves only its own clock, but the child ends too.
+        if dumper.child is not None and self.host.now_us() - start_us >= dumper.WRITE_US:
+            self.host.cancel_timer(CHILD)
+            dumper.finish_child()
         self.network.end_event()
         deadline = self.private("newAppendEntriesTime" if self.raft._isLeader() else "raftElectionDeadline")
         self.host.set_timer(DEADLINE, max(int(deadline * 1e6) - self.host.now_us(), 0) + 2)
