@@ -48,7 +48,7 @@ awk 'NR <= 100 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > m
 # The production variant passes, finds the race of the heartbeats by itself, and fails without bbolt's syncs.
 "$raftsim" check-node "$production" --known "$known"
 campaign_passes 1..300 "$production" "$known"
-grep -v '^monotonic/' "$known" >others.txt
+sed -e '/^monotonic\//d' -e 's/| findings[^ ]* */| /' "$known" >others.txt # The paths of scenarios are relative to the file.
 expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
 sed -i 's/raftboltdb.NewBoltStore("raft.db")/raftboltdb.New(raftboltdb.Options{Path: "raft.db", NoSync: true})/' "copy/adapters/$name/production.go"
 "copy/adapters/$name/build.sh" unsynced.so --version production
