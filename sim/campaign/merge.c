@@ -445,11 +445,31 @@ static bool add_shards(struct merge *m) {
     return true;
 }
 
+static size_t count_notices(const struct verdict *v, size_t first, const char *text) {
+    size_t count = 0;
+    for (size_t i = first; i < v->notice_count; i++) count += strcmp(v->notices[i].text, text) == 0;
+    return count;
+}
+
+/* A declared fault has never happened only if every shard says so. One of these warnings stays. */
+static void merge_fault_warnings(struct merge *m) {
+    struct verdict *v = &m->verdict;
+    size_t kept = 0;
+    for (size_t i = 0; i < v->notice_count; i++) {
+        const struct notice n = v->notices[i];
+        if (strcmp(n.kind, "fault") != 0 || count_notices(v, i, n.text) == m->shard_count)
+            v->notices[kept++] = n;
+        else free(n.text);
+    }
+    v->notice_count = kept;
+}
+
 bool merge_read(struct merge *m, const struct merge_input *input) {
     *m = (struct merge){.input = input};
     for (size_t i = 0; i < input->file_count; i++)
         if (!merge_read_file(m, input->files[i])) return false;
     if (!is_one_campaign(m)) return false;
+    merge_fault_warnings(m);
     sort_findings(m);
     bool is_valid = m->shard_count == 0 || add_shards(m);
     if (m->shard_count == 0)

@@ -139,7 +139,7 @@ static void add_notice(struct merge *m, const char *record, enum exit_code code)
     if (kind != NULL && text != NULL && strcmp(kind, "preemption") == 0)
         add_entry_notice(m, record, "preemption", text);
     if (kind != NULL && text != NULL && strcmp(kind, "fault") == 0)
-        add_entry_notice(m, record, "fault", text);
+        verdict_add(&m->verdict, EXIT_PASSED, "fault", "%s", text);
     free(kind);
     free(text);
 }

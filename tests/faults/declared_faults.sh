@@ -19,6 +19,14 @@ set -- run --node ./all.so --steps 250 --no-shrink
 expect_json 0 "$missed == [\"hung disks\"]" "$@" --seeds 1..1000 --warnings-as-errors
 cp out shard.json
 expect 0 "the node declares hung disks, but this fault never happened" merge shard.json
+
+# A merge warns once, and only if no shard has had the fault.
+for shard in 1 2; do "$raftsim" "$@" --seeds 1..20 --shard $shard/2 --format json >$shard.json; done
+grep 'hung disks, but' shard.json | tee warning >>1.json
+expect_json 0 "$missed == []" merge 1.json 2.json
+cat warning >>2.json
+expect_json 0 "$missed == [\"hung disks\"]" merge 1.json 2.json
+
 expect_json 0 "$missed == []" run --node hosted:raft --seeds 1..1000 --steps 250
 
 # A single node has no follower to wipe, and no connection.
