@@ -51,7 +51,7 @@ public final class Simulation {
      * findings as {@link #run}.
      *
      * @param node the launcher of the node, which the build tool has compiled before the test
-     * @throws AssertionError with raftsim's output if a test fails
+     * @throws AssertionError if a test fails
      */
     public static void checkNode(String node) throws IOException, InterruptedException {
         String raftsim = variable("RAFTSIM", "raftsim");
@@ -59,9 +59,10 @@ public final class Simulation {
         if (Files.exists(Path.of("known.txt"))) {
             check.addAll(List.of("--known", "known.txt"));
         }
-        String failure = execute(check);
-        if (!failure.isEmpty()) {
-            throw new AssertionError(failure);
+        List<String> failures = new ArrayList<>();
+        execute(check, failures);
+        if (!failures.isEmpty()) {
+            throw new AssertionError(failures.get(0));
         }
     }
 
