@@ -13,6 +13,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
@@ -29,10 +30,14 @@ final class Log implements LogStorage {
     private static final String PATH = "log";
     private static final int HEADER_SIZE = 1 + Long.BYTES;
 
+    /** Each probe reads the whole file, so the file must not grow with the length of a run. */
+    private static final int OBSOLETE_RECORDS_MAX = 64;
+
     private final Host host;
     private final TreeMap<Long, byte[]> entries = new TreeMap<>();
     private LogEntryCodecFactory codec;
     private RecordLog file;
+    private int recordCount;
     private long first = 1;
 
     Log(Host host) {
@@ -62,6 +67,7 @@ final class Log implements LogStorage {
     }
 
     private void replay(byte[] record) {
+        recordCount++;
         long index = ByteBuffer.wrap(record).getLong(1);
         Kind kind = Kind.values()[record[0]];
         if (kind == Kind.TRUNCATE_SUFFIX) {
@@ -111,7 +117,29 @@ final class Log implements LogStorage {
 
     @Override
     public boolean truncatePrefix(long firstKept) {
-        return write(List.of(record(Kind.TRUNCATE_PREFIX, firstKept, null)));
+        write(List.of(record(Kind.TRUNCATE_PREFIX, firstKept, null)));
+        if (recordCount - entries.size() > OBSOLETE_RECORDS_MAX) {
+            dropObsoleteRecords();
+        }
+        return true;
+    }
+
+    /**
+     * The sync of the new file's name also covers the library's removal of an old snapshot. While
+     * that is not durable, raftsim probes a quorum for every commit.
+     */
+    private void dropObsoleteRecords() {
+        List<byte[]> records = new ArrayList<>();
+        records.add(record(Kind.TRUNCATE_PREFIX, first, null));
+        for (long index : entries.keySet()) {
+            records.add(record(Kind.ENTRY, index, getEntry(index)));
+        }
+        try {
+            file.rewrite(records);
+        } catch (IOException error) {
+            throw new UncheckedIOException(error);
+        }
+        recordCount = records.size();
     }
 
     @Override
