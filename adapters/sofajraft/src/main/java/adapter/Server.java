@@ -21,7 +21,6 @@ import raftsim.Declaration.Capability;
 import raftsim.Declaration.Requirement;
 import raftsim.Entry;
 import raftsim.Host;
-import raftsim.HostLogging;
 import raftsim.Members;
 import raftsim.Node;
 import raftsim.Outcome;
@@ -42,7 +41,7 @@ final class Server implements Node {
     private final View view;
 
     public static void main(String[] arguments) throws IOException {
-        HostLogging.install(); // The library catches exceptions, and only logs them.
+        Logging.install();
         // Queues for tens of thousands of tasks would slow down every start of a node.
         System.setProperty("jraft.max.append.entries.tasks.per.thread", "2048");
         System.setProperty("jraft.append.entries.threads.send", "2");
