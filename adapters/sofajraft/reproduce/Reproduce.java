@@ -55,6 +55,7 @@ public final class Reproduce {
     private final Path directory = Files.createTempDirectory("jraft");
     private final Map<Integer, NodeImpl> nodes = new ConcurrentHashMap<>();
     private volatile Links links;
+    private volatile Links replies = (from, to, request) -> true;
     private Configuration firstVoters;
 
     private interface Links {
@@ -76,6 +77,7 @@ public final class Reproduce {
             System.exit(2);
         });
         boolean isFound = run("staleRead", Reproduce::staleRead);
+        isFound |= run("removedLeaderRead", Reproduce::removedLeaderRead);
         isFound |= run("uncommittedApplied", Reproduce::uncommittedApplied);
         System.exit(isFound ? 1 : 0);
     }
@@ -100,7 +102,25 @@ public final class Reproduce {
         links = (from, to, request) -> from != 1 && to != 1;
         nodes.get(1).changePeers(voters(1), status -> { });
         write(awaitLeader(2, 3), "new").get();
+        return readAtOldLeader();
+    }
 
+    /** A leader that has left its configuration still counts itself for a read. */
+    private String removedLeaderRead() throws Exception {
+        elect(2);
+        nodes.get(1).getOptions().setElectionTimeoutMs(60 * TIMEOUT_MS);
+        write(1, "old").get();
+        // Node 2 gets both entries of the change, but its reply to the second one is lost.
+        long last = nodes.get(1).getLastLogIndex() + 2;
+        replies = (from, to, request) -> nodes.get(2).getLastLogIndex() < last;
+        nodes.get(1).changePeers(voters(2), status -> { });
+        await(() -> nodes.get(2).getLastLogIndex() == last);
+        links = (from, to, request) -> false;
+        write(awaitLeader(2), "new").get();
+        return readAtOldLeader();
+    }
+
+    private String readAtOldLeader() throws Exception {
         CompletableFuture<Status> read = new CompletableFuture<>();
         nodes.get(1).readIndex(new byte[0], new ReadIndexClosure() {
             @Override
@@ -231,7 +251,9 @@ public final class Reproduce {
                 ? new AppendEntriesRequestProcessor(null) : request instanceof RequestVoteRequest
                 ? new RequestVoteRequestProcessor(null) : new TimeoutNowRequestProcessor(null);
         RpcContext context = proxy(RpcContext.class, (self, sendResponse, arguments) -> {
-            callback.executor().execute(() -> callback.complete(arguments[0], null));
+            if (replies.deliver(to, from, request)) {
+                callback.executor().execute(() -> callback.complete(arguments[0], null));
+            }
             return null;
         });
         ((RpcProcessor<Object>) processor).handleRequest(context, request);
