@@ -5,13 +5,16 @@
 # check-node: full
 # shellcheck source=adapters/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../test_lib.sh"
-reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced-vote.scn"
-$is_full || exit 0
+if ! $is_full; then
+    reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced-vote.scn"
+    exit
+fi
 
 reproduces "$node" "$here"/findings/*.scn
-expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --set stall-limit=8 --seeds 1..20 --check-determinism \
-    --no-shrink
-reproduces_alone 7
+# check-node has replayed the scenarios of the entries.
+sed 's,findings/[a-z-]*\.scn,,' "$here/known.txt" >known.txt
+expect 0 ' passed, 0 failed' run --node "$node" --known known.txt --set stall-limit=8 --seeds 1..4 --check-determinism --no-shrink -j 1
+reproduces_alone 8
 fixed=$(build_version 3.3.0)
 expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
 ! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"

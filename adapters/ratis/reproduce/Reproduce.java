@@ -93,6 +93,7 @@ public final class Reproduce {
         });
         boolean isFound = run("staleRead", Reproduce::staleRead);
         isFound |= run("earlyRead", Reproduce::earlyRead);
+        isFound |= run("wrongFirstEntry", Reproduce::wrongFirstEntry);
         isFound |= run("twoQuorums", Reproduce::twoQuorums);
         isFound |= run("lostConfiguration", Reproduce::lostConfiguration);
         isFound |= run("unsyncedVote", Reproduce::unsyncedVote);
@@ -155,6 +156,22 @@ public final class Reproduce {
             }
         }
         return null;
+    }
+
+    /** A follower takes a request without a previous entry for a match of its first entry. */
+    private String wrongFirstEntry() throws Exception {
+        links = (from, to, call) -> from.equals("a") && call.equals("requestVote");
+        for (String name : List.of("a", "b", "c")) {
+            start(name, peers("a", "b", "c"));
+        }
+        await(() -> division("a").getRaftLog().getFlushIndex() >= 0);
+        links = (from, to, call) -> from.equals("b") && to.equals("c");
+        await(() -> division("b").getInfo().isLeaderReady());
+        links = (from, to, call) -> from.equals("b");
+        await(() -> division("a").getRaftLog().getLastCommittedIndex() >= 0);
+        TermIndex own = division("a").getRaftLog().getTermIndex(0);
+        TermIndex leaders = division("b").getRaftLog().getTermIndex(0);
+        return own.equals(leaders) ? null : "a has committed " + own + ", and b " + leaders;
     }
 
     /** A new leader leaves a joint configuration that is not committed. */

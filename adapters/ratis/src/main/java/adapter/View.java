@@ -107,7 +107,11 @@ final class View {
     }
 
     Entry entry(long index) throws IOException {
-        return describe(server.getRaftLog().get(index - 1));
+        LogEntryProto entry = server.getRaftLog().get(index - 1);
+        if (entry == null) {
+            throw new IllegalStateException("the log has a gap at index " + index);
+        }
+        return describe(entry);
     }
 
     static Entry describe(LogEntryProto entry) {
