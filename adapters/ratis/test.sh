@@ -14,7 +14,7 @@ reproduces "$node" "$here"/findings/*.scn
 # check-node has replayed the scenarios of the entries.
 sed 's,findings/[a-z-]*\.scn,,' "$here/known.txt" >known.txt
 expect 0 ' passed, 0 failed' run --node "$node" --known known.txt --set stall-limit=8 --seeds 1..4 --check-determinism --no-shrink -j 1
-reproduces_alone 8
+reproduces_alone 9
 fixed=$(build_version 3.3.0)
 expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
 ! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"

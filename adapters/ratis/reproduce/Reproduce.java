@@ -96,6 +96,7 @@ public final class Reproduce {
         isFound |= run("wrongFirstEntry", Reproduce::wrongFirstEntry);
         isFound |= run("twoQuorums", Reproduce::twoQuorums);
         isFound |= run("lostConfiguration", Reproduce::lostConfiguration);
+        isFound |= run("snapshotWithoutVoters", Reproduce::snapshotWithoutVoters);
         isFound |= run("unsyncedVote", Reproduce::unsyncedVote);
         isFound |= run("unsyncedSnapshot", Reproduce::unsyncedSnapshot);
         isFound |= run("unsyncedLog", Reproduce::unsyncedLog);
@@ -210,6 +211,31 @@ public final class Reproduce {
         var voters = division("a").getRaftConf().getCurrentPeers();
         return voters.size() == 3 ? null : "a has applied the removal of d, and has the voters "
                 + voters.stream().map(peer -> peer.getId().toString()).sorted().toList();
+    }
+
+    /**
+     * A follower stores the configuration of a snapshot only after it has installed that. A write
+     * that fails, which the library only logs, leaves the same files as a crash before it.
+     */
+    private String snapshotWithoutVoters() throws Exception {
+        elect("a");
+        write("a", "first");
+        servers.get("a").snapshotManagement(SnapshotManagementRequest.newCreate(
+                CLIENT, id("a"), GROUP, CALLS.incrementAndGet(), 30 * TIMEOUT_MS, 1));
+        start("b", peers());
+        Path obstacle = Files.createDirectory(division("b").getRaftStorage().getStorageDir()
+                .getCurrentDir().toPath().resolve("raft-meta.conf.tmp"));
+        links = (from, to, call) -> call.equals("installSnapshot");
+        servers.get("a").setConfigurationAsync(new SetConfigurationRequest(
+                CLIENT, id("a"), GROUP, CALLS.incrementAndGet(), peers("a", "b")));
+        await(() -> machine("b").values.contains("first")
+                && !division("b").getRaftConf().getCurrentPeers().isEmpty());
+        links = (from, to, call) -> false;
+        servers.remove("b").close();
+        Files.deleteIfExists(obstacle);
+        start("b", peers());
+        return !division("b").getRaftConf().getCurrentPeers().isEmpty() ? null
+                : "b restarts with the snapshot " + machine("b").values + ", but without voters";
     }
 
     /** The rename of the file with the term and the vote is not synced. */

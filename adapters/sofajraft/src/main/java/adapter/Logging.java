@@ -1,10 +1,12 @@
 package adapter;
 
+import com.alipay.sofa.jraft.util.Requires;
 import java.nio.channels.ClosedByInterruptException;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
+import java.util.stream.Stream;
 import raftsim.HostLogging;
 
 /**
@@ -22,8 +24,14 @@ final class Logging extends Handler {
 
     @Override
     public void publish(LogRecord record) {
-        if (record.getThrown() instanceof ClosedByInterruptException) {
+        Throwable error = record.getThrown();
+        if (error instanceof ClosedByInterruptException) {
             record.setLevel(Level.WARNING);
+        } else if (error != null) {
+            // The first frame names the finding, and all assertions would share that name.
+            error.setStackTrace(Stream.of(error.getStackTrace())
+                    .dropWhile(frame -> frame.getClassName().equals(Requires.class.getName()))
+                    .toArray(StackTraceElement[]::new));
         }
     }
 
