@@ -93,8 +93,10 @@ public final class Reproduce {
         });
         boolean isFound = run("staleRead", Reproduce::staleRead);
         isFound |= run("earlyRead", Reproduce::earlyRead);
+        isFound |= run("wrongFirstEntry", Reproduce::wrongFirstEntry);
         isFound |= run("twoQuorums", Reproduce::twoQuorums);
         isFound |= run("lostConfiguration", Reproduce::lostConfiguration);
+        isFound |= run("snapshotWithoutVoters", Reproduce::snapshotWithoutVoters);
         isFound |= run("unsyncedVote", Reproduce::unsyncedVote);
         isFound |= run("unsyncedSnapshot", Reproduce::unsyncedSnapshot);
         isFound |= run("unsyncedLog", Reproduce::unsyncedLog);
@@ -157,6 +159,22 @@ public final class Reproduce {
         return null;
     }
 
+    /** A follower takes a request without a previous entry for a match of its first entry. */
+    private String wrongFirstEntry() throws Exception {
+        links = (from, to, call) -> from.equals("a") && call.equals("requestVote");
+        for (String name : List.of("a", "b", "c")) {
+            start(name, peers("a", "b", "c"));
+        }
+        await(() -> division("a").getRaftLog().getFlushIndex() >= 0);
+        links = (from, to, call) -> from.equals("b") && to.equals("c");
+        await(() -> division("b").getInfo().isLeaderReady());
+        links = (from, to, call) -> from.equals("b");
+        await(() -> division("a").getRaftLog().getLastCommittedIndex() >= 0);
+        TermIndex own = division("a").getRaftLog().getTermIndex(0);
+        TermIndex leaders = division("b").getRaftLog().getTermIndex(0);
+        return own.equals(leaders) ? null : "a has committed " + own + ", and b " + leaders;
+    }
+
     /** A new leader leaves a joint configuration that is not committed. */
     private String twoQuorums() throws Exception {
         elect("a", "b", "c");
@@ -193,6 +211,31 @@ public final class Reproduce {
         var voters = division("a").getRaftConf().getCurrentPeers();
         return voters.size() == 3 ? null : "a has applied the removal of d, and has the voters "
                 + voters.stream().map(peer -> peer.getId().toString()).sorted().toList();
+    }
+
+    /**
+     * A follower stores the configuration of a snapshot only after it has installed that. A write
+     * that fails, which the library only logs, leaves the same files as a crash before it.
+     */
+    private String snapshotWithoutVoters() throws Exception {
+        elect("a");
+        write("a", "first");
+        servers.get("a").snapshotManagement(SnapshotManagementRequest.newCreate(
+                CLIENT, id("a"), GROUP, CALLS.incrementAndGet(), 30 * TIMEOUT_MS, 1));
+        start("b", peers());
+        Path obstacle = Files.createDirectory(division("b").getRaftStorage().getStorageDir()
+                .getCurrentDir().toPath().resolve("raft-meta.conf.tmp"));
+        links = (from, to, call) -> call.equals("installSnapshot");
+        servers.get("a").setConfigurationAsync(new SetConfigurationRequest(
+                CLIENT, id("a"), GROUP, CALLS.incrementAndGet(), peers("a", "b")));
+        await(() -> machine("b").values.contains("first")
+                && !division("b").getRaftConf().getCurrentPeers().isEmpty());
+        links = (from, to, call) -> false;
+        servers.remove("b").close();
+        Files.deleteIfExists(obstacle);
+        start("b", peers());
+        return !division("b").getRaftConf().getCurrentPeers().isEmpty() ? null
+                : "b restarts with the snapshot " + machine("b").values + ", but without voters";
     }
 
     /** The rename of the file with the term and the vote is not synced. */
