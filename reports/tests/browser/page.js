@@ -76,7 +76,7 @@ function storeReport() {
   const root = dirname(scenarios), library = join(work, 'unsynced.so'), directory = join(work, 'unsynced');
   const input = readFileSync(join(root, 'examples/sqlite/sqlite.c'), 'utf8').replace('synchronous = FULL', 'synchronous = OFF');
   execFileSync('cc', ['-shared', '-fPIC', `-I${root}/include`, `-I${root}/examples/sqlite`, '-x', 'c', '-', '-lsqlite3', '-o', library], { input });
-  spawnSync(raftsim, ['run', '--machine', library, '--nodes', '1', '--steps', '250', '--out', directory]);
+  spawnSync(raftsim, ['run', '--machine', library, '--nodes', '3', '--out', directory]);
   return join(directory, readdirSync(directory).find(name => name.endsWith('.html')));
 }
 
