@@ -2,12 +2,12 @@
 # shellcheck shell=sh
 
 # go_program PACKAGE FILE - builds a program. Go's cache keeps the programs of `go run`, whereas `go build` links them each time.
-go_program() { go run -trimpath -buildvcs=false -exec cp "$1" "$2"; }
+go_program() { GO111MODULE=on GOWORK=off GOFLAGS='' go run -trimpath -buildvcs=false -exec cp "$1" "$2"; }
 
 # select_go ROOT BUILDNODE - compiles buildnode from ROOT/sdk/go into the file BUILDNODE, and exports the GOTOOLCHAIN with which later
 # go commands use a Go that it supports. If there is none, it says what to do and returns 3.
 select_go() {
-    if ! (cd "$1/sdk/go/raftsim" && export GO111MODULE=on GOWORK=off GOFLAGS='' && go_program ./cmd/buildnode "$2"); then
+    if ! (cd "$1/sdk/go/raftsim" && go_program ./cmd/buildnode "$2"); then
         echo "raftsim: cannot compile buildnode with $(cd / && go version); it needs Go 1.21 or later, from https://go.dev/dl/" >&2
         return 1
     fi

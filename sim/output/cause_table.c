@@ -230,6 +230,7 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "A leader that steps down does not fail its pending requests.",
 };
 
+/* NOLINTBEGIN(bugprone-suspicious-missing-comma): each sentence has its designator. */
 static const char *const message_causes[MESSAGE_COUNT] = {
     [MESSAGE_TWO_LEADERS] =
         "A node votes twice in a term, or a candidate miscounts its votes.",
@@ -360,6 +361,7 @@ static const char *const message_causes[MESSAGE_COUNT] = {
         "The node writes a file that its recovery cannot read, or recovery does not expect a torn "
         "or missing file, as a power loss can leave it.",
 };
+/* NOLINTEND(bugprone-suspicious-missing-comma) */
 
 /* clang-format on */
 

@@ -33,7 +33,8 @@ def prepare_metadata_for_build_wheel(metadata_directory: str, config_settings: o
 
 def shell(script: str) -> subprocess.CompletedProcess[str]:
     """Runs a script that may call the functions with which ./dev finds its dependencies."""
-    return subprocess.run(["sh", "-c", f". tools/setup/dependencies.sh; {script}"], cwd=ROOT, stdout=subprocess.PIPE, text=True, check=False)
+    return subprocess.run(["sh", "-c", f". tools/setup/dependencies.sh; {script}"], cwd=ROOT,
+                          stdout=subprocess.PIPE, text=True, check=False)
 
 
 def compile_wheel(directory: Path, is_gcc: bool, clang: str) -> Path:

@@ -47,7 +47,8 @@ def build(directory: Path, options: list[str], tags: list[str], prefix: Path, co
     if not (directory / "build.ninja").exists():
         run("meson", "setup", directory, "--prefix=/", "--libdir=lib", "--includedir=include", "-Dpkgconfig.relocatable=true",
             "-Dtests=false", *FLAGS, *options, compiler=compiler, label=f"configuring raftsim's {directory.name}")
-    subprocess.run([ROOT / "tools/meson/glob.sh", directory], capture_output=True, check=False)  # If files were added, ninja configures again.
+    # If files were added, ninja configures again.
+    subprocess.run([ROOT / "tools/meson/glob.sh", directory], capture_output=True, check=False)
     run("ninja", "-C", directory, "build.ninja")
     plan = json.loads((directory / "meson-info/intro-install_plan.json").read_text(encoding="utf-8"))
     targets = [os.path.relpath(path, directory) for path, target in plan["targets"].items() if target["tag"] in tags]
