@@ -20,14 +20,16 @@ uint64_t inferred_commit_oldest_config(const struct checks *k, node_id id) {
     return shadow_acts_on_apply(&k->nodes[id]) ? 0 : k->chain.last;
 }
 
+const struct node_members *inferred_commit_chain_members(const struct checks *k) {
+    return &record_of(k, chain_at(&k->chain, k->chain.last)->record)->members;
+}
+
 /* The leader may have had a later configuration than this node, even one that no view shows. */
 bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit commit,
                                node_set set) {
     const struct cluster *c = k->cluster;
     uint64_t oldest = inferred_commit_oldest_config(k, commit.node);
-    /* A node that has joined does not know the first configuration, but the chain does. */
-    tree_id committed = chain_at(&k->chain, k->chain.last)->record;
-    if (cluster_is_quorum(c, QUORUM_COMMIT, &record_of(k, committed)->members, set)) return true;
+    if (cluster_is_quorum(c, QUORUM_COMMIT, inferred_commit_chain_members(k), set)) return true;
     if (commit.before != 0)
         return shadow_is_quorum_between(k, commit.node, oldest, commit.before - 1, QUORUM_COMMIT,
                                         set);

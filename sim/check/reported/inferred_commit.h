@@ -21,6 +21,8 @@ void inferred_commit_follow(struct checks *k, const struct observation *o);
 
 /* The index of the oldest configuration by which an entry beyond the chain may have been committed. */
 uint64_t inferred_commit_oldest_config(const struct checks *k, node_id id);
+/* The last committed configuration, which a node that has joined may not know yet. */
+const struct node_members *inferred_commit_chain_members(const struct checks *k);
 /* True if the set is a quorum of a configuration by which a leader may have committed the entry. */
 bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit commit, node_set set);
 /* True if a quorum may have accepted it or a later entry in that entry's term, or all voters have it. */

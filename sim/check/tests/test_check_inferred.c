@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "scripted_raft.h"
+#include "shadow.h"
 
 static void begin_unknown(uint32_t nodes) {
     declare(2)->variations = HOST_UNKNOWN_COMMIT;
@@ -33,6 +34,15 @@ Test(inferred, a_commit_without_a_quorum_is_that_of_the_leader) {
         cr_assert(says("leader n1 of term 1 committed entry 1"));
         cr_assert_eq(says("unless n2"), first == 2);
     }
+}
+
+Test(inferred, the_message_counts_the_voters_even_if_the_follower_knows_none) {
+    begin_unknown(5);
+    scripted_checks()->first_count = 1; /* The others count as nodes that have joined. */
+    replicate(2, 1);
+    EVENT(2, APPLY(1, 1));
+    EXPECT("commit-quorum/too-few-copies@never-stored");
+    cr_assert(says("2 of 5 voters"));
 }
 
 Test(inferred, a_follower_is_blamed_for_an_entry_that_its_leader_lacks) {
