@@ -59,15 +59,31 @@ static uint64_t stuck_since(const struct stall *s, node_id id) {
     return lag == LAG_MISSING_ENTRIES ? marks->last.step : marks->applied.step;
 }
 
+/* Returns the members that have not caught up under load, although their leader has and still advances.
+ * One that installs snapshot after snapshot may have advanced later than a healthy follower. */
+static node_set starved_followers(const struct stall *s) {
+    const struct goal *g = &s->c->goal;
+    if (g->stage != GOAL_LOAD || !node_set_has(g->caught_up, s->ahead)) return 0;
+    return is_recent(s, stuck_since(s, s->ahead)) ? liveness_members(s->c) & ~g->caught_up : 0;
+}
+
+/* Returns the one of these nodes that has lagged longest without advancing; 0: none lags. */
+static node_id stuck_longest(const struct stall *s, node_set nodes) {
+    node_id found = 0;
+    FOR_EACH_NODE (id, nodes) {
+        if (lag_of(s, id) == LAG_NONE) continue;
+        if (found == 0 || stuck_since(s, id) < stuck_since(s, found)) found = id;
+    }
+    return found;
+}
+
 /* While clients write, healthy followers lag too, but they advance. A follower that does not may be
  * the reason why its leader commits nothing, so it comes before the leader. */
 static node_id find_lagging(const struct stall *s) {
     if (s->ahead == 0) return 0;
-    node_id found = 0;
-    FOR_EACH_NODE (id, liveness_members(s->c) & ~node_bit(s->ahead)) {
-        if (lag_of(s, id) == LAG_NONE) continue;
-        if (found == 0 || stuck_since(s, id) < stuck_since(s, found)) found = id;
-    }
+    const node_id starved = stuck_longest(s, starved_followers(s));
+    if (starved != 0) return starved;
+    const node_id found = stuck_longest(s, liveness_members(s->c) & ~node_bit(s->ahead));
     if (lag_of(s, s->ahead) == LAG_NONE) return found;
     if (found == 0) return s->ahead;
     bool advances = is_recent(s, stuck_since(s, found));

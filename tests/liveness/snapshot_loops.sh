@@ -36,6 +36,13 @@ for node in ./retains.so ./close_behind.so hosted:raft hosted:raft+compacts-at-o
 done
 exits 3 replay s.scn --node ./loops.so --level 0
 
+# The finding describes the starved follower, even if it has advanced later than one that keeps up.
+slow mixed '(n->sim.config.id == 3 ? 400000 + m.index * 77777 % 100000 : 250000)'
+sed -e 's/^cluster 3/cluster 5/' -e 's/^isolate n3/&\nisolate n4/' s.scn >two.scn
+for seed in 1 2 3 4; do
+    expect 3 "; n3 has not advanced" replay two.scn --node ./mixed.so --seed $seed
+done
+
 expect_json 3 'finding.variant == "snapshots-repeat"' run --node ./loops.so --seeds 1..500 --no-shrink
 exits 0 run --node ./retains.so --seeds 1..80
 finish
