@@ -96,8 +96,10 @@ void promise_report_leader_term(struct checks *k, const struct observation *o,
     check_fail(&k->found, MESSAGE_LEADER_TERM_NOT_DURABLE, .node = r->leader, .peer = o->node,
                .term = term, .disk_term = disk_term, .reason = reason.text);
     add_gap_variant(k, gap);
-    history_cite(k, r->leader, history_role(k, r->leader, term, NODE_CANDIDATE));
+    const struct history_event *start = history_role(k, r->leader, term, NODE_CANDIDATE);
+    history_cite(k, r->leader, start);
     history_cite_victory(k, r->leader, term);
+    if (start != NULL) history_cite_crash(k, r->leader, start->step);
     history_cite_packet(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u appended entry %" PRIu64 " of term %" PRIu64,
                o->node, cluster_own_index(c, o->after->last), term);

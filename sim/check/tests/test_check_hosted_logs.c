@@ -94,23 +94,41 @@ Test(log, a_committed_entry_is_synced_on_a_quorum) {
 }
 
 /* n1 wins by the durable votes of n2 and n3, while its own is still being written. */
+static void lead_before_sync(void) {
+    begin_at(2);
+    vote(1, 1, 1);
+    EVENT(1, SAVE, SYNC_ASYNC(1));
+    for (node_id id = 2; id <= 3; id++) {
+        vote(id, 1, 1);
+        store(id);
+    }
+    append(1, 1);
+    lead(1);
+    EXPECT("");
+}
+
 Test(log, a_leaders_term_is_durable_before_a_follower_has_its_entries) {
     for (int is_synced = 0; is_synced <= 1; is_synced++) {
-        begin_at(2);
-        vote(1, 1, 1);
-        EVENT(1, SAVE, SYNC_ASYNC(1));
-        for (node_id id = 2; id <= 3; id++) {
-            vote(id, 1, 1);
-            store(id);
-        }
-        append(1, 1);
-        lead(1);
-        EXPECT("");
+        lead_before_sync();
         if (is_synced) complete(1);
         append(2, 1);
         store(2);
         EXPECT(is_synced ? "" : "promise-durable/leader-term-not-durable@not-synced");
     }
+}
+
+Test(log, the_crash_that_has_taken_a_leaders_term_is_cited) {
+    lead_before_sync();
+    crash(1, 0);
+    restart(1);
+    append(2, 1);
+    store(2);
+    const struct violation *v = checks_violation(scripted_checks());
+    cr_assert(v != NULL && v->message == MESSAGE_LEADER_TERM_NOT_DURABLE, "%s", finding());
+    uint32_t crashes = 0;
+    for (uint32_t i = 0; i < v->evidence_count; i++)
+        crashes += strstr(v->evidence[i].text, "n1 crashed") != NULL;
+    cr_assert_eq(crashes, 1);
 }
 
 Test(log, a_committed_entry_is_written) {
