@@ -59,6 +59,9 @@ VARIANT(VOTES, FORGOTTEN, "vote-forgotten", "a voter has lost its vote in a cras
 VARIANT(VOTES, NON_VOTERS, "non-voters", "there are enough votes with those of non-voters, such as a removed candidate") \
 VARIANT(VOTES, TOO_FEW, "votes-missing", "too few nodes have voted for the leader in its term, even if non-voters count") \
 \
+USES(VOTES_NOT_DURABLE, VICTORY) \
+VARIANT(VICTORY, EARLY, "votes-missing", "too few votes can have reached the leader, whether or not they are durable") \
+\
 USES(LOGS_DIFFER, LOGS) \
 VARIANT(LOGS, SNAPSHOT, "kept-after-snapshot", "the node has kept entries that conflict with its new snapshot") \
 VARIANT(LOGS, SUCCESSOR, "kept-after-conflict", "the node has replaced an entry, and kept later ones") \

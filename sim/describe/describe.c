@@ -484,14 +484,15 @@ static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
     describe_lines(stacks, t);
 }
 
-/* The leader comes first, because the text may be cut off. */
+/* The text may be cut off, so it begins with the leader, or else with the node that should win. */
 void describe_stall(const struct cluster *c, struct description *out) {
     describe_cluster(c, out);
     struct text t = text_begin(out->backtrace, sizeof out->backtrace);
-    node_id leader = cluster_presumed_leader(c, cluster_ids(c));
-    add_stacks(&t, c, leader);
+    node_id first = cluster_presumed_leader(c, cluster_ids(c));
+    if (first == 0) first = liveness_newest_log(c);
+    add_stacks(&t, c, first);
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (id != leader) add_stacks(&t, c, id);
+        if (id != first) add_stacks(&t, c, id);
 }
 
 void describe_cluster(const struct cluster *c, struct description *out) {

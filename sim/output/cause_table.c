@@ -6,6 +6,10 @@
 
 /* clang-format off */
 
+static const char miscounted_votes[] =
+    "The candidate keeps the votes of an earlier election, counts a late, duplicated or refusing "
+    "reply, or takes half of the voters for a majority.";
+
 /* A variant without a row has the cause of its message. */
 static const char *const variant_causes[VARIANT_COUNT] = {
     [VARIANT_STALL_ADVANCING] =
@@ -15,14 +19,14 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "Heartbeats do not reset the election timer or are too rare, or a node that cannot win "
         "keeps raising the term.",
     [VARIANT_STALL_NO_CANDIDATE] =
-        "An election timer is not set again, for example when a leader steps down or after the "
-        "timer has fired.",
+        "An election timer is not set again, for example when a leader steps down, or pre-votes "
+        "fail that the status does not show.",
     [VARIANT_STALL_REMOVED_SILENT] =
         "A node stops starting elections as soon as its log removes it, although that change is not "
         "committed yet.",
     [VARIANT_STALL_NEWEST_SILENT] =
-        "The node with the newest log has no election timer, or each vote request that it refuses "
-        "resets that timer.",
+        "The node with the newest log has no election timer, each vote request that it refuses "
+        "resets that timer, or its task for elections is stuck.",
     [VARIANT_STALL_NO_QUORUM] =
         "The candidate uses a configuration that is outdated, or that was truncated from its log.",
     [VARIANT_STALL_UNKNOWN_CANDIDATE] =
@@ -90,9 +94,8 @@ static const char *const variant_causes[VARIANT_COUNT] = {
     [VARIANT_VOTES_NON_VOTERS] =
         "The candidate counts the votes of learners or removed nodes, or its own although it is no "
         "voter.",
-    [VARIANT_VOTES_TOO_FEW] =
-        "The candidate keeps the votes of an earlier election, counts a late, duplicated or refusing "
-        "reply, or takes half of the voters for a majority.",
+    [VARIANT_VOTES_TOO_FEW] = miscounted_votes,
+    [VARIANT_VICTORY_EARLY] = miscounted_votes,
 
     [VARIANT_LOGS_SNAPSHOT] =
         "The node keeps the entries after an installed snapshot without comparing the term of the "

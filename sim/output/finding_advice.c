@@ -43,21 +43,9 @@ static void print_lab_causes(const char *causes) {
     }
 }
 
-#define FIELD(name) FIELD_##name,
-enum { VIOLATION_FIELDS(FIELD, FIELD, FIELD) };
-#undef FIELD
-
-/* The disks of the voters are not to blame if their votes have not even reached the winner. */
-static bool has_won_early(const struct violation *v) {
-    for (uint32_t i = 0; v->message == MESSAGE_VOTES_NOT_DURABLE && i < v->field_count; i++)
-        if (v->fields[i].name == FIELD_voters) return true;
-    return false;
-}
-
 const char *advice_cause(const struct violation *v) {
     if (!v->is_found) return NULL;
-    const enum variant_id variant = has_won_early(v) ? VARIANT_VOTES_TOO_FEW : v->variant;
-    return explanation_cause(v->message, variant, v->blocked_call[0] != 0);
+    return explanation_cause(v->message, v->variant, v->blocked_call[0] != 0);
 }
 
 /* The causes of the lab are in the words of the course, but those of a variant are more specific.

@@ -15,6 +15,7 @@ finds() { exits 1 run --seeds 1..500 -j 1 --no-shrink --format json --node "$@";
 template half 's/return 2 \* __builtin_popcountll(set & voters) >/&=/'
 finds ./half.so --nodes 4 --check promise-durable
 holds 'finding | (.text | test("without a quorum: only the votes of n. and n. can")) and (.fields | has("voter") | not)'
+holds 'finding.variant == "votes-missing"'
 
 # The candidate counts a reply of its previous term, while the voter is still writing its vote for the new one.
 template stale 's/^    if (m.term > n->term) {/    if (m.type == VOTE_REPLY \&\& m.term < n->term) m.term = n->term;\n&/'

@@ -155,6 +155,7 @@ static void report_early_victory(struct checks *k, const struct observation *o, 
     check_fail(&k->found, MESSAGE_VOTES_NOT_DURABLE, .node = o->node, .term = o->after->term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .voters = nodes_text(arrived & members_voting(m)).text);
+    check_variant(&k->found, VARIANT_VICTORY_EARLY);
     cite_election(k, o);
     cite_voters(k, o, arrived | ~possible, possible);
     FOR_EACH_NODE (id, possible & ~arrived & members_voting(m))

@@ -398,7 +398,7 @@ static const struct evidence_case cases[] = {
      "step $z: n1 was handling a packet that n2 had sent in step $v\n"
      "n3 is follower in term 0, with no vote\n"},
     {candidate_does_not_wait,
-     "promise-durable/elected-by-volatile-votes\n"
+     "promise-durable/elected-by-volatile-votes@votes-missing\n"
      "n1 became leader in term 1 without a quorum: only the votes of n1 can have reached it, "
      "and only 1 of 3 voters have a durable vote for it\n"
      "step $s: n1 started an election in term 1\n"
