@@ -51,5 +51,5 @@ engine sqlite3 3 60 's/synchronous = FULL/synchronous = OFF/' -DWAL
 engine lmdb 4 150 's/path, MDB_NOSUBDIR/& | MDB_NOSYNC/'
 engine db 3 100 's/DB_TXN_SYNC/DB_TXN_WRITE_NOSYNC/'
 # Its threads spin without any call, and raftsim can suspend such a thread only on x86-64.
-if is_full && [ "$(uname -m)" = x86_64 ]; then engine wiredtiger 0 20 's/method=fsync/method=none/'; fi
+if is_full && [ "$(uname -m)" = x86_64 ]; then engine wiredtiger 0 20 '/for_each_log(sync_log)/d; s/method=fsync/method=none/'; fi
 finish

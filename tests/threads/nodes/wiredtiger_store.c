@@ -19,23 +19,33 @@ __attribute__((constructor)) static void calibrate(void) {
     wiredtiger_open(".", NULL, "in_memory=invalid", &connection);
 }
 
-/* Recovery truncates an empty log file to its header. If it is interrupted after that, the next one
- * fails to read the record that follows the header, although it accepts zeros there. */
-static void extend_empty_logs(void) {
-    enum { RECORD_SIZE = 128 };
+static void for_each_log(void (*visit)(const char *name)) {
     DIR *directory = opendir(".");
     if (directory == NULL) abort();
-    for (const struct dirent *e; (e = readdir(directory)) != NULL;) {
-        struct stat status;
-        if (strstr(e->d_name, "WiredTigerLog.") == NULL || stat(e->d_name, &status) != 0) continue;
-        if (status.st_size == RECORD_SIZE && truncate(e->d_name, 2L * RECORD_SIZE) != 0) abort();
-    }
+    for (const struct dirent *e; (e = readdir(directory)) != NULL;)
+        if (strstr(e->d_name, "WiredTigerLog.") != NULL) visit(e->d_name);
     closedir(directory);
+}
+
+/* Recovery truncates an empty log file to its header. If it is interrupted after that, the next one
+ * fails to read the record that follows the header, although it accepts zeros there. */
+static void extend_if_empty(const char *name) {
+    enum { RECORD_SIZE = 128 };
+    struct stat status;
+    if (stat(name, &status) != 0 || status.st_size != RECORD_SIZE) return;
+    if (truncate(name, 2L * RECORD_SIZE) != 0) abort();
+}
+
+/* The commit that fills a log file syncs the next file instead, and leaves its own to a background
+ * thread. Another thread may have removed the file. */
+static void sync_log(const char *name) {
+    const int file = open(name, O_RDWR);
+    if (file >= 0 && (fdatasync(file) != 0 || close(file) != 0)) abort();
 }
 
 /* The log files are small, so that short runs begin new ones. */
 static const char *engine_open(void) {
-    extend_empty_logs();
+    for_each_log(extend_if_empty);
     int result = wiredtiger_open(".", NULL,
                                  "create,log=(enabled=true,file_max=100KB),"
                                  "transaction_sync=(enabled=true,method=fsync)",
@@ -69,4 +79,7 @@ static void engine_put(char key, const void *bytes, size_t size) {
     if (result != WT_NOTFOUND) check(result);
 }
 
-static void engine_commit(void) { check(session->commit_transaction(session, NULL)); }
+static void engine_commit(void) {
+    check(session->commit_transaction(session, NULL));
+    for_each_log(sync_log);
+}
