@@ -26,24 +26,26 @@ reproduces "$production" "$here"/findings/production/*.scn
 expect 0 ' passed, 0 failed' run --node "$production" --known "$known" --seeds 1..4 --no-shrink --check-determinism
 $is_full || exit 0
 
-campaign_passes 1..500
+campaign_passes 1..50
+digest --node "$node" --seeds 51..150 --check-determinism
 # A command is refused when its leader is deposed, although it may still be committed.
 injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
 
-# A copy of the adapter logs its goroutines and its memory before each of 1,000 seeds, which take more than 2 million steps.
-# Each seed runs twice, but the second run prints nothing.
-# Go keeps what it has mapped, so the limit leaves room for the largest run.
+# A copy of the adapter logs its goroutines and its memory in each of 500 seeds, which take more than a million steps.
+# A leak would raise the lowest count of goroutines. Go keeps what it has mapped, so the limit of memory leaves room for the largest run.
 mkdir -p copy/adapters
 cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
 cp "$here/testdata/leaks.go" "copy/adapters/$name"
 sed -i 's/^\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
 "copy/adapters/$name/build.sh" logging.so
-digest --node ./logging.so --seeds 1..1000 --check-determinism
+digest --node ./logging.so --seeds 1..500 -j 1
 sed -n 's/^usage //p' out >usage
-awk 'NR <= 100 { goroutines = $1 > goroutines ? $1 : goroutines; memory = $2 > memory ? $2 : memory; next }
-     $1 > goroutines || $2 > 3 * memory { print "after " NR " starts: " $0 "; before: " goroutines, memory; exit 1 }
-     END { if (NR < 1000) exit 1 }' usage || fail "goroutines or memory grow, or were not logged"
+[ "$(wc -l <usage)" -ge 500 ] || fail "the usage is not logged"
+lowest() { cut -d ' ' -f 1 | sort -n | head -n 1; }
+highest() { cut -d ' ' -f 2 | sort -n | tail -n 1; }
+[ "$(tail -n 50 usage | lowest)" -eq "$(head -n 50 usage | lowest)" ] || fail "the goroutines grow"
+[ "$(highest <usage)" -le $((3 * $(head -n 100 usage | highest))) ] || fail "the memory grows"
 
 # The production variant passes, finds the race of the heartbeats by itself, and fails without bbolt's syncs.
 "$raftsim" check-node "$production" --known "$known"

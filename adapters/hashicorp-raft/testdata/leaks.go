@@ -10,7 +10,8 @@ import (
 )
 
 // logUsage prints the number of goroutines and the megabytes that Go has mapped. A node cannot write a real file.
-// test.sh adds this file to the adapter, and calls it before n1 is bootstrapped, which is between two runs.
+// test.sh adds this file to the adapter, and calls it before n1 is bootstrapped. That is at the beginning of a run, and
+// again if a crash has interrupted it.
 func logUsage(id raftsim.ID) {
 	if id != 1 {
 		return
