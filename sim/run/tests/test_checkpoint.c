@@ -103,9 +103,14 @@ static void compare_violations(const struct violation *a, const struct violation
     cr_assert(is_same, "%s: %s, or %s", what, a->text, b->text);
 }
 
+/* The limit of a stall counts from where a run has resumed (run.h), so the same stall may end later. */
 static void compare_results(const struct run_result *a, const struct run_result *b,
-                            const char *what) {
+                            bool is_in_liveness_phase, const char *what) {
     cr_assert_eq(a->outcome, b->outcome, "%s: outcome", what);
+    if (is_in_liveness_phase && a->outcome == RUN_STALLED && b->steps > a->steps) {
+        cr_assert_eq(a->violation.message, b->violation.message, "%s: message", what);
+        return;
+    }
     compare_violations(&a->violation, &b->violation, what);
     cr_assert_str_eq(a->reason, b->reason, "%s", what);
     cr_assert_eq(a->steps, b->steps, "%s: steps", what);
@@ -157,14 +162,14 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     struct choices copy = choices;
     save_image(&saved, CHECKPOINT_EXACT, &one);
     run_resume(&saved, &rest);
-    compare_results(&whole, &rest, what);
+    compare_results(&whole, &rest, is_in_liveness_phase, what);
     cr_assert(load_image(&loaded, &config, &copy, &one), "%s", what);
     save_image(&loaded, CHECKPOINT_EXACT, &two);
     const char *difference = compare_images(&one, &two);
     cr_assert_null(difference, "%s: %s", what, difference);
     run_resume(&loaded, &again);
     if (is_in_liveness_phase && has_counted_heartbeats(&whole)) return;
-    compare_results(&whole, &again, what);
+    compare_results(&whole, &again, is_in_liveness_phase, what);
 }
 
 /* Goal: a loaded run ends as the saved one. Method: seeds of every profile, stopped at a random
