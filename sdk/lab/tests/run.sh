@@ -188,7 +188,7 @@ expect 1 "only 2 of 4 voters" lab part -j 1 --nodes 4 --seeds 1..200 --no-shrink
 fails vote-once/vote-changed 2025 early-own-vote \
     's/^\tn.term, n.vote = n.term+1, n.config.ID$/\tif n.vote == 0 || n.vote == n.config.ID {\n\t\tn.term++\n\t}\n\tn.vote = n.config.ID/'
 # Without a field for the vote, the RPCs show these bugs.
-fails election-safety/ 2025 hidden-own-vote stale-vote
+fails "it answers a request from before this election" 2025 hidden-own-vote stale-vote
 fails vote-once/vote-changed 2025 hidden-own-vote 's/isUpToDate && (n.vote == 0 || n.vote == from)/isUpToDate \&\& n.vote != n.config.ID/'
 # Later testers are stricter.
 fails state-machine-safety/ 2022 old-commands
