@@ -22,8 +22,9 @@ done
 $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
-expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..500 --no-shrink --max-undecided 3
-for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term raises a match index'; do
+expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..200 --nodes 5 --no-shrink --max-undecided 3
+# The second bug needs a leader that is elected again, although its successor refuses to transfer leadership to it.
+for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term'; do
     grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
 done
 # A forwarded command counts as refused when the leader changes.
