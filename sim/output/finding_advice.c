@@ -63,6 +63,7 @@ static bool print_cause(const struct advice_context *advice, const struct violat
 static const char *way_to_defer(enum wording wording) {
     if (wording == WORDING_JAVA) return "return a null status meanwhile";
     if (wording == WORDING_RUST) return "use DEFERS_STATUS";
+    if (wording != WORDING_PIPE) return "use HOST_DEFERRED_STATUS";
     return "use HOST_DEFERRED_STATUS. With asyncio, override defers_status()";
 }
 
