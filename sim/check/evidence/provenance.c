@@ -79,7 +79,8 @@ void provenance_follow_log(struct checks *k, const struct observation *o) {
             !has_entry(k, p->older_loss.before, loss->before.last, loss->before.record))
             p->older_loss = *loss;
         const struct history_event *crash = history_last_crash(k, o->node);
-        *loss = (struct log_loss){origin_now(k, o), p->log, log->base,
+        const bool is_truncation = step_variant(k, o) == VARIANT_UNDO_TRUNCATION;
+        *loss = (struct log_loss){origin_now(k, o), p->log, is_truncation ? p->log.base : log->base,
                                   crash != NULL ? crash->step : 0, is_clean_exit(crash)};
         loss->origin.is_start = is_start(o);
     }
@@ -259,12 +260,15 @@ enum variant_id step_variant(const struct checks *k, const struct observation *o
     if (o->fact->type != FACT_STEP) return VARIANT_UNDO_OTHER;
     uint64_t input_step = history_input(k, o)->step;
     bool has_restored = restore->to != 0 && input_step != 0 && restore->origin.step >= input_step;
-    if (has_restored || o->step->effects->apply_snapshot ||
-        o->after->snapshot.index != o->before->snapshot.index)
-        return VARIANT_UNDO_SNAPSHOT;
-    bool has_replaced = o->changed_from != 0 && o->changed_from <= o->before->last;
-    return has_replaced || o->after->last < o->before->last ? VARIANT_UNDO_TRUNCATION
-                                                            : VARIANT_UNDO_OTHER;
+    if (has_restored || o->step->effects->apply_snapshot) return VARIANT_UNDO_SNAPSHOT;
+    const uint64_t snapshot = o->after->snapshot.index;
+    const bool has_replaced = o->changed_from != 0 && o->changed_from <= o->before->last;
+    const bool has_truncated = has_replaced || o->after->last < o->before->last;
+    if (snapshot == o->before->snapshot.index)
+        return has_truncated ? VARIANT_UNDO_TRUNCATION : VARIANT_UNDO_OTHER;
+    /* A compaction that keeps some later entries does not explain why others are gone. */
+    const bool has_compacted = snapshot <= o->before->commit && snapshot < o->after->last;
+    return has_truncated && has_compacted ? VARIANT_UNDO_TRUNCATION : VARIANT_UNDO_SNAPSHOT;
 }
 
 /* ---- evidence ---- */

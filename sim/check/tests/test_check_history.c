@@ -111,6 +111,22 @@ Test(retention, a_follower_keeps_committed_entries_that_it_has_synced) {
     }
 }
 
+Test(retention, a_compaction_in_the_same_step_does_not_explain_a_truncation) {
+    for (uint64_t last = 1; last <= 2; last++) {
+        begin_at(2);
+        elect(3);
+        for (int i = 0; i < 3; i++) replicate(3, 0);
+        commit(3);
+        node(3)->status.commit = 1;
+        store(3);
+        node(3)->status.base = node(3)->status.base_term = 1;
+        node(3)->status.last = last;
+        store(3);
+        EXPECT(last == 2 ? "log-retention/committed-entry-deleted@at-truncation"
+                         : "log-retention/committed-entry-deleted@at-snapshot");
+    }
+}
+
 /* n3 drops its log for a snapshot that it has yet to install. */
 Test(retention, a_follower_that_lacks_a_committed_entry_may_discard_its_log) {
     for (node_id copies = 2; copies <= 3; copies++) {
