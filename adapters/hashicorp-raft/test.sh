@@ -88,11 +88,11 @@ finds() {
 }
 finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
 # These need a read at a deposed leader, an election just after an installation, and a rejection within a pipeline.
-finds 1 read-quorum/leader-not-confirmed@rejections replication.go 's/s.notifyAll(resp.Success)/s.notifyAll(true)/'
+finds 1 linearizable-reads/stale-read@earlier-term replication.go 's/s.notifyAll(resp.Success)/s.notifyAll(true)/'
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/r.getLastEntry()/r.getLastLog()/'
 finds 3 progress/not-converged/replication@missing-entries replication.go '/Abort pipeline if not successful/,/}/s/return/continue/'
 # These two have the signatures of known findings, but not their conditions.
-finds 1 read-quorum/leader-not-confirmed@replies-missing raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
+finds 1 linearizable-reads/stale-read@earlier-term raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
 finds 3 progress/message-storm/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
 
 code=0
