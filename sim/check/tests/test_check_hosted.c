@@ -181,7 +181,7 @@ static void elect_by_unsynced_vote(void) {
 Test(role, votes_are_synced_unless_only_processes_crash) {
     begin_at(1);
     elect_by_unsynced_vote();
-    EXPECT("promise-durable/elected-by-volatile-votes");
+    EXPECT("promise-durable/elected-by-volatile-votes@votes-missing");
     declare(1)->requirements = HOST_NO_POWER_LOSS;
     begin(3);
     elect_by_unsynced_vote();
@@ -192,7 +192,7 @@ Test(role, votes_are_read_back) {
     begin_at(1);
     has_forgetful_start = true;
     elect(2);
-    EXPECT("promise-durable/elected-by-volatile-votes");
+    EXPECT("promise-durable/elected-by-volatile-votes@votes-missing");
 }
 
 Test(role, a_node_can_start_from_its_durable_files) {

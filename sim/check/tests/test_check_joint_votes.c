@@ -65,5 +65,5 @@ Test(joint_votes, the_votes_must_still_be_durable) {
     vote(2, 2, 1);
     EVENT(2, SAVE);
     lead(1);
-    EXPECT("promise-durable/elected-by-volatile-votes");
+    EXPECT("promise-durable/elected-by-volatile-votes@votes-missing");
 }
