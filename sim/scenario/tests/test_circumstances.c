@@ -126,7 +126,7 @@ Test(circumstances, a_twentieth_of_the_default_seeds_lacks_each_event) {
     for (int i = 0; i < MET_COUNT; i++) {
         cr_log_info("%s: %u %% of the runs", met_names[i], 100 * runs[i] / SEEDS);
         /* A build with a small log must compact it in nearly every run. */
-        if (i != MET_SNAPSHOT || simulator.cluster->impl->log_max >= 256)
+        if (i != MET_SNAPSHOT || node_raft.log_max >= 256)
             cr_expect_leq(runs[i], SEEDS - SEEDS / 20, "%s: %u runs", met_names[i], runs[i]);
         cr_expect_eq(runs[i] > 0, i != MET_TASK_DELAY, "%s", met_names[i]); /* It has no tasks. */
     }
