@@ -3,6 +3,7 @@
 #include "stage.h"
 
 #include "goal.h"
+#include "liveness.h"
 
 /* Returns the nodes that must reply to their requests. A node that is cut off, or that others have
  * removed, may never learn their outcome, and some libraries then keep them pending. But a leader
@@ -34,8 +35,11 @@ bool stage_awaits_replies(const struct cluster *c) {
     return false;
 }
 
+/* A leader replies to a command before its followers apply it. If no other stage follows, this one
+ * waits for them, so that the phase ends with a converged live quorum. */
 bool replies_is_done(const struct cluster *c) {
-    return !stage_awaits_replies(c) || c->clock_us > c->goal.due_us;
+    if (c->clock_us > c->goal.due_us) return true;
+    return !stage_awaits_replies(c) && (stage_has_more(c) || liveness_has_converged(c));
 }
 
 void replies_end(struct cluster *c) { c->goal.has_missed_replies = stage_awaits_replies(c); }

@@ -86,6 +86,10 @@ scenario 'finally round transfer' 'finally away n5' liveness
 expect 1 "has not replied to a request for a leadership transfer" replay s.scn --node ./TRANSFERS.so
 exits 0 replay s.scn --node ./NOTHING.so
 
+# The followers apply the last command after its reply, and the liveness phase waits for them.
+printf '%s\n' 'cluster 3' 'workload rate 100/s clients 1' 'run 500ms' liveness 'expect converged' >s.scn
+exits 0 replay s.scn --node hosted:raft+replicates-at-heartbeats+ends-requests --level 0 --seeds 1..20
+
 # A leader that has removed itself still owes its replies, but a node that stays cut off does not.
 scenario 'finally remove leader' liveness
 exits 0 replay s.scn --node ./NOTHING.so
