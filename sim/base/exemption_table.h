@@ -148,8 +148,8 @@ EXEMPTION(TIMEOUT_IN_TICKS, "timeout-in-ticks", SAFE, "hosted:raft+ticks", \
 EXEMPTION(REQUEST_OF_WINNER, "request-of-winner", SAFE, "hosted:raft+late-vote-requests", \
     "A request for votes may leave when its sender has already won, as that of a sole voter to its learners does. It is no heartbeat.", \
     MESSAGE_TIMER_NOT_RESET) \
-EXEMPTION(REQUEST_IN_NEW_TERM, "request-in-new-term", SAFE, "hosted:raft+no-pre-candidate+no-storage", \
-    "A node that learns a term from the leader's refusal may ask for pre-votes again at once, which is no reply. Its later packets count.", \
+EXEMPTION(AMBIGUOUS_REPLY, "ambiguous-reply", POSTPONED, "hosted:raft+adopts-commit", \
+    "A follower's packet may be no reply if it leaves with another, before a sync ends, or as the follower enters the term. Its later packets count.", \
     MESSAGE_NEEDLESS_STEP_DOWN) \
 EXEMPTION(DELAYED_TASK, "delayed-task", OFF, "hosted:raft+tasks-with-timer-resets", \
     "A task that is stalled or waits for a sync may act on a timeout that later contact has outdated. Nodes at rest are checked.", \

@@ -71,7 +71,7 @@ static void check_leader(struct checks *k, const struct observation *o) {
                   !cluster_is_working_quorum(c, m, heard)))
         return;
     node_set certain = heard & (last->certain | node_bit(o->node));
-    if (is_exempt(k, EXEMPTION_REQUEST_IN_NEW_TERM, MESSAGE_NEEDLESS_STEP_DOWN,
+    if (is_exempt(k, EXEMPTION_AMBIGUOUS_REPLY, MESSAGE_NEEDLESS_STEP_DOWN,
                   !cluster_is_working_quorum(c, m, certain)))
         return;
     contact_report_step_down(k, o, heard);
@@ -84,11 +84,22 @@ static void note_reply(struct checks *k, const struct observation *o) {
     struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
     if (cause->answered_term != o->after->term) return;
-    if (!sees(k, SEES_REPORTS) || cause->sent_step != k->nodes[cause->source].term_step)
+    if (!sees(k, SEES_REPORTS) || cause->sent_step > k->nodes[cause->source].ambiguous_step)
         last->certain |= node_bit(cause->source);
     if (node_set_has(last->answered, cause->source)) return;
     if (last->answered == 0) last->at_us = cause->now_us;
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
+}
+
+/* Packets are opaque. A node that learns a term from a refusal may ask for pre-votes again at once, and a
+ * follower may send other news before its reply, which may wait for a sync. */
+static bool has_ambiguous_reply(const struct observation *o) {
+    const struct node_effects *e = o->step->effects;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < e->packet_count; i++)
+        count += e->packets[i].target == o->step->cause.source;
+    return count > 1 || o->after->term != o->before->term ||
+           (count == 1 && may_wait_for_disk(o->cluster, o->node));
 }
 
 static bool may_be_vote_request(const struct checks *k, const struct cause *cause) {
@@ -114,7 +125,8 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     const struct cause *cause = &o->step->cause;
     bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
     last->is_delayed = last->is_delayed || is_delayed;
-    if (o->after->term != o->before->term) k->nodes[o->node].term_step = k->found.step;
+    if (sees(k, SEES_REPORTS) && has_ambiguous_reply(o))
+        k->nodes[o->node].ambiguous_step = k->found.step;
     /* The reset of a connection is newer evidence than the packets that came over it. */
     if (cause->event == HOSTED_DISCONNECTED) last->answered = last->leader = 0;
     if (is_timer) {

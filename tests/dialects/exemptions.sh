@@ -33,7 +33,7 @@ done
 expect 0 "$count passed, 0 failed (" replay "$scenarios"
 exits 0 fmt --check "$scenarios"/*.scn
 
-# The rules themselves accept these correct nodes.
+# These correct nodes pass too.
 exits 0 replay "$root/tests/dialects/safe"
 
 command_exits 2 env RAFTSIM_WITHOUT_EXEMPTION=nothing "$raftsim" run --seed 1

@@ -81,6 +81,20 @@ Test(contact, an_election_begins_with_the_own_vote) {
     }
 }
 
+Test(contact, only_a_packet_that_leaves_alone_is_surely_a_reply) {
+    enum { ALONE, ONE_OF_TWO, BEFORE_SYNC, VARIANTS };
+    for (int variant = ALONE; variant < VARIANTS; variant++) {
+        begin_with(HOST_TIMER_RESETS);
+        EVENT(1, SEND(2));
+        if (variant == ALONE) RECEIVE(1, 2, SEND(1), SEND(3));
+        if (variant == ONE_OF_TWO) RECEIVE(1, 2, SEND(1), SEND(1));
+        if (variant == BEFORE_SYNC) RECEIVE(1, 2, SEND(1), SAVE, SYNC_ASYNC(1));
+        deliver(2, 1);
+        fire_after(1, MS, HOST_FOLLOWER);
+        EXPECT(variant == ALONE ? "contact/step-down-despite-quorum" : "");
+    }
+}
+
 Test(contact, a_leader_that_hears_from_a_quorum_stays) {
     enum { HEARD, NO_REPLY, EARLIER, LONG_AGO, IN_INBOX, HUNG_DISK, UNDECLARED, VARIANTS };
     for (int variant = HEARD; variant < VARIANTS; variant++) {
