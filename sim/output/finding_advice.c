@@ -38,7 +38,8 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
 static void print_lab_causes(const char *causes) {
     for (const char *at = causes; *at != 0; at = strchr(at, '\n') + 1) {
         char cause[OUTPUT_TEXT_MAX];
-        snprintf(cause, sizeof cause, "%.*s", (int)strcspn(at, "\n"), at);
+        snprintf(cause, sizeof cause, "%s", at);
+        cause[strcspn(cause, "\n")] = 0;
         output_line(stdout, at == causes ? "  " CAUSE_LABEL : "  other cause: ", cause);
     }
 }
