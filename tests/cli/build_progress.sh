@@ -28,6 +28,8 @@ is_interrupted() {
     pid=$!
     exec 3>keys
     wait_for test -s compiler
+    # An interrupt discards the messages that raftsim has not read yet.
+    wait_for grep -qF 'in two parts' background.out
     wait_for grep -qE "$1" background.out
     printf '\003' >&3
     ends_with 130
