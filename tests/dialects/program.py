@@ -53,9 +53,13 @@ class Program:
         with tempfile.TemporaryDirectory() as directory:
             return subprocess.run([self.path, *arguments], cwd=directory, stdin=subprocess.DEVNULL, capture_output=True, text=True)
 
+    def simulate(self, *arguments: str) -> "subprocess.CompletedProcess[str]":
+        """Uses one worker, because the matrix already runs its commands in parallel."""
+        return self.run(*arguments, "-j", "1", "--format", "json")
+
     def search(self, subject: Subject, first: int, last: int) -> tuple[Optional[Record], Record]:
         """Returns the first finding, and the summary with the warnings about exemptions."""
-        result = self.run("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--no-shrink", "--format", "json")
+        result = self.simulate("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--no-shrink")
         records = [json.loads(line) for line in result.stdout.splitlines()]
         summary = next((r for r in records if r["type"] == "summary"), None)
         if summary is None or result.returncode not in (0, *FINDING_CODES):

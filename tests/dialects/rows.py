@@ -38,7 +38,7 @@ def plan_rows(dialects: dict[str, Dialect], options: argparse.Namespace) -> list
 
 def check_row(program: Program, row: Row, options: argparse.Namespace) -> list[str]:
     """Returns a report for each command that has failed."""
-    node = [f"hosted:raft+{row.names}", "--level", str(row.level), "--format", "json"]
+    node = [f"hosted:raft+{row.names}", "--level", str(row.level)]
     commands = {
         "check-node": ["check-node", *node],
         "known-bugs": ["check-node", "--known-bugs", *node],
@@ -47,9 +47,9 @@ def check_row(program: Program, row: Row, options: argparse.Namespace) -> list[s
     }
     reports = []
     for part in options.parts:
-        result = program.run(*commands[part])
+        result = program.simulate(*commands[part])
         if result.returncode != 0:
-            command = " ".join(commands[part]).replace(" --format json", "")
+            command = " ".join(commands[part])
             reports.append(f"  raftsim {command}: exit {result.returncode}{describe_failures(result.stdout)}{result.stderr.rstrip()}")
     return reports
 
