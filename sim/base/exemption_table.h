@@ -150,7 +150,7 @@ EXEMPTION(REQUEST_OF_WINNER, "request-of-winner", SAFE, "hosted:raft+late-vote-r
     MESSAGE_TIMER_NOT_RESET) \
 EXEMPTION(AMBIGUOUS_REPLY, "ambiguous-reply", POSTPONED, "hosted:raft+adopts-commit", \
     "A follower's packet may be no reply if it leaves with another, before a sync ends, or as the follower enters the term. Its later packets count.", \
-    MESSAGE_NEEDLESS_STEP_DOWN) \
+    MESSAGE_NEEDLESS_STEP_DOWN, MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
 EXEMPTION(DELAYED_TASK, "delayed-task", OFF, "hosted:raft+tasks-with-timer-resets", \
     "A task that is stalled or waits for a sync may act on a timeout that later contact has outdated. Nodes at rest are checked.", \
     MESSAGE_TIMER_NOT_RESET, MESSAGE_NEEDLESS_STEP_DOWN) \

@@ -91,14 +91,13 @@ static void note_reply(struct checks *k, const struct observation *o) {
     last->answered |= node_bit(cause->source) & node_members_all(shadow_acting(k, o->node));
 }
 
-/* Packets are opaque. A node that learns a term from a refusal may ask for pre-votes again at once, and a
- * follower may send other news before its reply, which may wait for a sync. */
-static bool has_ambiguous_reply(const struct observation *o) {
+/* A follower may also send other news before its reply, which may wait for a sync. */
+static bool has_ambiguous_reply(const struct checks *k, const struct observation *o) {
     const struct node_effects *e = o->step->effects;
     uint32_t count = 0;
     for (uint32_t i = 0; i < e->packet_count; i++)
         count += e->packets[i].target == o->step->cause.source;
-    return count > 1 || o->after->term != o->before->term ||
+    return count > 1 || unseen_reply_may_be_request(k, o) ||
            (count == 1 && may_wait_for_disk(o->cluster, o->node));
 }
 
@@ -125,7 +124,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     const struct cause *cause = &o->step->cause;
     bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
     last->is_delayed = last->is_delayed || is_delayed;
-    if (sees(k, SEES_REPORTS) && has_ambiguous_reply(o))
+    if (sees(k, SEES_REPORTS) && has_ambiguous_reply(k, o))
         k->nodes[o->node].ambiguous_step = k->found.step;
     /* The reset of a connection is newer evidence than the packets that came over it. */
     if (cause->event == HOSTED_DISCONNECTED) last->answered = last->leader = 0;

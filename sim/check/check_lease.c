@@ -4,13 +4,15 @@
 
 #include "read_report.h"
 
-/* A late reply does not replace a prompt one whose lease still lasts. */
+/* A late or ambiguous reply does not replace a prompt one whose lease still lasts. */
 static void note_reply(struct checks *k, const struct observation *o, uint64_t term,
-                       bool is_prompt) {
+                       enum lease_reply reply) {
     struct read_shadow *r = &k->nodes[o->node].read;
     bool lasts = o->step->cause.now_us - r->replied_us < o->cluster->config.lease_us;
-    if (!is_prompt && r->replied_term >= term && r->is_prompt && lasts) return;
-    r->is_prompt = is_prompt;
+    if (reply != LEASE_REPLY_PROMPT && r->replied_term >= term && r->reply == LEASE_REPLY_PROMPT &&
+        lasts)
+        return;
+    r->reply = reply;
     r->replied_term = term;
     r->replied_us = o->step->cause.now_us;
     r->replied_step = o->step->cause.step;
@@ -46,7 +48,8 @@ static void check_support(struct checks *k, const struct observation *o, enum me
         return;
     if (o->step->cause.now_us - r->replied_us >= o->cluster->config.lease_us) return;
     if (is_exempt(k, EXEMPTION_RELEASED_LEASE, message, is_released(k, l, candidate, term))) return;
-    if (is_exempt(k, EXEMPTION_LATE_REPLY, message, !r->is_prompt)) return;
+    if (is_exempt(k, EXEMPTION_LATE_REPLY, message, r->reply == LEASE_REPLY_LATE)) return;
+    if (is_exempt(k, EXEMPTION_AMBIGUOUS_REPLY, message, r->reply == LEASE_REPLY_AMBIGUOUS)) return;
     if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, message,
                   unseen_may_have_transferred(k, l->term, 0)))
         return;
@@ -72,7 +75,8 @@ void check_lease_promise(struct checks *k, const struct observation *o) {
     if (p->type == PROMISE_VOTE)
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, p->candidate, p->term);
     else if (p->type == PROMISE_APPEND && l != NULL)
-        note_reply(k, o, p->term, is_prompt_reply(o, l->leader));
+        note_reply(k, o, p->term,
+                   is_prompt_reply(o, l->leader) ? LEASE_REPLY_PROMPT : LEASE_REPLY_LATE);
 }
 
 /* ---- what views show, with SEES_TIMER ---- */
@@ -89,6 +93,11 @@ static void note_election(struct checks *k, const struct observation *o) {
     k->nodes[l->leader].read.succeeded_step = k->found.step;
 }
 
+static enum lease_reply classify_reply(const struct checks *k, const struct observation *o) {
+    if (cluster_may_have_delayed_task(o->cluster, o->node)) return LEASE_REPLY_LATE;
+    return unseen_reply_may_be_request(k, o) ? LEASE_REPLY_AMBIGUOUS : LEASE_REPLY_PROMPT;
+}
+
 /* The promise of a node of node.h ends when its timer fires, which a scenario or a slack in the order
  * of events lets happen early. The clock of a hosted node jumps ahead instead. */
 void check_lease_step(struct checks *k, const struct observation *o) {
@@ -99,6 +108,5 @@ void check_lease_step(struct checks *k, const struct observation *o) {
     if (o->after->term != o->before->term && o->after->role >= NODE_CANDIDATE) note_election(k, o);
     if (observed_new_vote(o))
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, o->after->vote, o->after->term);
-    if (unseen_is_reply_to_leader(k, o))
-        note_reply(k, o, o->after->term, !cluster_may_have_delayed_task(o->cluster, o->node));
+    if (unseen_is_reply_to_leader(k, o)) note_reply(k, o, o->after->term, classify_reply(k, o));
 }

@@ -99,6 +99,13 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
            unseen_still_leads(k, cause->source, v->term);
 }
 
+/* True if what looks like a reply may be a request. Packets are opaque, and a node that learns a term
+ * from the leader's refusal may ask for pre-votes again at once. */
+static inline bool unseen_reply_may_be_request(const struct checks *k,
+                                               const struct observation *o) {
+    return sees(k, SEES_REPORTS) && o->after->term != o->before->term;
+}
+
 /* ---- commits ---- */
 
 /* True if a node may have committed `index` while it deferred its status. The index is beyond the

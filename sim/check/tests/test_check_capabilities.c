@@ -126,9 +126,8 @@ static void read_by_lease(uint64_t number) {
                      OPS(REPLY(request_id(REQUEST_READ, handle), HOST_BY_LEASE))));
 }
 
-/* n1 has a lease by the reply of n2, and has used it. */
-static void begin_lease(uint32_t capabilities) {
-    begin_with(capabilities);
+/* n1 gets a lease by the reply of n2, and uses it. */
+static void use_lease(void) {
     cluster->config.lease_us = LEASE_US;
     cluster->stamps.is_on = true;
     EVENT(1, SEND(2));
@@ -141,7 +140,8 @@ static void begin_lease(uint32_t capabilities) {
 Test(lease, a_voter_keeps_its_promise) {
     enum { EARLY, AFTER_TICK, AFTER_RESTART, EXPIRED, TRANSFER, UNDECLARED, VARIANTS };
     for (int variant = EARLY; variant < VARIANTS; variant++) {
-        begin_lease(variant == UNDECLARED ? 0 : HOST_TIMER_RESETS);
+        begin_with(variant == UNDECLARED ? 0 : HOST_TIMER_RESETS);
+        use_lease();
         if (variant == AFTER_TICK) fire_after(2, LEASE_US - 1, HOST_FOLLOWER);
         if (variant == EXPIRED) fire_after(2, LEASE_US, HOST_FOLLOWER);
         if (variant == AFTER_RESTART) crash(2, 0);
@@ -157,9 +157,30 @@ Test(lease, a_voter_keeps_its_promise) {
     }
 }
 
+Test(lease, the_packet_with_which_a_node_enters_the_term_may_be_a_request) {
+    for (int replies_later = 0; replies_later <= 1; replies_later++) {
+        declare(3)->capabilities |= HOST_TIMER_RESETS;
+        begin(3);
+        elect(2);
+        use_lease();
+        node(3)->status.term = 1;
+        for (int i = 0; i <= replies_later; i++) {
+            EVENT(1, SEND(3));
+            RECEIVE(1, 3, SEND(1));
+        }
+        vote(2, 2, 2);
+        EVENT(2, SEND(3));
+        vote(3, 2, 2);
+        RECEIVE(2, 3, SAVE, SYNC);
+        complete(3);
+        EXPECT(replies_later ? "lease-promise/vote-within-lease" : "");
+    }
+}
+
 Test(lease, ends_when_the_target_of_a_transfer_starts_its_election) {
     for (int is_requested = 0; is_requested <= 1; is_requested++) {
-        begin_lease(HOST_TIMER_RESETS);
+        begin_with(HOST_TIMER_RESETS);
+        use_lease();
         EVENT(1, SEND(3));
         vote(3, 2, 3);
         if (is_requested) RECEIVE(1, 3, SAVE, SYNC);
