@@ -18,6 +18,22 @@ static void commit_with_leader(struct layer *l, const struct item *event) {
 }
 const struct hooks follower_commits = {.take = layer_drops_injected, .after = commit_with_leader};
 
+/* The core takes a layer's commit as a follower, so it does not reply to the clients. */
+static void commit_as_leader(struct layer *l, raft_index index) {
+    const struct raft *r = raft_of(l);
+    const raft_index first = r->commit + 1;
+    layer_commit(l, index);
+    for (raft_index i = first; i <= r->commit; i++) {
+        const struct raft_entry *entry = raft_entry_at(r, i);
+        if (entry->term != r->term) continue;
+        struct item reply = {CALL_REPLY, .id = entry->command};
+        if (entry->type == RAFT_SESSION) reply.value = i;
+        else if (entry->type != RAFT_COMMAND) continue;
+        else if (raft_verdict_at(r, i) == RAFT_EXPIRED) reply.outcome = HOST_NO_SESSION;
+        layer_pass(l, &reply);
+    }
+}
+
 /* A follower that knows of a later commit than its leader says so. The leader has that entry (5.4). */
 static bool exchange_commits(struct layer *l, struct item *item) {
     if (l->wrapper->core == NULL) return false;
@@ -32,7 +48,7 @@ static bool exchange_commits(struct layer *l, struct item *item) {
     if (m == NULL) return layer_drops_injected(l, item);
     if (r->role == RAFT_LEADER && m->term == r->term && m->commit > r->commit &&
         m->commit <= r->last)
-        layer_commit(l, m->commit);
+        commit_as_leader(l, m->commit);
     return true;
 }
 const struct hooks adopts_commit = {.take = exchange_commits};
@@ -50,7 +66,7 @@ static void commit_by_earlier_members(struct layer *l, const struct item *event)
     for (uint32_t id = 1; id <= config_of(l)->node_count; id++)
         if (id != r->config.self && (peers & bit_of(id)) && r->peers[id].match >= index)
             copies |= bit_of(id);
-    if (earlier.outgoing == 0 && is_majority(earlier.voters, copies)) layer_commit(l, index);
+    if (earlier.outgoing == 0 && is_majority(earlier.voters, copies)) commit_as_leader(l, index);
 }
 const struct hooks quorum_per_entry = {.take = layer_drops_injected,
                                        .after = commit_by_earlier_members};
