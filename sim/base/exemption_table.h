@@ -63,7 +63,7 @@ EXEMPTION(DELAYED_TRANSFER, "delayed-transfer", SAFE, "hosted:raft+late-packets"
     "The target of a leadership transfer needs no pre-votes, and may start its election in a later event than that of the request.", \
     MESSAGE_TOO_FEW_PREVOTES) \
 EXEMPTION(UNSEEN_TRANSFER, "unseen-transfer", OFF, "hosted:raft+deferred-status", \
-    "A leader that defers its status may have transferred leadership unseen. Elections after other terms are checked.", \
+    "A leader that defers its status, or exits within an event, may have transferred leadership unseen. Elections after other terms are checked.", \
     MESSAGE_TOO_FEW_PREVOTES, MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
 EXEMPTION(EARLIER_PREVOTE, "earlier-pre-vote", OFF, "hosted:raft+late-sends", \
     "A pre-vote may have been granted by a state that no status shows, if it leaves late or a status is deferred. It must still arrive.", \

@@ -83,8 +83,8 @@ static inline bool unseen_may_lead(const struct checks *k, node_id id) {
 bool unseen_still_leads(const struct checks *k, node_id id, uint64_t term);
 /* The nodes that a blocked leader may have asked to succeed it. */
 node_set unseen_successors(const struct checks *k, node_id id);
-/* True if a leader of that term may have transferred leadership while it deferred its status. No
- * leader transfers to itself, so the target, if it is not 0, cannot excuse its own election. */
+/* True if a leader of that term may have transferred leadership while it deferred its status, or as it
+ * halted. No leader transfers to itself, so the target, if it is not 0, cannot excuse its own election. */
 bool unseen_may_have_transferred(const struct checks *k, uint64_t term, node_id target);
 
 /* True if the node is a follower, and has replied to a packet of the leader of its term. A leader that
