@@ -31,8 +31,8 @@ echo 'panic/* | A reason | | when no-such-event' >known.txt
 exits 2 run --known known.txt
 events=$(sed 's/.* crash,/crash,/; s/ //g' err)
 
-# A file `json` has pairs of lines: a command, and the names of the fields that it printed. The members of `exemptions` and `rule_cases`
-# are not among them, because they depend on the runs. Most releases have the same commands, and each runs only once.
+# A file `json` has pairs of lines: a command, and the names of the fields that it printed. The members of `exemptions`, `exempted_cases`
+# and `rule_cases` are not among them, because they depend on the runs. Most releases have the same commands, and each runs only once.
 cp "$released"/f9b74b4/P01.scn .
 for file in "$released"/*/json; do
     while read -r command && read -r names; do

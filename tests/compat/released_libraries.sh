@@ -60,24 +60,26 @@ expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --t
 expect 1 "required: pthread_cond_timedwait" run --node ./threads.so --seeds 1..20 --steps 200 --no-shrink
 exits 0 run --machine ./writer.so --seeds 1..5 --profile crashy
 
-mkdir ../0.5.0 && cd ../0.5.0 || exit 1
-tar -xzf "$released/dabf38cc/libraries.tar.gz"
-for file in adapters/*/known.txt; do exits 0 merge "$released"/dabf38cc/shards/*.json --known "$file"; done
-
-sdk_library template.so sdk/c/template/node.c
-exits 0 run --node ./template.so --seeds 1..20
-exits 0 replay --node ./template.so "$released/dabf38cc/kept"
-
-# kept NAME CHECK SCRIPT - `keep` of that release saved the scenario NAME for the template with this edit, which still fails it.
+# kept NAME CHECK SCRIPT - `keep` of the release saved the scenario NAME for the template with this edit, which still fails it.
 kept() {
     edit sdk/c/template/node.c "$1.c" "$3"
     sdk_library "$1.so" "$1.c"
-    expect 1 "violation $2" replay --node "./$1.so" "$released/dabf38cc/kept/$1.scn"
+    expect 1 "violation $2" replay --node "./$1.so" "$released/$release/kept/$1.scn"
 }
-kept vote leader-completeness 's/ && is_up_to_date//'
-kept commit commit-quorum '/(5.4.2)/d'
-kept sync promise-durable '/record_log_sync/d' # This one was a failed test of check-node.
 
-sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
-expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace
+for release in dabf38cc 2429cd91; do
+    mkdir "../$release" && cd "../$release" || exit 1
+    tar -xzf "$released/$release/libraries.tar.gz"
+    for file in adapters/*/known.txt; do exits 0 merge "$released/$release"/shards/*.json --known "$file"; done
+
+    sdk_library template.so sdk/c/template/node.c
+    exits 0 run --node ./template.so --seeds 1..20
+    exits 0 replay --node ./template.so "$released/$release/kept"
+    kept vote leader-completeness 's/ && is_up_to_date//'
+    kept commit commit-quorum '/(5.4.2)/d'
+    kept sync promise-durable '/record_log_sync/d' # That of dabf38cc was a failed test of check-node.
+
+    sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
+    expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace
+done
 finish

@@ -14,17 +14,21 @@ builds_and_passes() {
     exits 0 run --node "$node" --seeds 1..20 -j 1 --no-shrink
 }
 
-# project NAME SDK NODE BUILD - SDK is the directory of the project's copy.
+# project NAME SDK NODE BUILD - SDK lists the directories of the project's copy.
 project() {
     node=$3 build=$4
     cd "$work/$release/$1" || exit 1
     builds_and_passes
-    if [ "$1" = threads ]; then exits 0 new-node cpp ../new-threads --threads; else exits 0 new-node "$1" "../new-$1"; fi
-    rm -r "$2" && cp -R "../new-$1/$2" "$2"
+    case $1 in
+    threads) exits 0 new-node cpp "../new-$1" --threads ;;
+    java-threads) exits 0 new-node java "../new-$1" --threads ;;
+    *) exits 0 new-node "$1" "../new-$1" ;;
+    esac
+    for directory in $2; do rm -r "$directory" && cp -R "../new-$1/$directory" "$directory"; done
     builds_and_passes
 }
 
-for release in f0943179 ab5d47ce dabf38cc; do
+for release in f0943179 ab5d47ce dabf38cc 2429cd91; do
     mkdir "$work/$release"
     tar -xzf "$root/tests/compat/released/$release/projects.tar.gz" -C "$work/$release"
     project c include ./libnode.so 'make -B'
@@ -35,4 +39,15 @@ for release in f0943179 ab5d47ce dabf38cc; do
     project java src/main/java/raftsim ./node.sh 'rm -rf target && javac -d target/classes src/main/java/*/*.java'
     [ "$release" = f0943179 ] || project threads include ./libnode.so 'make -B'
 done
+
+release=2429cd91
+jdk=$("$root/sdk/java/threads/java.sh" --jdk 2>/dev/null) || skip "JDK 25 is not installed"
+project java-threads 'src/main/java/raftsim threads' ./node.sh \
+    "rm -rf target && threads/java.sh --prepare && '$jdk/bin/javac' -d target/classes src/main/java/*/*.java"
+
+# This node of that release uses Host.Listen and Host.Dial. It finds the current SDK beside it.
+cd "$work/$release/go" && tar -xzf "$root/tests/compat/released/$release/streams.tar.gz" && cd streams || exit 1
+command_exits 0 go run raftsim/cmd/buildnode -o node.so
+printf 'cluster 2\nrun 5s\n' >echo.scn
+expect 0 'echo of 12000 bytes' replay echo.scn --node ./node.so
 finish
