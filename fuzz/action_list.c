@@ -3,10 +3,10 @@
 
 #include <string.h>
 
-#include "choice.h"
+#include "base/common/choice.h"
+#include "base/common/text.h"
 #include "lines.h"
-#include "node_name.h"
-#include "text.h"
+#include "node/catalog/node_name.h"
 
 /* ---- the parts of a list ---- */
 

@@ -10,7 +10,7 @@
 #ifndef ACTION_LIST_H
 #define ACTION_LIST_H
 
-#include "campaign_parameters.h"
+#include "search/campaign/campaign_parameters.h"
 
 /* Inserts, removes, repeats or redirects a few actions. Data that is not a list becomes one, with the
  * node and a cluster size of the campaign. Returns the new size. */

@@ -2,7 +2,7 @@
 #ifndef BEHAVIOUR_H
 #define BEHAVIOUR_H
 
-#include "cluster.h"
+#include "cluster/world/cluster.h"
 
 /* Reports that an input has begun. libFuzzer 14 exits if its first input has no coverage at all. */
 void behaviour_note_input(void);

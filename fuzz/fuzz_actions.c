@@ -6,13 +6,13 @@
 #include <string.h>
 
 #include "action_list.h"
+#include "base/os/clock.h"
 #include "behaviour.h"
-#include "check_list.h"
-#include "clock.h"
 #include "fuzz.h"
-#include "rare_features.h"
-#include "scenario_parse.h"
-#include "scenario_play.h"
+#include "run/scenario/check_list.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_play.h"
+#include "search/fuzzing/rare_features.h"
 #include "target.h"
 
 static struct player player;

@@ -6,7 +6,7 @@
 #include <unistd.h>
 
 #include "fuzz.h"
-#include "saved_run.h"
+#include "run/seed/saved_run.h"
 
 static char path[64];
 

@@ -10,10 +10,10 @@
 
 #include "fuzz.h"
 #include "lines.h"
-#include "nodes.h"
-#include "scenario_parse.h"
-#include "scenario_play.h"
-#include "scenario_print.h"
+#include "node/catalog/nodes.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_play.h"
+#include "run/scenario/scenario_print.h"
 
 static struct simulator simulator;
 static struct player player;

@@ -9,8 +9,8 @@
 #include <stdlib.h>
 
 #include "fuzz.h"
-#include "hammer.h"
-#include "random_events.h"
+#include "raft/tests/hammer.h"
+#include "raft/tests/random_events.h"
 
 enum { EVENT_SIZE = 4 };
 

@@ -6,7 +6,7 @@
 #define RAFT_CRC32C_H
 #define raft_crc32c(sum, bytes, size) ((void)(sum), (void)(bytes), (void)(size), 0U)
 #define RAFT_SECTOR 128
-#include "storage.c" /* NOLINT(bugprone-suspicious-include): another one than in the library. */
+#include "raft/storage.c" /* NOLINT(bugprone-suspicious-include): another one than in the library. */
 
 #include <stdlib.h>
 

@@ -9,16 +9,16 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "base/common/simulated_libc.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/threaded_library.h"
 #include "behaviour.h"
-#include "clock.h"
-#include "exit_code.h"
-#include "finding_table.h"
-#include "fuzzer.h"
-#include "known.h"
-#include "nodes.h"
-#include "simulated_libc.h"
-#include "store.h"
-#include "threaded_library.h"
+#include "node/catalog/nodes.h"
+#include "search/campaign/exit_code.h"
+#include "search/campaign/finding_table.h"
+#include "search/campaign/known.h"
+#include "search/fuzzing/fuzzer.h"
 
 struct target target;
 

@@ -1,5 +1,5 @@
 /* target.h - what fuzz_cluster and fuzz_actions share: their options, and the lines that they print for
- * `raftsim fuzz` (sim/fuzzing/fuzzer.h). libFuzzer ignores options that start with two dashes:
+ * `raftsim fuzz` (sim/search/fuzzing/fuzzer.h). libFuzzer ignores options that start with two dashes:
  *
  *     --node=NAME        the node, as in a saved run (default: $RAFTSIM_NODE, or raft)
  *     --request=TEXT     the values of --nodes and --set, as in input.h
@@ -12,7 +12,7 @@
 #ifndef TARGET_H
 #define TARGET_H
 
-#include "input.h"
+#include "search/fuzzing/input.h"
 
 /* The result for an input that libFuzzer should keep out of the corpus; before version 15 it ignores
  * the result. Honggfuzz exits at any result but 0, which .clusterfuzzlite/build.sh therefore sets. */

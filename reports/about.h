@@ -5,8 +5,8 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#include "replicas.h"
-#include "violation.h"
+#include "base/common/violation.h"
+#include "node/machine/replicas.h"
 
 /* Texts are borrowed; NULL or empty: there is none. */
 struct report_about {

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "hash.h"
+#include "base/common/hash.h"
 
 /* ---- bytes and numbers ---- */
 

@@ -10,8 +10,8 @@
 #ifndef EVENT_H
 #define EVENT_H
 
-#include "action_text.h"
-#include "performed_text.h"
+#include "check/describe/action_text.h"
+#include "check/describe/performed_text.h"
 
 enum report_kind {
     REPORT_ACTION,  /* Something happened that is about no packet: see `action`. */

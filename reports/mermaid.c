@@ -4,7 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "text.h"
+#include "base/common/text.h"
 
 void mermaid_begin(struct mermaid *m, FILE *out) { *m = (struct mermaid){.out = out}; }
 

@@ -5,7 +5,7 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "json_writer.h"
+#include "base/common/json_writer.h"
 #include "packed.h"
 #include "page_template.h"
 

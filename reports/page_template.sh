@@ -12,7 +12,7 @@ for file; do
     esac
 done
 {
-    printf '%s\n' '/* Made by page_template.sh. */' '#include "page_template.h"' '' "const char ${name}[] = {"
+    printf '%s\n' '/* Made by page_template.sh. */' '#include "reports/page_template.h"' '' "const char ${name}[] = {"
     # shellcheck disable=SC2086 # the files are words
     {
         sed '/@style@/,$d' "$page"

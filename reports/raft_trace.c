@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "json_writer.h"
+#include "base/common/json_writer.h"
 
 void raft_trace_begin(struct raft_trace *t, FILE *out) { *t = (struct raft_trace){.out = out}; }
 

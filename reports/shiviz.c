@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "json_writer.h"
+#include "base/common/json_writer.h"
 
 void shiviz_begin(struct shiviz *s, FILE *out) {
     *s = (struct shiviz){.out = out};

@@ -5,9 +5,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "action_text.h"
-#include "command.h"
-#include "node_set.h"
+#include "base/common/node_set.h"
+#include "check/describe/action_text.h"
+#include "cluster/world/command.h"
 
 #define NAME_OF(name) #name,
 const char *const timeline_column_names[] = {TIMELINE_COLUMNS(NAME_OF)};

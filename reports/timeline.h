@@ -13,10 +13,10 @@
 #ifndef TIMELINE_H
 #define TIMELINE_H
 
+#include "check/describe/performed_text.h"
+#include "check/describe/triggers.h"
 #include "columns.h"
 #include "event.h"
-#include "performed_text.h"
-#include "triggers.h"
 
 /* X(name): a column. The one after a text holds its numbers. */
 #define TIMELINE_COLUMNS(X)                                                                        \

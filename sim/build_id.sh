@@ -5,7 +5,7 @@ output=$1 suffix=$2
 shift 2
 hash=$(cat "$@" | sha256sum | cut -c1-12)
 cat >"$output" <<END
-#include "build_id.h"
+#include "node/catalog/build_id.h"
 
 const char build_id[] = "$hash-$suffix";
 END

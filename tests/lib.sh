@@ -228,7 +228,7 @@ edit() {
 naive() {
     _name=$1
     shift
-    edit "$root/sim/node/node_naive.c" "$_name.c" "$@"
+    edit "$root/sim/node/catalog/node_naive.c" "$_name.c" "$@"
     library "$_name.c" "$_name.so" -O0 -Dnode_naive=raftsim_node
 }
 
@@ -264,16 +264,16 @@ store() {
 
 # core_cc ARGUMENT... - compiles sources of the core and its adapter, which exports the node as `core`.
 core_cc() {
-    ${CC:-cc} -fPIC -O0 -w -I"$root/raft" -I"$root/include" -I"$root/sim/node" -I"$root/sim/base" -DNODE_RAFT=core \
-        '-DNODE_RAFT_NAME="core"' -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536 "$@" || fail "the core does not build"
+    ${CC:-cc} -fPIC -O0 -w -I"$root/raft" -I"$root/include" -I"$root" -I"$root/sim" -I"$root/sim/node/catalog" \
+        -DNODE_RAFT=core '-DNODE_RAFT_NAME="core"' -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536 "$@" || fail "the core does not build"
 }
 
 # core_objects - compiles the core and its adapter into core/*.o.
 core_objects() (
     mkdir core && cd core || exit 1
     cp "$root"/raft/*.c . && rm example.c
-    for _file in node/node_raft node/raft_bytes node/node_bytes node/disk base/text; do cp "$root/sim/$_file.c" .; done
-    core_cc -c ./*.c
+    for _file in node_raft raft_bytes node_bytes disk; do cp "$root/sim/node/catalog/$_file.c" .; done
+    core_cc -c ./*.c "$root/sim/base/common/text.c"
 )
 
 # behaves_like_naive LIBRARY SEEDS - the library gives the digests of the built-in naive node. The test must require jq.

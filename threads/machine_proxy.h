@@ -4,7 +4,7 @@
 
 #include <raftsim/machine.h>
 
-#include "machine_environment.h"
+#include "node/machine/machine_environment.h"
 
 /* Sets runtime_host of the current process. Without `files`, a call on a file is a finding. */
 void machine_proxy_start(const struct machine_environment *, struct machine_host *files);

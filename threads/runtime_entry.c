@@ -1,4 +1,4 @@
-/* runtime_entry.c - what the program calls (sim/os/threaded_entry.h).
+/* runtime_entry.c - what the program calls (sim/base/os/threaded_entry.h).
  *
  *     1. The program loads the runtime, and calls prepare().
  *     2. It loads the library under test, whose constructors run on the real stack.

@@ -2,7 +2,7 @@
 #ifndef RUNTIME_SERVICES_H
 #define RUNTIME_SERVICES_H
 
-#include "threaded_entry.h"
+#include "base/os/threaded_entry.h"
 
 /* NULL only while the constructors of the runtime itself run. */
 extern const struct threaded_services *runtime_services;

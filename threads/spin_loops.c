@@ -16,11 +16,11 @@
 #include <time.h>
 #include <ucontext.h>
 
+#include "base/os/threaded_entry.h"
 #include "process_failure.h"
 #include "process_memory.h"
 #include "process_random.h"
 #include "thread_scheduler.h"
-#include "threaded_entry.h"
 
 enum {
     LAP_STEPS_MAX = 512,

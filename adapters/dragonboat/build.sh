@@ -1,8 +1,8 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the commit that go.mod pins, for another version of the
 # module v4, or for a checkout.
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 # shellcheck source=sdk/go/select_go.sh
 . "$root/sdk/go/select_go.sh"
 library=github.com/lni/dragonboat/v4

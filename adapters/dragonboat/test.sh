@@ -3,8 +3,8 @@
 # one, runs are deterministic, a checkout builds and loses a finding with its fix, and the bugs also show without raftsim.
 # check-node takes most of a minute with this library.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here/last-peer.scn" "$here/deposed-voter.scn" --node "$node"
 $is_full || exit 0
@@ -17,7 +17,7 @@ edit() {
     sed -e "$2" "my checkout@1/$1" >edited
     ! cmp -s edited "my checkout@1/$1" || fail "the edit no longer applies to $1"
     mv edited "my checkout@1/$1"
-    checkout=$("$here/../build.sh" dragonboat --path "my checkout@1")
+    checkout=$("$here/../scripts/build.sh" dragonboat --path "my checkout@1")
 }
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' github.com/lni/dragonboat/v4)" "my checkout@1" && chmod -R u+w "my checkout@1"
 edit internal/tan/record.go 's/errors.Is(err, ErrZeroedChunk) ||/& errors.Is(err, ErrCRCMismatch) ||/'

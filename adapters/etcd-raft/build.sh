@@ -4,8 +4,8 @@
 # Two other forms work: `build.sh OUTPUT MODULE@VERSION`, and `GOPATH=DIR build.sh OUTPUT` if DIR has the library's sources.
 module=
 case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 # shellcheck source=sdk/go/select_go.sh
 . "$root/sdk/go/select_go.sh"
 current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''

@@ -1,8 +1,8 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and legal runs give none. With --full, the campaign passes with the known
 # findings but not with an injected bug, and each older version, Debian's package and a checkout build and have their findings.
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 44
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/unapplied-removal.scn" --node "$node"
@@ -26,7 +26,7 @@ done
 refuses() {
     text=$1 code=0
     shift
-    "$here/../build.sh" "$@" >out 2>&1 || code=$?
+    "$here/../scripts/build.sh" "$@" >out 2>&1 || code=$?
     if [ $code -ne 3 ] || [ "$(wc -l <out)" -ne 1 ] || ! grep -F "$text" out; then fail "build.sh $*: exit $code, $(cat out)"; fi
 }
 refuses "etcd-raft 3.3.27 is not supported" etcd-raft@3.3.27
@@ -63,17 +63,17 @@ GOPATH=/usr/share/gocode "$here/build.sh" gopath.so
 reproduces ./module.so "$here"/findings/3.6.0/*.scn
 
 cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3@v3.6.0)" "my checkout" && chmod -R u+w "my checkout"
-reproduces "$("$here/../build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn
+reproduces "$("$here/../scripts/build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn
 
 # A new leader serves reads before its first commit. Its read index is then too old. Two known findings have that signature, but
 # other conditions.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-reads && chmod -R u+w early-reads
 sed -i '/case pb.MsgReadIndex:/,/^\tcase /s/!r.committedEntryInCurrentTerm()/false/' early-reads/raft.go
-checkout=$("$here/../build.sh" etcd-raft --path early-reads)
+checkout=$("$here/../scripts/build.sh" etcd-raft --path early-reads)
 expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
 
 # A heartbeat reply does not resume a probe.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-probe && chmod -R u+w paused-probe
 sed -i '/case pb.MsgHeartbeatResp:/,/^$/{/pr.MsgAppFlowPaused = false/d}' paused-probe/raft.go
-checkout=$("$here/../build.sh" etcd-raft --path paused-probe)
+checkout=$("$here/../scripts/build.sh" etcd-raft --path paused-probe)
 expect 3 '--known file: progress/' run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink

@@ -1,8 +1,8 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the release that go.mod pins, for another one from 1.1 on,
 # or for a checkout. The version "production" is the pinned release with the library's own transport and stores.
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 # shellcheck source=sdk/go/select_go.sh
 . "$root/sdk/go/select_go.sh"
 library=github.com/hashicorp/raft

@@ -3,8 +3,8 @@
 # With --full, the known-findings file accepts those findings but not a new one, nothing leaks, older releases and a checkout build,
 # and the bugs also show without raftsim.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 43 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
@@ -34,7 +34,7 @@ injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, rafts
 # A copy of the adapter logs its goroutines and its memory in each of 500 seeds, which take more than a million steps.
 # A leak would raise the lowest count of goroutines. Go keeps what it has mapped, so the limit of memory leaves room for the largest run.
 mkdir -p copy/adapters
-cp -R "$here"/../*.sh "$here" copy/adapters && chmod -R u+w copy
+cp -R "$here/../scripts" "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
 cp "$here/testdata/leaks.go" "copy/adapters/$name"
 sed -i 's/^\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
@@ -75,14 +75,14 @@ expect 0 ' passed, 0 failed' run --node "$oldest" --profile calm --seeds 1..5 --
 # A checkout has the findings of its release.
 library=$(cd "$here" && go list -m -f '{{.Dir}}' github.com/hashicorp/raft)
 cp -R "$library" "my checkout@1" && chmod -R u+w "my checkout@1"
-checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
+checkout=$("$here/../scripts/build.sh" hashicorp-raft --path "my checkout@1")
 reproduces "$checkout" "$here/findings/stale-commit.scn"
 campaign_passes 1..100 "$checkout"
 
 # finds CODE SIGNATURE FILE EDIT - the campaign reports the bug that the sed script injects into the library's file.
 finds() {
     sed -e "$4" "$library/$3" >"my checkout@1/$3"
-    checkout=$("$here/../build.sh" hashicorp-raft --path "my checkout@1")
+    checkout=$("$here/../scripts/build.sh" hashicorp-raft --path "my checkout@1")
     expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
     cat "$library/$3" >"my checkout@1/$3"
 }

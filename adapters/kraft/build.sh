@@ -2,8 +2,8 @@
 # build.sh OUTPUT [--version VERSION | --path DIR] - compiles the adapter and the SDK with Maven. OUTPUT is a script that starts the JVM
 # with the classes and libraries in OUTPUT.d.
 # output: program
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 case $version in
 [0-3].* | 4.[0-3] | 4.[0-3].*) unsupported "Kafka $version is not supported: the adapter needs the interfaces of 4.4 or later" ;;
 esac

@@ -3,8 +3,8 @@
 # work, the known-findings file accepts a campaign but not a new bug, and a checkout is built.
 # raftsim starts a JVM for each test of check-node, which takes a minute in all.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 $is_full || exit 0
 

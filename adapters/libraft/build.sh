@@ -1,8 +1,8 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter for the installed libraft, which must be 0.15, or for a checkout
 # of that version in which `make` has run.
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 needed="the adapter needs libraft 0.15 (Debian 12)"
 case $version in '' | 0.15 | 0.15.0) ;; *) unsupported "libraft $version is not supported: $needed" ;; esac
 set --

@@ -1,8 +1,8 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, the other scenarios pass, and runs are deterministic. With --full,
 # campaigns find two of the bugs that lose committed entries, and the known-findings file accepts those findings but not a new one.
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here"/*.scn --node "$node"
 expect 0 ", links tcp, ids once, voters-min 2, digest " run --node "$node" --nodes 3 --profile calm --seeds 1..50 \
@@ -22,6 +22,6 @@ injected_bug_is_found 1..1000 io.c 's/a->snapshot = a->received.snapshot;/& a->s
 mkdir -p "my checkout/.libs" "my checkout/include"
 cp "$(cc -print-file-name=libraft.so)"* "my checkout/.libs"
 cp /usr/include/raft.h "my checkout/include"
-other=$("$here/../build.sh" libraft --path "my checkout")
+other=$("$here/../scripts/build.sh" libraft --path "my checkout")
 ldd "$other" | grep -F "my checkout/.libs/libraft.so" || fail "the node does not use the library of the checkout"
 reproduces "$other" "$here/findings/two-leaders.scn"

@@ -3,8 +3,8 @@
 # work, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
 # raftsim starts a JVM for each test of check-node, which takes most of a minute in all.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 expect 0 '1 passed' replay "$here/crash-during-install.scn" --node "$node"
 $is_full || exit 0

@@ -2,8 +2,8 @@
 # build.sh OUTPUT [--path PREFIX] - links the adapter with the NuRaft that is installed in PREFIX, or in the directory that this
 # variable names. It prefers the static library, which is faster.
 # prefix: NURAFT_PREFIX
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 [ -z "$version" ] || unsupported "NuRaft is in no registry: install version $version, and pass --path PREFIX instead"
 prefix=${path:-${NURAFT_PREFIX:-}}
 [ -n "$prefix" ] || unsupported "the adapter needs an installed NuRaft: pass --path PREFIX, or set NURAFT_PREFIX"

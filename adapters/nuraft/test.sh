@@ -1,8 +1,8 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
 # those findings but not a new one, the shared library gives the same runs, and the lost writes also show without raftsim.
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 
 # digest NODE OPTION... - prints the digest of a campaign that passes.
@@ -20,7 +20,7 @@ $is_full || exit 0
 mkdir -p "my prefix/lib"
 ln -s "$NURAFT_PREFIX/include" "my prefix"
 cp "$NURAFT_PREFIX/lib/libnuraft.so" "my prefix/lib"
-shared=$(digest "./$("$here/../build.sh" nuraft --path "my prefix")")
+shared=$(digest "./$("$here/../scripts/build.sh" nuraft --path "my prefix")")
 [ "$one" = "$shared" ] || fail "the static library gives $one, and the shared one gives $shared"
 
 # A follower acknowledges entries that it has not synced.

@@ -1,9 +1,9 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter as a shared library.
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
-# shellcheck source=adapters/cargo_lib.sh
-. "$here/../cargo_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
+# shellcheck source=adapters/scripts/cargo_lib.sh
+. "$here/../scripts/cargo_lib.sh"
 require_full_version
 wanted=$(cargo_version openraft)
 case $wanted in

@@ -1,10 +1,10 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
 # those findings but not a new one, the standalone reproduction and the scenarios of earlier releases show their bugs, and a checkout builds.
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
-# shellcheck source=adapters/cargo_lib.sh
-. "$here/../cargo_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
+# shellcheck source=adapters/scripts/cargo_lib.sh
+. "$here/../scripts/cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 expect 0 '5 passed' replay "$here"/*.scn --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism

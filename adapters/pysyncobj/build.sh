@@ -2,8 +2,8 @@
 # build.sh OUTPUT [--version VERSION | --path DIR] - installs PySyncObj, the SDK and the adapter into OUTPUT.d. OUTPUT becomes a link to
 # the adapter, because Python finds modules next to the target of a link.
 # output: program
-# shellcheck source=adapters/build_lib.sh
-. "$(dirname "$(realpath "$0")")/../build_lib.sh"
+# shellcheck source=adapters/scripts/build_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 python3 -c 'import sys; sys.exit(sys.version_info < (3, 10))' || unsupported "the adapter of PySyncObj needs Python 3.10 or later"
 if [ -n "$version" ] && ! printf '%s\n' 0.3.11 "$version" | sort -C -V; then
     unsupported "PySyncObj $version is not supported: the adapter needs 0.3.11 or later"

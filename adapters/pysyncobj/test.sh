@@ -2,8 +2,8 @@
 # test.sh RAFTSIM NODE [--full] - the findings and the standalone reproductions work, and a checkout builds. With --full, runs are
 # deterministic, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here"/*.scn --node "$node"
 

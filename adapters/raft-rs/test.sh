@@ -1,10 +1,10 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
 # those findings but not a new one, the standalone reproductions show their bugs, and a checkout builds.
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
-# shellcheck source=adapters/cargo_lib.sh
-. "$here/../cargo_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
+# shellcheck source=adapters/scripts/cargo_lib.sh
+. "$here/../scripts/cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 # Clients fill the log during the first half of this stall. The heartbeats of its second half are no message storm.
 sed -e '/^expect/d' -e 's/^mode manual/&\nset clients 2\nset retry 100ms\nset client 20ms/' \

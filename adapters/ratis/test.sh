@@ -3,8 +3,8 @@
 # reproductions work, the known-findings file accepts a campaign, and the release with the fix of RATIS-2605 lacks that bug.
 # raftsim starts a JVM for each scenario and each test of check-node, which takes seconds.
 # check-node: full
-# shellcheck source=adapters/test_lib.sh
-. "$(dirname "$(realpath "$0")")/../test_lib.sh"
+# shellcheck source=adapters/scripts/test_lib.sh
+. "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 if ! $is_full; then
     reproduces "$node" "$here/findings/heartbeat-match.scn" "$here/findings/unsynced-vote.scn"
     exit

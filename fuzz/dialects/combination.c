@@ -1,7 +1,7 @@
 /* combination.c - turns names of dialects into a node of host.h, and prints the table. */
+#include "base/common/text.h"
 #include "dialect.h"
-#include "node_dialect.h"
-#include "text.h"
+#include "node/catalog/node_dialect.h"
 
 /* ---- sets of dialects: one flag for each row ---- */
 

@@ -11,7 +11,7 @@ files=$(sed -n 's,^+++ b/,,p' "$patch")
 patch --quiet --fuzz=0 --strip=1 --directory="$work" --input="$patch"
 for file in $files; do
     if [ "$file" = raft/storage_files.h ]; then # A header is compiled as a part of the file that includes it.
-        sed -e "/^#include \"storage_files.h\"/{r $work/$file" -e 'd;}' "$root/sim/node/raft_files.c" >"$1"
+        sed -e "\,^#include \"raft/storage_files.h\",{r $work/$file" -e 'd;}' "$root/sim/node/catalog/raft_files.c" >"$1"
     else
         cp "$work/$file" "$1"
     fi

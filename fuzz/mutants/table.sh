@@ -30,7 +30,7 @@ const char mutant_name_${suffix}[] = \"mutant:$id\";"
     {\"$id\", \"$title\", \"$checks\", $impl, $host, \"$build-$hash\"},"
 done
 cat >"$output" <<END
-#include "nodes.h"
+#include "node/catalog/nodes.h"
 
 #ifdef __wasm__ /* The engine of reports runs no node of host.h. */
 #define HOSTED(host) NULL

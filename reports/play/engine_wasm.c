@@ -8,10 +8,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node_dialect.h"
+#include "node/catalog/node_dialect.h"
+#include "node/catalog/programs.h"
+#include "node/machine/shared_object.h"
 #include "play.h"
-#include "programs.h"
-#include "shared_object.h"
 
 #define EXPORT(type, name, ...)                                                                    \
     __attribute__((export_name(#name))) type name(__VA_ARGS__);                                    \

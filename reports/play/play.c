@@ -4,15 +4,15 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "command.h"
-#include "enabled.h"
-#include "export.h"
-#include "nodes.h"
-#include "packet_type.h"
-#include "profile.h"
-#include "scenario_impl.h"
-#include "scenario_parse.h"
-#include "scenario_print.h"
+#include "cluster/world/command.h"
+#include "node/catalog/nodes.h"
+#include "run/scenario/enabled.h"
+#include "run/scenario/export.h"
+#include "run/scenario/packet_type.h"
+#include "run/scenario/scenario_impl.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_print.h"
+#include "run/seed/profile.h"
 
 typedef unsigned long long ull; /* For printf. */
 

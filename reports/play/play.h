@@ -9,8 +9,8 @@
 #ifndef PLAY_H
 #define PLAY_H
 
-#include "scenario_play.h"
-#include "trace.h"
+#include "run/scenario/scenario_play.h"
+#include "run/seed/trace.h"
 
 struct play {
     struct simulator simulator;

@@ -1,10 +1,10 @@
 /* play_page.c - fills the template of the page. */
 #include "play_page.h"
 
-#include "json_writer.h"
-#include "packed.h"
-#include "page.h"
-#include "page_template.h"
+#include "base/common/json_writer.h"
+#include "reports/packed.h"
+#include "reports/page.h"
+#include "reports/page_template.h"
 
 bool play_page_write(FILE *out, const char *title, const char *scenario) {
     struct packed packed;

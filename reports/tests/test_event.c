@@ -1,13 +1,13 @@
 /* test_event.c - packets are followed from the event that sends them to the event that ends them.
  */
-#include "event.h"
+#include "reports/event.h"
 
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "nodes.h"
-#include "profile.h"
-#include "run.h"
+#include "node/catalog/nodes.h"
+#include "run/seed/profile.h"
+#include "run/seed/run.h"
 
 enum { MESSAGES_MAX = 200000 };
 

@@ -6,14 +6,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "engine.h"
-#include "mermaid.h"
-#include "nodes.h"
-#include "perfetto.h"
-#include "profile.h"
-#include "raft_trace.h"
-#include "run.h"
-#include "shiviz.h"
+#include "cluster/engine/engine.h"
+#include "node/catalog/nodes.h"
+#include "reports/mermaid.h"
+#include "reports/perfetto.h"
+#include "reports/raft_trace.h"
+#include "reports/shiviz.h"
+#include "run/seed/profile.h"
+#include "run/seed/run.h"
 
 typedef void teller(void *, const struct cluster *, const struct report_event *);
 

@@ -1,12 +1,12 @@
 /* test_page.c - no text of a run can end the element of the page that it is in. */
-#include "page.h"
+#include "reports/page.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 
-#include "packed.h"
+#include "reports/packed.h"
 
 static size_t count_of(const char *text, const char *word) {
     size_t count = 0;

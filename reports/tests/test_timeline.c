@@ -1,5 +1,5 @@
 /* test_timeline.c - what the page reads back from the columns is what happened. */
-#include "timeline.h"
+#include "reports/timeline.h"
 
 #include <criterion/criterion.h>
 #include <stdio.h>
@@ -7,9 +7,9 @@
 #include <string.h>
 #include <sys/mman.h>
 
-#include "nodes.h"
-#include "profile.h"
-#include "run.h"
+#include "node/catalog/nodes.h"
+#include "run/seed/profile.h"
+#include "run/seed/run.h"
 
 /* ---- reading, as reports/viewer/columns.js does ---- */
 

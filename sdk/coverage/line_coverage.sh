@@ -17,7 +17,7 @@ stop() {
 # ---- building: each function sets $node, and writes $work/sources ----
 
 build_adapter() {
-    node=$("$here/../../adapters/build.sh" "$adapter" ${checkout:+--path "$checkout"} --lines) || exit
+    node=$("$here/../../adapters/scripts/build.sh" "$adapter" ${checkout:+--path "$checkout"} --lines) || exit
     cp "$node.d/sources" "$work"
 }
 

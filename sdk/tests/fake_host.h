@@ -10,7 +10,7 @@
 extern "C" {
 #endif
 
-#include "files.h"
+#include "node/files/files.h"
 
 struct fake_host {
     struct host host; /* It is first, so that its functions find the rest. */

@@ -1,6 +1,6 @@
 #!/bin/sh
 # base.sh RAFTSIM - `run --base` fails for a bug that a change adds, and for no other, in every format and in shards.
-# base_nodes.sh has the other kinds of nodes, and sim/compare/tests the rules that judge the counts.
+# base_nodes.sh has the other kinds of nodes, and sim/search/compare/tests the rules that judge the counts.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"

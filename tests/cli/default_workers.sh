@@ -1,6 +1,6 @@
 #!/bin/sh
 # default_workers.sh RAFTSIM - commands use one worker for each usable CPU, and their results do not depend on that.
-# sim/os/tests has the limits of containers.
+# sim/base/os/tests has the limits of containers.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require taskset

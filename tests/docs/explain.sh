@@ -21,7 +21,7 @@ expect 0 "Usual cause: The state file is truncated or overwritten in place" expl
 for text in Exemptions 6.5840; do lacks all "$text"; done
 
 # The text of a signature is shown only while that signature exists.
-sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/output/explanation_table.c" >explained
+sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/app/output/explanation_table.c" >explained
 [ -s explained ] || fail "no signature has a text of its own"
 equal "$(grep -vxFf signatures.txt explained)" "" "texts without a signature"
 

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require groff
-manual=$(dirname "$raftsim")/sim/manual/raftsim.1
+manual=$(dirname "$raftsim")/sim/app/manual/raftsim.1
 
 ! grep -E '@[A-Za-z_]+@' "$manual" || fail "the manual has a placeholder"
 command_exits 0 groff -man -ww -Tutf8 -P-cbou -rLL=100n "$manual"

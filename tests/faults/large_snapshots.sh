@@ -5,7 +5,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-constant() { sed -n "s/.*PROFILE_LARGE_SNAPSHOT_$1 = \([0-9]*\).*/\1/p" "$root/sim/run/profile.h"; }
+constant() { sed -n "s/.*PROFILE_LARGE_SNAPSHOT_$1 = \([0-9]*\).*/\1/p" "$root/sim/run/seed/profile.h"; }
 seeds=$(seq "$(constant FIRST)" "$(constant EVERY)" 8000)
 passing_seeds=$(echo "$seeds" | head -n 2)
 if is_full; then passing_seeds=$seeds; fi

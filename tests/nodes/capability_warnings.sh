@@ -6,7 +6,7 @@
 require jq
 
 # The naive node declares the capability PRETEND, but refuses or ignores every use of it.
-edit "$root/sim/node/node_naive.c" pretender.c 's/\.supports = /&PRETEND | /' \
+edit "$root/sim/node/catalog/node_naive.c" pretender.c 's/\.supports = /&PRETEND | /' \
     's/^    case NODE_FAILED: break;.*/    case NODE_FAILED: out->refused = event->type != NODE_READ; return;/' \
     's/^    case NODE_PROPOSE: /&if (event->u.propose.type == NODE_SESSION) out->refused = true; else /' \
     's/^struct naive {/& bool is_recovering;/' 's/^    n->config = \*config;/& n->is_recovering = disk->is_damaged;/' \

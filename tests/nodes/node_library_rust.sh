@@ -5,7 +5,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq rustc
 
-library "$root/sim/node/node_naive.c" naive.o -c
+library "$root/sim/node/catalog/node_naive.c" naive.o -c
 command_exits 0 rustc -C link-arg=naive.o "$data/forward.rs" -o rust.so
 behaves_like_naive ./rust.so 100
 finish

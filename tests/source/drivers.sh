@@ -1,6 +1,6 @@
 #!/bin/sh
 # drivers.sh ROOT - no code branches on the kind of node or disk, except the drivers and the two modules below them that load and
-# host nodes. All other code calls sim/driver/driver.h, or asks sim/node/node_traits.h for the property that it depends on.
+# host nodes. All other code calls sim/cluster/driver/driver.h, or asks sim/node/catalog/node_traits.h for the property that it depends on.
 set -eu
 root=$(realpath "$1")
 work=$(mktemp -d)
@@ -14,22 +14,23 @@ ways='(->|\.)host\>([^ ]|$| [^=]| ==)
 node_level\([^()]*\) *([!=]=|<|>=) *LEVEL_NODE_H
 node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 ->driver_state\>
-#include "(instance|calls|status|hosted(_[a-z]*)?|replies|stepped_[a-z]*|applier|[a-z]*_disk)\.h"'
+#include "([a-z_/]*/)?(instance|calls|status|hosted(_[a-z]*)?|replies|stepped_[a-z]*|applier|[a-z]*_disk)\.h"'
 
 # branches TREE - prints each such line. A state machine has a field `host` of its own, and observables.c derives from the kind what
 # the checks can see. The dialects are nodes, and have a host.
 branches() {
     (cd "$1" && grep -rnE --include='*.[ch]' --exclude-dir=tests -e "$ways" sim reports fuzz |
-        grep -vE '^sim/(driver|host|node)/|^fuzz/dialects/|^sim/machine/directory\.c:|^sim/check/observables\.c:|:#include "check_disk\.h"') || true
+        grep -vE '^sim/(cluster/driver|node/host|node/catalog)/|^fuzz/dialects/|^sim/node/machine/directory\.c:' |
+        grep -vE '^sim/check/rules/observables\.c:|[/"](check_disk|(hosted|stepped)_(log|observe))\.h"$') || true
 }
 
 found=$(branches "$root")
 [ -z "$found" ] || { printf 'FAILED: branches on the kind of node or disk:\n%s\n' "$found"; exit 1; }
 
 # The test can fail: each of these lines is found.
-mkdir -p "$work/sim/faults" "$work/reports" "$work/fuzz"
+mkdir -p "$work/sim/cluster/faults" "$work/reports" "$work/fuzz"
 while read -r line; do
-    echo "$line" >"$work/sim/faults/new.c"
+    echo "$line" >"$work/sim/cluster/faults/new.c"
     [ -n "$(branches "$work")" ] || { echo "FAILED: not found: $line"; exit 1; }
 done <<'LINES'
 if (c->impl->host != NULL) return;
@@ -42,7 +43,7 @@ if (node_traits(impl) == &stepped_traits) return;
 if (node_level(c->impl) == LEVEL_NODE_H) return;
 if (node_level(impl) > LEVEL_REPLICATION) return;
 struct hosted *h = c->driver_state;
-#include "instance.h"
-#include "hosted_view.h"
+#include "node/host/instance.h"
+#include "cluster/driver/hosted/hosted_view.h"
 LINES
 echo "only the drivers know the kind of node and disk"

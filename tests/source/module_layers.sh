@@ -36,7 +36,7 @@ judge() {
         /^#include "/ {
             split($2, quoted, "\"")
             other = quoted[2]
-            sub(/\.h$/, "", other)
+            gsub(/.*\/|\.h$/, "", other)
             if (other in layer && other != header[noun] && layer[other] >= layer[noun])
                 print FILENAME ": includes " other ".h, which is not below it"
         }

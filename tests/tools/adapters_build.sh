@@ -9,7 +9,8 @@ command_exits 0 "$root/tools/meson/install_data.py" "$share"
 mkdir "my usr/bin" "my checkout" && cp "$raftsim" "my usr/bin/raftsim"
 raftsim="$work/my usr/bin/raftsim"
 
-# sample NAME NEED - creates an adapter whose build.sh ends with the standard input.
+# sample NAME NEED - creates an adapter whose build.sh ends with the standard input. It uses the path that build_lib.sh had
+# in 0.6.0, which installations keep.
 sample() {
     mkdir "$share/adapters/$1"
     echo "$2" >"$share/adapters/$1/needs"

@@ -8,14 +8,14 @@ require cargo rustc flock
 # Cargo's JSON has to escape this path.
 export XDG_CACHE_HOME="$work/my \"cache\""
 mkdir -p adapters/stub/src sdk/rust/src sdk/coverage
-cp "$root"/adapters/*.sh adapters
+cp -R "$root/adapters/scripts" adapters
 cp "$root/sdk/coverage/counters.sh" sdk/coverage
 : >sdk/rust/src/lib.rs
 echo cargo=cargo >adapters/stub/needs
 cat >adapters/stub/build.sh <<'END'
 #!/bin/sh
-. "$(dirname "$0")/../build_lib.sh"
-. "$here/../cargo_lib.sh"
+. "$(dirname "$0")/../scripts/build_lib.sh"
+. "$here/../scripts/cargo_lib.sh"
 cargo_build library
 END
 chmod +x adapters/stub/build.sh
@@ -45,7 +45,7 @@ checkout() {
 delivers() {
     _mark=$1 _directory=$2
     shift 2
-    command_exits 0 env "$@" adapters/build.sh stub --path "$_directory"
+    command_exits 0 env "$@" adapters/scripts/build.sh stub --path "$_directory"
     has build/adapters/stub.so "$_mark"
 }
 
@@ -60,6 +60,6 @@ rm -r a && mv c a
 delivers older-checkout a
 
 echo 'not Rust' >a/src/lib.rs
-command_exits 5 adapters/build.sh stub --path a
+command_exits 5 adapters/scripts/build.sh stub --path a
 prints "not Rust" "the build of stub failed"
 finish

@@ -9,8 +9,8 @@ require python3
 naive 1 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
 cp 1.so 2.so
 naive 3
-mkdir -p "my adapters/toy" "my adapters/other"
-cp "$root/adapters/build.sh" "$root/adapters/layout.sh" "my adapters"
+mkdir -p "my adapters/toy" "my adapters/other" "my adapters/tables"
+cp -R "$root/adapters/scripts" "my adapters"
 for name in toy other; do
     echo sh=dash >"my adapters/$name/needs"
     # shellcheck disable=SC2016 # The script expands them.
@@ -22,19 +22,19 @@ printf 'cluster 3\nmode manual\ntimeout n1\n' >"my adapters/toy/harmless.scn"
 grep -v death "my adapters/toy/dies.scn" >"my adapters/toy/survives.scn"
 
 # rows ROW... - writes the data file, with commas for tabs.
-rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/bugs.tsv"; }
+rows() { printf '%s\n' "# A comment." "" "$@" | tr , '\t' >"my adapters/tables/bugs.tsv"; }
 # rediscover CODE ARGUMENT... - also writes the output to the file `table`, with commas for tabs.
 rediscover() {
     code=$1
     shift
-    command_exits "$code" "$root/tools/benchmarks/rediscover.py" --raftsim "$raftsim" --data "my adapters/bugs.tsv" "$@"
+    command_exits "$code" "$root/tools/benchmarks/rediscover.py" --raftsim "$raftsim" --data "my adapters/tables/bugs.tsv" "$@"
     tr '\t' , <out >table
 }
 url=https://example.org dies='aborted/SIGABRT/*'
 
 # ---- hits ----
 
-results="my adapters/rediscovered.tsv"
+results="my adapters/tables/rediscovered.tsv"
 printf 'before\n<!-- rediscovery -->\nold totals\n<!-- end of rediscovery -->\nafter\n' >page.md
 printf 'removed\ta\t1\tfound at seed 1\t1\t2\tgone\n' >"$results"
 rows "toy,1,3,$url/a,$dies,Fixed bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
@@ -97,7 +97,7 @@ malformed() {
     shift
     rows "$@"
     rediscover 2
-    equal "$(cat out err)" "rediscover: my adapters/bugs.tsv$text" "the error"
+    equal "$(cat out err)" "rediscover: my adapters/tables/bugs.tsv$text" "the error"
 }
 good="toy,1,3,$url,$dies,A,toy/dies.scn,-"
 malformed ":3: expected 8 columns that are separated by tabs and not empty" "toy,1,3,$url,$dies,A"
@@ -113,7 +113,7 @@ malformed " has no rows"
 rows "$good"
 rediscover 2 other
 prints "has no rows of 'other'"
-rediscover 2 --page "my adapters/bugs.tsv"
+rediscover 2 --page "my adapters/tables/bugs.tsv"
 prints "lacks the lines"
 
 # The project's own rows are valid: the unknown name is the first error.

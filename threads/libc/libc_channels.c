@@ -1,7 +1,7 @@
 #include "libc_channels.h"
 
 #include "libc_result.h"
-#include "process_clocks.h"
+#include "threads/process_clocks.h"
 
 #include <fcntl.h>
 #include <limits.h>

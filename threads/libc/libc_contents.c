@@ -4,7 +4,7 @@
 #include "libc_readiness.h"
 #include "libc_result.h"
 #include "libc_vectors.h"
-#include "threaded_machine.h"
+#include "threads/threaded_machine.h"
 
 #include <fcntl.h>
 #include <stdlib.h>

@@ -1,7 +1,7 @@
 /* libc_eventfd.c - the counter with which one thread wakes the event loop of another. */
 #include "libc_readiness.h"
 #include "libc_result.h"
-#include "thread_scheduler.h"
+#include "threads/thread_scheduler.h"
 
 #include <fcntl.h>
 #include <string.h>

@@ -3,8 +3,8 @@
 #include "libc_harmless.h"
 #include "libc_inline_calls.h"
 #include "libc_result.h"
-#include "process_constructors.h"
-#include "process_memory.h"
+#include "threads/process_constructors.h"
+#include "threads/process_memory.h"
 
 #include <dlfcn.h>
 #include <stdio.h>

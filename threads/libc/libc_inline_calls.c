@@ -2,8 +2,8 @@
 
 #include "libc_result.h"
 #include "libc_system_calls.h"
-#include "process_failure.h"
-#include "process_memory.h"
+#include "threads/process_failure.h"
+#include "threads/process_memory.h"
 
 #include <linux/audit.h>
 #include <sys/auxv.h>

@@ -1,9 +1,9 @@
 /* libc_inline_calls.h - serves system calls that no import reveals: those in the code of the node,
- * such as rustix makes, and those inside the C library (sim/os/system_call_trap.h). */
+ * such as rustix makes, and those inside the C library (sim/base/os/system_call_trap.h). */
 #ifndef LIBC_INLINE_CALLS_H
 #define LIBC_INLINE_CALLS_H
 
-#include "runtime_services.h"
+#include "threads/runtime_services.h"
 
 /* The trap is on while a thread, a constructor or a destructor runs, except in calls of the host and
  * of kernel_call(). Returns the previous state. */

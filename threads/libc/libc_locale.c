@@ -1,7 +1,7 @@
 /* libc_locale.c - a node formats and compares text as in the locale "C", whatever name it asks for,
  * because other locales differ between machines. A name that ends in UTF-8 selects that encoding. */
 #include "libc_result.h"
-#include "process_heap.h"
+#include "threads/process_heap.h"
 
 #include <dlfcn.h>
 #include <locale.h>

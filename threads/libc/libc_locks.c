@@ -1,7 +1,7 @@
 #include "libc_locks.h"
 
 #include "libc_result.h"
-#include "thread_scheduler.h"
+#include "threads/thread_scheduler.h"
 
 #include <limits.h>
 #include <stdlib.h>

@@ -2,8 +2,8 @@
 #include "libc_descriptors.h"
 #include "libc_page_cache.h"
 #include "libc_result.h"
-#include "process_memory.h"
-#include "runtime_services.h"
+#include "threads/process_memory.h"
+#include "threads/runtime_services.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -1,11 +1,11 @@
 #include "libc_page_cache.h"
 
 #include "libc_descriptors.h"
-#include "mapped_stores.h"
-#include "process_failure.h"
-#include "process_memory.h"
-#include "runtime_services.h"
-#include "thread_scheduler.h"
+#include "node/files/mapped_stores.h"
+#include "threads/process_failure.h"
+#include "threads/process_memory.h"
+#include "threads/runtime_services.h"
+#include "threads/thread_scheduler.h"
 
 #include <errno.h>
 #include <stdlib.h>

@@ -10,7 +10,7 @@
 #ifndef LIBC_PAGE_CACHE_H
 #define LIBC_PAGE_CACHE_H
 
-#include "runtime.h"
+#include "threads/runtime.h"
 
 struct cached_file {
     uint64_t id; /* host_stat.id; 0: the slot is free. */

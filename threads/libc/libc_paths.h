@@ -5,7 +5,7 @@
 #ifndef LIBC_PATHS_H
 #define LIBC_PATHS_H
 
-#include "runtime.h"
+#include "threads/runtime.h"
 
 enum { PATH_LENGTH_MAX = 255 /* The limit of host.h. */ };
 

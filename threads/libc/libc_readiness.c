@@ -2,7 +2,7 @@
 
 #include "libc_epoll.h"
 #include "libc_timerfd.h"
-#include "process_clocks.h"
+#include "threads/process_clocks.h"
 
 #include <errno.h>
 #include <fcntl.h>

@@ -3,7 +3,7 @@
 #ifndef LIBC_RESULT_H
 #define LIBC_RESULT_H
 
-#include "runtime.h"
+#include "threads/runtime.h"
 
 #include <errno.h>
 #include <stdarg.h>

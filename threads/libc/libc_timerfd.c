@@ -2,7 +2,7 @@
 
 #include "libc_readiness.h"
 #include "libc_result.h"
-#include "process_clocks.h"
+#include "threads/process_clocks.h"
 
 #include <fcntl.h>
 #include <string.h>

@@ -61,7 +61,7 @@ def build_etcd(bug: Path, directory: Path) -> tuple[Path, Path]:
     call(["sed", "--in-place", f"--file={bug}", str(file)], directory)
     if file.read_bytes() == original:
         raise Failure(f"{bug} does not change {file.name}")
-    command = [str(ADAPTERS / "build.sh"), "etcd-raft", "--path", str(library.copy)]
+    command = [str(ADAPTERS / "scripts/build.sh"), "etcd-raft", "--path", str(library.copy)]
     call(command, directory)
     call([*command, "--fuzz"], directory)
     return directory / "build/adapters/etcd-raft.so", directory / "build/adapters/etcd-raft.fuzz.so"

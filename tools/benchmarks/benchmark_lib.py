@@ -12,7 +12,7 @@ class Failure(Exception):
 
 def build_adapter(adapters: Path, target: str) -> str:
     """Builds NAME[@VERSION] below the current directory. Returns the path of the node, or an empty string if the build fails."""
-    return subprocess.run([str(adapters / "build.sh"), target], stdout=subprocess.PIPE, text=True, check=False).stdout.strip()
+    return subprocess.run([str(adapters / "scripts/build.sh"), target], stdout=subprocess.PIPE, text=True, check=False).stdout.strip()
 
 
 def tree_seconds(pid: int) -> float:

@@ -106,7 +106,7 @@ class Library:
     def build(self, mutation: Mutation | None) -> Path | None:
         for file, source in self.sources.items():
             (self.copy / file).write_text(mutation.apply(source) if mutation and mutation.file == file else source)
-        command = [str(ADAPTERS / "build.sh"), self.adapter, "--path", str(self.copy)]
+        command = [str(ADAPTERS / "scripts/build.sh"), self.adapter, "--path", str(self.copy)]
         build = subprocess.run(command, cwd=self.work, capture_output=True, text=True, check=False)
         if build.returncode == 0:
             return self.work / build.stdout.strip()

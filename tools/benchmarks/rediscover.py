@@ -48,11 +48,17 @@ class Bug:
     url: str
     pattern: str  # Or "-" if no check reports the bug.
     description: str
-    scenario: str  # Relative to the data file.
+    scenario: str  # Relative to the directory of the adapters.
     reason: str  # Why campaigns miss the bug, or "-".
 
     def matches(self, signature: str | None) -> bool:
         return re.fullmatch(".*".join(map(re.escape, self.pattern.split("*"))), signature or "") is not None
+
+
+def adapters_of(data: Path) -> Path:
+    """Returns the directory of the adapters. The data file lies in it, or in its subdirectory `tables`."""
+    directory = data.parent.resolve()
+    return directory.parent if directory.name == "tables" else directory
 
 
 def find_problem(bug: Bug, directory: Path) -> str | None:
@@ -86,7 +92,7 @@ def read_bugs(path: Path) -> list[Bug]:
             reject(f"{path}:{number}: expected 8 columns that are separated by tabs and not empty")
         bug = Bug(*columns)
         is_repeated = any((bug.url, bug.pattern) == (other.url, other.pattern) for other in bugs)
-        if problem := "the row repeats an earlier one" if is_repeated else find_problem(bug, path.parent):
+        if problem := "the row repeats an earlier one" if is_repeated else find_problem(bug, adapters_of(path)):
             reject(f"{path}:{number}: {problem}")
         bugs.append(bug)
     return bugs
@@ -292,7 +298,7 @@ def main() -> int:
     parser.add_argument("adapters", nargs="*", metavar="ADAPTER", help="run only the rows of these adapters")
     parser.add_argument("--seconds", type=float, default=SECONDS, help="limit each campaign to this CPU time (default 60)")
     parser.add_argument("--raftsim", type=Path, default=root / "build/raftsim", metavar="PROGRAM", help="use this build")
-    parser.add_argument("--data", type=Path, default=root / "adapters/published.tsv", metavar="FILE", help="read the bugs from FILE")
+    parser.add_argument("--data", type=Path, default=root / "adapters/tables/published.tsv", metavar="FILE", help="read the bugs from FILE")
     parser.add_argument("--page", type=Path, metavar="FILE",
                         help=f"write the totals to FILE and the rows to {RESULTS}, unless --seconds changes the limit")
     arguments = parser.parse_intermixed_args()
@@ -312,7 +318,7 @@ def main() -> int:
     adopt_orphans()
     rows: list[Row] = []
     for name in names:
-        library = Library(arguments.raftsim.resolve(), directory, name, arguments.seconds)
+        library = Library(arguments.raftsim.resolve(), adapters_of(arguments.data), name, arguments.seconds)
         rows += measure(library, [bug for bug in bugs if bug.adapter == name])
     table = [cells_of(row) for row in rows]
     print(f"{format_table(table)}\n{format_totals(table, arguments.seconds)}")

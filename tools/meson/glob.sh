@@ -10,7 +10,7 @@ CDPATH='' cd -- "$(dirname -- "$0")/../.."
 export LC_ALL=C
 
 list() {
-    printf '%s\n' fuzz/*mutants/*.patch sim/*/tests/*.c reports/tests/*.c
+    printf '%s\n' fuzz/*mutants/*.patch sim/*/*/tests/*.c reports/tests/*.c
     printf '%s\n' adapters/*/needs
     find sdk -path 'sdk/*/tests/run.sh' | sort
     awk 'FNR == 1 { printf "%s%s", separator, FILENAME; separator = "\n" }

@@ -28,7 +28,7 @@ CONTENTS = {
     "Adapters": ["adapters/README.md", "adapters/*/README.md"],
     "Reference": ["scenarios/README.md", "docs/reference/*.md"],
     "Generated reference": [f"{site_reference.DIRECTORY}/*.md"],
-    "Evidence": ["adapters/*.md", "docs/evidence/*.md"],
+    "Evidence": ["adapters/tables/*.md", "docs/evidence/*.md"],
     "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "docs/contributing/*.md", "CHANGELOG.md"],
 }
 FENCE = re.compile(r"(?ms)^( *)```(\w*)[^\n]*\n(.*?)^ *```$")

@@ -19,7 +19,7 @@ TEXTS = {"values": "Values of settings", "flags": "Flags", "json": "JSON fields"
 VERBATIM = {"statements": "Statements", "variants": "Variants", "exemptions": "Exemptions", "choices": "Choices"}
 ORDER = ["settings", "values", "statements", "faults", "choices", "profiles", "flags", "checks", "signatures", "variants",
          "exemptions", "json"]
-FINDINGS = {"adapters/bugs.tsv": "Bugs found", "adapters/other-findings.tsv": "Other findings"}
+FINDINGS = {"adapters/tables/bugs.tsv": "Bugs found", "adapters/tables/other-findings.tsv": "Other findings"}
 
 
 def escape(text: str) -> str:
@@ -118,7 +118,7 @@ def findings_page(title: str, source: Path) -> str:
         library, version, parts = row.pop("library"), row.pop("version"), [row.pop(subject)]
         for head, value in row.items():
             if head in ("reproduction", "scenarios") and value != "-":
-                value = ", ".join(f"[{Path(path).name}]({path})" for path in value.split(", "))
+                value = ", ".join(f"[{Path(path).name}](../{path})" for path in value.split(", "))
             parts.append(f"<small>**{head}:** {value}</small>")
         libraries.setdefault(library, []).append([version, "<br>".join(parts).replace("|", "\\|")])
     notes = "\n\n".join(line.removeprefix("# ") for line in lines if line.startswith("#"))

@@ -1,5 +1,5 @@
 /* test_play.c - a run that a reader goes through and takes over. */
-#include "../play.h"
+#include "reports/play/play.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>

@@ -8,6 +8,6 @@ checks="$checks,-bugprone-reserved-identifier,-clang-analyzer-*"
 for file in template/node.cpp threads/template/node.cpp tests/test_sdk.cpp; do
     succeeds "${CLANG_TIDY:-clang-tidy-19}" --quiet --header-filter=sdk/cpp/ --checks="$checks" "$sdk/$file" -- \
         -std=c++17 -I"$root/include" -I"$root/sdk/c/include" -I"$sdk/include" -I"$root/sdk/tests" \
-        -I"$root/sim/files" -I"$root/sim/base"
+        -I"$root/sim"
 done
 finish

@@ -38,7 +38,7 @@ is_supported() {
     put_first "$1"
     equal "$(hashicorp_digest --check-determinism)" "$_expected" "the digest with $1"
     is_built_by "$1" build/adapters/hashicorp-raft.so
-    command_exits 0 "$root/adapters/findings.sh" "$raftsim" build/adapters/hashicorp-raft.so "$hashicorp"/findings/*.scn
+    command_exits 0 "$root/adapters/scripts/findings.sh" "$raftsim" build/adapters/hashicorp-raft.so "$hashicorp"/findings/*.scn
     lab_passes "$1"
     "$root/tests/go/goroutines.sh" "$raftsim" || fail "goroutines.sh fails with $1"
 }

@@ -14,7 +14,7 @@ import (
 	"raftsim/internal/scheduler"
 )
 
-// A kill keeps all or none of the writes between empty ones at these offsets (sim/files/mapped_stores.h).
+// A kill keeps all or none of the writes between empty ones at these offsets (sim/node/files/mapped_stores.h).
 const (
 	storesBegin = 0xffffff1
 	storesEnd   = 0xffffff2

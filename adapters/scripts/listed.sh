@@ -1,0 +1,61 @@
+#!/bin/sh
+# listed.sh - the tables of findings name every scenario of a finding and only files that exist, and the pages state their counts.
+# No known-findings file accepts a whole check.
+set -eu
+cd "$(dirname "$(realpath "$0")")/.."
+code=0
+fail() { echo "FAILED: $1" && code=1; }
+
+# rows TABLE - prints its rows without the comments and the header.
+rows() { grep -v '^#' "tables/$1" | sed 1d; }
+
+# ---- the tables ----
+
+bad=$(rows bugs.tsv | awk -F '\t' 'NF != 9 || $3 !~ /^(yes|no)$/ || $6 !~ /^(unreported|known|not counted)$/')
+bad=$bad$(rows other-findings.tsv | awk -F '\t' 'NF != 7')
+[ -z "$bad" ] || fail "malformed rows: $bad"
+
+named=$({ rows bugs.tsv | cut -f 7,8 && rows other-findings.tsv | cut -f 6; } | tr -s ', \t' '\n' | grep -vx -)
+for file in $named; do
+    [ -f "$file" ] || fail "a table names adapters/$file, which does not exist"
+done
+for scenario in */findings/*.scn */findings/*/*.scn; do
+    echo "$named" | grep -qxF "$scenario" || fail "adapters/tables/bugs.tsv and other-findings.tsv lack $scenario"
+done
+
+# ---- the known-findings files ----
+
+# Such an entry would hide the bugs that a check exists to find. Every panic is one message of its check.
+wide=$(grep -E '^ *([a-z-]+|panic/panicked)/[*/@]+ *\|' ./*/known*.txt || true)
+[ -z "$wide" ] || fail "entries accept a whole check: $wide"
+
+# ---- the pages ----
+
+# count [LIBRARY [RELEASE [COUNTED [REPRODUCTION]]]] - counts the bugs whose columns match; an empty pattern matches all.
+count() {
+    rows bugs.tsv | awk -F '\t' -v library="${1-}" -v release="${2-}" -v counted="${3-}" -v reproduction="${4-}" \
+        '$1 ~ library && $3 ~ release && $6 ~ counted && $7 ~ reproduction { n++ } END { print n + 0 }'
+}
+
+# states FILE TEXT
+states() { tr '\n' ' ' <"$1" | grep -qF "$2" || fail "adapters/$1 lacks: $2"; }
+
+states README.md "reproduces $(count '' '' unreported /) unreported bugs"
+states README.md "lists $(count) bugs, of which $(count '' '' unreported) count as unreported"
+states README.md "The $(count '' no) bugs of NuRaft and dragonboat"
+states README.md "includes $(count '' '' 'not counted') bugs"
+states ../README.md "[$(count) bugs]"
+states ../README.md "count $(count '' '' unreported) of them as unreported"
+for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
+    cells="| $(count "^$name$" '' unreported /) | $(count "^$name$" '' unreported) | $(count "^$name$") |"
+    grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
+done
+
+# found TABLE COLUMN - prints "N of M".
+found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
+
+states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
+states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
+states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
+[ ! -f tables/rediscovered.tsv ] || states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
+exit $code

@@ -1,0 +1,107 @@
+/* command_check_machine.c - raftsim check-machine: runs the conformance tests of a state machine. */
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "app/output/last_line.h"
+#include "base/common/json_writer.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "base/os/os_error.h"
+#include "commands.h"
+#include "search/conformance/machine_suite.h"
+
+enum { TESTS_MAX = 16 };
+
+struct test_outcome {
+    const struct machine_test *test;
+    const char *missing; /* Why it was skipped; NULL: it was run. */
+    struct machine_test_result result;
+    const char *same_as; /* The first earlier test that failed for the same cause, or NULL. */
+};
+
+static void print_json(const struct test_outcome *t) {
+    bool has_failed = t->result.has_failed;
+    struct json_writer w = json_begin_line(stdout, "machine-test");
+    json_put_string(&w, "shows", t->test->description);
+    json_put_string(&w, "answer",
+                    t->missing != NULL ? "not supported"
+                    : has_failed       ? "failed"
+                                       : "held");
+    json_put_string(&w, "needs", t->missing);
+    json_put_string(&w, "reason", has_failed ? t->result.text : NULL);
+    json_put_string(&w, "cause", has_failed ? t->result.cause : NULL);
+    json_put_string(&w, "same_as", t->same_as);
+    json_end_line(&w);
+}
+
+static void print_text(const struct test_outcome *t) {
+    bool has_failed = t->result.has_failed;
+    enum output_style style = t->missing != NULL ? STYLE_PLAIN
+                              : has_failed       ? STYLE_BAD
+                                                 : STYLE_GOOD;
+    const char *word = t->missing != NULL ? "skip" : has_failed ? "FAIL" : "ok";
+    printf("%s%-4s%s  %s", output_style(stdout, style), word, output_style(stdout, STYLE_PLAIN),
+           t->test->description);
+    if (t->missing != NULL) printf(": needs %s", t->missing);
+    if (t->same_as != NULL) printf(": same cause as above");
+    putchar('\n');
+    if (has_failed && t->same_as == NULL) output_line(stdout, "      ", t->result.text);
+}
+
+static void print_next(const struct options *o) {
+    char next[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(next, sizeof next);
+    text_add_quoted(&t, o->common.program);
+    text_add(&t, " run --machine ");
+    text_add_quoted(&t, o->file);
+    if (o->common.model != NULL) {
+        text_add(&t, " --model ");
+        text_add_quoted(&t, o->common.model);
+    }
+    printf("next: %s\n", next);
+}
+
+static const char *find_same(const struct test_outcome *first, const struct test_outcome *t) {
+    for (; first < t && t->result.has_failed; first++)
+        if (strcmp(first->result.cause, t->result.cause) == 0) return first->test->description;
+    return NULL;
+}
+
+enum exit_code command_check_machine(const struct options *o) {
+    struct shared_error error;
+    struct test_outcome outcomes[TESTS_MAX] = {0};
+    struct last_line line = {0};
+    double start = clock_seconds();
+    const struct machine_impl *impl = machine_open(o->file, &error);
+    if (impl == NULL) {
+        fprintf(stderr, "raftsim: machine '%s': %s\n", o->file, error.text);
+        return EXIT_USAGE;
+    }
+    const struct machine_impl *model =
+        o->common.model != NULL ? machine_open_model(o->common.model, &error) : NULL;
+    interrupt_catch();
+    assert(machine_suite_count <= TESTS_MAX);
+    for (struct test_outcome *t = outcomes; t < outcomes + machine_suite_count; t++) {
+        t->test = &machine_suite[t - outcomes];
+        t->missing = machine_test_missing(t->test, impl, model);
+        fflush(stdout);
+        if (t->missing == NULL && !machine_test_run(t->test, impl, model, &t->result)) {
+            if (interrupt_signal) return EXIT_INTERRUPTED;
+            os_error_print("run the conformance test");
+            return EXIT_INTERNAL;
+        }
+        t->same_as = find_same(outcomes, t);
+        (o->common.format == OUTPUT_JSON ? print_json : print_text)(t);
+        ++*(t->missing != NULL     ? &line.skipped
+            : t->result.has_failed ? &line.failed
+                                   : &line.passed);
+    }
+    line.seconds = clock_seconds() - start;
+    if (o->common.format == OUTPUT_TEXT) {
+        putchar('\n');
+        if (line.failed == 0) print_next(o);
+        last_line_print(&line);
+    }
+    return line.failed == 0 ? EXIT_PASSED : EXIT_VIOLATED;
+}

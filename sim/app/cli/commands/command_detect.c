@@ -1,0 +1,154 @@
+/* command_detect.c - raftsim detect: measures how soon each mutant is detected. */
+#include <stdlib.h>
+
+#include "app/output/detect_table.h"
+#include "app/output/progress_line.h"
+#include "app/output/shrink_output.h"
+#include "base/os/interrupt.h"
+#include "commands.h"
+
+/* ---- the rows ---- */
+
+/* The model checker needs the checkpoints of node.h. */
+static uint32_t add_rows(const struct options *o, const struct mutant *mutant,
+                         struct detect_experiment *rows, uint32_t count) {
+    for (uint32_t method = 0; method < METHOD_COUNT; method++) {
+        if (!(o->methods >> method & 1)) continue;
+        if (method == METHOD_EXPLORE && mutant->impl == NULL) continue;
+        struct detect_experiment *row = &rows[count++];
+        bool prefers_hosted = method != METHOD_EXPLORE && !o->is_node_h;
+        bool is_hosted = mutant->impl == NULL || (prefers_hosted && mutant_hosted(mutant) != NULL);
+        *row = (struct detect_experiment){
+            .mutant = mutant, .method = method, .campaign = o->common.campaign};
+        campaign_set_node(&row->campaign, is_hosted ? mutant_hosted(mutant) : mutant->impl);
+        if (method < PROFILE_COUNT) row->campaign.request.profile = (enum profile)method;
+    }
+    return count;
+}
+
+/* Without names, all mutants take part, and the correct node, in which no check may fire. */
+static uint32_t make_rows(const struct options *o, struct detect_experiment *rows) {
+    uint32_t count = 0;
+    for (size_t i = 0; i <= mutant_count; i++)
+        if (!o->has_mutants || o->mutants[i]) count = add_rows(o, &mutant_table[i], rows, count);
+    return count;
+}
+
+/* ---- progress ---- */
+
+struct watch {
+    bool is_quiet;
+    struct progress_line line;
+};
+
+static void show_progress(void *context, uint32_t done, uint32_t trials) {
+    struct watch *w = context;
+    if (w->is_quiet || !progress_line_is_due(&w->line)) return;
+    progress_line_show(&w->line, "%u of %u trials", done, trials);
+}
+
+/* ---- shrinking ---- */
+
+/* The statements that are left of the run in which the bug was seen; 0: it could not be shrunk. */
+static uint32_t shrink_run(const struct campaign *c, const struct detect_sample *s) {
+    struct shrink_result reduced;
+    struct shrink_input run = {.impl = c->impl,
+                               .reference = &node_raft,
+                               .enabled = c->enabled,
+                               .budget = SHRINK_BUDGET,
+                               .workers = c->workers};
+    campaign_draw(c, s->seed, NULL, &run.config, &run.choices);
+    bool is_shrunk = shrink_and_save(&run, NULL, &reduced) && reduced.text != NULL;
+    uint32_t statements = is_shrunk ? (uint32_t)reduced.state->length : 0;
+    if (reduced.is_cut_short && !reduced.is_interrupted)
+        fprintf(stderr,
+                "raftsim: %s, seed %llu: shrinking used up its budget, so its number of "
+                "statements is an upper bound\n",
+                c->impl->name, (unsigned long long)s->seed);
+    shrink_result_free(&reduced);
+    return statements;
+}
+
+static void shrink_samples(const struct detection *d) {
+    for (uint32_t row = 0; row < d->row_count; row++) {
+        if (d->rows[row].method >= PROFILE_COUNT) continue; /* Its runs have no seeds. */
+        for (uint32_t trial = 0; trial < d->shrunk_trials && trial < d->trials; trial++) {
+            struct detect_sample *s = detect_sample_at(d, row, trial, ORACLE_ANY);
+            if (s->is_detected && !interrupt_signal)
+                s->statements = shrink_run(&d->rows[row].campaign, s);
+        }
+    }
+}
+
+/* ---- the verdict ---- */
+
+/* True if a method has found the bug of the mutant in every trial. */
+static bool is_always_found(const struct detection *d, const struct mutant *mutant) {
+    for (uint32_t row = 0; row < d->row_count; row++) {
+        struct detect_summary s;
+        if (d->rows[row].mutant != mutant) continue;
+        detect_summarize(d, row, ORACLE_ANY, &s);
+        if (s.detected == s.trials) return true;
+    }
+    return false;
+}
+
+static enum exit_code detection_exit_code(const struct detection *d) {
+    bool is_missed = false;
+    for (uint32_t row = 0; row < d->row_count; row++) {
+        const struct mutant *mutant = d->rows[row].mutant;
+        struct detect_summary s;
+        detect_summarize(d, row, ORACLE_ANY, &s);
+        if (mutant->impl == &node_raft && s.detected > 0) return EXIT_VIOLATED;
+        if (mutant->impl != &node_raft && !is_always_found(d, mutant)) is_missed = true;
+    }
+    return is_missed ? EXIT_UNREACHED : EXIT_PASSED;
+}
+
+static enum exit_code run_benchmark(const struct options *o, struct detection *d) {
+    if (d->row_count == 0) {
+        fprintf(stderr, "raftsim: --method explore needs node.h, but these mutants need host.h\n");
+        return EXIT_USAGE;
+    }
+    struct watch watch = {.is_quiet = o->common.is_quiet};
+    d->progress = show_progress;
+    d->context = &watch;
+    interrupt_catch();
+    progress_line_begin(&watch.line);
+    const char *problem = detect_run(d);
+    if (problem == NULL) shrink_samples(d);
+    progress_line_clear(&watch.line);
+    if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s\n", problem);
+        return EXIT_INTERNAL;
+    }
+    detect_table_print(d, o->common.format);
+    return interrupt_signal ? EXIT_INTERRUPTED : detection_exit_code(d);
+}
+
+enum exit_code command_detect(const struct options *o) {
+    if ((o->methods >> METHOD_FUZZ & 1) && !fuzzer_is_built()) {
+        fprintf(stderr, "raftsim: --method fuzz: this build has no libFuzzer targets; run "
+                        "'./dev fuzz', then use build-fuzz/raftsim\n");
+        return EXIT_USAGE;
+    }
+    size_t rows_max = (mutant_count + 1) * METHOD_COUNT;
+    struct detect_experiment *rows = calloc(rows_max, sizeof *rows);
+    struct detect_sample *samples = calloc(rows_max * o->trials * ORACLE_COUNT, sizeof *samples);
+    struct detection d = {.rows = rows,
+                          .trials = o->trials,
+                          .workers = o->common.campaign.workers,
+                          .has_client = o->has_client,
+                          .shrunk_trials = o->shrunk_trials,
+                          .samples = samples};
+    enum exit_code code = EXIT_INTERNAL;
+    if (rows != NULL && samples != NULL) {
+        d.row_count = make_rows(o, rows);
+        code = run_benchmark(o, &d);
+    } else {
+        fprintf(stderr, "raftsim: cannot allocate the results: out of memory\n");
+    }
+    free(samples);
+    free(rows);
+    return code;
+}

@@ -1,0 +1,26 @@
+/* command_explain.c - raftsim explain: the rule behind a finding, and its usual causes. */
+#include <unistd.h>
+
+#include "app/output/explanation_text.h"
+#include "base/os/path.h"
+#include "commands.h"
+
+enum exit_code command_explain(const struct options *o) {
+    if (explanation_print(o->file, o->common.is_verbose)) return EXIT_PASSED;
+    if (access(o->file, F_OK) == 0 && !path_is_directory(o->file)) {
+        output_remark("'%.200s' is a file; name the check or the signature that 'raftsim replay' "
+                      "prints for it",
+                      o->file);
+        return EXIT_USAGE;
+    }
+    char meant[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(meant, sizeof meant);
+    explanation_suggest(o->file, &t);
+    if (t.length > 0)
+        output_remark("unknown check or signature '%.200s'; did you mean '%s'?", o->file, meant);
+    else
+        output_remark("unknown check or signature '%.200s'; see 'raftsim list checks' and "
+                      "'raftsim list signatures'",
+                      o->file);
+    return EXIT_USAGE;
+}

@@ -1,0 +1,45 @@
+/* command_replay.c - raftsim replay: chooses between scenarios and a saved run by the name of
+ * the file. */
+#include "app/session/replay_session.h"
+#include "app/session/scenario_session.h"
+#include "app/triage/run_file.h"
+#include "commands.h"
+#include "run/scenario/file_list.h"
+
+static bool is_scenario(const char *path) {
+    return path_is_directory(path) || path_is_scenario(path);
+}
+
+/* Options that a saved run does not take. NULL: none is given. */
+static const char *problem_of(const struct options *o) {
+    if (o->file_count > 1) return "only one saved run can be replayed at a time";
+    if (o->common.campaign.after.range_count > 0)
+        return "--after applies only to scenarios (*.scn)";
+    if (o->common.observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
+    bool has_built_in = o->common.has_node && !shared_is_meant(o->common.campaign.impl->name);
+    bool has_more = o->common.has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
+    return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"
+                    : NULL;
+}
+
+static bool export_file(const struct options *o) {
+    struct run_file file;
+    if (!run_file_open(&file, &o->common, o->file)) return false;
+    bool is_saved = run_file_export(&o->common, file.run);
+    run_file_close(&file);
+    return is_saved;
+}
+
+enum exit_code command_replay(const struct options *o) {
+    const struct scenario_options scenarios = {.paths = o->files,
+                                               .path_count = o->file_count,
+                                               .verdict = o->verdict,
+                                               .check = o->verdict_check};
+    if (o->common.export != NULL && !export_file(o)) return EXIT_USAGE;
+    if (is_scenario(o->file)) return scenario_session_run(&o->common, &scenarios);
+    if (problem_of(o) != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", o->file, problem_of(o));
+        return EXIT_USAGE;
+    }
+    return replay_session_run(&o->common, o->file);
+}

@@ -1,0 +1,92 @@
+/* command_report.c - raftsim report: writes a run as an HTML report, or as a file for another tool. */
+#include <limits.h>
+#include <string.h>
+
+#include "app/output/report_formats.h"
+#include "app/output/report_gallery.h"
+#include "app/triage/run_file.h"
+#include "base/common/store.h"
+#include "base/os/interrupt.h"
+#include "commands.h"
+#include "run/scenario/file_list.h"
+
+static struct report_run describe_run(const struct options *o, const char *path,
+                                      const struct shrink_input *run) {
+    return (struct report_run){.run = *run,
+                               .program = o->common.program,
+                               .file = path,
+                               .has_node = run->scenario != NULL && o->common.has_node,
+                               .has_seed = run->scenario != NULL && o->common.has_seeds,
+                               .may_shrink = !o->common.no_shrink};
+}
+
+static bool prepare_scenario(const void *options, const char *path, const struct scenario *scenario,
+                             struct report_run *out) {
+    const struct options *o = options;
+    struct shrink_input run;
+    if (!run_file_use_scenario(&o->common, path, scenario, &run)) return false;
+    *out = describe_run(o, path, &run);
+    return true;
+}
+
+/* A directory becomes a gallery. */
+static enum exit_code report_directory(const struct options *o) {
+    const char *problem = o->output == NULL                ? "needs --output DIR for its reports"
+                          : o->report > &report_formats[0] ? "supports only --format html"
+                                                           : NULL;
+    if (problem != NULL) {
+        fprintf(stderr, "raftsim: %s: a directory %s\n", o->file, problem);
+        return EXIT_USAGE;
+    }
+    interrupt_catch();
+    return report_gallery(&(struct gallery_input){
+        .directory = o->file, .output = o->output, .prepare = prepare_scenario, .context = o});
+}
+
+/* On another build the choices of a run may ask for what it never recorded. */
+static bool has_diverged(const struct report_run *run) {
+    const char *name = finding_kind_name(FINDING_NONDETERMINISTIC);
+    struct report_run first = *run;
+    struct report_about about = {0};
+    if (run->run.scenario != NULL || !report_run_replay(&first, NULL, &about)) return false;
+    return strcmp(about.outcome, name) == 0;
+}
+
+static enum exit_code report_file(const struct options *o, const struct run_file *file) {
+    const struct report_format *format = o->report != NULL ? o->report : &report_formats[0];
+    struct report_run run = describe_run(o, o->file, &file->run);
+    char path[PATH_MAX];
+    run.is_lenient = !file->is_scenario;
+    const char *refusal = format->refusal != NULL ? format->refusal(&run) : NULL;
+    if (refusal != NULL) {
+        fprintf(stderr, "raftsim: %s: %s\n", o->file, refusal);
+        return EXIT_USAGE;
+    }
+    if (has_diverged(&run)) {
+        fprintf(stderr,
+                "raftsim: %s: cannot write a report: this build does not reproduce the run\n",
+                o->file);
+        return EXIT_UNREACHED;
+    }
+    if (o->output != NULL) snprintf(path, sizeof path, "%s", o->output);
+    else path_beside(o->file, format->ending, path, sizeof path);
+    struct store_error error;
+    if (!store_probe_file(path, &error)) {
+        output_remark("--output: %s", error.text);
+        return EXIT_USAGE;
+    }
+    interrupt_catch();
+    bool is_written = format->write(&run, path);
+    if (is_written) printf("%s\n", path);
+    if (interrupt_signal) return EXIT_INTERRUPTED;
+    return is_written ? EXIT_PASSED : EXIT_INTERNAL;
+}
+
+enum exit_code command_report(const struct options *o) {
+    struct run_file file;
+    if (path_is_directory(o->file)) return report_directory(o);
+    if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
+    enum exit_code code = report_file(o, &file);
+    run_file_close(&file);
+    return code;
+}

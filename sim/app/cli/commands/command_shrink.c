@@ -1,0 +1,54 @@
+/* command_shrink.c - raftsim shrink: finds the shortest scenario that fails in the same way. */
+#include "app/output/shrink_output.h"
+#include "app/triage/known_policy.h"
+#include "app/triage/run_file.h"
+#include "base/common/store.h"
+#include "base/os/interrupt.h"
+#include "commands.h"
+
+/* Without a result, shrinking can only begin again from the input. */
+static void report_cut(const struct options *o, const struct shrink_input *input,
+                       const struct shrink_result *r) {
+    const char *output = o->output != NULL ? o->output : "shrunk.scn";
+    if (r->text != NULL && o->output == NULL)
+        fprintf(stderr, "raftsim: save the scenario on standard output as %s\n", output);
+    shrink_print_resume(input, o->common.program, r->text != NULL ? output : o->file, output);
+}
+
+static enum exit_code show(const struct options *o, const struct shrink_result *r) {
+    if (!r->state->has_failure && !r->is_cut_short)
+        fprintf(stderr, "raftsim: %s: no check fires, so there is nothing to shrink\n", o->file);
+    if (!r->state->has_failure || r->text == NULL) return EXIT_UNREACHED;
+    if (o->output == NULL) fwrite(r->text, 1, r->size, stdout);
+    fprintf(stderr, "%zu statements instead of %zu, after %llu replays in %.1f s%s%s\n",
+            r->state->length, r->state->length_first, (unsigned long long)r->state->replays,
+            r->seconds, o->output != NULL ? ": " : "", o->output != NULL ? o->output : "");
+    return EXIT_PASSED;
+}
+
+enum exit_code command_shrink(const struct options *o) {
+    struct run_file file;
+    struct shrink_result result;
+    struct store_error error;
+    if (o->output != NULL && !store_probe_file(o->output, &error)) {
+        output_remark("%s", error.text);
+        return EXIT_USAGE;
+    }
+    if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
+    struct known_list known;
+    if (!known_policy_load(&o->common, &known)) {
+        run_file_close(&file);
+        return EXIT_USAGE;
+    }
+    file.run.known = &known;
+    file.run.seconds = o->common.campaign.seconds;
+    interrupt_catch();
+    bool is_done = shrink_and_save(&file.run, o->output, &result);
+    enum exit_code code = is_done ? show(o, &result) : EXIT_INTERNAL;
+    if (is_done && result.is_cut_short) report_cut(o, &file.run, &result);
+    if (is_done && result.is_interrupted) code = EXIT_INTERRUPTED;
+    shrink_result_free(&result);
+    known_free(&known);
+    run_file_close(&file);
+    return code;
+}

@@ -1,0 +1,76 @@
+/* main.c - raftsim: reads the command line and runs one command. */
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "app/output/output.h"
+#include "base/common/exemption.h"
+#include "base/os/interrupt.h"
+#include "command_line.h"
+#include "help.h"
+#include "node/catalog/build_id.h"
+
+static enum exit_code run_command(const struct options *o) {
+    if (o->is_brief) help_print_brief(stdout, o->command);
+    else if (o->is_help) help_print(stdout, o->command);
+    else if (o->is_version) printf("raftsim %s (build %s)\n", RAFTSIM_VERSION, build_id);
+    else return o->command->run(o);
+    return EXIT_PASSED;
+}
+
+/* The descriptor of a closed standard stream would be reused for the next file or pipe, which would
+ * then receive the output. A read-only descriptor takes its place, so that writes fail. */
+static void keep_streams(void) {
+    int fd;
+    while ((fd = open("/dev/null", O_RDONLY)) >= 0 && fd <= STDERR_FILENO) continue;
+    if (fd >= 0) close(fd);
+}
+
+/* True if standard output is a pipe that nobody reads any more, as after `| head`. */
+static bool has_lost_reader(void) {
+    struct pollfd output = {.fd = STDOUT_FILENO, .events = POLLOUT};
+    return poll(&output, 1, 0) == 1 && (output.revents & POLLERR) != 0;
+}
+
+/* Ends the process by the signal itself, as it would end without a handler: a shell that sees this
+ * ends its loop at Ctrl-C, and reports the exit code 128 + signal. */
+static void end_by_signal(int signal_number) {
+    signal(signal_number, SIG_DFL);
+    raise(signal_number);
+}
+
+/* The tests of the exemptions use this. It is no setting, because saved runs must not depend on the rows
+ * of that table. */
+static bool disable_exemption(void) {
+    const char *name = getenv("RAFTSIM_WITHOUT_EXEMPTION");
+    if (name == NULL || name[0] == 0) return true;
+    if (exemption_disable(name)) {
+        output_line(stderr, "raftsim: warning: RAFTSIM_WITHOUT_EXEMPTION disables ", name);
+        return true;
+    }
+    output_line(
+        stderr,
+        "raftsim: RAFTSIM_WITHOUT_EXEMPTION names none of 'raftsim list exemptions': ", name);
+    return false;
+}
+
+int main(int argc, char **argv) {
+    struct options options;
+    keep_streams();
+    if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
+    signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
+    enum exit_code code = run_command(&options);
+    if (fflush(stdout) != 0 || ferror(stdout)) {
+        int why = errno;
+        if (has_lost_reader()) end_by_signal(SIGPIPE);
+        fprintf(stderr, "raftsim: standard output: %s\n", strerror(why));
+        return EXIT_INTERNAL;
+    }
+    if (code == EXIT_INTERRUPTED && interrupt_signal == SIGINT) end_by_signal(SIGINT);
+    return (int)code;
+}

@@ -1,0 +1,38 @@
+/* failure_files.c - shrinks a failing run and writes its HTML report. */
+#include "failure_files.h"
+
+#include "base/os/interrupt.h"
+#include "report_html.h"
+#include "run/scenario/file_list.h"
+
+void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about) {
+    struct shrink_input shrunk = *run;
+    if (shrunk.budget == 0) shrunk.budget = SHRINK_BUDGET;
+    path_beside(path, ".scn", files->scenario, sizeof files->scenario);
+    bool is_shrunk =
+        shrink_and_save(&shrunk, files->scenario, &files->result) && files->result.text != NULL;
+    if (is_shrunk) {
+        about->scenario = files->scenario;
+        about->scenario_text = files->result.text;
+        about->scenario_failure = files->result.failure;
+        about->scenario_description = files->result.description;
+        about->has_other_scenario = files->result.is_of_other_run;
+    }
+    struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
+    shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
+    shrink_add_known(&again, run);
+    if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;
+}
+
+void failure_files_report(struct failure_files *files, const struct shrink_input *run,
+                          const char *program, const char *path, struct finding_context *about) {
+    struct html_report report = {.run = {.run = *run, .program = program, .file = path},
+                                 .shrunk = files->result.text,
+                                 .shrunk_file = about->scenario};
+    path_beside(path, ".html", files->report, sizeof files->report);
+    if (!interrupt_signal && html_report_save(&report, files->report))
+        about->report = files->report;
+}
+
+void failure_files_free(struct failure_files *files) { shrink_result_free(&files->result); }

@@ -1,0 +1,174 @@
+/* finding_advice.c - prints what the tables of checks and explanations say about a finding. */
+#include "finding_advice.h"
+
+#include <string.h>
+
+#include "explanation.h"
+#include "node/catalog/programs.h"
+#include "output.h"
+
+void advice_print_line(enum wording wording, const char *label, const char *text) {
+    char line[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(line, sizeof line);
+    wording_add(&t, wording, text);
+    output_line(stdout, label, line);
+}
+
+void advice_print_lines(enum wording wording, const char *heading, const char *lines) {
+    char reworded[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(reworded, sizeof reworded);
+    wording_add(&t, wording, lines);
+    output_lines(stdout, heading, reworded);
+}
+
+void advice_print_evidence(enum wording wording, const struct violation *v) {
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        char line[OUTPUT_TEXT_MAX];
+        struct text t = text_begin(line, sizeof line);
+        evidence_add_line(&t, e);
+        advice_print_line(wording, "    ", line);
+        t = text_begin(line, sizeof line);
+        evidence_add_packet(&t, e);
+        if (t.length > 0) advice_print_line(wording, "      ", line);
+    }
+    if (v->witness != WITNESS_UNKNOWN)
+        advice_print_line(wording, "  " CONSEQUENCE_LABEL, v->consequence);
+}
+
+static void print_lab_causes(const char *causes) {
+    for (const char *at = causes; *at != 0; at = strchr(at, '\n') + 1) {
+        char cause[OUTPUT_TEXT_MAX];
+        snprintf(cause, sizeof cause, "%s", at);
+        cause[strcspn(cause, "\n")] = 0;
+        output_line(stdout, at == causes ? "  " CAUSE_LABEL : "  other cause: ", cause);
+    }
+}
+
+const char *advice_cause(const struct violation *v) {
+    if (!v->is_found) return NULL;
+    return explanation_cause(v->message, v->variant, v->blocked_call[0] != 0);
+}
+
+/* The causes of the lab are in the words of the course, but those of a variant are more specific.
+ * Returns false if there is no cause. */
+static bool print_cause(const struct advice_context *advice, const struct violation *v) {
+    const char *cause = advice_cause(v), *of_lab = explanation_lab_causes(advice->signature);
+    const bool is_specific = cause != NULL && v->variant != VARIANT_NONE;
+    const bool is_of_lab = advice->wording == WORDING_LAB && of_lab != NULL && !is_specific;
+    if (is_of_lab) print_lab_causes(of_lab);
+    else output_line(stdout, "  " CAUSE_LABEL, cause);
+    return is_of_lab || cause != NULL;
+}
+
+/* The SDKs for Java and Rust declare the variation themselves, and have no name for it. */
+static const char *way_to_defer(enum wording wording) {
+    if (wording == WORDING_JAVA) return "return a null status meanwhile";
+    if (wording == WORDING_RUST) return "use DEFERS_STATUS";
+    if (wording != WORDING_PIPE) return "use HOST_DEFERRED_STATUS";
+    return "use HOST_DEFERRED_STATUS. With asyncio, override defers_status()";
+}
+
+static void print_half_done(enum wording wording, const struct violation *v) {
+    char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
+    snprintf(
+        words, sizeof words,
+        "the status of n%u in step %llu was taken while a task may have been delayed, or waited "
+        "for a sync. If that task was in the middle of a change, this finding may be false. Let "
+        "the status take the lock that guards the change, which defers it in a node with "
+        "goroutines or threads, or %s",
+        v->half_done_node, (unsigned long long)v->half_done_step, way_to_defer(wording));
+    struct text t = text_begin(note, sizeof note);
+    wording_add(&t, wording, words);
+    output_wrapped(stdout, "  note: ", note);
+}
+
+/* A commit rule may reject a design that is safe for a reason which raftsim does not know. */
+static void print_way_out(enum wording wording, const struct violation *v) {
+    char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
+    snprintf(words, sizeof words,
+             "if such a commit is always safe in your design, %srun with --ignore %s; an entry "
+             "that could be lost is then still a finding",
+             v->message == MESSAGE_TOO_FEW_COPIES ? "declare its quorum sizes in commit_quorum, or "
+                                                  : "",
+             message_signature(v->message).text);
+    struct text t = text_begin(note, sizeof note);
+    wording_add(&t, wording, words);
+    output_line(stdout, "  note: ", note);
+}
+
+/* A consequence says more than the class of the message. */
+static void print_class(const struct advice_context *advice, const struct violation *v) {
+    const enum message_class class = message_table[v->message].class;
+    const bool is_lab = advice->wording == WORDING_LAB;
+    if (v->message == MESSAGE_STALE_LEASE)
+        puts("  note: if a new leader waits for the end of the old lease, run with --ignore "
+             "contact/stale-lease");
+    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL) return;
+    if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
+        output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
+                    advice->at_level_0);
+    else printf("  note: %s\n", explanation_of_class(class));
+    if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && !is_lab)
+        print_way_out(advice->wording, v);
+}
+
+void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
+    const char *rule = explanation_rule(advice->signature);
+    if (rule == NULL && v->is_found) rule = check_table[v->check].holds;
+    if (!print_cause(advice, v) || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if (!v->is_found) return;
+    print_class(advice, v);
+    if (advice->wording != WORDING_LAB && v->half_done_node != 0)
+        print_half_done(advice->wording, v);
+}
+
+void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {
+    if (run->met[MET_CREATION_CRASH] == 0 || wording == WORDING_LAB) return;
+    advice_print_line(wording, "  note: ",
+                      "a crash interrupted a start on an empty disk; make that start atomic, or "
+                      "declare HOST_NO_CREATION_CRASH");
+}
+
+/* "peer 0" is four columns wider than "n1", so the rows that begin otherwise need as much room. */
+void advice_print_logs(enum wording wording, const char *logs) {
+    if (wording != WORDING_LAB || logs == NULL) {
+        output_lines(stdout, "logs", logs);
+        return;
+    }
+    char table[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(table, sizeof table);
+    for (const char *row = logs; *row != 0;) {
+        int length = (int)strcspn(row, "\n"), first = (int)strcspn(row, " \n");
+        bool is_of_node = row[0] == 'n' && row[1] >= '1' && row[1] <= '9';
+        text_add(&t, "%.*s%s%.*s\n", first, row, is_of_node ? "" : "    ", length - first,
+                 row + first);
+        row += length + (row[length] != 0);
+    }
+    advice_print_lines(wording, "logs", table);
+}
+
+void advice_print_peer_names(enum wording wording) {
+    if (wording == WORDING_LAB)
+        puts("  in scenarios, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
+}
+
+/* The place of a crash and the line of a scenario add nothing to the explanation of their kind. */
+void advice_print_explain(const char *program, const char *signature) {
+    const struct explanation *kind = explanation_of_kind(signature);
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, program);
+    text_add(&t, " explain ");
+    text_add_quoted(&t, kind != NULL ? kind->name : signature);
+    printf("  explain:   %s\n", command);
+}
+
+void advice_print_keep(const char *indent, const char *program, const char *path) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, program);
+    text_add(&t, " keep ");
+    text_add_quoted(&t, path);
+    program_add_option(&t);
+    if (!t.is_cut) printf("%skeep:      %s\n", indent, command);
+}

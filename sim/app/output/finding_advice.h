@@ -1,0 +1,40 @@
+/* finding_advice.h - the part of a finding that explains it, which campaigns and scenarios share: the
+ * message, its evidence, the rule, the logs, and the commands that lead further. It goes to stdout. */
+#ifndef FINDING_ADVICE_H
+#define FINDING_ADVICE_H
+
+#include "base/common/violation.h"
+#include "cluster/world/circumstances.h"
+#include "node/catalog/wording.h"
+
+/* These two are output_line() and output_lines() in that wording. */
+void advice_print_line(enum wording wording, const char *label, const char *text);
+void advice_print_lines(enum wording wording, const char *heading, const char *lines);
+
+/* Prints the evidence with its packets, as indented lines below the message. */
+void advice_print_evidence(enum wording wording, const struct violation *v);
+#define CAUSE_LABEL "usual cause: "
+/* Returns the usual cause of the violation, which may be empty, or NULL if it has no common one. */
+const char *advice_cause(const struct violation *v);
+struct advice_context {
+    enum wording wording;
+    const char *signature;
+    const char *at_level_0; /* As in struct finding_context. */
+    bool is_verbose;
+};
+/* Prints the usual cause of the finding, or else the rule that it has broken; `is_verbose` prints both.
+ * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
+ * empty. */
+void advice_print_cause(const struct advice_context *advice, const struct violation *v);
+/* Notes that the run had a crash which a requirement could rule out. */
+void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
+/* Prints the table of violation_logs_write(), which may be NULL or empty. */
+void advice_print_logs(enum wording wording, const char *logs);
+/* Tells a student how the names in scenarios, traces and reports relate to the peers. */
+void advice_print_peer_names(enum wording wording);
+/* Prints the command that explains the signature. */
+void advice_print_explain(const char *program, const char *signature);
+/* Prints the command that keeps the scenario or the saved run as a regression test. */
+void advice_print_keep(const char *indent, const char *program, const char *path);
+
+#endif

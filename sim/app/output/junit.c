@@ -1,0 +1,292 @@
+/* junit.c - writes test cases for scenarios and seeds, and the document around them. */
+#include "junit.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+
+#include "search/campaign/known.h"
+
+void junit_begin(struct junit *j, const char *suite) {
+    *j = (struct junit){.suite = suite};
+    j->cases = exit_if_null(open_memstream(&j->text, &j->size));
+}
+
+/* Bytes that XML does not allow become U+FFFD. */
+static void write_escaped(FILE *out, const char *text) {
+    for (size_t length; *text != 0; text += length > 0 ? length : 1) {
+        const unsigned char *at = (const unsigned char *)text;
+        length = text_utf8_length(text);
+        bool is_control = *at < ' ' && *at != '\t' && *at != '\n';
+        /* U+FFFE and U+FFFF. */
+        bool is_excluded = length == 3 && at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe;
+        if (length == 0 || is_control || is_excluded) fputs("&#xfffd;", out);
+        else if (strchr("<>&\"", *at) != NULL) fprintf(out, "&#%u;", *at);
+        else fwrite(at, 1, length, out);
+    }
+}
+
+/* ---- a test case ---- */
+
+static void begin_case(struct junit *j, const char *type, const char *name, double seconds) {
+    fprintf(j->cases, "  <testcase classname=\"raftsim.%s\" name=\"", type);
+    write_escaped(j->cases, name);
+    fprintf(j->cases, "\" time=\"%.3f\">", seconds);
+    j->tests++;
+    j->seconds += seconds;
+}
+
+static void end_case(struct junit *j) { fputs("</testcase>\n", j->cases); }
+
+struct case_failure {
+    bool is_error;
+    const char *type, *message;
+    const char *place;                 /* The line before the message; NULL: none. */
+    const char *again;                 /* The command that repeats it; NULL: none. */
+    const struct violation *violation; /* Its evidence follows the message; may be NULL. */
+    const char *backtrace;             /* May be NULL. */
+    const struct nondeterminism *nondeterminism; /* May be NULL. */
+    const char *unmet;                           /* As in struct finding_known; may be NULL. */
+};
+
+/* Some readers show only the text of the element, so it contains the message. */
+static void add_failure(struct junit *j, const struct case_failure *f) {
+    const char *element = f->is_error ? "error" : "failure";
+    fprintf(j->cases, "\n   <%s type=\"", element);
+    write_escaped(j->cases, f->type);
+    fputs("\" message=\"", j->cases);
+    write_escaped(j->cases, f->message);
+    fputs("\">", j->cases);
+    if (f->place != NULL) write_escaped(j->cases, f->place);
+    if (f->place != NULL) fputc('\n', j->cases);
+    write_escaped(j->cases, f->message);
+    char details[3 * OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(details, sizeof details);
+    if (f->violation != NULL) finding_add_evidence(&t, f->violation);
+    if (f->backtrace != NULL && f->backtrace[0] != 0)
+        text_add(&t, "\nbacktrace:\n%.*s", (int)strlen(f->backtrace) - 1, f->backtrace);
+    if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
+    if (f->unmet != NULL && f->unmet[0] != 0)
+        text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
+    write_escaped(j->cases, details);
+    if (f->again != NULL) fputs("\nagain: ", j->cases);
+    if (f->again != NULL) write_escaped(j->cases, f->again);
+    fprintf(j->cases, "\n</%s>\n  ", element);
+    j->errors += f->is_error;
+    j->failures += !f->is_error;
+}
+
+/* ---- scenarios ---- */
+
+static bool is_error(const struct scenario_job_result *r) {
+    return r->has_died || r->play.outcome == PLAY_UNDECIDED;
+}
+
+static void add_scenario_failure(struct junit *j, const struct scenario_report *report) {
+    const struct scenario_job_result *r = report->result->failure;
+    bool is_of_check = !is_error(r) && r->play.outcome == PLAY_VIOLATED;
+    char message[4 * OUTPUT_TEXT_MAX], place[8400];
+    struct text t = text_begin(message, sizeof message);
+    scenario_explain(report, &t);
+    t = text_begin(place, sizeof place);
+    scenario_place(report, &t);
+    add_failure(j, &(struct case_failure){.is_error = is_error(r),
+                                          .type = is_of_check
+                                                      ? check_table[r->play.violation.check].name
+                                                      : scenario_outcome(r),
+                                          .message = message,
+                                          .place = place,
+                                          .again = report->again,
+                                          .backtrace = r->description.backtrace,
+                                          .nondeterminism = report->nondeterminism,
+                                          .violation = is_of_check ? &r->play.violation : NULL});
+}
+
+void junit_add_scenario(struct junit *j, const struct scenario_report *report) {
+    begin_case(j, "scenario", report->path, report->result->seconds);
+    if (report->result->failure != NULL) add_scenario_failure(j, report);
+    end_case(j);
+}
+
+void junit_add_unreadable(struct junit *j, const char *path, const char *errors) {
+    begin_case(j, "scenario", path, 0);
+    add_failure(j,
+                &(struct case_failure){.is_error = true, .type = "unreadable", .message = errors});
+    end_case(j);
+}
+
+void junit_add_skipped(struct junit *j, const char *path, const char *missing) {
+    begin_case(j, "scenario", path, 0);
+    fputs("<skipped message=\"needs ", j->cases);
+    write_escaped(j->cases, missing);
+    fputs("\"/>", j->cases);
+    j->skipped++;
+    end_case(j);
+}
+
+/* ---- seeds and saved runs ---- */
+
+static bool is_of_check(const struct finding *finding) {
+    return finding->kind == FINDING_VIOLATED || finding->kind == FINDING_STALLED;
+}
+
+static void add_finding(struct junit *j, const struct finding *finding,
+                        const struct finding_context *context) {
+    const struct description *description = context->description;
+    struct finding_text text = finding_describe(finding);
+    struct finding_known known;
+    finding_relate_in(finding, context, &known);
+    char place[80];
+    snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", finding->result.steps,
+             finding->nodes);
+    add_failure(
+        j, &(struct case_failure){.is_error = !is_of_check(finding),
+                                  .type = finding_name(finding),
+                                  .message = text.message,
+                                  .place = place,
+                                  .again = context->again,
+                                  .violation = &finding->result.violation,
+                                  .backtrace = description != NULL ? description->backtrace : NULL,
+                                  .unmet = known.unmet,
+                                  .nondeterminism = context->nondeterminism});
+}
+
+/* The duration of a single run is not measured. */
+static void begin_seed(struct junit *j, uint64_t seed) {
+    char name[40];
+    snprintf(name, sizeof name, "seed=%" PRIu64, seed);
+    begin_case(j, "random", name, 0);
+}
+
+static void end_seed(struct junit *j, const char *attached) {
+    if (attached != NULL) {
+        fputs(" <system-out>[[ATTACHMENT|", j->cases);
+        write_escaped(j->cases, attached);
+        fputs("]]</system-out>\n  ", j->cases);
+    }
+    end_case(j);
+}
+
+void junit_add_finding(struct junit *j, const struct finding *finding,
+                       const struct finding_context *context) {
+    begin_seed(j, finding->seed);
+    add_finding(j, finding, context);
+    end_seed(j, context->report != NULL ? context->report : context->saved_run);
+}
+
+void junit_add_merged(struct junit *j, const struct finding *finding, const char *text,
+                      const char *unmet, const char *again, const char *file) {
+    begin_seed(j, finding->seed);
+    add_failure(j, &(struct case_failure){.is_error = !is_of_check(finding),
+                                          .type = finding_name(finding),
+                                          .message = text,
+                                          .unmet = unmet,
+                                          .again = again});
+    end_seed(j, file);
+}
+
+void junit_add_replay(struct junit *j, const char *path, const struct finding *finding,
+                      double seconds) {
+    begin_case(j, "saved", path, seconds);
+    if (finding != NULL) add_finding(j, finding, &(struct finding_context){0});
+    end_case(j);
+}
+
+/* One case per entry, because a known bug may end thousands of runs. */
+static void add_known(struct junit *j, const struct known_entry *entry) {
+    begin_case(j, "known", entry->name, 0);
+    fprintf(j->cases,
+            "<skipped message=\"known finding in %" PRIu64 " of the runs: ", entry->count);
+    write_escaped(j->cases, entry->reason);
+    fputs("\"/>", j->cases);
+    j->skipped++;
+    end_case(j);
+}
+
+static void add_undecided(struct junit *j, const struct campaign_result *result) {
+    begin_case(j, "random", "undecided", 0);
+    fprintf(j->cases,
+            "<skipped message=\"%" PRIu64
+            " of the runs ended at a limit of raftsim, first at seed %" PRIu64 ": ",
+            result->undecided, result->undecided_seed);
+    write_escaped(j->cases, result->undecided_reason);
+    fputs("\"/>", j->cases);
+    j->skipped++;
+    end_case(j);
+}
+
+void junit_add_campaign(struct junit *j, const struct campaign *campaign,
+                        const struct campaign_result *result, double seconds) {
+    char name[200];
+    struct text t = text_begin(name, sizeof name);
+    text_add(&t, "seeds %" PRIu64 "..%" PRIu64, campaign->first, result->seed_last);
+    if (campaign->shards > 1) text_add(&t, ", shard %u/%u", campaign->shard, campaign->shards);
+    if (result->findings + result->known + result->undecided > 0) text_add(&t, ", all others");
+    if (result->gaps > 0) text_add(&t, ", except %" PRIu64 " unfinished", result->gaps);
+    for (size_t i = 0; campaign->known != NULL && i < campaign->known->count; i++)
+        if (campaign->known->entries[i].count > 0) add_known(j, &campaign->known->entries[i]);
+    if (result->undecided > 0) add_undecided(j, result);
+    begin_case(j, "random", name, seconds);
+    if (result->tally.runs == 0) fputs("<skipped/>", j->cases);
+    j->skipped += result->tally.runs == 0;
+    end_case(j);
+}
+
+void junit_add_differential(struct junit *j, const struct differential *d) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
+        enum diff_status status = differential_status(d, row);
+        if (differential_is_empty(row) || (status != DIFF_OLD && status != DIFF_FIXED)) continue;
+        begin_case(j, diff_status_name(status), row->signature, 0);
+        if (status == DIFF_OLD)
+            fprintf(j->cases,
+                    "<skipped message=\"old finding in %" PRIu64 " of the runs, and %" PRIu64
+                    " of the base\"/>",
+                    row->both + row->only_node, row->both + row->only_base);
+        j->skipped += status == DIFF_OLD;
+        end_case(j);
+    }
+}
+
+void junit_add_notices(struct junit *j, const struct verdict *verdict) {
+    for (size_t i = 0; i < verdict->notice_count; i++) {
+        const struct notice *n = &verdict->notices[i];
+        begin_case(j, "campaign", n->text, 0);
+        if (n->code == EXIT_PASSED) {
+            fputs("<skipped message=\"warning: ", j->cases);
+            write_escaped(j->cases, n->text);
+            fputs("\"/>", j->cases);
+            j->skipped++;
+        } else {
+            add_failure(j, &(struct case_failure){.type = n->kind, .message = n->text});
+        }
+        end_case(j);
+    }
+}
+
+/* ---- the document ---- */
+
+static void write_document(const struct junit *j, FILE *out) {
+    char counts[200], stamp[32] = "";
+    time_t now = time(NULL);
+    struct tm utc;
+    if (gmtime_r(&now, &utc) != NULL) strftime(stamp, sizeof stamp, "%Y-%m-%dT%H:%M:%S", &utc);
+    snprintf(counts, sizeof counts,
+             "tests=\"%" PRIu64 "\" failures=\"%" PRIu64 "\" errors=\"%" PRIu64 "\"", j->tests,
+             j->failures, j->errors);
+    fprintf(out,
+            "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n"
+            "<testsuites name=\"raftsim\" %s time=\"%.3f\">\n"
+            " <testsuite name=\"%s\" %s skipped=\"%" PRIu64 "\" time=\"%.3f\" timestamp=\"%s\">\n"
+            "%s </testsuite>\n</testsuites>\n",
+            counts, j->seconds, j->suite, counts, j->skipped, j->seconds, stamp, j->text);
+}
+
+bool junit_end(struct junit *j, const char *path, struct store_error *error) {
+    struct store store;
+    if (fclose(j->cases) != 0) exit_if_null(NULL);
+    FILE *out = store_open(&store, path, error);
+    if (out != NULL) write_document(j, out);
+    free(j->text);
+    return out != NULL && store_close(&store, out, true, error);
+}

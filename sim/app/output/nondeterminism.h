@@ -1,0 +1,34 @@
+/* nondeterminism.h - two runs of a seed that differ, and their diagnosis, in words and as JSON. */
+#ifndef NONDETERMINISM_H
+#define NONDETERMINISM_H
+
+#include "base/common/json_writer.h"
+#include "node/catalog/node_language.h"
+#include "output.h"
+#include "search/campaign/divergence.h"
+
+struct nondeterminism {
+    struct divergence divergence;
+    struct diagnosis diagnosis;
+    enum node_language language;
+    char command[OUTPUT_COMMAND_MAX]; /* Runs the seed after diagnosis.after; empty: too long. */
+};
+
+/* Adds what the other run did. If one of them failed, the text continues its message. */
+void nondeterminism_add_other_run(struct text *t, const struct divergence *divergence);
+
+/* Returns the command if it is verified to reproduce the finding, or else NULL. */
+const char *nondeterminism_again(const struct nondeterminism *n);
+/* Adds the diagnosis, the usual causes, and the command unless it is verified. Each line starts with
+ * `before`. */
+void nondeterminism_add_lines(struct text *t, const struct nondeterminism *n, const char *before);
+/* Prints those lines on stdout. */
+void nondeterminism_print(const struct nondeterminism *n);
+/* Adds "usual causes in LANGUAGE: ...". */
+void nondeterminism_add_causes(struct text *t, enum divergence_cause cause,
+                               enum node_language language);
+
+/* Writes the member "nondeterminism". */
+void nondeterminism_put(struct json_writer *w, const struct nondeterminism *n);
+
+#endif

@@ -1,0 +1,64 @@
+/* project_note.c - recognizes a project by the file that holds its sample Raft. */
+#include "project_note.h"
+
+#include <ftw.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/path.h"
+#include "output.h"
+
+static const struct project {
+    const char *source, *node;
+    const char *built; /* The output of the build; NULL: the node itself. */
+} projects[] = {
+    {"node.c", "./libnode.so", NULL},  {"node.cpp", "./libnode.so", NULL},
+    {"node.go", "./libnode.so", NULL}, {"src/lib.rs", "target/debug/libnode.so", NULL},
+    {"node.py", "./node.py", NULL},    {"src/main/java", "./node.sh", "target/classes"},
+    {"node.sh", "./node.sh", NULL},
+};
+
+static bool is_before(struct timespec a, struct timespec b) {
+    return a.tv_sec != b.tv_sec ? a.tv_sec < b.tv_sec : a.tv_nsec < b.tv_nsec;
+}
+
+static struct timespec newest; /* The function of nftw() has no context. */
+
+static int note_java_file(const char *path, const struct stat *status, int type, struct FTW *at) {
+    (void)type, (void)at;
+    const bool is_code = path_has_suffix(path, ".java") || path_has_suffix(path, ".class");
+    if (is_code && is_before(newest, status->st_mtim)) newest = status->st_mtim;
+    return 0;
+}
+
+/* For a directory, this is the time of the newest Java source or class below it. It is 0 without one. */
+static struct timespec time_of(const char *path) {
+    enum { DESCRIPTORS_MAX = 8 };
+    struct stat status;
+    newest = (struct timespec){0};
+    if (path_is_directory(path)) nftw(path, note_java_file, DESCRIPTORS_MAX, 0);
+    else if (stat(path, &status) == 0) newest = status.st_mtim;
+    return newest;
+}
+
+static bool is_outdated(const char *node, const struct project *p, const char *built) {
+    struct stat given, own;
+    if (stat(node, &given) != 0 || stat(p->node, &own) != 0) return false;
+    const bool is_same = given.st_dev == own.st_dev && given.st_ino == own.st_ino;
+    const struct timespec build_time = time_of(built);
+    return is_same && build_time.tv_sec != 0 && is_before(build_time, time_of(p->source));
+}
+
+void project_note_print(const char *node) {
+    if (!path_is_directory("scenarios")) return;
+    for (const struct project *p = projects; p < projects + sizeof projects / sizeof *p; p++) {
+        const char *built = p->built != NULL ? p->built : p->node;
+        if (access(p->source, F_OK) != 0) continue;
+        if (p->built != NULL && access(p->node, F_OK) != 0) continue;
+        if (node == NULL)
+            output_remark("note: this tests the built-in Raft; for yours, add --node %s", p->node);
+        else if (is_outdated(node, p, built))
+            output_remark("note: %s is older than %s; build it again", built, p->source);
+        return;
+    }
+}

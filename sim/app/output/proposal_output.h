@@ -1,0 +1,10 @@
+/* proposal_output.h - prints the result of `raftsim check-node --propose` to stdout. */
+#ifndef PROPOSAL_OUTPUT_H
+#define PROPOSAL_OUTPUT_H
+
+#include "output.h"
+#include "search/conformance/proposal.h"
+
+void proposal_print(const struct proposal *p, enum output_format format);
+
+#endif

@@ -1,0 +1,229 @@
+/* report_gallery.c - writes the report of each scenario in a directory, and then the index. */
+#include "report_gallery.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/store.h"
+#include "base/os/interrupt.h"
+#include "base/os/os_error.h"
+#include "base/os/shared_memory.h"
+#include "gallery_guide.h"
+#include "output.h"
+#include "report_html.h"
+#include "reports/gallery.h"
+#include "reports/picture.h"
+#include "run/scenario/file_list.h"
+#include "run/scenario/scenario_file.h"
+
+/* All strings are owned. */
+struct entry {
+    char *file; /* The scenario. */
+    char *path, *group,
+        *name; /* From the directory: "election/a.html", "election", "election/a.scn" */
+    char *title, *reference, *covers, *outcome, *picture;
+};
+
+struct site {
+    const struct gallery_input *input;
+    struct gallery_guide guide;
+    struct picture *picture; /* Shared with the child that replays. */
+    struct entry *entries;
+    size_t count;
+    size_t unreadable; /* Files that were left out, each with an error message. */
+};
+
+/* ---- the entries ---- */
+
+static char *head_of(const struct scenario *s, enum form form, const char *otherwise) {
+    const struct statement *statement = scenario_find(s, form);
+    return strdup(statement == NULL ? otherwise : scenario_text(s, statement->name));
+}
+
+static char *covers_of(const struct scenario *s) {
+    const struct statement *covers = scenario_find(s, FORM_COVERS);
+    char words[4096] = "";
+    struct text text = text_begin(words, sizeof words);
+    for (uint32_t i = 0; covers != NULL && i < covers->item_count; i++)
+        text_add(&text, "%s ", scenario_text(s, scenario_items(s, covers)[i].name));
+    return strdup(words);
+}
+
+static bool read_entry(const struct site *site, const char *file, const struct scenario *scenario,
+                       struct entry *out) {
+    const char *name = file + strlen(site->input->directory);
+    char path[PATH_MAX];
+    name += strspn(name, "/");
+    path_beside(name, strcmp(name, "index.scn") == 0 ? "-story.html" : ".html", path, sizeof path);
+    const char *slash = strrchr(name, '/');
+    *out = (struct entry){.file = strdup(file),
+                          .path = strdup(path),
+                          .group = strndup(name, slash == NULL ? 0 : (size_t)(slash - name)),
+                          .name = strdup(name),
+                          .title = head_of(scenario, FORM_TITLE, name),
+                          .reference = head_of(scenario, FORM_REFERENCE, ""),
+                          .covers = covers_of(scenario)};
+    return out->file != NULL && out->path != NULL && out->group != NULL && out->name != NULL &&
+           out->title != NULL && out->reference != NULL && out->covers != NULL;
+}
+
+/* On success the caller frees the scenario, from which the run borrows. */
+static bool open_entry(const struct site *site, const char *file, struct scenario *scenario,
+                       struct report_run *run) {
+    if (!scenario_load(file, scenario, stderr)) return false;
+    if (site->input->prepare(site->input->context, file, scenario, run)) return true;
+    scenario_free(scenario);
+    return false;
+}
+
+/* A file that is unreadable, or whose node does not exist, is counted and left out. */
+static bool add_entry(struct site *site, const char *file) {
+    struct scenario scenario;
+    struct report_run run;
+    if (!open_entry(site, file, &scenario, &run)) {
+        site->unreadable++;
+        return true;
+    }
+    bool is_good = read_entry(site, file, &scenario, &site->entries[site->count++]);
+    scenario_free(&scenario);
+    return is_good;
+}
+
+static void free_site(struct site *site) {
+    for (size_t i = 0; i < site->count; i++) {
+        struct entry *s = &site->entries[i];
+        free(s->file), free(s->path), free(s->group), free(s->name), free(s->title);
+        free(s->reference), free(s->covers), free(s->outcome), free(s->picture);
+    }
+    free(site->entries);
+    gallery_guide_free(&site->guide);
+    shared_memory_free(site->picture, sizeof *site->picture);
+}
+
+static int compare_places(const struct gallery_guide *g, const char *a, const char *b) {
+    size_t place_a = gallery_guide_place(g, a, strlen(a));
+    size_t place_b = gallery_guide_place(g, b, strlen(b));
+    if (place_a != place_b) return place_a < place_b ? -1 : 1;
+    return strcmp(a, b);
+}
+
+static int compare_entries(const void *a, const void *b, void *guide) {
+    const struct entry *left = a, *right = b;
+    int order = compare_places(guide, left->group, right->group);
+    return order != 0 ? order : compare_places(guide, left->name, right->name);
+}
+
+static bool read_entries(struct site *site) {
+    struct file_list list;
+    char *directory = strdup(site->input->directory);
+    bool is_listed = directory != NULL && file_list_make(&list, &directory, 1);
+    free(directory);
+    if (!is_listed) {
+        os_error_print("list the scenarios");
+        return false;
+    }
+    site->entries = calloc(list.count, sizeof *site->entries);
+    bool is_good = site->entries != NULL;
+    for (size_t i = 0; i < list.count && is_good; i++) is_good = add_entry(site, list.paths[i]);
+    file_list_free(&list);
+    gallery_guide_read(&site->guide, site->input->directory);
+    if (is_good)
+        qsort_r(site->entries, site->count, sizeof *site->entries, compare_entries, &site->guide);
+    return is_good;
+}
+
+/* ---- a page ---- */
+
+static char *draw_picture(const struct picture *picture) {
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+    if (out == NULL) return NULL;
+    picture_write(out, picture);
+    fclose(out);
+    return text;
+}
+
+static struct page_link link_to(const struct site *site, size_t i) {
+    if (i >= site->count) return (struct page_link){NULL, NULL};
+    return (struct page_link){site->entries[i].path, site->entries[i].title};
+}
+
+static bool write_entry(struct site *site, size_t i) {
+    struct entry *entry = &site->entries[i];
+    struct scenario scenario;
+    char path[PATH_MAX];
+    struct page_place place = {.path = entry->path,
+                               .gallery = {"index.html", "All scenarios"},
+                               .previous = link_to(site, i - 1),
+                               .next = link_to(site, i + 1)};
+    struct html_report report = {.place = &place, .picture = site->picture};
+    snprintf(path, sizeof path, "%s/%s", site->input->output, entry->path);
+    if (!store_make_directories(path))
+        return output_fail("cannot create the directory of %s: %s", path, strerror(errno));
+    if (!open_entry(site, entry->file, &scenario, &report.run)) return false;
+    bool is_saved = html_report_save(&report, path);
+    scenario_free(&scenario);
+    entry->outcome = strdup(report.outcome);
+    entry->picture = draw_picture(site->picture);
+    return is_saved;
+}
+
+/* ---- the list of pages ---- */
+
+static const char *about_group(const void *context, const char *group) {
+    return gallery_guide_about(context, group);
+}
+
+static bool write_index(const struct site *site) {
+    struct gallery_entry *entries = exit_if_null(calloc(site->count, sizeof *entries));
+    for (size_t i = 0; i < site->count; i++) {
+        const struct entry *s = &site->entries[i];
+        entries[i] = (struct gallery_entry){.group = s->group,
+                                            .path = s->path,
+                                            .title = s->title,
+                                            .reference = s->reference,
+                                            .covers = s->covers,
+                                            .outcome = s->outcome,
+                                            .picture = s->picture};
+    }
+    const char *about = gallery_guide_about(&site->guide, ".");
+    struct gallery gallery = {.title = about != NULL ? "Raft by example" : site->input->directory,
+                              .about = about,
+                              .entries = entries,
+                              .count = site->count,
+                              .about_group = about_group,
+                              .context = &site->guide};
+    struct store store;
+    struct store_error error;
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/index.html", site->input->output);
+    FILE *out = store_open(&store, path, &error);
+    if (out != NULL) gallery_write(out, &gallery);
+    free(entries);
+    return (out != NULL && store_close(&store, out, true, &error)) ||
+           output_fail("--output: %s", error.text);
+}
+
+enum exit_code report_gallery(const struct gallery_input *input) {
+    struct site site = {.input = input};
+    bool is_read = read_entries(&site) && site.count > 0, is_good = is_read;
+    if (is_read) site.picture = shared_memory_new(sizeof *site.picture);
+    is_good = is_good && site.picture != NULL;
+    for (size_t i = 0; i < site.count && is_good && !interrupt_signal; i++)
+        is_good = write_entry(&site, i);
+    is_good = is_good && !interrupt_signal && write_index(&site);
+    if (is_good)
+        printf("%s/index.html: %zu scenario%s\n", input->output, site.count,
+               site.count == 1 ? "" : "s");
+    if (is_good && site.unreadable > 0)
+        fprintf(stderr, "raftsim: %zu of %zu scenarios could not be read and were left out\n",
+                site.unreadable, site.unreadable + site.count);
+    bool is_whole = is_read && site.unreadable == 0;
+    free_site(&site);
+    if (interrupt_signal) return EXIT_INTERRUPTED;
+    if (is_read && !is_good) return EXIT_INTERNAL;
+    return is_whole ? EXIT_PASSED : EXIT_USAGE;
+}

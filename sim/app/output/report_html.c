@@ -1,0 +1,260 @@
+/* report_html.c - replays up to four runs, and writes the HTML report that shows them: the shrunk
+ * scenario, the original run, for a mutant the same scenario on the correct node, and an example of
+ * the violated rule. */
+#include "report_html.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/embedded_text.h"
+#include "base/common/node_set.h"
+#include "base/common/store.h"
+#include "base/os/os_error.h"
+#include "base/os/shared_memory.h"
+#include "node/catalog/nodes.h"
+#include "node/catalog/programs.h"
+#include "output.h"
+#include "reports/page.h"
+#include "run/scenario/file_list.h"
+#include "run/scenario/scenario_file.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_print.h"
+
+/* One of the runs of a page. */
+struct view {
+    struct report_about about;
+    struct timeline *timeline;
+    char *scenario; /* Its canonical text. */
+    char title[200 + OPTION_VALUES_TEXT_SIZE], replay[OUTPUT_COMMAND_MAX];
+};
+
+/* ---- replaying ---- */
+
+/* Returns the current line in the canonical text, which has one line per statement. */
+static uint32_t line_of(const void *context) {
+    const struct report_run *r = context;
+    return (uint32_t)r->result->play.statement + 1;
+}
+
+/* Of a longer run, a report shows only this many steps from the start and from the end. */
+enum { STEPS_HEAD = 20000, STEPS_TAIL = 180000 };
+
+/* A stall cites steps from long before its end, so the head grows to include them if it can. */
+static void leave_gap(struct timeline *t, uint64_t steps, const struct violation *v) {
+    enum { KEPT = STEPS_HEAD + STEPS_TAIL, MARGIN = 1000 };
+    if (steps <= KEPT) return;
+    uint64_t head = STEPS_HEAD;
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        bool is_left_out = e->step > head && e->step <= steps - (KEPT - head);
+        if (is_left_out && e->step + MARGIN <= KEPT - MARGIN) head = e->step + MARGIN;
+    }
+    t->gap_from = head + 1;
+    t->gap_to = steps - (KEPT - head);
+}
+
+static const char *title_of(const struct shrink_input *run, char *text, size_t size) {
+    const struct statement *title =
+        run->scenario != NULL ? scenario_find(run->scenario, FORM_TITLE) : NULL;
+    const char *words = title != NULL ? scenario_text(run->scenario, title->name) : run->title;
+    struct text t = text_begin(text, size);
+    text_add(&t, "%.199s", words);
+    if (run->scenario == NULL) option_values_print(&run->config.options, ", ", &t);
+    return text;
+}
+
+/* The first replay measures the length of the run, and draws the picture if there is one. */
+static bool record_view(struct report_run *r, struct picture *picture, struct view *view) {
+    struct report_about *about = &view->about;
+    if (picture != NULL) picture_begin(picture);
+    if (!report_run_replay(r, picture != NULL ? &picture->source.observer : NULL, about))
+        return false;
+    view->timeline = shared_memory_new(sizeof *view->timeline);
+    about->machines = shared_memory_new(sizeof *about->machines);
+    if (view->timeline == NULL || about->machines == NULL) {
+        os_error_print("record the timeline");
+        return false;
+    }
+    timeline_begin(view->timeline);
+    /* A scenario that expects another violation has continued after this one. */
+    if (about->violation.is_found) view->timeline->end_step = about->step = about->violation.step;
+    leave_gap(view->timeline, about->step, &about->violation);
+    if (r->run.scenario != NULL) {
+        view->timeline->names = (struct operation_names){scenario_job_name_of, r->run.scenario};
+        view->timeline->line_of = line_of;
+        view->timeline->line_context = r;
+        about->scenario = view->scenario = scenario_to_text(r->run.scenario);
+    }
+    about->title = title_of(&r->run, view->title, sizeof view->title);
+    about->node = r->run.impl->name;
+    about->build = node_build_id(r->run.impl);
+    return report_run_replay(r, &view->timeline->source.observer, about);
+}
+
+static void free_view(struct view *view) {
+    free(view->scenario);
+    shared_memory_free(view->about.machines, sizeof *view->about.machines);
+    shared_memory_free(view->timeline, sizeof *view->timeline);
+}
+
+static void set_replay(const char *program, const char *file, struct view *view) {
+    struct text replay = text_begin(view->replay, sizeof view->replay);
+    if (file == NULL) return;
+    text_add_quoted(&replay, program);
+    text_add(&replay, " replay ");
+    text_add_quoted(&replay, file);
+    program_add_option(&replay);
+    view->about.file = file;
+    view->about.replay = view->replay;
+}
+
+/* The options of the command line beside the file. */
+static void add_options(const struct html_report *r, struct view *view) {
+    size_t length = strlen(view->replay);
+    struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
+    bool needs_node = r->run.has_node && program_build(r->run.run.impl) == NULL;
+    if (needs_node) text_add(&replay, " --node ");
+    if (needs_node) text_add_quoted(&replay, r->run.run.impl->name);
+    if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);
+}
+
+/* ---- the page ---- */
+
+static bool save_page(const char *path, const struct page_run *runs, size_t count,
+                      const struct page_place *place) {
+    struct store store;
+    struct store_error error;
+    FILE *out = store_open(&store, path, &error);
+    bool is_saved =
+        out != NULL && store_close(&store, out, page_write(out, runs, count, place), &error);
+    return is_saved || output_fail("%s", error.text);
+}
+
+static bool read_shrunk(const struct html_report *r, struct scenario *scenario) {
+    static struct scenario_errors errors;
+    if (r->shrunk == NULL) return false;
+    if (scenario_parse(r->shrunk, strlen(r->shrunk), scenario, &errors)) return true;
+    fprintf(stderr, "raftsim: cannot parse the shrunk scenario: line %u: %s\n",
+            errors.items[0].line, errors.items[0].text);
+    return false;
+}
+
+/* Replays the scenario with that implementation. */
+static bool record_scenario(const struct html_report *r, const struct scenario *scenario,
+                            const struct node_impl *impl, struct view *view) {
+    struct report_run run = {.run = r->run.run, .is_lenient = impl != r->run.run.impl};
+    run.run.scenario = scenario;
+    run.run.seed = setup_seed(scenario);
+    run.run.impl = impl;
+    bool is_recorded = record_view(&run, NULL, view);
+    shared_memory_free(run.result, sizeof *run.result);
+    return is_recorded;
+}
+
+/* The example scenarios of the checks, named as in check_table. */
+extern const struct embedded_text rule_scenarios[];
+
+/* Replays the scenario that illustrates the rule of the check. Returns false if there is none, or if it fails because the implementation is broken. */
+static bool record_rule(const struct html_report *r, enum check_id check, struct view *view) {
+    static struct scenario_errors errors;
+    const struct node_impl *correct = r->run.run.reference;
+    const struct embedded_text *example = rule_scenarios;
+    struct scenario scenario;
+    const char *path = check_table[check].example;
+    if (path == NULL || r->place != NULL) return false; /* A gallery has its own examples. */
+    while (strcmp(example->name, path) != 0) example++;
+    if (!scenario_parse(example->text, strlen(example->text), &scenario, &errors)) return false;
+    bool is_recorded =
+        record_scenario(r, &scenario, correct != NULL ? correct : r->run.run.impl, view) &&
+        !view->about.has_failed;
+    scenario_free(&scenario);
+    return is_recorded;
+}
+
+/* A mutant differs from the core only by its bug, so the first event in which their runs differ is
+ * the bug at work. Two independent implementations differ in legal ways from their first packet on,
+ * and a fault of the user's state machine is no difference between nodes at all. */
+static bool is_comparable(const struct node_impl *impl, const char *check) {
+    const struct node_pair *pair = node_pair_find(impl);
+    enum check_id id;
+    if (check == NULL || !check_find(check, &id)) return false;
+    if (pair != NULL && (id == CHECK_CONTRACT || (CHECK_OF_MACHINES >> id & 1))) return false;
+    for (size_t i = 0; i < mutant_count; i++)
+        if (mutant_table[i].impl == (pair != NULL ? pair->node : impl)) return true;
+    return false;
+}
+
+enum { RUNS_MAX = 4 };
+
+/* The report opens with the run that was added first. */
+static void add_run(struct page_run runs[], size_t *count, enum page_role role, struct view *view) {
+    runs[(*count)++] = (struct page_run){role, &view->about, view->timeline};
+}
+
+bool html_report_save(struct html_report *r, const char *path) {
+    static struct view views[RUNS_MAX];
+    struct view *original = &views[0], *shrunk = &views[1], *reference = &views[2],
+                *rule = &views[3];
+    const struct node_impl *impl = r->run.run.impl, *correct = r->run.run.reference;
+    struct scenario scenario;
+    struct page_run runs[RUNS_MAX];
+    size_t count = 0;
+    memset(views, 0, sizeof views);
+    bool is_saved = false, is_shrunk = read_shrunk(r, &scenario);
+    if (is_shrunk && record_scenario(r, &scenario, impl, shrunk)) {
+        set_replay(r->run.program, r->shrunk_file, shrunk);
+        add_run(runs, &count, PAGE_SHRUNK, shrunk);
+    }
+    if (record_view(&r->run, r->picture, original)) {
+        set_replay(r->run.program, r->run.file, original);
+        add_options(r, original);
+        add_run(runs, &count, PAGE_ORIGINAL, original);
+        const struct scenario *shortest = is_shrunk ? &scenario : r->run.run.scenario;
+        const char *check = original->about.check;
+        bool is_compared = shortest != NULL && correct != NULL && is_comparable(impl, check);
+        if (is_compared && record_scenario(r, shortest, correct, reference))
+            add_run(runs, &count, PAGE_REFERENCE, reference);
+        if (check != NULL && record_rule(r, original->about.violation.check, rule))
+            add_run(runs, &count, PAGE_RULE, rule);
+        snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
+        is_saved = save_page(path, runs, count, r->place);
+    }
+    for (size_t i = 0; i < RUNS_MAX; i++) free_view(&views[i]);
+    if (is_shrunk) scenario_free(&scenario);
+    return is_saved;
+}
+
+/* ---- the command ---- */
+
+/* Shrinks the run within the budget, if a check has fired. A handwritten scenario is left as it is. */
+static bool shrink_run(const struct report_run *run, struct shrink_result *result) {
+    struct shrink_input input = run->run;
+    struct report_about about = {0};
+    struct report_run first = *run;
+    bool is_handwritten = run->run.scenario != NULL && !run->is_lenient;
+    if (!run->may_shrink || is_handwritten) return true;
+    if (!report_run_replay(&first, NULL, &about)) return false;
+    if (!about.has_failed) return true;
+    input.budget = SHRINK_BUDGET;
+    return shrink_and_save(&input, NULL, result);
+}
+
+/* A campaign saves the scenario beside the run. NULL: it is not there, or is another one. */
+static const char *find_shrunk(const char *file, const struct shrink_result *r, char *path,
+                               size_t size) {
+    path_beside(file, ".scn", path, size);
+    return r->text != NULL && scenario_file_is(path, r->text, r->size) ? path : NULL;
+}
+
+bool report_html(struct report_run *run, const char *path) {
+    struct shrink_result result = {0};
+    struct html_report report = {.run = *run};
+    if (!shrink_run(run, &result)) return false;
+    char shrunk_file[PATH_MAX];
+    report.shrunk = result.text;
+    report.shrunk_file = find_shrunk(run->file, &result, shrunk_file, sizeof shrunk_file);
+    bool is_saved = html_report_save(&report, path);
+    if (result.is_cut_short) shrink_print_resume(&run->run, run->program, run->file, "shrunk.scn");
+    shrink_result_free(&result);
+    return is_saved;
+}

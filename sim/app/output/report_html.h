@@ -1,0 +1,25 @@
+/* report_html.h - the HTML report of a run, as one self-contained file. */
+#ifndef REPORT_HTML_H
+#define REPORT_HTML_H
+
+#include "report_run.h"
+#include "reports/page.h"
+#include "reports/picture.h"
+
+/* The content of a report: the run, and the shortest scenario that fails in the same way. */
+struct html_report {
+    struct report_run run;
+    const char *shrunk; /* The text of the shortest scenario, with a 0 at its end; NULL: none. */
+    const char *shrunk_file;        /* The file that holds it; NULL: none does. */
+    const struct page_place *place; /* In a gallery; NULL: the page stands alone. */
+    struct picture *picture;        /* In shared memory: gets the first events; or NULL. */
+    char outcome[64];               /* Set by html_report_save(): the check that has fired. */
+};
+
+/* Returns false, after printing why, if the run cannot be replayed or the file not be written. */
+bool html_report_save(struct html_report *r, const char *path);
+
+/* The format of `raftsim report`. */
+bool report_html(struct report_run *run, const char *path);
+
+#endif

@@ -1,0 +1,26 @@
+/* report_run.h - the run that a report is about. No run is stored: each format replays it with its
+ * own observer. */
+#ifndef REPORT_RUN_H
+#define REPORT_RUN_H
+
+#include "reports/about.h"
+#include "search/campaign/scenario_job.h"
+#include "shrink_output.h"
+
+struct report_run {
+    struct shrink_input run;    /* The choices or the scenario. */
+    const char *program, *file; /* For the replay command: both as they were typed. */
+    bool has_node, has_seed;    /* The node or the seed replaces that of a scenario. */
+    bool is_lenient; /* Statements that are impossible in the current state are skipped. */
+    bool may_shrink; /* An HTML report also shows the shrunk failure. */
+    /* Shared with the child that replays a scenario, in which an observer finds the current
+     * statement in `play.statement`. report_run_replay() allocates it. */
+    struct scenario_job_result *result;
+};
+
+/* Replays the run in a child process, and sets the outcome in `about`. The observer is called in the
+ * child, so it must write to a file or to shared memory. Returns false, after printing why, if the
+ * child cannot be started. */
+bool report_run_replay(struct report_run *r, struct observer *observer, struct report_about *about);
+
+#endif

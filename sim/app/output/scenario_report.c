@@ -1,0 +1,278 @@
+/* scenario_report.c - prints one line per scenario, and the details of each failure. */
+#include "scenario_report.h"
+
+#include <inttypes.h>
+
+#include "base/common/json_writer.h"
+#include "finding_advice.h"
+#include "finding_output.h"
+#include "last_line.h"
+#include "run/scenario/scenario_print.h"
+
+enum { STATEMENT_MAX = 8300 };
+
+/* ---- the outcome ---- */
+
+const char *scenario_outcome(const struct scenario_job_result *r) {
+    static const char *const names[] = {[PLAY_PASSED] = "held",
+                                        [PLAY_UNMET] = "unmet",
+                                        [PLAY_IMPOSSIBLE] = "impossible",
+                                        [PLAY_VIOLATED] = "violation",
+                                        [PLAY_UNDECIDED] = "undecided"};
+    if (r == NULL) return "held";
+    return r->has_died ? finding_kind_name(r->finding.kind) : names[r->play.outcome];
+}
+
+static const struct statement *statement_of(const struct scenario_report *report) {
+    const struct scenario *s = report->job->scenario;
+    return &s->statements[report->result->failure->play.statement];
+}
+
+/* Adds the statement that failed, in its canonical form. */
+static void scenario_quote(const struct scenario_report *report, struct text *out) {
+    scenario_print_statement(report->job->scenario, statement_of(report), out);
+}
+
+void scenario_place(const struct scenario_report *report, struct text *out) {
+    const struct statement *s = statement_of(report);
+    text_add(out, "%s:%u:%u: ", report->path, s->line, s->column);
+    scenario_quote(report, out);
+}
+
+/* The condition without `expect`, `run until` and `within`. */
+static void add_condition(const struct scenario_report *report, struct text *out) {
+    struct statement condition = *statement_of(report);
+    text_add(out, condition.clause == CLAUSE_REFUTE ? "not " : "");
+    condition.clause = CLAUSE_PLAIN;
+    condition.clause_us = 0;
+    scenario_print_statement(report->job->scenario, &condition, out);
+}
+
+static void explain_violation(const struct play_result *play, struct text *out) {
+    const char *section = finding_section(&play->violation);
+    text_add(out, "violation %s", check_table[play->violation.check].name);
+    if (section != NULL) text_add(out, " (%s)", section);
+    text_add(out, ": %s", play->text);
+}
+
+static void explain_unmet(const struct scenario_report *report, struct text *out) {
+    const struct play_result *play = &report->result->failure->play;
+    text_add(out, "expected ");
+    if (report->job->verdict == JOB_VIOLATED)
+        text_add(out, "violation %s", check_table[report->job->check].name);
+    else add_condition(report, out);
+    text_add(out, ", but %s", play->text);
+}
+
+static void explain_run(const struct scenario_report *report, struct text *out) {
+    const struct scenario_job_result *r = report->result->failure;
+    if (r->has_died) {
+        struct finding_text text = finding_describe(&r->finding);
+        text_add(out, "%s", text.message);
+        return;
+    }
+    switch (r->play.outcome) {
+    case PLAY_PASSED: return;
+    case PLAY_UNMET: explain_unmet(report, out); return;
+    case PLAY_IMPOSSIBLE: text_add(out, "the action is not possible: %s", r->play.text); return;
+    case PLAY_VIOLATED: explain_violation(&r->play, out); return;
+    case PLAY_UNDECIDED: text_add(out, "undecided: %s", r->play.text); return;
+    }
+}
+
+void scenario_explain(const struct scenario_report *report, struct text *out) {
+    explain_run(report, out);
+    if (report->nondeterminism != NULL)
+        nondeterminism_add_other_run(out, &report->nondeterminism->divergence);
+}
+
+/* ---- text ---- */
+
+static void print_seconds(uint64_t time_us) {
+    printf("%" PRIu64 ".%03" PRIu64 " s", time_us / 1000000, time_us / 1000 % 1000);
+}
+
+/* A bare "pass" would suggest that the node is correct. */
+static void print_expected(const struct scenario_job *job) {
+    const struct statement *violation = scenario_find(job->scenario, FORM_VIOLATION);
+    if (job->verdict == JOB_PASSED) return;
+    if (job->verdict == JOB_VIOLATED || violation != NULL)
+        printf("reproduced the expected violation of %s; ",
+               check_table[job->verdict == JOB_VIOLATED ? job->check : violation->word - 1u].name);
+    else if (scenario_find(job->scenario, FORM_DEATH) != NULL)
+        printf("reproduced the expected crash; ");
+}
+
+static void print_line(const struct scenario_report *report) {
+    const struct batch_result *r = report->result;
+    printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
+           r->failure == NULL ? "pass" : "FAIL", output_style(stdout, STYLE_PLAIN));
+    output_printable(stdout, report->path);
+    printf(": ");
+    if (r->failure == NULL) print_expected(report->job);
+    if (report->job->first != report->job->last)
+        printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
+    if (r->failure == NULL && r->skipped > 0)
+        printf("%u impossible action%s skipped, ", r->skipped, plural(r->skipped));
+    printf("%" PRIu64 " step%s, ", r->steps, plural(r->steps));
+    print_seconds(r->clock_us);
+    printf(" of virtual time, %.3f s\n", r->seconds);
+}
+
+/* A failure without a violation or a crash is explained by its outcome. */
+static void write_topic(const struct scenario_job_result *r, char topic[FINDING_SIGNATURE_MAX]) {
+    struct finding finding;
+    if ((r->has_died || r->play.outcome == PLAY_VIOLATED) && scenario_finding(r, &finding))
+        finding_signature(&finding, topic);
+    else snprintf(topic, FINDING_SIGNATURE_MAX, "%s", scenario_outcome(r));
+}
+
+static void print_commands(const struct scenario_report *report, const char *topic) {
+    if (report->again != NULL) {
+        printf("  reproduce: %s\n", report->again);
+        puts("             add --trace to see every step, and --logs for the logs of the nodes");
+    }
+    if (report->report_command != NULL) printf("  draw it:   %s\n", report->report_command);
+    advice_print_explain(report->program, topic);
+}
+
+static void print_failure(const struct scenario_report *report) {
+    const struct scenario_job_result *r = report->result->failure;
+    const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
+    enum wording wording = wording_of(report->job->impl->name);
+    char line[STATEMENT_MAX], topic[FINDING_SIGNATURE_MAX];
+    write_topic(r, topic);
+    struct text t = text_begin(line, sizeof line);
+    scenario_place(report, &t);
+    output_line(stdout, "", line);
+    t = text_begin(line, sizeof line);
+    scenario_explain(report, &t);
+    advice_print_line(wording, "  ", line);
+    if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
+    const struct advice_context advice = {
+        .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);
+    advice_print_creation_crash(wording, &r->place.circumstances);
+    advice_print_peer_names(wording);
+    advice_print_logs(wording, report->logs);
+    finding_print_backtrace(r->description.backtrace, report->is_verbose);
+    printf("  seed %" PRIu64 ", node %s, step %" PRIu64 "\n", r->seed, report->job->impl->name,
+           r->play.steps);
+    if (report->nondeterminism != NULL) nondeterminism_print(report->nondeterminism);
+    if (report->is_verbose && report->trace != NULL && report->trace->count > 0) {
+        printf("  last actions (--trace prints all of them):\n");
+        trace_ring_print(report->trace, stdout);
+    }
+    if (scenario_job_has_stalled(r))
+        advice_print_lines(wording, "waits for", r->description.waits_for);
+    /* An unmet expectation has no evidence, so the states of the nodes must show what went wrong. */
+    if (report->is_verbose || r->play.outcome == PLAY_UNMET)
+        output_lines(stdout, "nodes", r->table);
+    print_commands(report, topic);
+}
+
+bool scenario_finding(const struct scenario_job_result *r, struct finding *out) {
+    enum finding_kind kind = scenario_job_has_stalled(r) ? FINDING_STALLED : FINDING_VIOLATED;
+    *out = (struct finding){.kind = kind, .result.violation = r->play.violation};
+    out->result.circumstances = circumstances_of(&r->place.circumstances, &r->play.violation);
+    if (r->has_died) *out = r->finding;
+    return r->has_died || r->play.violation.is_found;
+}
+
+/* ---- JSON ---- */
+
+void scenario_put_signature(struct json_writer *w, const struct scenario_job_result *r) {
+    struct finding finding;
+    finding_put_signature(w, r != NULL && scenario_finding(r, &finding) ? &finding : NULL);
+}
+
+static void put_failure(struct json_writer *w, const struct scenario_report *report) {
+    const struct scenario_job_result *r = report->result->failure;
+    const struct violation *v = &r->play.violation;
+    char line[STATEMENT_MAX];
+    struct text t = text_begin(line, sizeof line);
+    json_put_uint(w, "line", statement_of(report)->line);
+    json_put_uint(w, "column", statement_of(report)->column);
+    scenario_quote(report, &t);
+    json_put_string(w, "statement", line);
+    t = text_begin(line, sizeof line);
+    scenario_explain(report, &t);
+    json_put_string(w, "text", line);
+    json_put_string(w, "check", v->is_found ? check_table[v->check].name : NULL);
+    scenario_put_signature(w, r);
+    json_put_string(w, "again", report->again);
+    if (report->nondeterminism != NULL) nondeterminism_put(w, report->nondeterminism);
+    json_put_lines(w, "state", r->description.state);
+    if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
+    if (r->description.backtrace[0] != 0) json_put_lines(w, "backtrace", r->description.backtrace);
+    if (scenario_job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
+    if (report->trace != NULL) trace_ring_put(report->trace, w, "trace");
+}
+
+static void print_json(const struct scenario_report *report) {
+    const struct batch_result *r = report->result;
+    struct json_writer w = json_begin_line(stdout, "scenario");
+    json_put_string(&w, "file", report->path);
+    json_put_string(&w, "outcome", scenario_outcome(r->failure));
+    json_put_uint(&w, "seeds", r->runs);
+    json_put_uint(&w, "seed", r->failure != NULL ? r->failure->seed : report->job->last);
+    json_put_uint(&w, "steps", r->steps);
+    json_put_uint(&w, "time_us", r->clock_us);
+    json_put_double(&w, "seconds", r->seconds, 3);
+    json_put_string(&w, "node", report->job->impl->name);
+    if (r->failure != NULL) put_failure(&w, report);
+    json_end_line(&w);
+}
+
+void scenario_report_print(enum output_format format, const struct scenario_report *report) {
+    if (format == OUTPUT_JSON) {
+        print_json(report);
+    } else {
+        print_line(report);
+        if (report->result->failure != NULL) print_failure(report);
+    }
+    fflush(stdout);
+}
+
+void scenario_skip_print(enum output_format format, const char *path, const char *node,
+                         const char *missing) {
+    if (format == OUTPUT_JSON) {
+        struct json_writer w = json_begin_line(stdout, "scenario");
+        json_put_string(&w, "file", path);
+        json_put_string(&w, "outcome", "skipped");
+        json_put_string(&w, "needs", missing);
+        json_put_string(&w, "node", node);
+        json_end_line(&w);
+    } else {
+        printf("skip  ");
+        output_printable(stdout, path);
+        printf(": needs ");
+        output_printable(stdout, missing);
+        printf(" (node %s)\n", node);
+    }
+}
+
+/* ---- totals ---- */
+
+void scenario_totals_print(enum output_format format, const struct scenario_totals *t) {
+    if (format == OUTPUT_JSON) {
+        struct json_writer w = json_begin_line(stdout, "summary");
+        json_put_uint(&w, "files", t->files);
+        json_put_uint(&w, "failures", t->failures);
+        json_put_uint(&w, "runs", t->runs);
+        json_put_uint(&w, "steps", t->steps);
+        json_put_double(&w, "seconds", t->seconds, 3);
+        json_put_bool(&w, "interrupted", t->is_interrupted);
+        json_put_uint(&w, "unreadable", t->unreadable);
+        json_put_uint(&w, "skipped", t->skipped);
+        json_end_line(&w);
+        return;
+    }
+    last_line_print(&(struct last_line){.passed = t->files - t->failures,
+                                        .failed = t->failures,
+                                        .skipped = t->skipped,
+                                        .errors = t->unreadable,
+                                        .is_interrupted = t->is_interrupted,
+                                        .steps = t->steps,
+                                        .seconds = t->seconds});
+}

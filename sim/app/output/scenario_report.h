@@ -1,0 +1,52 @@
+/* scenario_report.h - prints the results of scenarios on stdout, as text or JSON. */
+#ifndef SCENARIO_REPORT_H
+#define SCENARIO_REPORT_H
+
+#include "base/common/text.h"
+#include "nondeterminism.h"
+#include "output.h"
+#include "search/campaign/scenario_batch.h"
+
+/* The result of one scenario. All pointers are borrowed. */
+struct scenario_report {
+    const char *path;
+    const struct scenario_job *job;
+    const struct batch_result *result;
+    const char *again; /* The command that reproduces a failure; NULL: none does. */
+    const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
+    const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
+    const char *program;            /* The name of the program, as it was typed. */
+    const char *report_command;     /* The command that writes its HTML report; NULL: none does. */
+    /* The violation of a traced run, whose evidence has its packets; NULL: that of the result. */
+    const struct violation *traced;
+    const char *logs; /* The logs that explain its violation; NULL: none. */
+    bool is_verbose;  /* The text includes the last actions and the node states. */
+};
+
+/* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */
+const char *scenario_outcome(const struct scenario_job_result *failure);
+/* Adds one sentence that explains the failure. */
+void scenario_explain(const struct scenario_report *report, struct text *out);
+/* Adds the location of the failure, as "FILE:LINE:COLUMN: STATEMENT". */
+void scenario_place(const struct scenario_report *report, struct text *out);
+/* Returns true, and the finding, if the run ended in a violation, a crash or a hang. */
+bool scenario_finding(const struct scenario_job_result *result, struct finding *out);
+/* Writes the JSON members "signature" and "fields" for the violation, crash or hang that ended the
+ * run. They are null if there was none, or if `result` is NULL. */
+void scenario_put_signature(struct json_writer *w, const struct scenario_job_result *result);
+
+void scenario_report_print(enum output_format format, const struct scenario_report *report);
+
+/* Reports a scenario that was skipped because the node lacks `missing` (requirement.h). */
+void scenario_skip_print(enum output_format format, const char *path, const char *node,
+                         const char *missing);
+
+struct scenario_totals {
+    uint64_t files, failures, runs, steps;
+    uint64_t unreadable, skipped; /* Files that were not run. */
+    double seconds;               /* Wall-clock time. */
+    bool is_interrupted;
+};
+void scenario_totals_print(enum output_format format, const struct scenario_totals *totals);
+
+#endif

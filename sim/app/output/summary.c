@@ -1,0 +1,419 @@
+/* summary.c - prints the end of a campaign: groups of findings, totals, notices and verdict. */
+#include "summary.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/common/json_writer.h"
+#include "base/common/setting.h"
+#include "base/common/text.h"
+#include "differential_output.h"
+#include "github.h"
+#include "last_line.h"
+#include "node/catalog/needs.h"
+#include "node/catalog/node_traits.h"
+#include "node/catalog/wording.h"
+
+void summary_print_groups(struct finding_table *t) {
+    int width = 24; /* Every name of a check fits. */
+    if (t->count == 0) return;
+    finding_table_sort(t);
+    for (size_t i = 0; i < t->count; i++)
+        if ((int)strlen(t->rows[i].signature) > width) width = (int)strlen(t->rows[i].signature);
+    printf("\n  %-*s %8s  first seed\n", width, "finding", "seeds");
+    for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++) {
+        fputs("  ", stdout);
+        output_printable(stdout, row->signature);
+        printf("%*s %8" PRIu64 "  %" PRIu64 "\n", width - (int)strlen(row->signature), "",
+               row->findings, row->first_seed);
+    }
+}
+
+/* ---- the totals ---- */
+
+static void print_coverage(FILE *out, const struct tally *t) {
+    fprintf(out, "\ncoverage points\n");
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
+        fprintf(out, "  %-36s", coverage_point_label((enum coverage_point)i));
+        if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
+        else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);
+    }
+}
+
+static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
+    fprintf(out, "\nexemptions that were used\n");
+    for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
+        if (exemption_uses(counts, i) > 0)
+            fprintf(out, "  %-36s%14" PRIu64 "\n", exemption_table[i].name,
+                    exemption_uses(counts, i));
+}
+
+/* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
+static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
+    const char *before = "off in some cases: ";
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        const struct exempted_cases off = exemption_cases_of(counts, m, EFFECT_OFF);
+        if (off.count == 0) continue;
+        fprintf(out, "%s%s (%" PRIu64 " x %s)", before, message_signature(m).text, off.count,
+                off.most_used->name);
+        before = ", ";
+    }
+    if (before[0] == ',') fputc('\n', out);
+}
+
+/* For a sequence that never completed, the table shows the first step that was not reached. */
+static void print_sequences(FILE *out, const struct tally *t) {
+    fprintf(out, "\nsequences\n");
+    for (int i = 0; i < SEQUENCE_COUNT; i++) {
+        const struct sequence *s = &sequence_table[i];
+        fprintf(out, "  %-42s", s->name);
+        if (t->completions[i] > 0) fprintf(out, "%8" PRIu64 "\n", t->completions[i]);
+        else
+            fprintf(out, "  %u of %u; never: %s\n", (unsigned)t->most[i], sequence_length(s),
+                    s->conditions[t->most[i]].text);
+    }
+}
+
+bool summary_is_out_of_seeds(const struct summary *s) {
+    bool is_stopped = s->result->findings > 0 && !s->campaign->keep_going;
+    bool is_complete = s->result->tally.runs == campaign_seeds(s->campaign);
+    return is_complete && !is_stopped && s->seconds < s->campaign->seconds;
+}
+
+/* A campaign shows nothing about a declared capability that it never saw work. */
+static void print_unobserved(FILE *out, const struct campaign *c, const struct tally *t) {
+    const char *before = "warning: declared but never exercised: ";
+    for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
+        const struct capability *capability = &capability_table[i];
+        if (!(capability_declared(c->impl) & capability->flag)) continue;
+        if (capability_has_worked(capability, t->counts)) continue;
+        fprintf(out, "%s%s", before, capability->name);
+        before = ", ";
+    }
+    if (before[0] == ',') fputc('\n', out);
+}
+
+static void print_worded(FILE *out, enum wording wording, const char *text) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    wording_add(&t, wording, text);
+    fputs(words, out);
+}
+
+/* A check or a signature that is off. Those with the same need are printed together. */
+struct item_off {
+    const char *check, *message, *needs;
+};
+
+struct items_off {
+    struct item_off items[MESSAGE_COUNT];
+    size_t count;
+};
+
+static void print_items_off(FILE *out, enum wording wording, struct items_off *list) {
+    struct item_off *items = list->items;
+    const size_t count = list->count;
+    for (size_t first = 0; first < count; first++) {
+        const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
+        if (needs == NULL) continue;
+        for (struct item_off *item = items + first; item < items + count; item++) {
+            if (item->needs != needs) continue;
+            fprintf(out, "%s%s", before, item->check);
+            if (item->message != NULL) fprintf(out, "/%s", item->message);
+            item->needs = NULL;
+            before = ", ";
+        }
+        fputs(" (need ", out);
+        print_worded(out, wording, needs);
+        fputc(')', out);
+    }
+    fputc('\n', out);
+}
+
+/* Of a check that is on, only the rules are named that a declaration would add. The level explains the
+ * others. */
+static void list_off(const struct rules_off *off, struct items_off *checks,
+                     struct items_off *rules) {
+    check_set set = rules_off_checks(off);
+    checks->count = rules->count = 0;
+    if (off->level == LEVEL_NODE_H) return;
+    for (enum check_id i = 0; i < CHECK_COUNT; i++)
+        if (set & check_bit(i))
+            checks->items[checks->count++] =
+                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
+        const struct violation_message *m = &message_table[i];
+        if (!off->is_off[i] || (set & check_bit(m->check)) || message_level(i) > off->level)
+            continue;
+        rules->items[rules->count++] =
+            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(off, i)};
+    }
+}
+
+static bool is_set(const struct campaign *c, const char *field) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == config_find(field)) return true;
+    return false;
+}
+
+/* A declaration would not help against an explicit setting. */
+void summary_print_faults(FILE *out, const struct campaign *c) {
+    const char *before = "faults that are off: ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault)) continue;
+        fprintf(out, "%s%s", before, fault->field);
+        before = ", ";
+    }
+    if (before[0] != ',') return;
+    fputs(" (enable with run --set NAME=on", out);
+    before = ", or declare ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
+        fputs(before, out);
+        print_worded(out, wording_of(c->impl->name), fault->capability_name);
+        before = ", ";
+    }
+    fputs(")\n", out);
+}
+
+static void print_counts_off(FILE *out, const struct campaign *c, enum level level, size_t checks,
+                             size_t rules) {
+    size_t faults = 0;
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        faults += campaign_omits_fault(c, fault);
+    if (checks + rules + faults == 0) return;
+    if (level != LEVEL_NODE_H) fprintf(out, "level %d; ", level);
+    fputs("off:", out);
+    if (checks > 0) fprintf(out, " %zu check%s", checks, plural(checks));
+    if (rules > 0) fprintf(out, "%s %zu rule%s", checks > 0 ? "," : "", rules, plural(rules));
+    if (faults > 0)
+        fprintf(out, "%s %zu disk fault%s", checks + rules > 0 ? "," : "", faults, plural(faults));
+    fputs(" (-v lists them)\n", out);
+}
+
+/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
+static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
+    if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
+        fprintf(out, "not tested: %s%ssnapshots (part D)\n",
+                campaign_turns_off(c, "client") ? "commands (part B), " : "",
+                node_may_crash(c->impl) ? "" : "crashes (part C), ");
+    if (level >= LEVEL_LOG) return;
+    fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
+            level, level == LEVEL_CALLS ? "votes and logs" : "logs");
+}
+
+void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose) {
+    const struct rules_off off = campaign_rules_off(c);
+    enum wording wording = wording_of(c->impl->name);
+    struct items_off checks, rules;
+    list_off(&off, &checks, &rules);
+    if (wording == WORDING_LAB) {
+        print_off_in_lab(out, c, off.level);
+    } else if (!is_verbose) {
+        print_counts_off(out, c, off.level, checks.count, rules.count);
+    } else {
+        if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
+        if (checks.count > 0) print_items_off(out, wording, &checks);
+        if (rules.count > 0) fputs("rules that are off:", out);
+        if (rules.count > 0) print_items_off(out, wording, &rules);
+        summary_print_faults(out, c);
+    }
+}
+
+void summary_print_disabled(FILE *out, check_set enabled) {
+    /* The shorter of the two lists fits a line. */
+    bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
+    const char *before =
+        lists_enabled ? "warning: all checks are disabled except " : "warning: disabled checks: ";
+    if (enabled == CHECK_ALL) return;
+    for (int i = 0; i < CHECK_COUNT; i++) {
+        if (((enabled >> i & 1) != 0) != lists_enabled) continue;
+        fprintf(out, "%s%s", before, check_table[i].name);
+        before = ", ";
+    }
+    fputc('\n', out);
+}
+
+void summary_print_known(const struct known_list *list) {
+    const char *before = "note: no finding matched line ";
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct known_entry *e = &list->entries[i];
+        if (e->count == 0) continue;
+        printf("known: %" PRIu64 " x ", e->count);
+        output_printable(stdout, e->name);
+        output_line(stdout, ": ", e->reason);
+    }
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        if (list->entries[i].count > 0 || list->entries[i].line == 0) continue;
+        printf("%s%u", before, list->entries[i].line);
+        before = ", ";
+    }
+    if (before[0] == ',') output_line(stdout, " of ", list->path);
+}
+
+static void print_range(FILE *out, uint64_t first, uint64_t last) {
+    if (first != last) fprintf(out, "%" PRIu64 "..", first);
+    fprintf(out, "%" PRIu64, last);
+}
+
+static void print_unchecked(FILE *out, const struct campaign *c, const struct campaign_result *r) {
+    char ignored[IGNORED_MAX * IGNORED_SIGNATURE_SIZE];
+    struct text t = text_begin(ignored, sizeof ignored);
+    ignored_print(&c->ignored, " ", "", &t);
+    if (t.length > 0) fprintf(out, "warning: ignored signatures:%s\n", ignored);
+    if (r->continued > 0)
+        fprintf(out, "note: %" PRIu64 " run%s continued past a harmless finding\n", r->continued,
+                plural(r->continued));
+    if (r->undecided == 0) return;
+    fprintf(out,
+            "note: %" PRIu64 " run%s ended undecided at a limit of raftsim, first at seed %" PRIu64,
+            r->undecided, plural(r->undecided), r->undecided_seed);
+    output_line(out, ": ", r->undecided_reason);
+}
+
+static void print_time_use(FILE *out, const struct time_use *use) {
+    static const char *const names[] = {[TIME_RUNS] = "runs",
+                                        [TIME_PROBES] = "their probes",
+                                        [TIME_STALLS] = "stalls",
+                                        [TIME_REPETITIONS] = "repetitions",
+                                        [TIME_SHRINKING] = "shrinking and reports"};
+    double total = 0;
+    for (int i = 0; i < TIME_PURPOSE_COUNT; i++) total += use->seconds[i];
+    if (total <= 0) return;
+    fprintf(out, "time of all workers: %.1f s", total);
+    for (int i = 0; i < TIME_PURPOSE_COUNT; i++)
+        fprintf(out, "%s %.0f %% %s", i == 0 ? ";" : ",", 100 * use->seconds[i] / total, names[i]);
+    fputc('\n', out);
+}
+
+static void print_recovery(FILE *out, const struct recovery_times *r) {
+    if (r->runs == 0) return;
+    fputs("recovery, in election timeouts: ", out);
+    if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_of_slowest(r, 50));
+    fprintf(out, "%.1f (seed %" PRIu64 ")\n", recovery_timeouts(r->worst), r->worst_seed);
+}
+
+static void print_totals(FILE *out, const struct summary *s) {
+    const struct campaign *c = s->campaign;
+    const struct campaign_result *r = s->result;
+    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
+    const struct tally *t = &r->tally;
+    if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
+    else if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
+    if (t->runs == 0) {
+        fputs("no seeds", out);
+    } else {
+        fprintf(out, "seed%s ", c->first == r->seed_last ? "" : "s");
+        print_range(out, c->first, r->seed_last);
+    }
+    if (c->shards > 1) fprintf(out, ", shard %u/%u", c->shard, c->shards);
+    fprintf(out, ", profile %s, node ", profile_table[c->request.profile].name);
+    output_printable(out, c->impl->name);
+    fputs(", ", out);
+    print_range(out, c->request.nodes_min, c->request.nodes_max);
+    fprintf(out, " node%s, ", plural(c->request.nodes_max));
+    print_range(out, c->request.steps_min > 0 ? c->request.steps_min : c->request.steps,
+                c->request.steps);
+    fprintf(out, " step%s with faults", plural(c->request.steps));
+    for (uint32_t i = 0; i < c->override_count; i++)
+        fprintf(out, ", %s %s", c->overrides[i].field->name,
+                setting_show(c->overrides[i].field, c->overrides[i].value));
+    for (uint32_t i = 0; i < c->option_overrides.count; i++)
+        fprintf(out, ", %s %u", c->option_overrides.items[i].name,
+                c->option_overrides.items[i].value);
+    for (const struct node_need *need = node_needs; need->field != NULL; need++)
+        if (node_has_need(c->impl, need))
+            fprintf(out, ", %s %s", need->field,
+                    setting_show(config_find(need->field), need->value));
+    if (needs_equal_pre_vote(c->impl))
+        fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
+    if (node_requires(c->impl, HOST_NO_CREATION_CRASH)) fputs(", creation-crash off", out);
+    fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
+    print_recovery(out, &t->recovery);
+    summary_print_off(out, c, s->is_verbose);
+    if (!c->is_lab) print_partly_off(out, &s->result->tally.exemptions);
+    if (r->time_use != NULL) print_time_use(out, r->time_use);
+    summary_print_known(c->known);
+    summary_print_disabled(out, c->enabled);
+    print_unchecked(out, c, r);
+    if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
+    if (r->gaps > 0)
+        fprintf(out,
+                "note: %" PRIu64 " of these seeds did not finish, and neither passed nor failed\n",
+                r->gaps);
+    if (r->kills > 0)
+        fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
+                r->kills, r->kills == 1 ? " was" : "s were");
+    if (r->is_covered)
+        fprintf(out, "note: every coverage point was hit, and %u more seed%s added no coverage\n",
+                c->until_covered, plural(c->until_covered));
+    if (summary_is_out_of_seeds(s))
+        fprintf(out,
+                "note: the seeds ran out before the time limit; use --seeds %" PRIu64 "..%" PRIu64
+                " to continue until then\n",
+                c->first, c->first + enough);
+}
+
+/* ---- the verdict ---- */
+
+static void print_notice(const struct notice *n, const struct summary_options *o) {
+    bool is_warning = n->code == EXIT_PASSED;
+    if (o->format == OUTPUT_JSON) {
+        struct json_writer w = json_begin_line(stdout, is_warning ? "warning" : "error");
+        json_put_string(&w, "kind", n->kind);
+        json_put_string(&w, "text", n->text);
+        json_put_uint(&w, "exit", n->code);
+        json_end_line(&w);
+    }
+    fflush(stdout);
+    if (!is_warning) output_line(stderr, "raftsim: ", n->text);
+    else if (o->format == OUTPUT_JSON) output_line(stderr, "raftsim: warning: ", n->text);
+    else output_line(stdout, "warning: ", n->text);
+    if (o->is_github) github_show_notice(o->format, n);
+}
+
+/* The summary reports an interruption, which after a closed pipe must not print anything. */
+static void print_notices(const struct verdict *v, const struct summary_options *o) {
+    for (size_t i = 0; i < v->notice_count; i++)
+        if (v->notices[i].code != EXIT_INTERRUPTED) print_notice(&v->notices[i], o);
+}
+
+/* The line shows a failure, an error or an interruption if and only if the exit code is not 0. */
+static void print_last_line(const struct verdict *v, const struct summary *s) {
+    struct last_line line = {0};
+    if (s != NULL) {
+        const struct tally *t = &s->result->tally;
+        uint64_t others = t->failures + s->result->known + s->result->undecided;
+        line = (struct last_line){.passed = t->runs > others ? t->runs - others : 0,
+                                  .failed = t->failures,
+                                  .known = s->result->known,
+                                  .skipped = s->result->undecided,
+                                  .steps = t->steps,
+                                  .seconds = s->seconds};
+    }
+    for (size_t i = 0; i < v->notice_count; i++)
+        line.errors += v->notices[i].code != EXIT_PASSED && v->notices[i].code != EXIT_INTERRUPTED;
+    line.is_interrupted = v->code == EXIT_INTERRUPTED;
+    if (v->code != EXIT_PASSED && !line.is_interrupted && line.failed + line.errors == 0)
+        line.errors = 1;
+    last_line_print(&line);
+}
+
+void summary_print(const struct summary *s, const struct verdict *v,
+                   const struct summary_options *o) {
+    bool has_totals = s != NULL && !o->is_quiet;
+    if (o->is_github && s != NULL && s->differential != NULL)
+        github_show_differential(s->differential);
+    if (o->format == OUTPUT_JSON) {
+        print_notices(v, o);
+        if (has_totals) summary_print_json(s); /* It must be the last line. */
+    } else {
+        if (has_totals && s->has_counts) print_coverage(stdout, &s->result->tally);
+        if (has_totals && s->has_counts) print_exemptions(stdout, &s->result->tally.exemptions);
+        if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
+        if (has_totals) print_totals(stdout, s);
+        print_notices(v, o);
+        if (!o->is_quiet) print_last_line(v, s);
+    }
+    fflush(stdout);
+}

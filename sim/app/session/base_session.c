@@ -1,0 +1,307 @@
+/* base_session.c - alternates batches of seeds with the examination of the signatures that look new. */
+#include "base_session.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "app/output/shrink_output.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "base/os/os_error.h"
+#include "node/catalog/node_cost.h"
+#include "run/scenario/scenario_file.h"
+#include "search/compare/base_replay.h"
+
+/* Only all shards together have the counts that justify a verdict. A warm-up costs as much as dozens of
+ * other seeds, and seldom shows what a small change has broken. */
+void base_session_adjust(struct campaign *c) {
+    const struct config_field *warm_up = config_find("warm-up");
+    if (c->shards > 1) c->keep_going = true;
+    if (campaign_override_of(c, warm_up) == NULL)
+        c->overrides[c->override_count++] = (struct campaign_override){warm_up, 0};
+}
+
+struct comparer {
+    struct run_session *session;
+    struct paired_campaign *paired;
+    const struct campaign_watcher *outer;
+    uint64_t nondeterministic; /* The findings of that kind that were shown. */
+    uint64_t work;             /* That of all examinations, as in trial.h. */
+    bool has_failed;           /* An error has ended the examination. */
+};
+
+/* ---- the budget ---- */
+
+/* All examinations share one budget, of which signatures with low confidence get only the first quarter.
+ * One that is certain to fail the job does not depend on it. A budget of 0 means no examination. */
+static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
+    enum { SHARED_BUDGET = 2 * SHRINK_BUDGET };
+    const struct differential *d = &c->paired->differential;
+    const enum diff_confidence confidence = differential_confidence(d, row);
+    if (confidence == CONFIDENCE_CERTAIN || differential_status(d, row) == DIFF_NEW)
+        return (struct shrink_effort){.budget = SHRINK_BUDGET};
+    const uint64_t limit = confidence == CONFIDENCE_LOW ? SHARED_BUDGET / 4 : SHARED_BUDGET;
+    const uint64_t left = limit > c->work ? limit - c->work : 0;
+    return (struct shrink_effort){left < SHRINK_BUDGET ? left : SHRINK_BUDGET,
+                                  .is_impatient = confidence == CONFIDENCE_LOW};
+}
+
+static void count_steps(struct comparer *c, uint64_t steps) {
+    c->work += steps * node_event_cost_us(c->paired->campaign->impl);
+}
+
+/* Besides the shrinker's replays, the seed has run to its verdict, to be saved, and twice for its recording. */
+static void count_examination(struct comparer *c, const struct shown_finding *shown) {
+    count_steps(c, 4 * c->session->repetition.finding.result.steps);
+    if (shown->files.result.state != NULL) c->work += shown->files.result.state->work;
+}
+
+/* ---- examining a seed ---- */
+
+static enum base_outcome ask_base(struct comparer *c, const struct compared *row,
+                                  const char *path) {
+    enum base_outcome outcome = BASE_UNTESTED;
+    struct scenario scenario;
+    if (path == NULL || !scenario_load(path, &scenario, stderr)) return outcome;
+    const struct base_replay replay = {
+        .base = c->paired->base_campaign,
+        .scenario = &scenario,
+        .finding = &c->session->repetition.finding,
+        .tries_variations = differential_doubts_timing(&c->paired->differential, row)};
+    uint64_t steps = 0;
+    c->has_failed = !base_replay_run(&replay, &outcome, &steps);
+    count_steps(c, steps);
+    if (c->has_failed && !interrupt_signal) {
+        os_error_print("replay %s on the base", path);
+        c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
+    }
+    scenario_free(&scenario);
+    return outcome;
+}
+
+static char *copy(const char *text) { return text != NULL ? exit_if_null(strdup(text)) : NULL; }
+
+static void keep_example(struct compared *row, uint64_t seed, const struct finding_context *about) {
+    free(row->again), free(row->scenario);
+    row->seed = seed;
+    row->again = copy(about->again);
+    row->scenario = copy(about->scenario);
+}
+
+/* Users would take the files of an old finding for those of a new one. */
+static void remove_files(const struct finding_context *about) {
+    const char *const paths[] = {about->saved_run, about->scenario};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        if (paths[i] != NULL) unlink(paths[i]);
+}
+
+static void show(struct comparer *c, const struct finding_context *about) {
+    c->session->findings++;
+    run_findings_show(c->session, about);
+}
+
+/* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
+static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
+    struct compared *row = &c->paired->differential.rows[o->row];
+    const bool counts = !o->is_examined && o->is_unmatched;
+    o->is_examined = true;
+    if (!counts) return false;
+    const enum base_outcome outcome = ask_base(c, row, scenario);
+    if (!c->has_failed) row->outcomes[outcome]++;
+    return outcome == BASE_FAILS;
+}
+
+/* The seed becomes the example of a new or undecided signature, unless an earlier example is better
+ * because the base fails this one. The example of a new signature is shown. */
+static void decide(struct comparer *c, struct occurrence *o, struct shown_finding *shown) {
+    struct differential *d = &c->paired->differential;
+    struct compared *row = &d->rows[o->row];
+    if (row->is_shown) {
+        o->is_examined = true;
+        return;
+    }
+    const bool base_fails = add_outcome(c, o, shown->about.scenario);
+    if (c->has_failed) return;
+    const enum diff_status status = differential_status(d, row);
+    if (status == DIFF_OLD || (base_fails && row->again != NULL)) {
+        remove_files(&shown->about);
+        return;
+    }
+    keep_example(row, o->seed, &shown->about);
+    if (status != DIFF_NEW) return;
+    row->is_shown = true;
+    run_findings_write_report(c->session, shown);
+    show(c, &shown->about);
+}
+
+/* The repetition of a crash may have another site, and so another signature. */
+static void examine(struct comparer *c, struct occurrence *o) {
+    struct run_session *s = c->session;
+    struct shown_finding shown;
+    progress_line_clear(&s->line);
+    const struct shrink_effort effort = effort_for(c, &c->paired->differential.rows[o->row]);
+    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort, &shown);
+    if (has_finding) count_examination(c, &shown);
+    if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
+        c->has_failed = true;
+    } else if (!has_finding) {
+        verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
+                    "seed %" PRIu64 " failed, and passed when it was run again; run the "
+                    "campaign without --base to find the cause",
+                    o->seed);
+        paired_campaign_correct(c->paired, o, NULL);
+    } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
+        c->nondeterministic++;
+        show(c, &shown.about);
+        paired_campaign_correct(c->paired, o, NULL);
+    } else {
+        paired_campaign_correct(c->paired, o, &s->repetition.finding);
+        decide(c, o, &shown);
+    }
+    if (has_finding) failure_files_free(&shown.files);
+}
+
+/* ---- choosing the seeds to examine ---- */
+
+static bool has_ended(const struct comparer *c) {
+    const struct run_session *s = c->session;
+    if (c->has_failed || interrupt_signal) return true;
+    return s->verdict.code != EXIT_PASSED && !s->options->campaign.keep_going;
+}
+
+/* A signature may become new through the counts of later seeds. Its example is then examined again,
+ * only to show it. */
+static bool is_wanted(const struct comparer *c, const struct occurrence *o) {
+    const struct differential *d = &c->paired->differential;
+    const struct compared *row = &d->rows[o->row];
+    if (row->is_shown || !o->is_unmatched) return false;
+    if (differential_status(d, row) == DIFF_NEW) return row->again == NULL || row->seed == o->seed;
+    if (d->has_more_seeds && differential_confidence(d, row) == CONFIDENCE_LOW) return false;
+    return !o->is_examined && differential_wants_scenario(d, row) && effort_for(c, row).budget > 0;
+}
+
+/* At equal confidence, the signature with the most seeds comes first, because the others often follow
+ * from its bug. */
+static bool precedes(const struct differential *d, const struct compared *a,
+                     const struct compared *b) {
+    const enum diff_confidence of_a = differential_confidence(d, a),
+                               of_b = differential_confidence(d, b);
+    return of_a != of_b ? of_a > of_b : a->only_node > b->only_node;
+}
+
+static struct occurrence *next_to_examine(const struct comparer *c) {
+    const struct differential *d = &c->paired->differential;
+    const struct occurrences *list = &c->paired->of_node;
+    struct occurrence *best = NULL;
+    for (size_t i = 0; i < list->count; i++) {
+        struct occurrence *o = &list->items[i];
+        if (!o->is_unmatched || (best != NULL && o->row == best->row)) continue;
+        if (best != NULL && !precedes(d, &d->rows[o->row], &d->rows[best->row])) continue;
+        if (is_wanted(c, o)) best = o;
+    }
+    return best;
+}
+
+static void examine_all(struct comparer *c) {
+    struct occurrence *o;
+    while (!has_ended(c) && (o = next_to_examine(c)) != NULL) examine(c, o);
+}
+
+/* ---- a slower recovery ---- */
+
+/* The run violates no rule, so there is nothing by which it could be shrunk. */
+static void save_slowest_run(const struct common_options *o, struct paired_campaign *v) {
+    const struct recovery_times *times = &v->result.tally.recovery;
+    if (recovery_times_find_slowdown(times, &v->differential.base_recovery) == 0) return;
+    struct campaign campaign = o->campaign;
+    if (v->slowest.seed == times->worst_seed) campaign.ignored = v->slowest.ignored;
+    struct shrink_input run = repetition_input(&campaign, times->worst_seed);
+    struct shrink_result recorded;
+    char path[PATH_MAX];
+    snprintf(path, sizeof path, "%s/seed-%" PRIu64 "-slow-recovery.scn", o->out_dir,
+             times->worst_seed);
+    if (!store_make_directories(path)) return;
+    run.is_recorded_only = run.is_explained = true;
+    if (shrink_and_save(&run, path, &recorded) && recorded.text != NULL)
+        v->differential.slow_scenario = copy(path);
+    shrink_result_free(&recorded);
+}
+
+/* ---- batches ---- */
+
+static void on_finding(void *context, const struct campaign *campaign,
+                       const struct finding *finding, const struct finding_origin *origin) {
+    struct comparer *c = context;
+    if (has_ended(c)) return;
+    c->nondeterministic++;
+    run_findings_take(c->session, campaign, finding, origin);
+}
+
+static void on_killed(void *context, uint64_t seed, int signal_number) {
+    const struct campaign_watcher *w = ((const struct comparer *)context)->outer;
+    w->killed(w->context, seed, signal_number);
+}
+
+static void on_progress(void *context, const struct campaign *campaign, const struct tally *tally,
+                        double seconds) {
+    const struct comparer *c = context;
+    struct progress_line *line = &c->session->line;
+    uint64_t done = c->paired->seeds;
+    (void)seconds;
+    if (c->session->options->is_quiet || !progress_line_is_due(line)) return;
+    if (campaign->picks == NULL) progress_line_show(line, "%" PRIu64 " seeds", done + tally->runs);
+    else
+        progress_line_show(line, "the base has run %" PRIu64 " of %" PRIu64 " seeds", tally->runs,
+                           campaign_seeds(campaign));
+}
+
+/* Batches double, so that a frequent bug is reported soon, and workers are seldom restarted. No run is
+ * cut off, so a batch must fit into the time that is left. Returns 0 if none does. */
+static uint64_t batch_seeds(const struct paired_campaign *v, double seconds) {
+    enum { FIRST_SEEDS = 128, FIRST_TIMED_SEEDS = 8 };
+    const double limit = v->campaign->seconds;
+    if (v->seeds == campaign_seeds(v->campaign)) return 0;
+    if (v->seeds == 0) return limit > 0 ? FIRST_TIMED_SEEDS : FIRST_SEEDS;
+    if (limit == 0 || 2 * seconds < limit) return v->seeds;
+    if (seconds >= limit) return 0;
+    const uint64_t fit = (uint64_t)((double)v->seeds * (limit - seconds) / seconds);
+    return fit >= FIRST_TIMED_SEEDS ? fit : 0;
+}
+
+void base_session_run(struct run_session *s, const struct node_impl *base_node,
+                      const struct campaign_watcher *watcher, struct paired_campaign *out) {
+    const struct common_options *o = s->options;
+    struct campaign base = o->campaign;
+    campaign_set_node(&base, base_node);
+    struct comparer c = {.session = s, .paired = out, .outer = watcher};
+    const struct campaign_watcher inner = {
+        .finding = on_finding, .killed = on_killed, .progress = on_progress, .context = &c};
+    *out = (struct paired_campaign){.campaign = &o->campaign,
+                                    .base_campaign = &base,
+                                    .watcher = &inner,
+                                    .differential = {.base = copy(base_node->name),
+                                                     .build = copy(node_build_id(base_node)),
+                                                     .has_more_seeds = true},
+                                    .result.seed_last = o->campaign.first};
+    const double start = clock_seconds();
+    bool is_complete = true;
+    for (uint64_t seeds; is_complete && !has_ended(&c) &&
+                         (seeds = batch_seeds(out, clock_seconds() - start)) > 0;) {
+        is_complete = paired_campaign_run(out, seeds);
+        const bool is_last = out->seeds == campaign_seeds(&o->campaign);
+        if (is_complete && !is_last && !o->campaign.keep_going) examine_all(&c);
+    }
+    if (is_complete && !has_ended(&c)) {
+        out->differential.has_more_seeds = false;
+        examine_all(&c);
+    }
+    if (is_complete && !has_ended(&c)) save_slowest_run(o, out);
+    out->result.is_interrupted = interrupt_is_external();
+    out->result.findings = s->findings;
+    differential_count_runs(&out->differential, c.nondeterministic, &out->result);
+    out->base_campaign = NULL;
+    out->watcher = NULL;
+}

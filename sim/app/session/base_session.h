@@ -1,0 +1,19 @@
+/* base_session.h - raftsim run --base: a campaign that fails only for the findings that its base lacks.
+ *
+ *     batches of seeds on both builds (paired_campaign.h) --> signatures that the node has gained
+ *     --> shrink a seed --> replay it on the base (base_replay.h) --> status (differential.h) */
+#ifndef BASE_SESSION_H
+#define BASE_SESSION_H
+
+#include "app/triage/run_findings.h"
+#include "search/compare/paired_campaign.h"
+
+/* Changes what a campaign with --base does differently from others. */
+void base_session_adjust(struct campaign *c);
+
+/* Runs the campaign, and shows its new findings. `out` gets the result and the status of each signature;
+ * the caller frees it. The watcher gets the killed workers. */
+void base_session_run(struct run_session *s, const struct node_impl *base_node,
+                      const struct campaign_watcher *watcher, struct paired_campaign *out);
+
+#endif

@@ -1,0 +1,242 @@
+/* campaign_session.c - runs the seeds, and concludes with the reasons other than findings for
+ * which a campaign fails. */
+#include "campaign_session.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "app/output/differential_output.h"
+#include "app/output/github.h"
+#include "app/output/summary.h"
+#include "app/triage/known_policy.h"
+#include "app/triage/repro_command.h"
+#include "app/triage/run_file.h"
+#include "app/triage/run_findings.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "base/os/os_error.h"
+#include "base/os/threaded_library.h"
+#include "base_session.h"
+#include "node/catalog/nodes.h"
+#include "search/campaign/resume_file.h"
+
+/* A finding at the end of a timed campaign may be repeated, saved and shrunk for this much longer. */
+enum { FINDING_GRACE_SECONDS = 5 };
+
+static void on_killed(void *context, uint64_t seed, int signal_number) {
+    progress_line_clear(&((struct run_session *)context)->line);
+    fprintf(stderr,
+            "raftsim: seed %" PRIu64 ": its worker was killed externally by %s; restarting it\n",
+            seed, finding_signal_name(signal_number));
+}
+
+/* The seconds that the campaign will still take; negative: unknown. */
+static double time_left(const struct campaign *c, const struct tally *tally, double seconds) {
+    if (c->seconds > 0 && seconds >= (double)c->seconds) return 0; /* The last seeds are ending. */
+    double left = c->seconds > 0 ? (double)c->seconds - seconds : -1;
+    if (tally->runs == 0 || seconds <= 0) return left;
+    double of_seeds = (double)(campaign_seeds(c) - tally->runs) * seconds / (double)tally->runs;
+    return left < 0 || of_seeds < left ? of_seeds : left;
+}
+
+static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
+                        double seconds) {
+    struct run_session *s = context;
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    if (s->options->is_quiet || !progress_line_is_due(&s->line)) return;
+    double left = time_left(c, tally, seconds);
+    text_add(&t, "%" PRIu64, tally->runs);
+    if (c->seconds == 0 || s->options->has_seeds) text_add(&t, " of %" PRIu64, campaign_seeds(c));
+    text_add(&t, " seeds, %.0f/s", seconds > 0 ? (double)tally->runs / seconds : 0);
+    if (tally->failures > 0) text_add(&t, ", %" PRIu64 " failed", tally->failures);
+    if (left >= 0) text_add(&t, ", %.0f s left", left);
+    progress_line_show(&s->line, "%s", words);
+}
+
+/* Runs the one seed of the campaign with a trace. The campaign runs it again for the verdict. */
+static bool trace_seed(struct run_session *s) {
+    const struct campaign *c = &s->options->campaign;
+    struct shrink_input run = repetition_input(c, c->first);
+    if (config_problem(&run.config) != NULL) return true; /* The campaign reports it. */
+    bool is_done = repetition_trace(&s->repetition, &(struct run_end){0});
+    tracing_end(&s->tracing, s->options);
+    s->tracing.trace.ring = s->tracing.ring = NULL; /* It was printed. */
+    if (!is_done) os_error_print("trace the run");
+    return is_done || interrupt_signal;
+}
+
+static bool export_seed(const struct common_options *o) {
+    const struct campaign *c = &o->campaign;
+    struct shrink_input run = repetition_input(c, c->first);
+    if (config_problem(&run.config) != NULL) return true; /* The campaign reports it. */
+    return run_file_export(o, run) || interrupt_signal;
+}
+
+/* The file of --junit is probed before the first run. */
+static bool begin_junit(struct run_session *s) {
+    const char *path = s->options->junit;
+    struct store_error error;
+    if (path == NULL) return true;
+    if (!store_probe_file(path, &error)) return output_fail("--junit: %s", error.text);
+    junit_begin(&s->junit, "seeds");
+    return true;
+}
+
+static void end_junit(struct run_session *s, const struct campaign_result *result,
+                      const struct differential *differential, double seconds) {
+    struct store_error error;
+    if (s->options->junit == NULL) return;
+    junit_add_campaign(&s->junit, &s->options->campaign, result, seconds);
+    if (differential != NULL) junit_add_differential(&s->junit, differential);
+    junit_add_notices(&s->junit, &s->verdict);
+    if (!junit_end(&s->junit, s->options->junit, &error))
+        verdict_add(&s->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
+}
+
+static void check_slow_seed(struct run_session *s, const struct slow_seed *slow) {
+    const struct common_options *o = s->options;
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    repro_command(&o->campaign, o->program, slow->seed, &t);
+    verdict_add(&s->verdict, o->warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED, "slow-seed",
+                "seed %" PRIu64 " was cut off without a verdict after %.1f s, at step %" PRIu64
+                "%s%s",
+                slow->seed, slow->seconds, slow->steps,
+                t.is_cut ? "" : "; run it with: ", t.is_cut ? "" : command);
+}
+
+/* It stays a warning with --warnings-as-errors, under which such libraries have always passed. */
+static void check_preemption(struct verdict *v) {
+    const char *library = threaded_library_without_preemption();
+    if (library == NULL) return;
+    verdict_add(v, EXIT_PASSED, "preemption",
+                "the threads of %s offer almost no preemption points, so their races stay hidden; "
+                "compile it with -fsanitize-coverage=trace-pc, or in Rust with "
+                "-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 "
+                "-Cllvm-args=-sanitizer-coverage-trace-pc",
+                library);
+}
+
+/* Adds the reasons, other than findings, for which the campaign does not pass. */
+static void check_result(struct run_session *s, const struct campaign_result *r) {
+    const struct campaign *c = &s->options->campaign;
+    struct verdict *v = &s->verdict;
+    bool is_stopped = r->findings > 0 && !c->keep_going;
+    verdict_check_capabilities(v, capability_declared(c->impl), &r->tally,
+                               s->options->warnings_are_errors);
+    verdict_check_faults(v, c, &r->tally);
+    if (!c->is_lab) verdict_check_exemptions(v, &r->tally.exemptions);
+    check_preemption(v);
+    verdict_check_real_files(v, r);
+    verdict_check_known(v, r);
+    known_policy_check_undecided(s->options, c, r, v);
+    for (uint32_t i = 0; i < r->slow_seed_count; i++) check_slow_seed(s, &r->slow_seeds[i]);
+    if (r->is_failed && r->error.number == ENOMEM)
+        verdict_add(v, EXIT_INTERNAL, "worker", "a worker of raftsim is out of memory: %s",
+                    r->error.operation);
+    else if (r->is_failed)
+        verdict_add(v, EXIT_INTERNAL, "worker", "cannot start worker: %s: %s", r->error.operation,
+                    strerror(r->error.number));
+    else if (r->is_interrupted)
+        verdict_add(v, EXIT_INTERRUPTED, "interrupted", "the campaign was interrupted");
+    else if (r->has_invalid_seed && !is_stopped)
+        verdict_add(v, EXIT_USAGE, "setting", "--set conflicts with seed %" PRIu64 ": %s",
+                    r->invalid_seed, r->invalid_reason);
+    else if (r->tally.runs == 0 && campaign_seeds(c) > 0)
+        verdict_add(v, EXIT_UNREACHED, "time", "no seed finished within the time limit");
+    else if (c->until_covered > 0 && !r->is_covered && !is_stopped)
+        verdict_add(
+            v, EXIT_UNREACHED, "coverage",
+            "too few seeds: a coverage point was never hit, or the last seeds added coverage");
+}
+
+/* `differential` is NULL without --base. */
+static void report_result(struct run_session *s, const struct campaign_result *result,
+                          const struct differential *differential, double seconds) {
+    const struct common_options *o = s->options;
+    known_policy_apply_rates(o, &o->campaign, result, &s->verdict, run_findings_investigate, s);
+    check_result(s, result);
+    /* A campaign that has stopped early leaves signatures unexamined, which deserve no warning. */
+    bool is_stopped = result->findings > 0 && !o->campaign.keep_going;
+    if (differential != NULL && !is_stopped && !result->is_interrupted)
+        differential_add_notices(differential, &result->tally.recovery, o->warnings_are_errors,
+                                 &s->verdict);
+    recheck_end(&s->recheck, &s->verdict);
+    verdict_conclude(&s->verdict);
+    end_junit(s, result, differential, seconds);
+    run_findings_print_groups(s);
+    struct summary summary = {.campaign = &o->campaign,
+                              .result = result,
+                              .differential = differential,
+                              .build = node_build_id(o->campaign.impl),
+                              .options = repro_options(&o->campaign),
+                              .seconds = seconds,
+                              .has_counts = o->has_coverage,
+                              .is_verbose = o->is_verbose};
+    /* If the first seed already has an invalid setting, the error is all there is to print. */
+    bool is_quiet = o->is_quiet || (result->has_invalid_seed && result->tally.runs == 0);
+    summary_print(&summary, &s->verdict,
+                  &(struct summary_options){o->format, is_quiet, github_is_wanted(o->is_github)});
+}
+
+static bool begin_resume(struct resume_file *f, const char *path, struct campaign *c) {
+    bool is_ok = resume_file_begin(f, path, c);
+    if (!is_ok) fprintf(stderr, "raftsim: --continue: %s\n", f->error);
+    else if (f->was_killed)
+        fprintf(stderr,
+                "raftsim: --continue: the previous campaign exited without saving its next seed; "
+                "restarting at seed %" PRIu64 "\n",
+                c->first);
+    return is_ok;
+}
+
+enum exit_code campaign_session_run(struct common_options options,
+                                    const struct campaign_options *own, struct verdict *verdict) {
+    const struct common_options *o = &options;
+    /* With 2>&1, the workers' nodes write to the same file. A record that fits the buffer is
+     * written by one system call, so that their output cannot land inside it. */
+    static char buffer[1 << 20];
+    if (o->format == OUTPUT_JSON) setvbuf(stdout, buffer, _IOFBF, sizeof buffer);
+    struct run_session s = {.options = o};
+    struct campaign_watcher watcher = {.killed = on_killed, .progress = on_progress};
+    run_findings_watch(&s, &watcher);
+    if (!begin_junit(&s)) return EXIT_USAGE;
+    struct resume_file resume;
+    if (!begin_resume(&resume, own->resume_path, &options.campaign)) return EXIT_USAGE;
+    interrupt_catch();
+    if (own->rechecks) recheck_begin(&s.recheck, &options, verdict);
+    if (o->campaign.seconds > 0 && own->base == NULL)
+        interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
+    tracing_begin(&s.tracing, o);
+    double start = clock_seconds();
+    s.of_seed = options;
+    if (o->has_trace || o->export != NULL)
+        s.of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, NULL);
+    s.repetition =
+        (struct repetition){.options = &s.of_seed, .tracing = &s.tracing, .start_time = start};
+    if (o->has_trace && !trace_seed(&s)) return EXIT_INTERNAL;
+    if (o->export != NULL && !export_seed(&s.of_seed)) return EXIT_INTERNAL;
+    s.verdict = *verdict;
+    *verdict = (struct verdict){0};
+    progress_line_begin(&s.line);
+    struct paired_campaign paired = {0};
+    if (own->base != NULL) base_session_run(&s, own->base, &watcher, &paired);
+    else campaign_run(&o->campaign, &watcher, &paired.result);
+    progress_line_clear(&s.line);
+    if (!resume_file_end(&resume, &paired.result)) {
+        fprintf(stderr,
+                "raftsim: --continue: %s; the next campaign starts at seed %" PRIu64 " again\n",
+                resume.error, o->campaign.first);
+        verdict_add(&s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
+    }
+    report_result(&s, &paired.result, own->base != NULL ? &paired.differential : NULL,
+                  clock_seconds() - start);
+    enum exit_code code = s.verdict.code;
+    verdict_free(&s.verdict);
+    run_findings_free(&s);
+    paired_campaign_free(&paired);
+    return code;
+}

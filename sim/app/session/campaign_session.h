@@ -1,0 +1,20 @@
+/* campaign_session.h - raftsim run: a campaign of many seeds, from the first seed to the exit code.
+ * run_findings.h handles each finding. */
+#ifndef CAMPAIGN_SESSION_H
+#define CAMPAIGN_SESSION_H
+
+#include "app/triage/common_options.h"
+#include "search/campaign/verdict.h"
+
+struct campaign_options {
+    const char *resume_path;      /* The file of --continue; NULL: none. */
+    bool rechecks;                /* See recheck.h. */
+    const struct node_impl *base; /* See base_session.h; NULL: there is none. */
+};
+
+/* `options.campaign.known` must be set. The session takes over `verdict`, which holds the notices about the
+ * scenarios of those known findings. */
+enum exit_code campaign_session_run(struct common_options options,
+                                    const struct campaign_options *own, struct verdict *verdict);
+
+#endif

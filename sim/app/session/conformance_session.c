@@ -1,0 +1,210 @@
+/* conformance_session.c - runs the conformance tests, explains their failures, and suggests the
+ * next step. */
+#include "conformance_session.h"
+
+#include <limits.h>
+#include <string.h>
+
+#include "app/output/finding_advice.h"
+#include "app/output/finding_output.h"
+#include "app/output/scenario_report.h"
+#include "app/output/summary.h"
+#include "app/triage/repro_command.h"
+#include "base/common/json_writer.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "base/os/os_error.h"
+#include "node/catalog/needs.h"
+#include "node/catalog/programs.h"
+#include "node_check.h"
+#include "search/conformance/diagnosis.h"
+#include "search/conformance/guide.h"
+#include "search/conformance/node_suite.h"
+
+struct test_totals {
+    const struct common_options *options;
+    struct last_line line;
+    struct progress_line progress;
+    uint32_t setups, failed_setups;
+    char last_reason[NODE_CHECK_TEXT_MAX];
+};
+
+struct test_failure {
+    char path[PATH_MAX], place[NODE_CHECK_TEXT_MAX], reason[NODE_CHECK_TEXT_MAX];
+    char command[NODE_CHECK_TEXT_MAX]; /* Replays the test; empty if the test was not saved. */
+};
+
+static void explain_failure(const struct common_options *o, const struct node_test *test,
+                            struct test_failure *out) {
+    const struct scenario_job_result *r = &test->result;
+    struct text reason = text_begin(out->reason, sizeof out->reason);
+    struct text place = text_begin(out->place, sizeof out->place);
+    struct text command = text_begin(out->command, sizeof out->command);
+    if (test->difference != NULL) {
+        text_add(&reason, "nondeterminism: %s", test->difference);
+        return;
+    }
+    if (!scenario_job_has_failed(r)) {
+        text_add(&reason,
+                 "each run leaves %llu bytes allocated; stop() must free all memory of the node",
+                 (unsigned long long)r->leaked_bytes);
+        return;
+    }
+    bool is_saved = node_test_save(test, o->out_dir, out->path, sizeof out->path);
+    struct batch_result result = {.failure = r};
+    struct scenario_report report = {
+        .path = is_saved ? out->path : test->name, .job = &test->job, .result = &result};
+    scenario_explain(&report, &reason);
+    scenario_place(&report, &place);
+    if (!is_saved) return;
+    text_add_quoted(&command, o->program);
+    text_add(&command, " replay ");
+    text_add_quoted(&command, out->path);
+    program_add_option(&command);
+    repro_add_level(o, &command);
+    text_add(&command, " --trace");
+}
+
+static void print_known_line(const struct common_options *o, const struct scenario_job_result *r) {
+    struct finding finding;
+    struct finding_known known;
+    if (!finding_has_known_file(o->campaign.known) || !scenario_finding(r, &finding)) return;
+    finding_relate_in(&finding, &(struct finding_context){.known = o->campaign.known}, &known);
+    finding_print_known("      ", &known);
+}
+
+/* Several tests often fail for the same reason, which is printed once. */
+static void print_failure(const struct common_options *o, const struct node_test *test,
+                          const struct test_failure *f, struct test_totals *totals) {
+    bool is_first = totals->line.failed == 1 && test->verdict == NODE_TEST_FAILED;
+    if (!is_first && strcmp(f->reason, totals->last_reason) == 0) {
+        printf("      as above\n");
+        return;
+    }
+    memcpy(totals->last_reason, f->reason, sizeof f->reason);
+    if (f->place[0] != 0) printf("      %s\n", f->place);
+    enum wording wording = wording_of(test->job.impl->name);
+    advice_print_line(wording, "      ", f->reason);
+    if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
+    if (test->hint != NULL) advice_print_line(wording, "      hint: ", test->hint);
+    if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
+    if (f->command[0] != 0 && test->verdict == NODE_TEST_FAILED && test->difference == NULL)
+        advice_print_keep("      ", o->program, f->path);
+    if (test->difference == NULL) print_known_line(o, &test->result);
+}
+
+static bool report_test(void *context, struct node_test *test) {
+    struct test_totals *totals = context;
+    const struct common_options *o = totals->options;
+    static const struct {
+        const char *label, *json;
+        enum output_style style;
+    } verdicts[] = {[NODE_TEST_PASSED] = {"ok", "held", STYLE_GOOD},
+                    [NODE_TEST_FAILED] = {"FAIL", "failed", STYLE_BAD},
+                    [NODE_TEST_UNSUPPORTED] = {"skip", "not supported", STYLE_PLAIN}};
+    static struct test_failure f;
+    bool has_failed = test->verdict == NODE_TEST_FAILED;
+    bool has_signature = has_failed && test->difference == NULL;
+    const struct known_entry *known =
+        has_signature ? node_check_accept_known(o, &test->result) : NULL;
+    totals->line.passed += test->verdict == NODE_TEST_PASSED;
+    totals->line.failed += has_failed && known == NULL;
+    totals->line.known += known != NULL;
+    totals->line.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
+    totals->setups += test->setup != NODE_SETUP_NONE;
+    totals->failed_setups += test->setup == NODE_SETUP_FAILED;
+    bool is_first = has_failed && known == NULL && totals->line.failed == 1;
+    if (is_first && !diagnosis_add_hint(test)) return false;
+    bool has_reason = has_failed || test->setup == NODE_SETUP_FAILED;
+    if (has_reason) explain_failure(o, test, &f);
+    progress_line_clear(&totals->progress);
+    if (o->format == OUTPUT_JSON) {
+        struct json_writer w = json_begin_line(stdout, "situation");
+        json_put_string(&w, "shows", test->description);
+        json_put_string(&w, "answer", verdicts[test->verdict].json);
+        json_put_string(&w, "reason", has_reason ? f.reason : NULL);
+        json_put_string(&w, "needs", test->missing);
+        json_put_string(&w, "hint", test->hint);
+        scenario_put_signature(&w, has_signature ? &test->result : NULL);
+        json_put_string(&w, "known", known != NULL ? known->reason : NULL);
+        json_put_string(&w, "again", has_reason && f.command[0] != 0 ? f.command : NULL);
+        json_end_line(&w);
+    } else if (known != NULL) {
+        if (o->is_verbose) printf("known %s\n", test->description);
+    } else if (has_failed || o->is_verbose) {
+        printf("%s%-4s%s  %s", output_style(stdout, verdicts[test->verdict].style),
+               verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
+        if (test->missing != NULL) printf(": needs %s", test->missing);
+        putchar('\n');
+        if (has_reason) print_failure(o, test, &f, totals);
+    }
+    fflush(stdout);
+    node_check_show_progress(&totals->progress, &totals->line);
+    return true;
+}
+
+static void write_command(const struct common_options *o, const char *command,
+                          const struct node_impl *impl, char out[NODE_CHECK_TEXT_MAX]) {
+    struct text t = text_begin(out, NODE_CHECK_TEXT_MAX);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " %s ", command);
+    text_add_quoted(&t, impl->name);
+    repro_add_level(o, &t);
+}
+
+static enum level level_of(const struct common_options *o, const struct node_impl *impl) {
+    return needs_level(impl, &(struct cluster_config){.observe = o->observe});
+}
+
+static void print_untested(const struct common_options *o, const struct node_impl *impl) {
+    char command[NODE_CHECK_TEXT_MAX];
+    guide_print(stdout, impl, level_of(o, impl));
+    summary_print_faults(stdout, &(struct campaign){.impl = impl});
+    write_command(o, "check-node --propose", impl, command);
+    if (node_traits(impl)->has_declarations)
+        printf("to find the flags that need no code: %s\n", command);
+}
+
+static void print_next(const struct common_options *o, const struct node_impl *impl) {
+    char command[NODE_CHECK_TEXT_MAX], advice[2 * NODE_CHECK_TEXT_MAX];
+    struct text t = text_begin(advice, sizeof advice);
+    write_command(o, "check-node --propose", impl, command);
+    guide_add_next(&t, impl, level_of(o, impl), command);
+    write_command(o, "run --node", impl, command);
+    printf("next: %s\n", t.length > 0 ? advice : command);
+}
+
+static enum exit_code conclude_tests(const struct common_options *o, struct test_totals *totals) {
+    char text[NODE_CHECK_TEXT_MAX];
+    if (totals->line.failed > 0) return EXIT_VIOLATED;
+    if (2 * totals->failed_setups <= totals->setups) return EXIT_PASSED;
+    snprintf(text, sizeof text,
+             "%u of %u tests could not be set up, so the node is mostly untested; -v shows why",
+             totals->failed_setups, totals->setups);
+    return node_check_report_untested(o, &totals->line, text);
+}
+
+enum exit_code conformance_session_run(const struct common_options *o,
+                                       const struct node_impl *impl) {
+    const struct subject node = node_check_subject(o, impl);
+    struct test_totals totals = {.options = o};
+    double start = clock_seconds();
+    progress_line_begin(&totals.progress);
+    bool is_done = node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals);
+    progress_line_clear(&totals.progress);
+    if (!is_done) {
+        os_error_print("run the conformance test");
+        return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
+    }
+    totals.line.seconds = clock_seconds() - start;
+    if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
+    if (o->is_verbose || totals.line.failed > 0) putchar('\n');
+    summary_print_known(o->campaign.known);
+    if (o->is_verbose) print_untested(o, impl);
+    enum exit_code code = conclude_tests(o, &totals);
+    last_line_print(&totals.line);
+    if (code == EXIT_PASSED) print_next(o, impl);
+    if (totals.line.failed > 1)
+        puts("next: fix the first failure, which often explains the others");
+    return code;
+}

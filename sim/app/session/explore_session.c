@@ -1,0 +1,342 @@
+/* explore_session.c - sets up the initial state, runs or resumes the search, and prints its result. */
+#include "explore_session.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/output/finding_output.h"
+#include "app/output/last_line.h"
+#include "app/output/progress_line.h"
+#include "app/output/shrink_output.h"
+#include "app/triage/node_choice.h"
+#include "app/triage/repro_command.h"
+#include "base/common/json_writer.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "run/scenario/scenario_file.h"
+#include "run/scenario/setup.h"
+#include "search/explore/counterexample.h"
+#include "search/explore/explore_file.h"
+#include "search/explore/initial_state.h"
+
+struct session {
+    const struct common_options *options;
+    const struct explore_options *own;
+    const struct node_impl *impl;
+    struct simulator simulator;
+    struct scenario start; /* The search begins where this scenario ends. */
+    struct explorer explorer;
+    struct cluster_place place; /* The last call of a node. */
+    struct crash crash;         /* The crash that has ended it. */
+    double begin;               /* The time at which the search began. */
+    char *about;                /* --continue: all that the states depend on. */
+    struct progress_line line;
+};
+
+static enum exit_code fail(enum exit_code code, const char *what, const char *why) {
+    fprintf(stderr, "raftsim: %s: %s\n", what, why);
+    return code;
+}
+
+/* ---- the initial state ---- */
+
+static enum exit_code open_simulator(struct session *s, const char *name) {
+    if (node_traits(s->impl)->has_own_files)
+        return fail(
+            EXIT_USAGE, name,
+            "cannot explore a node of host.h, because the model checker must copy the state "
+            "of a node; use 'raftsim run' instead");
+    if (s->impl->save == NULL || s->impl->load == NULL)
+        return fail(EXIT_USAGE, name,
+                    "cannot explore this node: the model checker needs save() and load() of "
+                    "node.h, which it does not implement; use 'raftsim run' instead");
+    if ((s->options->campaign.enabled & ~CHECK_OF_READ_HISTORY) == 0)
+        return fail(EXIT_USAGE, "--check",
+                    "the model checker cannot run these checks, because its states do not hold the "
+                    "history of packets; use 'raftsim run' instead");
+    if (!simulator_new(&s->simulator, s->impl, s->options->campaign.enabled))
+        return fail(EXIT_INTERNAL, name, "cannot allocate the simulator: out of memory");
+    return EXIT_PASSED;
+}
+
+/* Brings the simulator into the initial state of the search. */
+static enum exit_code open_start(struct session *s) {
+    const struct common_options *o = s->options;
+    const char *path = s->own->scenario;
+    struct scenario file;
+    s->impl = o->campaign.impl;
+    if (path != NULL && !scenario_load(path, &file, stderr)) return EXIT_USAGE;
+    if (path != NULL) s->impl = node_of_scenario(o, path, &file);
+    enum exit_code code = s->impl == NULL ? EXIT_USAGE : open_simulator(s, s->impl->name);
+    if (code == EXIT_PASSED && path != NULL &&
+        setup_read(&file, 1).settings.config.observe != OBSERVE_ALL)
+        code = fail(EXIT_USAGE, path,
+                    "cannot explore at a lowered level, because the model checker's states do not "
+                    "hold what those checks remember; remove `set observe`");
+    bool is_good = code == EXIT_PASSED &&
+                   (path != NULL ? initial_state_record(&s->simulator, &file, &s->start)
+                                 : initial_state_new(&s->simulator, s->own->nodes, &s->start));
+    if (path != NULL) scenario_free(&file);
+    if (code != EXIT_PASSED) return code;
+    double hang_seconds = o->campaign.hang_seconds, limit = s->own->limits.seconds;
+    if (limit > 0 && limit < hang_seconds) hang_seconds = limit;
+    enum initial_state_outcome outcome =
+        is_good ? initial_state_reach(&s->simulator, &s->start, hang_seconds)
+                : INITIAL_STATE_FAILED;
+    if (outcome == INITIAL_STATE_HUNG)
+        return fail(EXIT_VIOLATED, s->impl->name, "a node hangs before the search begins");
+    if (outcome == INITIAL_STATE_CRASHED)
+        return fail(EXIT_VIOLATED, s->impl->name, "a node crashes before the search begins");
+    if (outcome == INITIAL_STATE_FAILED)
+        return fail(EXIT_USAGE, path != NULL ? path : "start",
+                    "the scenario fails before the search begins");
+    if (s->simulator.cluster->config.lease_us == 0) return EXIT_PASSED;
+    return fail(EXIT_USAGE, path,
+                "cannot explore lease reads: the model checker does not model time");
+}
+
+/* ---- progress ---- */
+
+static void show_progress(void *context, const struct explorer *x) {
+    struct session *s = context;
+    if (s->options->is_quiet || !progress_line_is_due(&s->line)) return;
+    progress_line_show(&s->line, "depth %u, %zu states, %.0f transitions/s, %zu MB", x->depth,
+                       x->states.count, (double)x->transitions / (clock_seconds() - s->begin),
+                       explore_memory(x) >> 20);
+}
+
+/* ---- results ---- */
+
+static void add_bounds(const struct session *s, struct text *t) {
+    const struct bounds *bounds = &s->own->bounds;
+    for (int i = 0; i < BOUND_COUNT; i++)
+        if (bounds->most[i] > 0)
+            text_add(t, ", %u %s", bounds->most[i],
+                     bounds->most[i] == 1 ? bound_names[i].one : bound_names[i].several);
+}
+
+static const char *verdict_of(enum explore_end end) {
+    switch (end) {
+    case EXPLORE_COMPLETE: return "passed: no check fails in any state within these bounds";
+    case EXPLORE_DEPTH: return "passed: no check fails in any state up to this depth";
+    case EXPLORE_TIME: return "incomplete: the search reached its time limit";
+    case EXPLORE_MEMORY: return "incomplete: the search reached its memory limit";
+    case EXPLORE_INTERRUPTED: return "incomplete: interrupted";
+    case EXPLORE_UNDECIDED: return "undecided: a state exceeds the capacity of the checks";
+    case EXPLORE_VIOLATED:
+    case EXPLORE_DIED: return "failed: no counterexample has fewer transitions";
+    }
+    return "";
+}
+
+/* These are the released values of the JSON field `end`. */
+static const char *json_end_of(enum explore_end end) {
+    switch (end) {
+    case EXPLORE_COMPLETE: return "every check held in every state within these bounds";
+    case EXPLORE_DEPTH: return "every check held in every state of that depth";
+    case EXPLORE_TIME: return "the time is over: not every state was reached";
+    case EXPLORE_MEMORY: return "the memory is full: not every state was reached";
+    case EXPLORE_INTERRUPTED: return "interrupted";
+    case EXPLORE_UNDECIDED: return "the checks can judge no further";
+    case EXPLORE_VIOLATED:
+    case EXPLORE_DIED: return "no failure has fewer moves";
+    }
+    return "";
+}
+
+static void print_summary(const struct session *s, enum explore_end end, double seconds) {
+    const struct explorer *x = &s->explorer;
+    char bounds[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(bounds, sizeof bounds);
+    add_bounds(s, &t);
+    if (s->options->format == OUTPUT_JSON) {
+        struct json_writer w = json_begin_line(stdout, "exploration");
+        json_put_bool(&w, "complete", end == EXPLORE_COMPLETE);
+        json_put_uint(&w, "nodes", cluster_count(s->simulator.cluster));
+        for (int i = 0; i < BOUND_COUNT; i++)
+            json_put_uint(&w, bound_names[i].key, s->own->bounds.most[i]);
+        json_put_uint(&w, "depth", x->depth);
+        json_put_uint(&w, "states", x->states.count);
+        json_put_uint(&w, "scenes", explore_count_without_packets(x));
+        json_put_uint(&w, "moves", x->transitions);
+        json_put_uint(&w, "performed", x->cache.codec.performed);
+        json_put_uint(&w, "memory", explore_memory(x));
+        json_put_double(&w, "seconds", seconds, 3);
+        json_put_string(&w, "node", s->impl->name);
+        json_put_string(&w, "end", json_end_of(end));
+        json_end_line(&w);
+        return;
+    }
+    uint32_t nodes = cluster_count(s->simulator.cluster);
+    printf("\n%u node%s%s, node %s\n", nodes, plural(nodes), bounds, s->impl->name);
+    printf("%zu state%s, depth %u, %zu MB\n", x->states.count, plural(x->states.count), x->depth,
+           explore_memory(x) >> 20);
+    printf("%" PRIu64 " transition%s in %.1f s, %.0f/s: %" PRIu64 " computed, the rest cached\n",
+           x->transitions, plural(x->transitions), seconds,
+           seconds > 0 ? (double)x->transitions / seconds : 0, x->cache.codec.performed);
+    printf("%s\n", verdict_of(end));
+}
+
+/* ---- a failure ---- */
+
+/* The files of a failure: the counterexample as it was found, and its shrunk form. */
+struct failure_scenarios {
+    char path[PATH_MAX], shrunk_path[PATH_MAX];
+    char *text; /* The text of the first file; owned. */
+    struct shrink_result shrunk;
+    char shrink_again[OUTPUT_COMMAND_MAX];
+};
+
+static void name_files(const struct session *s, const struct finding *finding,
+                       struct failure_scenarios *out) {
+    struct text path = text_begin(out->path, sizeof out->path);
+    struct text shrunk = text_begin(out->shrunk_path, sizeof out->shrunk_path);
+    text_add(&path, "%s/", s->options->out_dir);
+    repro_node_name(s->impl, &path);
+    text_add(&path, "-explored-%s", finding_name(finding));
+    text_add(&shrunk, "%s-shrunk.scn", out->path);
+    text_add(&path, ".scn");
+}
+
+static bool shrink_counterexample(const struct session *s, struct failure_scenarios *files) {
+    struct shrink_input reduction = {.impl = s->impl,
+                                     .reference = shrink_reference_for(s->impl),
+                                     .enabled = s->simulator.enabled,
+                                     .scenario = &s->start,
+                                     .seed = 1,
+                                     .budget = SHRINK_BUDGET,
+                                     .workers = s->options->shrink_workers};
+    return shrink_and_save(&reduction, files->shrunk_path, &files->shrunk) &&
+           files->shrunk.text != NULL;
+}
+
+static enum exit_code report_failure(struct session *s, enum explore_end end) {
+    static struct failure_scenarios files;
+    static struct description description;
+    struct finding finding = counterexample_finding(&s->explorer, &s->place, &s->crash);
+    char origin[80];
+    if (end == EXPLORE_VIOLATED) describe_cluster(s->simulator.cluster, &description);
+    description.waits_for[0] = 0;
+    snprintf(origin, sizeof origin, "found by the model checker at depth %u",
+             s->explorer.depth + 1);
+    name_files(s, &finding, &files);
+    struct store_error error;
+    mkdir(s->options->out_dir, 0777); /* If this fails, so does the next call. */
+    bool is_saved = counterexample_save(&s->explorer, &s->start, files.path, &files.text, &error);
+    if (!is_saved) fprintf(stderr, "raftsim: %s\n", error.text);
+    /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
+    bool is_shrunk = is_saved && finding.kind != FINDING_HUNG && shrink_counterexample(s, &files);
+    const char *text = is_shrunk ? files.shrunk.text : files.text;
+    struct text again = text_begin(files.shrink_again, sizeof files.shrink_again);
+    shrink_add_command(&again, s->options->program, is_shrunk ? files.shrunk_path : files.path,
+                       files.shrunk_path);
+    struct finding_context about = {.node = s->impl->name,
+                                    .is_verbose = s->options->is_verbose,
+                                    .build = node_build_id(s->impl),
+                                    .origin = origin,
+                                    .program = s->options->program,
+                                    .saved_run = is_saved ? files.path : NULL,
+                                    .scenario = is_shrunk ? files.shrunk_path : NULL,
+                                    .scenario_text = text,
+                                    .scenario_failure = is_shrunk ? files.shrunk.failure : NULL,
+                                    .scenario_description = files.shrunk.description,
+                                    .shrink_again =
+                                        files.shrunk.is_cut_short ? files.shrink_again : NULL,
+                                    .description = &description};
+    finding_print(s->options->format, &finding, &about);
+    shrink_result_free(&files.shrunk);
+    free(files.text);
+    if (!is_saved) return EXIT_INTERNAL;
+    bool is_interrupted = finding.kind == FINDING_HUNG && interrupt_signal;
+    return is_interrupted ? EXIT_INTERRUPTED : EXIT_VIOLATED;
+}
+
+/* ---- saved searches ---- */
+
+/* Resumes from the file, if it exists. */
+static enum exit_code open_saved(struct session *s) {
+    const char *path = s->own->resume_path;
+    struct store_error error = {.text = "out of memory"};
+    if (path == NULL) return EXIT_PASSED;
+    s->about = explore_describe(&s->explorer, &s->start);
+    bool is_good = s->about != NULL && store_probe_file(path, &error) &&
+                   (access(path, F_OK) != 0 || explore_load(&s->explorer, s->about, path, &error));
+    return is_good ? EXIT_PASSED : fail(EXIT_USAGE, "--continue", error.text);
+}
+
+/* Saves a search that has stopped before its end. */
+static enum exit_code save_search(struct session *s, enum explore_end end, enum exit_code code) {
+    const char *path = s->own->resume_path;
+    struct store_error error;
+    bool is_stopped = end == EXPLORE_DEPTH || end == EXPLORE_TIME || end == EXPLORE_MEMORY ||
+                      end == EXPLORE_INTERRUPTED;
+    if (path == NULL || !is_stopped) return code;
+    if (!explore_save(&s->explorer, s->about, path, &error))
+        return fail(EXIT_INTERNAL, "--continue", error.text);
+    if (!s->options->is_quiet && s->options->format == OUTPUT_TEXT)
+        printf("saved %s; run the same command to resume\n", path);
+    return code;
+}
+
+/* ---- the command ---- */
+
+static enum exit_code code_of(enum explore_end end) {
+    switch (end) {
+    case EXPLORE_COMPLETE:
+    case EXPLORE_DEPTH: return EXIT_PASSED;
+    case EXPLORE_TIME:
+    case EXPLORE_MEMORY:
+    case EXPLORE_UNDECIDED: return EXIT_UNREACHED;
+    case EXPLORE_INTERRUPTED: return EXIT_INTERRUPTED;
+    case EXPLORE_VIOLATED:
+    case EXPLORE_DIED: return EXIT_VIOLATED;
+    }
+    return EXIT_INTERNAL;
+}
+
+static enum exit_code explore(struct session *s) {
+    const struct common_options *o = s->options;
+    if (!explore_begin(&s->explorer, &s->simulator, &s->own->bounds,
+                       initial_state_is_symmetric(&s->start)))
+        return fail(EXIT_INTERNAL, "explore", "cannot start the search: out of memory");
+    enum exit_code code = open_saved(s);
+    if (code != EXIT_PASSED) return code;
+    s->explorer.progress = show_progress;
+    s->explorer.context = s;
+    s->explorer.threads = o->campaign.workers;
+    s->simulator.cluster->place = &s->place;
+    s->begin = clock_seconds() - s->explorer.seconds;
+    progress_line_begin(&s->line);
+    crash_keep(&s->crash);
+    interrupt_catch();
+    struct explore_limits limits = s->own->limits;
+    limits.hang_seconds = o->campaign.hang_seconds;
+    enum explore_end end = explore_run(&s->explorer, &limits);
+    crash_keep(NULL);
+    double seconds = s->explorer.seconds = clock_seconds() - s->begin;
+    progress_line_clear(&s->line);
+    code = code_of(end);
+    if (code == EXIT_VIOLATED) code = report_failure(s, end);
+    if (!o->is_quiet) print_summary(s, end, seconds);
+    return save_search(s, end, code);
+}
+
+enum exit_code explore_session_run(const struct common_options *o,
+                                   const struct explore_options *own) {
+    static struct session s;
+    struct store_error error;
+    s.options = o;
+    s.own = own;
+    if (!store_probe(o->out_dir, &error)) return fail(EXIT_USAGE, "--out", error.text);
+    enum exit_code code = open_start(&s);
+    if (code == EXIT_PASSED) code = explore(&s);
+    explore_free(&s.explorer);
+    free(s.about);
+    scenario_free(&s.start);
+    simulator_free(&s.simulator);
+    return code;
+}

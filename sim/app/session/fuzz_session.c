@@ -1,0 +1,390 @@
+/* fuzz_session.c - starts the fuzz targets, and reports their findings.
+ *
+ * A target leaves the input of a failure in a file. handle_input() replays that file to get the signature,
+ * and reports the finding if it is neither known nor a repeat. A target survives the violations that are
+ * known, and with --keep-going all of them. After a crash it restarts from its corpus, with a list of the
+ * signatures that were accepted or reported. */
+#include "fuzz_session.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "app/output/last_line.h"
+#include "app/output/progress_line.h"
+#include "app/output/summary.h"
+#include "app/triage/fuzz_finding.h"
+#include "app/triage/known_policy.h"
+#include "base/common/setting.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "search/fuzzing/corpus.h"
+#include "search/fuzzing/counters.h"
+
+enum {
+    SECONDS_DEFAULT = 60,
+    SIGNATURES_MAX = 100 /* A node's panic messages could make every signature distinct. */
+};
+
+struct fuzzing {
+    const struct common_options *options;
+    char corpus[PATH_MAX];
+    uint32_t seconds;
+    double begin;
+    /* The first `workers` fuzzers run plans, and the next one lists of actions. */
+    struct fuzzer fuzzers[CAMPAIGN_WORKERS_MAX + 1];
+    uint32_t started;
+    bool is_stopping;
+    struct progress_line line;
+
+    enum exit_code code;
+    struct fuzzer_totals earlier; /* The totals of the processes that were replaced. */
+    struct known_list known;
+    struct finding_table groups;
+    uint64_t failed, known_runs, errors;
+};
+
+/* ---- before fuzzing ---- */
+
+/* An input names its node, so each node has its own corpus. */
+static void name_corpus(const struct common_options *o, struct text *out) {
+    text_add(out, "%s/corpus/", o->out_dir);
+    for (const char *c = o->campaign.impl->name; *c != 0; c++)
+        text_add(out, "%c", isalnum((unsigned char)*c) ? *c : '-');
+}
+
+static bool prepare_corpus(struct fuzzing *f, const char *directory) {
+    struct text corpus = text_begin(f->corpus, sizeof f->corpus);
+    struct store_error error;
+    uint32_t count;
+    if (directory != NULL) text_add(&corpus, "%s", directory);
+    else name_corpus(f->options, &corpus);
+    if (corpus.is_cut) return output_fail("the path of the corpus is too long");
+    if (!store_probe(f->options->out_dir, &error)) return output_fail("--out: %s", error.text);
+    if (!corpus_adopt(f->corpus, &count))
+        return output_fail("cannot link inputs into %s/choices: %s", f->corpus, strerror(errno));
+    if (count > 0)
+        output_remark("linked %u input%s of an older corpus into %s/choices", count, plural(count),
+                      f->corpus);
+    return true;
+}
+
+static void warn_without_counters(const struct node_impl *impl) {
+    struct node_name parts;
+    if (!node_name_parse(impl->name, &parts)) return;
+    const char *const paths[] = {parts.node, parts.upgrade, parts.machine};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        if (shared_is_meant(paths[i]) && !counters_are_in(paths[i]))
+            output_remark("warning: %s has no coverage counters, so its code does not guide the "
+                          "fuzzer; docs/topics/fuzzing.md lists the compiler flags",
+                          paths[i]);
+}
+
+/* ---- counting ---- */
+
+static void add_totals(struct fuzzer_totals *sum, const struct fuzzer_totals *totals) {
+    sum->passed += totals->passed;
+    sum->undecided += totals->undecided;
+    sum->steps += totals->steps;
+}
+
+static struct fuzzer_totals count_totals(const struct fuzzing *f) {
+    struct fuzzer_totals sum = f->earlier;
+    for (uint32_t i = 0; i < f->started; i++) add_totals(&sum, &f->fuzzers[i].totals);
+    return sum;
+}
+
+static enum fuzzer_target target_of(const struct fuzzing *f, uint32_t index) {
+    return index < f->options->campaign.workers ? FUZZER_PLANS : FUZZER_ACTIONS;
+}
+
+/* Fuzzers with the same target share a corpus, which each of them reloads from time to time. */
+static uint64_t count_inputs(const struct fuzzing *f) {
+    uint64_t inputs[FUZZER_TARGETS] = {0};
+    for (uint32_t i = 0; i < f->started; i++) {
+        uint64_t *most = &inputs[target_of(f, i)];
+        if (f->fuzzers[i].inputs > *most) *most = f->fuzzers[i].inputs;
+    }
+    return inputs[FUZZER_PLANS] + inputs[FUZZER_ACTIONS];
+}
+
+/* Counts a failed run, as known if `entry` is not NULL. Returns true if it must be reported. */
+static bool count_failure(struct fuzzing *f, const char *signature, struct known_entry *entry) {
+    if (entry != NULL) {
+        entry->count++;
+        f->known_runs++;
+        return false;
+    }
+    return finding_table_add(&f->groups, signature, f->failed++);
+}
+
+/* The entries of the file come first in the list of start_fuzzer(). */
+static void on_accepted(void *context, size_t index, const char *signature, bool has_ended) {
+    struct fuzzing *f = context;
+    struct known_entry *entry = index < f->known.count ? &f->known.entries[index] : NULL;
+    if (has_ended) count_failure(f, signature, entry);
+    else if (entry != NULL) entry->count++;
+}
+
+/* ---- fuzzing ---- */
+
+static void stop_with_error(struct fuzzing *f, enum exit_code code) {
+    f->code = exit_code_worse(f->code, code);
+    f->errors++;
+    f->is_stopping = true;
+}
+
+static double seconds_left(const struct fuzzing *f) {
+    return f->begin + f->seconds - clock_seconds();
+}
+
+static void start_fuzzer(struct fuzzing *f, uint32_t index) {
+    struct fuzzer_accepted accepted[KNOWN_ENTRIES_MAX + SIGNATURES_MAX];
+    size_t count = 0;
+    for (size_t i = 0; i < f->known.count; i++)
+        accepted[count++] =
+            (struct fuzzer_accepted){f->known.entries[i].pattern, &f->known.entries[i].conditions,
+                                     f->known.entries[i].is_harmless};
+    for (size_t i = 0; i < f->groups.count && i < SIGNATURES_MAX; i++)
+        accepted[count++] = (struct fuzzer_accepted){f->groups.rows[i].signature, NULL, false};
+    struct fuzzer_options options = {.target = target_of(f, index),
+                                     .campaign = &f->options->campaign,
+                                     .corpus = f->corpus,
+                                     .keeps_going = f->options->campaign.keep_going,
+                                     .other_fuzzers = f->options->campaign.workers,
+                                     .accepted = accepted,
+                                     .accepted_count = count,
+                                     .on_accepted = on_accepted,
+                                     .context = f};
+    add_totals(&f->earlier, &f->fuzzers[index].totals);
+    if (fuzzer_start(&f->fuzzers[index], &options)) return;
+    os_error_print("start the fuzzer");
+    stop_with_error(f, EXIT_INTERNAL);
+}
+
+static void stop_fuzzers(struct fuzzing *f) {
+    f->is_stopping = true;
+    for (uint32_t i = 0; i < f->started; i++) fuzzer_stop(&f->fuzzers[i]);
+}
+
+/* The failing input is deleted if a report or an earlier finding stands for it. An input of the corpus
+ * stays in `failing`. */
+static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const char *path) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&found->finding, signature);
+    struct known_entry *entry = known_find(&f->known, &found->finding);
+    bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
+    if (entry == NULL) f->code = exit_code_worse(f->code, exit_code_of(found->finding.kind));
+    if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
+    if (is_new) progress_line_clear(&f->line);
+    if (is_new && !fuzz_finding_report(found, f->options, &f->known))
+        stop_with_error(f, EXIT_INTERNAL);
+    else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) unlink(path);
+}
+
+static void handle_unreproduced(struct fuzzing *f) {
+    f->failed++;
+    f->code = exit_code_worse(f->code, EXIT_VIOLATED);
+    if (!f->options->campaign.keep_going) f->is_stopping = true;
+}
+
+static void handle_input(struct fuzzing *f, uint32_t index) {
+    static struct fuzz_finding found;
+    const struct fuzzer *fuzzer = &f->fuzzers[index];
+    struct stat status;
+    if (stat(fuzzer->finding, &status) == 0 && status.st_size == 0) {
+        output_remark("cannot replay %s: it is empty, perhaps because the disk is full; failed "
+                      "check: %s",
+                      fuzzer->finding,
+                      fuzzer->check < CHECK_COUNT ? check_table[fuzzer->check].name : "none");
+        stop_with_error(f, EXIT_INTERNAL);
+        return;
+    }
+    enum fuzzer_target target = target_of(f, index);
+    enum fuzz_replay replay =
+        fuzz_finding_replay(&found, f->options, &f->known, target, fuzzer->finding);
+    progress_line_clear(&f->line);
+    if (replay != FUZZ_REPLAY_FAILED)
+        fuzz_finding_compare(&found, replay, f->options, target, fuzzer);
+    switch (replay) {
+    case FUZZ_REPRODUCED: handle_finding(f, &found, fuzzer->finding); break;
+    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f); break;
+    case FUZZ_REPLAY_FAILED:
+        if (!interrupt_signal) stop_with_error(f, EXIT_INTERNAL);
+        break;
+    }
+    fuzz_finding_close(&found);
+}
+
+static void handle_exit(struct fuzzing *f, uint32_t index) {
+    struct fuzzer *fuzzer = &f->fuzzers[index];
+    if (fuzzer->finding[0] != 0) {
+        handle_input(f, index);
+        fuzzer->finding[0] = 0;
+        if (!f->is_stopping && !interrupt_signal && seconds_left(f) > 0) start_fuzzer(f, index);
+    } else if (fuzzer->process.state == SUBPROCESS_DIED && !interrupt_signal) {
+        progress_line_clear(&f->line);
+        if (fuzzer->process.signal != 0)
+            output_remark("the fuzz target was killed by %s",
+                          finding_signal_name(fuzzer->process.signal));
+        else
+            output_remark("the fuzz target exited with status %d: %s", fuzzer->process.exit_status,
+                          fuzzer->line[0] != 0 ? fuzzer->line : "no output");
+        stop_with_error(f, fuzzer->process.exit_status == EXIT_USAGE ? EXIT_USAGE : EXIT_INTERNAL);
+    }
+}
+
+/* Returns true if a fuzzer is running. */
+static bool poll_fuzzers(struct fuzzing *f) {
+    bool is_running = false;
+    for (uint32_t i = 0; i < f->started && !f->is_stopping; i++) {
+        struct fuzzer *fuzzer = &f->fuzzers[i];
+        if (fuzzer->output == NULL) continue;
+        if (!fuzzer_poll(fuzzer)) handle_exit(f, i);
+        else if (fuzzer->has_continued) handle_input(f, i);
+        is_running |= fuzzer->output != NULL;
+    }
+    return is_running;
+}
+
+/* A fuzzer may have failed just before it was stopped. */
+static void read_last_output(struct fuzzing *f, uint32_t index) {
+    struct fuzzer *fuzzer = &f->fuzzers[index];
+    for (bool has_more = fuzzer->output != NULL; has_more;) {
+        has_more = fuzzer_poll(fuzzer);
+        const bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
+        if (is_wanted && fuzzer->finding[0] != 0 && !interrupt_signal && f->errors == 0)
+            handle_input(f, index);
+    }
+}
+
+static void show_progress(struct fuzzing *f) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    struct fuzzer_totals totals = count_totals(f);
+    uint64_t runs = totals.passed + totals.undecided + f->failed + f->known_runs;
+    text_add(&t, "%" PRIu64 " runs, %.0f/s, %" PRIu64 " inputs", runs,
+             (double)runs / (clock_seconds() - f->begin), count_inputs(f));
+    if (f->failed > 0) text_add(&t, ", %" PRIu64 " failed", f->failed);
+    if (f->known_runs > 0) text_add(&t, ", %" PRIu64 " known", f->known_runs);
+    progress_line_show(&f->line, "%s, %.0f s left", words,
+                       seconds_left(f) > 0 ? seconds_left(f) : 0);
+}
+
+/* An input that hangs near the end must not pass unnoticed, so its target gets the time to reach its
+ * own limit. */
+static bool has_time(const struct fuzzing *f) {
+    const double silence_seconds = 2;
+    if (seconds_left(f) > 0) return true;
+    if (seconds_left(f) < -((double)CAMPAIGN_HANG_SECONDS + silence_seconds)) return false;
+    for (const struct fuzzer *fuzzer = f->fuzzers; fuzzer < f->fuzzers + f->started; fuzzer++)
+        if (fuzzer->process.state == SUBPROCESS_RUNNING &&
+            clock_seconds() > fuzzer->totals_time + silence_seconds)
+            return true;
+    return false;
+}
+
+static void run_fuzzers(struct fuzzing *f) {
+    enum { POLL_US = 10 * 1000 };
+    const struct campaign *c = &f->options->campaign;
+    /* Lists of actions cannot obey --set, because most settings govern timers and random faults. */
+    const bool has_overrides = c->override_count + c->option_overrides.count > 0;
+    const uint32_t all = has_overrides ? c->workers : c->workers + 1;
+    uint32_t wanted = c->workers;
+    progress_line_begin(&f->line);
+    while (!f->is_stopping && !interrupt_signal && has_time(f)) {
+        while (f->started < wanted && !f->is_stopping) start_fuzzer(f, f->started++);
+        usleep(POLL_US);
+        bool is_running = poll_fuzzers(f);
+        if (!is_running && f->started == all) break;
+        if (!is_running || clock_seconds() > f->begin + FUZZER_HEAD_START_SECONDS) wanted = all;
+        if (!f->options->is_quiet && progress_line_is_due(&f->line)) show_progress(f);
+    }
+    stop_fuzzers(f);
+    for (uint32_t i = 0; i < f->started; i++) read_last_output(f, i);
+    progress_line_clear(&f->line);
+}
+
+/* ---- the result ---- */
+
+/* Adds the reasons, other than findings, for which fuzzing does not pass. */
+static void check_result(struct fuzzing *f, uint32_t lost) {
+    struct store_error error;
+    if (lost > 0 && !store_probe(f->corpus, &error)) {
+        output_remark("%s: %u input%s lost", error.text, lost, plural(lost));
+        stop_with_error(f, EXIT_INTERNAL);
+    }
+    if (interrupt_signal) {
+        output_remark("fuzzing was interrupted");
+        stop_with_error(f, EXIT_INTERRUPTED);
+    }
+    if (f->code != EXIT_PASSED || count_totals(f).passed > 0) return;
+    output_remark("inconclusive: %s", f->known_runs > 0
+                                          ? "every run ended in a known finding"
+                                          : "no run was completed; try a longer --time");
+    stop_with_error(f, EXIT_UNREACHED);
+}
+
+static void print_summary(struct fuzzing *f, uint32_t lost) {
+    const struct campaign *c = &f->options->campaign;
+    struct fuzzer_totals totals = count_totals(f);
+    uint64_t inputs = count_inputs(f) > lost ? count_inputs(f) - lost : 0;
+    if (f->failed > 0) putchar('\n');
+    finding_table_sort(&f->groups);
+    for (size_t i = 0; i < f->groups.count && f->failed > 1; i++) {
+        printf("failed: %" PRIu64 " x", f->groups.rows[i].findings);
+        output_line(stdout, " ", f->groups.rows[i].signature);
+    }
+    fputs("node ", stdout);
+    output_printable(stdout, c->impl->name);
+    printf(", %u", c->request.nodes_min);
+    if (c->request.nodes_max > c->request.nodes_min) printf("..%u", c->request.nodes_max);
+    printf(" node%s", plural(c->request.nodes_max));
+    for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
+         set++)
+        printf(", %s=%s", set->field->name, setting_show(set->field, set->value));
+    for (uint32_t i = 0; i < c->option_overrides.count; i++)
+        printf(", %s=%u", c->option_overrides.items[i].name, c->option_overrides.items[i].value);
+    printf(", %" PRIu64 " input%s", inputs, plural(inputs));
+    output_line(stdout, " in ", f->corpus);
+    summary_print_off(stdout, c, f->options->is_verbose);
+    summary_print_disabled(stdout, c->enabled);
+    summary_print_known(&f->known);
+    last_line_print(&(struct last_line){.passed = totals.passed,
+                                        .failed = f->failed,
+                                        .known = f->known_runs,
+                                        .skipped = totals.undecided,
+                                        .errors = f->errors,
+                                        .steps = totals.steps,
+                                        .seconds = clock_seconds() - f->begin});
+}
+
+static enum exit_code fuzz(struct fuzzing *f) {
+    const struct common_options *o = f->options;
+    warn_without_counters(o->campaign.impl);
+    f->seconds = o->campaign.seconds > 0 ? o->campaign.seconds : SECONDS_DEFAULT;
+    f->begin = clock_seconds();
+    run_fuzzers(f);
+    uint32_t lost = corpus_clean(f->corpus);
+    check_result(f, lost);
+    if (f->code != EXIT_USAGE && !o->is_quiet) print_summary(f, lost);
+    return f->code;
+}
+
+enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus) {
+    static struct fuzzing f;
+    f.options = o;
+    if (!prepare_corpus(&f, corpus)) return EXIT_USAGE;
+    interrupt_catch();
+    if (!known_policy_load(o, &f.known)) return EXIT_USAGE;
+    enum exit_code code = known_policy_verify(o, &f.known, o->campaign.impl);
+    if (code == EXIT_PASSED) code = fuzz(&f);
+    known_free(&f.known);
+    finding_table_free(&f.groups);
+    return code;
+}

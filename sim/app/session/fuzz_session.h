@@ -1,0 +1,10 @@
+/* fuzz_session.h - raftsim fuzz: runs the fuzz targets until the time limit or a finding. */
+#ifndef FUZZ_SESSION_H
+#define FUZZ_SESSION_H
+
+#include "app/triage/common_options.h"
+
+/* Without `corpus`, the inputs are kept in a directory of the node below --out. */
+enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus);
+
+#endif

@@ -1,0 +1,174 @@
+/* merge_session.c - shows the findings of all shards by signature, and concludes with their totals. */
+#include "merge_session.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <string.h>
+
+#include "app/output/differential_output.h"
+#include "app/output/finding_advice.h"
+#include "app/output/github.h"
+#include "app/output/junit.h"
+#include "app/output/merge_page.h"
+#include "app/output/summary.h"
+#include "app/triage/known_policy.h"
+#include "app/triage/repro_command.h"
+#include "search/campaign/merge.h"
+#include "search/compare/differential_merge.h"
+
+static void report_error(struct merge *m, const char *option, const struct store_error *error) {
+    verdict_add(&m->verdict, EXIT_INTERNAL, "output", "%s: %s", option, error->text);
+}
+
+/* Names a file in --out. Returns false if the path is too long or the directory cannot be made. */
+static bool path_in(const struct common_options *o, const char *name, const char *ending,
+                    char *path, struct store_error *error) {
+    struct text t = text_begin(path, PATH_MAX);
+    text_add(&t, "%s/merged%s%s%s", o->out_dir, name[0] != 0 ? "-" : "", name, ending);
+    if (!t.is_cut && store_make_directories(path)) return true;
+    snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", o->out_dir,
+             strerror(t.is_cut ? ENAMETOOLONG : errno));
+    return false;
+}
+
+/* Only the shard had the shrunk scenario, from which it has proposed conditions. */
+static void relate(const struct merge *m, const struct merged_finding *f,
+                   struct finding_known *out) {
+    finding_relate(m->input->known, f->signature, &f->finding.result.circumstances, NULL, out);
+    if (f->known_line != NULL) snprintf(out->line, sizeof out->line, "%s", f->known_line);
+}
+
+/* Shows one finding for a group of `count`, and saves its scenario. */
+static void show_group(const struct common_options *o, struct merge *m,
+                       const struct merged_finding *f, size_t count) {
+    char path[PATH_MAX];
+    struct store_error error;
+    bool is_text = o->format == OUTPUT_TEXT;
+    if (is_text) {
+        printf("\n%s", output_style(stdout, STYLE_BAD));
+        output_printable(stdout, f->signature);
+        printf("%s in %zu %s, such as seed %" PRIu64 "\n", output_style(stdout, STYLE_PLAIN), count,
+               count == 1 ? "run" : "runs", f->finding.seed);
+        output_line(stdout, "  ", f->text);
+        output_line(stdout, "  saved run: ", f->saved_run);
+        output_line(stdout, "  reproduce: ", f->again);
+        output_line(stdout, "  report:    ", f->report);
+        struct finding_known known;
+        relate(m, f, &known);
+        if (finding_has_known_file(m->input->known)) finding_print_known("  ", &known);
+        advice_print_explain(o->program, f->signature);
+    }
+    /* Without a base, the shard has annotated it. With one, only the merge has the verdict. */
+    if (merge_has_base(m) && github_is_wanted(o->is_github))
+        github_show_merged(o->format, f->signature, f->text != NULL ? f->text : "", f->again);
+    if (f->scenario == NULL) return;
+    if (!path_in(o, f->stem, ".scn", path, &error) ||
+        !store_file(path, f->scenario, strlen(f->scenario), &error))
+        report_error(m, "--out", &error);
+    else if (is_text) output_line(stdout, "  scenario:  ", path);
+    if (is_text) finding_print_scenario(f->scenario);
+}
+
+/* Shows the findings group by group, and saves a page about them. */
+static void show_findings(const struct common_options *o, struct merge *m) {
+    const struct merged_finding *shortest;
+    struct finding_table groups = {0};
+    struct store_error error;
+    char page[PATH_MAX];
+    if (m->finding_count == 0) return;
+    for (size_t i = 0, count; i < m->finding_count; i += count) {
+        count = merge_group(m, i, &shortest);
+        show_group(o, m, shortest, count);
+    }
+    for (size_t i = 0; i < m->finding_count; i++) {
+        finding_table_add(&groups, m->findings[i].signature, m->findings[i].finding.seed);
+        if (o->format == OUTPUT_JSON) puts(m->findings[i].line);
+    }
+    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups);
+    finding_table_free(&groups);
+    if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
+        report_error(m, "--out", &error);
+    else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", page);
+}
+
+/* The file is written for refused input too, or a CI server would show that of an earlier run. */
+static void save_junit(const struct common_options *o, struct merge *m, bool has_totals,
+                       const struct differential *differential) {
+    struct junit j;
+    struct store_error error;
+    if (o->junit == NULL) return;
+    junit_begin(&j, "seeds");
+    for (size_t i = 0; i < m->finding_count; i++) {
+        const struct merged_finding *f = &m->findings[i];
+        const char *file = f->report != NULL ? f->report : f->saved_run;
+        struct finding_known known;
+        relate(m, f, &known);
+        junit_add_merged(&j, &f->finding, f->text != NULL ? f->text : f->signature, known.unmet,
+                         f->again, file);
+    }
+    if (has_totals) junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
+    if (differential != NULL) junit_add_differential(&j, differential);
+    junit_add_notices(&j, &m->verdict);
+    if (!junit_end(&j, o->junit, &error)) report_error(m, "--junit", &error);
+}
+
+struct advice {
+    const struct common_options *options;
+    const struct merge *merge;
+};
+
+/* A merge loads no node, so it cannot shrink. */
+static void advise(void *context, const struct known_entry *entry, struct text *out) {
+    const struct advice *a = context;
+    known_policy_advise(a->options->program, &a->merge->campaign, entry, out);
+}
+
+enum exit_code merge_session_run(const struct common_options *o, char **files, size_t file_count,
+                                 bool (*read_options)(char *words, struct campaign *c)) {
+    struct merge m;
+    struct known_list known;
+    if (!known_policy_load(o, &known)) return EXIT_USAGE;
+    struct merge_input input = {.files = files,
+                                .known = &known,
+                                .file_count = file_count,
+                                .read_options = read_options,
+                                .warn = output_remark};
+    bool is_merged = merge_read(&m, &input);
+    struct differential counts = {0};
+    if (is_merged && merge_has_base(&m)) is_merged = differential_merge(&counts, &m);
+    bool has_totals = is_merged && m.shard_count > 0;
+    const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : NULL;
+    if (differential != NULL)
+        differential_add_notices(differential, &m.result.tally.recovery, o->warnings_are_errors,
+                                 &m.verdict);
+    if (has_totals)
+        verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
+                                   o->warnings_are_errors);
+    if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions);
+    if (has_totals) verdict_check_known(&m.verdict, &m.result);
+    if (has_totals) known_policy_check_undecided(o, &m.campaign, &m.result, &m.verdict);
+    if (has_totals)
+        known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
+                                 &(struct advice){o, &m});
+    if (is_merged) show_findings(o, &m);
+    if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
+    verdict_conclude(&m.verdict);
+    save_junit(o, &m, has_totals, differential);
+    struct summary summary = {.campaign = &m.campaign,
+                              .result = &m.result,
+                              .differential = differential,
+                              .build = m.build,
+                              .options = has_totals ? repro_options(&m.campaign) : NULL,
+                              .seconds = m.seconds,
+                              .has_counts = o->has_coverage,
+                              .is_verbose = true};
+    summary_print(
+        has_totals ? &summary : NULL, &m.verdict,
+        &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});
+    enum exit_code code = m.verdict.code;
+    known_free(&known);
+    differential_free(&counts);
+    merge_free(&m);
+    return code;
+}

@@ -1,0 +1,37 @@
+/* node_check.c - accepts known findings, and reports progress and an untested node. */
+#include "node_check.h"
+
+#include "app/output/scenario_report.h"
+#include "app/output/summary.h"
+
+struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl) {
+    return (struct subject){.impl = impl, .observe = o->observe, .must_be_tested = true};
+}
+
+const struct known_entry *node_check_accept_known(const struct common_options *o,
+                                                  const struct scenario_job_result *r) {
+    struct finding finding;
+    if (!scenario_finding(r, &finding)) return NULL;
+    struct known_entry *entry = known_find(o->campaign.known, &finding);
+    if (entry != NULL) entry->count++;
+    return entry;
+}
+
+/* A result without failures must mean that something was tested. */
+enum exit_code node_check_report_untested(const struct common_options *o, struct last_line *line,
+                                          const char *text) {
+    struct verdict v = {0};
+    verdict_add(&v, EXIT_UNREACHED, "untested", "%s", text);
+    fflush(stdout);
+    summary_print(NULL, &v, &(struct summary_options){.format = o->format, .is_quiet = true});
+    verdict_free(&v);
+    line->errors++;
+    return EXIT_UNREACHED;
+}
+
+/* Passed tests are not printed, and those of a slow node take a minute in all. */
+void node_check_show_progress(struct progress_line *p, const struct last_line *line) {
+    const uint64_t count = line->passed + line->failed + line->known + line->skipped;
+    if (progress_line_is_due(p))
+        progress_line_show(p, "tests done: %llu", (unsigned long long)count);
+}

@@ -1,0 +1,204 @@
+/* replay_session.c - replays the choices or the actions of a run, and compares the outcome with
+ * the saved one. */
+#include "replay_session.h"
+
+#include <inttypes.h>
+#include <limits.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "app/output/junit.h"
+#include "app/output/last_line.h"
+#include "app/triage/run_file.h"
+#include "app/triage/tracing.h"
+#include "base/os/clock.h"
+#include "base/os/os_error.h"
+#include "run/scenario/file_list.h"
+#include "run/scenario/saved_run_source.h"
+#include "search/campaign/single_run.h"
+
+/* The replay of a saved run. */
+struct replay {
+    const struct common_options *options;
+    const char *path;
+    const struct saved_run *saved_run;
+    const struct shrink_input *run; /* It has a scenario if the actions are replayed. */
+    struct tracing tracing;
+    struct description description;
+    struct finding finding; /* The end of the run. */
+    bool has_finding;
+};
+
+/* Returns false after Ctrl-C, or with os_error set. */
+static bool replay_choices(struct replay *r) {
+    struct single_run run = shrink_input_run(r->run);
+    run.is_quiet = false;
+    run.description = &r->description;
+    run.trace = &r->tracing.trace;
+    return r->options->no_fork ? single_run_execute_unforked(&run, &r->finding, &r->has_finding)
+                               : single_run_execute(&run, &r->finding, &r->has_finding);
+}
+
+/* Converts the result of a scenario to that of a run. */
+static struct finding finding_of(const struct scenario_job_result *ended) {
+    const struct play_result *play = &ended->play;
+    struct finding f = {.kind = scenario_job_has_stalled(ended)  ? FINDING_STALLED
+                                : play->outcome == PLAY_VIOLATED ? FINDING_VIOLATED
+                                                                 : FINDING_UNDECIDED};
+    if (ended->has_died) return ended->finding;
+    f.result.violation = play->violation;
+    f.result.steps = play->steps;
+    f.result.digest = play->digest;
+    struct text reason = text_begin(f.result.reason, sizeof f.result.reason);
+    text_add(&reason, "%s", play->text);
+    return f;
+}
+
+/* Impossible actions are skipped, and the checks observe the rest. */
+static bool replay_actions(struct replay *r) {
+    static struct scenario_job_result ended;
+    struct scenario_job job = {.scenario = r->run->scenario,
+                               .impl = r->run->impl,
+                               .verdict = JOB_PASSED,
+                               .enabled = r->run->enabled,
+                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
+                               .trace = &r->tracing.trace};
+    job.first = job.last = r->run->seed;
+    bool is_done = r->options->no_fork ? scenario_job_run_unforked(&job, &ended)
+                                       : scenario_job_run(&job, &ended);
+    r->finding = finding_of(&ended);
+    r->finding.nodes = r->saved_run->config.nodes;
+    r->has_finding = scenario_job_has_failed(&ended);
+    r->description = ended.description;
+    return is_done;
+}
+
+/* True if the run has ended as saved. A process that has died leaves neither its step nor its
+ * digest. Actions lead to the same failure, on a clock of their own. With other checks than those
+ * of the run it may end anywhere. */
+static bool is_same(const struct replay *r, const char *outcome) {
+    const struct saved_run *a = r->saved_run;
+    const struct finding *f = &r->finding;
+    if (r->options->has_checks) return true;
+    if (a->is_bytes)
+        return r->has_finding || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
+    if (strcmp(outcome, a->outcome) != 0) return false;
+    if (r->run->scenario != NULL || f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG)
+        return true;
+    return f->result.steps == a->at_step && f->result.digest == a->digest;
+}
+
+/* Where neither choices nor actions lead to the end that was saved, suggests what to do. */
+static void print_advice(const struct replay *r) {
+    char scenario[PATH_MAX];
+    path_beside(r->path, ".scn", scenario, sizeof scenario);
+    fputs("this build does not reproduce the run; ", stderr);
+    if (access(scenario, R_OK) == 0) fprintf(stderr, "try its scenario: %s\n", scenario);
+    else fputs("use the build that saved it, or search again with 'raftsim run'\n", stderr);
+}
+
+/* The run was saved from a fresh process, as it is replayed in one, so no earlier run is the cause. */
+static void print_nondeterminism(const struct replay *r) {
+    char causes[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(causes, sizeof causes);
+    nondeterminism_add_causes(&t, CAUSE_PROCESS, node_language_of(r->run->impl));
+    fputs("nondeterminism: the same build gave two results\n", stderr);
+    if (r->saved_run->text[0] != 0) output_line(stderr, "  the saved run: ", r->saved_run->text);
+    output_line(stderr, "  ", causes);
+}
+
+static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
+    const struct saved_run *a = r->saved_run;
+    const struct run_result *now = &r->finding.result;
+    bool is_same_build = strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
+    fprintf(stderr, "raftsim: %s: ", r->path);
+    if (!a->is_bytes)
+        fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
+                a->at_step, a->digest);
+    if (r->has_finding && r->finding.kind == FINDING_NONDETERMINISTIC)
+        fprintf(stderr, "in the replay, %s at step %" PRIu64, now->reason, now->steps);
+    else
+        fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
+                now->steps, now->digest);
+    fputs(": ", stderr);
+    if (is_same_build) print_nondeterminism(r);
+    else print_advice(r);
+    return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
+}
+
+static void show(const struct replay *r) {
+    const struct common_options *o = r->options;
+    const struct run_result *result = &r->finding.result;
+    struct finding_context about = {.node = r->run->impl->name,
+                                    .is_verbose = o->is_verbose,
+                                    .build = node_build_id(r->run->impl),
+                                    .origin = r->saved_run->origin,
+                                    .node_options = &r->run->config.options,
+                                    .program = o->program,
+                                    .saved_run = r->path,
+                                    .description = &r->description,
+                                    .trace = tracing_of_finding(&r->tracing, o)};
+    if (r->has_finding) {
+        finding_print(o->format, &r->finding, &about);
+    } else if (o->format == OUTPUT_TEXT) {
+        printf("no violation: %" PRIu64 " steps, digest %016" PRIx64 "\n", result->steps,
+               result->digest);
+    } else {
+        struct json_writer w = json_begin_line(stdout, "held");
+        json_put_uint(&w, "step", result->steps);
+        json_put_digest(&w, "digest", result->digest);
+        json_end_line(&w);
+    }
+}
+
+static bool save_junit(const struct replay *r, double seconds) {
+    const struct common_options *o = r->options;
+    struct junit junit;
+    struct store_error error;
+    if (o->junit == NULL) return true;
+    junit_begin(&junit, "runs");
+    junit_add_replay(&junit, r->path, r->has_finding ? &r->finding : NULL, seconds);
+    return junit_end(&junit, o->junit, &error) || output_fail("--junit: %s", error.text);
+}
+
+static enum exit_code report_outcome(const struct replay *r, double seconds) {
+    struct finding_text text = finding_describe(r->has_finding ? &r->finding : NULL);
+    if (r->finding.kills > 0)
+        fprintf(stderr, "raftsim: the run was killed externally, and restarted\n");
+    if (!is_same(r, text.outcome)) return report_mismatch(r, text.outcome);
+    show(r);
+    bool is_saved = save_junit(r, seconds);
+    if (r->options->format == OUTPUT_TEXT && !r->options->is_quiet)
+        last_line_print(&(struct last_line){.passed = !r->has_finding,
+                                            .failed = r->has_finding,
+                                            .errors = !is_saved,
+                                            .steps = r->finding.result.steps,
+                                            .seconds = seconds});
+    if (!is_saved) return EXIT_INTERNAL;
+    return r->has_finding ? exit_code_of(r->finding.kind) : EXIT_PASSED;
+}
+
+static enum exit_code replay(const struct common_options *o, const char *path,
+                             const struct run_file *file) {
+    static struct replay r;
+    r.options = o;
+    r.path = path;
+    r.saved_run = &file->saved_run;
+    r.run = &file->run;
+    tracing_begin(&r.tracing, o);
+    double start = clock_seconds();
+    bool is_done = r.run->scenario != NULL ? replay_actions(&r) : replay_choices(&r);
+    tracing_end(&r.tracing, o);
+    if (!is_done) os_error_print("replay the run");
+    return is_done ? report_outcome(&r, clock_seconds() - start) : EXIT_INTERNAL;
+}
+
+enum exit_code replay_session_run(const struct common_options *o, const char *path) {
+    struct run_file file;
+    if (!run_file_open(&file, o, path)) return EXIT_USAGE;
+    struct saved_run *a = &file.saved_run;
+    if (a->is_bytes) snprintf(a->origin, sizeof a->origin, "%zu bytes", a->size);
+    enum exit_code code = replay(o, path, &file);
+    run_file_close(&file);
+    return code;
+}

@@ -1,0 +1,234 @@
+/* fuzz_finding.c - turns a failing plan into a saved run, and a failing list of actions into a
+ * scenario. From there on both are treated like the finding of a campaign. */
+#include "fuzz_finding.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "app/output/failure_files.h"
+#include "base/common/store.h"
+#include "base/os/shared_memory.h"
+#include "repro_command.h"
+#include "run/scenario/scenario_file.h"
+#include "run/scenario/setup.h"
+#include "run_record.h"
+#include "search/campaign/harmless.h"
+#include "search/campaign/known.h"
+#include "stored_finding.h"
+
+/* ---- replaying ---- */
+
+struct plan_replay {
+    struct fuzz_finding *found;
+    bool is_done, has_finding;
+};
+
+static const struct finding *replay_plan_once(void *context) {
+    struct plan_replay *r = context;
+    struct fuzz_finding *f = r->found;
+    struct single_run run = shrink_input_run(&f->file.run);
+    run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
+    run.config.ignored = f->file.run.config.ignored;
+    run.description = &f->description;
+    run.trace = &f->tracing.trace;
+    if (f->tracing.ring != NULL) f->tracing.ring->count = 0;
+    r->is_done = single_run_execute(&run, &f->finding, &r->has_finding);
+    return r->is_done && r->has_finding ? &f->finding : NULL;
+}
+
+static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
+    struct shrink_input *run = &f->file.run;
+    struct plan_replay replay = {.found = f};
+    f->record = run_record_new(run->config.nodes, run->config.steps);
+    if (f->record == NULL) return false;
+    harmless_loop_run(&(struct harmless_loop){.known = run->known,
+                                              .ignored = &run->config.ignored,
+                                              .run = replay_plan_once,
+                                              .context = &replay});
+    *has_finding = replay.has_finding;
+    return replay.is_done;
+}
+
+static bool replay_actions(struct fuzz_finding *f, const struct common_options *o,
+                           bool *has_finding) {
+    struct shrink_input *run = &f->file.run;
+    struct stored_finding stored = {.scenario = &f->file.scenario,
+                                    .impl = run->impl,
+                                    .known = run->known,
+                                    .ignored = &run->config.ignored,
+                                    .tracing = &f->tracing};
+    if (!stored_finding_replay(&stored, o)) return false;
+    *has_finding = stored.has_failed;
+    f->finding = stored.finding;
+    f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
+    if (!stored.result->has_died) f->finding.result.steps = stored.result->play.steps;
+    if (!stored.result->has_died) f->finding.result.digest = stored.result->play.digest;
+    f->description = stored.result->description;
+    return true;
+}
+
+enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common_options *o,
+                                     const struct known_list *known, enum fuzzer_target target,
+                                     const char *path) {
+    struct common_options named = *o;
+    named.has_node = false; /* The input names its node, with the upgrade and the state machine. */
+    named.machine = named.model = NULL;
+    *f = (struct fuzz_finding){.path = path};
+    tracing_begin(&f->tracing, o);
+    bool is_plan = target == FUZZER_PLANS, has_finding = false;
+    bool is_open = is_plan
+                       ? run_file_open(&f->file, &named, path)
+                       : scenario_load(path, &f->file.scenario, stderr) &&
+                             run_file_use_scenario(&named, path, &f->file.scenario, &f->file.run);
+    if (!is_open) return FUZZ_REPLAY_FAILED;
+    f->file.run.known = known;
+    if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, o, &has_finding))
+        return has_finding ? FUZZ_REPRODUCED : FUZZ_NOT_REPRODUCED;
+    os_error_print("replay %s", path);
+    return FUZZ_REPLAY_FAILED;
+}
+
+void fuzz_finding_close(struct fuzz_finding *f) {
+    struct trace_ring *ring = f->tracing.ring;
+    if (ring != NULL) shared_memory_free(ring, trace_ring_size(ring->capacity));
+    run_record_free(f->record);
+    run_file_close(&f->file);
+}
+
+/* ---- a replay that differs from the target's run ---- */
+
+static void print_further_replays(const struct run_end *first, const struct common_options *o,
+                                  const struct known_list *known, enum fuzzer_target target,
+                                  const char *path) {
+    enum { REPLAYS = 8 };
+    static struct fuzz_finding again;
+    uint32_t replays = 1, failures = first->signature[0] != 0;
+    bool do_differ = false;
+    for (; replays < REPLAYS; replays++) {
+        enum fuzz_replay replay = fuzz_finding_replay(&again, o, known, target, path);
+        const struct run_end end = finding_run_end(&again.finding, replay == FUZZ_REPRODUCED);
+        fuzz_finding_close(&again);
+        if (replay == FUZZ_REPLAY_FAILED) return;
+        failures += replay == FUZZ_REPRODUCED;
+        do_differ |= !run_end_equals(first, &end);
+    }
+    if (do_differ)
+        printf("  diagnosis: the run differs between processes; it failed in %u of %u\n", failures,
+               replays);
+    else
+        printf("  diagnosis: in %u new processes the replay was identical. State may leak from the "
+               "target's earlier inputs, or it may have run out of memory or time\n",
+               replays);
+    char causes[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(causes, sizeof causes);
+    nondeterminism_add_causes(&t, do_differ ? CAUSE_PROCESS : CAUSE_UNKNOWN,
+                              node_language_of(o->campaign.impl));
+    output_line(stdout, "  ", causes);
+}
+
+void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
+                          const struct common_options *o, enum fuzzer_target target,
+                          const struct fuzzer *fuzzer) {
+    bool has_failed = replay == FUZZ_REPRODUCED, is_known = fuzzer->signature[0] != 0;
+    const struct run_end end = finding_run_end(&f->finding, has_failed);
+    if (has_failed && (!is_known || strcmp(end.signature, fuzzer->signature) == 0)) return;
+    output_printable(stdout, f->path);
+    fputs(": not reproduced: the fuzz target failed at this input", stdout);
+    if (is_known) fputs(" with ", stdout);
+    output_printable(stdout, fuzzer->signature);
+    if (has_failed) output_line(stdout, ", but its replay failed with ", end.signature);
+    else puts(", but its replay passed");
+    output_lines(stdout, "the target's failure", fuzzer->failure);
+    print_further_replays(&end, o, f->file.run.known, target, f->path);
+}
+
+/* ---- saving ---- */
+
+static bool exists(const char *stem, const char *suffix) {
+    char path[PATH_MAX + 8];
+    struct stat status;
+    snprintf(path, sizeof path, "%s%s", stem, suffix);
+    return lstat(path, &status) == 0;
+}
+
+/* Chooses a name such as "C01-fuzz-commit-quorum.run". A number is added if that name is taken,
+ * because no seed could recreate the earlier finding. */
+static bool choose_path(const struct fuzz_finding *f, const struct common_options *o,
+                        char path[PATH_MAX]) {
+    for (uint32_t number = 1;; number++) {
+        struct text t = text_begin(path, PATH_MAX);
+        text_add(&t, "%s/", o->out_dir);
+        repro_node_name(o->campaign.impl, &t);
+        text_add(&t, "-fuzz-%s", finding_name(&f->finding));
+        if (number > 1) text_add(&t, "-%u", number);
+        if (!t.is_cut && (exists(path, ".run") || exists(path, ".scn"))) continue;
+        text_add(&t, "%s", f->record != NULL ? ".run" : ".scn");
+        if (t.is_cut) return output_fail("--out: the path is too long");
+        return store_make_directories(path) ||
+               output_fail("cannot create %s: %s", path, strerror(errno));
+    }
+}
+
+static bool save_run(const struct fuzz_finding *f, const char *origin, const char *path) {
+    struct saved_run a;
+    struct saved_run_error error;
+    if (!run_record_describe(f->record, NULL, &f->file.run, &f->finding, origin, &a)) return false;
+    bool is_saved = saved_run_save(path, &a, &error);
+    free(a.actions);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* The shrunk scenario later replaces this copy. */
+static bool save_actions(const struct fuzz_finding *f, const char *path) {
+    struct store store;
+    struct store_error error;
+    FILE *from = fopen(f->path, "rb");
+    if (from == NULL) return output_fail("cannot read %s: %s", f->path, strerror(errno));
+    FILE *to = store_open(&store, path, &error);
+    char ignored[IGNORED_MAX * (IGNORED_SIGNATURE_SIZE + sizeof "ignore ")];
+    struct text lines = text_begin(ignored, sizeof ignored);
+    ignored_print(&f->file.run.config.ignored, "ignore ", "\n", &lines);
+    if (to != NULL) fputs(ignored, to);
+    for (int byte; to != NULL && (byte = getc(from)) != EOF;) putc(byte, to);
+    bool is_saved = to != NULL && store_close(&store, to, !ferror(from), &error);
+    fclose(from);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* ---- printing ---- */
+
+bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
+                         const struct known_list *known) {
+    bool is_plan = f->record != NULL;
+    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+    struct finding_context about = {.node = o->campaign.impl->name,
+                                    .is_verbose = o->is_verbose,
+                                    .build = node_build_id(f->file.run.impl),
+                                    .origin = is_plan ? "a fuzzed plan" : "fuzzed actions",
+                                    .node_options = &f->file.run.config.options,
+                                    .program = o->program,
+                                    .description = &f->description,
+                                    .known = known,
+                                    .trace = tracing_of_finding(&f->tracing, o)};
+    bool is_saved = choose_path(f, o, path) &&
+                    (is_plan ? save_run(f, about.origin, path) : save_actions(f, path));
+    struct text again = text_begin(command, sizeof command);
+    if (is_plan) {
+        about.saved_run = is_saved ? path : f->path;
+    } else if (is_saved) {
+        stored_finding_add_command(o, path, NULL, &again);
+        about.scenario = path;
+        about.again = again.is_cut ? NULL : command;
+    }
+    struct failure_files files = {0};
+    bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
+    if (is_saved && can_shrink && !o->no_shrink) {
+        failure_files_shrink(&files, &f->file.run, o->program, path, &about);
+        failure_files_report(&files, &f->file.run, o->program, path, &about);
+    }
+    finding_print(o->format, &f->finding, &about);
+    failure_files_free(&files);
+    return is_saved;
+}

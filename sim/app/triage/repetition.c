@@ -1,0 +1,261 @@
+/* repetition.c - repeats, compares, saves and diagnoses the findings of a campaign. */
+#include "repetition.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/output/finding_output.h"
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "repro_command.h"
+#include "run/seed/saved_run.h"
+#include "search/campaign/single_run.h"
+
+void repetition_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
+    snprintf(text, size, "seed %" PRIu64 ", profile %s", seed,
+             profile_table[c->request.profile].name);
+}
+
+struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {
+    struct shrink_input run = {.impl = c->impl, .enabled = c->enabled, .known = c->known};
+    char origin[80];
+    repetition_origin(c, seed, origin, sizeof origin);
+    snprintf(run.title, sizeof run.title, "A run of %s", origin);
+    campaign_draw(c, seed, NULL, &run.config, &run.choices);
+    return run;
+}
+
+/* ---- saving ---- */
+
+static struct choice_list *new_record(const struct campaign *c) {
+    struct cluster_config largest = {.nodes = c->request.nodes_max, .steps = c->request.steps};
+    for (uint32_t i = 0; i < c->override_count; i++)
+        config_set(&largest, c->overrides[i].field, c->overrides[i].value);
+    return run_record_new(largest.nodes, largest.steps);
+}
+
+static bool make_directory(const char *path, struct saved_run_error *error) {
+    char made[PATH_MAX];
+    snprintf(made, sizeof made, "%s/", path);
+    if (store_make_directories(made)) return true;
+    snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", made, strerror(errno));
+    return false;
+}
+
+static bool save_run(struct repetition *r) {
+    const struct common_options *o = r->options;
+    const struct finding *finding = &r->finding;
+    struct shrink_input run = repetition_input(&o->campaign, finding->seed);
+    struct saved_run a;
+    char origin[sizeof a.origin], stem[256];
+    repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);
+    const char *actions = scenario_record_text(&r->actions, &o->campaign, finding);
+    if (!run_record_describe(r->choices, actions, &run, finding, origin, &a)) return false;
+    struct text t = text_begin(stem, sizeof stem);
+    repro_file_stem(&o->campaign, finding, &t);
+    struct saved_run_error error;
+    bool is_saved = make_directory(o->out_dir, &error) &&
+                    saved_run_path(o->out_dir, stem, &a, r->path, sizeof r->path, &error) &&
+                    saved_run_save(r->path, &a, &error);
+    free(a.actions);
+    if (!is_saved) r->path[0] = 0;
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* The record of a long run takes up to 768 MiB of address space, so it is released before the run
+ * is shrunk and reported. */
+static void drop_records(struct repetition *r) {
+    run_record_free(r->choices);
+    scenario_record_free(&r->actions);
+    r->choices = NULL;
+}
+
+/* ---- executing ---- */
+
+static struct single_run traced_run(struct repetition *r, uint64_t seed, uint64_t from) {
+    struct single_run run = single_run_of_seed(&r->options->campaign, seed, r->choices);
+    r->tracing->trace.from = from;
+    run.trace = &r->tracing->trace;
+    run.description = &r->description;
+    return run;
+}
+
+bool repetition_trace(struct repetition *r, struct run_end *out) {
+    const struct single_run run = traced_run(r, r->options->campaign.first, 0);
+    struct finding ended;
+    bool has_failed;
+    if (!single_run_execute(&run, &ended, &has_failed)) return false;
+    *out = finding_run_end(&ended, has_failed);
+    return true;
+}
+
+static bool is_of_machine(const struct finding *f) {
+    return f->kind == FINDING_VIOLATED && (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
+}
+
+/* A finding shows only its last actions, and the text of all others would take most of the time of a
+ * message storm. A crash or a failure of a state machine may recur at any step. */
+static uint64_t first_traced_step(const struct repetition *r, const struct finding *earlier) {
+    if (r->options->has_trace) return 0;
+    if (!earlier->result.violation.is_found || is_of_machine(earlier)) return 0;
+    return earlier->result.steps > TRACE_LAST_MAX ? earlier->result.steps - TRACE_LAST_MAX : 0;
+}
+
+/* A saved run is replayed in a fresh process, so nothing is recorded after the seeds of --after. */
+static bool execute(struct repetition *r, const struct finding *earlier, bool may_record,
+                    struct finding *out, bool *has_failed) {
+    const uint64_t seed = earlier->seed;
+    const struct campaign *c = &r->options->campaign;
+    if (interrupt_signal) return false;
+    if (may_record && c->after.range_count == 0) {
+        r->choices = new_record(c);
+        if (r->choices == NULL) return false;
+    }
+    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
+    struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
+    /* The recorder of the actions would die with a crash. */
+    if (r->choices != NULL && earlier->result.violation.is_found)
+        scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
+    if (!single_run_execute(&run, out, has_failed)) return false;
+    out->seed = seed;
+    out->ignored = c->ignored;
+    if (out->kills > 0)
+        output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", seed);
+    return true;
+}
+
+/* ---- repeating ---- */
+
+static bool is_same_failure(const struct finding *a, const struct finding *b) {
+    if (a->kind != b->kind) return false;
+    if (a->kind == FINDING_ABORTED || a->kind == FINDING_HUNG) return true;
+    /* A state machine whose answers do not follow from its commands fails elsewhere each time. */
+    if (is_of_machine(a) && is_of_machine(b)) return true;
+    const struct run_end a_end = finding_run_end(a, true), b_end = finding_run_end(b, true);
+    return run_end_equals(&a_end, &b_end);
+}
+
+/* A crash after memory was overwritten may have another site each time. The repetition is reported,
+ * because it has a trace and can be saved. */
+static void mention_other_signature(const struct finding *first, const struct finding *again) {
+    const struct run_end end = finding_run_end(first, true);
+    if (strcmp(end.signature, finding_run_end(again, true).signature) == 0) return;
+    output_remark("seed %" PRIu64 " first failed with %s: %s", first->seed, end.signature,
+                  finding_describe(first).message);
+}
+
+static void show_worker_run(struct repetition *r, const struct finding_origin *origin) {
+    r->description = origin->description;
+    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
+}
+
+static bool explain_unrepeated(const struct repetition *r) {
+    if (!interrupt_signal) os_error_print("run the seed again");
+    else if (interrupt_signal != SIGPIPE)
+        output_remark("seed %" PRIu64 " was not repeated and saved, because of the %s",
+                      r->finding.seed, interrupt_is_external() ? "interrupt" : "time limit");
+    return interrupt_signal != 0;
+}
+
+static bool repeat(struct repetition *r, const struct finding_origin *origin, bool may_save) {
+    struct finding again, *finding = &r->finding;
+    bool has_failed;
+    if (!execute(r, finding, may_save, &again, &has_failed)) {
+        show_worker_run(r, origin);
+        return explain_unrepeated(r);
+    }
+    if (has_failed && is_same_failure(finding, &again)) {
+        mention_other_signature(finding, &again);
+        *finding = again;
+        return r->choices == NULL || save_run(r);
+    }
+    show_worker_run(r, origin);
+    finding->is_unrepeated =
+        finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
+    if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
+    return true;
+}
+
+/* ---- diagnosing ---- */
+
+static void add_command(const void *context, const char *program, const struct seed_list *after,
+                        struct text *out) {
+    const struct repetition *r = context;
+    struct campaign campaign = r->options->campaign;
+    campaign.after = *after;
+    repro_command(&campaign, program, r->finding.seed, out);
+}
+
+static void diagnose(struct repetition *r, const struct finding_origin *origin) {
+    const struct divergence *d = &r->finding.divergence;
+    const char *signature = d->first.signature[0] != 0 ? d->first.signature : d->second.signature;
+    r->divergences++;
+    const struct trial_subject subject = {
+        .impl = r->options->campaign.impl,
+        .program = r->options->program,
+        .divergence = d,
+        .earlier = &origin->earlier,
+        .seconds_so_far = clock_seconds() - r->start_time,
+        .has_trials = r->diagnosed.count < TRIAL_DIAGNOSES_MAX &&
+                      finding_table_add(&r->diagnosed, signature, r->finding.seed),
+        .add_command = add_command,
+        .context = r};
+    trial_process_diagnose(&subject, &r->nondeterminism);
+}
+
+bool repetition_run(struct repetition *r, const struct finding *finding,
+                    const struct finding_origin *origin, bool may_save) {
+    bool is_done = true;
+    r->finding = *finding;
+    r->path[0] = 0;
+    if (finding->divergence.is_found || (!may_save && r->divergences == 0))
+        show_worker_run(r, origin);
+    else is_done = repeat(r, origin, may_save);
+    drop_records(r);
+    if (r->finding.divergence.is_found) diagnose(r, origin);
+    return is_done;
+}
+
+void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
+
+/* ---- a trial ---- */
+
+static void take_finding(void *context, const struct campaign *c, const struct finding *finding,
+                         const struct finding_origin *origin) {
+    struct trial_result *result = context;
+    const struct divergence *d = &finding->divergence;
+    (void)origin;
+    result->has_run = finding->seed == c->first;
+    result->first = d->is_found ? d->first : finding_run_end(finding, true);
+    result->second = d->is_found ? d->second : result->first;
+}
+
+static bool run_campaign(const struct common_options *o, struct trial_memory *memory) {
+    struct campaign campaign = o->campaign;
+    struct campaign_result ended;
+    campaign.watch = &memory->watch;
+    campaign_run(&campaign,
+                 &(struct campaign_watcher){.finding = take_finding, .context = &memory->result},
+                 &ended);
+    if (ended.findings == 0) {
+        const struct run_end end = {.steps = ended.tally.steps, .digest = ended.tally.digest};
+        memory->result = (struct trial_result){.has_run = true, .first = end, .second = end};
+    }
+    return ended.tally.runs > 0;
+}
+
+void repetition_serve_trial(const struct common_options *o, struct trial_memory *memory) {
+    static struct repetition r;
+    static struct tracing tracing;
+    if (!o->has_trace) {
+        memory->is_done = run_campaign(o, memory);
+        return;
+    }
+    tracing_begin(&tracing, o);
+    r = (struct repetition){.options = o, .tracing = &tracing};
+    memory->result.has_run = true;
+    memory->is_done = repetition_trace(&r, &memory->result.first);
+}

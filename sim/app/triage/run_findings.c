@@ -1,0 +1,235 @@
+/* run_findings.c - repeats, saves, shrinks and shows the findings of `raftsim run`. */
+#include "run_findings.h"
+
+#include <inttypes.h>
+#include <signal.h>
+
+#include "app/output/github.h"
+#include "app/output/summary.h"
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "known_policy.h"
+#include "node/catalog/nodes.h"
+#include "repro_command.h"
+#include "search/campaign/single_run.h"
+
+/* A node's panic messages could make every signature distinct. */
+enum { SHRUNK_SIGNATURES_MAX = 100 };
+
+static void count_time(struct run_session *s, enum time_purpose purpose, double start) {
+    s->time_use.seconds[purpose] += clock_seconds() - start;
+}
+
+/* ---- shrinking and printing ---- */
+
+static bool add_to_table(struct finding_table *table, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    return finding_table_add(table, signature, finding->seed);
+}
+
+static bool can_shrink(const struct finding *finding) {
+    return finding->result.violation.is_found || finding->kind == FINDING_ABORTED;
+}
+
+/* Returns the run of the last repetition. */
+static struct shrink_input input_of(const struct run_session *s) {
+    const struct campaign *c = &s->of_seed.campaign;
+    const struct finding *finding = &s->repetition.finding;
+    struct shrink_input run = repetition_input(c, finding->seed);
+    run.reference = shrink_reference_for(c->impl);
+    run.workers = s->options->shrink_workers;
+    run.seed = finding->seed;
+    shrink_input_expect(&run, finding);
+    return run;
+}
+
+static void shrink_finding(struct run_session *s, const struct shrink_input *run,
+                           struct shown_finding *shown) {
+    const double start = clock_seconds();
+    failure_files_shrink(&shown->files, run, s->options->program, s->repetition.path,
+                         &shown->about);
+    count_time(s, TIME_SHRINKING, start);
+}
+
+void run_findings_write_report(struct run_session *s, struct shown_finding *shown) {
+    if (shown->files.scenario[0] == 0) return;
+    const struct shrink_input run = input_of(s);
+    const double start = clock_seconds();
+    failure_files_report(&shown->files, &run, s->options->program, s->repetition.path,
+                         &shown->about);
+    count_time(s, TIME_SHRINKING, start);
+}
+
+/* Returns the command only if nothing suggests that it might pass. */
+static const char *command_of(const struct run_session *s, struct text *out) {
+    const struct repetition *r = &s->repetition;
+    if (r->finding.divergence.is_found) return nondeterminism_again(&r->nondeterminism);
+    repro_command(&s->of_seed.campaign, s->options->program, r->finding.seed, out);
+    return out->is_cut || r->finding.is_unrepeated ? NULL : out->out;
+}
+
+static void describe_finding(struct run_session *s, struct shown_finding *out) {
+    const struct campaign *c = &s->of_seed.campaign;
+    struct repetition *r = &s->repetition;
+    struct text again = text_begin(out->command, sizeof out->command);
+    repetition_origin(c, r->finding.seed, out->origin, sizeof out->origin);
+    out->node_options = repetition_input(c, r->finding.seed).config.options;
+    out->about = (struct finding_context){.node = c->impl->name,
+                                          .is_verbose = s->options->is_verbose,
+                                          .build = node_build_id(c->impl),
+                                          .origin = out->origin,
+                                          .node_options = &out->node_options,
+                                          .program = s->options->program,
+                                          .saved_run = r->path[0] != 0 ? r->path : NULL,
+                                          .again = command_of(s, &again),
+                                          .description = &r->description,
+                                          .trace = tracing_of_finding(&s->tracing, s->options),
+                                          .known = c->known};
+    struct text at_level_0 = text_begin(out->at_level_0, sizeof out->at_level_0);
+    repro_at_level_0(&s->options->campaign, s->options->program, &at_level_0);
+    if (campaign_level(c) > LEVEL_CALLS && !at_level_0.is_cut)
+        out->about.at_level_0 = out->at_level_0;
+    if (r->finding.divergence.is_found) out->about.nondeterminism = &r->nondeterminism;
+    out->files = (struct failure_files){0};
+}
+
+void run_findings_show(struct run_session *s, const struct finding_context *about) {
+    const struct finding *shown = &s->repetition.finding;
+    verdict_add_finding(&s->verdict, shown);
+    recheck_add(&s->recheck, shown->seed, about->scenario);
+    finding_print(s->options->format, shown, about);
+    if (s->options->junit != NULL) junit_add_finding(&s->junit, shown, about);
+    if (github_is_wanted(s->options->is_github))
+        github_show_finding(s->options->format, s->findings, shown, about,
+                            s->options->campaign.impl);
+    if (ferror(stdout)) interrupt_signal = SIGPIPE; /* The reader of the output is gone. */
+}
+
+static void repeat_finding(struct run_session *s, const struct finding *finding,
+                           const struct finding_origin *origin, bool may_save) {
+    const double start = clock_seconds();
+    if (!repetition_run(&s->repetition, finding, origin, may_save))
+        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+    count_time(s, TIME_REPETITIONS, start);
+}
+
+/* ---- the findings of the campaign ---- */
+
+/* The later findings of a signature are most likely the same bug. The repetition of a crash may have
+ * another site, and then stands for both signatures. */
+void run_findings_take(void *context, const struct campaign *c, const struct finding *finding,
+                       const struct finding_origin *of_worker) {
+    struct run_session *s = context;
+    struct repetition *r = &s->repetition;
+    struct shown_finding shown;
+    char signature[FINDING_SIGNATURE_MAX];
+    progress_line_clear(&s->line);
+    s->of_seed.campaign = *c;
+    s->of_seed.campaign.ignored = finding->ignored;
+    s->findings++;
+    add_to_table(&s->groups, finding);
+    finding_signature(finding, signature);
+    repeat_finding(s, finding, of_worker, !finding_table_has(&s->saved, signature));
+    bool is_new = r->path[0] != 0 && add_to_table(&s->saved, &r->finding);
+    if (r->path[0] != 0) add_to_table(&s->saved, finding);
+    describe_finding(s, &shown);
+    if (is_new && !s->options->no_shrink && !interrupt_signal && can_shrink(&r->finding) &&
+        s->saved.count <= SHRUNK_SIGNATURES_MAX) {
+        struct shrink_input run = input_of(s);
+        run.campaign = &s->of_seed.campaign;
+        shrink_finding(s, &run, &shown);
+        run_findings_write_report(s, &shown);
+    }
+    run_findings_show(s, &shown.about);
+    failure_files_free(&shown.files);
+}
+
+void run_findings_watch(struct run_session *s, struct campaign_watcher *watcher) {
+    watcher->finding = run_findings_take;
+    watcher->time_use = s->options->is_verbose ? &s->time_use : NULL;
+    watcher->context = s;
+}
+
+/* ---- single seeds ---- */
+
+bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
+                          struct shrink_effort effort, struct shown_finding *out) {
+    static const struct finding_origin unknown;
+    struct repetition *r = &s->repetition;
+    struct finding finding;
+    bool has_failed;
+    s->of_seed.campaign.ignored = *ignored;
+    const double start = clock_seconds();
+    const struct single_run run = single_run_of_seed(&s->of_seed.campaign, seed, NULL);
+    const bool has_run = single_run_execute(&run, &finding, &has_failed);
+    count_time(s, TIME_REPETITIONS, start);
+    if (!has_run || !has_failed) return false;
+    finding.seed = seed;
+    finding.ignored = *ignored;
+    repeat_finding(s, &finding, &unknown, true);
+    describe_finding(s, out);
+    if (r->path[0] == 0 || interrupt_signal || !can_shrink(&r->finding)) return true;
+    struct shrink_input input = input_of(s);
+    input.budget = effort.budget;
+    input.is_impatient = effort.is_impatient;
+    shrink_finding(s, &input, out);
+    return true;
+}
+
+/* ---- the runs of a known finding ---- */
+
+/* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
+ * result, it has another cause, and is shown as a finding with the circumstances of its scenario. */
+static bool show_if_other_cause(struct run_session *s, const struct shown_finding *shown) {
+    const struct signature *shrunk = shown->about.scenario_failure;
+    if (shrunk == NULL || signature_is_known(shrunk, s->options->campaign.known)) return false;
+    s->repetition.finding.result.circumstances = shrunk->circumstances;
+    s->findings++;
+    add_to_table(&s->groups, &s->repetition.finding);
+    run_findings_show(s, &shown->about);
+    return true;
+}
+
+void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice) {
+    const uint64_t work_max = 4 * (uint64_t)SHRINK_BUDGET;
+    struct run_session *s = context;
+    const struct campaign *c = &s->options->campaign;
+    char paths[OUTPUT_COMMAND_MAX];
+    struct text scenarios = text_begin(paths, sizeof paths);
+    uint64_t work = 0;
+    for (uint32_t i = 0; i < entry->seed_count && work < work_max; i++) {
+        struct shown_finding shown;
+        if (s->options->no_shrink || interrupt_signal) break;
+        const struct ignored ignored = known_policy_ignored(c, entry->seeds[i], entry);
+        const struct shrink_effort effort = {.budget = SHRINK_BUDGET};
+        if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &shown)) continue;
+        run_findings_write_report(s, &shown);
+        if (shown.files.result.state != NULL) work += shown.files.result.state->work;
+        bool is_other = entry->is_excessive && show_if_other_cause(s, &shown);
+        if (shown.about.scenario != NULL) text_add(&scenarios, " %s", shown.about.scenario);
+        failure_files_free(&shown.files);
+        if (!is_other) continue;
+        text_add(advice, "Seed %" PRIu64 " has another cause: see %s", entry->seeds[i],
+                 shown.files.scenario);
+        return;
+    }
+    if (scenarios.length == 0) known_policy_advise(s->options->program, c, entry, advice);
+    else text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
+}
+
+/* ---- the end ---- */
+
+/* Many findings often are a few bugs. */
+void run_findings_print_groups(struct run_session *s) {
+    if (s->findings < 2 || s->options->is_quiet || s->options->format != OUTPUT_TEXT) return;
+    summary_print_groups(&s->groups);
+    if (s->saved.count > 0 && s->findings > s->groups.count)
+        printf("only the first finding of each signature was saved in %s\n", s->options->out_dir);
+}
+
+void run_findings_free(struct run_session *s) {
+    finding_table_free(&s->groups);
+    finding_table_free(&s->saved);
+    repetition_free(&s->repetition);
+}

@@ -1,0 +1,87 @@
+/* stored_finding.c - repeats a scenario until it passes, or ends at a finding that is not harmless. */
+#include "stored_finding.h"
+
+#include "app/output/scenario_report.h"
+#include "node/catalog/programs.h"
+#include "repro_command.h"
+#include "run/scenario/check_list.h"
+#include "run/scenario/setup.h"
+#include "search/campaign/harmless.h"
+
+static bool is_of_entry(const struct stored_finding *f) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&f->finding, signature);
+    return f->entry != NULL && known_accepts(f->entry, signature, &f->finding.result.circumstances);
+}
+
+static bool play(struct stored_finding *f, const struct scenario_job *job) {
+    static struct scenario_job_result result;
+    if (f->tracing != NULL && f->tracing->ring != NULL) f->tracing->ring->count = 0;
+    if (!scenario_job_run(job, &result)) return false;
+    f->result = &result;
+    f->is_ruled_out = result.play.broken != 0;
+    f->has_failed = scenario_finding(&result, &f->finding);
+    return true;
+}
+
+/* Any other failure that screening shows is a new finding only at the full limit. */
+static bool play_to_verdict(struct stored_finding *f, struct scenario_job job) {
+    job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != NULL;
+    if (!play(f, &job)) return false;
+    if (!job.screens_stalls || !f->has_failed || f->result->has_died || is_of_entry(f)) return true;
+    job.screens_stalls = false;
+    return play(f, &job);
+}
+
+struct replay {
+    struct stored_finding *stored;
+    const struct scenario_job *job;
+    bool is_done;
+};
+
+static const struct finding *replay_once(void *context) {
+    struct replay *r = context;
+    struct stored_finding *f = r->stored;
+    r->is_done = play_to_verdict(f, *r->job);
+    return r->is_done && f->has_failed && !is_of_entry(f) ? &f->finding : NULL;
+}
+
+static bool ignore_in_scenario(void *context, const struct known_entry *entry) {
+    struct stored_finding *f = ((struct replay *)context)->stored;
+    (void)entry;
+    return check_list_ignore(f->scenario, &f->finding.result.violation);
+}
+
+bool stored_finding_replay(struct stored_finding *f, const struct common_options *o) {
+    uint32_t hang_seconds = o->campaign.hang_seconds; /* 0: the command has no --hang-after. */
+    const struct scenario_job job = {.scenario = f->scenario,
+                                     .impl = f->impl,
+                                     .first = setup_seed(f->scenario),
+                                     .last = setup_seed(f->scenario),
+                                     .verdict = JOB_PASSED,
+                                     .enabled = o->campaign.enabled,
+                                     .hang_seconds =
+                                         hang_seconds != 0 ? hang_seconds : CAMPAIGN_HANG_SECONDS,
+                                     .is_quiet = true,
+                                     .trace = f->tracing != NULL ? &f->tracing->trace : NULL};
+    struct replay replay = {.stored = f, .job = &job};
+    harmless_loop_run(
+        &(struct harmless_loop){.known = f->known,
+                                .ignored = f->ignored != NULL ? f->ignored : &(struct ignored){0},
+                                .run = replay_once,
+                                .on_ignored = ignore_in_scenario,
+                                .context = &replay});
+    return replay.is_done;
+}
+
+/* Only --expect makes `replay` skip impossible actions and exit with the status of the failure. */
+void stored_finding_add_command(const struct common_options *o, const char *path,
+                                const struct node_impl *impl, struct text *out) {
+    text_add_quoted(out, o->program);
+    text_add(out, " replay ");
+    text_add_quoted(out, path);
+    if (impl != NULL) repro_add_node(impl, out);
+    else program_add_option(out);
+    text_add(out, " --expect pass");
+    repro_add_checks(&o->campaign, out);
+}

@@ -1,0 +1,100 @@
+/* test_json_writer.c - the writer produces valid JSON for any structure and any bytes. */
+#include "base/common/json_writer.h"
+
+#include <criterion/criterion.h>
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/json_reader.h"
+
+static const char sample[] =
+    "{\"empty\":{},\"list\":[[],18446744073709551615,{\"a\\\"b\":null},true],\"time\":0.250,"
+    "\"nan\":null,\"digest\":\"00000000000000ab\",\"lines\":[\"a\",\"\",\"b\"],\"raw\":1e+06,"
+    "\"open\":[false]}\n";
+
+static void write_sample(struct json_writer *w) {
+    json_begin_object(w, NULL);
+    json_begin_object(w, "empty");
+    json_close(w);
+    json_begin_array(w, "list");
+    json_begin_array(w, NULL);
+    json_close(w);
+    json_put_uint(w, NULL, UINT64_MAX);
+    json_begin_object(w, NULL);
+    json_put_string(w, "a\"b", NULL);
+    json_close(w);
+    json_put_bool(w, NULL, true);
+    json_close(w);
+    json_put_double(w, "time", 0.25, 3);
+    json_put_double(w, "nan", NAN, 3);
+    json_put_digest(w, "digest", 0xab);
+    json_put_lines(w, "lines", "a\n\nb\n");
+    json_put_raw(w, "raw", "%g", 1e6);
+    json_begin_array(w, "open");
+    json_put_bool(w, NULL, false);
+    json_end_line(w);
+}
+
+/* A stream gets commas between values, and none between records. */
+Test(json_writer, writes_records_to_a_stream) {
+    char *out = NULL;
+    size_t size;
+    FILE *file = open_memstream(&out, &size);
+    struct json_writer w = json_begin_line(file, "first");
+    json_end_line(&w);
+    write_sample(&w);
+    fclose(file);
+    static const char first[] = "{\"type\":\"first\"}\n";
+    cr_assert_eq(strncmp(out, first, strlen(first)), 0, "%s", out);
+    cr_expect_str_eq(out + strlen(first), sample);
+    free(out);
+}
+
+/* A buffer of any size gets a prefix of the output, and says whether that is all. */
+Test(json_writer, a_small_buffer_is_cut) {
+    for (size_t size = 1; size <= sizeof sample; size++) {
+        char out[sizeof sample];
+        struct text t = text_begin(out, size);
+        write_sample(&(struct json_writer){.text = &t});
+        cr_expect_eq(t.is_cut, size < sizeof sample);
+        cr_expect_eq(strlen(out), size - 1);
+        cr_expect_eq(strncmp(out, sample, size - 1), 0);
+    }
+}
+
+static const char *encode(const char *string, bool is_in_html) {
+    static char out[128];
+    struct text t = text_begin(out, sizeof out);
+    json_put_string(&(struct json_writer){.text = &t, .is_in_html = is_in_html}, NULL, string);
+    return out;
+}
+
+Test(json_writer, escapes_strings) {
+    static const char *const cases[][2] = {
+        {"a\"b\\c%s<", "\"a\\\"b\\\\c%s<\""},
+        {"\n\x1b\x7f", "\"\\u000a\\u001b\\u007f\""},
+        {"::x ##[y]", "\"\\u003a:x ##\\u005by]\""}, /* Commands of GitHub Actions. */
+        {"\xc3\xa4\xe2\x82\xac\xf0\x9f\x98\x80", "\"\xc3\xa4\xe2\x82\xac\xf0\x9f\x98\x80\""},
+        {"x\xe2\x82", "\"x\\ufffd\\ufffd\""},                     /* Truncated. */
+        {"\xc0\xaf", "\"\\ufffd\\ufffd\""},                       /* Overlong. */
+        {"\xed\xa0\x80", "\"\\ufffd\\ufffd\\ufffd\""},            /* A surrogate. */
+        {"\xf4\x90\x80\x80", "\"\\ufffd\\ufffd\\ufffd\\ufffd\""}, /* Above U+10FFFF. */
+    };
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++)
+        cr_expect_str_eq(encode(cases[i][0], false), cases[i][1]);
+    cr_expect_str_eq(encode("</script>&", true), "\"\\u003c/script\\u003e\\u0026\"");
+}
+
+/* The reader accepts every string of two bytes, and returns ASCII unchanged. */
+Test(json_writer, the_reader_reads_any_string_back) {
+    for (int first = 1; first < 256; first++)
+        for (int second = 1; second < 256; second++) {
+            const char string[] = {(char)first, (char)second, 0};
+            const char *json = encode(string, false);
+            char *back = json_end(json) == json + strlen(json) ? json_string(json) : NULL;
+            if (back == NULL || ((first | second) < 0x80 && strcmp(back, string) != 0))
+                cr_assert_fail("bytes %02x %02x: %s", first, second, json);
+            free(back);
+        }
+}

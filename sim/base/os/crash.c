@@ -1,0 +1,136 @@
+/* crash.c - intercepts each way in which a process can crash: the C library's function behind
+ * assert(), fatal signals, exit() and the sanitizers' fatal errors. */
+#include "crash.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <setjmp.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/text.h"
+#include "crash_stack.h"
+#include "threaded_library.h"
+
+static struct crash *kept;
+
+struct crash *crash_keep(struct crash *crash) {
+    struct crash *before = kept;
+    kept = crash;
+    limit_keep(crash != NULL ? crash->limit : NULL);
+    return before;
+}
+
+static void flatten(char *text) {
+    for (; *text != 0; text++)
+        if ((unsigned char)*text < ' ') *text = ' ';
+}
+
+/* ---- assertions ---- */
+
+/* Replaces each decimal or hexadecimal number by N, and each list in braces by {}. */
+static void add_without_values(struct text *t, const char *message) {
+    for (const char *at = message; *at != 0;) {
+        if (isdigit((unsigned char)*at)) {
+            bool is_hex = at[0] == '0' && at[1] == 'x';
+            at += strspn(at, is_hex ? "0123456789abcdefABCDEFx" : "0123456789");
+            text_add(t, "N");
+        } else {
+            text_add(t, "%c", *at);
+            at += *at == '{' ? strcspn(at, "}") : 1;
+        }
+    }
+}
+
+/* The line of the first location such as "src/log.rs:12" in the message; 0: there is none. */
+static uint64_t line_in(const char *message) {
+    for (const char *dot = strchr(message, '.'); dot != NULL; dot = strchr(dot + 1, '.')) {
+        size_t length = strspn(dot + 1, "abcdefghijklmnopqrstuvwxyz");
+        if (length > 0 && dot[length + 1] == ':' && isdigit((unsigned char)dot[length + 2]))
+            return strtoull(dot + length + 2, NULL, 10);
+    }
+    return 0;
+}
+
+/* For C, gcc passes "name" and clang "void *name(int)". A site must not depend on the compiler. */
+static void add_function(struct text *site, const char *function) {
+    enum { FUNCTION_MAX = 100 }; /* The name of a C++ template must not displace the expression. */
+    const char *end = function + strcspn(function, "("), *begin = end;
+    while (begin > function && strchr(" *&", begin[-1]) == NULL) begin--;
+    if (begin == end) { /* As in "(anonymous namespace)::name()". */
+        begin = function;
+        end = function + strlen(function);
+    }
+    text_add(site, "%.*s: ", end - begin < FUNCTION_MAX ? (int)(end - begin) : FUNCTION_MAX, begin);
+}
+
+/* A library in another language reports a panic or an exception as an assertion without a function,
+ * or in the function "panic". The expression is then a message, which contains run-time values. */
+static void record_assertion(struct crash *crash, const char *expression, const char *file,
+                             unsigned line, const char *function) {
+    struct text text = text_begin(crash->assertion, sizeof crash->assertion);
+    struct text site = text_begin(crash->site, sizeof crash->site);
+    if (function == NULL) text_add(&text, "%s", expression);
+    else text_add(&text, "%s:%u: %s: assertion '%s' failed", file, line, function, expression);
+    if (function != NULL) add_function(&site, function);
+    if (function == NULL || strcmp(function, "panic") == 0) add_without_values(&site, expression);
+    else text_add(&site, "%s", expression);
+    crash->position = function != NULL ? line : line_in(expression);
+    flatten(crash->assertion);
+    flatten(crash->site);
+}
+
+#ifdef __GLIBC__
+#define LINE_TYPE unsigned int
+#else
+#define LINE_TYPE int
+#endif
+
+/* glibc and musl declare this name in assert.h. */
+_Noreturn void __assert_fail(const char *expression, const char *file, LINE_TYPE line,
+                             const char *function) {
+    struct crash own;
+    record_assertion(kept != NULL ? kept : &own, expression, file, (unsigned)line, function);
+    if (kept == NULL) fprintf(stderr, "%s\n", own.assertion);
+    abort();
+}
+
+/* ---- signals and exits ---- */
+
+void crash_record(const void *context) {
+    static _Thread_local sigjmp_buf resume;
+    static _Thread_local volatile sig_atomic_t is_recording;
+    if (is_recording) siglongjmp(resume, 1);
+    if (kept == NULL || kept->site[0] != 0) return; /* A failed assertion raises SIGABRT. */
+    is_recording = true;
+    if (sigsetjmp(resume, 0) == 0) crash_stack_locate(context, kept);
+    is_recording = false;
+    flatten(kept->site);
+}
+
+static void record_signal(int signal_number, siginfo_t *info, void *context) {
+    threaded_library_offer_signal(signal_number, info, context);
+    crash_record(context);
+    signal(signal_number, SIG_DFL);
+    raise(signal_number);
+}
+
+static void record_exit(void) { crash_record(NULL); }
+
+/* NULL without a sanitizer, which has chosen the name. */
+/* NOLINTNEXTLINE(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+extern void __sanitizer_set_death_callback(void (*callback)(void)) __attribute__((weak));
+
+void crash_catch(void) {
+    static const int signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};
+    static char memory[1 << 16]; /* The handler needs its own stack after a stack overflow. */
+    struct sigaction action = {.sa_sigaction = record_signal,
+                               .sa_flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER};
+    sigaltstack(&(stack_t){.ss_sp = memory, .ss_size = sizeof memory}, NULL);
+    for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++)
+        sigaction(signals[i], &action, NULL);
+    atexit(record_exit);
+    if (__sanitizer_set_death_callback != NULL) __sanitizer_set_death_callback(record_exit);
+}

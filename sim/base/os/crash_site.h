@@ -1,0 +1,21 @@
+/* crash_site.h - the record of a crash, which crash.h explains and fills. */
+#ifndef CRASH_SITE_H
+#define CRASH_SITE_H
+
+#include <stdint.h>
+
+#include "base/common/limit.h"
+
+enum { ASSERTION_TEXT_MAX = 200, CRASH_SITE_MAX = 200 };
+
+struct crash {
+    char assertion[ASSERTION_TEXT_MAX]; /* One line; empty if no assertion failed. */
+    char site[CRASH_SITE_MAX];          /* One line; empty if it is unknown. */
+    char limit[LIMIT_TEXT_SIZE];        /* See limit.h. It is filled before the crash, or a hang. */
+    /* Distinguishes the crashes of one site, within one build: the line of the assertion, or the
+     * offset of the faulting instruction in its function. */
+    uint64_t position;
+    int exit_status; /* Added by the parent of a process that has exited without a signal. */
+};
+
+#endif

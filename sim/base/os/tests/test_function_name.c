@@ -1,0 +1,52 @@
+/* test_function_name.c - symbols of gcc, clang and rustc become the names that a reader expects. */
+#include "base/os/function_name.h"
+
+#include <criterion/criterion.h>
+#include <string.h>
+
+static const struct {
+    const char *symbol, *name;
+} examples[] = {
+    {"append_entries", "append_entries"},
+    {"_Z4syncPKc", "sync"},
+    {"_ZL6helperi", "helper"},
+    {"_ZN6nuraft11raft_server12commit_in_bgEv", "nuraft::raft_server::commit_in_bg"},
+    {"_ZNK5store3Log4nameB5cxx11Ev", "store::Log::name"},
+    {"_ZN5store3LogC2Ev", "store::Log::Log"},
+    {"_ZN5store3LogIiED1Ev", "store::Log::~Log"},
+    {"_ZN5store3LogclEv", "store::Log::operator"},
+    {"_ZThn16_N5store3Log5flushEv", "store::Log::flush"},
+    {"_ZN12_GLOBAL__N_110slow_valueEv", "slow_value"},
+    {"_ZZN4Raft5startEvENKUlvE_clEv", "Raft::start"},
+    {"_ZN5store3LogISt6vectorIiSaIiEEE6appendERKS3_", "store::Log::append"},
+    {"_ZN5QueueIN4Raft5EntryELm8EE3popEv", "Queue::pop"},
+    {"_ZNSt6thread4joinEv", "std::thread::join"},
+    {"_ZSt9terminatev", "std::terminate"},
+    {"_ZN4node3log6append17h0123456789abcdefE", "node::log::append"},
+    {"_ZN4node3run28_$u7b$$u7b$closure$u7d$$u7d$17h0123456789abcdefE", "node::run"},
+    {"_ZN51_$LT$node..Own$u20$as$u20$core..ops..drop..Drop$GT$4drop17h0123456789abcdefE",
+     "node::Own::drop"},
+    {"_RNvNtCs1a2b3c_3std6thread5sleep", "std::thread::sleep"},
+    {"_RNCNvCs9_4node3run0B3_", "node::run"},
+    {"_RNvCsfL1_7___rustc17rust_begin_unwind", "__rustc::rust_begin_unwind"},
+};
+
+Test(function_name, symbols_become_qualified_names) {
+    for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
+        char name[100];
+        function_name_demangle(examples[i].symbol, name, sizeof name);
+        cr_expect_str_eq(name, examples[i].name, "%s: %s", examples[i].symbol, name);
+    }
+}
+
+/* Method: each prefix has an allocation of its exact size, beyond which a sanitizer sees any read. */
+Test(function_name, a_symbol_may_be_cut_anywhere) {
+    for (size_t i = 0; i < sizeof examples / sizeof examples[0]; i++) {
+        for (size_t length = 1; length < strlen(examples[i].symbol); length++) {
+            char name[100], *prefix = strndup(examples[i].symbol, length);
+            function_name_demangle(prefix, name, sizeof name);
+            cr_expect_neq(name[0], 0, "%s has no name", prefix);
+            free(prefix);
+        }
+    }
+}

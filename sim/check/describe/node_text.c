@@ -1,0 +1,67 @@
+/* node_text.c - formats the values of node_text.h. */
+#include "node_text.h"
+
+#include <string.h>
+
+#include "base/common/node_set.h"
+#include "base/common/text.h"
+
+struct node_text nodes_text(node_set set) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    if (set == 0) text_add(&t, "none");
+    FOR_EACH_NODE (id, set) {
+        set &= ~node_bit(id);
+        text_add(&t, "%sn%u", t.length == 0 ? "" : set == 0 ? " and " : ", ", id);
+    }
+    return out;
+}
+
+struct node_text vote_text(node_id vote) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    if (vote == 0) text_add(&t, "no vote");
+    else text_add(&t, "a vote for n%u", vote);
+    return out;
+}
+
+static void add_group(struct text *t, const char *name, node_set set) {
+    if (set == 0) return;
+    text_add(t, "%s%s", t->length > 1 ? ", " : "", name);
+    FOR_EACH_NODE (id, set) text_add(t, " n%u", id);
+}
+
+struct node_text members_text(const struct node_members *members) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    text_add(&t, "{");
+    add_group(&t, "voters", members->voters);
+    add_group(&t, "outgoing", members->outgoing);
+    add_group(&t, "learners", members->learners);
+    text_add(&t, "}");
+    return out;
+}
+
+struct node_text seconds_text(uint64_t time_us) {
+    struct node_text out;
+    struct text t = text_begin(out.text, sizeof out.text);
+    text_add_seconds(&t, time_us);
+    return out;
+}
+
+const char *role_text(enum node_role role) {
+    static const char *const roles[] = {[NODE_FOLLOWER] = "follower",
+                                        [NODE_PRECANDIDATE] = "pre-candidate",
+                                        [NODE_CANDIDATE] = "candidate",
+                                        [NODE_LEADER] = "leader"};
+    return roles[role];
+}
+
+bool panic_repeats_kind(const char *kind, const char *message) {
+    enum { QUOTED_MIN = 12 }; /* Later characters may differ, since a kind has no numbers. */
+    const char *quote = strstr(kind, ": ");
+    if (quote != NULL && strlen(quote + 2) >= QUOTED_MIN &&
+        strncmp(message, quote + 2, QUOTED_MIN) == 0)
+        return true;
+    return strchr(kind, '%') != NULL || strncmp(message, kind, strlen(kind)) == 0;
+}

@@ -1,0 +1,77 @@
+/* check.h - the invariants, as observers of every step.
+ *
+ *     cluster_step() --> step record --> checks_observe() --> violation, or none
+ *
+ * A check reads the cluster and the facts of a step, and keeps a state of its own (shadow.h). It
+ * applies to any implementation that offers the facts which it needs (observable.h). Each property is
+ * meant to hold in every legal execution, with crashes between effects and asynchronous writes.
+ * dispatch.c has the order of the rules. */
+#ifndef CHECK_H
+#define CHECK_H
+
+#include "base/common/exemption.h"
+#include "cluster/world/cluster.h"
+#include "findings.h"
+
+struct checks;
+struct machine_impl;
+struct operation_names;
+struct replica_states;
+struct stall_report;
+
+/* NULL when there is no memory. Nothing is allocated after. */
+struct checks *checks_new(void);
+void checks_free(struct checks *k);
+/* Each node gets such a state machine, and a reference judges them. `is_own`: in every run; else
+ * only in runs with a node-seed, from which the commands are drawn. `model` may be NULL. False: no
+ * memory. */
+bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
+                        const struct machine_impl *model, bool is_own);
+size_t checks_size(void); /* Bytes. */
+
+/* Begins a run. `enabled` has bit i for the check i. */
+void checks_reset(struct checks *k, check_set enabled, const struct cluster_config *config);
+/* Until the next reset only this check ends the run. Violations of the others are postponed. */
+void checks_await(struct checks *k, enum check_id check);
+
+/* Gives a command or a question of the run its text, for the state machine. */
+void checks_name(struct checks *k, uint64_t operation, const char *text);
+/* Until the next reset, messages call operations by these names, as the trace does. */
+void checks_use_names(struct checks *k, const struct operation_names *names);
+/* The text of an operation; false: the run has no state machine, or draw() broke its contract. */
+bool checks_text(const struct checks *k, uint64_t operation, bool is_question, char *text,
+                 size_t size);
+/* Writes the reply to an operation that has a name, in quotes. False: there is none. */
+bool checks_reply(const struct checks *k, uint64_t operation, char *text, size_t size);
+/* Describes the state machines, if one of them has caused a violation (replicas.h). */
+void checks_describe_machines(const struct checks *k, struct replica_states *out);
+/* Calls stop() of all state machines, at the end of a run. */
+void checks_stop_machines(struct checks *k);
+
+/* Judges a step of the cluster. The cost is proportional to what the step changed; every 1,024
+ * steps all logs are compared with their shadows, which follow the declared changes. */
+void checks_observe(struct checks *k, const struct cluster *c, const struct step_record *record);
+/* The comparison of all logs. */
+void checks_compare(struct checks *k, const struct cluster *c);
+void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
+/* The liveness phase has reached its goal. A minor violation becomes the result only now. */
+void checks_conclude(struct checks *k, const struct cluster *c);
+/* The liveness phase did not reach its goal. The stall replaces a limit of raftsim that the run has
+ * reached. */
+void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall);
+
+/* Tells how far the checks have looked since the last call. */
+enum check_reach checks_reach(struct checks *k);
+
+const struct violation *checks_violation(const struct checks *k);
+/* The first postponed violation, or NULL; and all checks that had one, as bit i for the check i. */
+const struct violation *checks_postponed(const struct checks *k);
+check_set checks_postponed_set(const struct checks *k);
+/* NULL, or why the checks can judge no further: the run ends undecided. */
+const char *checks_undecided(const struct checks *k);
+/* True if that is a limit of raftsim, which a correct node can reach too. */
+bool checks_are_at_limit(const struct checks *k);
+/* The cases and the exemptions of the run so far. */
+const struct exemption_counts *checks_exemptions(const struct checks *k);
+
+#endif

@@ -1,0 +1,54 @@
+/* failure_report.c - builds the findings after which nothing is known of a node, and ends the run. */
+#include "failure_report.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/text.h"
+#include "history_cite.h"
+#include "node/host/panic_limit.h"
+
+void failure_report_breach(struct checks *k, const struct observation *o) {
+    const struct contract_breach *b = &o->fact->u.breach;
+    k->found.arguments = breach_fields(b, o->node);
+    findings_report(&k->found, b->rule);
+    history_cite_cause(k, o);
+    k->found.undecided = sees(k, SEES_EFFECTS) ? "a node that breaks the contract of node.h"
+                                               : "a node that breaks the contract of host.h";
+}
+
+void failure_report_panic(struct checks *k, const struct observation *o) {
+    const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
+    if (limit != NULL) {
+        findings_reach_limit(&k->found, limit);
+        return;
+    }
+    char reason[VIOLATION_TEXT_SIZE];
+    snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
+               .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason);
+    history_cite_cause(k, o);
+    const struct history_event *crash = history_last_crash(k, o->node);
+    bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
+    if (crash != NULL && (is_starting || crash->lost_count > 0))
+        history_cite_restart(k, o->node, 0);
+    k->found.undecided = "a node that has panicked";
+}
+
+void failure_report_unusable_files(struct checks *k, const struct observation *o) {
+    check_fail(&k->found, MESSAGE_FILES_UNUSABLE, .node = o->node, .reason = o->fact->u.text);
+    history_cite_crash(k, o->node, 0);
+    k->found.undecided = "a node that cannot use its files";
+}
+
+void failure_report_probe(struct checks *k, node_id id, const struct probe *p) {
+    check_fail(&k->found, MESSAGE_PROBE_PANICKED, .node = id, .kind = p->kind, .reason = p->reason,
+               .repeats_kind = panic_repeats_kind(p->kind, p->reason));
+    char losses[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(losses, sizeof losses);
+    probe_add_losses(&t, k->cluster, id);
+    if (t.length > 0) check_cite(&k->found, 0, id, "a power loss of n%u would lose %s", id, losses);
+    else check_cite(&k->found, 0, id, "n%u has synced all that it has written", id);
+    const struct history_event *crash = history_last_crash(k, id);
+    if (crash != NULL && crash->lost_count > 0) history_cite(k, id, crash);
+}

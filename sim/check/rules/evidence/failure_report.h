@@ -1,0 +1,13 @@
+/* failure_report.h - builds the findings after which nothing is known of a node, and ends the run. */
+#ifndef FAILURE_REPORT_H
+#define FAILURE_REPORT_H
+
+#include "check/rules/shadow.h"
+#include "cluster/world/probe.h"
+
+REPORTER void failure_report_breach(struct checks *k, const struct observation *o);
+REPORTER void failure_report_panic(struct checks *k, const struct observation *o);
+REPORTER void failure_report_unusable_files(struct checks *k, const struct observation *o);
+REPORTER void failure_report_probe(struct checks *k, node_id id, const struct probe *p);
+
+#endif

@@ -1,0 +1,318 @@
+/* history_cite.c - puts the events of a node's history into words. */
+#include "history_cite.h"
+
+#include "base/common/text.h"
+#include "check/describe/describe.h"
+#include "check/rules/leaders.h"
+#include "check/rules/shadow_members.h"
+
+/* ---- lookups ---- */
+
+/* Events are numbered from 0 within a run. The ring holds those from first() up to end(). */
+static uint64_t end(const struct checks *k, node_id id) {
+    return k->has_history ? k->nodes[id].history.event_count : 0;
+}
+
+static uint64_t first(const struct checks *k, node_id id) {
+    return end(k, id) > HISTORY_EVENTS_MAX ? end(k, id) - HISTORY_EVENTS_MAX : 0;
+}
+
+static const struct history_event *event_at(const struct checks *k, node_id id, uint64_t number) {
+    return &k->nodes[id].history.events[number % HISTORY_EVENTS_MAX];
+}
+
+static uint64_t number_in_run(const struct checks *k, node_id id, const struct history_event *e) {
+    uint64_t number = first(k, id);
+    while (event_at(k, id, number) != e) number++;
+    return number;
+}
+
+const struct history_event *history_vote(const struct checks *k, node_id voter, uint64_t term,
+                                         node_id candidate) {
+    for (uint64_t i = first(k, voter); i < end(k, voter); i++) {
+        const struct history_event *e = event_at(k, voter, i);
+        bool is_vote = e->has_cast_vote || e->type == HISTORY_VOTE_SENT;
+        if (is_vote && e->term == term && e->vote == candidate) return e;
+    }
+    return NULL;
+}
+
+const struct history_event *history_last_vote(const struct checks *k, node_id voter,
+                                              node_id candidate, uint64_t term) {
+    for (uint64_t i = end(k, voter); i > first(k, voter); i--) {
+        const struct history_event *e = event_at(k, voter, i - 1);
+        if (e->has_cast_vote && e->term <= term && e->vote == candidate) return e;
+    }
+    return NULL;
+}
+
+const struct history_event *history_role(const struct checks *k, node_id id, uint64_t term,
+                                         enum node_role role) {
+    for (uint64_t i = first(k, id); i < end(k, id); i++) {
+        const struct history_event *e = event_at(k, id, i);
+        bool is_new = e->is_new_term || e->is_new_role || e->type == HISTORY_START;
+        if (is_new && e->term == term && e->role == role) return e;
+    }
+    return NULL;
+}
+
+const struct history_event *history_term(const struct checks *k, node_id id, uint64_t term) {
+    for (uint64_t i = first(k, id); i < end(k, id); i++) {
+        const struct history_event *e = event_at(k, id, i);
+        if ((e->is_new_term || e->type == HISTORY_START) && e->term == term) return e;
+    }
+    return NULL;
+}
+
+const struct history_event *history_crash_after(const struct checks *k, node_id id,
+                                                const struct history_event *event) {
+    if (event == NULL) return NULL;
+    for (uint64_t i = number_in_run(k, id, event) + 1; i < end(k, id); i++)
+        if (event_at(k, id, i)->type == HISTORY_CRASH) return event_at(k, id, i);
+    return NULL;
+}
+
+const struct history_event *history_crash_since(const struct checks *k, node_id id, uint64_t step) {
+    for (uint64_t i = first(k, id); i < end(k, id); i++) {
+        const struct history_event *e = event_at(k, id, i);
+        if (e->type == HISTORY_CRASH && e->step >= step) return e;
+    }
+    return NULL;
+}
+
+enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
+                                       node_id candidate) {
+    const struct history_event *vote = history_vote(k, voter, term, candidate);
+    if (vote == NULL) vote = history_term(k, voter, term);
+    return history_crash_after(k, voter, vote) != NULL ? VARIANT_REVOTE_RESTART
+                                                       : VARIANT_REVOTE_OTHER;
+}
+
+const struct history_event *history_last_crash(const struct checks *k, node_id id) {
+    for (uint64_t i = end(k, id); i > first(k, id); i--)
+        if (event_at(k, id, i - 1)->type == HISTORY_CRASH) return event_at(k, id, i - 1);
+    return NULL;
+}
+
+const struct history_packet *history_packet(const struct checks *k, node_id id, node_id peer) {
+    const struct node_history *h = &k->nodes[id].history;
+    return k->has_history && node_set_has(h->heard, peer) ? &h->packets[peer] : NULL;
+}
+
+const struct cause *history_input(const struct checks *k, const struct observation *o) {
+    static const struct cause none = {.event = NODE_CONTINUE};
+    if (!k->has_history || o->step == NULL || o->step->effects == NULL) return &none;
+    const struct cause *input = &k->nodes[o->node].history.input;
+    return o->step->cause.event == NODE_SAVED && input->step != 0 ? input : &o->step->cause;
+}
+
+const char *history_missing_members(const struct checks *k, node_id id) {
+    if (shadow_acting(k, id)->voters != 0) return NULL;
+    if (k->nodes[id].has_lost_first_members)
+        return "a node that has lost its disk must wait until a leader sends it a configuration";
+    return "a node outside the first configuration (config.voters) must wait until an entry of its "
+           "log adds it";
+}
+
+/* ---- single events ---- */
+
+static void cite_change(struct checks *k, node_id id, const struct history_event *e) {
+    struct findings *f = &k->found;
+    bool is_new = e->is_new_term || e->is_new_role;
+    if (is_new && e->role == NODE_LEADER)
+        check_cite(f, e->step, id, "n%u became leader in term %" PRIu64, id, e->term);
+    else if (is_new && e->role == NODE_CANDIDATE)
+        check_cite(f, e->step, id, "n%u started an election in term %" PRIu64, id, e->term);
+    else if (e->has_cast_vote)
+        check_cite(f, e->step, id, "n%u voted for n%u in term %" PRIu64, id, e->vote, e->term);
+    else if (e->is_new_role)
+        check_cite(f, e->step, id, "n%u became %s in term %" PRIu64 ", with %s", id,
+                   role_text(e->role), e->term, vote_text(e->vote).text);
+    else
+        check_cite(f, e->step, id, "n%u %s term %" PRIu64 " with %s", id,
+                   e->is_new_term ? "entered" : "continued in", e->term, vote_text(e->vote).text);
+}
+
+/* The files describe only their last crash, which the checks may have yet to observe in this step. */
+static const char *lost_files(const struct checks *k, node_id id, const struct history_event *e) {
+    const struct cluster *c = k->cluster;
+    const struct files *files = c->disk_driver->files(c, id);
+    bool is_last = c->processes[id].is_alive ? e == history_last_crash(k, id)
+                                             : e == event_at(k, id, end(k, id) - 1);
+    return files != NULL && is_last ? files_lost(files) : "";
+}
+
+static void cite_crash(struct checks *k, node_id id, const struct history_event *e) {
+    const char *lost = lost_files(k, id, e), *verb = e->is_exit ? "exited" : "crashed";
+    if (e->lost_count == 0)
+        history_mark_fault(
+            check_cite(&k->found, e->step, id, "n%u %s, and lost no write", id, verb));
+    else if (lost[0] != 0)
+        history_mark_fault(
+            check_cite(&k->found, e->step, id, "n%u %s, and lost %s", id, verb, lost));
+    else
+        history_mark_fault(check_cite(&k->found, e->step, id,
+                                      "n%u %s, and lost %" PRIu64 " unsynced write%s", id, verb,
+                                      e->lost_count, e->lost_count == 1 ? "" : "s"));
+}
+
+void history_cite(struct checks *k, node_id id, const struct history_event *e) {
+    if (e == NULL) return;
+    switch (e->type) {
+    case HISTORY_CHANGE: cite_change(k, id, e); return;
+    case HISTORY_VOTE_SENT:
+        if (e->vote == id)
+            check_cite(&k->found, e->step, id, "n%u asked for votes in term %" PRIu64, id, e->term);
+        else
+            check_cite(&k->found, e->step, id, "n%u sent its vote for n%u in term %" PRIu64, id,
+                       e->vote, e->term);
+        return;
+    case HISTORY_CRASH: cite_crash(k, id, e); return;
+    case HISTORY_WIPE:
+        history_mark_fault(check_cite(&k->found, e->step, id, "n%u lost its whole disk", id));
+        return;
+    case HISTORY_START:
+        history_mark_fault(check_cite(&k->found, e->step, id,
+                                      "n%u started in term %" PRIu64 " with %s", id, e->term,
+                                      vote_text(e->vote).text));
+        return;
+    }
+    assert(false);
+}
+
+void history_cite_from(struct checks *k, node_id id, const struct history_event *event) {
+    enum { KEPT_AT_EACH_END = 4 };
+    if (event == NULL) return;
+    uint64_t from = number_in_run(k, id, event);
+    for (uint64_t i = from; i < end(k, id); i++)
+        if (i < from + KEPT_AT_EACH_END || i + KEPT_AT_EACH_END >= end(k, id))
+            history_cite(k, id, event_at(k, id, i));
+}
+
+void history_cite_crash(struct checks *k, node_id id, uint64_t since_step) {
+    const struct history_event *crash = history_last_crash(k, id);
+    if (crash != NULL && crash->step >= since_step) history_cite(k, id, crash);
+}
+
+void history_cite_restart(struct checks *k, node_id id, uint64_t since_step) {
+    const struct history_event *crash = history_last_crash(k, id);
+    if (crash == NULL || crash->step < since_step) return;
+    history_cite(k, id, crash);
+    for (uint64_t i = number_in_run(k, id, crash); i < end(k, id); i++)
+        if (event_at(k, id, i)->type == HISTORY_START) history_cite(k, id, event_at(k, id, i));
+}
+
+/* ---- elections ---- */
+
+void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct log_key log) {
+    const struct history_event *start = history_role(k, id, term, NODE_CANDIDATE);
+    check_cite(&k->found, start != NULL ? start->step : 0, id,
+               "n%u started an election in term %" PRIu64 ", with last entry %" PRIu64
+               " of term %" PRIu64,
+               id, term, cluster_own_index(k->cluster, log.index), log.term);
+}
+
+/* The table of leaders reaches further back than a history, but has only the first leader of a term. */
+void history_cite_victory(struct checks *k, node_id leader, uint64_t term) {
+    if (k->has_history && leaders_has(k, term, leader))
+        check_cite(&k->found, leader_of(k, term)->step, leader,
+                   "n%u became leader in term %" PRIu64, leader, term);
+    else history_cite(k, leader, history_role(k, leader, term, NODE_LEADER));
+}
+
+void history_cite_voters(struct checks *k, node_id leader, uint64_t term) {
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (id != leader) history_cite(k, id, history_vote(k, id, term, leader));
+}
+
+/* ---- packets and requests ---- */
+
+static const char *event_text(enum node_event_type event) {
+    if (event == HOSTED_DISCONNECTED) return "the reset of a connection";
+    if (event == HOSTED_SHUTDOWN) return "a request to shut down";
+    switch (event) {
+    case NODE_TIMEOUT: return "a timer";
+    case NODE_PROPOSE: return "a proposal";
+    case NODE_READ: return "a read";
+    case NODE_CHANGE: return "a request for a membership change";
+    case NODE_TRANSFER: return "a request for a leadership transfer";
+    case NODE_SAVED: return "the end of a sync";
+    case NODE_COMPACT: return "a request for a snapshot";
+    case NODE_FAILED: return "a failed write";
+    case NODE_RECEIVE:
+    case NODE_CONTINUE: break;
+    }
+    return NULL;
+}
+
+/* `what` is the input, as in "a timer". */
+static void cite_input(struct checks *k, const struct observation *o, const char *what) {
+    uint64_t step = history_input(k, o)->step, now = k->found.step;
+    node_id id = o->node;
+    if (step == now) check_cite(&k->found, step, id, "n%u was handling %s", id, what);
+    else if (step == o->step->cause.step)
+        check_cite(&k->found, step, id, "n%u received %s, and was handling it in step %" PRIu64, id,
+                   what, now);
+    else
+        check_cite(&k->found, step, id, "n%u received %s, its last input before step %" PRIu64, id,
+                   what, now);
+}
+
+void history_cite_packet(struct checks *k, const struct observation *o) {
+    const struct cause *input = history_input(k, o);
+    if (input->source == 0) return;
+    char what[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(what, sizeof what);
+    text_add(&t, "%sa packet that n%u had sent in step %" PRIu64,
+             input->is_duplicate ? "a duplicate of " : "", input->source, input->sent_step);
+    cite_input(k, o, what);
+}
+
+void history_cite_cause(struct checks *k, const struct observation *o) {
+    const char *what = event_text(history_input(k, o)->event);
+    if (what != NULL) cite_input(k, o, what);
+    else history_cite_packet(k, o);
+}
+
+void history_cite_contact(struct checks *k, node_id id, node_id peer) {
+    const struct history_packet *p = history_packet(k, id, peer);
+    if (p != NULL)
+        check_cite(&k->found, p->step, id,
+                   "n%u received its last packet from n%u, %s before the violation", id, peer,
+                   seconds_text(k->cluster->clock_us - p->at_us).text);
+    else if (k->has_history)
+        check_cite(&k->found, 0, id, "n%u has received no packet from n%u", id, peer);
+}
+
+void history_cite_transfer(struct checks *k, node_id leader) {
+    uint64_t step = k->nodes[leader].history.transfer_step;
+    if (k->has_history && step != 0)
+        check_cite(&k->found, step, leader, "n%u was asked to transfer its leadership", leader);
+}
+
+/* ---- the present ---- */
+
+void history_cite_members(struct checks *k, node_id id) {
+    const struct node_members *members = shadow_acting(k, id);
+    if (same_members(members, &(struct node_members){.voters = cluster_voters(k->cluster)})) return;
+    if (members->voters == 0) check_cite(&k->found, 0, id, "n%u has no configuration", id);
+    else
+        check_cite(&k->found, 0, id, "n%u has the configuration %s", id,
+                   members_text(members).text);
+}
+
+void history_cite_state(struct checks *k, node_id id) {
+    const struct node_view *v = cluster_view(k->cluster, id);
+    bool is_learner =
+        v->role == NODE_FOLLOWER && sees(k, SEES_LOG) && describe_is_learner(k->cluster, id);
+    if (!k->cluster->processes[id].is_alive) check_cite(&k->found, 0, id, "n%u is down", id);
+    else if (!sees(k, SEES_LOG))
+        check_cite(&k->found, 0, id, "n%u is %s in term %" PRIu64 ", with %s", id,
+                   role_text(v->role), v->term, vote_text(v->vote).text);
+    else
+        check_cite(&k->found, 0, id,
+                   "n%u is %s in term %" PRIu64 ", with %s and last entry %" PRIu64
+                   " of term %" PRIu64,
+                   id, is_learner ? "learner" : role_text(v->role), v->term,
+                   vote_text(v->vote).text, cluster_own_index(k->cluster, v->last), v->last_term);
+}

@@ -1,0 +1,31 @@
+/* observables.h - the facts that an implementation offers to the checks, and the rules that are off
+ * because it lacks others. Each message declares what it needs in violation_table.h. */
+#ifndef OBSERVABLES_H
+#define OBSERVABLES_H
+
+#include "base/common/violation.h"
+#include "raftsim/node.h"
+
+/* `level` is that of the run, which may be below that of the implementation. */
+observable_set observables_of(const struct node_impl *impl, enum level level);
+
+/* The lowest level at which a node of host.h can get the message, or some message of the check. */
+enum level message_level(enum message_id message);
+enum level check_level(enum check_id check);
+/* What a node must declare, or must not, to get the message; NULL: nothing. */
+const char *message_declarations(enum message_id message);
+
+/* The messages that no run of a node can report. */
+struct rules_off {
+    enum level level;
+    bool is_off[MESSAGE_COUNT];
+};
+struct rules_off rules_off_for(const struct node_impl *impl, enum level level);
+/* The checks of which all messages are off. */
+check_set rules_off_checks(const struct rules_off *off);
+/* What the node needs next for a message or a check that is off: a level, node.h, or a declaration.
+ * Equal answers have the same address. */
+const char *rules_off_message_needs(const struct rules_off *off, enum message_id message);
+const char *rules_off_check_needs(const struct rules_off *off, enum check_id check);
+
+#endif

@@ -1,0 +1,411 @@
+/* shadow.h - what the checks remember between steps. Only files of the checks include it. */
+#ifndef SHADOW_H
+#define SHADOW_H
+
+#include "base/common/config.h"
+#include "base/common/exemption.h"
+#include "check/describe/performed_text.h"
+#include "check/log_tree/chain.h"
+#include "check/rules/evidence/node_history.h"
+#include "findings.h"
+#include "idle_time.h"
+#include "observation.h"
+#include "raftsim/disk.h"
+
+/* A write that is not durable yet. */
+struct pending_write {
+    uint64_t sequence, term;
+    bool has_vote, has_snapshot;
+    bool is_recovering; /* The node said so when it issued the write. */
+    node_id vote;
+    uint32_t count;
+    uint64_t from; /* 0: the log is unchanged. */
+    struct node_snapshot snapshot;
+    tree_id snapshot_record;
+    tree_id records[NODE_WRITE_MAX];
+};
+
+/* What unseen.c knows of a node. */
+struct unseen_node {
+    bool is_current;   /* Its view and its shadow are those of the end of its last step. */
+    bool is_down;      /* The checks have seen its crash, and no start since. */
+    bool is_deferring; /* It has deferred its status since its last view, even if it is down. */
+    bool spans_events; /* It was deferring before its last step, or after it. */
+    uint64_t deferred_step;    /* The last step after which it was deferring. */
+    uint64_t lost_term;        /* A crash has lost what it did while deferring, up to this term. */
+    uint64_t stood_term;       /* It has started no election in a higher term. */
+    uint64_t transfer_term;    /* As a leader up to this term, it may have begun a transfer. */
+    uint64_t interrupted_term; /* It has crashed in an event of this term, whose view is lost. */
+};
+
+/* What unseen.c knows of all nodes. Only nodes of host.h change it, so it is not in checkpoints. */
+struct unseen_cluster {
+    uint64_t commit, commit_term; /* The highest commit of a leader whose view was behind. */
+    node_id halted_voter;         /* A sole voter that may have stored a higher one. */
+    bool has_transfer_request;    /* Some node was asked for a leadership transfer. */
+};
+
+/* The last election that a view has shown the node starting. */
+struct candidacy {
+    uint64_t term;
+    struct log_key first; /* Its log then. */
+    struct log_key best;  /* Of a node that reports: its most up-to-date log since. */
+    bool is_weaker;       /* Pre-votes may have been granted for a better log than `first`. */
+};
+
+/* The pre-votes that a node has asked for (D 9.6). A voter's step writes `granted`, and a leader's step
+ * writes `requested_term`. */
+struct prevote_shadow {
+    uint64_t term;       /* The highest term in which it may have asked. */
+    struct log_key best; /* The most up-to-date log with which it may have asked in `term`. */
+    node_set granted;    /* The voters that rightly granted it a pre-vote in `term`. */
+    node_set received;   /* The voters whose grants it has received in this incarnation. */
+    uint64_t first_step; /* Of a node that reports: it has not asked in `term` before this step. */
+    uint64_t requested_term; /* A leader may have asked it to start an election up to this term. */
+};
+
+/* The pre-vote that a node has granted last, if nothing has changed since (check_grant.c). */
+struct grant {
+    node_id asker; /* 0: there is none. */
+    uint64_t term; /* The asker's term. */
+};
+
+/* What check_vote.c knows of the votes of a node that reports. */
+struct vote_history {
+    uint64_t cast_term;          /* The last term in which a view showed it casting a vote. */
+    uint64_t voteless_term;      /* Its disk has held this term without a vote. */
+    uint64_t durable_term;       /* A probe has shown a vote of this term, or a later term. */
+    struct log_key crashed_log;  /* Its log in the last view before its last crash. */
+    uint64_t recovered_term;     /* The last term whose vote a start was the first to show, */
+    struct log_key compared_log; /* and `crashed_log` at that start. */
+};
+
+/* A sole voter leads a term that may not be durable yet (tentative.h). */
+struct tentative_leadership {
+    uint64_t term; /* 0: there is none. */
+    /* The first packet since the election leaves once this write is durable; UINT64_MAX: the node has
+     * sent none. */
+    uint64_t revealing_write;
+};
+
+/* What the rules on reads and leases know of a node. It is not in checkpoints. */
+struct read_shadow {
+    uint64_t confirmed;       /* As leader, it is confirmed since this stamp; 0: it never was. */
+    uint64_t confirmed_stamp; /* It may serve the reads that began up to this stamp. */
+    uint64_t led_stamp;       /* The last step in which it may have led. */
+    node_set ahead;           /* The peers whose echo is above `confirmed`. */
+    node_set no_quorum;       /* This set is no quorum of its configuration; it only saves time. */
+    /* Its last reply to a leader, by its own clock. Term 0: it has promised nothing. */
+    uint64_t replied_term, replied_us;
+    enum lease_reply {
+        LEASE_REPLY_LATE,      /* It may have left after the event of the leader's packet. */
+        LEASE_REPLY_AMBIGUOUS, /* It may have been a request, which promises nothing. */
+        LEASE_REPLY_PROMPT,
+    } reply;
+    uint64_t requested_term; /* The last term in which it started an election on request. */
+    uint64_t transfer_term;  /* The last term in which it led and began a transfer. */
+    uint64_t succeeded_term; /* The last one in which `successor` started an election for that. */
+    node_id successor;
+    uint64_t awaited, awaited_us; /* Its pending read of the liveness phase; 0: none. */
+    uint64_t replied_step, succeeded_step, awaited_step; /* These are only evidence. */
+    uint64_t echo[NODE_MAX + 1]; /* The newest of its stamps that each peer has echoed. */
+};
+
+/* What check_contact.c knows of a node. It is not in checkpoints. */
+struct last_contact {
+    node_id leader;    /* Follower: it has replied to this one, and not reset its timer. */
+    node_set answered; /* Leader: the peers that have replied since its last timer. */
+    node_set certain;  /* Leader: the same, without the packets that may be no reply. */
+    uint64_t at_us;    /* Its own clock at that reply, or at the first of these. */
+    uint64_t step;     /* Follower: the step that delivered the packet to which it replied. */
+    bool is_request;   /* Follower: that packet may have been a request for its vote. */
+    bool is_delayed;   /* A task has been delayed since then. */
+};
+
+/* What check_step_down.c knows of a leader. It is not in checkpoints. */
+struct quorum_contact {
+    uint64_t term; /* 0: the other fields are unused. */
+    struct node_members members;
+    struct idle_time idle;           /* Since the node has led this term with these members. */
+    uint64_t heard_us[NODE_MAX + 1]; /* The idle time at the last packet of each peer. */
+};
+
+/* What check_catch_up.c knows of a leader in the liveness phase. */
+struct catch_up {
+    uint64_t term;    /* 0: the other fields are unused. */
+    node_set replied; /* The peers that it has heard from. The arrays are valid only for these. */
+    uint64_t contact_us[NODE_MAX + 1]; /* The last heartbeat to the peer, or packet from it. */
+    uint64_t due[NODE_MAX + 1];        /* The end of its log at the last heartbeat. */
+    uint32_t late_heartbeats[NODE_MAX + 1];
+    uint64_t late_step[NODE_MAX + 1]; /* The step of the first of these. */
+};
+
+/* What check_growth.c knows of a leader: its log and the requests that cannot be waiting when it was first seen to
+ * lead the term, and the timers that have fired since. */
+struct log_growth {
+    uint64_t term, last, request_count, timer_count;
+};
+
+/* The indexes of a log, and the record of its last entry. */
+struct log_extent {
+    uint64_t base, last;
+    tree_id record;
+};
+
+/* A step or a restart has taken the last entries out of a log. */
+struct log_loss {
+    struct origin origin;
+    struct log_extent before;
+    uint64_t base;       /* Of the snapshot that has replaced them; `before.base`: none has. */
+    uint64_t crash_step; /* Of the node's last crash before; 0: unknown. */
+    bool follows_exit;   /* That crash was an exit, which lost no write. */
+};
+
+/* A snapshot has moved a state machine from one index to another. */
+struct restore {
+    struct origin origin, reached; /* `reached` is the event that had moved it to `from`. */
+    uint64_t from, to;
+};
+
+enum { PROVENANCE_LOSSES_MAX = 4 };
+
+/* How the log and the state machine of a node came to be as they are (provenance.h). */
+struct provenance {
+    struct log_extent log; /* At the end of its last change. It outlasts a crash. */
+    uint32_t loss_count;   /* Of the run. The last ones are in `losses`, as a ring. */
+    struct log_loss losses[PROVENANCE_LOSSES_MAX];
+    /* A loss that leaves the ring replaces this one, unless this one's log already contains its log.
+     * Many deletions of earlier entries therefore do not hide the deletion of a later one. */
+    struct log_loss older_loss;
+    uint64_t synced_step;    /* When it was last told that a write is durable; 0: unknown. */
+    struct origin committed; /* The last increase of its commit index. */
+    struct origin moved;     /* The last start, restore or application of an entry. */
+    uint64_t moved_by;       /* The command that it has applied last; 0: that entry was none. */
+    bool has_restored_last;
+    struct compaction {
+        struct origin origin;
+        uint64_t index, applied; /* The snapshot, and its state machine in that step. */
+    } compaction;                /* The last one without a restore; none if `index` is 0. */
+    struct restore restore;      /* The last one; none if `to` is 0. */
+    struct restore rewind;       /* The backward one from the highest index; none if `from` is 0. */
+    struct acknowledgement {
+        uint64_t step, term, index;
+    } acknowledged;   /* The highest one that has left in a packet; none if `term` is 0. */
+    node_set matched; /* The valid elements of `matches`. */
+    struct origin matches[NODE_MAX + 1];  /* Leader: the last change of each match index. */
+    struct origin appended[NODE_LOG_MAX]; /* Of each entry of its log, as in struct log_shadow. */
+};
+
+/* A snapshot has taken executed commands out of the state machine of a node that reports. */
+struct rollback {
+    uint64_t from; /* The last of these commands, or 0 if all are back. */
+    struct restore restore;
+    struct idle_time idle;
+};
+
+/* The fields are ordered by their lifetime, and shadow.c clears each group as a whole. */
+struct node_shadow {
+    /* ---- These are 0 when a run begins, and outlast restarts. ---- */
+    bool is_alive;     /* This incarnation has shown a view. */
+    bool has_reported; /* It has reported a status in this run. */
+    struct unseen_node unseen;
+    /* The configuration in force is the one at this index. With INDEX_NONE it is the last one in the
+     * log, as in the paper; with NODE_APPLIES_MEMBERS it is the last one that the node has applied. */
+    uint64_t config_index;
+    /* With NODE_APPLIES_MEMBERS: it applies the configurations up to here before it starts an election. */
+    uint64_t election_config_index;
+    bool has_lost_first_members; /* Its disk, which held the first configuration, was wiped. */
+    /* The node has lost durable entries, last in the term `corrupted_in`. While it is recovering,
+     * it takes no part in elections, and its copies may count though they are gone. */
+    bool is_recovering;
+    uint64_t corrupted_in;   /* 0: it never has. */
+    uint64_t applied;        /* The index of its state machine (check_apply.c). */
+    struct log_key accepted; /* The last entry that it may have got in that entry's own term. */
+    uint64_t viewed_term;    /* The term of its last view, even if it has crashed since. */
+    struct vote_history votes;
+    struct candidacy candidacy;
+    struct prevote_shadow prevote;
+    uint64_t promised_term; /* The last vote that left in a packet. */
+    node_id promised_candidate;
+    /* Its last tentative leadership, and the first of the unbroken series that ends with it. */
+    struct tentative_leadership tentative, first_tentative;
+    struct read_shadow read;
+    /* With SEES_DISK: the durable state, and the number of pending writes, the oldest at `first`. */
+    uint64_t term;
+    node_id vote;
+    struct node_snapshot snapshot;
+    uint32_t first, pending;
+
+    /* ---- These are 0 at each start of the node. ---- */
+    bool has_known_voters; /* It has reported voters while its log had no configuration. */
+    uint32_t commit_count; /* Its commits in the term that it leads (check_commit.c). */
+    /* Of a node that reports: the configuration in force before its snapshot last changed. */
+    struct node_members compacted_members;
+    struct grant grant;
+    uint64_t match[NODE_MAX + 1]; /* Leader: what it last knew of each peer. */
+    node_set doubted; /* The peers that have given it a reason to think that they were wiped. */
+    struct last_contact last_contact;
+    /* The last step whose packets may be no replies to its leader. It is not in checkpoints. */
+    uint64_t ambiguous_step;
+    struct quorum_contact contact;
+    struct catch_up catch_up;
+    struct log_growth growth;
+    struct rollback rollback;
+    /* Of a node that reports: the end of its log when it last had no pending sync. */
+    uint64_t synced_index;
+    tree_id synced_record;
+
+    /* ---- These are too large to clear, so each has counts that say what is valid. ---- */
+    struct node_history history;
+    struct log_shadow memory; /* Its log as its view shows it. */
+    struct log_shadow disk;
+    struct pending_write writes[DISK_WRITES_MAX]; /* A ring. */
+    struct provenance provenance;
+};
+
+/* An acknowledgement or a read has shown a client that the log is applied up to `index`. Checkpoints
+ * have only the index. */
+struct shown {
+    uint64_t index, operation;
+    struct origin origin;
+    bool is_read;
+};
+
+/* The operations of a client, and the results that it was shown. */
+struct client_shadow {
+    uint64_t number;    /* The highest of its commands that were executed; 0: none yet. */
+    uint64_t executed;  /* Bit i: its command `number` - i was executed. */
+    uint64_t read;      /* The handle of its pending read; 0: none. */
+    struct shown floor; /* The most that any client had been shown when `read` began. */
+    uint64_t read_step; /* When `read` began, at the node `asked`. Neither is in checkpoints. */
+    node_id asked;
+};
+
+/* A command that a node has got as the leader of that term, according to its view. */
+struct proposal {
+    uint64_t command, term;
+    node_id leader;
+};
+enum { CHECK_PROPOSALS_MAX = 16 }; /* For each client; an older one may have been forwarded. */
+
+/* The acknowledgements of commands that are not known to be committed yet (check_acknowledged.c). */
+struct open_answers {
+    uint32_t count;
+    uint64_t last, applied; /* Those of the chain when they were last examined. */
+    struct open_answer {
+        uint64_t command;
+        uint64_t applied; /* That of the chain at the acknowledgement. */
+        uint64_t index;   /* A quorum has the command at this index; 0: that is unknown. */
+        struct origin origin;
+    } items[NODE_LOG_MAX];
+};
+
+/* A read, and the stamp of its first request. */
+struct read_record {
+    uint64_t handle, stamp;
+    uint64_t step; /* That request was delivered to the node `asked` in this step. */
+    node_id asked;
+    struct shown floor; /* The most that any client had been shown by then. */
+    /* The configuration of the asked node if it was a leader then, and otherwise the committed one. */
+    struct node_members members;
+    node_id leader; /* The asked node, if it was a leader then; else 0. */
+};
+/* A read is not checked once its client is this far ahead. That outlasts a few elections. */
+enum { CHECK_READS_MAX = 256 };
+
+/* The leader of a term, with the log that it had when elected. */
+struct leader_record {
+    uint64_t term, last;
+    tree_id record; /* The record of the entry at `last`. */
+    node_id leader;
+    bool is_sole_voter; /* At its victory. Neither this nor the step is in checkpoints. */
+    uint64_t step;      /* Of its victory. */
+};
+
+enum { CHECK_TERMS_MAX = 65536, CHECK_REFUSALS_MAX = 1024 };
+
+struct checks {
+    struct findings found;
+    /* It points to `own_exemptions`, so that a rule which only reads the checks can count. */
+    struct exemption_counts *exemptions, own_exemptions;
+    const struct cluster *cluster; /* The one that is being observed. */
+    struct replicas *replicas;     /* The state machines; NULL: the nodes have none. */
+    bool has_own_machine;          /* The machine was asked for, and is in every run. */
+    bool has_machine;              /* It is in this run. */
+    bool has_history;    /* No checkpoint was loaded, so the steps of the run are known. */
+    uint64_t compare_at; /* The step of the next comparison of all logs. */
+    node_id node_count;
+    node_id first_count;      /* The members of the first configuration are 1..first_count. */
+    uint64_t term_max;        /* The highest term that had a leader. */
+    struct log_key electable; /* No log below it could win an election in the configuration
+                               * `electable_in`. An outdated value is too low, never too high. */
+    struct node_members electable_in;
+    uint64_t request_count; /* Of clients and the operator, if the nodes report their logs. */
+    struct shown shown;     /* The highest so far. */
+    struct unseen_cluster unseen;
+    struct operation_names names;
+    struct client_shadow clients[CONFIG_CLIENTS_MAX + 1];
+    struct read_record reads[CONFIG_CLIENTS_MAX + 1][CHECK_READS_MAX];
+    uint32_t read_slots[CONFIG_CLIENTS_MAX + 1]; /* The other records of each client are all 0. */
+    struct proposal proposals[CONFIG_CLIENTS_MAX + 1][CHECK_PROPOSALS_MAX];
+    bool has_prevote;    /* A packet has promised a pre-vote. */
+    bool has_lease_read; /* A leader has served a read under its lease. */
+    bool has_refusals;
+    struct command_refusal {
+        uint64_t command;
+        struct origin origin;
+    } refusals[CHECK_REFUSALS_MAX]; /* Recent commands that must never be executed, by number. */
+    struct open_answers answers;
+    struct entry_tree tree;
+    struct chain chain;
+    struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */
+    struct node_shadow nodes[NODE_MAX + 1];
+};
+
+void shadow_begin_run(struct node_shadow *n);
+void shadow_begin_incarnation(struct node_shadow *n);
+/* FACT_WIPE */
+void shadow_wipe(struct checks *k, node_id id);
+/* Lets the entry tree forget what all nodes have compacted long ago. */
+void shadow_forget_compacted(struct checks *k);
+
+/* True if the nodes offer all of these facts. */
+static inline bool sees(const struct checks *k, observable_set facts) {
+    return (k->found.observables & facts) == facts;
+}
+
+/* Counts a case of a rule that has exemptions, whether the rule then decides it or not. */
+static inline void count_case(const struct checks *k, enum message_id message) {
+    k->exemptions->cases[message]++;
+}
+/* Every exemption goes through this function, which counts its use for the message that it suppresses.
+ * Ask as late as possible, ideally only if the rule would fail otherwise. */
+static inline bool is_exempt(const struct checks *k, enum exemption_id exemption,
+                             enum message_id message, bool applies) {
+    if (!applies || exemption == exemption_disabled) return false;
+    exemption_count_use(k->exemptions, exemption, message);
+    return true;
+}
+
+static inline const struct tree_record *record_of(const struct checks *k, tree_id id) {
+    return &k->tree.records[id];
+}
+
+/* True if the command is committed at that index, or the committed entry there is unknown. */
+static inline bool shadow_is_committed(const struct checks *k, uint64_t index, uint64_t command) {
+    if (index > k->chain.last) return false;
+    if (index <= k->tree.base) return true;
+    const struct tree_record *r = record_of(k, chain_at(&k->chain, index)->record);
+    return r->command == command || r->body == TREE_UNKNOWN;
+}
+
+/* The leader, and the peers that have echoed that stamp of it or a later one. */
+static inline node_set shadow_replied_since(const struct checks *k, node_id leader,
+                                            uint64_t stamp) {
+    node_set replied = node_bit(leader);
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (k->nodes[leader].read.echo[id] >= stamp) replied |= node_bit(id);
+    return replied;
+}
+
+#endif

@@ -1,0 +1,271 @@
+/* test_check_client.c - the checks of what clients saw (variants.h). */
+#include <criterion/criterion.h>
+
+#include "cluster/world/client.h"
+#include "variants.h"
+
+/* n1, the leader of term 1, commits the entry at `index` and applies it with that verdict. */
+static void does(struct world *w, uint64_t index, struct node_entry entry,
+                 enum node_verdict verdict) {
+    entry.term = 1;
+    for (node_id id = 1; id <= 2; id++) {
+        saves_command(w, id, index, entry);
+        scripts[id].verdicts[index % NODE_LOG_MAX] = (uint8_t)verdict;
+        steps(w, id);
+        syncs(w, id);
+    }
+    learns(w, 1, 2, index);
+    answers(w, 1, index);
+}
+
+static struct node_entry command(uint32_t client, uint64_t number) {
+    return (struct node_entry){.type = NODE_COMMAND, .command = command_of(client, number)};
+}
+
+static void executes(struct world *w, uint64_t index, uint32_t client, uint64_t number) {
+    does(w, index, command(client, number), NODE_EXECUTED);
+}
+
+/* ---- client-order, exactly-once ---- */
+
+TestSuite(client_order, .init = open_world, .fini = close_world);
+
+static void run_order(struct world *w, uint32_t variant) {
+    uint32_t client = variant <= FORGED ? 1 : 0;
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, client, 3);
+    executes(w, 2, 2, 2); /* A command of another client. */
+    if (variant == LEGAL) {
+        does(w, 3, command(client, 2), NODE_EXPIRED);
+        struct node_entry session = {.type = NODE_SESSION, .command = command_of(client, 1)};
+        does(w, 4, session, NODE_EXECUTED);
+        executes(w, 5, client, 5); /* The operation 4 was a read. */
+        executes(w, 6, 0, 1);
+    } else if (variant == FORGED_3) {
+        executes(w, 3, client, 100);
+        executes(w, 4, client, 20); /* Too far back to know whether it was executed before. */
+    } else {
+        executes(w, 3, client, 2);
+    }
+}
+
+/* The commands of a client are executed in the order of their numbers, even for the client
+ * without a session (D 6.3). An expired command is not executed, and the entry that opens a
+ * session is no command. */
+Test(client_order, rising) { expect_variants(CHECK_CLIENT_ORDER, 3, run_order, FORGED_3); }
+
+TestSuite(exactly_once, .init = open_world, .fini = close_world);
+
+static void run_retry(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 1, 1);
+    executes(w, 2, 1, 3);
+    executes(w, 3, 2, 2);
+    enum node_verdict verdict = variant == LEGAL ? NODE_DUPLICATE : NODE_EXECUTED;
+    if (variant != FORGED_2) does(w, 4, command(1, 3), verdict);
+    else does(w, 4, command(1, 1), verdict);
+    if (variant == LEGAL) does(w, 5, command(1, 1), verdict);
+}
+
+/* A retry of the last command, or of one before it, is not executed again (D 6.3). */
+Test(exactly_once, retry) { expect_variants(CHECK_EXACTLY_ONCE, 3, run_retry, FORGED_2); }
+
+static void run_late_retry(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 0, 1);
+    executes(w, 2, 0, 2);
+    executes(w, 3, 0, variant == FORGED ? 2 : 65);
+    if (variant == FORGED) return;
+    executes(w, 4, 0, variant == LEGAL ? 66 : variant == FORGED_2 ? 2 : 1);
+}
+
+/* The client without a session never retries, so none of its commands may be executed twice,
+ * however late. */
+Test(exactly_once, without_a_session) {
+    expect_variants(CHECK_EXACTLY_ONCE, 3, run_late_retry, FORGED_3);
+}
+
+static void run_lost_command(struct world *w, uint32_t variant) {
+    const struct node_entry last[] = {command(1, 2), command(1, 1), command(1, 3), command(2, 2)};
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 1, 2);
+    does(w, 2, last[variant], NODE_DUPLICATE);
+}
+
+/* A command is taken for a duplicate, and so acknowledged, although no command of that client with
+ * its number was executed (D 6.3). */
+Test(exactly_once, lost) { expect_variants(CHECK_EXACTLY_ONCE, 3, run_lost_command, FORGED_3); }
+
+static void run_unknown_client(struct world *w, uint32_t variant) {
+    (void)variant;
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, CONFIG_CLIENTS_MAX + 1, 2);
+    executes(w, 2, CONFIG_CLIENTS_MAX + 1, 1);
+    executes(w, 3, UINT16_MAX, 1);
+    executes(w, 4, UINT16_MAX, 1);
+    begins_read(w, command_of(UINT16_MAX, 1));
+    serves(w, 2, command_of(UINT16_MAX, 1));
+    steps(w, 2);
+}
+
+/* Commands of clients that do not exist are not checked. */
+Test(exactly_once, unknown_client) { silent(3, run_unknown_client, LEGAL); }
+
+static void run_verdicts(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 1, 1);
+    does(w, 2, command(1, 1), NODE_DUPLICATE);
+    executes(w, 3, 1, 2);
+    if (variant == FORGED) scripts[2].verdicts[3] = NODE_DUPLICATE;
+    if (variant == FORGED_2) scripts[2].verdicts[2] = NODE_EXPIRED;
+    commits(w, 2, 3);
+    if (variant != LEGAL) return;
+    cr_assert_eq(w->cluster->processes[1].state, w->cluster->processes[2].state);
+    compacts(w, 2);
+}
+
+/* Whether an entry is executed is a function of the log, the same on all nodes (D 6.3). Nodes of
+ * different builds may differ in the reason why it is not. */
+Test(exactly_once, same_on_all_nodes) {
+    silent(3, run_verdicts, FORGED_2);
+    expect_variants(CHECK_STATE_MACHINE_SAFETY, 3, run_verdicts, FORGED);
+    cr_assert_str_eq(verdict_text(&world), "n1 applied entry 3 as executed in step 23, but n2 "
+                                           "applied it (c1.2 of term 1) as duplicate");
+}
+
+/* ---- against the definition ---- */
+
+enum { NUMBERS = 200, STEPS = 150 };
+
+/* Executes the numbers one after the other. True if the check fires, which must be at the last
+ * one. */
+static bool checks_contract(const uint64_t *numbers, uint32_t count, enum check_id check) {
+    world_reset(&world, 3, check_bit(check));
+    elects(&world, 1, 1, nodes(1, 2));
+    for (uint32_t i = 0; i < count; i++) executes(&world, i + 1, 1, numbers[i]);
+    cr_assert_eq(world.ignored, 0, "not at the last one: %s", verdict_text(&world));
+    return world.is_over;
+}
+
+/* Goal: the window of executed commands slides correctly. Method: numbers that rise by jumps of
+ * all sizes, and then one more number anywhere: it is in order, or was executed, or neither, or
+ * too far back to decide, which breaks both checks. */
+Test(client_order, does_as_the_definition) {
+    uint64_t random = 1;
+    for (uint32_t round = 0; round < 300; round++) {
+        uint64_t numbers[STEPS];
+        bool was_there[NUMBERS] = {false};
+        uint64_t number = 0;
+        uint32_t count = 0;
+        while (count < 20) {
+            number += 1 + (random_next(&random) >> 32) % (round % 3 == 0 ? 70 : 4);
+            if (number >= NUMBERS) break;
+            was_there[number] = true;
+            numbers[count++] = number;
+        }
+        uint64_t last = 1 + (random_next(&random) >> 32) % (NUMBERS - 1);
+        uint64_t top = numbers[count - 1];
+        bool is_far = last + 64 <= top;
+        numbers[count++] = last;
+        cr_assert_eq(checks_contract(numbers, count, CHECK_EXACTLY_ONCE),
+                     was_there[last] || is_far);
+        cr_assert_eq(checks_contract(numbers, count, CHECK_CLIENT_ORDER),
+                     last < top && (!was_there[last] || is_far));
+    }
+}
+
+/* ---- linearizable-reads ---- */
+
+TestSuite(linearizable_reads, .init = open_world, .fini = close_world);
+
+static const uint64_t READ_A = (uint64_t)1 << 48 | 7, READ_B = (uint64_t)1 << 48 | 8,
+                      READ_OF_2 = (uint64_t)2 << 48 | 7;
+
+static void serve(struct world *w, node_id id, uint64_t handle) {
+    serves(w, id, handle);
+    steps(w, id);
+}
+
+/* n1 acknowledges 1/1 and has applied 2/1; n2 has applied nothing. */
+static void run_stale_read(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    if (variant == LEGAL) begins_read(w, READ_A);
+    executes(w, 1, 1, 1);
+    if (variant != LEGAL) begins_read(w, READ_A);
+    replicates(w, nodes(1, 2), 2, 1);
+    learns(w, 1, 2, 2);
+    commits(w, 1, 2);
+    serve(w, 2, READ_A); /* In the legal variant the read had begun before. */
+    if (variant == FORGED) return;
+    begins_read(w, READ_B);
+    commits(w, 2, 1); /* n2 applies what was acknowledged. */
+    serve(w, 2, READ_B);
+}
+
+/* A read that begins after an acknowledgement sees the acknowledged entry (8, D 6.4). */
+Test(linearizable_reads, after_an_acknowledgement) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_stale_read, FORGED);
+}
+
+static void run_stale_after_read(struct world *w, uint32_t variant) {
+    agree(w, 2);
+    commits(w, 2, 1);
+    begins_read(w, READ_A);
+    if (variant == LEGAL) begins_read(w, READ_OF_2);
+    serve(w, 1, READ_A);
+    if (variant != LEGAL) begins_read(w, variant == FORGED ? READ_OF_2 : READ_B);
+    serve(w, 2, variant == FORGED_2 ? READ_B : READ_OF_2);
+}
+
+/* A read sees all that another read, of the same client or of another one, has seen before it
+ * began. */
+Test(linearizable_reads, after_a_read) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_stale_after_read, FORGED_2);
+}
+
+static void run_expired(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 1, 1);
+    does(w, 2, command(1, 1), variant == LEGAL ? NODE_EXPIRED : NODE_DUPLICATE);
+    commits(w, 2, 1);
+    begins_read(w, READ_A);
+    serve(w, 2, READ_A);
+}
+
+/* An answer that a session has expired shows nothing; an answer that a command was executed
+ * before shows its index. */
+Test(linearizable_reads, after_an_expiry) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_expired, FORGED);
+}
+
+static void run_given_up(struct world *w, uint32_t variant) {
+    agree(w, 2);
+    commits(w, 2, 1);
+    begins_read(w, READ_A);
+    begins_read(w, READ_B);
+    serve(w, 1, variant == LEGAL ? READ_A : READ_B);
+    begins_read(w, READ_OF_2);
+    if (variant == LEGAL) serve(w, 2, READ_A);
+    serve(w, 2, READ_OF_2);
+    if (variant == LEGAL) serve(w, 3, 0);
+}
+
+/* A reply to a read that its client has given up, has completed already or never began is
+ * ignored. */
+Test(linearizable_reads, given_up) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_given_up, FORGED);
+}
+
+static void run_served_with_the_apply(struct world *w, uint32_t variant) {
+    agree(w, 2);
+    begins_read(w, READ_A);
+    serve(w, 1, READ_A);
+    begins_read(w, READ_B);
+    serves(w, 2, READ_B);
+    commits(w, 2, variant == LEGAL ? 2 : 1);
+}
+
+/* A read sees the entries that its own step has applied (8). */
+Test(linearizable_reads, served_with_the_apply) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_served_with_the_apply, FORGED);
+}

@@ -1,0 +1,63 @@
+/* hosted_options.c - configures an instance for a start or a probe. */
+#include "hosted_options.h"
+
+#include "base/common/hash.h"
+#include "cluster/world/node_options.h"
+#include "node/catalog/declared_options.h"
+#include "node/catalog/library.h"
+#include "node/catalog/node_hosted.h"
+#include "node/catalog/node_mixed.h"
+
+/* A correct leader may read a chunk and a window of entries for every node in one event. If that took
+ * time, some values of the other settings would keep it from ever making progress. */
+static uint64_t read_allowance(const struct instance *in) {
+    enum { ENTRY_OVERHEAD = 64 }; /* Bytes, for the term, the index and the framing. */
+    const struct host_config *config = &in->config;
+    const struct payload_sizes *sizes = &in->calls.sizes;
+    uint64_t entries = config->window > config->batch_max ? config->window : config->batch_max;
+    uint64_t command = sizes->command != 0 ? sizes->command : sizes->command_max;
+    return config->node_count * (config->chunk_max + entries * (command + ENTRY_OVERHEAD));
+}
+
+/* The files of a hosted node do not distinguish its incarnations, so their number does. */
+void hosted_options_set(const struct cluster *c, const struct node_config *options,
+                        struct instance *in) {
+    const struct cluster_config *config = &c->config;
+    const struct host_impl *impl = node_host(c->impl, options->self, options->build);
+    uint64_t words[] = {config->node_seed, options->self, options->start_count};
+    in->config = (struct host_config){
+        .impl = impl,
+        .id = options->self,
+        .node_count = cluster_count(c),
+        .voters = options->voters,
+        .seed = hash_words(0, words, sizeof words / sizeof words[0]),
+        .election_min_us = options->election_us_min,
+        .election_max_us = options->election_us_max,
+        .heartbeat_us = options->heartbeat_us,
+        .lease_us = options->lease_us,
+        .batch_max = options->batch_max,
+        .window = options->window,
+        .chunk_max = options->chunk_max,
+        .compact_after = node_options_compact_after(c, options->self),
+        .pre_vote = options->pre_vote,
+        .check_quorum = options->check_quorum,
+        .is_tracing = cluster_is_tracing(c),
+        .file_corruption = config->file_corruption != 0,
+    };
+    for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
+        in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
+    in->calls.sizes = node_hosted_sizes(impl, config);
+    in->calls.origin = node_index_origin(c->impl);
+    /* An upgrade may add this flag, and so may a trial (node_redeclared.h). */
+    in->calls.handles_errors =
+        ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
+    in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
+    in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
+    files_set_model(in->calls.files,
+                    (struct files_model){.has_strict_names = config->strict_names != 0,
+                                         .has_garbage = config->garbage != 0,
+                                         .has_large_sectors = config->large_sectors != 0,
+                                         .has_pages = library_is_threaded(impl)});
+    in->clock_us = cluster_node_us(c, options->self);
+    in->wall_offset_us = cluster_wall_offset_us(c, options->self);
+}

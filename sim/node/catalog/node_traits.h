@@ -1,0 +1,94 @@
+/* node_traits.h - what callers may know of the node under test without asking for its kind: its
+ * declarations, and the traits that follow from its interface. Code that depends on one of them names
+ * it, and thereby says why the nodes differ. */
+#ifndef NODE_TRAITS_H
+#define NODE_TRAITS_H
+
+#include "base/common/violation.h"
+#include "raftsim/host.h"
+#include "raftsim/node.h"
+
+struct node_traits {
+    const char *write_noun; /* What traces call an element of the queue of its disk. */
+    /* It stores its state in files whose format is unknown, so no scenario can prepare its disk.
+     * It gets the errors of file calls. */
+    bool has_own_files;
+    /* It sets any number of timers, which have no names, and may have none running. */
+    bool has_own_timers;
+    /* It takes, sends and loads snapshots by itself, and does not report their configuration. */
+    bool has_own_snapshots;
+    /* It chooses the labels of its packets, which may lack any number. */
+    bool has_own_labels;
+    /* An event takes a step for each blocking sync, and the view shows it only with the last one. */
+    bool has_long_events;
+    /* It declares its level and capabilities, and makes calls, so advice can name what it lacks. */
+    bool has_declarations;
+};
+
+extern const struct node_traits hosted_traits, stepped_traits;
+extern const struct host_impl stepped_declarations;
+
+static inline const struct node_traits *node_traits(const struct node_impl *impl) {
+    return impl->host != NULL ? &hosted_traits : &stepped_traits;
+}
+
+/* A node of node.h has the level LEVEL_NODE_H, and no requirement or limit here. */
+static inline const struct host_impl *node_declarations(const struct node_impl *impl) {
+    return impl->host != NULL ? impl->host : &stepped_declarations;
+}
+
+/* The highest level of checks that the implementation can have. */
+static inline enum level node_level(const struct node_impl *impl) {
+    return (enum level)node_declarations(impl)->level;
+}
+
+/* True if the node has any of these flags of enum host_requirement. */
+static inline bool node_requires(const struct node_impl *impl, uint32_t any) {
+    return (node_declarations(impl)->requirements & any) != 0;
+}
+
+static inline bool node_may_crash(const struct node_impl *impl) {
+    return !node_requires(impl, HOST_NO_CRASHES);
+}
+
+static inline bool node_has_tasks(const struct node_impl *impl) {
+    return (node_declarations(impl)->variations & HOST_TASKS) != 0;
+}
+
+/* True if a leader must reach a restarted follower before that follower's election timeout. A task may
+ * instead wait for a reply that was lost while the follower was down, unless it is told that the
+ * connection was reset. From outside, such a wait looks like a backoff. */
+static inline bool node_reconnects(const struct node_impl *impl) {
+    return !node_has_tasks(impl) || (node_declarations(impl)->capabilities & HOST_DISCONNECTS) != 0;
+}
+
+/* False: the commit index of its view is only a lower bound, from what it has applied or compacted. */
+static inline bool node_knows_commit(const struct node_impl *impl) {
+    return (node_declarations(impl)->variations & HOST_UNKNOWN_COMMIT) == 0;
+}
+
+enum { NODE_STALL_POINTS = 32 };
+
+/* How many preemption points of one event can be stalled. */
+static inline uint32_t node_stall_points(const struct node_impl *impl) {
+    const struct host_impl *declared = node_declarations(impl);
+    return declared->variations & HOST_STALL_POINTS ? declared->stall_points : NODE_STALL_POINTS;
+}
+
+/* The index before the node's first entry. The simulator counts entries from 1 for every node. */
+static inline uint64_t node_index_origin(const struct node_impl *impl) {
+    const struct host_impl *declared = node_declarations(impl);
+    return declared->variations & HOST_FIRST_INDEX ? declared->first_index - 1 : 0;
+}
+
+static inline bool node_replicates_promptly(const struct node_impl *impl) {
+    if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
+    return (impl->host->capabilities & HOST_PROMPT_REPLICATION) != 0;
+}
+
+static inline bool node_resets_timer(const struct node_impl *impl) {
+    if (impl->host == NULL) return (impl->supports & NODE_IS_PROMPT) != 0;
+    return (impl->host->capabilities & HOST_TIMER_RESETS) != 0;
+}
+
+#endif

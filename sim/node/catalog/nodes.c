@@ -1,0 +1,139 @@
+/* nodes.c - finds implementations by name. */
+#include "nodes.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/hash.h"
+#include "build_id.h"
+#include "library.h"
+#include "node_dialect.h"
+#include "node_hosted.h"
+#include "node_mixed.h"
+#include "programs.h"
+
+const struct node_impl *mutant_hosted(const struct mutant *mutant) {
+    static struct node_impl impls[MUTANTS_MAX];
+    static char names[MUTANTS_MAX][sizeof "hosted:MUTANTID"];
+    size_t row = (size_t)(mutant - mutant_table);
+    assert(row < MUTANTS_MAX);
+    if (mutant->host == NULL) return NULL;
+    if (impls[row].name != NULL) return &impls[row];
+    const char *problem = node_hosted_make(mutant->host, &impls[row]);
+    assert(problem == NULL);
+    snprintf(names[row], sizeof names[row], HOSTED_PREFIX "%s", mutant->id);
+    impls[row].name = names[row];
+    return &impls[row];
+}
+
+const char *mutant_name(const struct mutant *mutant) {
+    return mutant->impl != NULL ? mutant->impl->name : mutant_hosted(mutant)->name;
+}
+
+/* Dialects may follow the id. */
+static bool is_hosted_name(const char *name, const struct mutant *mutant) {
+    if (mutant->host == NULL || strncmp(name, HOSTED_PREFIX, strlen(HOSTED_PREFIX)) != 0)
+        return false;
+    const char *id = name + strlen(HOSTED_PREFIX);
+    return strcspn(id, "+") == strlen(mutant->id) &&
+           strncmp(id, mutant->id, strlen(mutant->id)) == 0;
+}
+
+const struct mutant *mutant_find(const char *name) {
+    for (const struct mutant *m = mutant_table; m < mutant_table + mutant_count; m++)
+        if ((m->impl != NULL && strcmp(name, m->impl->name) == 0) || is_hosted_name(name, m))
+            return m;
+    return NULL;
+}
+
+/* Leaves `problem` as it is if there is no such node. */
+static const struct node_impl *find_built_in(const char *name, struct node_problem *problem) {
+    if (strcmp(name, node_raft.name) == 0) return &node_raft;
+    if (strcmp(name, node_naive.name) == 0) return &node_naive;
+    for (const struct mutant *m = mutant_table; m <= mutant_table + mutant_count; m++) {
+        if (!is_hosted_name(name, m)) continue;
+        if (strchr(name, '+') == NULL) return mutant_hosted(m);
+        return node_with_dialects(m->host, name, problem);
+    }
+    const struct mutant *mutant = mutant_find(name);
+    return mutant != NULL ? mutant->impl : NULL;
+}
+
+const struct node_impl *node_find(const char *name) {
+    struct node_problem problem;
+    return find_built_in(name, &problem);
+}
+
+static const struct node_impl *open_single(const char *name, bool is_on_command_line,
+                                           struct node_problem *problem) {
+    if (!shared_is_meant(name)) {
+        snprintf(problem->text, sizeof problem->text,
+                 "expected one of 'raftsim list nodes', or the path of a shared library or "
+                 "program%s",
+                 shared_name_advice(name));
+        return find_built_in(name, problem);
+    }
+    if (program_is_meant(name)) return program_open(name, is_on_command_line, problem);
+    struct shared_error error;
+    const struct node_impl *impl = library_open(name, &error);
+    if (impl == NULL)
+        snprintf(problem->text, sizeof problem->text, "%s%s", error.text, shared_name_advice(name));
+    return impl;
+}
+
+static const struct node_impl *open_name(const char *name, bool is_on_command_line,
+                                         struct node_problem *problem) {
+    struct node_name parts;
+    if (shared_exists(name)) return open_single(name, is_on_command_line, problem);
+    if (!node_name_parse(name, &parts)) {
+        snprintf(problem->text, sizeof problem->text,
+                 "expected NODE[->UPGRADE][+MACHINE[+MODEL]], with at most two builds and paths of "
+                 "at most "
+                 "%d bytes",
+                 SHARED_PATH_SIZE - 1);
+        return NULL;
+    }
+    const struct node_impl *impl = open_single(parts.node, is_on_command_line, problem);
+    if (impl != NULL && parts.upgrade[0] != 0) {
+        const struct node_impl *upgrade = open_single(parts.upgrade, is_on_command_line, problem);
+        impl = upgrade != NULL ? node_with_upgrade(impl, upgrade, problem) : NULL;
+    }
+    if (impl == NULL || parts.machine[0] == 0) return impl;
+    return node_with_machine(impl, parts.machine, parts.model, problem);
+}
+
+const struct node_impl *node_open(const char *name, struct node_problem *problem) {
+    return open_name(name, false, problem);
+}
+
+const struct node_impl *node_open_argument(const char *name, struct node_problem *problem) {
+    return open_name(name, true, problem);
+}
+
+/* Valid until the next call. */
+static const char *hash_builds(const struct node_impl *impl) {
+    static char id[64];
+    char both[256];
+    int size = snprintf(both, sizeof both, "%s ", node_build_id(node_build(impl, 0)));
+    size +=
+        snprintf(both + size, sizeof both - (size_t)size, "%s", node_build_id(node_build(impl, 1)));
+    snprintf(id, sizeof id, "%s-%016llx", build_id,
+             (unsigned long long)XXH3_64bits(both, (size_t)size));
+    return id;
+}
+
+const char *node_build_id(const struct node_impl *impl) {
+    struct node_pair *pair = node_pair_find(impl);
+    if (pair != NULL) {
+        unsigned long long hash = machine_hash(pair->machine) + 3 * machine_hash(pair->model);
+        snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node), hash);
+        return pair->build;
+    }
+    if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);
+    const char *build = library_build(impl);
+    if (build == NULL) build = program_build(impl);
+    if (build != NULL) return build;
+    const struct mutant *mutant = mutant_find(impl->name);
+    return mutant != NULL ? mutant->build : build_id;
+}

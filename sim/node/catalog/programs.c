@@ -1,0 +1,133 @@
+/* programs.c - path --> hello (pipe.h) --> struct host_impl --> a node_impl, named after the path */
+#include "programs.h"
+
+#include <elf.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/os/path.h"
+#include "base/os/process_group.h"
+#include "build_id.h"
+#include "node/host/pipe.h"
+#include "node_hosted.h"
+
+enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
+
+static struct program {
+    char name[NODE_NAME_SIZE], build[64];
+    struct stat file;
+    const struct host_impl *host; /* It stays allocated even if it is refused. */
+    struct node_impl impl;
+} programs[PROGRAMS_MAX];
+static size_t program_count;
+
+/* The kernel reads this much of a script's first line. */
+enum { FIRST_LINE_MAX = 256 };
+
+/* Any file that cannot be a library counts, so that a faulty script gets the advice for a script. */
+bool program_is_meant(const char *path) {
+    char magic[SELFMAG];
+    return process_group_can_run(path) ||
+           (!path_has_suffix(path, ".so") && path_peek(path, magic, SELFMAG) == SELFMAG &&
+            memcmp(magic, ELFMAG, SELFMAG) != 0);
+}
+
+static const struct node_impl *fail(struct node_problem *problem, const char *reason) {
+    struct text t = text_begin(problem->text, sizeof problem->text);
+    text_add_printable(&t, reason);
+    return NULL;
+}
+
+/* The lines after the first are the program's output, which usually explains a failed start. */
+static const struct node_impl *fail_with_output(struct node_problem *problem, char *reason) {
+    const char *first = strsep(&reason, "\n");
+    for (const char *line; (line = strsep(&reason, "\n")) != NULL;) {
+        char printable[4 * PIPE_PROBLEM_SIZE];
+        struct text t = text_begin(printable, sizeof printable);
+        text_add_printable(&t, line);
+        fprintf(stderr, "| %s\n", printable);
+    }
+    return fail(problem, first);
+}
+
+/* The system reports both of these faults as if the script itself were missing. */
+static void explain_first_line(const char *first_line, struct node_problem *problem) {
+    char interpreter[FIRST_LINE_MAX + 1], cause[sizeof problem->text];
+    if (sscanf(first_line, "#!%256s", interpreter) != 1) return;
+    snprintf(cause, sizeof cause, "%s", problem->text);
+    struct text t = text_begin(problem->text, sizeof problem->text);
+    if (first_line[strcspn(first_line, "\r\n")] == '\r') {
+        text_add(&t, "its #! line ends with CR, so save it with LF line ends: ");
+    } else if (access(interpreter, F_OK) != 0) {
+        text_add(&t, "its interpreter '");
+        text_add_printable(&t, interpreter);
+        text_add(&t, "' is missing: ");
+    }
+    text_add(&t, "%s", cause);
+}
+
+static const struct node_impl *load(struct program *p, const char *path,
+                                    struct node_problem *problem) {
+    char reason[PIPE_PROBLEM_SIZE], first_line[FIRST_LINE_MAX + 1] = "";
+    uint64_t hash;
+    struct node_name parts = {0};
+    snprintf(parts.node, sizeof parts.node, "%s", path);
+    if (strlen(path) >= sizeof parts.node || !node_name_format(&parts, p->name))
+        return fail(problem, "the path is too long");
+    size_t size = path_peek(path, first_line, FIRST_LINE_MAX);
+    if (text_byte_order_mark(first_line, size) > 0)
+        return fail(problem, "it starts with a byte order mark instead of #!; save it without one");
+    if (!process_group_can_run(path))
+        return fail(problem,
+                    "it is neither a shared library nor a program; build a source file first, "
+                    "or start a script with #!");
+    p->host = pipe_open(path, &hash, reason);
+    if (p->host == NULL) {
+        fail_with_output(problem, reason);
+        explain_first_line(first_line, problem);
+        return NULL;
+    }
+    const char *declared = node_hosted_make(p->host, &p->impl);
+    if (declared != NULL) return fail(problem, declared);
+    p->impl.name = p->name;
+    snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
+    program_count++;
+    return &p->impl;
+}
+
+const struct node_impl *program_open(const char *path, bool is_on_command_line,
+                                     struct node_problem *problem) {
+    struct stat file = {0};
+    stat(path, &file);
+    for (size_t i = 0; i < program_count; i++)
+        if (programs[i].file.st_dev == file.st_dev && programs[i].file.st_ino == file.st_ino)
+            return &programs[i].impl;
+    if (!is_on_command_line)
+        return fail(problem,
+                    "it is a program, which a file cannot start; to run it, name it with --node");
+    if (program_count == PROGRAMS_MAX) return fail(problem, "too many programs are open");
+    programs[program_count].file = file;
+    return load(&programs[program_count], path, problem);
+}
+
+const char *program_build(const struct node_impl *impl) {
+    for (size_t i = 0; i < program_count; i++)
+        if (&programs[i].impl == impl) return programs[i].build;
+    return NULL;
+}
+
+bool programs_are_open(void) { return program_count > 0; }
+
+static size_t fixed_count = SIZE_MAX;
+
+void program_fix_option(void) { fixed_count = program_count; }
+
+void program_add_option(struct text *command) {
+    size_t count = fixed_count < program_count ? fixed_count : program_count;
+    if (count == 0) return;
+    text_add(command, " --node ");
+    text_add_quoted(command, programs[count - 1].name);
+}

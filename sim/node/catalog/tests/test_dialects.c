@@ -1,0 +1,43 @@
+/* test_dialects.c - names with dialects, and a report that no command shows. tests/dialects has the
+ * other tests. */
+#include <criterion/criterion.h>
+
+#include "node/catalog/node_name.h"
+#include "node/catalog/nodes.h"
+#include "node/host/instance.h"
+
+Test(dialects, belong_to_the_node_in_a_name) {
+    struct node_name parts;
+    cr_assert(node_name_parse("hosted:raft+tasks->hosted:R01+late-sends+kv+./model.so", &parts));
+    cr_expect_str_eq(parts.node, "hosted:raft+tasks");
+    cr_expect_str_eq(parts.upgrade, "hosted:R01+late-sends");
+    cr_expect_str_eq(parts.machine, "kv");
+    cr_expect_str_eq(parts.model, "./model.so");
+    cr_assert(node_name_parse("hosted:raft+store.so", &parts));
+    cr_expect_str_eq(parts.machine, "store.so");
+}
+
+/* The node is a sole voter that leads by the end of its start. */
+static uint64_t own_match(const char *name) {
+    const struct host_impl *impl = node_find(name)->host;
+    struct instance *in = instances_new(1);
+    in->config = (struct host_config){.impl = impl,
+                                      .id = 1,
+                                      .node_count = 1,
+                                      .voters = 1 << 1,
+                                      .election_min_us = 2000,
+                                      .election_max_us = 4000,
+                                      .heartbeat_us = 500};
+    instance_start(in);
+    struct host_status status = {0};
+    impl->status(in->node, &status);
+    cr_expect_eq(status.role, HOST_LEADER);
+    instance_stop(in);
+    instances_free(in, 1);
+    return status.match[1];
+}
+
+Test(dialects, stale_matches_include_that_of_the_leader) {
+    cr_expect_eq(own_match("hosted:raft+sole-voter-start+never-syncs"), 0);
+    cr_expect_eq(own_match("hosted:raft+sole-voter-start+never-syncs+stale-matches"), 1);
+}

@@ -1,0 +1,229 @@
+/* shared_object.c - path --> hash of the bytes --> dlopen --> the exported symbol. */
+#include "shared_object.h"
+
+#include <dirent.h>
+#include <dlfcn.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <link.h>
+#include <signal.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "base/common/hash.h"
+#include "base/common/shortage.h"
+#include "base/os/address_space.h"
+#include "base/os/gcov.h"
+#include "base/os/path.h"
+#include "base/os/threaded_library.h"
+
+bool shared_fail(struct shared_error *error, const char *format, ...) {
+    va_list args;
+    va_start(args, format);
+    vsnprintf(error->text, sizeof error->text, format, args);
+    va_end(args);
+    return false;
+}
+
+bool shared_is_meant(const char *name) {
+    static const char end[] = ".so";
+    size_t length = strlen(name);
+    return strchr(name, '/') != NULL ||
+           (length >= strlen(end) && strcmp(name + length - strlen(end), end) == 0);
+}
+
+bool shared_exists(const char *name) { return shared_is_meant(name) && access(name, F_OK) == 0; }
+
+const char *shared_name_advice(const char *name) {
+    bool is_file = !shared_is_meant(name) && access(name, F_OK) == 0 && !path_is_directory(name);
+    return is_file ? "; to use the file of that name, put ./ before it" : "";
+}
+
+static bool hash_file(const char *path, uint64_t *out, struct shared_error *error) {
+    int fd = open(path, O_RDONLY | O_CLOEXEC);
+    struct stat status;
+    if (fd < 0) return shared_fail(error, "%s", strerror(errno));
+    bool is_file = fstat(fd, &status) == 0 && S_ISREG(status.st_mode) && status.st_size > 0;
+    void *bytes =
+        is_file ? mmap(NULL, (size_t)status.st_size, PROT_READ, MAP_PRIVATE, fd, 0) : NULL;
+    if (!is_file) shared_fail(error, "it is not a shared library");
+    else if (bytes == MAP_FAILED && errno == ENOMEM) shortage_exit("read the library");
+    else if (bytes == MAP_FAILED) shared_fail(error, "%s", strerror(errno));
+    close(fd);
+    if (!is_file || bytes == MAP_FAILED) return false;
+    *out = XXH3_64bits(bytes, (size_t)status.st_size);
+    munmap(bytes, (size_t)status.st_size);
+    return true;
+}
+
+static void *load(const char *path) {
+    if (!address_space_fits(path)) shortage_exit("load the library within the limit of ulimit -v");
+    return dlopen(path, RTLD_NOW | RTLD_LOCAL);
+}
+
+/* Without a '/', dlopen() would look in the folders of the system. */
+static void path_for_loader(const char *path, char *full, size_t size) {
+    snprintf(full, size, "%s%s", strchr(path, '/') != NULL ? "" : "./", path);
+    /* dlopen() would expand these names. The descriptor stays open because its number identifies
+     * the library for later calls. */
+    static const char *const tokens[] = {"$ORIGIN", "$LIB", "$PLATFORM", "${"};
+    for (size_t i = 0; i < sizeof tokens / sizeof tokens[0]; i++) {
+        if (strstr(full, tokens[i]) == NULL) continue;
+        snprintf(full, size, "/proc/self/fd/%d", open(path, O_RDONLY | O_CLOEXEC));
+    }
+}
+
+/* ---- libraries with a runtime ---- */
+
+static bool runtime_handles_faults;
+
+bool shared_runtime_handles_faults(void) { return runtime_handles_faults; }
+
+static uintptr_t fault_handler(void) {
+    struct sigaction action = {0};
+    sigaction(SIGSEGV, NULL, &action);
+    return (uintptr_t)action.sa_handler;
+}
+
+static uint32_t count_threads(void) {
+    uint32_t count = 0;
+    DIR *threads = opendir("/proc/self/task");
+    while (threads != NULL && readdir(threads) != NULL) count++;
+    if (threads != NULL) closedir(threads);
+    return count;
+}
+
+/* Returns -1 without memory. */
+static int copy_file(const char *path) {
+    int from = open(path, O_RDONLY | O_CLOEXEC), to = memfd_create("library", MFD_CLOEXEC);
+    ssize_t size = 1;
+    while (from >= 0 && to >= 0 && size > 0) size = sendfile(to, from, NULL, 1 << 30);
+    if (from >= 0) close(from);
+    if (from >= 0 && to >= 0 && size == 0) return to;
+    if (to >= 0) close(to);
+    return -1;
+}
+
+static bool make_copies(struct shared_object *object, const char *path) {
+    while (object->copy_count < SHARED_COPIES) {
+        int copy = copy_file(path);
+        if (copy < 0) return false;
+        object->copies[object->copy_count++] = copy;
+    }
+    return true;
+}
+
+/* The files that the libraries with a runtime were copied from. */
+static struct original {
+    const struct original *next;
+    uint64_t hash;
+    char path[SHARED_PATH_SIZE];
+} const *originals;
+
+static void note_original(const char *path, uint64_t hash) {
+    struct original *original = shortage_realloc(NULL, sizeof *original, "load the library");
+    *original = (struct original){.next = originals, .hash = hash};
+    snprintf(original->path, sizeof original->path, "%s", path);
+    originals = original;
+}
+
+/* Returns -1 if the file has gone. Opening a FIFO that has replaced it must not block. */
+static int open_original(uint64_t hash) {
+    const struct original *original = originals;
+    while (original->hash != hash) original = original->next;
+    return open(original->path, O_RDONLY | O_CLOEXEC | O_NONBLOCK);
+}
+
+struct renewal {
+    const char *copy; /* Its name for the loader. */
+    int original;
+};
+
+/* A profiler finds the names of functions in the file that their code is mapped from, and a copy in
+ * memory has no such file. So the code is mapped again from the original, if that still equals it. */
+static int map_original_code(struct dl_phdr_info *library, size_t info_size, void *context) {
+    const struct renewal *renewal = context;
+    struct stat status;
+    (void)info_size;
+    if (strcmp(library->dlpi_name, renewal->copy) != 0) return 0;
+    if (fstat(renewal->original, &status) != 0) return 1;
+    for (int i = 0; i < library->dlpi_phnum; i++) {
+        const ElfW(Phdr) *segment = &library->dlpi_phdr[i];
+        if (segment->p_type != PT_LOAD || segment->p_flags != (PF_R | PF_X)) continue;
+        if (segment->p_offset + segment->p_memsz > (size_t)status.st_size) continue;
+        size_t padding = segment->p_offset % (size_t)getpagesize();
+        size_t size = padding + segment->p_memsz;
+        off_t offset = (off_t)(segment->p_offset - padding);
+        /* NOLINTNEXTLINE(performance-no-int-to-ptr): The loader gives addresses as integers. */
+        void *code = (void *)(library->dlpi_addr + segment->p_vaddr - padding);
+        int access = PROT_READ | PROT_EXEC;
+        void *trial = mmap(NULL, size, access, MAP_PRIVATE, renewal->original, offset);
+        if (trial == MAP_FAILED) continue;
+        bool is_equal = memcmp(trial, code, size) == 0;
+        munmap(trial, size);
+        if (is_equal &&
+            mmap(code, size, access, MAP_PRIVATE | MAP_FIXED, renewal->original, offset) != code)
+            shortage_exit("reload the library");
+    }
+    return 1;
+}
+
+bool shared_renew(struct shared_object *object) {
+    char path[32];
+    if (object->copy_count == 0) return false;
+    int copy = object->copies[--object->copy_count];
+    snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
+    void *handle = load(path);
+    object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
+    if (object->symbol == NULL) {
+        fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
+        abort();
+    }
+    struct renewal renewal = {path, open_original(object->hash)};
+    if (renewal.original >= 0) {
+        dl_iterate_phdr(map_original_code, &renewal);
+        close(renewal.original);
+    }
+    gcov_register(handle, true);
+    return true;
+}
+
+/* ---- all of them ---- */
+
+bool shared_open(const char *path, const char *symbol, const char *alternative,
+                 struct shared_object *out, struct shared_error *error) {
+    *out = (struct shared_object){0};
+    if (strlen(path) >= SHARED_PATH_SIZE)
+        return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
+    if (!hash_file(path, &out->hash, error)) return false;
+    char full[SHARED_PATH_SIZE + 2];
+    path_for_loader(path, full, sizeof full);
+    out->is_threaded = threaded_library_is(path);
+    if (out->is_threaded) {
+        out->name = alternative != NULL ? alternative : symbol;
+        out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
+        return out->symbol != NULL;
+    }
+    uint32_t threads = count_threads();
+    uintptr_t handler = fault_handler();
+    void *handle = load(full);
+    if (handle == NULL) return shared_fail(error, "%s", dlerror());
+    out->name = alternative != NULL && dlsym(handle, symbol) == NULL ? alternative : symbol;
+    out->symbol = dlsym(handle, out->name);
+    if (out->symbol == NULL && alternative != NULL)
+        return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
+    if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
+    bool has_runtime = count_threads() != threads;
+    gcov_register(handle, has_runtime);
+    if (!has_runtime) return true;
+    if (fault_handler() != handler) runtime_handles_faults = true;
+    note_original(path, out->hash);
+    return make_copies(out, path) ||
+           shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
+}

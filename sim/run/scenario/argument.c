@@ -1,0 +1,394 @@
+/* argument.c - reads and prints the arguments of statements. */
+#include "argument.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <string.h>
+
+#include "base/common/setting.h"
+#include "base/common/violation.h"
+#include "check/describe/action_text.h"
+
+typedef unsigned long long ull; /* For printf. */
+
+const char *const argument_types[] = {"",
+                                      "pre-vote",
+                                      "pre-vote-reply",
+                                      "vote",
+                                      "vote-reply",
+                                      "append",
+                                      "append-reply",
+                                      "snapshot",
+                                      "snapshot-reply",
+                                      "timeout-now",
+                                      "read-index",
+                                      "read-index-reply",
+                                      NULL};
+const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", NULL};
+/* In the order of enum round_kind. */
+static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
+
+/* ---- fields ---- */
+
+#define FIELD(type, a, s) ((type *)(void *)((char *)(s) + (a)->offset))
+#define CONST_FIELD(type, a, s) ((const type *)(const void *)((const char *)(s) + (a)->offset))
+
+static bool is_set_byte(const struct argument *a, const struct statement *s) {
+    return *CONST_FIELD(uint8_t, a, s) != 0;
+}
+static bool is_set_word(const struct argument *a, const struct statement *s) {
+    return *CONST_FIELD(uint32_t, a, s) != 0;
+}
+static bool is_set_long(const struct argument *a, const struct statement *s) {
+    return *CONST_FIELD(uint64_t, a, s) != 0;
+}
+
+/* ---- nodes ---- */
+
+static bool read_node(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    if (strncmp(r->at, "leader", 6) == 0 && !isalnum((unsigned char)r->at[6])) {
+        r->at += 6;
+        *FIELD(node_id, a, s) = SCENARIO_LEADER;
+        return true;
+    }
+    reader_suggest(r, "leader");
+    return reader_node(r, a->what, FIELD(node_id, a, s));
+}
+
+static void add_node(struct text *out, node_id id) {
+    if (id == SCENARIO_LEADER) text_add(out, "leader");
+    else text_add(out, "n%u", id);
+}
+
+static void print_node(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    (void)scenario;
+    add_node(out, *CONST_FIELD(node_id, a, s));
+}
+
+/* ---- sets ---- */
+
+static bool read_set(struct reader *r, const struct argument *a, struct statement *s) {
+    node_set *out = FIELD(node_set, a, s);
+    reader_skip_blanks(r);
+    if (*r->at == '{') return reader_set(r, out);
+    if (*r->at == 'a' && reader_take(r, "all")) *out = SCENARIO_ALL;
+    else if (*r->at == 'f' && reader_take(r, "followers")) *out = SCENARIO_FOLLOWERS;
+    else return reader_expect(r, a->what);
+    return true;
+}
+
+static void print_set(const struct scenario *scenario, const struct argument *a,
+                      const struct statement *s, struct text *out) {
+    (void)scenario;
+    node_set set = *CONST_FIELD(node_set, a, s);
+    if (set == SCENARIO_ALL) text_add(out, "all");
+    else if (set == SCENARIO_FOLLOWERS) text_add(out, "followers");
+    else action_text_set(set, out);
+}
+
+/* Nodes without braces, which need not exist yet. */
+static bool read_new_nodes(struct reader *r, const struct argument *a, struct statement *s) {
+    node_id known = r->node_count;
+    r->node_count = NODE_MAX;
+    node_id id = 0;
+    bool is_read = reader_node(r, a->what, &id);
+    while (is_read) {
+        s->set |= node_bit(id);
+        if (reader_is_at_end(r)) break;
+        is_read = reader_node(r, a->what, &id);
+    }
+    r->node_count = known;
+    return is_read;
+}
+
+static void print_new_nodes(const struct scenario *scenario, const struct argument *a,
+                            const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    action_text_nodes(s->set, out);
+}
+
+/* ---- numbers and times ---- */
+
+static bool read_count(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    return reader_number(r, UINT64_MAX / 2, a->what, FIELD(uint64_t, a, s));
+}
+
+static void print_count(const struct scenario *scenario, const struct argument *a,
+                        const struct statement *s, struct text *out) {
+    (void)scenario;
+    text_add(out, "%llu", (ull)*CONST_FIELD(uint64_t, a, s));
+}
+
+static bool read_nth(struct reader *r, const struct argument *a, struct statement *s) {
+    uint64_t nth = 0;
+    reader_skip_blanks(r);
+    if (*r->at == '0' || !reader_number(r, UINT16_MAX, a->what, &nth))
+        return reader_expect(r, a->what);
+    s->nth = (uint32_t)nth;
+    return true;
+}
+
+static void print_nth(const struct scenario *scenario, const struct argument *a,
+                      const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "%u", s->nth);
+}
+
+/* "5" or "3..7" */
+static bool read_size(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    if (!reader_number(r, NODE_MAX, a->what, &s->count)) return false;
+    s->count_max = s->count;
+    if (strncmp(r->at, "..", 2) == 0) {
+        r->at += 2;
+        if (!reader_number(r, NODE_MAX, a->what, &s->count_max)) return false;
+    }
+    if (s->count >= 1 && s->count <= s->count_max) return true;
+    r->at = begin;
+    return reader_expect(r, a->what);
+}
+
+static void print_size(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "%llu", (ull)s->count);
+    if (s->count_max != s->count) text_add(out, "..%llu", (ull)s->count_max);
+}
+
+/* "100/s" */
+static bool read_rate(struct reader *r, const struct argument *a, struct statement *s) {
+    enum { RATE_MAX = 10000 };
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    bool is_rate = reader_number(r, RATE_MAX, a->what, &s->count_max) && s->count_max > 0;
+    if (is_rate && strncmp(r->at, "/s", 2) == 0) {
+        r->at += 2;
+        return true;
+    }
+    r->at = begin;
+    return reader_expect(r, a->what);
+}
+
+static void print_rate(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "%llu/s", (ull)s->count_max);
+}
+
+bool argument_read_time(struct reader *r, uint64_t *out) {
+    static const char what[] = "a time such as 50ms, 300us or 2s";
+    const uint64_t max_us = UINT64_MAX / 4;
+    reader_skip_blanks(r);
+    const char *begin = r->at, *end = setting_parse_time(begin, max_us, out);
+    if (end != NULL) {
+        r->at = end;
+        return true;
+    }
+    /* A number that is too large gets an error of its own. */
+    if (!reader_number(r, max_us / 1000000, what, out)) return false;
+    r->at = begin;
+    return reader_expect(r, what);
+}
+
+static bool read_time(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return argument_read_time(r, &s->time_us);
+}
+
+static void print_time(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    setting_print_time(s->time_us, out);
+}
+
+/* ---- words of a list ---- */
+
+static bool read_word(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    size_t length = reader_word_length(r->at);
+    uint8_t word = reader_find_word(a->words, r->at, length);
+    if (word == 0) {
+        for (uint8_t i = 1; a->words[i] != NULL; i++) reader_suggest(r, a->words[i]);
+        return reader_expect(r, a->what);
+    }
+    r->at += length;
+    s->word = word;
+    return true;
+}
+
+static void print_word(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    (void)scenario;
+    text_add(out, "%s", a->words[s->word]);
+}
+
+static bool read_check(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    size_t length = reader_word_length(r->at);
+    for (int i = 0; i < CHECK_COUNT; i++) {
+        const char *name = check_table[i].name;
+        reader_suggest(r, name);
+        if (strlen(name) != length || memcmp(r->at, name, length) != 0) continue;
+        r->at += length;
+        s->word = (uint8_t)(i + 1);
+        return true;
+    }
+    return reader_expect(r, a->what);
+}
+
+static void print_check(const struct scenario *scenario, const struct argument *a,
+                        const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "%s", check_table[s->word - 1].name);
+}
+
+/* The word is itself what is expected. */
+static bool read_option(struct reader *r, const struct argument *a, struct statement *s) {
+    s->has_option = reader_take(r, a->what);
+    return s->has_option;
+}
+
+static void print_option(const struct scenario *scenario, const struct argument *a,
+                         const struct statement *s, struct text *out) {
+    (void)scenario, (void)s;
+    text_add(out, "%s", a->what);
+}
+
+/* ---- texts ---- */
+
+static bool read_quoted(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    size_t length = reader_quoted_length(r);
+    if (length == 0) return reader_expect(r, a->what);
+    reader_keep_text(r, r->at + 1, length - 2, FIELD(text_id, a, s));
+    r->at++;
+    return true;
+}
+
+static void print_quoted(const struct scenario *scenario, const struct argument *a,
+                         const struct statement *s, struct text *out) {
+    text_add(out, "\"%s\"", scenario_text(scenario, *CONST_FIELD(text_id, a, s)));
+}
+
+static void print_setting(const struct scenario *scenario, const struct argument *a,
+                          const struct statement *s, struct text *out) {
+    (void)a;
+    text_add(out, "%s", argument_spelling(scenario, s->name));
+}
+
+static void print_text(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    text_add(out, "%s", scenario_text(scenario, *CONST_FIELD(text_id, a, s)));
+}
+
+static bool read_command(struct reader *r, const struct argument *a, struct statement *s) {
+    return reader_command(r, a->what, FIELD(text_id, a, s));
+}
+
+/* A name that begins with a letter, or a number: the index of a session. */
+static bool read_name(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    size_t length = reader_word_length(r->at);
+    if (!isalnum((unsigned char)*r->at)) return reader_expect(r, a->what);
+    if (length > SCENARIO_NAME_MAX)
+        return reader_complain(r, r->at, "the name is longer than %u bytes",
+                               (unsigned)SCENARIO_NAME_MAX);
+    return reader_keep_text(r, r->at, length, FIELD(text_id, a, s));
+}
+
+/* A value is one word, but the name of a node may contain quoted paths (node_name.h). */
+static bool read_value(struct reader *r, const struct argument *a, struct statement *s) {
+    reader_skip_blanks(r);
+    const char *end = r->at;
+    for (; *end != 0 && strchr(" \t#", *end) == NULL; end++) {
+        bool is_quote = *end == '"' && (end == r->at || end[-1] == '+' || end[-1] == '>');
+        if (is_quote && strchr(end + 1, '"') != NULL) end = strchr(end + 1, '"');
+    }
+    size_t length = (size_t)(end - r->at);
+    if (length == 0) return reader_expect(r, a->what);
+    return reader_keep_text(r, r->at, length, FIELD(text_id, a, s));
+}
+
+/* ---- the table ---- */
+
+const struct argument argument_table[] = {
+    {"NODE", offsetof(struct statement, node), "a node such as n2", NULL, read_node, print_node,
+     is_set_byte},
+    {"SOURCE", offsetof(struct statement, source), "a node such as n1", NULL, read_node, print_node,
+     is_set_byte},
+    {"SET", offsetof(struct statement, set), "a set of nodes such as {n1 n2}", NULL, read_set,
+     print_set, is_set_long},
+    {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", NULL, read_set,
+     print_set, is_set_long},
+    {"NODES", offsetof(struct statement, set), "nodes such as n4 n5", NULL, read_new_nodes,
+     print_new_nodes, is_set_long},
+    {"COUNT", offsetof(struct statement, count), "a number", NULL, read_count, print_count,
+     is_set_long},
+    {"NTH", offsetof(struct statement, nth), "a number from 1 on", NULL, read_nth, print_nth,
+     is_set_word},
+    {"SIZE", offsetof(struct statement, count), "a number of nodes such as 5 or 3..7", NULL,
+     read_size, print_size, is_set_long},
+    {"RATE", offsetof(struct statement, count_max), "a rate such as 100/s", NULL, read_rate,
+     print_rate, is_set_long},
+    {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", NULL, read_time,
+     print_time, is_set_long},
+    {"TYPE", offsetof(struct statement, word), "a type of packet such as append", argument_types,
+     read_word, print_word, is_set_byte},
+    {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",
+     argument_roles, read_word, print_word, is_set_byte},
+    {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
+     read_word, print_word, is_set_byte},
+    {"POINT", offsetof(struct statement, word), "save, send, apply, answer or end",
+     action_point_names, read_word, print_word, is_set_byte},
+    {"OPTION", offsetof(struct statement, word), "pre-vote, check-quorum, lease or batch-max",
+     action_option_names, read_word, print_word, is_set_byte},
+    {"CHECK", offsetof(struct statement, word), "a check of 'raftsim list checks'", NULL,
+     read_check, print_check, is_set_byte},
+    {"JOINT", offsetof(struct statement, has_option), "joint", NULL, read_option, print_option,
+     is_set_byte},
+    {"STEADY", offsetof(struct statement, has_option), "steady", NULL, read_option, print_option,
+     is_set_byte},
+    {"GARBAGE", offsetof(struct statement, has_option), "garbage", NULL, read_option, print_option,
+     is_set_byte},
+    {"SHORT", offsetof(struct statement, has_option), "short", NULL, read_option, print_option,
+     is_set_byte},
+    {"QUOTED", offsetof(struct statement, name), "a text in quotes", NULL, read_quoted,
+     print_quoted, is_set_word},
+    {"ANSWER", offsetof(struct statement, value), "a text in quotes", NULL, read_quoted,
+     print_quoted, is_set_word},
+    {"COMMAND", offsetof(struct statement, name), "a command such as \"x=1\"", NULL, read_command,
+     print_text, is_set_word},
+    {"SESSION", offsetof(struct statement, value), "a session such as s1", NULL, read_name,
+     print_text, is_set_word},
+    {"READ", offsetof(struct statement, value), "a read such as r1", NULL, read_name, print_text,
+     is_set_word},
+    {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", NULL,
+     read_name, print_setting, is_set_word},
+    {"NAME", offsetof(struct statement, name), "an option that the node declares", NULL, read_name,
+     print_text, is_set_word},
+    {"SIGNATURE", offsetof(struct statement, value), "a signature of 'raftsim list ignorable'",
+     NULL, read_value, print_text, is_set_word},
+    {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
+     is_set_word},
+    {"NAMES", 0, "names", NULL, argument_read_names, argument_print_names, argument_has_items},
+    {"COMMANDS", 0, "commands such as \"x=1\"", NULL, argument_read_commands, argument_print_names,
+     argument_has_items},
+    {"SHARES", 0, "faults such as loss 2%", NULL, argument_read_shares, argument_print_shares,
+     argument_has_items},
+    {"ENTRY", 0, "an entry as term/index, such as 2/4", NULL, argument_read_entry,
+     argument_print_entries, argument_has_items},
+    {"ENTRIES", 0, "an entry as term/index, such as 2/4", NULL, argument_read_entries,
+     argument_print_entries, argument_has_items},
+    {0},
+};
+
+const struct argument *argument_find(const char *pattern, size_t length) {
+    for (const struct argument *a = argument_table; a->name != NULL; a++)
+        if (strlen(a->name) == length && memcmp(a->name, pattern, length) == 0) return a;
+    assert(false);
+    return NULL;
+}

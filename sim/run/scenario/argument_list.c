@@ -1,0 +1,182 @@
+/* argument_list.c - arguments that are lists: names, commands, shares of faults, log entries. Each
+ * element is an item of the scenario. */
+#include "argument_list.h"
+
+#include <ctype.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/choice_table.h"
+#include "base/common/spelling.h"
+#include "check/describe/action_text.h"
+
+typedef unsigned long long ull; /* For printf. */
+
+/* The items of a statement lie side by side. */
+static void keep_item(struct reader *r, struct statement *s, const struct scenario_item *item) {
+    uint32_t place = scenario_add_item(r->scenario, item);
+    if (s->item_count++ == 0) s->item_first = place;
+}
+
+/* Reads elements until the end of the statement, or until `within`. */
+static bool read_list(struct reader *r, struct statement *s,
+                      bool (*read)(struct reader *, struct scenario_item *)) {
+    do {
+        struct scenario_item item = {0};
+        if (!read(r, &item)) return false;
+        keep_item(r, s, &item);
+    } while (!reader_is_at_end(r) && strncmp(r->at, "within ", 7) != 0);
+    return true;
+}
+
+static bool read_item_name(struct reader *r, struct scenario_item *item) {
+    reader_skip_blanks(r);
+    size_t length = reader_word_length(r->at);
+    if (!isalpha((unsigned char)*r->at)) return reader_expect(r, "a name such as quorum-commits");
+    return reader_keep_text(r, r->at, length, &item->name);
+}
+
+bool argument_read_names(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_list(r, s, read_item_name);
+}
+
+static bool read_item_command(struct reader *r, struct scenario_item *item) {
+    return reader_command(r, "a command such as \"x=1\"", &item->name);
+}
+
+bool argument_read_commands(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_list(r, s, read_item_command);
+}
+
+void argument_print_names(const struct scenario *scenario, const struct argument *a,
+                          const struct statement *s, struct text *out) {
+    (void)a;
+    const struct scenario_item *items = scenario_items(scenario, s);
+    for (uint32_t i = 0; i < s->item_count; i++)
+        text_add(out, "%s%s", i == 0 ? "" : " ", scenario_text(scenario, items[i].name));
+}
+
+/* Selects the names of the rows of the kind FAULT. */
+#define NAME_IF_PARAMETER(name)
+#define NAME_IF_DISTURBANCE(name)
+#define NAME_IF_FAULT(name) (name),
+#define NAME_IF(name, kind, ...) NAME_IF_##kind(name)
+#define FAULT_NAME(label, ...) NAME_IF(__VA_ARGS__, )
+const char *const argument_faults[] = {"", CHOICE_ROWS(FAULT_NAME) NULL};
+
+/* "loss 2%" */
+static bool read_share(struct reader *r, struct scenario_item *item) {
+    static const char what[] = "a probability such as 2%";
+    reader_skip_blanks(r);
+    size_t length = reader_word_length(r->at);
+    char word[24];
+    snprintf(word, sizeof word, "%.*s", (int)length, r->at);
+    const char *name = spelling_current(word);
+    if (reader_find_word(argument_faults, name, strlen(name)) == 0) {
+        for (uint8_t i = 1; argument_faults[i] != NULL; i++) reader_suggest(r, argument_faults[i]);
+        return reader_expect(r, "a fault such as loss, crash or partition");
+    }
+    reader_keep_text(r, r->at, length, &item->name);
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    if (reader_number(r, 100, what, &item->count) && *r->at == '%') {
+        r->at++;
+        return true;
+    }
+    r->at = begin;
+    return reader_expect(r, what);
+}
+
+bool argument_read_shares(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_list(r, s, read_share);
+}
+
+const char *argument_spelling(const struct scenario *scenario, text_id name) {
+    const char *text = scenario_text(scenario, name);
+    return scenario->has_released_spelling ? spelling_released(text) : spelling_current(text);
+}
+
+void argument_print_shares(const struct scenario *scenario, const struct argument *a,
+                           const struct statement *s, struct text *out) {
+    (void)a;
+    const struct scenario_item *items = scenario_items(scenario, s);
+    for (uint32_t i = 0; i < s->item_count; i++)
+        text_add(out, "%s%s %llu%%", i == 0 ? "" : " ", argument_spelling(scenario, items[i].name),
+                 (ull)items[i].count);
+}
+
+/* ---- log entries ---- */
+
+static const char entry_what[] = "an entry as term/index, such as 2/4";
+
+static bool read_term_index(struct reader *r, uint64_t *term, uint64_t *index) {
+    const uint64_t most = UINT32_MAX;
+    const char *begin = r->at;
+    if (!reader_number(r, most, entry_what, term)) return false;
+    if (*r->at == '/') {
+        r->at++;
+        if (reader_number(r, most, entry_what, index)) return true;
+    }
+    r->at = begin;
+    return reader_expect(r, entry_what);
+}
+
+/* "1/3", "1/3..1/5", "1/3="x"" or "1/3={n1 n2}" */
+static bool read_entry_item(struct reader *r, struct scenario_item *item) {
+    reader_skip_blanks(r);
+    if (!read_term_index(r, &item->term, &item->index)) return false;
+    item->index_last = item->index;
+    if (strncmp(r->at, "..", 2) == 0) {
+        r->at += 2;
+        const char *begin = r->at;
+        uint64_t term;
+        if (!read_term_index(r, &term, &item->index_last)) return false;
+        if (term != item->term)
+            return reader_complain(r, begin, "a range of entries must have a single term");
+        if (item->index_last > item->index) return true;
+        return reader_complain(r, begin, "a range must end after its first entry");
+    }
+    if (*r->at != '=') return true;
+    r->at++;
+    if (*r->at == '{') return reader_set(r, &item->voters);
+    return read_item_command(r, item);
+}
+
+bool argument_read_entries(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_list(r, s, read_entry_item);
+}
+
+bool argument_read_entry(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    struct scenario_item item = {0};
+    reader_skip_blanks(r);
+    if (!read_term_index(r, &item.term, &item.index)) return false;
+    item.index_last = item.index;
+    keep_item(r, s, &item);
+    return true;
+}
+
+void argument_print_entries(const struct scenario *scenario, const struct argument *a,
+                            const struct statement *s, struct text *out) {
+    (void)a;
+    const struct scenario_item *items = scenario_items(scenario, s);
+    for (uint32_t i = 0; i < s->item_count; i++) {
+        const struct scenario_item *e = &items[i];
+        text_add(out, "%s%llu/%llu", i == 0 ? "" : " ", (ull)e->term, (ull)e->index);
+        if (e->index_last > e->index)
+            text_add(out, "..%llu/%llu", (ull)e->term, (ull)e->index_last);
+        if (e->name != 0) text_add(out, "=%s", scenario_text(scenario, e->name));
+        if (e->voters == 0) continue;
+        text_add(out, "=");
+        action_text_set(e->voters, out);
+    }
+}
+
+bool argument_has_items(const struct argument *a, const struct statement *s) {
+    (void)a;
+    return s->item_count > 0;
+}

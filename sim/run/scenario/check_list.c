@@ -1,0 +1,50 @@
+/* check_list.c - sets of checks as lines. */
+#include "check_list.h"
+
+#include <string.h>
+
+#include "base/common/text.h"
+#include "base/common/violation.h"
+#include "setup.h"
+
+check_set check_list_read(const struct scenario *s) {
+    check_set named = 0, left_out = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        const struct statement *line = &s->statements[i];
+        if (line->form == FORM_CHECK) named |= check_bit(line->word - 1u);
+        if (line->form == FORM_CHECK_NOT) left_out |= check_bit(line->word - 1u);
+    }
+    return (named != 0 ? named : CHECK_ALL) & ~left_out;
+}
+
+/* The shorter of two lists: the enabled checks, or the disabled ones. A blank line behind the
+ * head stays behind it. */
+void check_list_add(struct scenario *s, check_set enabled) {
+    const struct statement blank = {.form = FORM_NONE};
+    bool is_most = __builtin_popcountll(enabled) > CHECK_COUNT / 2;
+    size_t count = s->statement_count;
+    bool has_blank = count > 0 && s->statements[count - 1].form == FORM_NONE;
+    s->statement_count -= has_blank;
+    for (int i = 0; i < CHECK_COUNT; i++) {
+        if ((enabled >> i & 1) == is_most) continue;
+        struct statement line = {.form = is_most ? FORM_CHECK_NOT : FORM_CHECK,
+                                 .word = (uint8_t)(i + 1)};
+        scenario_add(s, &line);
+    }
+    if (has_blank) scenario_add(s, &blank);
+}
+
+bool check_list_ignore(struct scenario *s, const struct violation *v) {
+    struct ignored ignored = setup_read(s, setup_seed(s)).settings.config.ignored;
+    char signature[IGNORED_SIGNATURE_SIZE];
+    struct text t = text_begin(signature, sizeof signature);
+    if (!ignored_add(&ignored, v)) return false;
+    violation_add_signature(&t, v);
+    const struct statement line = {.form = FORM_IGNORE,
+                                   .value = scenario_add_text(s, signature, t.length)};
+    scenario_add(s, &line);
+    if (s->has_failed) return false;
+    memmove(s->statements + 1, s->statements, (s->statement_count - 1) * sizeof line);
+    s->statements[0] = line;
+    return true;
+}

@@ -1,0 +1,386 @@
+/* client_history.c - gives names of a scenario the numbers that nodes see, and follows them. */
+#include "client_history.h"
+
+#include <assert.h>
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "cluster/world/command.h"
+
+void client_history_begin(struct client_history *l) {
+    l->command_count = l->session_count = l->read_count = l->executed_count = 0;
+    l->applied = 0;
+    l->change = l->transfer = (struct client_history_request){0};
+    l->lost_disks = 0;
+    memset(l->recorded, 0, sizeof l->recorded);
+    memset(l->ended_reads, 0, sizeof l->ended_reads);
+    l->opened_count = 0;
+}
+
+/* ---- names ---- */
+
+static bool is_same(const struct scenario *s, text_id a, text_id b) {
+    return a == b || strcmp(scenario_text(s, a), scenario_text(s, b)) == 0;
+}
+
+/* Without a session, each proposal of a name is a request of its own, because one may be refused
+ * and another executed. Their numbers differ by multiples of CLIENT_HISTORY_COMMANDS_MAX. */
+static bool is_request_of(const struct client_history_command *command, uint64_t operation) {
+    uint64_t back = command->command - operation;
+    if (command->session != 0 || client_of(operation) != client_of(command->command))
+        return back == 0;
+    return operation <= command->command && back % CLIENT_HISTORY_COMMANDS_MAX == 0;
+}
+
+static struct client_history_command *find_command(struct client_history *l,
+                                                   const struct scenario *s, text_id name) {
+    for (uint32_t i = 0; i < l->command_count; i++)
+        if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
+    return NULL;
+}
+
+static struct client_history_session *find_session(struct client_history *l,
+                                                   const struct scenario *s, text_id name) {
+    for (uint32_t i = 0; i < l->session_count; i++)
+        if (is_same(s, l->sessions[i].name, name)) return &l->sessions[i];
+    return NULL;
+}
+
+const struct client_history_command *
+client_history_command(const struct client_history *l, const struct scenario *s, text_id name) {
+    for (uint32_t i = 0; i < l->command_count; i++)
+        if (is_same(s, l->commands[i].name, name)) return &l->commands[i];
+    return NULL;
+}
+
+const struct client_history_read *client_history_find_read(const struct client_history *l,
+                                                           const struct scenario *s, text_id name) {
+    for (uint32_t i = 0; i < l->read_count; i++)
+        if (is_same(s, l->reads[i].name, name)) return &l->reads[i];
+    return NULL;
+}
+
+text_id client_history_name(const struct client_history *l, uint64_t operation) {
+    for (uint32_t i = 0; i < l->command_count; i++)
+        if (is_request_of(&l->commands[i], operation)) return l->commands[i].name;
+    for (uint32_t i = 0; i < l->session_count; i++)
+        if (l->sessions[i].command == operation) return l->sessions[i].name;
+    for (uint32_t i = 0; i < l->read_count; i++)
+        if (l->reads[i].handle == operation) return l->reads[i].name;
+    return 0;
+}
+
+uint64_t client_history_recorded(const char *text) {
+    char *end;
+    if (text[0] != 'c' || !isdigit((unsigned char)text[1])) return 0;
+    unsigned long client = strtoul(text + 1, &end, 10);
+    if (*end != '.' || client > UINT16_MAX) return 0;
+    return command_of((uint32_t)client, strtoull(end + 1, NULL, 10));
+}
+
+uint64_t client_history_operation(const struct client_history *l, const struct scenario *s,
+                                  text_id name) {
+    const struct client_history_command *command = client_history_command(l, s, name);
+    return command != NULL ? command->command : client_history_recorded(scenario_text(s, name));
+}
+
+bool client_history_has_name(const struct client_history *l, const struct scenario *s,
+                             uint64_t operation, text_id name) {
+    const struct client_history_command *command = client_history_command(l, s, name);
+    if (command != NULL) return is_request_of(command, operation);
+    return operation == client_history_recorded(scenario_text(s, name));
+}
+
+/* A client numbers its operations, and repeats only the last one, in its session: the checks rely
+ * on it. Otherwise a shrinker would blame the node for what no client does. */
+static bool is_in_order(struct client_history *l, const struct action *a) {
+    uint64_t operation = a->u.request.command, number = number_of(operation);
+    uint64_t session = a->u.request.session, serial = a->u.request.serial;
+    uint32_t client = client_of(operation);
+    if (client > CONFIG_CLIENTS_MAX) return true;
+    bool is_again = number == l->recorded[client].number && session != 0 &&
+                    session == l->recorded[client].session && serial == l->recorded[client].serial;
+    if (number <= l->recorded[client].number && !is_again) return false;
+    l->recorded[client].number = number;
+    l->recorded[client].session = session;
+    l->recorded[client].serial = serial;
+    return true;
+}
+
+/* ---- requests ---- */
+
+/* The checks follow the commands of a session: they belong to one client, which numbers them. The
+ * workload has the lowest clients. The checks know no more than CONFIG_CLIENTS_MAX: the sessions
+ * after that many have clients above the one of commands without a session. */
+static uint32_t client_of_session(const struct client_history *l,
+                                  const struct client_history_session *session) {
+    uint32_t place = (uint32_t)(session - l->sessions);
+    return place < CONFIG_CLIENTS_MAX ? CONFIG_CLIENTS_MAX - place : place + 2;
+}
+
+/* A client repeats only its last command: the check of client-order relies on it. `serial` is the
+ * number that the statement gives the command; 0: the next one of the session. */
+static const char *propose_in_session(struct client_history *l,
+                                      struct client_history_session *session,
+                                      struct client_history_command *command, bool is_new,
+                                      uint64_t serial) {
+    if (session->index == 0) return "the session is not open yet";
+    if (is_new) {
+        if (serial != 0 && serial <= session->serial)
+            return "the session has had a command with this serial number, or a higher one";
+        command->session = session->index;
+        command->serial = session->serial = serial != 0 ? serial : session->serial + 1;
+        command->command = command_of(client_of_session(l, session), 1 + command->serial);
+    }
+    if (command->session != session->index) return "the command belongs to another session";
+    if (serial != 0 && serial != command->serial) return "the command has another serial number";
+    if (command->serial != session->serial) return "a client repeats only its last command";
+    return NULL;
+}
+
+static const char *propose_named(struct client_history *l, const struct scenario *s,
+                                 const struct statement *statement, struct action *out) {
+    struct client_history_command *command = find_command(l, s, statement->name);
+    struct client_history_session *session = find_session(l, s, statement->value);
+    bool is_new = command == NULL;
+    if (is_new) {
+        if (l->command_count == CLIENT_HISTORY_COMMANDS_MAX)
+            return "there are too many named commands";
+        command = &l->commands[l->command_count];
+        *command = (struct client_history_command){.name = statement->name};
+        command->command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count + 1);
+    }
+    if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
+    if (statement->value != 0 && session == NULL) return "the session was never opened";
+    const char *problem =
+        session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->count);
+    if (problem != NULL) return problem;
+    if (is_new) l->command_count++;
+    out->u.request.command = command->command;
+    out->u.request.session = command->session;
+    out->u.request.serial = command->serial;
+    return NULL;
+}
+
+/* The session that the text names by its number, or by the recorded operation that has opened it;
+ * 0: there is none. */
+static uint64_t recorded_session(const struct client_history *l, const char *text) {
+    uint64_t operation = client_history_recorded(text);
+    if (operation == 0) return strtoull(text, NULL, 10);
+    for (uint32_t i = 0; i < l->opened_count; i++)
+        if (l->opened[i].operation == operation) return l->opened[i].index;
+    return 0;
+}
+
+const char *client_history_propose(struct client_history *l, const struct scenario *s,
+                                   const struct statement *statement, struct action *out) {
+    uint64_t recorded = client_history_recorded(scenario_text(s, statement->name));
+    if (recorded == 0) return propose_named(l, s, statement, out);
+    out->u.request.command = recorded;
+    out->u.request.session = recorded_session(l, scenario_text(s, statement->value));
+    if (statement->value != 0 && out->u.request.session == 0) return "the session is not open yet";
+    out->u.request.serial = statement->count;
+    return is_in_order(l, out) ? NULL : "a client repeats only its last command, in its session";
+}
+
+const char *client_history_open(struct client_history *l, const struct scenario *s,
+                                const struct statement *statement, struct action *out) {
+    out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
+    if (out->u.request.command != 0) return NULL;
+    struct client_history_session *session = find_session(l, s, statement->value);
+    if (session == NULL) {
+        if (l->session_count == CLIENT_HISTORY_SESSIONS_MAX) return "there are at most 16 sessions";
+        session = &l->sessions[l->session_count++];
+        *session = (struct client_history_session){.name = statement->value};
+        session->command = command_of(client_of_session(l, session), 1);
+    }
+    out->u.request.command = session->command;
+    return NULL;
+}
+
+/* The checks follow the reads of as many clients as there are; each has one pending read. */
+const char *client_history_read(struct client_history *l, const struct scenario *s,
+                                const struct statement *statement, struct action *out) {
+    /* It is above the numbers of all other operations, and fits the id of a hosted request. */
+    const uint64_t first = (uint64_t)1 << 31;
+    out->u.request.command = client_history_recorded(scenario_text(s, statement->value));
+    if (out->u.request.command != 0) return NULL;
+    if (l->read_count == CLIENT_HISTORY_READS_MAX) return "there are too many named reads";
+    uint32_t client = l->read_count % (CONFIG_CLIENTS_MAX + 1);
+    struct client_history_read *read = &l->reads[l->read_count++];
+    *read = (struct client_history_read){.name = statement->value,
+                                         .handle = command_of(client, first + l->read_count)};
+    out->u.request.command = read->handle;
+    return NULL;
+}
+
+const char *client_history_read_again(const struct client_history *l, const struct scenario *s,
+                                      const struct statement *statement, struct action *out) {
+    const struct client_history_read *read = client_history_find_read(l, s, statement->value);
+    if (read == NULL || read->state != CLIENT_HISTORY_READ_PENDING)
+        return "no read of that name is pending";
+    out->u.request.command = read->handle;
+    return NULL;
+}
+
+/* There is room: a start has fewer entries than there may be commands. */
+uint64_t client_history_begin_with(struct client_history *l, const struct scenario *s,
+                                   const struct scenario_item *entry) {
+    uint64_t recorded = client_history_recorded(scenario_text(s, entry->name));
+    if (recorded != 0) return recorded;
+    struct client_history_command *command = find_command(l, s, entry->name);
+    if (command != NULL) return command->command;
+    assert(l->command_count < CLIENT_HISTORY_COMMANDS_MAX);
+    command = &l->commands[l->command_count++];
+    *command = (struct client_history_command){
+        .name = entry->name,
+        .command = command_of(CONFIG_CLIENTS_MAX + 1, l->command_count),
+        .term = entry->term,
+        .index = entry->index};
+    return command->command;
+}
+
+/* ---- what became of them ---- */
+
+static struct client_history_command *command_of_number(struct client_history *l, uint64_t number) {
+    for (uint32_t i = 0; i < l->command_count; i++)
+        if (is_request_of(&l->commands[i], number)) return &l->commands[i];
+    return NULL;
+}
+
+static void note_proposal(struct client_history *l, const struct cluster *c, const struct action *a,
+                          bool is_refused) {
+    struct client_history_command *command = command_of_number(l, a->u.request.command);
+    if (command == NULL) return;
+    command->is_refused = is_refused;
+    const struct node_view *v = cluster_view(c, a->node);
+    if (is_refused || v->last == v->snapshot.index) return;
+    struct node_entry entry = c->impl->entry(cluster_node(c, a->node), v->last);
+    if (entry.type != NODE_COMMAND || entry.command != command->command) return;
+    command->term = entry.term;
+    command->index = v->last;
+    command->is_lost = v->last <= l->applied; /* A leader that is cut off appends it too late. */
+}
+
+void client_history_note_request(struct client_history *l, const struct cluster *c,
+                                 const struct action *a) {
+    bool is_refused = record_is_refusal(&c->record);
+    if (a->type == ACTION_PROPOSE) note_proposal(l, c, a, is_refused);
+    const struct client_history_request request = {c->record.number, is_refused};
+    if (a->type == ACTION_RECONFIGURE) l->change = request;
+    if (a->type == ACTION_TRANSFER) l->transfer = request;
+}
+
+/* A hosted node may show the entry of a command several steps after the request. */
+static void note_appended(struct client_history *l, const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    uint64_t from = c->record.effects->save_from;
+    if (!node_traits(c->impl)->has_long_events || from == 0 || v->role != NODE_LEADER) return;
+    for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
+        struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
+        struct client_history_command *command = command_of_number(l, entry.command);
+        if (entry.type != NODE_COMMAND || command == NULL) continue;
+        command->term = entry.term;
+        command->index = index;
+        command->is_lost = index <= l->applied;
+    }
+}
+
+static void note_late_refusal(struct client_history *l, const struct refusal *refusal) {
+    struct client_history_command *command = command_of_number(l, refusal->operation);
+    bool is_last = command != NULL && command->command == refusal->operation;
+    if (is_last && refusal->is_late && refusal->is_definite) command->is_refused = true;
+}
+
+static void note_late_refusal_of_operator(struct client_history *l, uint64_t step) {
+    if (step == l->change.step) l->change.is_refused = true;
+    if (step == l->transfer.step) l->transfer.is_refused = true;
+}
+
+static void note_executed(struct client_history *l, uint64_t index, text_id name) {
+    if (l->executed_count == CLIENT_HISTORY_EXECUTED_MAX) return;
+    l->executed[l->executed_count].index = index;
+    l->executed[l->executed_count++].name = name;
+}
+
+/* Every state machine applies the same entries: the first one that does defines what they are. */
+static void note_applied(struct client_history *l, const struct fact *fact) {
+    const struct node_entry *entry = &fact->u.applied.entry;
+    uint64_t index = fact->u.applied.index;
+    if (index <= l->applied) return;
+    uint64_t skipped_from = l->applied + 1; /* A hosted node applies only commands. */
+    l->applied = index;
+    for (uint32_t i = 0; i < l->command_count; i++) {
+        struct client_history_command *command = &l->commands[i];
+        bool is_it = entry->type == NODE_COMMAND && is_request_of(command, entry->command);
+        bool is_other_term =
+            entry->term != command->term && entry->term != 0; /* 0: not reported. */
+        if (command->index == index) command->is_lost = !is_it || is_other_term;
+        if (command->index >= skipped_from && command->index < index && entry->term == 0)
+            command->is_lost = true;
+        if (is_it && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
+        if (is_it && fact->u.applied.verdict == NODE_EXECUTED)
+            note_executed(l, index, command->name);
+    }
+}
+
+/* A client uses the session of the first answer. */
+static void note_opened(struct client_history *l, uint64_t operation, uint64_t index) {
+    for (uint32_t i = 0; i < l->opened_count; i++)
+        if (l->opened[i].operation == operation) return;
+    if (l->opened_count == CLIENT_HISTORY_OPENED_MAX) return;
+    l->opened[l->opened_count++] = (struct client_history_opened){operation, index};
+}
+
+static void note_answer(struct client_history *l, const struct fact *fact) {
+    uint64_t number = fact->u.applied.entry.command;
+    if (fact->u.applied.entry.type == NODE_SESSION) note_opened(l, number, fact->u.applied.index);
+    struct client_history_command *command = command_of_number(l, number);
+    if (command != NULL && fact->u.applied.verdict != NODE_EXPIRED) command->is_acknowledged = true;
+    for (uint32_t i = 0; i < l->session_count; i++)
+        if (l->sessions[i].command == number) l->sessions[i].index = fact->u.applied.index;
+}
+
+static struct client_history_read *read_of_handle(struct client_history *l, uint64_t handle) {
+    for (uint32_t i = 0; i < l->read_count; i++)
+        if (l->reads[i].handle == handle) return &l->reads[i];
+    return NULL;
+}
+
+bool client_history_has_ended(const struct client_history *l, uint64_t read) {
+    return client_of(read) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(read)] == read;
+}
+
+static void note_served(struct client_history *l, const struct fact *fact) {
+    struct client_history_read *read = read_of_handle(l, fact->u.read.handle);
+    if (read == NULL) return;
+    read->state = CLIENT_HISTORY_READ_SERVED;
+    read->index = fact->u.read.index;
+}
+
+static void note_ended_reads(struct client_history *l, const struct node_effects *effects) {
+    for (uint32_t i = 0; i < effects->read_count; i++) {
+        const uint64_t handle = effects->reads[i].handle;
+        if (client_of(handle) <= CONFIG_CLIENTS_MAX && l->ended_reads[client_of(handle)] < handle)
+            l->ended_reads[client_of(handle)] = handle;
+        struct client_history_read *read = read_of_handle(l, handle);
+        if (read != NULL && !effects->reads[i].is_served) read->state = CLIENT_HISTORY_READ_REFUSED;
+    }
+}
+
+void client_history_observe(struct client_history *l, const struct cluster *c) {
+    const struct step_record *record = &c->record;
+    for (uint32_t i = 0; i < record->fact_count; i++) {
+        const struct fact *fact = &record->facts[i];
+        if (fact->type == FACT_STEP) note_appended(l, c, fact->node);
+        if (fact->type == FACT_REFUSE) note_late_refusal(l, &fact->u.refusal);
+        if (fact->type == FACT_APPLY) note_applied(l, fact);
+        if (fact->type == FACT_ANSWER) note_answer(l, fact);
+        if (fact->type == FACT_SERVE) note_served(l, fact);
+    }
+    if (record->has_answers) note_ended_reads(l, record->effects);
+    if (c->reports.refused_step != 0) note_late_refusal_of_operator(l, c->reports.refused_step);
+    node_id lost = record->effects != NULL ? record->effects->lost_peer : 0;
+    if (lost != 0) l->lost_disks |= node_bit(lost);
+}

@@ -1,0 +1,529 @@
+/* condition.c - compares the cluster with what a scenario expects. */
+#include "condition.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "argument.h"
+#include "base/common/node_set.h"
+#include "check/describe/action_text.h"
+#include "check/describe/log_text.h"
+#include "cluster/liveness/liveness.h"
+#include "node/machine/excerpt.h"
+#include "node/machine/replicas.h"
+#include "packet_type.h"
+
+typedef unsigned long long ull; /* For printf. */
+
+/* A condition that is evaluated. `is` gets a description of the present state, unless it is NULL.
+ */
+struct query {
+    const struct player *player;
+    const struct cluster *cluster;
+    const struct statement *statement;
+    node_id node; /* The first one that the condition names; 0: none. */
+    struct text *is;
+};
+#define SAY(q, ...)                                                                                \
+    do {                                                                                           \
+        if ((q)->is != NULL) text_add((q)->is, __VA_ARGS__);                                       \
+    } while (0)
+
+static const struct node_view *view_of(const struct query *q) {
+    return cluster_view(q->cluster, q->node);
+}
+
+/* ---- leaders, terms and votes ---- */
+
+static bool is_leader(const struct query *q) {
+    node_id leader = cluster_leader(q->cluster, cluster_ids(q->cluster));
+    if (leader == 0) SAY(q, "no live node leads");
+    else SAY(q, "n%u leads term %llu", leader, (ull)cluster_view(q->cluster, leader)->term);
+    if (q->statement->form == FORM_LEADER_NONE) return leader == 0;
+    return leader != 0 && (q->statement->form == FORM_LEADER_ANY || leader == q->node);
+}
+
+static bool is_role(const struct query *q) {
+    int role = (int)view_of(q)->role + 1; /* The first word of the list is none. */
+    SAY(q, "n%u is a %s", q->node, argument_roles[role]);
+    return role == q->statement->word;
+}
+
+static bool is_term(const struct query *q) {
+    SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
+    if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->count;
+    node_id other = player_node(q->player, q->statement->source);
+    if (other == 0) SAY(q, ", and there is no leader");
+    else if (!q->cluster->processes[other].is_alive) SAY(q, ", and n%u is down", other);
+    if (other == 0 || !q->cluster->processes[other].is_alive) return false;
+    SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
+    return view_of(q)->term == cluster_view(q->cluster, other)->term;
+}
+
+static bool is_vote(const struct query *q) {
+    node_id vote = view_of(q)->vote;
+    if (vote == 0) SAY(q, "n%u has no vote in term %llu", q->node, (ull)view_of(q)->term);
+    else SAY(q, "n%u votes for n%u in term %llu", q->node, vote, (ull)view_of(q)->term);
+    if (q->statement->form == FORM_VOTE_NONE) return vote == 0;
+    node_id wanted = player_node(q->player, q->statement->source);
+    if (q->statement->source == SCENARIO_LEADER && wanted == 0) SAY(q, ", and there is no leader");
+    else if (q->statement->source == SCENARIO_LEADER) SAY(q, ", and n%u leads", wanted);
+    return wanted != 0 && vote == wanted;
+}
+
+/* ---- logs ---- */
+
+static bool is_commit(const struct query *q) {
+    uint64_t commit = view_of(q)->commit, wanted = q->statement->count;
+    SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
+    if (q->statement->form == FORM_COMMIT && commit > wanted) return false;
+    return cluster_commit_bound(q->cluster, q->node) >= wanted;
+}
+
+static bool is_last(const struct query *q) {
+    const struct node_view *v = view_of(q);
+    const struct scenario_item *entry = scenario_items(q->player->scenario, q->statement);
+    SAY(q, "the last entry of n%u is %llu/%llu", q->node, (ull)v->last_term, (ull)v->last);
+    return v->last == entry->index && v->last_term == entry->term;
+}
+
+/* The term of an entry above the snapshot; 0: there is none. */
+static uint64_t term_at(const struct cluster *c, node_id id, uint64_t index) {
+    const struct node_view *v = cluster_view(c, id);
+    if (index <= v->snapshot.index || index > v->last) return 0;
+    return c->impl->entry(cluster_node(c, id), index).term;
+}
+
+/* Only the end of a long log is shown, so that there is room for the entry that differs. */
+static void say_log(const struct query *q, node_id id) {
+    enum { RUNS_SHOWN = 6 };
+    const struct node_view *v = cluster_view(q->cluster, id);
+    SAY(q, "n%u holds", id);
+    if (v->last == v->snapshot.index) SAY(q, " no entry");
+    if (q->is != NULL) log_text_terms(q->cluster, id, RUNS_SHOWN, 0, q->is);
+}
+
+static void say_content(const struct query *q, uint64_t index) {
+    const struct operation_names names = player_operation_names(q->player);
+    struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
+    if (q->is != NULL) log_text_content(&names, &entry, q->is);
+}
+
+static bool is_command(const struct query *q, uint64_t index, text_id name) {
+    struct node_entry entry = q->cluster->impl->entry(cluster_node(q->cluster, q->node), index);
+    return entry.type == NODE_COMMAND &&
+           client_history_has_name(&q->player->history, q->player->scenario, entry.command, name);
+}
+
+static bool has_command(const struct query *q) {
+    enum { ENTRIES_SHOWN = 6 };
+    const struct node_view *v = view_of(q);
+    say_log(q, q->node);
+    for (uint64_t i = v->snapshot.index + 1; i <= v->last; i++) {
+        if (!is_command(q, i, q->statement->name)) continue;
+        SAY(q, "; it is entry %llu", (ull)i);
+        return true;
+    }
+    bool is_long = v->last - v->snapshot.index > ENTRIES_SHOWN;
+    uint64_t first = 1 + (is_long ? v->last - ENTRIES_SHOWN : v->snapshot.index);
+    for (uint64_t i = first; i <= v->last; i++) {
+        SAY(q, "%s", i > first ? ", " : is_long ? ": ..., " : ": ");
+        say_content(q, i);
+    }
+    return false;
+}
+
+/* Whether the entry holds the command or the configuration that the statement gives it, if any. */
+static bool has_content(const struct query *q, const struct scenario_item *item) {
+    struct node_entry entry =
+        q->cluster->impl->entry(cluster_node(q->cluster, q->node), item->index);
+    bool is_it = item->name == 0 || is_command(q, item->index, item->name);
+    if (item->voters != 0)
+        is_it = entry.type == NODE_MEMBERS &&
+                entry.members.voters == player_set(q->player, item->voters);
+    if (is_it) return true;
+    SAY(q, "; entry %llu is ", (ull)item->index);
+    say_content(q, item->index);
+    return false;
+}
+
+static bool is_log(const struct query *q) {
+    const struct scenario_item *items = scenario_items(q->player->scenario, q->statement);
+    uint64_t next = view_of(q)->snapshot.index + 1;
+    say_log(q, q->node);
+    for (uint32_t i = 0; i < q->statement->item_count; i++) {
+        if (items[i].index != next) return false;
+        for (; next <= items[i].index_last; next++) {
+            uint64_t term = term_at(q->cluster, q->node, next);
+            if (term == items[i].term) continue;
+            if (term != 0) SAY(q, "; entry %llu is of term %llu", (ull)next, (ull)term);
+            return false;
+        }
+        if (!has_content(q, &items[i])) return false;
+    }
+    return next == view_of(q)->last + 1;
+}
+
+/* Compares what both hold above their snapshots; entries of equal index and term are equal, as the
+ * checks make sure. Says only how they differ, after `before`. */
+static bool have_same_log(const struct query *q, node_id a, node_id b, const char *before) {
+    const struct node_view *v = cluster_view(q->cluster, a), *w = cluster_view(q->cluster, b);
+    uint64_t base = v->snapshot.index > w->snapshot.index ? v->snapshot.index : w->snapshot.index;
+    if (v->last != w->last || v->last_term != w->last_term) {
+        SAY(q, "%sthe last entry of n%u is %llu/%llu, and that of n%u is %llu/%llu", before, a,
+            (ull)v->last_term, (ull)v->last, b, (ull)w->last_term, (ull)w->last);
+        return false;
+    }
+    for (uint64_t i = base + 1; i <= v->last; i++) {
+        uint64_t term = term_at(q->cluster, a, i), other = term_at(q->cluster, b, i);
+        if (term == other) continue;
+        SAY(q, "%sentry %llu is of term %llu in n%u, and of term %llu in n%u", before, (ull)i,
+            (ull)term, a, (ull)other, b);
+        return false;
+    }
+    return true;
+}
+
+/* A node that is down is compared by the log that it had last. */
+static bool is_log_of(const struct query *q) {
+    node_id other = player_node(q->player, q->statement->source);
+    if (other == 0) {
+        SAY(q, "there is no leader");
+        return false;
+    }
+    say_log(q, q->node);
+    SAY(q, ", ");
+    if (q->cluster->processes[other].is_alive) say_log(q, other);
+    else SAY(q, "n%u is down", other);
+    return have_same_log(q, q->node, other, "; ");
+}
+
+static bool is_snapshot(const struct query *q) {
+    SAY(q, "the snapshot of n%u ends at %llu", q->node, (ull)view_of(q)->snapshot.index);
+    return view_of(q)->snapshot.index == q->statement->count;
+}
+
+static bool has_writes(const struct query *q) {
+    uint32_t pending = q->cluster->disks[q->node].pending;
+    SAY(q, "n%u has %u pending writes", q->node, pending);
+    return pending == q->statement->count;
+}
+
+/* What a leader knows of another member. */
+static bool is_progress(const struct query *q) {
+    node_id peer = player_node(q->player, q->statement->source);
+    const void *node = cluster_node(q->cluster, q->node);
+    struct node_members m = cluster_members(q->cluster, q->node);
+    node_set peers = node_members_all(&m) & ~node_bit(q->node);
+    if (view_of(q)->role != NODE_LEADER || !node_set_has(peers, peer)) {
+        SAY(q, "n%u %s", q->node,
+            view_of(q)->role == NODE_LEADER ? "has no such peer" : "does not lead");
+        return false;
+    }
+    struct node_progress is = q->cluster->impl->progress(node, peer);
+    SAY(q, "n%u knows that n%u holds its log up to %llu, and sends %llu next", q->node, peer,
+        (ull)is.match, (ull)is.next);
+    return q->statement->count == (q->statement->form == FORM_MATCH ? is.match : is.next);
+}
+
+/* ---- clients ---- */
+
+/* Of a long list, the part around the first difference is shown. */
+static bool has_applied(const struct query *q) {
+    enum { SHOWN_BEFORE = 4 };
+    const struct scenario *s = q->player->scenario;
+    const struct client_history *l = &q->player->history;
+    const struct scenario_item *items = scenario_items(s, q->statement);
+    uint32_t count = 0, same = 0;
+    while (count < l->executed_count &&
+           l->executed[count].index <= q->cluster->processes[q->node].applied)
+        count++;
+    while (same < count && same < q->statement->item_count &&
+           strcmp(scenario_text(s, l->executed[same].name), scenario_text(s, items[same].name)) ==
+               0)
+        same++;
+    uint32_t first = same > 2 * SHOWN_BEFORE ? same - SHOWN_BEFORE : 0;
+    SAY(q, "n%u has executed", q->node);
+    if (count == 0) SAY(q, " no named command");
+    if (first > 0) SAY(q, " the first %u of them, and then", first);
+    for (uint32_t i = first; i < count; i++) SAY(q, " %s", scenario_text(s, l->executed[i].name));
+    return same == count && count == q->statement->item_count;
+}
+
+static bool has_become(const struct query *q) {
+    const char *name = scenario_text(q->player->scenario, q->statement->name);
+    const struct client_history_command *command =
+        client_history_command(&q->player->history, q->player->scenario, q->statement->name);
+    if (command == NULL) {
+        SAY(q, "%s was not proposed", name);
+        return false;
+    }
+    SAY(q, "%s was%s%s%s%s", name, command->is_refused ? " refused" : " accepted",
+        command->is_acknowledged ? ", acknowledged" : ", not acknowledged",
+        command->is_expired ? ", expired" : "", command->is_lost ? ", lost" : "");
+    if (q->statement->form == FORM_EXPIRED && !command->is_expired) SAY(q, ", not expired");
+    if (q->statement->form == FORM_LOST && !command->is_lost) SAY(q, ", not lost");
+    switch (q->statement->form) {
+    case FORM_ACKNOWLEDGED: return command->is_acknowledged;
+    case FORM_REFUSED: return command->is_refused;
+    case FORM_EXPIRED: return command->is_expired;
+    case FORM_LOST: return command->is_lost;
+    default: assert(false); return false;
+    }
+}
+
+static bool is_request_refused(const struct query *q) {
+    const struct client_history *l = &q->player->history;
+    bool is_refused =
+        q->statement->form == FORM_REFUSED_CHANGE ? l->change.is_refused : l->transfer.is_refused;
+    SAY(q, "the last request was %s", is_refused ? "refused" : "accepted");
+    return is_refused;
+}
+
+/* The name of the last command that had been executed up to that index; 0: none. */
+static text_id value_at(const struct client_history *l, uint64_t index) {
+    text_id value = 0;
+    for (uint32_t i = 0; i < l->executed_count && l->executed[i].index <= index; i++)
+        value = l->executed[i].name;
+    return value;
+}
+
+static bool has_read(const struct query *q) {
+    const struct scenario *s = q->player->scenario;
+    const struct client_history_read *read =
+        client_history_find_read(&q->player->history, s, q->statement->value);
+    if (read == NULL) {
+        SAY(q, "the read was not requested");
+        return false;
+    }
+    if (read->state != CLIENT_HISTORY_READ_SERVED) {
+        bool is_pending = read->state == CLIENT_HISTORY_READ_PENDING;
+        SAY(q, "the read is %s", is_pending ? "pending" : "refused");
+        return q->statement->form == (is_pending ? FORM_READ_PENDING : FORM_READ_REFUSED);
+    }
+    text_id value = value_at(&q->player->history, read->index);
+    SAY(q, "the read was served at index %llu and gave %s", (ull)read->index,
+        value == 0 ? "nothing" : scenario_text(s, value));
+    if (value == 0) return q->statement->form == FORM_READ_NOTHING;
+    return q->statement->form == FORM_READ_VALUE &&
+           strcmp(scenario_text(s, value), scenario_text(s, q->statement->name)) == 0;
+}
+
+/* A scenario may state only a long reply as findings print it: its beginning, and "...". */
+static bool is_abbreviation(const char *expected, const char *reply, size_t size) {
+    enum { DOTS = 3 };
+    size_t length = strlen(expected);
+    return length >= EXCERPT_WIDTH + DOTS && strcmp(expected + length - DOTS, "...") == 0 &&
+           size > length - DOTS && memcmp(reply, expected, length - DOTS) == 0;
+}
+
+static bool is_reply(const struct query *q) {
+    const struct player *p = q->player;
+    const struct statement *s = q->statement;
+    bool is_read = s->form == FORM_REPLY_READ;
+    char quoted[REPLICA_REPLY_SIZE];
+    const char *expected = scenario_text(p->scenario, is_read ? s->name : s->value);
+    uint64_t operation = client_history_operation(&p->history, p->scenario, s->name);
+    if (is_read) {
+        const struct client_history_read *read =
+            client_history_find_read(&p->history, p->scenario, s->value);
+        operation = read == NULL ? 0 : read->handle;
+    }
+    if (!checks_reply(p->simulator->checks, operation, quoted, sizeof quoted)) {
+        SAY(q, "the state machine has answered nothing");
+        return false;
+    }
+    const char *reply = quoted + 1;
+    size_t size = strlen(reply) - 1, expected_size = strlen(expected);
+    bool is_equal = request_notations_agree(reply, size, expected, expected_size);
+    struct excerpt_pair shown = excerpt_difference(reply, size, expected, expected_size);
+    SAY(q, "the state machine has answered \"%s\"", shown.actual.text);
+    if (!is_equal && strncmp(shown.expected.text, "...", 3) == 0)
+        SAY(q, " instead of \"%s\"", shown.expected.text);
+    return is_equal || is_abbreviation(expected, reply, size);
+}
+
+/* ---- configurations ---- */
+
+static void say_set(const struct query *q, node_set set) {
+    if (q->is != NULL) action_text_set(set, q->is);
+}
+
+static bool is_config(const struct query *q) {
+    const struct statement *s = q->statement;
+    struct node_members m = cluster_members(q->cluster, q->node);
+    SAY(q, "n%u has ", q->node);
+    if (m.outgoing != 0) say_set(q, m.outgoing);
+    if (m.outgoing != 0) SAY(q, " + ");
+    say_set(q, m.voters);
+    SAY(q, " and the learners ");
+    say_set(q, m.learners);
+    node_set first = player_set(q->player, s->set), second = player_set(q->player, s->other);
+    if (s->form == FORM_LEARNERS) return m.learners == first;
+    if (s->form == FORM_CONFIG) return m.outgoing == 0 && m.voters == first;
+    return m.outgoing == first && m.voters == second;
+}
+
+/* ---- packets and nodes ---- */
+
+static bool has_packets(const struct query *q) {
+    const struct statement *s = q->statement;
+    struct packet_name name = {player_node(q->player, s->source), q->node, s->word, 1};
+    uint32_t count = 0;
+    while (packet_find(q->cluster, &name) != 0) count++, name.nth++;
+    SAY(q, "%u such packets are in flight", count);
+    return count == s->count;
+}
+
+static bool is_alive(const struct query *q) {
+    bool is_up = q->cluster->processes[q->node].is_alive;
+    SAY(q, "n%u is %s", q->node, is_up ? "alive" : "down");
+    return is_up == (q->statement->form == FORM_ALIVE);
+}
+
+static bool has_lost_disk(const struct query *q) {
+    bool is_lost = q->player->history.lost_disks >> q->node & 1;
+    SAY(q, "%s leader has reported that of n%u", is_lost ? "a" : "no", q->node);
+    return is_lost;
+}
+
+/* Says only how they differ. */
+static bool have_same_term(const struct query *q, node_id a, node_id b) {
+    uint64_t term = cluster_view(q->cluster, a)->term, other = cluster_view(q->cluster, b)->term;
+    if (term != other)
+        SAY(q, "n%u is in term %llu, and n%u in term %llu", a, (ull)term, b, (ull)other);
+    return term == other;
+}
+
+/* Says only how they differ. */
+static bool have_same_machine(const struct query *q, node_id a, node_id b) {
+    const struct process *p = &q->cluster->processes[a], *other = &q->cluster->processes[b];
+    if (p->state == other->state) return true;
+    SAY(q, "the state machines differ%s: ",
+        q->cluster->level >= LEVEL_LOG ? ", although the logs agree" : "");
+    if (p->applied == other->applied)
+        SAY(q, "n%u and n%u have applied different commands up to index %llu", a, b,
+            (ull)p->applied);
+    else
+        SAY(q, "n%u has applied commands up to index %llu, and n%u up to %llu", a, (ull)p->applied,
+            b, (ull)other->applied);
+    return false;
+}
+
+/* Without their logs, nodes are compared by their state machines and, from level 1, their terms. */
+static bool have_same_state(const struct query *q) {
+    const struct cluster *c = q->cluster;
+    node_id first = 0;
+    FOR_EACH_NODE (id, liveness_members(c)) {
+        if (!c->processes[id].is_alive) continue;
+        if (first == 0) first = id;
+        if (c->level >= LEVEL_ROLE && !have_same_term(q, first, id)) return false;
+        if (!have_same_machine(q, first, id)) return false;
+    }
+    SAY(q, first == 0 ? "no member is alive" : "all live members have applied the same commands");
+    return first != 0;
+}
+
+static bool agrees_with_leader(const struct query *q, node_id id, node_id leader) {
+    uint64_t commit = cluster_view(q->cluster, id)->commit;
+    uint64_t leader_commit = cluster_view(q->cluster, leader)->commit;
+    if (!have_same_term(q, id, leader) || !have_same_log(q, id, leader, "")) return false;
+    if (cluster_commit_bound(q->cluster, id) == cluster_commit_bound(q->cluster, leader))
+        return have_same_machine(q, id, leader);
+    SAY(q, "n%u has commit index %llu, and the leader n%u has %llu", id, (ull)commit, leader,
+        (ull)leader_commit);
+    return false;
+}
+
+/* The members are those of the leader's configuration. A member that lags comes first, because it may
+ * be why the leader has not committed its log. */
+static bool has_converged(const struct query *q) {
+    const struct cluster *c = q->cluster;
+    if (c->level < LEVEL_LOG) return have_same_state(q);
+    node_id leader = cluster_leader(c, cluster_ids(c));
+    if (leader == 0) {
+        SAY(q, "no live node leads");
+        return false;
+    }
+    struct node_members m = cluster_members(c, leader);
+    FOR_EACH_NODE (id, node_members_all(&m) & ~node_bit(leader))
+        if (c->processes[id].is_alive && !agrees_with_leader(q, id, leader)) return false;
+    const struct node_view *v = cluster_view(c, leader);
+    SAY(q, "the leader n%u has committed %llu of %llu entries, and all live members agree with it",
+        leader, (ull)v->commit, (ull)v->last);
+    return cluster_commit_bound(c, leader) == v->last;
+}
+
+/* ---- all of them ---- */
+
+/* Conditions about the memory of a node do not hold while it is down. */
+static bool needs_memory(enum form form) {
+    return form != FORM_WAITING && form != FORM_ALIVE && form != FORM_DOWN &&
+           form != FORM_LOST_DISK && form != FORM_LEADER;
+}
+
+static bool answer(const struct query *q) {
+    switch (q->statement->form) {
+    case FORM_LEADER_ANY:
+    case FORM_LEADER_NONE:
+    case FORM_LEADER: return is_leader(q);
+    case FORM_ROLE: return is_role(q);
+    case FORM_TERM_SAME:
+    case FORM_TERM: return is_term(q);
+    case FORM_VOTE_NONE:
+    case FORM_VOTE: return is_vote(q);
+    case FORM_COMMIT_LEAST:
+    case FORM_COMMIT: return is_commit(q);
+    case FORM_LAST: return is_last(q);
+    case FORM_LOG_SAME: return is_log_of(q);
+    case FORM_LOG_HAS: return has_command(q);
+    case FORM_LOG_EMPTY:
+    case FORM_LOG: return is_log(q);
+    case FORM_SNAPSHOT_AT: return is_snapshot(q);
+    case FORM_WRITES: return has_writes(q);
+    case FORM_MATCH:
+    case FORM_NEXT: return is_progress(q);
+    case FORM_APPLIED_NONE:
+    case FORM_APPLIED: return has_applied(q);
+    case FORM_ACKNOWLEDGED:
+    case FORM_REFUSED:
+    case FORM_EXPIRED:
+    case FORM_LOST: return has_become(q);
+    case FORM_REFUSED_CHANGE:
+    case FORM_REFUSED_TRANSFER: return is_request_refused(q);
+    case FORM_CONFIG_JOINT:
+    case FORM_CONFIG:
+    case FORM_LEARNERS: return is_config(q);
+    case FORM_WAITING: return has_packets(q);
+    case FORM_REPLY_READ:
+    case FORM_REPLY: return is_reply(q);
+    case FORM_READ_PENDING:
+    case FORM_READ_REFUSED:
+    case FORM_READ_NOTHING:
+    case FORM_READ_VALUE: return has_read(q);
+    case FORM_ALIVE:
+    case FORM_DOWN: return is_alive(q);
+    case FORM_LOST_DISK: return has_lost_disk(q);
+    case FORM_CONVERGED: return has_converged(q);
+    case FORM_NO_VIOLATION: SAY(q, "every check held"); return true;
+    case FORM_DEATH: SAY(q, "no node has died"); return false;
+    default: break; /* A violation ends the run, and the others are no conditions. */
+    }
+    SAY(q, "every check held");
+    return false;
+}
+
+bool condition_holds(const struct player *p, const struct statement *s, struct text *is) {
+    struct query q = {.player = p,
+                      .cluster = p->simulator->cluster,
+                      .statement = s,
+                      .node = player_node(p, s->node),
+                      .is = is};
+    if (s->node == 0 || s->form == FORM_LEADER) return answer(&q);
+    if (q.node == 0) SAY(&q, "there is no leader");
+    else if (needs_memory(s->form) && !q.cluster->processes[q.node].is_alive)
+        SAY(&q, "n%u is down", q.node);
+    else return answer(&q);
+    return false;
+}

@@ -1,0 +1,343 @@
+/* player_action.c - performs statements: most are one action, some are several. */
+#include "player_action.h"
+
+#include <assert.h>
+#include <string.h>
+
+#include "base/common/node_set.h"
+#include "condition.h"
+#include "packet_origin.h"
+
+#define STATUS_TEXT(status, text) [ACTION_##status] = (text),
+const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};
+
+static const char no_leader[] = "there is no leader";
+static const char no_copies[] = "with links=tcp no packet arrives twice";
+static const char is_ruled_out[] = "the node or a setting rules it out";
+
+/* ---- one action ---- */
+
+/* The sets without the nodes that are in both: these keep their links, as a bridge does. */
+static void set_links(const struct player *p, const struct statement *s, struct action *a) {
+    node_set side = player_set(p, s->set), other = player_set(p, s->other);
+    a->u.links.side = side & ~other;
+    a->u.links.other = other & ~side;
+}
+
+static const char *set_sync(const struct player *p, const struct statement *s, struct action *a) {
+    uint32_t pending = p->simulator->cluster->disks[a->node].pending;
+    a->u.count = s->count == 0 ? pending : (uint32_t)s->count;
+    return pending == 0 || s->count > pending ? player_status_texts[ACTION_TOO_FEW_WRITES] : NULL;
+}
+
+static const char *set_packet(struct player *p, const struct statement *s, struct action *a) {
+    const struct cluster *c = p->simulator->cluster;
+    struct packet_name name = {a->source, a->node, s->word, s->nth == 0 ? 1 : s->nth};
+    bool is_noted = p->options->played != NULL;
+    if (is_noted && s->origin.line != 0) a->slot = origin_find(p, &name, s->origin);
+    if (a->slot == 0) a->slot = packet_find(c, &name);
+    if (a->slot == 0) return player_status_texts[ACTION_NO_PACKET];
+    if (is_noted) origin_note(p, &name, &c->network.packets[a->slot]);
+    return NULL;
+}
+
+/* A node has one timer: a leader that for heartbeats, all others that for elections. */
+static const char *check_timer(const struct player *p, enum form form, node_id id) {
+    const struct process *process = &p->simulator->cluster->processes[id];
+    const struct node_impl *impl = p->simulator->cluster->impl;
+    bool is_heartbeat = node_traits(impl)->has_own_timers ? process->view.role == NODE_LEADER
+                                                          : process->timer == NODE_TIMER_HEARTBEAT;
+    if (!process->is_alive) return player_status_texts[ACTION_NODE_DOWN];
+    if (node_level(impl) < LEVEL_ROLE) return NULL;
+    if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";
+    return is_heartbeat ? "it leads, and has no election timer" : NULL;
+}
+
+static void set_corruption(const struct statement *s, struct action *a) {
+    a->nth = s->nth;
+    if (s->form == FORM_CORRUPT) a->u.index = s->count;
+    if (s->form == FORM_CORRUPT_SECTOR) a->u.sector.bit = (uint32_t)s->count;
+    if (s->form == FORM_CORRUPT_PLACE) a->u.sector.from = (uint32_t)s->count;
+    if (s->form == FORM_CORRUPT_FOREIGN) a->u.sector.is_foreign = true;
+}
+
+static const char *set_request(struct player *p, const struct statement *s, struct action *a) {
+    if (s->form == FORM_PROPOSE) return client_history_propose(&p->history, p->scenario, s, a);
+    if (s->form == FORM_OPEN) return client_history_open(&p->history, p->scenario, s, a);
+    if (s->form == FORM_READ) return client_history_read(&p->history, p->scenario, s, a);
+    return client_history_read_again(&p->history, p->scenario, s, a);
+}
+
+/* Returns NULL, or why the state does not allow the action. */
+static const char *set_operand(struct player *p, const struct statement *s, struct action *a) {
+    if (s->form == FORM_TIMEOUT || s->form == FORM_HEARTBEAT)
+        return check_timer(p, s->form, a->node);
+    if (s->form == FORM_SYNC) return set_sync(p, s, a);
+    if (s->form == FORM_SHUFFLE && s->count > UINT32_MAX) return "the seed must be below 2^32";
+    switch (action_table[a->type].operand) {
+    case OPERAND_NONE: return NULL;
+    case OPERAND_PACKET: return set_packet(p, s, a);
+    case OPERAND_NTH: a->nth = s->nth; return NULL;
+    case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return NULL;
+    case OPERAND_UNTIL:
+        a->u.until_us = s->time_us == 0 ? UINT64_MAX : player_us(p, s->time_us);
+        a->nth = s->nth;
+        return NULL;
+    case OPERAND_REQUEST: return set_request(p, s, a);
+    case OPERAND_MEMBERS:
+        a->u.wanted.voters = player_set(p, s->set);
+        a->u.wanted.learners = player_set(p, s->other);
+        a->u.wanted.is_joint = s->has_option;
+        return NULL;
+    case OPERAND_KEPT: a->u.crash.kept = (uint32_t)s->count; return NULL;
+    case OPERAND_POINT:
+        a->u.crash.point = (enum crash_point)s->word;
+        a->nth = s->nth == 0 ? 1 : s->nth;
+        a->u.crash.kept = (uint32_t)s->count;
+        return NULL;
+    case OPERAND_RATE:
+        a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->count : (int32_t)s->count;
+        return NULL;
+    case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
+    case OPERAND_STALL:
+        a->u.stall_us = player_us(p, s->time_us);
+        a->nth = s->nth == 0 ? 1 : s->nth;
+        return NULL;
+    case OPERAND_WALL:
+        a->u.wall_us = (int64_t)player_us(p, s->time_us) * (s->form == FORM_WALL_BACK ? -1 : 1);
+        return NULL;
+    case OPERAND_STORE:
+        a->u.store = (struct directory_crash){.undone = (uint32_t)s->count,
+                                              .seed = (uint16_t)s->nth,
+                                              .is_power_loss = s->form == FORM_STORE_POWER_LOSS,
+                                              .is_short = s->has_option};
+        return NULL;
+    case OPERAND_LINKS: set_links(p, s, a); return NULL;
+    case OPERAND_CORRUPTION: set_corruption(s, a); return NULL;
+    case OPERAND_TEAR:
+        a->nth = s->nth;
+        a->u.tear.sector = s->count < UINT32_MAX ? (uint32_t)s->count : UINT32_MAX;
+        a->u.tear.kind = s->form == FORM_TEAR_END    ? FILES_TEAR_END
+                         : s->form == FORM_TEAR_KILL ? FILES_TEAR_KILL
+                         : s->has_option             ? FILES_TEAR_GARBAGE
+                                                     : FILES_TEAR_OLD;
+        return NULL;
+    case OPERAND_OPTION: a->u.option = (enum node_option)s->word; return NULL;
+    case OPERAND_INTERRUPT:
+        a->nth = s->nth;
+        a->u.is_power_loss = s->form == FORM_POWER_LOSS;
+        return NULL;
+    }
+    assert(false);
+    return NULL;
+}
+
+/* The node that is asked for a configuration: the leader, unless the statement names one. */
+static node_id asked_node(const struct player *p, const struct statement *s) {
+    return player_node(p, s->source == 0 ? SCENARIO_LEADER : s->source);
+}
+
+static const char *do_action(struct player *p, const struct statement *s) {
+    struct action a = {.type = grammar_table[s->form].action,
+                       .node = player_node(p, s->node),
+                       .source = player_node(p, s->source)};
+    if (s->form == FORM_RECONFIGURE) {
+        a.node = asked_node(p, s);
+        a.source = 0;
+    }
+    bool has_nobody = (s->node != 0 && a.node == 0) || (s->source != 0 && a.source == 0);
+    if (s->form == FORM_RECONFIGURE ? a.node == 0 : has_nobody) return no_leader;
+    const char *problem = set_operand(p, s, &a);
+    if (problem != NULL) return problem;
+    if (player_broken_by(p, &a) & p->enforced)
+        return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
+    if (s->form == FORM_PROPOSE || s->form == FORM_READ)
+        player_name(p, a.u.request.command, s->name);
+    return player_status_texts[player_act(p, &a)];
+}
+
+/* ---- several packets ---- */
+
+void player_do_packets(struct player *p, enum action_type type, const struct packet_name *name) {
+    const struct cluster *c = p->simulator->cluster;
+    uint64_t newest = network_newest(&c->network);
+    uint32_t slot;
+    for (uint64_t order = 0; (slot = network_after(&c->network, order)) != 0 && !p->has_ended;) {
+        const struct packet *packet = &c->network.packets[slot];
+        order = packet->order;
+        if (order >= newest) return;
+        if (!packet_is_named(c, packet, name)) continue;
+        player_act(
+            p, &(struct action){
+                   .type = type, .slot = slot, .source = packet->source, .node = packet->target});
+    }
+}
+
+static const char *do_all(struct player *p, const struct statement *s) {
+    struct packet_name name = {player_node(p, s->source), player_node(p, s->node), s->word, 1};
+    if (packet_find(p->simulator->cluster, &name) == 0)
+        return player_status_texts[ACTION_NO_PACKET];
+    player_do_packets(p, grammar_table[s->form].action, &name);
+    return NULL;
+}
+
+/* With links=tcp a packet that is held back holds up those behind it. */
+static bool is_held(const struct player *p, const struct packet *packet) {
+    const struct cluster *c = p->simulator->cluster;
+    const struct packet_name link = {packet->source, packet->target, 0, 1};
+    uint64_t held = p->held[packet->source][packet->target];
+    if (packet->order <= held || held == 0 || c->config.links != LINKS_TCP)
+        return packet->order <= held;
+    return c->network.packets[packet_find(c, &link)].order <= held;
+}
+
+/* The oldest packet to one of the nodes that no line holds back; 0: there is none. */
+static uint32_t find_packet_to(const struct player *p, node_set targets) {
+    const struct network *n = &p->simulator->cluster->network;
+    uint32_t slot;
+    for (uint64_t order = 0; (slot = network_after(n, order)) != 0;
+         order = n->packets[slot].order) {
+        const struct packet *packet = &n->packets[slot];
+        if ((targets >> packet->target & 1) && !is_held(p, packet)) return slot;
+    }
+    return 0;
+}
+
+static const char *hold_back(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    struct packet_name name = {player_node(p, s->source), player_node(p, s->node), 0, 1};
+    if (packet_find(c, &name) == 0) return player_status_texts[ACTION_NO_PACKET];
+    p->held[name.source][name.target] = network_newest(&c->network);
+    return NULL;
+}
+
+/* Makes all pending writes of one of the nodes durable. False: there is none. */
+static bool sync_one(struct player *p, node_set nodes) {
+    const struct cluster *c = p->simulator->cluster;
+    FOR_EACH_NODE (id, nodes) {
+        bool is_hung = c->processes[id].hung_us > c->clock_us;
+        if (!c->processes[id].is_alive || is_hung || c->disks[id].pending == 0) continue;
+        struct action sync = {.type = ACTION_SYNC, .node = id};
+        sync.u.count = c->disks[id].pending;
+        return player_act(p, &sync) == ACTION_OK;
+    }
+    return false;
+}
+
+/* Lets one of the nodes take a step that it has asked for. False: none has. */
+static bool continue_one(struct player *p, node_set nodes) {
+    const struct cluster *c = p->simulator->cluster;
+    FOR_EACH_NODE (id, nodes) {
+        if (c->processes[id].has_more)
+            return player_act(p, &(struct action){.type = ACTION_CONTINUE, .node = id}) ==
+                   ACTION_OK;
+    }
+    return false;
+}
+
+/* Tells one of the nodes of a connection that a crash or a start has reset. False: there is none. */
+static bool disconnect_one(struct player *p, node_set nodes) {
+    FOR_EACH_NODE (id, nodes) {
+        node_set peers = p->simulator->cluster->processes[id].resets;
+        if (peers == 0) continue;
+        struct action a = {.type = ACTION_DISCONNECT, .node = id, .source = node_set_first(peers)};
+        return player_act(p, &a) == ACTION_OK;
+    }
+    return false;
+}
+
+const char *player_settle(struct player *p, node_set nodes, const struct statement *until) {
+    enum { ACTIONS_MAX = 100000 };
+    for (uint32_t i = 0; i < ACTIONS_MAX && !p->has_ended; i++) {
+        if (until != NULL && condition_holds(p, until, NULL)) return NULL;
+        uint32_t slot = find_packet_to(p, nodes);
+        struct action deliver = {.type = ACTION_DELIVER, .slot = slot};
+        if (slot != 0) player_act(p, &deliver);
+        else if (!continue_one(p, nodes) && !sync_one(p, nodes) && !disconnect_one(p, nodes))
+            return NULL;
+    }
+    return p->has_ended ? NULL : "the cluster does not settle: messages keep causing new messages";
+}
+
+/* ---- links ---- */
+
+static const char *do_links(struct player *p, const struct statement *s) {
+    node_id source = player_node(p, s->source), node = player_node(p, s->node);
+    if (node == 0 || (s->source != 0 && source == 0)) return no_leader;
+    node_set others = cluster_ids(p->simulator->cluster) & ~node_bit(node);
+    struct action a = {.type = grammar_table[s->form].action};
+    a.u.links.side = node_bit(s->form == FORM_ISOLATE ? node : source);
+    a.u.links.other = s->form == FORM_ISOLATE ? others : node_bit(node);
+    player_act(p, &a);
+    return NULL;
+}
+
+/* ---- members ---- */
+
+/* Asks for the configuration of that node with one member more or less. */
+static const char *do_member(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    struct action a = {.type = ACTION_RECONFIGURE, .node = asked_node(p, s)};
+    node_id id = player_node(p, s->node);
+    if (a.node == 0 || id == 0) return no_leader;
+    if (!c->processes[a.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
+    struct node_members m = cluster_members(c, a.node);
+    node_set one = node_bit(id);
+    bool is_voter = s->form == FORM_ADD || s->form == FORM_PROMOTE;
+    a.u.wanted.voters = is_voter ? m.voters | one : m.voters & ~one;
+    a.u.wanted.learners = s->form == FORM_ADD_LEARNER ? m.learners | one : m.learners & ~one;
+    player_act(p, &a);
+    return NULL;
+}
+
+/* ---- the liveness phase, before it begins ---- */
+
+static const char *place_outside(struct player *p, const struct statement *s) {
+    node_id id = player_node(p, s->node);
+    if (id == 0) return no_leader;
+    p->liveness.outside |= node_bit(id);
+    p->liveness.links[id] = player_node(p, s->source);
+    p->liveness.places[id] = s->form == FORM_OUTSIDE_LINKED ? OUTSIDE_LINKED
+                             : s->form == FORM_OUTSIDE_HUNG ? OUTSIDE_HUNG
+                                                            : OUTSIDE_CUT_OFF;
+    return NULL;
+}
+
+static const char *plan_finally(struct player *p, const struct statement *s) {
+    node_id id = player_node(p, s->node);
+    return id == 0 && s->node != 0 ? no_leader : liveness_script_add(&p->liveness, s, id);
+}
+
+const char *player_do(struct player *p, const struct statement *s) {
+    bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
+    if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
+        return player_status_texts[ACTION_UNSUPPORTED];
+    if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
+    switch (s->form) {
+    case FORM_DELIVER_LINK:
+    case FORM_DELIVER_TO:
+    case FORM_DELIVER_ALL:
+    case FORM_DROP_LINK:
+    case FORM_DROP_TO:
+    case FORM_DUPLICATE_LINK: return do_all(p, s);
+    case FORM_HOLD: return hold_back(p, s);
+    case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
+    case FORM_SETTLE_SOME: return player_settle(p, player_set(p, s->set), NULL);
+    case FORM_ISOLATE:
+    case FORM_CUT_ONE_WAY:
+    case FORM_CUT: return do_links(p, s);
+    case FORM_ADD:
+    case FORM_ADD_LEARNER:
+    case FORM_PROMOTE:
+    case FORM_REMOVE: return do_member(p, s);
+    case FORM_OUTSIDE_LINKED:
+    case FORM_OUTSIDE_HUNG:
+    case FORM_OUTSIDE: return place_outside(p, s);
+    case FORM_FINALLY_SLOW:
+    case FORM_FINALLY_REMOVE:
+    case FORM_FINALLY_ROUND:
+    case FORM_FINALLY_AWAY:
+    case FORM_FINALLY_BURSTS: return plan_finally(p, s);
+    default: return do_action(p, s);
+    }
+}

@@ -1,0 +1,72 @@
+/* player_elect.c - repeats a node's election until it wins. The first attempts fire only its own timer.
+ * The later ones are forced: they also end the leader stickiness of its peers. */
+#include "player_elect.h"
+
+#include "base/common/node_set.h"
+#include "condition.h"
+#include "player_action.h"
+
+enum {
+    ATTEMPTS_MAX = 12,
+    /* In manual mode only. In timed mode, the timers of the peers are due after the first attempt. */
+    UNFORCED_ATTEMPTS = 3,
+    /* A node may be sticky for its longest election timeout, which is twice its shortest. */
+    PEER_TIMEOUTS = 2
+};
+
+static void time_out(struct player *p, node_id id, int count) {
+    for (int i = 0; i < count; i++) {
+        player_finish_event(p, id);
+        if (p->has_ended || cluster_view(p->simulator->cluster, id)->role == NODE_LEADER) return;
+        player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
+    }
+}
+
+static node_set running_peers(const struct cluster *c, node_id id) {
+    node_set peers = 0;
+    FOR_EACH_NODE (peer, cluster_ids(c) & ~node_bit(id)) {
+        bool is_running =
+            c->processes[peer].is_alive && c->processes[peer].resume_us <= c->clock_us;
+        if (is_running && !network_is_cut(&c->network, id, peer)) peers |= node_bit(peer);
+    }
+    return peers;
+}
+
+/* The peers lose their packets, so that none of them wins. The candidate keeps its own, because an RPC
+ * layer may send no further request until the last one is answered. */
+static void start_election(struct player *p, node_id id, bool is_forced) {
+    int peer_timeouts = is_forced ? PEER_TIMEOUTS : 0;
+    FOR_EACH_NODE (peer, running_peers(p->simulator->cluster, id)) {
+        time_out(p, peer, peer_timeouts);
+        player_finish_event(p, peer);
+        player_do_packets(p, ACTION_DROP, &(struct packet_name){.source = peer, .nth = 1});
+    }
+    time_out(p, id, peer_timeouts + 1); /* The last one is in a term in which no peer has voted. */
+}
+
+static void await_votes(struct player *p, const struct statement *leads) {
+    const struct cluster *c = p->simulator->cluster;
+    uint64_t until_us = c->clock_us + c->config.election_us_min;
+    if (c->is_manual) player_settle(p, cluster_ids(c), leads);
+    else
+        while (!p->has_ended && (leads == NULL || !condition_holds(p, leads, NULL)))
+            if (!player_run_event(p, until_us)) return;
+}
+
+const char *player_elect(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    const struct statement leads = {.form = FORM_LEADER, .node = player_node(p, s->node)};
+    if (leads.node == 0) return "there is no leader";
+    if (!c->processes[leads.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
+    if (c->level < LEVEL_ROLE) {
+        start_election(p, leads.node, true);
+        await_votes(p, NULL);
+        return NULL;
+    }
+    for (int attempt = 0; !p->has_ended && !condition_holds(p, &leads, NULL); attempt++) {
+        if (attempt == ATTEMPTS_MAX) return "the node wins none of its elections";
+        start_election(p, leads.node, attempt >= (c->is_manual ? UNFORCED_ATTEMPTS : 1));
+        await_votes(p, &leads);
+    }
+    return NULL;
+}

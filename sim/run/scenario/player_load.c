@@ -1,0 +1,41 @@
+/* player_load.c - proposes commands one after the other, and keeps the logs short. */
+#include "player_load.h"
+
+#include "cluster/world/command.h"
+#include "cluster/world/node_options.h"
+#include "player_action.h"
+
+/* Its number is above those of sessions and of named commands (client_history.c). */
+enum { LOAD_CLIENT = 99 };
+
+static bool may_take_snapshot(const struct cluster *c, node_id id) {
+    if (!c->processes[id].is_alive) return false;
+    if (node_traits(c->impl)->has_own_snapshots)
+        return (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
+    return cluster_may_compact(c, id);
+}
+
+static void offer_snapshots(struct player *p) {
+    const struct cluster *c = p->simulator->cluster;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        bool is_due = p->loaded % node_options_compact_after(c, id) == 0;
+        if (is_due && !p->has_ended && may_take_snapshot(c, id))
+            player_act(p, &(struct action){.type = ACTION_SNAPSHOT, .node = id});
+    }
+}
+
+const char *player_load(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    node_id id = player_node(p, s->node);
+    if (id == 0) return "there is no leader";
+    const char *problem = NULL;
+    for (uint64_t i = 0; i < s->count && problem == NULL && !p->has_ended; i++) {
+        struct action propose = {.type = ACTION_PROPOSE, .node = id};
+        propose.u.request.command = command_of(LOAD_CLIENT, ++p->loaded);
+        problem = player_status_texts[player_act(p, &propose)];
+        if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);
+        if (problem == NULL) offer_snapshots(p);
+        if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);
+    }
+    return problem;
+}

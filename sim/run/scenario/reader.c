@@ -1,0 +1,313 @@
+/* reader.c - words, and what was expected instead of them. */
+#include "reader.h"
+
+#include <ctype.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/spelling.h"
+
+void reader_begin(struct reader *r, struct scenario *scenario, const char *line) {
+    r->line = r->at = r->furthest = line;
+    r->scenario = scenario;
+    r->is_brief = false;
+    r->expected.count = r->meant.count = 0;
+    r->complaint[0] = 0;
+}
+
+/* ---- words ---- */
+
+void reader_skip_blanks(struct reader *r) {
+    while (*r->at == ' ' || *r->at == '\t') r->at++;
+}
+
+bool reader_is_at_end(struct reader *r) {
+    reader_skip_blanks(r);
+    return *r->at == 0 || *r->at == '#';
+}
+
+/* Letters, digits and what may stand between them in a name. */
+static bool is_of_word(char c) { return isalnum((unsigned char)c) || c == '-' || c == '_'; }
+
+size_t reader_word_length(const char *at) {
+    size_t length = 0;
+    while (at[length] != 0 && strchr(" \t#{}()=,", at[length]) == NULL) length++;
+    return length == 0 && *at != 0 ? 1 : length;
+}
+
+/* False: what is missing here does not matter, since another pattern fitted further. */
+static bool is_furthest(struct reader *r) {
+    if (r->is_brief || r->at < r->furthest) return false;
+    if (r->at > r->furthest) r->expected.count = r->meant.count = 0;
+    r->furthest = r->at;
+    return true;
+}
+
+/* Most words differ in their first letter: comparing it first makes reading twice as fast. */
+static bool begins_with(const char *text, const char *word, size_t length) {
+    return *text == *word && strncmp(text, word, length) == 0;
+}
+
+static void add_once(struct reader_words *list, const char *text, size_t length) {
+    for (uint32_t i = 0; i < list->count; i++)
+        if (list->words[i].length == length && begins_with(list->words[i].text, text, length))
+            return;
+    if (list->count == READER_WORDS_MAX) return;
+    list->words[list->count].text = text;
+    list->words[list->count++].length = length;
+}
+
+bool reader_take_part(struct reader *r, const char *word, size_t length) {
+    reader_skip_blanks(r);
+    bool is_here = begins_with(r->at, word, length);
+    if (is_here && is_of_word(word[length - 1]) && is_of_word(r->at[length])) is_here = false;
+    if (is_here) {
+        r->at += length;
+        return true;
+    }
+    if (is_furthest(r)) {
+        add_once(&r->expected, word, length);
+        add_once(&r->meant, word, length);
+    }
+    return false;
+}
+
+bool reader_take(struct reader *r, const char *word) {
+    return reader_take_part(r, word, strlen(word));
+}
+
+bool reader_number(struct reader *r, uint64_t max, const char *what, uint64_t *out) {
+    const char *at = r->at;
+    uint64_t number = 0;
+    if (!isdigit((unsigned char)*at)) return reader_expect(r, what);
+    for (; isdigit((unsigned char)*at); at++) {
+        uint64_t digit = (uint64_t)(*at - '0');
+        if (digit > max || number > (max - digit) / 10)
+            return reader_complain(r, r->at, "the number is above %llu", (unsigned long long)max);
+        number = number * 10 + digit;
+    }
+    r->at = at;
+    *out = number;
+    return true;
+}
+
+/* ---- errors ---- */
+
+bool reader_expect(struct reader *r, const char *what) {
+    reader_skip_blanks(r);
+    if (is_furthest(r)) add_once(&r->expected, what, strlen(what));
+    return false;
+}
+
+void reader_suggest(struct reader *r, const char *word) {
+    if (is_furthest(r)) add_once(&r->meant, word, strlen(word));
+}
+
+bool reader_complain(struct reader *r, const char *at, const char *format, ...) {
+    if (r->complaint[0] != 0) return false;
+    va_list args;
+    va_start(args, format);
+    vsnprintf(r->complaint, sizeof r->complaint, format, args);
+    va_end(args);
+    r->complaint_at = at;
+    return false;
+}
+
+/* The place of the word that is closest to what stands there; `count`: none is close. */
+static uint32_t closest(const struct reader *r, size_t length) {
+    uint32_t best = r->meant.count;
+    /* A misplaced `expect` is no misspelling of `elect`. */
+    if (length == strlen("expect") && memcmp(r->furthest, "expect", length) == 0) return best;
+    uint32_t least = length < 4 ? 2 : 3; /* Less than this many letters may differ. */
+    for (uint32_t i = 0; i < r->meant.count; i++) {
+        uint32_t d = spelling_distance(r->furthest, length, r->meant.words[i].text,
+                                       r->meant.words[i].length);
+        if (d >= least || d >= length) continue;
+        least = d;
+        best = i;
+    }
+    return best;
+}
+
+/* Words of other projects, and ours for the same. */
+static const char *const foreign[][2] = {
+    {"campaign", "timeout"},
+    {"election", "timeout"},
+    {"tick-election", "timeout"},
+    {"tick-heartbeat", "heartbeat"},
+    {"stabilize", "settle"},
+    {"replicate", "deliver"},
+    {"send", "deliver"},
+    {"deliver-msgs", "deliver"},
+    {"tick", "run"},
+    {"wait", "run"},
+    {"sleep", "run"},
+    {"kill", "crash"},
+    {"recover", "restart"},
+    {"disconnect", "isolate"},
+    {"connect", "heal"},
+    {"reconnect", "heal"},
+    {"append", "propose"},
+    {"submit", "propose"},
+    {"put", "propose"},
+    {"write", "propose"},
+    {"fsync", "sync"},
+    {"flush", "sync"},
+    {"compact", "snapshot"},
+    {"transfer-leadership", "transfer"},
+    {"propose-conf-change", "reconfigure"},
+    {"add-nodes", "cluster"},
+    {"nodes", "cluster"},
+    {"servers", "cluster"},
+    {"assert", "expect"},
+    {"check", "expect"},
+};
+
+/* Our word for one of another project, if it may stand there; NULL: none. */
+static const char *translate(const struct reader *r, size_t length) {
+    for (size_t i = 0; i < sizeof foreign / sizeof foreign[0]; i++) {
+        if (strlen(foreign[i][0]) != length || !begins_with(r->furthest, foreign[i][0], length))
+            continue;
+        for (uint32_t j = 0; j < r->meant.count; j++)
+            if (r->meant.words[j].length == strlen(foreign[i][1]) &&
+                begins_with(foreign[i][1], r->meant.words[j].text, r->meant.words[j].length))
+                return foreign[i][1];
+    }
+    return NULL;
+}
+
+/* What word processors and web pages put in place of the characters of the language, in UTF-8 and
+ * as Windows stores them in one byte. NULL: the text goes on with something else. */
+static const char *name_lookalike(const char *at) {
+    static const struct {
+        const char *what;
+        const char *const forms[18];
+    } lookalikes[] = {
+        {"a non-ASCII space; expected a plain space",
+         {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u200b", "\u202f", "\u3000", "\ufeff",
+          "\xa0"}},
+        {"a typographic quotation mark; expected \"",
+         {"\u201c", "\u201d", "\u201e", "\u201f", "\u00ab", "\u00bb", "\u2018", "\u2019", "\u201a",
+          "\u2033", "\uff02", "\x93", "\x94", "\x84", "\x91", "\x92", "\xab", "\xbb"}},
+        {"a typographic dash; expected - or --",
+         {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2212", "\x96", "\x97"}},
+        {"a typographic arrow; expected ->", {"\u2192", "\u21d2", "\u27f6"}},
+        {"a typographic ellipsis; expected ..", {"\u2026", "\x85"}},
+    };
+    enum { COUNT = sizeof lookalikes / sizeof lookalikes[0] };
+    for (size_t i = 0; i < COUNT; i++)
+        for (size_t j = 0; j < 18 && lookalikes[i].forms[j] != NULL; j++)
+            if (strncmp(at, lookalikes[i].forms[j], strlen(lookalikes[i].forms[j])) == 0)
+                return lookalikes[i].what;
+    return NULL;
+}
+
+static void add_expected(const struct reader_words *list, struct text *out) {
+    enum { SHOWN_MAX = 8 };
+    if (list->count > SHOWN_MAX) {
+        text_add(out, "one of 'raftsim list statements'");
+        return;
+    }
+    for (uint32_t i = 0; i < list->count; i++) {
+        const char *before = i == 0 ? "" : i + 1 == list->count ? " or " : ", ";
+        text_add(out, "%s%.*s", before, (int)list->words[i].length, list->words[i].text);
+    }
+}
+
+uint32_t reader_explain(const struct reader *r, struct text *out) {
+    if (r->complaint[0] != 0) {
+        text_add(out, "%s", r->complaint);
+        return (uint32_t)(r->complaint_at - r->line) + 1;
+    }
+    const char *lookalike = name_lookalike(r->furthest);
+    if (lookalike != NULL) {
+        text_add(out, "%s", lookalike);
+        return (uint32_t)(r->furthest - r->line) + 1;
+    }
+    size_t length = reader_word_length(r->furthest);
+    bool is_end = *r->furthest == 0 || *r->furthest == '#';
+    const char *ours = translate(r, length);
+    if (is_end) text_add(out, "the statement is incomplete");
+    else text_add(out, "'%.*s' is not valid here", (int)(length < 40 ? length : 40), r->furthest);
+    uint32_t meant = is_end ? r->meant.count : closest(r, length);
+    if (ours != NULL) {
+        text_add(out, "; did you mean '%s'?", ours);
+    } else if (meant < r->meant.count) {
+        text_add(out, "; did you mean '%.*s'?", (int)r->meant.words[meant].length,
+                 r->meant.words[meant].text);
+    } else if (r->expected.count > 0) {
+        text_add(out, "; expected ");
+        add_expected(&r->expected, out);
+    }
+    return (uint32_t)(r->furthest - r->line) + 1;
+}
+
+/* ---- parts of several kinds of arguments ---- */
+
+uint8_t reader_find_word(const char *const *words, const char *word, size_t length) {
+    for (uint8_t i = 1; words[i] != NULL; i++)
+        if (strlen(words[i]) == length && memcmp(words[i], word, length) == 0) return i;
+    return 0;
+}
+
+bool reader_node(struct reader *r, const char *what, node_id *out) {
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    uint64_t id;
+    if (*r->at != 'n' || !isdigit((unsigned char)r->at[1])) return reader_expect(r, what);
+    r->at++;
+    bool is_number = reader_number(r, UINT32_MAX, what, &id);
+    if (!is_number || isalnum((unsigned char)*r->at)) {
+        r->at = begin;
+        return reader_expect(r, what);
+    }
+    if (id == 0 || id > r->node_count)
+        return reader_complain(r, begin, "there is no node n%llu; the cluster has n1 to n%u",
+                               (unsigned long long)id, r->node_count);
+    *out = (node_id)id;
+    return true;
+}
+
+bool reader_set(struct reader *r, node_set *out) {
+    *out = 0;
+    if (!reader_take(r, "{")) return false;
+    while (!reader_take(r, "}")) {
+        node_id id = 0;
+        if (!reader_node(r, "a node such as n2", &id)) return false;
+        *out |= node_bit(id);
+    }
+    return true;
+}
+
+bool reader_keep_text(struct reader *r, const char *from, size_t length, text_id *out) {
+    *out = scenario_add_text(r->scenario, from, length);
+    r->at = from + length;
+    return true;
+}
+
+size_t reader_quoted_length(struct reader *r) {
+    if (*r->at != '"') return 0;
+    size_t length = strcspn(r->at + 1, "\"");
+    if (r->at[1 + length] == '"') return length + 2;
+    reader_complain(r, r->at, "the text has no closing quotation mark");
+    return 0;
+}
+
+/* "c1.3": number 3 of client 1, as recorded runs have it; 0: the text is something else. */
+static size_t literal_length(const char *at) {
+    if (*at != 'c') return 0;
+    size_t length = 1 + strspn(at + 1, "0123456789");
+    if (length == 1 || at[length] != '.') return 0;
+    size_t digits = strspn(at + length + 1, "0123456789");
+    return digits > 0 ? length + 1 + digits : 0;
+}
+
+/* A command keeps its quotes: they distinguish it from one of a recorded run. */
+bool reader_command(struct reader *r, const char *what, text_id *out) {
+    reader_skip_blanks(r);
+    size_t length = reader_quoted_length(r);
+    if (length == 0) length = literal_length(r->at);
+    if (length == 0 || length == 2) return reader_expect(r, what);
+    return reader_keep_text(r, r->at, length, out);
+}

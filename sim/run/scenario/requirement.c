@@ -1,0 +1,251 @@
+/* requirement.c - compares each statement with the declarations and the level of a node. */
+#include "requirement.h"
+
+#include <string.h>
+
+#include "base/common/node_set.h"
+#include "check/rules/observables.h"
+#include "node/catalog/needs.h"
+#include "node/catalog/node_mixed.h"
+
+/* ---- capabilities ---- */
+
+static const char *name_capability(uint32_t flag) {
+    switch (flag) {
+    case 0: return NULL;
+    case NODE_HAS_SESSIONS: return "client sessions";
+    case NODE_HAS_READS: return "reads";
+    case NODE_REPEATS_READS: return "retried reads";
+    case NODE_HAS_STORE: return "a durable state machine";
+    case NODE_SURVIVES_TEARS: return "torn writes";
+    case NODE_HAS_TRANSFERS: return "leadership transfers";
+    case NODE_HAS_CHANGES: return "membership changes";
+    case NODE_HAS_PRE_VOTE: return "pre-vote";
+    case NODE_HAS_CHECK_QUORUM: return "check-quorum";
+    case NODE_HAS_FORMAT: return "a sector format";
+    case NODE_HAS_RECOVERY: return "recovery from corruption";
+    case NODE_HAS_BUILDS: return "a second build, as in 'node A->B'";
+    default: assert(false); return NULL;
+    }
+}
+
+static bool declares(const struct node_impl *impl, uint32_t capability) {
+    return (node_declarations(impl)->capabilities & capability) != 0;
+}
+
+static bool fails_save(const struct statement *s) {
+    return s->form == FORM_FAIL_WRITE || s->form == FORM_FAIL_SYNC;
+}
+
+/* These statements can run on any node, but they test nothing unless it declares the capability. */
+static const char *missing_effect(const struct statement *s, const struct node_impl *impl) {
+    /* Unless a node is told of a failed write, its process just exits. */
+    bool is_told = (impl->supports & NODE_HEARS_FAILURES) ||
+                   (fails_save(s) && declares(impl, HOST_FILE_ERRORS));
+    if ((fails_save(s) || s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL) && !is_told)
+        return "handling of failed writes";
+    if (s->form != FORM_CHECK) return NULL;
+    bool needs_resets = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
+    if (needs_resets && !node_resets_timer(impl)) return "timer resets";
+    bool needs_next = s->word == CHECK_NEXT_ABOVE_MATCH + 1;
+    return needs_next && !(impl->supports & NODE_HAS_NEXT) ? "next indexes" : NULL;
+}
+
+/* ---- what a node rules out ---- */
+
+static const char *ruled_out_by_host(const struct statement *s, const struct node_impl *impl) {
+    switch (s->form) {
+    case FORM_START: return "a prepared disk (`start`)";
+    case FORM_NEXT: return impl->supports & NODE_HAS_NEXT ? NULL : "next indexes";
+    case FORM_CORRUPT: return "a known place of an entry in the files";
+    case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
+    case FORM_CRASH:
+    case FORM_CRASH_BEFORE:
+    case FORM_TEAR_KILL:
+    case FORM_SHUTDOWN:
+    case FORM_STOP: return node_may_crash(impl) ? NULL : "crashes";
+    case FORM_TEAR_FILE:
+    case FORM_TEAR_END:
+    case FORM_FAIL_SYNC:
+    case FORM_SYNC_HANG:
+    case FORM_SYNC_FULL:
+    case FORM_SYNC_FAIL:
+        return node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? "synced writes" : NULL;
+    default: return NULL;
+    }
+}
+
+static bool fails_file_call(const struct statement *s) {
+    const struct grammar_row *row = &grammar_table[s->form];
+    return row->kind == KIND_ACTION && row->action != ACTION_TYPE_COUNT &&
+           action_table[row->action].fails != FILES_NO_CALL;
+}
+
+/* The statement would break a promise that raftsim makes to the node. */
+static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
+    bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
+                         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1);
+    if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
+    if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
+    if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
+    if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
+    bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
+    if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
+    if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
+    if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
+        return "the files of host.h";
+    bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
+                       s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
+    if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";
+    if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
+        return "a log that does not begin with a configuration";
+    return NULL;
+}
+
+/* ---- levels ---- */
+
+static enum level level_of_statement(const struct statement *s) {
+    switch (s->form) {
+    case FORM_VIOLATION: return check_level(s->word - 1);
+    case FORM_LOST_DISK: return LEVEL_NODE_H;
+    case FORM_NEXT:
+    case FORM_MATCH: return LEVEL_REPLICATION;
+    case FORM_FINALLY_REMOVE:
+    case FORM_COMMIT_LEAST:
+    case FORM_COMMIT:
+    case FORM_LAST:
+    case FORM_LOG_SAME:
+    case FORM_LOG_HAS:
+    case FORM_LOG_EMPTY:
+    case FORM_LOG:
+    case FORM_SNAPSHOT_AT:
+    case FORM_LOST:
+    case FORM_CONFIG_JOINT:
+    case FORM_CONFIG:
+    case FORM_LEARNERS:
+    case FORM_ADD_LEARNER: /* These four start from the node's present configuration. */
+    case FORM_ADD:
+    case FORM_PROMOTE:
+    case FORM_REMOVE: return LEVEL_LOG;
+    case FORM_LEADER_ANY:
+    case FORM_LEADER_NONE:
+    case FORM_LEADER:
+    case FORM_ROLE:
+    case FORM_TERM_SAME:
+    case FORM_TERM:
+    case FORM_FINALLY_SLOW:
+    case FORM_FINALLY_ROUND:
+    case FORM_VOTE_NONE:
+    case FORM_VOTE: return LEVEL_ROLE;
+    default: break;
+    }
+    bool names_leader = s->node == SCENARIO_LEADER || s->source == SCENARIO_LEADER ||
+                        s->set == SCENARIO_FOLLOWERS || s->other == SCENARIO_FOLLOWERS ||
+                        (s->form == FORM_RECONFIGURE && s->source == 0);
+    return names_leader ? LEVEL_ROLE : LEVEL_CALLS;
+}
+
+/* Of the checks that the lines `check` name, one is enough. */
+static enum level level_of_scenario(const struct scenario *s) {
+    enum level most = LEVEL_CALLS, least_check = LEVEL_NODE_H;
+    for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
+         line++) {
+        if (level_of_statement(line) > most) most = level_of_statement(line);
+        if (line->form == FORM_CHECK && check_level(line->word - 1) < least_check)
+            least_check = check_level(line->word - 1);
+    }
+    return scenario_find(s, FORM_CHECK) != NULL && least_check > most ? least_check : most;
+}
+
+static enum level level_of_run(const struct scenario *s, const struct subject *node) {
+    struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    if (node->observe != OBSERVE_ALL) config.observe = node->observe;
+    return needs_level(node->impl, &config);
+}
+
+/* ---- whole scenarios ---- */
+
+static bool is_written_for(const struct scenario *s, const struct subject *node) {
+    return strcmp(setup_node(s), node->impl->name) == 0 && !node->must_be_tested;
+}
+
+static bool has_larger_commands(const struct scenario *s, const struct host_impl *host) {
+    enum { COMMAND_MAX_DEFAULT = 64 };
+    uint32_t max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
+    return setup_read(s, setup_seed(s)).settings.config.command_size > max;
+}
+
+static bool has_mixed_pre_vote(const struct scenario *s) {
+    const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    for (uint32_t id = 2; id <= config.nodes + config.spares; id++)
+        if ((config.pre_vote >> id % 8 & 1) != (config.pre_vote >> 1 & 1)) return true;
+    return false;
+}
+
+/* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
+ * options that the node ignores. A regression test is such a recording without the name. */
+const char *requirement_missing(const struct scenario *s, const struct subject *node) {
+    static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
+                                         [LEVEL_LOG] = "level 2",
+                                         [LEVEL_REPLICATION] = "level 3",
+                                         [LEVEL_NODE_H] = "state that no level reveals"};
+    const struct node_impl *impl = node->impl;
+    bool is_named = is_written_for(s, node) || scenario_is_regression_test(s);
+    uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
+    bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
+    if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        const struct statement *line = &s->statements[i];
+        const char *missing = name_capability(setup_capability(s, line) & ~supports);
+        if (missing == NULL && !is_named) missing = ruled_out(line, impl);
+        if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
+        if (missing != NULL) return missing;
+    }
+    if (!is_named && has_larger_commands(s, node_declarations(impl)))
+        return "commands above `command_max`";
+    if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
+        return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
+    enum level needed = level_of_scenario(s);
+    return needed > level_of_run(s, node) ? levels[needed] : NULL;
+}
+
+static bool has_other_quorums(const struct scenario *s, const struct host_impl *host) {
+    const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
+    for (uint32_t voters = config.nodes; voters <= config.nodes + config.spares; voters++)
+        if (host->election_quorum[voters] > voters / 2 + 1 ||
+            host->commit_quorum[voters] > voters / 2 + 1)
+            return true;
+    return false;
+}
+
+static bool is_unmet(const struct play_result *result) {
+    return result->outcome == PLAY_UNMET || result->outcome == PLAY_IMPOSSIBLE;
+}
+
+const char *requirement_of_setup(const struct scenario *s, const struct play_result *result) {
+    if (!is_unmet(result)) return NULL;
+    for (size_t i = result->statement + 1; i-- > 0;) {
+        const struct statement *mark = &s->statements[i];
+        if (statement_marks_setup(mark))
+            return mark->form == FORM_SETUP ? scenario_text(s, mark->name) : NULL;
+    }
+    return NULL;
+}
+
+/* A scenario that was not written for this node presumes that its quorums are majorities. */
+const char *requirement_unmet(const struct scenario *s, const struct subject *node,
+                              const struct play_result *result) {
+    const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
+    const char *setup = requirement_of_setup(s, result);
+    if (!is_unmet(result)) return NULL;
+    const struct host_impl *host = node_declarations(node->impl);
+    bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
+    if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
+    return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
+}
+
+const char *requirement_broken(const struct scenario *s, const struct subject *node,
+                               const struct play_result *result) {
+    if (result->broken == 0 || is_written_for(s, node)) return NULL;
+    return guarantees_rule_out(result->broken);
+}

@@ -1,0 +1,354 @@
+/* scenario_play.c - runs the statements in order. Each one lets time pass, performs actions
+ * (player_action.h) or evaluates a condition (condition.h). */
+#include "scenario_play.h"
+
+#include <assert.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "check/describe/performed_text.h"
+#include "check_list.h"
+#include "cluster/engine/engine.h"
+#include "condition.h"
+#include "node/catalog/declared_options.h"
+#include "node/catalog/node_pair.h"
+#include "player_action.h"
+#include "player_elect.h"
+#include "player_load.h"
+#include "scenario_print.h"
+
+/* ---- time ---- */
+
+static uint64_t now_us(const struct player *p) { return p->simulator->cluster->clock_us; }
+static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + player_us(p, us); }
+
+/* Settles the cluster until the condition holds. With `tick`, the node's timer fires whenever
+ * nothing else is left to do. */
+static void settle_until(struct player *p, const struct statement *s) {
+    enum { TICKS_MAX = 200 }; /* A call may time out only after dozens of heartbeats. */
+    const struct cluster *c = p->simulator->cluster;
+    node_id id = player_node(p, s->ticked);
+    for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
+        if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
+        bool leads = cluster_view(c, id)->role == NODE_LEADER;
+        struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
+        if (player_act(p, &fire) != ACTION_OK) return;
+    }
+}
+
+/* True if the condition has come to hold by then or, in mode manual, before nothing waits any more.
+ */
+static bool run_until(struct player *p, const struct statement *s, uint64_t until_us) {
+    const struct cluster *c = p->simulator->cluster;
+    if (c->is_manual) settle_until(p, s);
+    while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us)) continue;
+    return condition_holds(p, s, NULL);
+}
+
+/* ---- the liveness phase ---- */
+
+/* The client history follows the liveness phase, which run_resume() drives. */
+struct liveness_observer {
+    struct observer observer; /* First: the observer is this. */
+    struct player *player;
+};
+
+static void observe_liveness(struct observer *self, const struct cluster *c,
+                             const struct performed *performed) {
+    (void)performed;
+    client_history_observe(&((struct liveness_observer *)self)->player->history, c);
+}
+
+/* Nodes that crashed come back, unless they were stopped or have lost their vote, and nodes that were
+ * paused go on. */
+static void revive(struct player *p) {
+    struct cluster *c = p->simulator->cluster;
+    for (node_id id = 1; id <= cluster_count(c); id++) {
+        struct action resume = {.type = ACTION_RESUME, .node = id};
+        if (c->processes[id].resume_us > c->clock_us) player_act(p, &resume);
+    }
+    c->gone = p->stopped | c->unrecoverable;
+}
+
+/* Clients of the workload go on with the numbers of recorded ones. */
+static void release(struct player *p) {
+    struct cluster *c = p->simulator->cluster;
+    cluster_release(c, &p->choices);
+    for (int i = 0; i <= CONFIG_CLIENTS_MAX; i++)
+        c->clients[i].number = p->history.recorded[i].number;
+}
+
+static void run_liveness(struct player *p, const struct statement *s) {
+    struct cluster *c = p->simulator->cluster;
+    struct liveness_observer observer = {.observer = {observe_liveness, c->observer}, .player = p};
+    struct run_result result;
+    revive(p);
+    if (p->has_ended) return;
+    if (c->is_manual) release(p);
+    if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~player_set(p, s->set);
+    p->liveness.agenda.has_stay = s->has_option || s->source != 0;
+    p->liveness.agenda.follower = player_node(p, s->source);
+    p->liveness.agenda.removals =
+        s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
+    p->liveness.agenda.target = player_node(p, s->node);
+    c->choices = &p->liveness.choices;
+    c->observer = &observer.observer;
+    run_resume(p->simulator, &result);
+    c->observer = observer.observer.next;
+    p->has_ended = result.outcome != RUN_PASSED;
+    if (s->time_us == 0 || result.liveness_us <= player_us(p, s->time_us) || p->has_ended) return;
+    struct text t = text_begin(p->result->text, sizeof p->result->text);
+    text_add(&t, "it took ");
+    text_add_seconds(&t, result.liveness_us);
+    p->result->outcome = PLAY_UNMET;
+}
+
+/* ---- statements ---- */
+
+static void fail(struct player *p, enum play_outcome outcome, const char *why) {
+    if (p->options->is_lenient || (p->is_regression_test && outcome == PLAY_IMPOSSIBLE)) {
+        p->result->skipped++;
+        if (p->options->played != NULL) p->options->played[p->result->statement].is_skipped = true;
+        return;
+    }
+    p->result->outcome = outcome;
+    snprintf(p->result->text, sizeof p->result->text, "%s", why);
+}
+
+static void expect(struct player *p, const struct statement *s) {
+    char is[300] = "";
+    struct text text = text_begin(is, sizeof is);
+    if (p->options->is_lenient) return;
+    bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
+    bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
+    if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;
+    condition_holds(p, s, &text);
+    fail(p, PLAY_UNMET, is);
+}
+
+/* False: that time has already passed. */
+static bool pass_time(struct player *p, const struct statement *s) {
+    if (s->clause != CLAUSE_AT && s->clause != CLAUSE_AFTER) return true;
+    uint64_t until_us =
+        s->clause == CLAUSE_AT ? player_us(p, s->clause_us) : after(p, s->clause_us);
+    if (until_us < now_us(p)) return false;
+    player_run(p, until_us);
+    return true;
+}
+
+static void play(struct player *p, const struct statement *s) {
+    if (s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE) {
+        expect(p, s);
+        return;
+    }
+    if (s->clause == CLAUSE_UNTIL) {
+        char is[300] = "";
+        struct text text = text_begin(is, sizeof is);
+        if (run_until(p, s, after(p, s->clause_us)) || p->has_ended) return;
+        condition_holds(p, s, &text);
+        fail(p, PLAY_UNMET, is);
+        return;
+    }
+    struct cluster *c = p->simulator->cluster;
+    uint64_t before_us = now_us(p);
+    if (!pass_time(p, s)) {
+        fail(p, PLAY_IMPOSSIBLE, "that time has already passed");
+        return;
+    }
+    if (p->has_ended || s->form == FORM_NONE || statement_marks_setup(s)) return;
+    if (s->form == FORM_RUN) {
+        player_run(p, after(p, s->time_us));
+    } else if (s->form == FORM_LIVENESS) {
+        run_liveness(p, s);
+    } else {
+        const char *problem = s->form == FORM_ELECT  ? player_elect(p, s)
+                              : s->form == FORM_LOAD ? player_load(p, s)
+                                                     : player_do(p, s);
+        if (problem == NULL) return;
+        /* A line that is passed over takes no time, either: the rest is the same without it. */
+        if (c->is_manual) c->clock_us = before_us;
+        fail(p, PLAY_IMPOSSIBLE, problem);
+    }
+}
+
+/* ---- the beginning ---- */
+
+/* Entries that the file does not name have a command that follows from index and term, so that
+ * equal entries of two nodes are equal. */
+static struct node_entry entry_of(struct player *p, const struct scenario_item *item,
+                                  uint64_t index) {
+    struct node_entry entry = {.term = item->term, .type = NODE_COMMAND};
+    if (item->voters != 0) {
+        entry.type = NODE_MEMBERS;
+        entry.members.voters = player_set(p, item->voters);
+    } else if (item->name != 0) {
+        entry.command = client_history_begin_with(&p->history, p->scenario, item);
+        player_name(p, entry.command, item->name);
+    } else {
+        entry.command = (uint64_t)UINT16_MAX << 48 | item->term << 24 | index;
+    }
+    return entry;
+}
+
+static void fill_disk(struct player *p, const struct statement *s) {
+    struct cluster *c = p->simulator->cluster;
+    const struct scenario_item *items = scenario_items(p->scenario, s);
+    struct node_entry entries[NODE_LOG_MAX];
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < s->item_count; i++)
+        for (uint64_t index = items[i].index; index <= items[i].index_last; index++)
+            entries[count++] = entry_of(p, &items[i], index);
+    if (s->node > cluster_count(c)) return;
+    if (node_traits(c->impl)->has_own_files) {
+        p->result->statement = p->next - 1;
+        fail(p, PLAY_IMPOSSIBLE, "a scenario cannot write the files of a node of host.h");
+        return;
+    }
+    cluster_fill(c, s->node, s->count, s->source, entries, count);
+    player_observe(p);
+}
+
+static void check_option(struct player *p, const struct statement *s) {
+    char problem[sizeof p->result->text];
+    struct text t = text_begin(problem, sizeof problem);
+    const char *name = scenario_text(p->scenario, s->name);
+    if (declared_options_accept(p->simulator->cluster->impl, name, s->count, &t)) return;
+    p->result->statement = p->next - 1;
+    fail(p, PLAY_IMPOSSIBLE, problem);
+}
+
+/* A later release may have a check that finds the same bug sooner, so a scenario that expects a
+ * violation runs on until that very check fires. Returns 1 + the check; 0: there is none. */
+static uint32_t awaited_check(const struct player *p) {
+    if (p->options->is_lenient) return p->options->awaited;
+    const struct statement *last = scenario_find(p->scenario, FORM_VIOLATION);
+    return last != NULL ? last->word : 0;
+}
+
+/* A panic counts as a death, because it was one before host.h could report it. */
+static bool expects_death(const struct player *p) {
+    return scenario_find(p->scenario, FORM_DEATH) != NULL;
+}
+
+static bool is_head(const struct statement *s) {
+    return grammar_table[s->form].kind == KIND_HEAD ||
+           (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN);
+}
+
+/* A random run sets each node's clocks before it starts the node, so its scenario begins with those
+ * actions, at time 0. */
+static struct wall_skews first_skews(const struct player *p) {
+    struct wall_skews skews = {0};
+    for (size_t i = 0; i < p->scenario->statement_count; i++) {
+        const struct statement *s = &p->scenario->statements[i];
+        if (is_head(s)) continue;
+        if (s->clause != CLAUSE_AT || s->clause_us != 0) break;
+        if (s->form == FORM_CLOCK_SLOW) continue;
+        if (s->form != FORM_WALL_FORWARD && s->form != FORM_WALL_BACK) break;
+        if (s->node == SCENARIO_LEADER) break;
+        uint64_t size_us = player_us(p, s->time_us);
+        if (size_us > WALL_AHEAD_US_MAX || skews.ahead_us[s->node] != 0) break;
+        skews.ahead_us[s->node] = s->form == FORM_WALL_BACK ? -(int64_t)size_us : (int64_t)size_us;
+    }
+    return skews;
+}
+
+static void begin(struct player *p) {
+    struct simulator *sim = p->simulator;
+    struct cluster_config *config = &p->setup.settings.config;
+    const struct node_impl *impl = sim->cluster->impl;
+    bool has_node_seed = impl->is_strict || node_has_machine(impl);
+    if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
+        config->node_seed = (uint32_t)p->setup.seed;
+    check_set listed = check_list_read(p->scenario);
+    /* The lines `check` of a known bug select its symptoms, and must not hide a panic. */
+    bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
+    if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
+    checks_reset(sim->checks, sim->enabled & listed, config);
+    checks_use_names(sim->checks, &(struct operation_names){player_name_of, p});
+    uint32_t awaited = awaited_check(p);
+    if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
+    choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
+    sim->cluster->is_scripted = true;
+    const struct wall_skews skews = first_skews(p);
+    if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
+    else cluster_reset(sim->cluster, config, &p->choices);
+    p->result->in_force = guarantees_in_force(sim->cluster);
+    p->result->broken = guarantees_broken_by_config(sim->cluster);
+    player_observe(p);
+    player_finish_events(p);
+}
+
+/* ---- the end ---- */
+
+/* The run has ended before the statements have. */
+static void report_early_end(struct player *p) {
+    struct play_result *result = p->result;
+    const struct violation *violation = checks_violation(p->simulator->checks);
+    const char *undecided = checks_undecided(p->simulator->checks);
+    if (violation == NULL) {
+        result->outcome = PLAY_UNDECIDED;
+        snprintf(result->text, sizeof result->text, "%s",
+                 undecided != NULL ? undecided : "the run takes too many events");
+        return;
+    }
+    const struct scenario *s = p->scenario;
+    const struct statement *last = scenario_find(s, FORM_VIOLATION);
+    bool is_expected = last != NULL && last->word == violation->check + 1;
+    if (violation->check == CHECK_PANIC && expects_death(p)) is_expected = true;
+    result->violation = *violation;
+    if (is_expected && !p->options->is_lenient) return;
+    result->outcome = PLAY_VIOLATED;
+    snprintf(result->text, sizeof result->text, "%s", violation->text);
+}
+
+/* The awaited check has not fired, so the first violation of another check is the failure. The trace
+ * and the nodes are those of the end of the run, and the text says so. */
+static void report_postponed(struct player *p) {
+    struct play_result *result = p->result;
+    result->violation = *checks_postponed(p->simulator->checks);
+    result->outcome = PLAY_VIOLATED;
+    result->statement = p->postponed_at;
+    snprintf(result->text, sizeof result->text,
+             "%s (at step %llu; the run continued, but %s did not fire)", result->violation.text,
+             (unsigned long long)result->violation.step, check_table[awaited_check(p) - 1].name);
+}
+
+void scenario_play_begin(struct player *p, struct simulator *simulator,
+                         const struct scenario *scenario, const struct play_options *options,
+                         struct play_result *out) {
+    player_begin(p, simulator, scenario, options, out);
+    begin(p);
+}
+
+void scenario_play_to(struct player *p, size_t count) {
+    struct play_result *out = p->result;
+    const struct checks *checks = p->simulator->checks;
+    while (p->next < count && out->outcome == PLAY_PASSED) {
+        const struct statement *s = &p->scenario->statements[p->next++];
+        if (p->options->played != NULL)
+            played_begin(&p->log, p->simulator->cluster, s, &p->options->played[p->next - 1]);
+        if (checks_postponed(checks) == NULL) p->postponed_at = p->next - 1;
+        if (s->form == FORM_START) fill_disk(p, s);
+        if (s->form == FORM_SET_OPTION) check_option(p, s);
+        if (is_head(s)) continue;
+        out->statement = p->next - 1;
+        if (p->has_ended) break;
+        play(p, s);
+        if (p->has_ended) break;
+    }
+    if (p->has_ended && out->outcome == PLAY_PASSED) report_early_end(p);
+    out->postponed = checks_postponed_set(checks);
+    bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
+    if (is_over && out->postponed != 0 && checks_violation(checks) == NULL) report_postponed(p);
+    const struct cluster *c = p->simulator->cluster;
+    out->steps = c->steps;
+    out->clock_us = c->clock_us;
+    out->digest = c->digest;
+}
+
+void scenario_play(struct player *p, struct simulator *simulator, const struct scenario *scenario,
+                   const struct play_options *options, struct play_result *out) {
+    scenario_play_begin(p, simulator, scenario, options, out);
+    scenario_play_to(p, scenario->statement_count);
+}

@@ -1,0 +1,12 @@
+/* fit.h - adjusts the values that a seed has drawn to those that the user has set. */
+#ifndef FIT_H
+#define FIT_H
+
+#include "base/common/config.h"
+
+/* `set` has the config_bit() of each field that the user has set; the other fields still equal
+ * `drawn`, and change where they conflict with a set one. Conflicts between set fields remain, for
+ * config_problem() to report. */
+void config_fit(struct cluster_config *config, const struct cluster_config *drawn, uint64_t set);
+
+#endif

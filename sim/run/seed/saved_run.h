@@ -1,0 +1,86 @@
+/* saved_run.h - a run as a file: build, configuration, list of choices, and outcome.
+ *
+ *     raftsim-run 1                         text, compressed with gzip; plain text is read as well
+ *     build 1f0c9a7be2d4-log256
+ *     node mutant:C01
+ *     check all                             the checks of version 0.2.0
+ *     check read-quorum                     and each later one
+ *     origin seed 42, profile swarm
+ *     nodes 5                               each field of the configuration (config.h)
+ *     ...
+ *     option max-inflight 4                 each option of the node that is not at its default
+ *     ignore pre-vote/vote-refused          each signature that does not end the run (ignored.h)
+ *     outcome violation commit-quorum
+ *     text n1 leads term 3 ...
+ *     at-step 1873
+ *     digest 0123456789abcdef
+ *     choices 4711
+ *     latency 258 9001 4321                 label, subject, bound, value
+ *     ...
+ *     actions 812                           bytes: the run as a scenario in mode manual (export.h)
+ *     title "A run of seed 42, profile swarm"
+ *     ...
+ *     end
+ *
+ * The choices lead to the same run on the same build alone. Another build goes by the actions,
+ * which runs of the commits 51d4a56 and f9b74b4 do not have. A field of the configuration that is
+ * missing, because the build did not have it, gets its least value.
+ *
+ * An input of the fuzzer is a saved run, too: one line, then bytes, which sim/search/fuzzing/input.h
+ * describes. Format 1 has no build in that line.
+ *
+ *     raftsim-bytes 3 1f0c9a7be2d4-log256 raft
+ *     ... */
+#ifndef SAVED_RUN_H
+#define SAVED_RUN_H
+
+#include "base/common/choice.h"
+#include "base/common/config.h"
+#include "node/catalog/node_name.h"
+#include "run.h"
+
+enum { SAVED_RUN_VERSION = 1, SAVED_RUN_BYTES_VERSION = 3 };
+
+struct saved_run {
+    char build[64];
+    char node[NODE_NAME_SIZE]; /* The name of the implementation. */
+    char origin[64];           /* The origin of the choices, such as "seed 42, profile swarm". */
+    check_set enabled;         /* Checks. */
+    struct cluster_config config;
+    char outcome[64]; /* "held", "violation NAME", "stalled progress", "aborted SIGABRT", ... */
+    char text[256];   /* One sentence. */
+    uint64_t at_step, digest;
+    struct choice_list choices; /* Its items are owned after saved_run_load. */
+    char *actions;              /* Text; NULL: it has none. Owned after saved_run_load. */
+    bool is_bytes;              /* It has bytes instead of choices; outcome and digest are unknown,
+                                 * and the build may be "". */
+    uint32_t bytes_version;     /* The format of the bytes. */
+    uint8_t *bytes;             /* Owned after saved_run_load. */
+    size_t size;
+};
+
+struct saved_run_error {
+    char text[320]; /* "FILE:LINE:COLUMN: what is wrong; what was expected" */
+};
+
+/* Replaces an older file at the path only when the whole new file is durable. */
+bool saved_run_save(const char *path, const struct saved_run *a, struct saved_run_error *error);
+/* Finds the path "DIRECTORY/STEM.run", or with "-2", "-3", ... after the stem: the first one at
+ * which there is no file, or a saved run of the same node, seed, checks and configuration, which
+ * the new one may replace. */
+bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
+                    size_t size, struct saved_run_error *error);
+/* Loads the whole file or nothing: on an error there is nothing to free. */
+bool saved_run_load(const char *path, struct saved_run *a, struct saved_run_error *error);
+void saved_run_free(struct saved_run *a);
+
+/* Draws the configuration of a run from an input of format 1 or 2: each of the first bytes chooses a
+ * field, and the number of bytes decides how long the run is. `log_max` is that of the node.
+ * Returns how many bytes at the front were used. */
+size_t saved_run_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
+                              struct cluster_config *config);
+/* Copies format, build and node from the line "raftsim-bytes 3 BUILD NODE\n" at the front, and returns the
+ * length of the line; 0 when there is no such line. */
+size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run *a);
+
+#endif

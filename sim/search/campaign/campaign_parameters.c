@@ -1,0 +1,112 @@
+/* campaign_parameters.c - derives the configuration and the choices of a run from its seed. */
+#include "campaign_parameters.h"
+
+#include "node/catalog/needs.h"
+#include "node/catalog/node_pair.h"
+#include "node/catalog/wording.h"
+#include "run/seed/fit.h"
+
+void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
+    c->impl = impl;
+    c->is_lab = wording_of(impl->name) == WORDING_LAB;
+    c->request.log_max = impl->log_max;
+    c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
+    c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
+    c->request.may_lack_clients =
+        node_traits(impl)->has_own_timers && node_level(impl) >= LEVEL_ROLE;
+    const uint32_t declared = node_declarations(impl)->capabilities;
+    c->request.has_slow_installs =
+        node_traits(impl)->has_own_snapshots && (declared & HOST_SNAPSHOTS) != 0;
+    c->request.has_slow_reads = (declared & HOST_SLOW_READS) != 0;
+}
+
+const struct campaign_override *campaign_override_of(const struct campaign *c,
+                                                     const struct config_field *field) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == field) return &c->overrides[i];
+    return NULL;
+}
+
+bool campaign_turns_off(const struct campaign *c, const char *setting) {
+    if (c->override_count == 0) return false;
+    const struct campaign_override *set = campaign_override_of(c, config_find(setting));
+    return set != NULL && set->value == 0;
+}
+
+enum level campaign_level(const struct campaign *c) {
+    struct cluster_config config = {0};
+    for (uint32_t i = 0; i < c->override_count; i++)
+        config_set(&config, c->overrides[i].field, c->overrides[i].value);
+    return needs_level(c->impl, &config);
+}
+
+struct rules_off campaign_rules_off(const struct campaign *c) {
+    return c->rules_off != NULL ? *c->rules_off : rules_off_for(c->impl, campaign_level(c));
+}
+
+bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *fault) {
+    if (!needs_allow_fault(c->impl, fault)) return false;
+    const struct campaign_override *set = campaign_override_of(c, config_find(fault->field));
+    if (set != NULL) return set->value == 0;
+    return (node_declarations(c->impl)->capabilities & fault->capability) == 0;
+}
+
+uint64_t campaign_seeds(const struct campaign *c) {
+    uint64_t before = c->shard - 1, seeds = c->last - c->first + 1;
+    return seeds > before ? (seeds - before - 1) / c->shards + 1 : 0;
+}
+
+bool campaign_tolerates(const struct campaign *c, const struct run_result *result) {
+    return result->is_at_limit && c->undecided_percent > 0 &&
+           c->last - c->first >= (100 - 1) / c->undecided_percent;
+}
+
+/* Adds voters up to the minimum that the node requires. If there are too few ids for that, the
+ * cluster gets fewer spares. */
+static void add_required_voters(struct cluster_config *config) {
+    if (config->nodes >= config->voters_min) return;
+    config->nodes = config->voters_min;
+    uint32_t room = CONFIG_NODES_MAX - config->nodes;
+    if (config->spares > room) config->spares = room;
+    if (config->reserve > room) config->reserve = room;
+}
+
+/* The course's tests use only clusters of odd size, so an even size is used only if it is the first
+ * or the last of the requested range. */
+static void avoid_even_cluster(const struct profile_request *r, struct cluster_config *config) {
+    if (config->nodes % 2 == 0 && r->nodes_min < config->nodes && config->nodes < r->nodes_max)
+        config->nodes--;
+}
+
+void campaign_expand(const struct campaign *campaign, const struct plan *plan,
+                     struct choice_list *record, struct cluster_config *config,
+                     struct choices *choices) {
+    struct choice_probabilities probabilities;
+    struct profile_request request = campaign->request;
+    request.lacks_warm_ups = campaign_turns_off(campaign, "warm-up");
+    profile_expand(&request, plan, config, &probabilities);
+    if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
+    needs_scale(campaign->impl, config);
+    bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
+    needs_draw_faults(campaign->impl, plan->seed, corrupts, config);
+    const struct cluster_config drawn = *config;
+    uint64_t set = 0;
+    for (uint32_t i = 0; i < campaign->override_count; i++) {
+        config_set(config, campaign->overrides[i].field, campaign->overrides[i].value);
+        set |= config_bit(campaign->overrides[i].field);
+    }
+    config_fit(config, &drawn, set);
+    needs_apply(campaign->impl, config);
+    add_required_voters(config);
+    declared_options_draw(campaign->impl, plan->seed, &plan->settings[PLAN_OPTIONS_FIRST],
+                          &campaign->option_overrides, &config->options);
+    config->ignored = campaign->ignored;
+    choices_random(choices, plan->seed, &probabilities, record);
+}
+
+void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
+                   struct cluster_config *config, struct choices *choices) {
+    struct plan plan;
+    profile_plan(&campaign->request, campaign->picks != NULL ? campaign->picks[seed] : seed, &plan);
+    campaign_expand(campaign, &plan, record, config, choices);
+}

@@ -1,0 +1,14 @@
+/* circumstances_json.h - the circumstances of a finding in its JSON record, from which a merge tests
+ * the conditions of its own known findings. */
+#ifndef CIRCUMSTANCES_JSON_H
+#define CIRCUMSTANCES_JSON_H
+
+#include "base/common/json_writer.h"
+#include "cluster/world/circumstances.h"
+
+/* Writes null if they are unknown. */
+void circumstances_put(struct json_writer *w, const char *key, const struct circumstances *run);
+/* They are unknown if the value is NULL, or not such an object. */
+struct circumstances circumstances_read(const char *value);
+
+#endif

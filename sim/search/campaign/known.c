@@ -1,0 +1,317 @@
+/* known.c - parses a file of known findings, and finds the entry that accepts a finding. */
+#include "known.h"
+
+#include <ctype.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/os/path.h"
+#include "pattern.h"
+
+static const char placeholder[] = "REASON";
+
+/* ---- the file ---- */
+
+struct known_entry *known_add(struct known_list *list, const char *name, const char *reason) {
+    for (size_t i = 0; i < list->count; i++)
+        if (strcmp(list->entries[i].name, name) == 0) return &list->entries[i];
+    if (list->count == KNOWN_ENTRIES_MAX) return NULL;
+    if (list->entries == NULL)
+        list->entries = exit_if_null(calloc(KNOWN_ENTRIES_MAX, sizeof list->entries[0]));
+    struct known_entry *entry = &list->entries[list->count++];
+    entry->name = exit_if_null(strdup(name));
+    entry->reason = exit_if_null(strdup(reason));
+    return entry;
+}
+
+static char *trim(char *text) {
+    static const char blanks[] = " \t\r";
+    if (text == NULL) return NULL;
+    text += strspn(text, blanks);
+    for (size_t end = strlen(text); end > 0 && strchr(blanks, text[end - 1]) != NULL; end--)
+        text[end - 1] = 0;
+    return text;
+}
+
+/* A scenario is named relative to the file. */
+static char *resolve(const char *file, const char *scenario) {
+    const char *slash = strrchr(file, '/');
+    int prefix = slash == NULL || scenario[0] == '/' ? 0 : (int)(slash + 1 - file);
+    char *path;
+    return exit_if_null(asprintf(&path, "%.*s%s", prefix, file, scenario) < 0 ? NULL : path);
+}
+
+static bool fail(struct text *error, const char *problem) {
+    text_add(error, "%s", problem);
+    return false;
+}
+
+/* Returns the text after the number, or NULL. */
+static char *parse_count(char *text, uint64_t *out) {
+    if (!isdigit((unsigned char)*text)) return NULL;
+    errno = 0;
+    *out = strtoull(text, &text, 10);
+    return errno == 0 ? text : NULL;
+}
+
+/* The options are borrowed from the text. */
+static bool parse_rate(char *text, struct known_rate *rate, struct text *error) {
+    text = parse_count(text, &rate->runs);
+    text = text != NULL && *text == '/' ? parse_count(text + 1, &rate->seeds) : NULL;
+    rate->options = trim(text);
+    bool is_whole = text != NULL && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
+    return (is_whole && rate->seeds > 0 && rate->runs <= rate->seeds) ||
+           fail(error, "invalid rate; expected RUNS/SEEDS, as --update-rates writes it");
+}
+
+/* Returns the text after the keyword, or NULL. */
+static char *after(char *clause, const char *keyword) {
+    return strncmp(clause, keyword, strlen(keyword)) == 0 ? trim(clause + strlen(keyword)) : NULL;
+}
+
+/* A scenario may have any name, even one that begins with a keyword. */
+static bool names_scenario(const char *file, const char *field) {
+    char *path = resolve(file, field);
+    bool exists = access(path, F_OK) == 0 && !path_is_directory(path);
+    free(path);
+    return exists || path_has_suffix(field, ".scn");
+}
+
+static bool has_keyword(char *field) {
+    return after(field, "when ") != NULL || after(field, "rate ") != NULL ||
+           strcmp(field, "harmless") == 0;
+}
+
+/* REQUIRES: the clause has a keyword. It is the field with that index in its line. */
+static bool parse_clause(char *clause, unsigned index, struct known_entry *e, struct text *error) {
+    static const char twice[] = "the entry has two clauses of the same kind";
+    char *conditions = after(clause, "when "), *rate = after(clause, "rate ");
+    if (conditions != NULL)
+        return e->conditions.count > 0 ? fail(error, twice)
+                                       : conditions_parse(conditions, &e->conditions, error);
+    if (rate != NULL) {
+        e->rate_field = index;
+        return e->rate.seeds > 0 ? fail(error, twice) : parse_rate(rate, &e->rate, error);
+    }
+    if (e->is_harmless) return fail(error, twice);
+    if (!pattern_is_ignorable(e->pattern))
+        return fail(error, "'harmless' needs a pattern that matches only messages of 'raftsim list "
+                           "ignorable', because the checks cannot follow a run past any other");
+    e->is_harmless = true;
+    return true;
+}
+
+/* The field after the pattern is usually the reason, which is prose and may begin with a keyword.
+ * It therefore counts as a clause only if it parses as one, and no later field is a clause of the
+ * same kind. */
+static bool parse_first_clause(char *field, struct known_entry *e) {
+    char unused[1];
+    struct text error = text_begin(unused, sizeof unused);
+    struct known_entry parsed = *e;
+    bool is_clause = has_keyword(field) && parse_clause(field, 1, &parsed, &error);
+    if (is_clause) *e = parsed;
+    e->has_doubtful_reason = after(field, "when ") != NULL && e->conditions.count == 0;
+    return is_clause;
+}
+
+/* Parses what follows the pattern. The fields that are no clauses are the reason and the scenario, in
+ * that order. A first field that is a clause also serves as the reason if there is no other. */
+static bool parse_fields(const char *file, char *line, struct known_entry *e, struct text *error) {
+    static const char too_many[] = "besides a reason and a scenario, each field is 'when "
+                                   "CONDITIONS', 'rate RUNS/SEEDS' or 'harmless'";
+    char *texts[2] = {NULL, NULL};
+    size_t count = 0;
+    e->reason = trim(strsep(&line, "|"));
+    for (unsigned index = 2; line != NULL; index++) {
+        char *field = trim(strsep(&line, "|"));
+        if (has_keyword(field) && !(index == 2 && names_scenario(file, field))) {
+            if (!parse_clause(field, index, e, error)) return false;
+        } else if (field[0] != 0) {
+            if (count == 2) return fail(error, too_many);
+            texts[count++] = field;
+        }
+    }
+    bool is_clause = e->reason != NULL && parse_first_clause(e->reason, e);
+    bool has_later_reason =
+        is_clause && (count == 2 || (count == 1 && !names_scenario(file, texts[0])));
+    if (count == 2 && !has_later_reason) return fail(error, too_many);
+    if (has_later_reason) e->reason = texts[0];
+    e->scenario = texts[has_later_reason];
+    if (e->reason == NULL || e->reason[0] == 0 || strcmp(e->reason, placeholder) == 0)
+        return fail(error, "the entry needs a reason after '|', such as a link to the bug report");
+    return true;
+}
+
+/* The strings of `parsed` are borrowed from the line. */
+static bool add_entry(struct known_list *list, const struct known_entry *parsed,
+                      struct text *error) {
+    char name[2 * KNOWN_LINE_MAX];
+    struct text t = text_begin(name, sizeof name);
+    text_add(&t, "%s%s", parsed->pattern, parsed->conditions.count > 0 ? " when " : "");
+    conditions_print(&parsed->conditions, &t);
+    for (size_t i = 0; i < list->count; i++)
+        if (strcmp(list->entries[i].name, parsed->pattern) == 0 ||
+            strcmp(list->entries[i].name, name) == 0)
+            return fail(error, "an earlier entry has the same pattern, and accepts all that this "
+                               "one would");
+    struct known_entry *entry = known_add(list, name, parsed->reason);
+    if (entry == NULL) return fail(error, "more than 1000 entries");
+    entry->pattern = exit_if_null(strdup(parsed->pattern));
+    entry->conditions = parsed->conditions;
+    entry->is_harmless = parsed->is_harmless;
+    entry->has_doubtful_reason = parsed->has_doubtful_reason;
+    entry->line = parsed->line;
+    entry->rate_field = parsed->rate_field;
+    entry->rate = parsed->rate;
+    if (parsed->rate.seeds > 0) entry->rate.options = exit_if_null(strdup(parsed->rate.options));
+    if (parsed->scenario != NULL) entry->scenario = resolve(list->path, parsed->scenario);
+    return true;
+}
+
+static bool add_line(struct known_list *list, char *line, unsigned number, struct text *error) {
+    line = trim(line + text_byte_order_mark(line, strlen(line)));
+    if (line[0] == 0 || line[0] == '#') return true;
+    struct known_entry e = {.line = number};
+    e.pattern = trim(strsep(&line, "|"));
+    const char *problem = pattern_problem(e.pattern);
+    /* A valid pattern may have spaces too, in the site of a crash. */
+    if (problem != NULL && strpbrk(e.pattern, " \t") != NULL)
+        text_add(error, "the pattern has a space or a tab, but only '|' separates fields: ");
+    if (problem != NULL) return fail(error, problem);
+    return parse_fields(list->path, line, &e, error) && add_entry(list, &e, error);
+}
+
+/* Reads up to the next newline. Returns the problem with those bytes, or NULL. */
+static const char *read_line(FILE *in, char line[KNOWN_LINE_MAX + 1]) {
+    size_t length = 0;
+    for (int byte; (byte = getc(in)) != EOF && byte != '\n'; line[length++] = (char)byte) {
+        if (byte == 0) return "the file has a zero byte; save it as UTF-8 text";
+        if (length > 1 && line[length - 1] == '\r' && !isspace(byte))
+            return "a line ends with CR alone; save the file with LF or CRLF line ends";
+        if (length == KNOWN_LINE_MAX) return "the line has more than 4096 bytes";
+    }
+    line[length] = 0;
+    return ferror(in) ? strerror(errno) : NULL;
+}
+
+bool known_load(struct known_list *list, const char *path, struct text *error) {
+    char line[KNOWN_LINE_MAX + 1], cause[600];
+    struct text t = text_begin(cause, sizeof cause);
+    bool is_valid = true;
+    unsigned number = 0;
+    *list = (struct known_list){.path = path};
+    FILE *in = fopen(path, "r");
+    if (in == NULL) {
+        text_add(error, "cannot open %s: %s", path, strerror(errno));
+        return false;
+    }
+    while (is_valid && !feof(in)) {
+        number++;
+        const char *problem = read_line(in, line);
+        is_valid = problem != NULL ? fail(&t, problem) : add_line(list, line, number, &t);
+    }
+    if (!is_valid) text_add(error, "%s:%u: %s", path, number, cause);
+    fclose(in);
+    return is_valid;
+}
+
+void known_free(struct known_list *list) {
+    for (size_t i = 0; i < list->count; i++) {
+        struct known_entry *e = &list->entries[i];
+        free(e->name), free(e->pattern), free(e->reason), free(e->scenario), free(e->rate.options);
+    }
+    free(list->entries);
+    free(list->options);
+}
+
+/* ---- findings ---- */
+
+/* An entry that comes from the result of a shard has only a count, and no pattern. */
+static bool matches(const struct known_entry *entry, const char *signature) {
+    return entry->pattern != NULL && pattern_matches(entry->pattern, signature);
+}
+
+bool known_accepts(const struct known_entry *entry, const char *signature,
+                   const struct circumstances *run) {
+    return matches(entry, signature) && conditions_unmet(&entry->conditions, run) == NULL;
+}
+
+struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
+                                         const struct circumstances *run) {
+    for (size_t i = 0; list != NULL && i < list->count; i++)
+        if (known_accepts(&list->entries[i], signature, run)) return &list->entries[i];
+    return NULL;
+}
+
+struct known_entry *known_find(const struct known_list *list, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    if (finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal))
+        return NULL;
+    finding_signature(finding, signature);
+    return known_find_signature(list, signature, &finding->result.circumstances);
+}
+
+struct known_entry *known_find_harmless(const struct known_list *list,
+                                        const struct finding *finding) {
+    struct known_entry *entry =
+        finding->kind == FINDING_VIOLATED ? known_find(list, finding) : NULL;
+    return entry != NULL && entry->is_harmless ? entry : NULL;
+}
+
+bool known_has_signature(const struct known_list *list, const char *signature) {
+    for (size_t i = 0; list != NULL && i < list->count; i++)
+        if (matches(&list->entries[i], signature)) return true;
+    return false;
+}
+
+bool known_lacks_conditions(const struct known_list *list, const struct finding *finding) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    return known_has_signature(list, signature) && known_find(list, finding) == NULL;
+}
+
+void known_explain(const struct known_list *list, const char *signature,
+                   const struct circumstances *run, struct text *out) {
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct known_entry *entry = &list->entries[i];
+        const struct condition *unmet = conditions_unmet(&entry->conditions, run);
+        if (!matches(entry, signature) || unmet == NULL) continue;
+        text_add_printable(out, list->path);
+        text_add(out, ":%u needs '%s': ", entry->line, unmet->text);
+        condition_explain(unmet, run, out);
+        text_add(out, "\n");
+    }
+}
+
+void known_count(struct known_entry *entry, uint64_t seed) {
+    entry->count++;
+    known_keep_seed(entry, seed);
+}
+
+void known_keep_seed(struct known_entry *entry, uint64_t seed) {
+    if (entry->seed_count < KNOWN_SEEDS_MAX) entry->seed_count++;
+    else if (seed >= entry->seeds[KNOWN_SEEDS_MAX - 1]) return;
+    uint32_t at = entry->seed_count - 1;
+    for (; at > 0 && entry->seeds[at - 1] > seed; at--) entry->seeds[at] = entry->seeds[at - 1];
+    entry->seeds[at] = seed;
+}
+
+/* The site of a crash may contain '|', or bytes that a terminal would show escaped. The pattern has
+ * a `*` in place of each. */
+bool known_suggest(const char *signature, const struct circumstances *original,
+                   const struct circumstances *shrunk, struct text *out) {
+    char conditions[CONDITIONS_MAX * CONDITION_TEXT_SIZE];
+    struct text proposed = text_begin(conditions, sizeof conditions);
+    if (pattern_problem(signature) != NULL) return false;
+    for (const char *at = signature; *at != 0; at++) {
+        bool is_lost = *at == '|' || text_is_unsafe(signature, at) || (*at == ' ' && at[1] == 0);
+        text_add(out, "%c", is_lost ? '*' : *at);
+    }
+    text_add(out, " | %s", placeholder);
+    if (shrunk != NULL) conditions_propose(original, shrunk, &proposed);
+    if (proposed.length > 0) text_add(out, " | when %s", conditions);
+    return true;
+}

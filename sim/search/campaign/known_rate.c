@@ -1,0 +1,208 @@
+/* known_rate.c - tests and rewrites the rates of known findings. */
+#include "known_rate.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/store.h"
+
+/* ---- the test ---- */
+
+/* The hypergeometric terms are summed relative to the observed one, in both directions, until they no
+ * longer matter. */
+double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds) {
+    const double negligible = 1e-18, overwhelming = 1e100;
+    const double n = (double)seeds, all = (double)rate->runs + (double)runs;
+    const double passes_offset = (double)rate->seeds - all;
+    if ((double)runs * (double)rate->seeds <= (double)rate->runs * n) return 1;
+    double tail = 1, rest = 0, term = 1;
+    for (uint64_t i = runs; term > tail * negligible; i++) {
+        const double x = (double)i;
+        term *= (all - x) * (n - x) / ((x + 1) * (passes_offset + x + 1));
+        tail += term;
+    }
+    term = 1;
+    for (uint64_t i = runs; term > rest * negligible && rest < overwhelming; i--) {
+        const double x = (double)i;
+        term *= x * (passes_offset + x) / ((all - x + 1) * (n - x + 1));
+        rest += term;
+    }
+    return tail / (tail + rest);
+}
+
+/* Returns why the campaign is no fair sample, or NULL. The default profile cycles through other
+ * profiles by seed, so a shard or a few seeds may have only one of them. */
+static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
+    enum { SEEDS_MIN = 16 };
+    if (c->shards > 1) return "a shard is not a fair sample; merge all shards";
+    if (r->is_interrupted || r->is_failed || r->has_invalid_seed)
+        return "the campaign is incomplete";
+    if (r->findings > 0 && !c->keep_going) return "the campaign stopped at a finding";
+    if (r->tally.runs < SEEDS_MIN) return "the campaign has fewer than 16 runs";
+    return NULL;
+}
+
+static bool applies(const struct known_list *list, const struct known_entry *entry) {
+    return entry->rate.seeds > 0 && list->options != NULL &&
+           strcmp(entry->rate.options, list->options) == 0;
+}
+
+static const char *name_options(const char *options) {
+    if (options == NULL) return "unknown options";
+    return options[0] != 0 ? options : "the default options";
+}
+
+bool known_rates_are_testable(const struct campaign *c, const struct campaign_result *r,
+                              struct verdict *v) {
+    const struct known_list *list = c->known;
+    if (find_obstacle(c, r) != NULL) return false;
+    for (size_t i = 0; i < list->count; i++) {
+        const struct known_entry *e = &list->entries[i];
+        if (e->rate.seeds == 0 || applies(list, e)) continue;
+        verdict_add(v, EXIT_PASSED, "known",
+                    "the rates that were measured with %s are not checked in a campaign with %s",
+                    name_options(e->rate.options), name_options(list->options));
+        break;
+    }
+    return true;
+}
+
+bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
+                            uint64_t seeds) {
+    size_t tests = 0;
+    if (!applies(list, entry)) return false;
+    for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
+    uint64_t runs = entry->count < seeds ? entry->count : seeds; /* Shards are not trusted. */
+    double probability = known_rate_probability(&entry->rate, runs, seeds);
+    return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
+}
+
+bool known_rate_is_surprising(const struct known_entry *entry) {
+    return entry->rate.seeds > 0 && entry->rate.runs == 0 && entry->count > 0;
+}
+
+static enum exit_code exit_code_of_pattern(const char *pattern) {
+    const char *const unreached[] = {check_table[CHECK_PROGRESS].name,
+                                     finding_kind_name(FINDING_UNDECIDED)};
+    for (size_t i = 0; i < sizeof unreached / sizeof unreached[0]; i++)
+        if (strncmp(pattern, unreached[i], strlen(unreached[i])) == 0) return EXIT_UNREACHED;
+    return EXIT_VIOLATED;
+}
+
+void known_rate_report(const struct known_list *list, const struct known_entry *entry,
+                       uint64_t seeds, const char *advice, struct verdict *v) {
+    char place[PATH_MAX + 16] = "";
+    if (entry->line != 0) snprintf(place, sizeof place, "%s:%u: ", list->path, entry->line);
+    if (!entry->is_excessive) {
+        verdict_add(v, EXIT_PASSED, "rate",
+                    "%s%s accepted %" PRIu64 " run%s, although its rate is 0/%" PRIu64
+                    "; a new bug may hide behind it. %s",
+                    place, entry->name, entry->count, entry->count == 1 ? "" : "s",
+                    entry->rate.seeds, advice);
+        return;
+    }
+    verdict_add(v, exit_code_of_pattern(entry->name), "rate",
+                "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
+                " predicts %.1f; a new bug may hide behind it. %s",
+                place, entry->name, entry->count, seeds, entry->rate.runs, entry->rate.seeds,
+                (double)entry->rate.runs * (double)seeds / (double)entry->rate.seeds, advice);
+}
+
+/* ---- rewriting ---- */
+
+/* Returns the length without the blanks and the line break at the end. */
+static size_t trimmed_length(const char *text, size_t length) {
+    while (length > 0 && strchr(" \t\r\n", text[length - 1]) != NULL) length--;
+    return length;
+}
+
+/* The rate replaces the former one in its place, or else comes last. */
+static void add_rated_line(const char *line, unsigned rate_field, const char *rate,
+                           struct text *out) {
+    unsigned index = 0;
+    for (const char *bar = strchr(line, '|'); bar != NULL; bar = strchr(bar + 1, '|')) {
+        if (++index != rate_field) continue;
+        const char *field = bar + 1 + strspn(bar + 1, " \t");
+        text_add(out, "%.*s%s%s", (int)(field - line), line, rate,
+                 field + trimmed_length(field, strcspn(field, "|")));
+        return;
+    }
+    const char *end = line + trimmed_length(line, strlen(line));
+    text_add(out, "%.*s | %s%s", (int)(end - line), line, rate, end);
+}
+
+/* Returns false, with errno set, if the line becomes too long. */
+static bool write_entry(const char *line, unsigned rate_field, const struct known_list *list,
+                        const struct known_entry *entry, uint64_t seeds, FILE *out) {
+    char rate[KNOWN_LINE_MAX], rated[KNOWN_LINE_MAX + 1];
+    struct text t = text_begin(rated, sizeof rated);
+    snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s", entry->count, seeds,
+             list->options[0] != 0 ? " " : "", list->options);
+    add_rated_line(line, rate_field, rate, &t);
+    fputs(rated, out);
+    errno = EOVERFLOW;
+    return !t.is_cut;
+}
+
+/* `now` has the entries of the file as it is, in the same order as `list`. */
+static bool copy_file(const struct known_list *list, const struct known_list *now, uint64_t seeds,
+                      FILE *out) {
+    char line[KNOWN_LINE_MAX + 2];
+    size_t next = 0;
+    FILE *in = fopen(list->path, "r");
+    bool is_good = in != NULL;
+    for (unsigned number = 1; is_good && fgets(line, sizeof line, in) != NULL; number++) {
+        if (next == now->count || now->entries[next].line != number) {
+            fputs(line, out);
+            continue;
+        }
+        is_good = write_entry(line, now->entries[next].rate_field, list, &list->entries[next],
+                              seeds, out);
+        next++;
+    }
+    is_good = is_good && !ferror(in);
+    const int cause = errno;
+    if (in != NULL) fclose(in);
+    errno = cause;
+    return is_good;
+}
+
+/* The first matching entry accepts a finding, so the counts are valid only for the same entries in
+ * the same order. The list of a merge may also have entries that only its shards knew. */
+static bool has_same_entries(const struct known_list *list, const struct known_list *now) {
+    if (list->count != now->count) return false;
+    for (size_t i = 0; i < list->count; i++)
+        if (strcmp(list->entries[i].name, now->entries[i].name) != 0) return false;
+    return true;
+}
+
+static void rewrite(const struct known_list *list, uint64_t seeds, struct text *error) {
+    struct known_list now;
+    struct store store;
+    struct store_error store_error;
+    bool is_loaded = known_load(&now, list->path, error);
+    if (is_loaded && !has_same_entries(list, &now)) {
+        text_add(error, "the campaign ran with other entries than %s has now", list->path);
+    } else if (is_loaded) {
+        FILE *out = store_open(&store, list->path, &store_error);
+        if (out == NULL ||
+            !store_close(&store, out, copy_file(list, &now, seeds, out), &store_error))
+            text_add(error, "%s", store_error.text);
+    }
+    known_free(&now);
+}
+
+void known_rates_update(const struct campaign *c, const struct campaign_result *r,
+                        struct verdict *v) {
+    char cause[2 * PATH_MAX];
+    struct text error = text_begin(cause, sizeof cause);
+    const char *obstacle = find_obstacle(c, r);
+    if (c->known->options == NULL) obstacle = "the results are from an earlier version";
+    if (obstacle != NULL) text_add(&error, "%s", obstacle);
+    else rewrite(c->known, r->tally.runs, &error);
+    if (error.length == 0) return;
+    verdict_add(v, obstacle != NULL ? EXIT_UNREACHED : EXIT_INTERNAL, "rate",
+                "--update-rates: the file was not changed: %s", cause);
+}

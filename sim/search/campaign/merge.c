@@ -1,0 +1,491 @@
+/* merge.c - adds up the results of shards, and verifies that none of them is missing. */
+#include "merge.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/json_reader.h"
+#include "merge_read.h"
+#include "node/catalog/needs.h"
+
+static const char other_version[] = "the summary is from an incompatible version of raftsim";
+
+static bool refuse(struct merge *m, const char *file, const char *what) {
+    verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, what);
+    return false;
+}
+
+static uint64_t number_member(const char *line, const char *name) {
+    uint64_t number = 0;
+    json_number(json_member(line, name), &number);
+    return number;
+}
+
+static bool is_same(const char *a, const char *b) {
+    size_t length = (size_t)(json_end(a) - a);
+    return length == (size_t)(json_end(b) - b) && memcmp(a, b, length) == 0;
+}
+
+/* ---- one campaign ---- */
+
+/* Returns the build of the shard's --base as a JSON value. */
+static const char *base_of(const struct merged_shard *summary) {
+    const char *base = json_member(summary->line, "base");
+    const char *build = base != NULL ? json_member(base, "build") : NULL;
+    return build != NULL ? build : "null";
+}
+
+static bool is_of_campaign(struct merge *m, const struct merged_shard *summary) {
+    static const char *const names[] = {"build", "options", "seed_first", "seed_end", "shards"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
+        const char *value = json_member(summary->line, names[i]);
+        const char *expected = json_member(m->shards[0].line, names[i]);
+        if (is_same(value, expected)) continue;
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "%s: belongs to another campaign: %s is %.*s, but %.*s in %s", summary->file,
+                    names[i], (int)(json_end(value) - value), value,
+                    (int)(json_end(expected) - expected), expected, m->shards[0].file);
+        return false;
+    }
+    if (is_same(base_of(summary), base_of(&m->shards[0]))) return true;
+    verdict_add(&m->verdict, EXIT_USAGE, "input",
+                "%s: belongs to another campaign: its --base differs from that of %s",
+                summary->file, m->shards[0].file);
+    return false;
+}
+
+static bool is_one_campaign(struct merge *m) {
+    for (size_t i = 1; i < m->shard_count; i++)
+        if (!is_of_campaign(m, &m->shards[i])) return false;
+    for (size_t i = 0; i < m->finding_count && m->shard_count > 0; i++) {
+        const char *build = json_member(m->findings[i].line, "build");
+        if (build != NULL && is_same(build, json_member(m->shards[0].line, "build"))) continue;
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "seed %" PRIu64 " failed in a different build than the one that wrote %s",
+                    m->findings[i].finding.seed, m->shards[0].file);
+        return false;
+    }
+    return true;
+}
+
+/* ---- findings ---- */
+
+void merged_finding_free(struct merged_finding *f) {
+    free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
+    free(f->report), free(f->saved_run), free(f->known_line);
+}
+
+/* By signature and seed; of two reports about a seed, the one with a scenario comes first. */
+static int compare_findings(const void *a, const void *b) {
+    const struct merged_finding *x = a, *y = b;
+    int order = strcmp(x->signature, y->signature);
+    if (order != 0) return order;
+    if (x->finding.seed != y->finding.seed) return x->finding.seed < y->finding.seed ? -1 : 1;
+    return (x->scenario_lines > y->scenario_lines) - (x->scenario_lines < y->scenario_lines);
+}
+
+/* Scripts expect the file merged-CHECK.scn, so the first signature of each check has no hash. */
+static void shorten_stems(struct merge *m) {
+    const char *first[CHECK_COUNT] = {0};
+    for (size_t i = 0; i < m->finding_count; i++) {
+        struct merged_finding *f = &m->findings[i];
+        const struct violation *v = &f->finding.result.violation;
+        if (!v->is_found) continue;
+        if (first[v->check] == NULL) first[v->check] = f->signature;
+        if (strcmp(first[v->check], f->signature) == 0)
+            f->stem[strlen(check_table[v->check].name)] = 0;
+    }
+}
+
+static void sort_findings(struct merge *m) {
+    size_t kept = 0;
+    if (m->finding_count == 0) return;
+    qsort(m->findings, m->finding_count, sizeof m->findings[0], compare_findings);
+    for (size_t i = 0; i < m->finding_count; i++) {
+        struct merged_finding *f = &m->findings[i],
+                              *last = kept > 0 ? &m->findings[kept - 1] : NULL;
+        bool is_duplicate = last != NULL && last->finding.seed == f->finding.seed &&
+                            strcmp(last->signature, f->signature) == 0;
+        if (is_duplicate) merged_finding_free(f);
+        else m->findings[kept++] = *f;
+    }
+    m->finding_count = kept;
+}
+
+/* Removes the known findings. A shard that stopped at one has not run its other seeds. */
+static void accept_known(struct merge *m) {
+    size_t kept = 0;
+    for (size_t i = 0; i < m->finding_count; i++) {
+        struct merged_finding *f = &m->findings[i];
+        struct known_entry *known =
+            known_find_signature(m->input->known, f->signature, &f->finding.result.circumstances);
+        if (known == NULL) {
+            verdict_add_finding(&m->verdict, &f->finding);
+            m->findings[kept++] = *f;
+            continue;
+        }
+        known_count(known, f->finding.seed);
+        m->result.known++;
+        m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
+        merged_finding_free(f);
+    }
+    if (kept < m->finding_count && m->shard_count > 0 && !m->campaign.keep_going && kept == 0)
+        verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
+                    "a shard stopped at a known finding; run it again with --known");
+    m->result.findings = m->finding_count = kept;
+    shorten_stems(m);
+}
+
+bool merge_has_base(const struct merge *m) {
+    return m->shard_count > 0 && json_member(m->shards[0].line, "base") != NULL;
+}
+
+size_t merge_group(const struct merge *m, size_t begin, const struct merged_finding **shortest) {
+    size_t end = begin;
+    *shortest = &m->findings[begin];
+    for (; end < m->finding_count &&
+           strcmp(m->findings[end].signature, m->findings[begin].signature) == 0;
+         end++)
+        if (m->findings[end].scenario_lines < (*shortest)->scenario_lines)
+            *shortest = &m->findings[end];
+    return end - begin;
+}
+
+/* ---- shards ---- */
+
+static int compare_shards(const void *a, const void *b) {
+    const struct merged_shard *x = a, *y = b;
+    if (x->shard != y->shard) return x->shard < y->shard ? -1 : 1;
+    return (x->runs < y->runs) - (x->runs > y->runs);
+}
+
+/* A shard counts once, however often it ran. The same seeds give the same digest anywhere. */
+static void check_repeat(struct merge *m, const struct merged_shard *a,
+                         const struct merged_shard *b) {
+    if (a->runs != b->runs || a->gaps + b->gaps > 0 ||
+        is_same(json_member(a->line, "digest"), json_member(b->line, "digest"))) {
+        m->input->warn("shard %" PRIu64 " appears twice, in %s and %s; it is counted once",
+                       a->shard, a->file, b->file);
+        return;
+    }
+    m->result.is_failed = true;
+    verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "conflicting-digests",
+                "shard %" PRIu64
+                " appears twice, in %s and %s, with the same seeds but different digests",
+                a->shard, a->file, b->file);
+}
+
+/* Reports the shards from `first` up to, but without, `end`. */
+static void report_missing(struct merge *m, uint64_t first, uint64_t end) {
+    enum { LISTED_MAX = 16 }; /* A longer gap is named as a range. */
+    uint32_t shards = m->campaign.shards;
+    if (first >= end) return;
+    m->result.is_interrupted = true;
+    if (end - first > LISTED_MAX) {
+        verdict_add(&m->verdict, EXIT_UNREACHED, "missing-shard",
+                    "shards %" PRIu64 "..%" PRIu64 " of %u are missing; run each again with "
+                    "--shard I/%u",
+                    first, end - 1, shards, shards);
+        return;
+    }
+    for (uint64_t shard = first; shard < end; shard++)
+        verdict_add(&m->verdict, EXIT_UNREACHED, "missing-shard",
+                    "shard %" PRIu64 " of %u is missing; run it again with --shard %" PRIu64 "/%u",
+                    shard, shards, shard, shards);
+}
+
+/* Verifies that each failed run of the shard has a finding record. Only the shard's own seeds
+ * count, so that the records of another shard cannot hide a missing one. */
+static void check_records(struct merge *m, const struct merged_shard *summary) {
+    const struct campaign *c = &m->campaign;
+    uint64_t records = 0;
+    for (size_t i = 0; i < m->finding_count && records < summary->failures; i++) {
+        uint64_t seed = m->findings[i].finding.seed;
+        records += seed >= c->first && seed <= c->last &&
+                   (seed - c->first) % c->shards == summary->shard - 1;
+    }
+    if (records == summary->failures) return;
+    verdict_add(&m->verdict, EXIT_VIOLATED, "missing-findings",
+                "%s: finding records are missing: shard %" PRIu64 " of %u counts %" PRIu64
+                " failed runs, but only %" PRIu64 " have a record; merge its complete output",
+                summary->file, summary->shard, c->shards, summary->failures, records);
+}
+
+static void add_capabilities(struct merge *m, const char *line) {
+    const char *declared = json_member(line, "capabilities"); /* Released versions have none. */
+    for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
+        uint64_t runs;
+        if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
+        m->node.supports |= (uint32_t)capability_table[i].flag;
+        m->result.tally.attempted[i] += runs;
+    }
+}
+
+/* The earliest versions have none of these objects, and all omit what is 0. Before "exempted_cases"
+ * existed, each use counted against the first message of its exemption. */
+static void add_exemptions(const char *line, struct exemption_counts *counts) {
+    const char *uses = json_member(line, "exemptions"), *cases = json_member(line, "rule_cases");
+    const char *exempted = json_member(line, "exempted_cases");
+    if (uses == NULL || cases == NULL) return;
+    for (int i = 0; i < EXEMPTION_COUNT; i++) {
+        const struct exemption *e = &exemption_table[i];
+        const char *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
+        if (exempted == NULL) counts->uses[i][0] += number_member(uses, e->name);
+        for (uint32_t m = 0; of_rules != NULL && m < e->message_count; m++)
+            counts->uses[i][m] += number_member(of_rules, message_signature(e->messages[m]).text);
+    }
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+        counts->cases[i] += number_member(cases, message_signature(i).text);
+}
+
+/* Returns false for a name that is unknown here. Earlier versions have fewer counters. */
+static bool add_counts(const char *line, struct tally *t) {
+    const char *counts = json_member(line, "sometimes"),
+               *sequences = json_member(line, "sequences");
+    size_t known = 0, names = 0;
+    for (const char *at = json_first_name(counts); at != NULL; at = json_next_name(json_value(at)))
+        names++;
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
+        uint64_t count;
+        if (!json_number(json_member(counts, coverage_point_name((enum coverage_point)i)), &count))
+            continue;
+        t->counts[i] += count;
+        known++;
+    }
+    for (int i = 0; i < SEQUENCE_COUNT && sequences != NULL; i++) {
+        const char *sequence = json_member(sequences, sequence_table[i].name);
+        if (sequence == NULL) return false;
+        uint64_t most = number_member(sequence, "reached");
+        t->completions[i] += number_member(sequence, "told");
+        if (most > t->most[i]) t->most[i] = most;
+    }
+    add_exemptions(line, &t->exemptions);
+    return names == known;
+}
+
+static void check_end(struct merge *m, const struct merged_shard *summary, const char *ended) {
+    const char *covered = json_member(summary->line, "covered");
+    bool is_stopped = strcmp(ended, "finding") == 0;
+    if (is_stopped) m->campaign.keep_going = false;
+    bool has_used_time = strcmp(ended, "time") == 0 && summary->runs > 0;
+    if (!is_stopped && strcmp(ended, "seeds") != 0 && !has_used_time &&
+        strcmp(ended, "covered") != 0) {
+        m->result.is_interrupted = true;
+        verdict_add(&m->verdict, EXIT_UNREACHED, "incomplete-shard",
+                    "%s: shard %" PRIu64 " ended early (%s), after %" PRIu64
+                    " runs; run it again with --shard %" PRIu64 "/%u",
+                    summary->file, summary->shard, ended, summary->runs, summary->shard,
+                    m->campaign.shards);
+    } else if (!is_stopped && covered != NULL && !json_is_true(covered)) {
+        m->result.is_failed = true;
+        verdict_add(&m->verdict, EXIT_UNREACHED, "coverage",
+                    "%s: shard %" PRIu64 " had too few seeds for --until-covered", summary->file,
+                    summary->shard);
+    }
+}
+
+/* Adds a shard's counts for an entry. The shard's rate is used only if the merge's own file of
+ * known findings lacks the entry. */
+static void add_entry(struct known_entry *entry, const char *value) {
+    const char *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
+    uint64_t seed;
+    entry->count += number_member(value, "runs");
+    for (const char *at = json_first_element(seeds); json_number(at, &seed);
+         at = json_next_element(at))
+        known_keep_seed(entry, seed);
+    if (rate == NULL || entry->line != 0 || entry->rate.seeds > 0) return;
+    struct known_rate read = {number_member(rate, "runs"), number_member(rate, "seeds"),
+                              json_member_string(rate, "options")};
+    if (read.options != NULL && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
+    else free(read.options);
+}
+
+/* Returns false for a malformed member. A shard that ran without --known has none. */
+static bool add_known(struct merge *m, const char *line) {
+    const char *entries = json_member(line, "known_entries");
+    for (const char *at = entries != NULL ? json_first_name(entries) : NULL; at != NULL;
+         at = json_next_name(json_value(at))) {
+        char *pattern = json_string(at), *reason = json_member_string(json_value(at), "reason");
+        struct known_entry *entry =
+            pattern != NULL && reason != NULL ? known_add(m->input->known, pattern, reason) : NULL;
+        free(pattern);
+        free(reason);
+        if (entry == NULL) return false;
+        add_entry(entry, json_value(at));
+    }
+    m->result.known += number_member(line, "known");
+    return true;
+}
+
+static void add_undecided(struct campaign_result *r, const char *line) {
+    const char *first = json_member(line, "first_undecided");
+    uint64_t count = number_member(line, "undecided");
+    char *reason = count > 0 && first != NULL ? json_member_string(first, "reason") : NULL;
+    if (reason != NULL && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
+        r->undecided_seed = number_member(first, "seed");
+        snprintf(r->undecided_reason, sizeof r->undecided_reason, "%s", reason);
+    }
+    r->undecided += count;
+    free(reason);
+}
+
+static bool add_summary(struct merge *m, const struct merged_shard *summary) {
+    struct campaign_result *r = &m->result;
+    const char *line = summary->line;
+    char *digest = json_member_string(line, "digest"), *ended = json_member_string(line, "ended");
+    bool is_whole = digest != NULL && ended != NULL && add_counts(line, &r->tally) &&
+                    add_known(m, line) &&
+                    recovery_times_add_json(&r->tally.recovery, json_member(line, "recovery"));
+    if (is_whole) {
+        r->tally.runs += summary->runs;
+        r->tally.steps += number_member(line, "steps");
+        r->tally.events += number_member(line, "events");
+        r->tally.failures += summary->failures;
+        r->tally.digest += strtoull(digest, NULL, 16);
+        r->gaps += summary->gaps;
+        r->continued += number_member(line, "continued");
+        add_undecided(r, line);
+        r->kills += number_member(line, "killed");
+        uint64_t last = number_member(line, "seed_last");
+        if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;
+        m->seconds += strtod(json_member(line, "seconds"), NULL);
+        if (json_member(line, "sequences") != NULL) m->campaign.has_sequences = true;
+        add_capabilities(m, line);
+        check_end(m, summary, ended);
+    }
+    free(digest);
+    free(ended);
+    return is_whole || refuse(m, summary->file, other_version);
+}
+
+/* True if the line has that array, and the string is one of its elements. */
+static bool lists(const char *line, const char *array, const char *string) {
+    const char *list = json_member(line, array);
+    char quoted[VIOLATION_TEXT_SIZE];
+    size_t length = (size_t)snprintf(quoted, sizeof quoted, "\"%s\"", string);
+    return list != NULL && memmem(list, (size_t)(json_end(list) - list), quoted, length) != NULL;
+}
+
+static void read_rules_off(struct rules_off *off, const char *line) {
+    for (int i = 0; i < MESSAGE_COUNT; i++) {
+        const char *check = check_table[message_table[i].check].name;
+        char signature[VIOLATION_TEXT_SIZE / 2];
+        snprintf(signature, sizeof signature, "%s/%s", check, message_table[i].id);
+        off->is_off[i] =
+            lists(line, "checks_off", check) || lists(line, "signatures_off", signature);
+    }
+}
+
+/* Gives the node declarations with which the merged summary names the same faults as the shard's. A
+ * shard has no list if its node can get no such fault, or if it is from a released version. */
+static void declare_faults(struct host_impl *host, const char *line) {
+    if (json_member(line, "faults_off") == NULL) {
+        host->requirements = HOST_NO_CRASHES;
+        return;
+    }
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        if (!lists(line, "faults_off", fault->field)) host->capabilities |= fault->capability;
+}
+
+static bool begin_campaign(struct merge *m) {
+    const char *line = m->shards[0].line, *file = m->shards[0].file;
+    struct campaign *c = &m->campaign;
+    uint64_t shards = number_member(line, "shards");
+    *c = (struct campaign){
+        .keep_going = true, .hang_seconds = CAMPAIGN_HANG_SECONDS, .known = m->input->known};
+    char *options = json_member_string(line, "options");
+    bool is_good = options != NULL && m->input->read_options(options, c);
+    free(options);
+    m->input->known->options = json_member_string(line, "rate_options");
+    m->node_name = json_member_string(line, "node");
+    m->build = json_member_string(line, "build");
+    m->node.name = m->node_name;
+    uint64_t level;
+    if (json_number(json_member(line, "level"), &level) && level < LEVEL_NODE_H) {
+        m->declarations.level = (uint32_t)level;
+        declare_faults(&m->declarations, line);
+        m->node.host = &m->declarations;
+        m->rules_off.level = (enum level)level;
+        read_rules_off(&m->rules_off, line);
+        c->rules_off = &m->rules_off;
+    }
+    c->impl = &m->node;
+    c->shards = (uint32_t)shards;
+    c->first = m->result.seed_last = number_member(line, "seed_first");
+    c->last = number_member(line, "seed_end");
+    if (c->enabled == 0) c->enabled = CHECK_ALL;
+    is_good = is_good && m->node_name != NULL && m->build != NULL && c->first <= c->last &&
+              shards >= 1 && shards <= UINT32_MAX;
+    return is_good || refuse(m, file, other_version);
+}
+
+static bool add_shards(struct merge *m) {
+    uint64_t next = 1;
+    qsort(m->shards, m->shard_count, sizeof m->shards[0], compare_shards);
+    if (!begin_campaign(m)) return false;
+    for (size_t i = 0; i < m->shard_count; i++) {
+        const struct merged_shard *summary = &m->shards[i];
+        if (summary->shard < 1 || summary->shard > m->campaign.shards)
+            return refuse(m, summary->file, "the shard number is out of range for this campaign");
+        if (!merge_has_base(m)) check_records(m, summary);
+        if (summary->shard < next) {
+            check_repeat(m, summary - 1, summary);
+            continue;
+        }
+        report_missing(m, next, summary->shard);
+        next = summary->shard + 1;
+        if (!add_summary(m, summary)) return false;
+    }
+    report_missing(m, next, (uint64_t)m->campaign.shards + 1);
+    m->campaign.shard = m->campaign.shards = 1;
+    if (!m->campaign.keep_going && m->shard_count > 1)
+        m->input->warn("each shard stopped at its first finding; use --keep-going for totals that "
+                       "do not depend on sharding");
+    return true;
+}
+
+static size_t count_notices(const struct verdict *v, size_t first, const char *text) {
+    size_t count = 0;
+    for (size_t i = first; i < v->notice_count; i++) count += strcmp(v->notices[i].text, text) == 0;
+    return count;
+}
+
+/* A declared fault has never happened only if every shard says so. One of these warnings stays. */
+static void merge_fault_warnings(struct merge *m) {
+    struct verdict *v = &m->verdict;
+    size_t kept = 0;
+    for (size_t i = 0; i < v->notice_count; i++) {
+        const struct notice n = v->notices[i];
+        if (strcmp(n.kind, "fault") != 0 || count_notices(v, i, n.text) == m->shard_count)
+            v->notices[kept++] = n;
+        else free(n.text);
+    }
+    v->notice_count = kept;
+}
+
+bool merge_read(struct merge *m, const struct merge_input *input) {
+    *m = (struct merge){.input = input};
+    for (size_t i = 0; i < input->file_count; i++)
+        if (!merge_read_file(m, input->files[i])) return false;
+    if (!is_one_campaign(m)) return false;
+    merge_fault_warnings(m);
+    sort_findings(m);
+    bool is_valid = m->shard_count == 0 || add_shards(m);
+    if (m->shard_count == 0)
+        verdict_add(&m->verdict, m->finding_count > 0 ? EXIT_UNREACHED : EXIT_USAGE,
+                    "missing-shard", "all shards are missing: no file has a summary");
+    if (merge_has_base(m)) shorten_stems(m);
+    else accept_known(m);
+    return is_valid;
+}
+
+void merge_free(struct merge *m) {
+    for (size_t i = 0; i < m->finding_count; i++) merged_finding_free(&m->findings[i]);
+    for (size_t i = 0; i < m->shard_count; i++) free(m->shards[i].line);
+    free(m->findings);
+    free(m->shards);
+    free(m->node_name);
+    free(m->build);
+    verdict_free(&m->verdict);
+}

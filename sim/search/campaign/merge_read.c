@@ -1,0 +1,202 @@
+/* merge_read.c - finds the records in a shard's output, among what its nodes print. */
+#include "merge_read.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/common/hash.h"
+#include "base/common/json_reader.h"
+#include "circumstances_json.h"
+
+/* Makes room for one more item. The capacity is a power of two. */
+static void *grow(void *items, size_t count, size_t size) {
+    bool is_full = (count & (count - 1)) == 0;
+    return is_full ? exit_if_null(realloc(items, (count > 0 ? 2 * count : 1) * size)) : items;
+}
+
+/* ---- records ---- */
+
+/* A shard's paths are relative to its working directory, which is unknown here. That directory
+ * often holds the result file too, so the file is first looked for beside the result. */
+static char *find_file(char *path, const char *result) {
+    char beside[PATH_MAX];
+    const char *slash = strrchr(result, '/');
+    if (path == NULL || path[0] == '/' || slash == NULL) return path;
+    struct text t = text_begin(beside, sizeof beside);
+    text_add(&t, "%.*s/%s", (int)(slash - result), result, path);
+    if (t.is_cut || access(beside, R_OK) != 0) return path;
+    free(path);
+    return strdup(beside);
+}
+
+static bool read_kind(const char *line, struct finding *out) {
+    char *kind = json_member_string(line, "kind"), *check = json_member_string(line, "check");
+    bool is_known = false;
+    for (int i = 0; i <= FINDING_HUNG && kind != NULL && check != NULL && !is_known; i++) {
+        out->kind = (enum finding_kind)i;
+        is_known = strcmp(kind, finding_kind_name(out->kind)) == 0;
+    }
+    struct violation *v = &out->result.violation;
+    if (is_known) v->is_found = check_find(check, &v->check);
+    is_known = is_known && strcmp(check, finding_name(out)) == 0;
+    free(kind);
+    free(check);
+    return is_known && json_number(json_member(line, "seed"), &out->seed);
+}
+
+static size_t count_lines(const char *text) {
+    size_t lines = 0;
+    if (text == NULL) return SIZE_MAX;
+    for (; *text != 0; text++) lines += *text == '\n';
+    return lines;
+}
+
+static void append_variant(struct merged_finding *f) {
+    char *variant = json_member_string(f->line, "variant"), *base = f->signature;
+    if (variant == NULL) return;
+    if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(NULL);
+    free(base);
+    free(variant);
+}
+
+/* Released versions wrote no signature, so the name of the finding stands in for it. A signature is
+ * not safe in a file name, so the stem has its hash. */
+static void read_signature(struct merged_finding *f) {
+    const char *name = finding_name(&f->finding);
+    struct text stem = text_begin(f->stem, sizeof f->stem);
+    f->signature = json_member_string(f->line, "signature");
+    if (f->signature == NULL) f->signature = exit_if_null(strdup(name));
+    append_variant(f);
+    text_add(&stem, "%s", name);
+    if (strcmp(f->signature, name) != 0)
+        text_add(&stem, "-%016" PRIx64, (uint64_t)XXH3_64bits(f->signature, strlen(f->signature)));
+}
+
+static bool add_finding(struct merge *m, const char *file, const char *record) {
+    struct merged_finding f = {0};
+    if (!read_kind(record, &f.finding)) return false;
+    f.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
+    read_signature(&f);
+    f.finding.result.circumstances = circumstances_read(json_member(record, "circumstances"));
+    f.known_line = json_member_string(record, "known_line");
+    f.text = json_member_string(record, "text");
+    f.again = json_member_string(record, "again");
+    f.scenario = json_member_string(record, "scenario_text");
+    f.scenario_lines = count_lines(f.scenario);
+    f.report = find_file(json_member_string(record, "report"), file);
+    f.saved_run = find_file(json_member_string(record, "artefact"), file);
+    m->findings = grow(m->findings, m->finding_count, sizeof f);
+    m->findings[m->finding_count++] = f;
+    return true;
+}
+
+static bool add_shard(struct merge *m, const char *file, const char *record) {
+    static const char *const required[] = {"build",  "options", "seed_first", "seed_end", "shards",
+                                           "digest", "ended",   "seconds",    "sometimes"};
+    struct merged_shard summary = {.file = file};
+    for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
+        if (json_member(record, required[i]) == NULL) return false;
+    if (!json_number(json_member(record, "shard"), &summary.shard) ||
+        !json_number(json_member(record, "runs"), &summary.runs) ||
+        !json_number(json_member(record, "failures"), &summary.failures))
+        return false;
+    json_number(json_member(record, "unfinished"),
+                &summary.gaps); /* Released versions have none. */
+    summary.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
+    m->shards = grow(m->shards, m->shard_count, sizeof summary);
+    m->shards[m->shard_count++] = summary;
+    return true;
+}
+
+/* Every shard replays the same scenarios of known findings and loads the same libraries, so all
+ * have the same notices about them. Each is kept once. */
+static void add_entry_notice(struct merge *m, const char *record, const char *kind,
+                             const char *text) {
+    uint64_t code = EXIT_VIOLATED;
+    for (size_t i = 0; i < m->verdict.notice_count; i++)
+        if (strcmp(m->verdict.notices[i].text, text) == 0) return;
+    json_number(json_member(record, "exit"), &code);
+    if (code != EXIT_PASSED && code != EXIT_USAGE && code != EXIT_UNREACHED) code = EXIT_VIOLATED;
+    verdict_add(&m->verdict, (enum exit_code)code, kind, "%s", text);
+}
+
+/* Other notices of a shard are derived again from the merged totals. */
+static void add_notice(struct merge *m, const char *record, enum exit_code code) {
+    char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
+    if (kind != NULL && text != NULL && strcmp(kind, "unrepeated") == 0)
+        verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
+        verdict_add(&m->verdict, code, "slow-seed", "%s", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "known-scenario") == 0)
+        add_entry_notice(m, record, "known-scenario", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "stale-entry") == 0)
+        add_entry_notice(m, record, "stale-entry", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "preemption") == 0)
+        add_entry_notice(m, record, "preemption", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "fault") == 0)
+        verdict_add(&m->verdict, EXIT_PASSED, "fault", "%s", text);
+    free(kind);
+    free(text);
+}
+
+/* REQUIRES: the record is a whole object. Objects of other types are ignored. */
+static bool add_record(struct merge *m, const char *file, const char *record) {
+    char *type = json_member_string(record, "type");
+    bool is_known = true;
+    if (type != NULL && strcmp(type, "finding") == 0) is_known = add_finding(m, file, record);
+    if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
+    if (type != NULL && strcmp(type, "warning") == 0) add_notice(m, record, EXIT_PASSED);
+    if (type != NULL && strcmp(type, "error") == 0) add_notice(m, record, EXIT_UNREACHED);
+    if (!is_known)
+        verdict_add(&m->verdict, EXIT_USAGE, "input",
+                    "%s: the %s is from an incompatible version of raftsim", file, type);
+    free(type);
+    return is_known;
+}
+
+/* ---- files ---- */
+
+/* A record may begin anywhere in a line: after a node's unterminated output, which may contain zero
+ * bytes, or after the prefix of a log collector. The marker cannot occur within a JSON string. */
+static bool read_line(struct merge *m, const char *file, unsigned long number, const char *line,
+                      size_t length) {
+    static const char marker[] = "{\"type\":\"";
+    bool is_corrupt = false;
+    for (const char *at = line; at < line + length;) {
+        if (at != line || *at != '{')
+            at = memmem(at, (size_t)(line + length - at), marker, strlen(marker));
+        if (at == NULL) break;
+        const char *end = json_end(at);
+        if (end != NULL && !add_record(m, file, at)) return false;
+        if (end == NULL && strncmp(at, marker, strlen(marker)) == 0) is_corrupt = true;
+        at = end != NULL ? end : at + 1;
+    }
+    if (is_corrupt) m->input->warn("%s:%lu: ignoring a truncated or malformed line", file, number);
+    return true;
+}
+
+bool merge_read_file(struct merge *m, const char *file) {
+    size_t before = m->shard_count, size = 0;
+    char *line = NULL;
+    bool is_good = true;
+    FILE *in = fopen(file, "r");
+    for (unsigned long number = 1; in != NULL && is_good; number++) {
+        ssize_t length = getline(&line, &size, in);
+        if (length < 0) break;
+        is_good = read_line(m, file, number, line, (size_t)length);
+    }
+    if (is_good && (in == NULL || !feof(in)))
+        verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, strerror(errno));
+    else if (is_good && m->shard_count == before)
+        m->input->warn("%s: no summary: the shard has not finished, or ran with --quiet or without "
+                       "--format json",
+                       file);
+    free(line);
+    if (in != NULL) fclose(in);
+    return is_good;
+}

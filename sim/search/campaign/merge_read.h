@@ -1,0 +1,60 @@
+/* merge_read.h - the state of a merge, and the reader of the records of shards. Use merge.h. */
+#ifndef MERGE_READ_H
+#define MERGE_READ_H
+
+#include "campaign.h"
+#include "known.h"
+#include "node/catalog/nodes.h"
+#include "verdict.h"
+
+struct merge_input {
+    char **files;
+    size_t file_count;
+    struct known_list *known; /* It also gets the entries that the shards have counted. */
+    /* Applies the "options" of a summary to the campaign, without loading any library. It may
+     * overwrite the text, and returns false if that is invalid. */
+    bool (*read_options)(char *options, struct campaign *campaign);
+    /* Receives each oddity of the input that does not affect the verdict. */
+    __attribute__((format(printf, 1, 2))) void (*warn)(const char *format, ...);
+};
+
+/* A finding as its shard reported it. The strings are owned; those after `line` may be NULL. */
+struct merged_finding {
+    struct finding finding; /* Only its seed, kind, check and circumstances are set. */
+    char *signature;
+    char stem[64]; /* Identifies the signature in file names and HTML ids. */
+    char *line;    /* The whole JSON record. */
+    char *text, *again, *scenario, *known_line;
+    char *report, *saved_run; /* Paths that are valid in our working directory. */
+    size_t scenario_lines;    /* SIZE_MAX: there is no scenario. */
+};
+
+struct merged_shard {
+    const char *file;
+    char *line; /* The summary record. */
+    uint64_t shard, runs, failures, gaps;
+};
+
+struct merge {
+    const struct merge_input *input; /* Borrowed. */
+    struct merged_finding *findings;
+    size_t finding_count;
+    struct merged_shard *shards;
+    size_t shard_count;
+    struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
+    /* The declarations of `node`, if the shards name a level. Only the level and the flags of
+     * faults are set. */
+    struct host_impl declarations;
+    struct rules_off rules_off; /* As the shards list them. */
+    char *node_name, *build;
+    struct campaign campaign;
+    struct campaign_result result;
+    double seconds; /* The sum over all shards. */
+    struct verdict verdict;
+};
+
+/* Appends the records of the file to the findings and shards. Returns false if a record is from an
+ * unknown version, which the verdict then reports. */
+bool merge_read_file(struct merge *m, const char *file);
+
+#endif

@@ -1,0 +1,38 @@
+/* recovery_times.h - the distribution of the recovery times (outage.h) of many runs. Times are in
+ * hundredths of an election timeout. Two distributions can be merged, in any order. */
+#ifndef RECOVERY_TIMES_H
+#define RECOVERY_TIMES_H
+
+#include "base/common/json_writer.h"
+#include "run/seed/run.h"
+
+/* Each doubling of the time has eight buckets, so a quantile is at most an eighth too low. */
+enum { RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
+
+static inline double recovery_timeouts(uint64_t units) {
+    return (double)units / (double)RECOVERY_UNITS;
+}
+
+struct recovery_times {
+    uint64_t runs;
+    uint64_t timeouts_us; /* The sum of their election timeouts. */
+    uint64_t worst, worst_seed;
+    uint64_t buckets[RECOVERY_BUCKETS];
+};
+
+void recovery_times_add(struct recovery_times *r, uint64_t seed, const struct run_result *result);
+void recovery_times_merge(struct recovery_times *sum, const struct recovery_times *r);
+
+/* The time, in election timeouts, that this percentage of the runs reach or exceed. */
+double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percent);
+/* Returns P if the slowest P % of the runs recover much more slowly than those of the base; 0:
+ * there is no such slowdown. */
+uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
+                                      const struct recovery_times *base);
+
+/* Writes the member "recovery". */
+void recovery_times_put(struct json_writer *w, const struct recovery_times *r);
+/* Adds what such a member holds; it may be NULL. Returns false if it is malformed. */
+bool recovery_times_add_json(struct recovery_times *sum, const char *member);
+
+#endif

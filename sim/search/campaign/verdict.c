@@ -1,0 +1,113 @@
+/* verdict.c - collects the notices of a campaign. */
+#include "verdict.h"
+
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/catalog/node_traits.h"
+
+/* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
+ * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */
+enum { ATTEMPTED_RUNS_MIN = 30 };
+
+void verdict_add(struct verdict *v, enum exit_code code, const char *kind, const char *format,
+                 ...) {
+    struct notice notice = {.kind = kind, .code = code};
+    va_list args;
+    va_start(args, format);
+    if (vasprintf(&notice.text, format, args) < 0) exit_if_null(NULL);
+    va_end(args);
+    v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
+    v->notices[v->notice_count++] = notice;
+    /* The shards of released versions report a stale entry as a known-scenario. */
+    bool is_stale = strcmp(kind, "stale-entry") == 0 ||
+                    (code == EXIT_USAGE && strcmp(kind, "known-scenario") == 0);
+    if (!is_stale) v->code = exit_code_worse(code, v->code);
+}
+
+void verdict_fail_stale_entries(struct verdict *v) {
+    for (size_t i = 0; i < v->notice_count; i++)
+        if (strcmp(v->notices[i].kind, "stale-entry") == 0) v->notices[i].code = EXIT_USAGE;
+}
+
+void verdict_conclude(struct verdict *v) {
+    for (size_t i = 0; i < v->notice_count && v->code == EXIT_PASSED; i++)
+        v->code = v->notices[i].code;
+}
+
+void verdict_add_finding(struct verdict *v, const struct finding *finding) {
+    v->code = exit_code_worse(v->code, exit_code_of(finding->kind));
+}
+
+void verdict_check_known(struct verdict *v, const struct campaign_result *result) {
+    if (result->known > 0 && result->known == result->tally.runs)
+        verdict_add(v, EXIT_PASSED, "known", "every run ended early, at a known finding");
+}
+
+void verdict_check_undecided(struct verdict *v, const struct campaign_result *r, uint32_t percent,
+                             const char *again) {
+    if (r->undecided * 100 <= r->tally.runs * percent) return;
+    verdict_add(v, EXIT_UNREACHED, "undecided",
+                "%" PRIu64 " of %" PRIu64
+                " runs ended at a limit of raftsim, more than the %u %% of "
+                "--max-undecided; the reason of the first: %s; reproduce: %s",
+                r->undecided, r->tally.runs, percent, r->undecided_reason, again);
+}
+
+void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
+                                bool is_error) {
+    for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
+        const struct capability *c = &capability_table[i];
+        if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
+        if (capability_has_worked(c, tally->counts)) continue;
+        verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_PASSED, "capability",
+                    "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
+                    c->name, tally->attempted[i]);
+    }
+}
+
+/* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.
+ * The options may rule a fault out on purpose, so this is never an error. */
+void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally) {
+    enum { RUNS_MIN = 1000 };
+    if (tally->runs - tally->failures < RUNS_MIN || c->request.profile != PROFILE_DEFAULT) return;
+    const uint32_t missed = node_declarations(c->impl)->capabilities & ~tally->opt_in_faults;
+    for (const struct declared_fault *fault = declared_faults; fault->flag != 0; fault++)
+        if (missed & fault->flag)
+            verdict_add(v, EXIT_PASSED, "fault",
+                        "the node declares %s, but this fault never happened", fault->name);
+}
+
+/* The file may be only a log, so this is never an error. */
+void verdict_check_real_files(struct verdict *v, const struct campaign_result *result) {
+    if (result->real_file[0] == 0) return;
+    char path[REAL_FILE_PATH_SIZE];
+    struct text t = text_begin(path, sizeof path);
+    text_add_printable(&t, result->real_file);
+    verdict_add(v, EXIT_PASSED, "real-file",
+                "the code under test has the real file %s open for writing; no crash affects that "
+                "file, so unless it is only a log, use the files of the host",
+                path);
+}
+
+/* A correct node may need an exemption in every case, so this is never an error. */
+void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts) {
+    enum { CASES_MIN = 100, PERCENT_MIN = 95 };
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        const uint64_t cases = counts->cases[m];
+        const struct exempted_cases exempted = exemption_cases_of(counts, m, EFFECT_SAFE);
+        if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;
+        verdict_add(v, EXIT_PASSED, "exemption",
+                    "%s was exempted in nearly all of its %" PRIu64
+                    " cases, most often by %s; see 'raftsim list exemptions'",
+                    message_signature(m).text, cases, exempted.most_used->name);
+    }
+}
+
+void verdict_free(struct verdict *v) {
+    for (size_t i = 0; i < v->notice_count; i++) free(v->notices[i].text);
+    free(v->notices);
+}

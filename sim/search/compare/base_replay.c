@@ -1,0 +1,180 @@
+/* base_replay.c - plays a scenario and its variations on the base, in a pool of workers. */
+#include "base_replay.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/os/interrupt.h"
+#include "run/scenario/scenario_play.h"
+#include "run/scenario/setup.h"
+#include "search/campaign/exit_code.h"
+#include "search/campaign/worker_pool.h"
+
+/* ---- variations ---- */
+
+enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_COUNT };
+
+/* At most this many actions are edited. They are spread evenly over the scenario. */
+enum { PLACES_MAX = 48 };
+/* A scenario with more actions is little more than the run of its seed, which the base is known to
+ * pass. */
+enum { SHORT_ACTIONS_MAX = 100 };
+
+struct variation {
+    enum edit edit;
+    size_t place; /* The index of an action. */
+};
+
+static bool is_action(const struct statement *s) {
+    return s->form != FORM_NONE && s->form != FORM_LIVENESS && !statement_marks_setup(s) &&
+           grammar_table[s->form].kind == KIND_ACTION;
+}
+
+/* Returns a statement that gives the nodes other random numbers, and their tasks another order. */
+static struct statement node_seed_setting(struct scenario *s, size_t seed) {
+    static const char name[] = "node-seed";
+    char value[24];
+    size_t length = (size_t)snprintf(value, sizeof value, "%zu", seed);
+    return (struct statement){.form = FORM_SET,
+                              .name = scenario_add_text(s, name, sizeof name - 1),
+                              .value = scenario_add_text(s, value, length)};
+}
+
+/* Applies the edit to a copy. `out` shares everything with the original except its array of
+ * statements, which must have room for one more. */
+static void vary(struct scenario *original, struct variation v, struct scenario *out) {
+    const struct statement reseed = node_seed_setting(original, v.place + 1);
+    struct statement *lines = out->statements;
+    const size_t count = original->statement_count, size = sizeof lines[0];
+    *out = *original;
+    out->statements = memcpy(lines, original->statements, count * size);
+    if (v.edit == EDIT_REPEAT) {
+        memmove(lines + v.place + 1, lines + v.place, (count - v.place) * size);
+        out->statement_count++;
+    } else if (v.edit == EDIT_RESEED) {
+        lines[out->statement_count++] = reseed;
+    } else if (v.edit == EDIT_REMOVE) {
+        lines[v.place] = (struct statement){0};
+    } else if (v.edit == EDIT_SWAP) {
+        size_t next = v.place + 1;
+        while (next < count && !is_action(&lines[next])) next++;
+        if (next == count) return;
+        lines[v.place] = original->statements[next];
+        lines[next] = original->statements[v.place];
+    }
+}
+
+/* ---- a worker ---- */
+
+struct search {
+    const struct base_replay *replay;
+    char signature[FINDING_SIGNATURE_MAX];
+    size_t places[PLACES_MAX], place_count;
+    size_t started; /* The trials started so far. The first is the unedited scenario. */
+    enum base_outcome outcome;
+    uint64_t steps;
+};
+
+struct trial {
+    struct variation variation;
+    struct cluster_place place;
+    uint64_t steps;
+    bool is_complete; /* Every action was possible, and nothing ended the run. */
+    char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
+};
+
+/* The run continues past other checks, since the base may have other bugs on the way. */
+static void run_trial(void *context, void *state) {
+    static struct simulator s;
+    static struct player player;
+    static struct scenario varied;
+    static struct play_result played;
+    const struct base_replay *r = ((const struct search *)context)->replay;
+    const struct violation *expected = &r->finding->result.violation;
+    struct trial *t = state;
+    if (s.cluster == NULL) {
+        supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
+        s.cluster->place = s.place;
+        varied.statements =
+            exit_if_null(calloc(r->scenario->statement_count + 1, sizeof varied.statements[0]));
+    }
+    subprocess_set_quiet(true);
+    subprocess_beat();
+    vary(r->scenario, t->variation, &varied);
+    struct play_options options = {.seed = setup_seed(r->scenario),
+                                   .is_lenient = true,
+                                   .awaited = expected->is_found ? 1 + expected->check : 0};
+    scenario_play(&player, &s, &varied, &options, &played);
+    t->steps = played.steps;
+    t->is_complete = played.skipped == 0 && !player.has_ended;
+    struct text name = text_begin(t->signature, sizeof t->signature);
+    if (played.violation.is_found) violation_add_signature(&name, &played.violation);
+}
+
+/* ---- the parent ---- */
+
+static size_t count_actions(const struct scenario *scenario) {
+    size_t actions = 0;
+    for (size_t i = 0; i < scenario->statement_count; i++)
+        actions += is_action(&scenario->statements[i]);
+    return actions;
+}
+
+static void choose_places(struct search *s, size_t actions) {
+    const struct scenario *scenario = s->replay->scenario;
+    size_t seen = 0;
+    for (size_t i = 0; i < scenario->statement_count; i++)
+        if (is_action(&scenario->statements[i]) && seen++ * PLACES_MAX >= s->place_count * actions)
+            s->places[s->place_count++] = i;
+}
+
+static bool next_trial(void *context, void *state) {
+    struct search *s = context;
+    struct trial *t = state;
+    const size_t edits = EDIT_COUNT - 1, index = s->started++;
+    if (index > edits * s->place_count) return false;
+    if (index > 0)
+        t->variation = (struct variation){(enum edit)(1 + (index - 1) % edits),
+                                          s->places[(index - 1) / edits]};
+    return true;
+}
+
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    struct trial *t = state;
+    struct finding crash = {0};
+    (void)context;
+    supervisor_report(worker, &t->place, &crash);
+    finding_signature(&crash, t->signature);
+    return false;
+}
+
+static bool merge_trial(void *context, const void *state) {
+    struct search *s = context;
+    const struct trial *t = state;
+    s->steps += t->steps;
+    if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) s->outcome = BASE_FAILS;
+    else if (t->variation.edit == EDIT_NONE && t->is_complete) s->outcome = BASE_COMPLETES;
+    return s->outcome != BASE_FAILS;
+}
+
+bool base_replay_run(const struct base_replay *replay, enum base_outcome *out, uint64_t *steps) {
+    struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
+    finding_signature(replay->finding, s.signature);
+    const size_t actions = count_actions(replay->scenario);
+    const bool is_short = actions <= SHORT_ACTIONS_MAX;
+    if (replay->tries_variations && is_short) choose_places(&s, actions);
+    const struct worker_pool pool = {.workers = replay->base->workers,
+                                     .tasks_max = 2 * replay->base->workers,
+                                     .hang_seconds = replay->base->hang_seconds,
+                                     .state_size = sizeof(struct trial),
+                                     .context = &s,
+                                     .next = next_trial,
+                                     .run = run_trial,
+                                     .crashed = record_crash,
+                                     .merge = merge_trial};
+    bool is_done = worker_pool_run(&pool) && !interrupt_signal;
+    *out = is_short || s.outcome == BASE_FAILS ? s.outcome : BASE_UNTESTED;
+    *steps += s.steps;
+    return is_done;
+}

@@ -1,0 +1,180 @@
+/* differential.c - the rules by which a signature is new, old, fixed or undecided. */
+#include "differential.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "search/campaign/exit_code.h"
+#include "search/campaign/known_rate.h"
+
+enum {
+    SCENARIOS_MAX = 4, /* For each signature. Each may take seconds to shrink. */
+    /* The timing counts as the same if the builds share this many findings for each one that only
+     * the base has. */
+    KEPT_PER_MOVED = 8
+};
+
+size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind) {
+    for (size_t i = 0; i < d->count; i++)
+        if (strcmp(d->rows[i].signature, signature) == 0) return i;
+    d->rows = exit_if_null(realloc(d->rows, (d->count + 1) * sizeof d->rows[0]));
+    struct compared *row = &d->rows[d->count];
+    *row = (struct compared){.kind = kind};
+    snprintf(row->signature, sizeof row->signature, "%s", signature);
+    return d->count++;
+}
+
+void differential_free(struct differential *d) {
+    for (size_t i = 0; i < d->count; i++) free(d->rows[i].again), free(d->rows[i].scenario);
+    free(d->rows), free(d->base), free(d->build), free(d->slow_scenario);
+}
+
+const char *diff_status_name(enum diff_status status) {
+    static const char *const names[] = {[DIFF_NEW] = "new",
+                                        [DIFF_UNDECIDED] = "undecided",
+                                        [DIFF_FIXED] = "fixed",
+                                        [DIFF_OLD] = "old"};
+    return names[status];
+}
+
+/* ---- the counts ---- */
+
+struct totals {
+    uint64_t both, only_node, only_base;
+};
+
+static struct totals totals_of(const struct differential *d) {
+    struct totals t = {0};
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
+        t.both += row->both;
+        t.only_node += row->only_node;
+        t.only_base += row->only_base;
+    }
+    return t;
+}
+
+/* True if the change has left the timing alone, which shows in that the node has the base's
+ * findings in the same seeds. While seeds remain, that needs a minimum of shared findings. After
+ * the last seed it also holds for a base without any findings. */
+static bool has_same_timing(const struct differential *d) {
+    const struct totals t = totals_of(d);
+    if (d->has_more_seeds && t.both < KEPT_PER_MOVED) return false;
+    return KEPT_PER_MOVED * t.only_base <= t.both;
+}
+
+/* A sign test on the seeds in which only one build has a signature: true if `more` exceeds `fewer`
+ * by more than chance. As in known_rate.h, the accepted probability of a false alarm is divided
+ * among all signatures. */
+static bool is_significant(const struct differential *d, uint64_t more, uint64_t fewer) {
+    /* With samples this large, Fisher's exact test becomes the sign test. */
+    const uint64_t seeds = UINT32_MAX;
+    const struct known_rate rate = {.runs = fewer, .seeds = seeds};
+    const double tests = (double)(d->count * KNOWN_RATE_CAMPAIGNS);
+    return known_rate_probability(&rate, more, seeds) * tests < 1;
+}
+
+static bool is_frequent(const struct differential *d, const struct compared *row) {
+    return is_significant(d, row->only_node, row->only_base);
+}
+
+static bool base_lacks(const struct compared *row) { return row->both + row->only_base == 0; }
+
+static uint64_t scenarios_of(const struct compared *row) {
+    uint64_t count = 0;
+    for (int i = 0; i < BASE_OUTCOME_COUNT; i++) count += row->outcomes[i];
+    return count;
+}
+
+/* A signature that the base has too may still belong to a new bug, if it has gained seeds. */
+static bool may_be_new(const struct differential *d, const struct compared *row) {
+    if (row->only_node == 0) return false;
+    return base_lacks(row) || is_frequent(d, row) ||
+           (has_same_timing(d) && row->only_node > 2 * row->only_base);
+}
+
+/* ---- verdicts ---- */
+
+/* Returns the number of scenarios that show that the base lacks the bug. If the timing has changed,
+ * the base often cannot follow the scenario even of an old bug, so only the scenarios that it
+ * completes count. With the same timing, a deviation counts too. Almost any change can disturb a
+ * long scenario, so one counts only if the base lacks the signature, and the node has all of the
+ * base's findings. */
+static uint64_t count_passes(const struct differential *d, const struct compared *row) {
+    const uint64_t completed = row->outcomes[BASE_COMPLETES];
+    if (!has_same_timing(d)) return completed;
+    const bool counts_long_runs = base_lacks(row) && totals_of(d).only_base == 0;
+    return completed + row->outcomes[BASE_DEVIATES] +
+           (counts_long_runs ? row->outcomes[BASE_UNTESTED] : 0);
+}
+
+static uint64_t passes_needed(const struct differential *d, const struct compared *row) {
+    return has_same_timing(d) && row->only_base == 0 ? 1 : 2;
+}
+
+static bool is_proven_by_scenarios(const struct differential *d, const struct compared *row) {
+    const uint64_t passes = count_passes(d, row);
+    return passes >= passes_needed(d, row) && passes > row->outcomes[BASE_FAILS];
+}
+
+static bool is_proven_by_counts(const struct differential *d, const struct compared *row) {
+    return base_lacks(row) && is_frequent(d, row);
+}
+
+/* Even a proof by counts needs one examined seed, which shows that the finding repeats. */
+static bool is_proven(const struct differential *d, const struct compared *row) {
+    return is_proven_by_counts(d, row) ? scenarios_of(row) > 0 : is_proven_by_scenarios(d, row);
+}
+
+static bool is_fixed(const struct differential *d, const struct compared *row) {
+    if (row->both + row->only_node > 0 || row->only_base == 0) return false;
+    return totals_of(d).only_node == 0 || is_significant(d, row->only_base, 0);
+}
+
+enum diff_status differential_status(const struct differential *d, const struct compared *row) {
+    if (row->is_shown) return DIFF_NEW;
+    if (is_fixed(d, row)) return DIFF_FIXED;
+    if (!may_be_new(d, row)) return DIFF_OLD;
+    if (is_proven(d, row)) return DIFF_NEW;
+    return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
+}
+
+/* A signature that has gained many seeds may cover both an old bug and a new one, so one scenario
+ * that fails on the base does not end its examination. */
+bool differential_wants_scenario(const struct differential *d, const struct compared *row) {
+    enum diff_status status = differential_status(d, row);
+    if (scenarios_of(row) >= SCENARIOS_MAX) return false;
+    return status == DIFF_UNDECIDED || (status == DIFF_OLD && is_frequent(d, row));
+}
+
+/* If the timing has changed, one in four old signatures occurs in two seeds of the node before it
+ * occurs in any of the base. While seeds remain, high confidence therefore takes a third one. */
+enum diff_confidence differential_confidence(const struct differential *d,
+                                             const struct compared *row) {
+    if (is_proven_by_counts(d, row)) return CONFIDENCE_CERTAIN;
+    const uint64_t needed = passes_needed(d, row);
+    const uint64_t seeds_min = needed + (needed > 1 && d->has_more_seeds);
+    const bool is_high = is_frequent(d, row) || (base_lacks(row) && row->only_node >= seeds_min);
+    return is_high ? CONFIDENCE_HIGH : CONFIDENCE_LOW;
+}
+
+/* If the base has the signature too, a variation could reach an old bug that merely shares it, and
+ * so hide a new one. Variations are then tried only if the timing has changed. */
+bool differential_doubts_timing(const struct differential *d, const struct compared *row) {
+    return base_lacks(row) || !has_same_timing(d);
+}
+
+bool differential_is_empty(const struct compared *row) {
+    return base_lacks(row) && row->only_node == 0;
+}
+
+/* A new signature counts as at least one failed run, even if another signature precedes it in all
+ * of its runs. */
+void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
+                             struct campaign_result *result) {
+    uint64_t runs = 0;
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
+        if (differential_status(d, row) == DIFF_NEW) runs += row->runs > 0 ? row->runs : 1;
+    result->tally.failures = runs + nondeterministic;
+    result->known = d->affected > runs ? d->affected - runs : 0;
+}

@@ -1,0 +1,88 @@
+/* differential.h - decides which findings of a node are new, compared with its base, which is the
+ * build before a change.
+ *
+ * Each signature has a row. Its status follows from the counts of all rows, so a merge can add up
+ * the counts of shards, and decide again.
+ *
+ * A change of the timing moves old bugs to other seeds, so a rare old bug may occur in only one
+ * build by chance. That happens to both builds equally often. The number of findings that only the
+ * base has therefore shows how much the timing has changed, and so how much evidence is needed that
+ * a finding of only the node is new. */
+#ifndef DIFFERENTIAL_H
+#define DIFFERENTIAL_H
+
+#include "search/campaign/campaign.h"
+
+enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
+
+/* How strongly the counts of its seeds indicate that a signature is new. */
+enum diff_confidence {
+    CONFIDENCE_LOW, /* It has gained only a few seeds. */
+    /* It has gained significantly many seeds; or the base lacks it, and it has enough seeds for a
+     * proof by scenarios. */
+    CONFIDENCE_HIGH,
+    CONFIDENCE_CERTAIN /* It is new, whatever the base does in its scenario. */
+};
+
+/* What the base does in the shrunk scenario of a finding of the node. */
+enum base_outcome {
+    BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
+    BASE_COMPLETES, /* It performs every action, without that signature. */
+    BASE_DEVIATES,  /* An action is impossible, or another finding ends the run. */
+    /* It lacks the signature, but the scenario is so long that it only repeats the seed. */
+    BASE_UNTESTED,
+    BASE_OUTCOME_COUNT
+};
+
+struct compared {
+    char signature[FINDING_SIGNATURE_MAX];
+    enum finding_kind kind;
+    uint64_t both, only_node, only_base; /* The seeds in which these builds have the signature. */
+    /* The seeds of only_node in which it is the first signature that the base lacks. */
+    uint64_t runs;
+    uint64_t outcomes[BASE_OUTCOME_COUNT];
+    uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
+    char *again, *scenario; /* Its command, and the path of its scenario; owned, or NULL. */
+    bool is_shown;          /* It has been reported as a new finding, which is final. */
+};
+
+/* An empty comparison is all zeros. */
+struct differential {
+    char *base, *build;  /* The name and the build of the base; owned. */
+    uint64_t base_runs;  /* The seeds that the base has run. */
+    uint64_t affected;   /* The seeds in which the node has any finding. */
+    bool has_more_seeds; /* The counts are not final. */
+    size_t count;
+    struct compared *rows; /* Owned. */
+    struct recovery_times base_recovery;
+    char *slow_scenario; /* The path of the node's slowest recovery; owned, or NULL. */
+};
+
+/* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */
+static inline const struct compared *differential_end(const struct differential *d) {
+    return d->count > 0 ? d->rows + d->count : d->rows;
+}
+
+/* Returns the index of the row, which is added if there is none. Adding one invalidates all
+ * pointers to rows. */
+size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind);
+void differential_free(struct differential *d);
+
+const char *diff_status_name(enum diff_status status);
+enum diff_status differential_status(const struct differential *d, const struct compared *row);
+/* True if the scenario of another seed could change the status. */
+bool differential_wants_scenario(const struct differential *d, const struct compared *row);
+enum diff_confidence differential_confidence(const struct differential *d,
+                                             const struct compared *row);
+/* True if an old bug could miss its scenario on the base merely because the timing has changed. */
+bool differential_doubts_timing(const struct differential *d, const struct compared *row);
+
+/* True if neither build has the signature any more, because its findings did not repeat. */
+bool differential_is_empty(const struct compared *row);
+
+/* Counts the runs with a new finding and the nondeterministic ones as failures, and those with any other
+ * finding as known. */
+void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
+                             struct campaign_result *result);
+
+#endif

@@ -1,0 +1,117 @@
+/* differential_json.c - writes and reads the counts of a differential. */
+#include "differential_json.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/json_reader.h"
+
+static const char *const outcome_names[] = {[BASE_FAILS] = "base_fails",
+                                            [BASE_COMPLETES] = "base_completes",
+                                            [BASE_DEVIATES] = "base_deviates",
+                                            [BASE_UNTESTED] = "base_untested"};
+
+static void put_row(struct json_writer *w, const struct differential *d,
+                    const struct compared *row) {
+    json_begin_object(w, NULL);
+    json_put_string(w, "status", diff_status_name(differential_status(d, row)));
+    json_put_string(w, "kind", finding_kind_name(row->kind));
+    signature_put(w, row->signature);
+    json_put_uint(w, "both", row->both);
+    json_put_uint(w, "only_node", row->only_node);
+    json_put_uint(w, "only_base", row->only_base);
+    json_put_uint(w, "runs", row->runs);
+    for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
+        json_put_uint(w, outcome_names[i], row->outcomes[i]);
+    json_put_uint(w, "seed", row->seed);
+    json_put_string(w, "again", row->again);
+    json_put_string(w, "scenario", row->scenario);
+    json_close(w);
+}
+
+void differential_put(struct json_writer *w, const struct differential *d) {
+    json_begin_object(w, "base");
+    json_put_string(w, "node", d->base);
+    json_put_string(w, "build", d->build);
+    json_put_uint(w, "runs", d->base_runs);
+    json_put_uint(w, "affected", d->affected);
+    recovery_times_put(w, &d->base_recovery);
+    json_begin_array(w, "signatures");
+    for (size_t i = 0; i < d->count; i++)
+        if (!differential_is_empty(&d->rows[i])) put_row(w, d, &d->rows[i]);
+    json_close(w);
+    json_close(w);
+}
+
+/* ---- reading ---- */
+
+/* The limit keeps sums from overflowing, and the statistical test from taking long. */
+static bool add_number(const char *object, const char *name, uint64_t *sum) {
+    uint64_t number;
+    if (!json_number(json_member(object, name), &number) || number > INT32_MAX - *sum) return false;
+    *sum += number;
+    return true;
+}
+
+/* Returns NULL if the element names no signature or kind. */
+static struct compared *find_row(struct differential *d, const char *element) {
+    char *name = json_member_string(element, "signature"),
+         *kind = json_member_string(element, "kind"),
+         *variant = json_member_string(element, "variant");
+    char signature[FINDING_SIGNATURE_MAX];
+    struct text t = text_begin(signature, sizeof signature);
+    struct compared *row = NULL;
+    if (name != NULL) text_add(&t, "%s", name);
+    if (variant != NULL) text_add(&t, VARIANT_SEPARATOR "%s", variant);
+    for (enum finding_kind i = 0; i <= FINDING_HUNG && name != NULL && kind != NULL; i++) {
+        if (strcmp(kind, finding_kind_name(i)) != 0) continue;
+        size_t index = differential_row(d, signature, i);
+        row = &d->rows[index];
+    }
+    free(name), free(kind), free(variant);
+    return row;
+}
+
+/* A scenario makes the best example, and a command the next best. */
+static int rank_of_example(const struct compared *row) {
+    return 2 * (row->scenario != NULL) + (row->again != NULL);
+}
+
+static bool take_example(struct compared *row, const char *element, bool is_first) {
+    struct compared other = {.again = json_member_string(element, "again"),
+                             .scenario = json_member_string(element, "scenario")};
+    bool has_seed = json_number(json_member(element, "seed"), &other.seed);
+    int gain = rank_of_example(&other) - rank_of_example(row);
+    bool is_better = is_first || gain > 0 || (gain == 0 && other.seed < row->seed);
+    free(is_better ? row->again : other.again);
+    free(is_better ? row->scenario : other.scenario);
+    if (!is_better) return has_seed;
+    row->seed = other.seed;
+    row->again = other.again;
+    row->scenario = other.scenario;
+    return has_seed;
+}
+
+static bool add_row(struct differential *d, const char *element) {
+    size_t before = d->count;
+    struct compared *row = find_row(d, element);
+    if (row == NULL || !take_example(row, element, d->count > before)) return false;
+    for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
+        if (!add_number(element, outcome_names[i], &row->outcomes[i])) return false;
+    return add_number(element, "both", &row->both) &&
+           add_number(element, "only_node", &row->only_node) &&
+           add_number(element, "only_base", &row->only_base) &&
+           add_number(element, "runs", &row->runs);
+}
+
+bool differential_add_json(struct differential *d, const char *member) {
+    const char *rows = json_member(member, "signatures");
+    if (d->base == NULL) d->base = json_member_string(member, "node");
+    if (d->build == NULL) d->build = json_member_string(member, "build");
+    if (d->base == NULL || d->build == NULL || rows == NULL || rows[0] != '[') return false;
+    for (const char *at = json_first_element(rows); at != NULL; at = json_next_element(at))
+        if (!add_row(d, at)) return false;
+    return recovery_times_add_json(&d->base_recovery, json_member(member, "recovery")) &&
+           add_number(member, "runs", &d->base_runs) &&
+           add_number(member, "affected", &d->affected);
+}

@@ -1,0 +1,197 @@
+/* node_suite.c - runs an embedded scenario against an implementation, and derives the verdict. */
+#include "node_suite.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "base/common/store.h"
+#include "base/os/os_error.h"
+#include "node/catalog/programs.h"
+#include "run/scenario/scenario_parse.h"
+#include "search/campaign/exit_code.h"
+
+static const char title_prefix[] = "A node that ";
+
+/* Inserts the name of the implementation after the title, and parses the result. */
+static bool parse_test(const struct embedded_text *source, const char *node,
+                       struct node_test *out) {
+    struct scenario_errors errors;
+    struct text t = text_begin(out->text, sizeof out->text);
+    const char *body = strchr(source->text, '\n') + 1;
+    text_add(&t, "%.*snode %s\n%s", (int)(body - source->text), source->text, node, body);
+    assert(!t.is_cut);
+    if (!scenario_parse(out->text, t.length, &out->scenario, &errors)) {
+        scenario_begin(&out->scenario);
+        errno = EINVAL;
+        return os_fail("%s.scn:%u: %s", source->name, errors.items[0].line, errors.items[0].text);
+    }
+    const char *title =
+        scenario_text(&out->scenario, scenario_find(&out->scenario, FORM_TITLE)->name);
+    assert(strncmp(title, title_prefix, strlen(title_prefix)) == 0);
+    out->description = title + strlen(title_prefix);
+    return true;
+}
+
+static bool is_test(const struct node_test *test, const char *name) {
+    return strcmp(test->name, name) == 0;
+}
+
+/* ---- skips ---- */
+
+/* A node may ignore a request for a snapshot, or keep the log that the snapshot covers. It then meets
+ * the expectations of these tests without doing what they are about. */
+static const char *missing_subject(const struct node_test *test, const struct activity *a) {
+    if (is_test(test, "compaction") && !a->has_snapshot) return "log compaction on request";
+    if (is_test(test, "follower-snapshot") && !a->has_snapshot)
+        return "a follower that applies and compacts entries while the leader hears nothing from "
+               "it";
+    if ((is_test(test, "install") || is_test(test, "lost-snapshot")) && !a->has_installed)
+        return "a leader that compacts its log on request, and then sends its snapshot";
+    if ((is_test(test, "own-snapshot") || is_test(test, "slow-snapshot")) && !a->has_loaded)
+        return "a snapshot on request, from which the node restarts";
+    return NULL;
+}
+
+static const char *reason_to_skip(const struct node_test *test, const struct subject *node) {
+    if (test->result.has_died) return NULL;
+    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, &test->activity);
+    return requirement_unmet(&test->scenario, node, &test->result.play);
+}
+
+static enum node_test_setup outcome_of_setup(const struct node_test *test) {
+    if (scenario_find(&test->scenario, FORM_SETUP) == NULL) return NODE_SETUP_NONE;
+    bool has_failed =
+        !test->result.has_died && requirement_of_setup(&test->scenario, &test->result.play) != NULL;
+    return has_failed ? NODE_SETUP_FAILED : NODE_SETUP_PASSED;
+}
+
+/* ---- determinism ---- */
+
+/* The job has run its seed twice. A third run gets a process of its own. */
+static bool compare_runs(struct node_test *test) {
+    static struct scenario_job_result other;
+    if (test->result.has_died) return true;
+    if (test->result.first_digest != test->result.play.digest) {
+        test->difference = "two runs of one seed in the same process differ";
+        test->hint = "the usual causes are rand() or another generator that config.seed does not "
+                     "seed, a static "
+                     "variable that survives a run, an order that depends on addresses, and "
+                     "iteration over a "
+                     "randomly seeded hash table, such as Rust's HashMap or a map of Go";
+        return true;
+    }
+    struct scenario_job job = test->job;
+    job.is_repeated = false;
+    job.is_quiet = true;
+    if (!scenario_job_run(&job, &other)) return false;
+    if (!other.has_died && other.play.digest == test->result.first_digest) return true;
+    test->difference = "runs of one seed in two processes differ";
+    test->hint =
+        "the usual causes are getpid(), a generator or hash function that is seeded once for each "
+        "process, and real files such as /dev/urandom; derive all random numbers from config.seed";
+    return true;
+}
+
+/* The signature is empty if the test has no violation, crash or hang. */
+static void write_signature(const struct node_test *test, char signature[FINDING_SIGNATURE_MAX]) {
+    struct text t = text_begin(signature, FINDING_SIGNATURE_MAX);
+    const struct scenario_job_result *r = &test->result;
+    if (r->has_died) finding_signature(&r->finding, signature);
+    else if (r->play.violation.is_found) violation_add_signature(&t, &r->play.violation);
+}
+
+/* A bug that cuts the runs short is no nondeterminism. The test is skipped then, unless that would hide
+ * the bug because no earlier test has failed with it. */
+static void skip_if_cut_short(struct node_test *test, const struct node_test *first) {
+    char own[FINDING_SIGNATURE_MAX], other[FINDING_SIGNATURE_MAX];
+    if (!test->job.is_repeated || test->difference != NULL) return;
+    write_signature(test, own);
+    for (const struct node_test *earlier = first; earlier < test && own[0] != 0; earlier++) {
+        write_signature(earlier, other);
+        if (earlier->verdict != NODE_TEST_FAILED || strcmp(own, other) != 0) continue;
+        test->verdict = NODE_TEST_UNSUPPORTED;
+        test->missing = "a run without the failure of an earlier test";
+    }
+}
+
+/* ---- running ---- */
+
+/* A test that the node cannot run gets no job. */
+static bool prepare_test(const struct embedded_text *source, const struct subject *node,
+                         struct node_test *out) {
+    out->name = source->name;
+    out->verdict = NODE_TEST_UNSUPPORTED;
+    if (!parse_test(source, node->impl->name, out)) return false;
+    out->missing = requirement_missing(&out->scenario, node);
+    if (is_test(out, "memory") && program_build(node->impl) != NULL)
+        out->missing = "a node in a shared library"; /* Its heap is in another process. */
+    if (out->missing != NULL) return true;
+    out->job = (struct scenario_job){.scenario = &out->scenario,
+                                     .impl = node->impl,
+                                     .observe = node->observe,
+                                     .first = 1,
+                                     .last = 1,
+                                     .finds_leaks = is_test(out, "memory"),
+                                     .is_repeated = is_test(out, "determinism"),
+                                     .hang_seconds = CAMPAIGN_HANG_SECONDS};
+    return true;
+}
+
+static bool decide_test(const struct subject *node, struct node_test *out) {
+    if (out->job.is_repeated && !compare_runs(out)) return false;
+    out->setup = outcome_of_setup(out);
+    out->missing = reason_to_skip(out, node);
+    if (out->missing != NULL) return true;
+    bool has_failed = scenario_job_has_failed(&out->result);
+    bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
+    out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
+    return true;
+}
+
+struct suite_run {
+    struct node_test *tests;
+    const struct subject *node;
+    node_test_handler *handler;
+    void *context;
+};
+
+static bool finish_test(void *context, size_t index, const struct scenario_job_result *result,
+                        const struct activity *activity) {
+    const struct suite_run *r = context;
+    struct node_test *test = &r->tests[index];
+    test->result = *result;
+    test->activity = *activity;
+    if (test->missing == NULL && !decide_test(r->node, test)) return false;
+    skip_if_cut_short(test, r->tests);
+    return r->handler(r->context, test);
+}
+
+bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
+                    uint32_t workers, node_test_handler *handler, void *context) {
+    size_t count = 0;
+    while (sources[count].name != NULL) count++;
+    struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
+    struct scenario_job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
+    struct suite_run run = {tests, node, handler, context};
+    bool is_done = true;
+    for (size_t i = 0; i < count && is_done; i++) {
+        is_done = prepare_test(&sources[i], node, &tests[i]);
+        jobs[i] = tests[i].job;
+    }
+    is_done = is_done &&
+              activity_of_series(&(struct job_series){jobs, count, workers, finish_test, &run});
+    for (size_t i = 0; i < count; i++) scenario_free(&tests[i].scenario);
+    free(tests), free(jobs);
+    return is_done;
+}
+
+bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {
+    struct store_error error;
+    snprintf(path, size, "%s/check-%s.scn", directory, test->name);
+    if (mkdir(directory, 0777) != 0 && errno != EEXIST) return false;
+    return store_file(path, test->text, strlen(test->text), &error);
+}

@@ -1,0 +1,232 @@
+/* fuzzer.c - builds the command line of a libFuzzer target, and parses its output. */
+#include "fuzzer.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "base/common/store.h"
+#include "base/os/clock.h"
+#include "base/os/executable.h"
+#include "input.h"
+#include "search/campaign/exit_code.h"
+#include "search/campaign/known.h"
+
+/* The file name of each target, and its subdirectory of the corpus. */
+static const struct {
+    const char *program, *corpus;
+} targets[FUZZER_TARGETS] = {
+    [FUZZER_PLANS] = {"fuzz_cluster", "choices"}, [FUZZER_ACTIONS] = {"fuzz_actions", "actions"}};
+
+/* ---- starting ---- */
+
+static bool find_target(enum fuzzer_target target, char path[PATH_MAX]) {
+    const char *program = targets[target].program;
+    if (executable_relative_path(path, "fuzz/%s", program) && access(path, X_OK) == 0) return true;
+    return executable_relative_path(path, "../libexec/raftsim/%s", program) &&
+           (access(path, X_OK) == 0 || os_fail("%s", path));
+}
+
+bool fuzzer_has_targets(void) {
+    char path[PATH_MAX];
+    return find_target(FUZZER_PLANS, path) && find_target(FUZZER_ACTIONS, path);
+}
+
+/* A target that was built without libFuzzer rejects its options. */
+bool fuzzer_is_built(void) {
+    char path[PATH_MAX];
+    struct subprocess_program program = {.arguments = (const char *[]){path, "-help=1", NULL}};
+    struct subprocess child;
+    return find_target(FUZZER_PLANS, path) && subprocess_start_program(&child, program, NULL) &&
+           subprocess_wait(&child) == SUBPROCESS_DONE;
+}
+
+/* A list of owned strings that ends with NULL. */
+struct arguments {
+    char **items;
+    size_t count;
+};
+
+__attribute__((format(printf, 2, 3))) static void add(struct arguments *a, const char *format,
+                                                      ...) {
+    char *item = NULL;
+    va_list values;
+    va_start(values, format);
+    int length = vasprintf(&item, format, values);
+    va_end(values);
+    a->items = (char **)exit_if_null(reallocarray((void *)a->items, a->count + 2, sizeof item));
+    a->items[a->count++] = exit_if_null(length >= 0 ? item : NULL);
+    a->items[a->count] = NULL;
+}
+
+static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_options *options) {
+    static const char *const fixed[] = {
+        /* Long inputs are allowed from the start, because a short input is a short run. */
+        "-len_control=0",
+        /* Without the entropic power schedule, mutants are found twice as fast. */
+        "-entropic=0",
+        /* The parent handles Ctrl-C and SIGTERM. */
+        "-handle_int=0", "-handle_term=0",
+        /* The targets limit the time per input themselves (target.c). libFuzzer would count the time
+         * in which it was stopped, and wrongly save an input as slow. */
+        "-timeout=0", "-report_slow_units=1000000000",
+        /* Resolving the names of new functions would start llvm-symbolizer. */
+        "-print_funcs=0"};
+    enum { BODY_SIZE_MAX = 3000 }; /* About 200 actions. */
+    for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add(a, "%s", fixed[i]);
+    add(a, "-max_len=%zu", BODY_SIZE_MAX + strlen(options->campaign->impl->name));
+    add(a, "-seed=%u", options->seed);
+}
+
+static void add_target_options(struct arguments *a, const struct fuzzer_options *options) {
+    char request[INPUT_REQUEST_SIZE];
+    input_request_format(options->campaign, request);
+    add(a, "--node=%s", options->campaign->impl->name);
+    add(a, "--request=%s", request);
+    for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
+        if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+    if (options->keeps_going) add(a, "--keep-going");
+    if (options->target == FUZZER_ACTIONS) add(a, "--beside=%u", options->other_fuzzers);
+    for (size_t i = 0; i < options->accepted_count; i++) {
+        const struct fuzzer_accepted *accepted = &options->accepted[i];
+        char conditions[2 * KNOWN_LINE_MAX];
+        struct text t = text_begin(conditions, sizeof conditions);
+        add(a, "--accept=%s", accepted->pattern);
+        if (accepted->conditions != NULL) conditions_print(accepted->conditions, &t);
+        if (t.length > 0) add(a, "--when=%s", conditions);
+        if (accepted->is_harmless) add(a, "--harmless");
+    }
+}
+
+static bool make_directory(char *path) {
+    return store_make_directories(path) || os_fail("mkdir %s", path);
+}
+
+bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
+    *f = (struct fuzzer){.totals_time = clock_seconds(),
+                         .check = CHECK_COUNT,
+                         .on_accepted = options->on_accepted,
+                         .context = options->context};
+    char path[PATH_MAX];
+    if (!find_target(options->target, path)) return false;
+    const char *prefix = options->corpus[0] == '-' ? "./" : ""; /* It must not look like a flag. */
+    struct arguments a = {0};
+    add(&a, "%s", path);
+    add(&a, "%s%s/%s/", prefix, options->corpus, targets[options->target].corpus);
+    add(&a, "-artifact_prefix=%s%s/failing/", prefix, options->corpus);
+    add_libfuzzer_options(&a, options);
+    add_target_options(&a, options);
+    /* Most of libFuzzer's start-up is page faults in its tables, and huge pages halve that time. */
+    setenv("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", false);
+    /* The stack trace of a failure is not shown, because the replay locates a crash. */
+    struct subprocess_program program = {.arguments = (const char *const *)a.items,
+                                         .variable = "UBSAN_OPTIONS",
+                                         .value = "symbolize=0"};
+    int output = -1;
+    bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
+                      subprocess_start_program(&f->process, program, &output);
+    if (is_started) f->output = exit_if_null(fdopen(output, "r"));
+    for (size_t i = 0; i < a.count; i++) free(a.items[i]);
+    free((void *)a.items);
+    return is_started;
+}
+
+/* ---- parsing ---- */
+
+/* Returns the text after the marker, or NULL. A node may have printed an unfinished line before it. */
+static const char *after(const struct fuzzer *f, const char *marker) {
+    const char *found = strstr(f->line, marker);
+    return found != NULL ? found + strlen(marker) : NULL;
+}
+
+static void add_failure_line(struct fuzzer *f, const char *line) {
+    size_t length = strlen(f->failure);
+    if (length + strlen(line) + 2 <= sizeof f->failure)
+        snprintf(f->failure + length, sizeof f->failure - length, "%s\n", line);
+}
+
+/* A violation is printed as "CHECK: message". */
+static void read_check(struct fuzzer *f) {
+    for (int i = 0; i < CHECK_COUNT; i++) {
+        size_t length = strlen(check_table[i].name);
+        if (strncmp(f->line, check_table[i].name, length) != 0 || f->line[length] != ':') continue;
+        f->check = (enum check_id)i;
+        f->failure[0] = 0;
+        add_failure_line(f, f->line);
+    }
+}
+
+static void read_totals(struct fuzzer *f, const char *text) {
+    char *rest;
+    f->totals.passed = strtoull(text, &rest, 10);
+    f->totals.undecided = strtoull(rest, &rest, 10);
+    f->totals.steps = strtoull(rest, &rest, 10);
+    f->totals_time = clock_seconds();
+}
+
+static void read_accepted(const struct fuzzer *f, const char *text, bool has_ended) {
+    char *end;
+    size_t index = strtoul(text, &end, 10);
+    if (*end == ' ') f->on_accepted(f->context, index, end + 1, has_ended);
+}
+
+static void read_line(struct fuzzer *f) {
+    const char *inputs = after(f, " corp: "), *totals = after(f, "raftsim-totals ");
+    const char *accepted = after(f, "raftsim-accepted "), *harmless = after(f, "raftsim-harmless ");
+    const char *saved = after(f, "raftsim-saved ");
+    const char *finding = saved != NULL ? saved : after(f, "Test unit written to ");
+    const char *signature = after(f, "raftsim-signature "), *detail = after(f, "raftsim-detail ");
+    if (signature != NULL) snprintf(f->signature, sizeof f->signature, "%s", signature);
+    if (detail != NULL) add_failure_line(f, detail);
+    if (inputs != NULL && f->line[0] == '#') f->inputs = strtoull(inputs, NULL, 10);
+    if (totals != NULL) read_totals(f, totals);
+    if (accepted != NULL && f->on_accepted != NULL) read_accepted(f, accepted, true);
+    if (harmless != NULL && f->on_accepted != NULL) read_accepted(f, harmless, false);
+    if (finding != NULL) snprintf(f->finding, sizeof f->finding, "%s", finding);
+    f->has_continued = saved != NULL;
+    read_check(f);
+}
+
+/* A line that is too long is truncated. */
+static void take_byte(struct fuzzer *f, char byte) {
+    if (byte != '\n') {
+        if (f->length + 1 < sizeof f->line) f->line[f->length++] = byte;
+    } else if (f->length > 0) {
+        f->line[f->length] = 0;
+        read_line(f);
+        f->length = 0;
+    }
+}
+
+/* The limit keeps a node that prints without pause from blocking the caller; it is above the capacity of
+ * a pipe. */
+static void read_output(struct fuzzer *f) {
+    enum { BYTES_MAX = 2 << 20 };
+    clearerr(f->output);
+    for (int i = 0, byte; i < BYTES_MAX && !f->has_continued && (byte = getc(f->output)) != EOF;
+         i++)
+        take_byte(f, (char)byte);
+}
+
+static void forget_finding(struct fuzzer *f) {
+    f->has_continued = false;
+    f->check = CHECK_COUNT;
+    f->finding[0] = f->signature[0] = f->failure[0] = 0;
+}
+
+bool fuzzer_poll(struct fuzzer *f) {
+    if (f->output == NULL) return false;
+    if (f->has_continued) forget_finding(f);
+    if (f->process.state == SUBPROCESS_RUNNING) subprocess_poll(&f->process);
+    read_output(f);
+    if (f->has_continued || f->process.state == SUBPROCESS_RUNNING) return true;
+    fclose(f->output);
+    f->output = NULL;
+    return false;
+}
+
+void fuzzer_stop(struct fuzzer *f) {
+    if (f->process.state == SUBPROCESS_RUNNING) subprocess_kill(&f->process);
+}

@@ -1,0 +1,211 @@
+/* recording.c - attaches a recorder to a run, in which a node may crash the process. */
+#include "recording.h"
+
+#include <signal.h>
+#include <string.h>
+
+#include "node/catalog/needs.h"
+#include "node/machine/request.h"
+#include "run/scenario/check_list.h"
+#include "search/campaign/crash_trap.h"
+
+enum { SECONDS_MAX = 60 };
+
+/* The run to record: either a configuration with its choices, or a scenario. */
+struct recorded {
+    struct simulator *simulator;
+    const struct cluster_config *config;
+    struct choices *choices;
+    struct run_result result;
+    const struct scenario *scenario; /* NULL: it is a run of a configuration. */
+    struct play_options options;
+    struct play_result played;
+    bool is_brief; /* The last attempt is taken without a replay. */
+};
+
+static struct player player;
+
+static void run(void *context) {
+    struct recorded *r = context;
+    if (r->scenario != NULL)
+        scenario_play(&player, r->simulator, r->scenario, &r->options, &r->played);
+    else run_execute(r->simulator, r->config, r->choices, &r->result);
+}
+
+/* The name that the played scenario gave a recorded operation, or the recorded name itself. */
+static text_id given_name(const struct scenario *played, text_id recorded, struct scenario *out) {
+    uint64_t operation = client_history_recorded(scenario_text(out, recorded));
+    text_id given = operation != 0 ? client_history_name(&player.history, operation) : 0;
+    if (given == 0) return recorded;
+    const char *name = scenario_text(played, given);
+    return scenario_add_text(out, name, strlen(name));
+}
+
+/* The recorder numbers the operations, and a replay would draw new texts for those numbers. This
+ * puts back the commands and the queries that the played scenario sent to its state machine. */
+static void restore_texts(const struct simulator *s, const struct scenario *played,
+                          struct scenario *out) {
+    for (size_t i = 0; i < out->statement_count; i++) {
+        struct statement *line = &out->statements[i];
+        if (line->form == FORM_PROPOSE) line->name = given_name(played, line->name, out);
+        if (line->form == FORM_PROPOSE || line->form == FORM_OPEN)
+            line->value = given_name(played, line->value, out);
+        if (line->form != FORM_READ) continue;
+        char query[REQUEST_NOTATION_SIZE];
+        uint64_t operation = client_history_recorded(scenario_text(out, line->value));
+        if (checks_text(s->checks, operation, true, query, sizeof query))
+            line->name = scenario_add_text(out, query, strlen(query));
+    }
+}
+
+enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_CRASH_WITHIN_STEP };
+
+static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
+                        enum ending ending, struct recording *out) {
+    struct recorder recorder;
+    struct cluster *c = r->simulator->cluster;
+    struct crash crash;
+    check_set enabled = r->simulator->enabled;
+    recorder_begin(&recorder, &out->scenario, title, c->impl->name, config);
+    if (r->scenario != NULL) recorder_copy_head(r->scenario, &out->scenario);
+    if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
+    check_list_add(&out->scenario, enabled);
+    recorder.keeps_liveness = ending == ENDING_WITH_LIVENESS_ACTIONS;
+    recorder.crashes_within_step = ending == ENDING_CRASH_WITHIN_STEP;
+    c->observer = &recorder.observer;
+    int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
+    c->observer = NULL;
+    const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
+    out->failure = signature_of(r->simulator, v, signal_number, &crash);
+    out->events = c->events;
+    out->has_ended_faults = recorder.liveness_from > 0;
+    if (signal_number != 0) recorder_end_by_death(&recorder, c);
+    else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
+    if (r->scenario != NULL && signature_involves_machine(&out->failure, c->impl))
+        restore_texts(r->simulator, r->scenario, &out->scenario);
+}
+
+static bool reproduces(struct simulator *s, const struct recording *recording,
+                       struct play_result *out) {
+    struct recorded r = {.simulator = s,
+                         .scenario = &recording->scenario,
+                         .options = {.seed = setup_seed(&recording->scenario), .is_lenient = true}};
+    struct crash crash;
+    int signal_number = crash_trap_play(s, run, &r, SECONDS_MAX, &crash);
+    struct signature f = signature_of(s, &r.played.violation, signal_number, &crash);
+    *out = r.played;
+    return signature_matches(&f, &recording->failure);
+}
+
+/* True if one of the recorded actions violates a rule that they did not violate in the run. */
+static bool is_extra_finding(const struct recording *recording, const struct play_result *played) {
+    const struct violation *wanted = &recording->failure.violation;
+    if (!played->violation.is_found) return false;
+    if (wanted->is_found && wanted->message == played->violation.message) return false;
+    return recording->scenario.statements[played->statement].form != FORM_LIVENESS;
+}
+
+/* A seeded run checks a step after the faults of that critical moment, and a scenario checks it before
+ * them. The scenario may therefore reveal other bugs on its way, which this makes it ignore. Returns
+ * true if it then has the failure of the run. */
+static bool verify(struct simulator *s, struct recording *recording) {
+    struct play_result played;
+    while (!reproduces(s, recording, &played)) {
+        if (!is_extra_finding(recording, &played)) return false;
+        if (!check_list_ignore(&recording->scenario, &played.violation)) return false;
+    }
+    return true;
+}
+
+/* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
+ * may take seconds for each, so its events are limited, too. Returns true if a seed has the failure. */
+static bool find_seed(struct simulator *s, struct recording *recording, uint64_t seeds_max) {
+    enum { HOSTED_EVENTS_MAX = 300000 };
+    uint64_t events = 0;
+    struct scenario *scenario = &recording->scenario;
+    struct statement seed = {.form = FORM_SEED, .count = setup_seed(scenario)};
+    scenario_add(scenario, &seed);
+    if (scenario->has_failed) return false;
+    memmove(scenario->statements + 1, scenario->statements,
+            (scenario->statement_count - 1) * sizeof seed);
+    scenario->statements[0] = seed;
+    while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
+        struct play_result played;
+        scenario->statements[0].count++;
+        if (reproduces(s, recording, &played)) return true;
+        if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
+    }
+    return false;
+}
+
+/* When the faults end, timers and clients are due at times that no action records. With other
+ * times, the liveness phase may reach its goals, so a few other seeds are tried. A run that has stalled
+ * usually stays stalled with any times, so the next attempt also records the actions of that phase,
+ * which are many. The remaining case is a run that alternates between two things to wait for; some seed
+ * ends it at the right moment.
+ *
+ * A seeded run checks a step only after a crash at that critical moment, and then probes the files of a
+ * node that it would otherwise believe. A scenario does the same only for a crash within the step. */
+static void record(struct recorded *r, const char *title, const struct cluster_config *config,
+                   struct recording *out) {
+    enum { FEW_SEEDS = 8, SEEDS_MAX = 100 };
+    struct choices choices = {0};
+    if (r->choices != NULL) choices = *r->choices; /* They are used up. */
+    record_once(r, title, config, ENDING_PLAIN, out);
+    /* The replay of a hang would take another minute. */
+    bool is_hang = out->failure.signal_number == SIGVTALRM;
+    bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
+    bool has_crash = out->failure.is_found && recorder_ends_in_crash(r->simulator->cluster);
+    if (!has_liveness && !has_crash) {
+        if (out->failure.is_found && !is_hang) verify(r->simulator, out);
+        return;
+    }
+    if (verify(r->simulator, out)) return;
+    if (has_liveness && find_seed(r->simulator, out, FEW_SEEDS)) return;
+    scenario_free(&out->scenario);
+    if (r->choices != NULL) *r->choices = choices;
+    record_once(r, title, config,
+                has_liveness ? ENDING_WITH_LIVENESS_ACTIONS : ENDING_CRASH_WITHIN_STEP, out);
+    if (has_liveness && !r->is_brief && !verify(r->simulator, out))
+        find_seed(r->simulator, out, SEEDS_MAX);
+}
+
+void recording_of_run(struct simulator *s, const struct cluster_config *config,
+                      struct choices *choices, const char *title, struct recording *out) {
+    struct recorded r = {.simulator = s, .config = config, .choices = choices};
+    record(&r, title, config, out);
+}
+
+void recording_of_saved_run(struct simulator *s, const struct cluster_config *config,
+                            struct choices *choices, const char *title, struct recording *out) {
+    struct recorded r = {.simulator = s, .config = config, .choices = choices, .is_brief = true};
+    record(&r, title, config, out);
+}
+
+/* The checks that fire before the violation that the scenario expects. The recording turns them off,
+ * because it would otherwise end at the first of them and shrink to another failure. */
+static check_set earlier_checks(struct recorded probe) {
+    const struct statement *last = scenario_find(probe.scenario, FORM_VIOLATION);
+    struct crash crash;
+    if (last == NULL) return 0;
+    probe.options.awaited = last->word;
+    if (crash_trap_play(probe.simulator, run, &probe, SECONDS_MAX, &crash) != 0) return 0;
+    const struct violation *v = &probe.played.violation;
+    return v->is_found && v->check + 1 == last->word ? probe.played.postponed : 0;
+}
+
+void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
+                           struct recording *out) {
+    struct setup setup = setup_read(scenario, seed);
+    needs_scale(s->cluster->impl,
+                &setup.settings.config); /* The recorded times are the real ones. */
+    const struct statement *title = scenario_find(scenario, FORM_TITLE);
+    struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
+    /* The statements of a reproducer are skipped when they are not enabled, as in the shrinker. */
+    r.options.is_lenient = scenario_is_reproducer(scenario);
+    check_set enabled = s->enabled;
+    s->enabled &= ~earlier_checks(r);
+    record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",
+           &setup.settings.config, out);
+    s->enabled = enabled;
+}

@@ -1,0 +1,30 @@
+/* recording.h - repeats a run and records its actions as a scenario in mode manual. */
+#ifndef RECORDING_H
+#define RECORDING_H
+
+#include "run/scenario/export.h"
+#include "run/scenario/scenario_play.h"
+#include "run/seed/saved_run.h"
+#include "search/campaign/campaign.h"
+#include "signature.h"
+
+/* The outcome of a recorded run. */
+struct recording {
+    struct scenario scenario; /* Owned by the caller. */
+    struct signature failure;
+    uint64_t events;
+    bool has_ended_faults; /* It has reached the liveness phase. */
+};
+
+/* Records the run of a configuration. The title is copied. */
+void recording_of_run(struct simulator *s, const struct cluster_config *config,
+                      struct choices *choices, const char *title, struct recording *out);
+/* The same for the actions of a saved run, which has its choices too. They are not worth a long search
+ * for a liveness phase that stalls again. */
+void recording_of_saved_run(struct simulator *s, const struct cluster_config *config,
+                            struct choices *choices, const char *title, struct recording *out);
+/* Records a scenario of either mode, including its `start` statements. */
+void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
+                           struct recording *out);
+
+#endif

@@ -1,0 +1,82 @@
+/* short_runs.c - runs random seeds as trials, with more steps as the work grows. */
+#include "short_runs.h"
+
+#include "base/common/hash.h"
+
+/* Few steps rarely fill a log, so every other run takes its snapshots sooner. */
+void short_runs_draw(const struct short_runs *runs, struct short_run run,
+                     struct cluster_config *config, struct choices *choices) {
+    enum { SOON_COMPACT_AFTER = 2 };
+    *config = *runs->config;
+    config->steps = run.steps;
+    config->warm_up = 0;
+    if (run.seed % 2 == 1 && config->compact_after > SOON_COMPACT_AFTER)
+        config->compact_after = SOON_COMPACT_AFTER;
+    choices_random(choices, run.seed, &runs->choices->u.random.probabilities, NULL);
+}
+
+/* ---- seeds as trials ---- */
+
+struct search {
+    const struct short_runs *runs;
+    uint32_t steps;
+};
+
+static uint64_t prepare_seed(void *context, size_t seed, struct trial *trial) {
+    const struct search *search = context;
+    struct seed_trial *c = trial->data;
+    short_runs_draw(search->runs, (struct short_run){seed, search->steps}, &c->config, &c->choices);
+    if (config_problem(&c->config) != NULL) return 0;
+    trial->skips_liveness = !search->runs->has_ended_faults;
+    return hash_words(0, (uint64_t[]){seed, search->steps}, 2) | 1;
+}
+
+const struct violation *seed_trial_run(struct simulator *s, void *data) {
+    struct seed_trial *c = data;
+    struct choices choices = c->choices; /* The run consumes them, and it may be repeated. */
+    run_execute(s, &c->config, &choices, &c->result);
+    return &c->result.violation;
+}
+
+static bool accept_seed(void *context, const struct trial *trial) {
+    (void)context;
+    (void)trial;
+    return true;
+}
+
+/* ---- the search ---- */
+
+/* Tries seeds until the trials are over. Each length has seeds of its own, because a longer run of the
+ * same seed would begin with the same steps. */
+static struct short_run search_seeds(struct short_runs *runs, struct trials *t, uint32_t steps) {
+    enum { SEED_END = 100000 }; /* A seed whose settings are invalid takes no work. */
+    struct search search = {runs, steps};
+    const struct trial_series series = {.wanted = runs->failure,
+                                        .data_size = sizeof(struct seed_trial),
+                                        .events = runs->events,
+                                        .context = &search,
+                                        .prepare = prepare_seed,
+                                        .run = seed_trial_run,
+                                        .accept = accept_seed};
+    const uint64_t replays = t->replays;
+    const size_t seed = trials_search(t, &series, runs->tried + 1, SEED_END);
+    runs->tried = seed < SEED_END ? seed : runs->tried + t->replays - replays;
+    return (struct short_run){seed, seed < SEED_END ? steps : 0};
+}
+
+struct short_run short_runs_next(struct short_runs *runs, struct trials *t) {
+    static const uint32_t lengths[] = {250, 500, 1000};
+    enum { LENGTH_COUNT = sizeof lengths / sizeof lengths[0] };
+    const uint32_t steps_max = runs->config->steps;
+    const uint64_t work = t->work, work_max = t->work_max;
+    struct short_run found = {0};
+    t->work = runs->work;
+    for (uint32_t i = 0; i < LENGTH_COUNT && found.steps == 0; i++) {
+        t->work_max = 1 + runs->work_max * (i + 1) / LENGTH_COUNT; /* 0 would be no limit. */
+        found = search_seeds(runs, t, lengths[i] < steps_max ? lengths[i] : steps_max);
+    }
+    runs->work = t->work;
+    t->work = work;
+    t->work_max = work_max;
+    return found;
+}

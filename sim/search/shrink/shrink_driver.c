@@ -1,0 +1,137 @@
+/* shrink_driver.c - starts the child (shrink_session.h), polls for its results, and kills it if it
+ * does not stop in time. */
+#include "shrink_driver.h"
+
+#include "base/os/clock.h"
+#include "base/os/cpu_count.h"
+#include "base/os/interrupt.h"
+#include "base/os/shared_memory.h"
+#include "node/catalog/nodes.h"
+#include "search/campaign/campaign.h"
+
+struct shrink_driver {
+    struct shrink_input input;
+    struct shrink_state *state;
+    struct subprocess process;
+};
+
+static void run_in_child(void *context) {
+    struct shrink_driver *r = context;
+    shrink_session_run(&r->input, r->state);
+}
+
+static bool start_child(struct shrink_driver *r) {
+    enum { HANG_SECONDS = 60 };
+    r->process = (struct subprocess){.work = run_in_child,
+                                     .context = r,
+                                     .progress = &r->state->progress,
+                                     .hang_seconds = HANG_SECONDS,
+                                     .is_quiet = true};
+    return supervisor_start(&r->process);
+}
+
+static void take_text(struct shrink_result *r) {
+    uint32_t version = r->state->version;
+    if (version == 0) return;
+    r->version = version;
+    r->text = r->state->texts[version % 2];
+    r->size = r->state->sizes[version % 2];
+    r->is_of_other_run = r->state->is_of_other_run[version % 2];
+    r->failure = &r->state->failures[version % 2];
+    r->description = &r->state->descriptions[version % 2];
+    if (!r->failure->is_found) r->failure = NULL;
+}
+
+/* The note travels with the scenario into saved files, JUnit, merged results and HTML reports.
+ * REQUIRES: the process has exited, so that the text no longer changes. */
+static void note_cut(struct shrink_result *r, const struct shrink_input *input) {
+    const char *reason = r->is_interrupted    ? "was interrupted"
+                         : r->has_died        ? "failed"
+                         : input->seconds > 0 ? "reached its time limit"
+                                              : "used up its budget";
+    uint32_t slot = r->state->version % 2;
+    char *end = r->state->texts[slot] + r->state->sizes[slot];
+    struct text t = text_begin(end, SHRINK_TEXT_MAX - r->state->sizes[slot]);
+    text_add(&t, "# Shrinking %s. To continue, run 'raftsim shrink' on this file.\n", reason);
+    if (t.is_cut) *end = 0;
+    else r->state->sizes[slot] += t.length;
+}
+
+/* The child checks the time limit and Ctrl-C between two replays. It never gets there from a step
+ * that does not end, so it is killed once it should have stopped and its heartbeat stands still. After
+ * a signal, heartbeats earn it no more time, unless it confirms a stall after a single Ctrl-C: the best
+ * scenario would otherwise be lost. */
+static enum subprocess_state wait_for_child(struct shrink_driver *driver,
+                                            void (*progress)(void *context,
+                                                             const struct shrink_result *),
+                                            void *context, struct shrink_result *r) {
+    const double patience_seconds = 2;
+    double begin = clock_seconds(), heartbeat_at = 0;
+    uint64_t heartbeat = 0;
+    uint32_t limit = driver->input.seconds, pause_us = 0;
+    bool has_one_sigint = false;
+    enum subprocess_state state;
+    while ((state = subprocess_poll(&driver->process)) == SUBPROCESS_RUNNING) {
+        r->seconds = clock_seconds() - begin;
+        if (interrupt_signal == SIGINT && !r->is_interrupted) {
+            interrupt_signal = 0; /* So that a second one shows. */
+            has_one_sigint = true;
+        }
+        if (interrupt_signal || has_one_sigint) r->state->stops = r->is_interrupted = true;
+        bool may_finish = !r->is_interrupted || (r->state->is_confirming && !interrupt_signal);
+        if (heartbeat != r->state->progress.heartbeat && may_finish) heartbeat_at = r->seconds;
+        heartbeat = r->state->progress.heartbeat;
+        bool should_stop = r->is_interrupted || (limit > 0 && r->seconds > limit);
+        r->is_late = should_stop && r->seconds > heartbeat_at + patience_seconds;
+        if (r->is_late) break;
+        if (r->version != r->state->version) take_text(r);
+        progress(context, r);
+        subprocess_backoff(&pause_us);
+    }
+    subprocess_kill(&driver->process);
+    if (has_one_sigint && !interrupt_signal) interrupt_signal = SIGINT;
+    r->seconds = clock_seconds() - begin;
+    return r->is_late ? SUBPROCESS_DONE : state;
+}
+
+bool shrink_driver_run(const struct shrink_input *input,
+                       void (*progress)(void *context, const struct shrink_result *), void *context,
+                       struct shrink_result *out) {
+    *out = (struct shrink_result){.state = shared_memory_new(sizeof *out->state)};
+    struct shrink_driver driver = {.input = *input, .state = out->state};
+    if (input->workers == 0) driver.input.workers = cpu_count();
+    if (out->state == NULL || !start_child(&driver)) return false;
+    enum subprocess_state state = wait_for_child(&driver, progress, context, out);
+    if (state == SUBPROCESS_FAILED) return false;
+    bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
+    out->has_died = state != SUBPROCESS_DONE;
+    out->is_cut_short = !input->is_recorded_only && has_stopped && !out->state->is_complete;
+    if (out->is_cut_short && out->state->version != 0) note_cut(out, input);
+    take_text(out);
+    return true;
+}
+
+void shrink_result_free(struct shrink_result *r) {
+    shared_memory_free(r->state, sizeof *r->state);
+    *r = (struct shrink_result){0};
+}
+
+void shrink_input_expect(struct shrink_input *input, const struct finding *finding) {
+    struct text t = text_begin(input->signature, sizeof input->signature);
+    const struct violation *violation = finding_violation(finding);
+    if (violation->is_found) violation_add_signature(&t, violation);
+}
+
+const struct node_impl *shrink_reference_for(const struct node_impl *impl) {
+    const struct node_impl *raft = node_find("raft");
+    return impl != raft ? raft : NULL;
+}
+
+struct single_run shrink_input_run(const struct shrink_input *input) {
+    return (struct single_run){.impl = input->impl,
+                               .config = input->config,
+                               .choices = input->choices,
+                               .enabled = input->enabled,
+                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
+                               .is_quiet = true};
+}

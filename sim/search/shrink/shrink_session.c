@@ -1,0 +1,373 @@
+/* shrink_session.c - decides which searches run, and what is published.
+ *
+ * All searches only screen for stalls (run.h), so a scenario with a liveness phase is published only
+ * after a replay with the full limit. */
+#include "shrink_session.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "annotate.h"
+#include "base/os/clock.h"
+#include "node/catalog/node_cost.h"
+#include "node/catalog/wording.h"
+#include "recording.h"
+#include "run/scenario/commenter.h"
+#include "run/scenario/scenario_print.h"
+#include "search/campaign/crash_trap.h"
+#include "short_runs.h"
+#include "shrink.h"
+#include "witness_seeds.h"
+
+enum { USUAL_VOTERS = 3 };
+
+/* The run that a scenario comes from. */
+struct source {
+    struct short_run run; /* None: it is the input. */
+    uint32_t faults;      /* As in fault_summary.h. */
+};
+
+struct session {
+    const struct shrink_input *input; /* The caller's, or `later_input`. */
+    struct shrink_input later_input;  /* A later seed of the campaign, which has a witness. */
+    struct shrink_state *state;
+    struct simulator simulator, *reference;
+    struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
+    struct shrinker shrinker;
+    bool is_shrinking;        /* The shrinker has a scenario. */
+    struct signature failure; /* That of the input. */
+    struct source source;     /* Of the shrinker's scenario. */
+    struct scenario best;     /* Owned; it has no statements at first. */
+    struct source best_source;
+    bool is_minimal; /* No limit has ended the search that found it. */
+    struct short_runs runs;
+    bool may_give_up; /* Other runs can take the place of one that hardly shrinks. */
+    struct {
+        size_t statements;
+        uint64_t work;
+    } halved; /* The last time that the shrinker's scenario has lost half of its statements. */
+    double published_at;
+};
+
+/* ---- texts ---- */
+
+/* Ranks scenarios by how hard they are to read. Different bugs look alike with two voters, so such a
+ * scenario must be much shorter to beat one with three: 4 statements cost as much as 7. */
+static size_t cost_of(const struct scenario *s) {
+    if (s->statement_count == 0) return SIZE_MAX;
+    size_t length = shrink_length(s);
+    bool has_few = scenario_find(s, FORM_CLUSTER)->count < USUAL_VOTERS;
+    return has_few ? 3 * length + 2 : 2 * length;
+}
+
+/* Double buffering: writes the buffer that the parent is not reading, then makes it current. */
+static void publish(struct session *a, const struct scenario *s, const struct signature *failure) {
+    struct shrink_state *state = a->state;
+    const struct short_run source = a->source.run;
+    uint32_t next = state->version + 1;
+    FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
+    if (out == NULL) return;
+    scenario_print(s, out);
+    if (source.steps != 0)
+        fprintf(out,
+                "# Shrunk from another run: the settings of seed %" PRIu64
+                ", %u steps, and random seed %" PRIu64 ".\n",
+                a->input->seed, source.steps, source.seed);
+    else if (a->input == &a->later_input)
+        fprintf(out, "# Shrunk from seed %" PRIu64 ", in which this finding has a witness.\n",
+                a->input->seed);
+    bool is_written = fflush(out) == 0;
+    long size = ftell(out);
+    fclose(out);
+    if (!is_written) state->is_too_long = true;
+    if (!is_written || size <= 0) return;
+    state->sizes[next % 2] = (size_t)size;
+    state->failures[next % 2] = failure != NULL ? *failure : (struct signature){0};
+    if (failure != NULL) state->descriptions[next % 2] = a->shrinker.description;
+    state->is_of_other_run[next % 2] = source.steps != 0 || a->input == &a->later_input;
+    state->length = shrink_length(s);
+    state->cost = cost_of(s);
+    state->version = next;
+}
+
+static bool may_stall(const struct scenario *s) { return scenario_find(s, FORM_LIVENESS) != NULL; }
+
+static bool has_short_result(const struct session *a) {
+    enum { STATEMENTS_MAX = 40 };
+    return a->best.statement_count > 0 && shrink_length(&a->best) <= STATEMENTS_MAX;
+}
+
+/* A long scenario that will shrink at all usually halves every few dozen replays. The liveness phase
+ * of a stall makes those costly, but would do so for any other run too. */
+static void give_up_if_stuck(struct session *a) {
+    enum { BUDGET_SHARES = 10, STALL_REPLAYS = 16 };
+    struct shrinker *k = &a->shrinker;
+    struct trials *t = &k->trials;
+    if (k->scenario.statement_count <= a->halved.statements / 2) {
+        a->halved.statements = k->scenario.statement_count;
+        a->halved.work = t->work;
+    }
+    if (!a->may_give_up || !shrink_is_long(k) || has_short_result(a)) return;
+    const uint64_t stall_work = k->liveness_events * node_event_cost_us(a->input->impl);
+    if (t->work - a->halved.work > t->work_max / BUDGET_SHARES + STALL_REPLAYS * stall_work)
+        t->has_given_up = true;
+}
+
+static void give_up_if_impatient(struct session *a) {
+    enum { REPLAYS = 16 };
+    struct shrinker *k = &a->shrinker;
+    if (a->input->is_impatient && k->trials.replays >= REPLAYS && shrink_is_long(k) &&
+        10 * shrink_length(&k->scenario) > 9 * a->state->length_first)
+        k->trials.has_given_up = true;
+}
+
+/* These texts are for a process that is killed. finish() replaces them, so the clock decides nothing
+ * about the result. */
+static void report_progress(void *context) {
+    const double pause = 0.2;
+    struct session *a = context;
+    struct shrink_state *state = a->state;
+    const struct scenario *s = &a->shrinker.scenario;
+    state->replays = a->shrinker.trials.replays;
+    if (!state->is_searching) state->work = a->shrinker.trials.work;
+    state->progress.heartbeat++;
+    if (a->is_shrinking) give_up_if_stuck(a);
+    if (a->is_shrinking) give_up_if_impatient(a);
+    if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
+    a->published_at = clock_seconds();
+    if (shrink_length(s) < state->length) state->length = shrink_length(s);
+    if (a->simulator.screens_stalls && may_stall(s)) return;
+    if (state->version == 0 || cost_of(s) < state->cost) publish(a, s, NULL);
+}
+
+/* ---- recordings ---- */
+
+static void record(struct session *a, struct recording *out) {
+    const struct shrink_input *input = a->input;
+    struct cluster_config config = input->config;
+    struct choices choices = input->choices; /* The run consumes them. */
+    if (a->source.run.steps != 0) short_runs_draw(&a->runs, a->source.run, &config, &choices);
+    if (input->scenario != NULL)
+        recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
+    else if (input->has_released_spelling)
+        recording_of_saved_run(&a->simulator, &config, &choices, input->title, out);
+    else recording_of_run(&a->simulator, &config, &choices, input->title, out);
+    trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
+}
+
+/* A stall that screening shows is the failure of the input only if the caller already knows that. */
+static void record_input(struct session *a, struct recording *out) {
+    a->simulator.screens_stalls = a->input->signature[0] != 0;
+    record(a, out);
+    if (!a->simulator.screens_stalls || strcmp(out->failure.name, a->input->signature) == 0) return;
+    a->simulator.screens_stalls = false;
+    scenario_free(&out->scenario);
+    record(a, out);
+}
+
+static void explain(struct simulator *simulator, struct scenario *s) {
+    static struct player player;
+    struct commenter commenter;
+    struct play_options options = {.seed = setup_seed(s), .is_lenient = true};
+    struct play_result result;
+    commenter_begin(&commenter, s, &player);
+    simulator->cluster->observer = &commenter.observer;
+    scenario_play(&player, simulator, s, &options, &result);
+    simulator->cluster->observer = NULL;
+    commenter_end(&commenter);
+}
+
+/* ---- searches ---- */
+
+/* Gives the scenario to the shrinker. Returns false if it does not have the failure of the input. */
+static bool begin(struct session *a, struct scenario *s) {
+    struct shrinker *k = &a->shrinker;
+    bool fails = shrink_begin(k, &a->simulator, a->reference, s, &a->failure);
+    a->source.faults = k->original_faults |= a->source.faults;
+    a->halved.statements = k->scenario.statement_count;
+    a->halved.work = k->trials.work;
+    return fails;
+}
+
+/* True while a better result is worth another search. It always is without a budget. Otherwise the
+ * user of a slow node is waiting, and a readable scenario is good enough. */
+static bool may_improve(const struct session *a) {
+    enum { READABLE_STATEMENTS = 30, QUICK_WORK = 500 * 1000 };
+    const struct trials *t = &a->shrinker.trials;
+    if (trials_are_over(t)) return false;
+    if (t->work_max == 0 || t->work < QUICK_WORK || a->best.statement_count == 0) return true;
+    bool is_readable = shrink_length(&a->best) <= READABLE_STATEMENTS;
+    return t->work < t->work_max / 3 && !(is_readable && node_is_external(a->input->impl));
+}
+
+/* Shrinks the recording, and takes its scenario. The result is recorded and shrunk again, as long as it
+ * becomes shorter, because recording expands one statement into several actions, some of which may
+ * be unnecessary. */
+static void shrink(struct session *a, struct recording *recorded) {
+    struct shrinker *k = &a->shrinker;
+    for (size_t cost = SIZE_MAX;;) {
+        bool fails = a->is_shrinking = begin(a, &recorded->scenario);
+        if (fails) shrink_run(k);
+        a->is_shrinking = false;
+        struct scenario s = shrink_end(k), replaced = s;
+        bool is_shorter = fails && cost_of(&s) < cost;
+        cost = cost_of(&s);
+        if (is_shorter && cost <= cost_of(&a->best)) {
+            replaced = a->best;
+            a->is_minimal = !shrink_is_over(k) || (a->is_minimal && cost == cost_of(&replaced));
+            a->best = s;
+            a->best_source = a->source;
+        }
+        bool repeats = is_shorter && may_improve(a);
+        if (repeats) recording_of_scenario(&a->simulator, &s, setup_seed(&s), recorded);
+        scenario_free(&replaced);
+        if (!repeats) return;
+    }
+}
+
+/* Tries several strategies, which reach different local minima. Only the last one may use fewer than
+ * the usual number of voters. A solution of the lab keeps the cluster sizes of the course's tests. */
+static void search(struct session *a, struct recording *recorded) {
+    enum { STRATEGIES = 5 };
+    struct shrinker *k = &a->shrinker;
+    k->keeps_odd_voters = wording_of(a->input->impl->name) == WORDING_LAB;
+    for (int strategy = 0; strategy == 0 || (strategy < STRATEGIES && may_improve(a)); strategy++) {
+        k->counts_packets = strategy & 1;
+        k->starts_forward = strategy & 2;
+        k->voters_min = strategy == STRATEGIES - 1 && !k->keeps_odd_voters ? 1 : USUAL_VOTERS;
+        if (strategy > 0) record(a, recorded);
+        shrink(a, recorded);
+    }
+}
+
+/* Shrinks other runs with the same failure until one becomes short. If none does, the rest of the
+ * budget goes to the best scenario so far. */
+static void search_other_runs(struct session *a) {
+    enum { RUNS_MAX = 4 };
+    struct trials *t = &a->shrinker.trials;
+    struct recording recorded;
+    for (int i = 0; i < RUNS_MAX && !has_short_result(a); i++) {
+        t->has_given_up = false;
+        if (trials_are_over(t)) break;
+        a->state->is_searching = true;
+        a->source = (struct source){.run = short_runs_next(&a->runs, t)};
+        a->state->is_searching = false;
+        if (a->source.run.steps == 0) break;
+        record(a, &recorded);
+        search(a, &recorded);
+    }
+    a->may_give_up = t->has_given_up = false;
+    a->source = a->best_source;
+    if (a->is_minimal || trials_are_over(t)) return;
+    recording_of_scenario(&a->simulator, &a->best, setup_seed(&a->best), &recorded);
+    shrink(a, &recorded);
+}
+
+/* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
+ * in the same way without screening. */
+static bool finish(struct session *a) {
+    struct shrinker *k = &a->shrinker;
+    if (a->best.statement_count == 0) return false;
+    a->state->length = shrink_length(&a->best);
+    a->state->is_confirming = may_stall(&a->best);
+    begin(a, &a->best);
+    bool is_valid = annotate_scenario(k, a->is_minimal);
+    if (a->state->is_confirming && strcmp(k->final.name, a->failure.name) != 0) is_valid = false;
+    if (a->state->is_confirming && signature_is_known(&k->final, k->failure.known))
+        is_valid = false;
+    a->state->is_confirming = false;
+    a->best = shrink_end(k);
+    if (is_valid) publish(a, &a->best, &k->final);
+    scenario_free(&a->best);
+    return is_valid;
+}
+
+/* Replaces the input by a later seed whose finding has a more convincing witness, if there is one. */
+static void prefer_witness(struct session *a, struct recording *recorded) {
+    const struct shrink_input *input = a->input;
+    struct recording later;
+    a->state->is_searching = true;
+    const uint64_t seed =
+        witness_seeds_find(input->campaign, input->seed, &a->failure, &a->shrinker.trials);
+    a->state->is_searching = false;
+    if (seed == input->seed) return;
+    a->later_input = *input;
+    a->later_input.seed = seed;
+    campaign_draw(input->campaign, seed, NULL, &a->later_input.config, &a->later_input.choices);
+    a->input = &a->later_input;
+    record(a, &later);
+    const bool is_same = signature_matches(&later.failure, &a->failure);
+    scenario_free(is_same ? &recorded->scenario : &later.scenario);
+    if (is_same) *recorded = later;
+    else a->input = input;
+    a->failure = recorded->failure;
+    a->failure.known = input->known;
+}
+
+static void shrink_input(struct session *a, struct recording *recorded) {
+    const struct shrink_input *input = a->input;
+    struct trials *t = &a->shrinker.trials;
+    static struct simulator reference;
+    if (input->reference != NULL) {
+        supervisor_simulator_new(&reference, input->reference, CHECK_ALL, NULL);
+        a->reference = &reference;
+    }
+    a->failure = recorded->failure;
+    a->failure.known = input->known;
+    t->worker_count = node_is_external(input->impl) ? input->workers : 0;
+    t->work = 0;
+    enum { EVENT_BYTES = 32 << 10 }; /* So much of a snapshot costs about as much as an event. */
+    t->work_max = input->budget / (1 + input->config.snapshot / EVENT_BYTES);
+    t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
+    t->stops = &a->state->stops;
+    const bool has_other_runs = input->campaign != NULL && input->budget > 0;
+    if (has_other_runs) prefer_witness(a, recorded);
+    bool is_stall = may_stall(&recorded->scenario);
+    a->runs = (struct short_runs){.config = &a->input->config,
+                                  .choices = &a->input->choices,
+                                  .failure = &a->failure,
+                                  .events = recorded->events,
+                                  .has_ended_faults = recorded->has_ended_faults,
+                                  .work_max = t->work_max / 4};
+    a->may_give_up = has_other_runs;
+    a->simulator.screens_stalls = true;
+    search(a, recorded);
+    if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
+    a->may_give_up = false;
+    if (!finish(a) && is_stall) {
+        a->source = (struct source){0};
+        a->simulator.screens_stalls = false;
+        record(a, recorded);
+        /* A cluster that keeps losing its leader waits for other things at the limit than before. */
+        a->failure.waits = recorded->failure.waits;
+        search(a, recorded);
+        finish(a);
+    }
+    bool is_stopped = *t->stops || (t->until > 0 && clock_seconds() > t->until);
+    a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t));
+    trials_close(t);
+}
+
+static void stop_machines(void *checks) { checks_stop_machines(checks); }
+
+void shrink_session_run(const struct shrink_input *input, struct shrink_state *state) {
+    static struct session a;
+    struct recording recorded;
+    a.input = input;
+    a.state = state;
+    supervisor_simulator_new(&a.simulator, input->impl, input->enabled, &a.place);
+    a.simulator.cluster->place = &a.place;
+    a.shrinker.trials.simulator = &a.simulator;
+    a.shrinker.trials.progress = report_progress;
+    a.shrinker.trials.context = &a;
+    record_input(&a, &recorded);
+    state->length = state->length_first = shrink_length(&recorded.scenario);
+    if (input->scenario != NULL) state->length_first = shrink_length(input->scenario);
+    state->has_failure = recorded.failure.is_found;
+    if (input->is_explained) explain(&a.simulator, &recorded.scenario);
+    recorded.scenario.has_released_spelling = input->has_released_spelling;
+    if (input->is_recorded_only) publish(&a, &recorded.scenario, NULL);
+    else if (recorded.failure.is_found) shrink_input(&a, &recorded);
+    crash_trap_call(stop_machines, a.simulator.checks, 1);
+}

@@ -1,0 +1,81 @@
+/* signature.c - compares failures. */
+#include "signature.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/text.h"
+#include "node/catalog/node_pair.h"
+#include "node/catalog/node_traits.h"
+#include "node/machine/shared_object.h"
+#include "search/campaign/crash_trap.h"
+#include "search/campaign/known.h"
+
+struct signature signature_of_death(int signal_number, const struct crash *crash,
+                                    const struct cluster_place *place) {
+    struct signature f = {.is_found = true, .signal_number = signal_number, .crash = *crash};
+    if (place != NULL) f.circumstances = circumstances_of_death(&place->circumstances, place->node);
+    struct text t = text_begin(f.sentence, sizeof f.sentence);
+    if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
+    else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
+    else text_add(&t, "a node died: %s", strsignal(signal_number));
+    if (crash->assertion[0] == 0 && crash->site[0] != 0) text_add(&t, " in %s", crash->site);
+    limit_append(f.sentence, sizeof f.sentence, crash->limit);
+    return f;
+}
+
+struct signature signature_of(const struct simulator *s, const struct violation *violation,
+                              int signal_number, const struct crash *crash) {
+    struct signature f = {.is_found = violation->is_found};
+    if (signal_number != 0) return signature_of_death(signal_number, crash, s->cluster->place);
+    if (!f.is_found) return f;
+    f.check = violation->check;
+    f.violation = *violation;
+    f.circumstances = circumstances_of(&s->cluster->circumstances, violation);
+    struct text name = text_begin(f.name, sizeof f.name);
+    violation_add_signature(&name, violation);
+    if (violation_waiting_for(violation) != NULL) f.waits = describe_waits(s->cluster);
+    snprintf(f.sentence, sizeof f.sentence, "%s", violation->text);
+    return f;
+}
+
+/* A child per trial is slow. A state machine needs one only if it is expected to crash, and so does
+ * a node whose runtime reports its panics, as that of Go does. A jump out of that runtime would corrupt
+ * it, so there only the parent ends a trial that takes too long. */
+int signature_trap(const struct signature *expected, struct simulator *s,
+                   void (*work)(void *context), void *context, unsigned seconds,
+                   struct crash *crash) {
+    const struct node_impl *impl = s->cluster->impl;
+    bool is_violation = expected->is_found && expected->signal_number == 0;
+    bool is_go = shared_runtime_handles_faults();
+    if (is_violation && (!impl->is_strict || node_has_tasks(impl) || is_go))
+        return crash_trap_play_unforked(s, work, context, is_go ? 0 : seconds, crash);
+    return crash_trap_play(s, work, context, seconds, crash);
+}
+
+bool signature_involves_machine(const struct signature *f, const struct node_impl *impl) {
+    return node_has_machine(impl) || check_table[f->check].group == CHECK_GROUP_MACHINE;
+}
+
+bool signature_is_known(const struct signature *f, const struct known_list *known) {
+    if (known == NULL) return false;
+    if (f->signal_number == 0)
+        return known_find_signature(known, f->name, &f->circumstances) != NULL;
+    struct finding death = {.kind = f->signal_number == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED,
+                            .result.circumstances = f->circumstances,
+                            .signal = f->signal_number != CRASH_TRAP_EXITED ? f->signal_number : 0,
+                            .exit_status = f->crash.exit_status};
+    memcpy(death.site, f->crash.site, sizeof death.site - 1);
+    return known_find(known, &death) != NULL;
+}
+
+bool signature_matches(const struct signature *a, const struct signature *b) {
+    if (!a->is_found || !b->is_found || a->signal_number != b->signal_number) return false;
+    if (signature_is_known(a, b->known)) return false;
+    if (a->signal_number != 0)
+        return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;
+    if (b->violation.witness > WITNESS_NONE && a->violation.witness < b->violation.witness)
+        return false;
+    return strcmp(a->name, b->name) == 0 && (a->waits & ~b->waits) == 0;
+}
