@@ -11,6 +11,7 @@
 set -u
 [ $# -eq 0 ] || raftsim=$(realpath "$1")
 root=$(dirname "$(realpath "$0")")
+_nodes=$root/nodes
 while [ ! -f "$root/meson_options.txt" ] && [ "$root" != / ]; do root=$(dirname "$root"); done
 data=$root/tests/data
 _scratch=$(mktemp -d) || exit 1
@@ -209,6 +210,21 @@ library() {
     _source=$1 _output=$2
     shift 2
     ${CC:-cc} -shared -fPIC -O1 -w -I"$root/include" "$@" "$_source" -o "$_output" || fail "$_output does not build"
+}
+
+# build_node NAME [OUTPUT [CFLAG]...] - builds the node of that file (tests/README.md), by default as NAME.so. The file is in the directory
+# `nodes` beside the script, or in tests/data/nodes.
+build_node() {
+    [ $# -gt 1 ] || set -- "$1" "$1.so"
+    _skip_python_shim
+    PYTHONPATH=$root/tests python3 -m support.nodes "$_nodes" "$@" || fail "$2 does not build"
+}
+
+# apply_patch NAME [OPTION]... - applies NAME.patch of that directory `nodes`, with the options of patch, for a node that the script builds.
+apply_patch() {
+    _patch=$_nodes/$1.patch
+    shift
+    patch --quiet --force --fuzz=1 --no-backup-if-mismatch --strip=1 --input="$_patch" "$@" || fail "$_patch does not apply"
 }
 
 # edit SOURCE OUTPUT SCRIPT... - copies a file through sed. Each script must change it, so that none goes stale unnoticed.

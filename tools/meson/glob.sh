@@ -1,6 +1,6 @@
 #!/bin/sh
-# glob.sh [BUILD] - prints the files that the build registers by directory: unit tests and their support files, test scripts,
-# adapters, and the patches of mutants. A script is followed by its header lines, such as "suite:all" or "also:tiny".
+# glob.sh [BUILD] - prints the files that the build registers by directory: unit tests and their support files, test scripts, topics,
+# adapters, and the patches of mutants. A script or a topic is followed by its header lines, such as "suite:all" or "also:tiny".
 #
 # Meson does not notice a change of this list. With BUILD, the script therefore compares the list with the one that BUILD was
 # configured with. If they differ, it makes the next ninja configure again, and fails.
@@ -15,7 +15,7 @@ list() {
     find sdk -path 'sdk/*/tests/run.sh' | sort
     awk 'FNR == 1 { printf "%s%s", separator, FILENAME; separator = "\n" }
         /^# (suite|also): / { printf " %s%s", $2, $3 }
-        END { print "" }' tests/*/*.sh | grep -vE '/lib\.sh|^tests/(digests|install|source)/'
+        END { print "" }' tests/*/*.sh tests/*/*/TOPIC | grep -vE '/lib\.sh|^tests/(digests|install|source)/'
 }
 
 if [ -z "$build" ]; then

@@ -1,0 +1,71 @@
+"""Makes pytest collect the files of cases (README.md), and gives tests in Python the fixture `sim`."""
+
+import os
+from functools import partial
+from pathlib import Path
+
+import pytest
+
+from support import IS_FULL, ROOT
+from support.cases import check_campaign, check_golden
+from support.header import SUFFIXES, Header
+from support.simulator import Simulator
+
+
+def pytest_addoption(parser):
+    parser.addoption("--rewrite", action="store_true", help="write the present output into the golden files")
+    parser.addoption("--measure", action="store_true", help="write the mean numbers of seeds into the headers of nodes")
+
+
+@pytest.fixture
+def sim(request, tmp_path, monkeypatch):
+    """A Simulator for the program $RAFTSIM, in a temporary directory that is also the current one."""
+    program = Path(os.environ.get("RAFTSIM", ROOT / "build-test/raftsim")).resolve()
+    assert program.is_file(), f"{program} does not exist: run ./dev test, or set RAFTSIM"
+    monkeypatch.setenv("PATH", str(program.parent), prepend=os.pathsep)
+    monkeypatch.setenv("RAFTSIM", str(program))
+    monkeypatch.setenv("ROOT", str(ROOT))
+    monkeypatch.setenv("LC_ALL", "C.UTF-8")
+    for name in ("GITHUB_ACTIONS", "GITHUB_STEP_SUMMARY", "NO_COLOR"):
+        monkeypatch.delenv(name, raising=False)
+    monkeypatch.chdir(tmp_path)
+    return Simulator(request.path.parent, tmp_path)
+
+
+class Case(pytest.Function):
+    def reportinfo(self):
+        return self.path, 0, f"{self.path.name}: {self.name}"
+
+
+class NodeFile(pytest.File):
+    def collect(self):
+        for campaign in Header(self.path).campaigns:
+            name = " ".join(filter(None, [campaign.verdict, campaign.patterns, campaign.options]))
+            case = Case.from_parent(self, name=name, callobj=partial(check_campaign, self.path, campaign))
+            if campaign.is_full:
+                case.add_marker("full")
+            yield case
+
+
+class GoldenFile(pytest.File):
+    def collect(self):
+        yield Case.from_parent(self, name="output", callobj=partial(check_golden, self.path))
+
+
+def pytest_collect_file(file_path, parent):
+    kind = NodeFile if file_path.suffix in SUFFIXES else GoldenFile if file_path.suffix == ".golden" else None
+    return kind.from_parent(parent, path=file_path) if kind and file_path.with_name("TOPIC").exists() else None
+
+
+def pytest_collection_modifyitems(config, items):
+    omitted = [item for item in items if item.get_closest_marker("full") and not IS_FULL]
+    config.hook.pytest_deselected(items=omitted)
+    items[:] = [item for item in items if item not in omitted]
+
+
+def pytest_sessionfinish(session):
+    """A skip is not a pass, so it ends as that of a script does (tools/ci/test_summary.sh)."""
+    terminal = session.config.pluginmanager.get_plugin("terminalreporter")
+    for report in terminal.stats.get("skipped", []):
+        terminal.write(f"\nskipped: {report.longrepr[2].removeprefix('Skipped: ')}\n")
+        session.exitstatus = session.exitstatus or 77
