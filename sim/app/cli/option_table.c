@@ -7,7 +7,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/output/report_formats.h"
+#include "app/output/report/report_formats.h"
 #include "base/common/parse.h"
 #include "base/common/setting.h"
 #include "search/bench/detect.h"

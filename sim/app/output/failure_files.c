@@ -1,8 +1,8 @@
 /* failure_files.c - shrinks a failing run and writes its HTML report. */
 #include "failure_files.h"
 
+#include "app/output/report/report_html.h"
 #include "base/os/interrupt.h"
-#include "report_html.h"
 #include "run/scenario/file_list.h"
 
 void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,

@@ -1,6 +1,7 @@
-/* finding_json.c - the JSON record of a finding. merge_read.c reads it back. */
+/* finding_json.c - writes the record of a finding. */
+#include "finding_json.h"
+
 #include "base/common/json_writer.h"
-#include "finding_output.h"
 #include "search/campaign/circumstances_json.h"
 
 /* Writes how the process died, and the call of a node that was in progress. */

@@ -5,9 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/output/report/report_events.h"
 #include "differential_output.h"
 #include "finding_advice.h"
-#include "report_events.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/setup.h"
 

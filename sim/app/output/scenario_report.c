@@ -5,6 +5,7 @@
 
 #include "base/common/json_writer.h"
 #include "finding_advice.h"
+#include "finding_json.h"
 #include "finding_output.h"
 #include "last_line.h"
 #include "run/scenario/scenario_print.h"

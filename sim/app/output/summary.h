@@ -1,11 +1,8 @@
-/* summary.h - the end of a campaign's output, as text or JSON. `run` and `merge` share it. */
+/* summary.h - the totals of a campaign, from which its summary is printed. */
 #ifndef SUMMARY_H
 #define SUMMARY_H
 
-#include "output.h"
-#include "search/campaign/finding_table.h"
-#include "search/campaign/known.h"
-#include "search/campaign/verdict.h"
+#include "search/campaign/campaign.h"
 #include "search/compare/differential.h"
 
 struct summary {
@@ -19,35 +16,11 @@ struct summary {
     bool is_verbose; /* It names all that is off. */
 };
 
-struct summary_options {
-    enum output_format format;
-    bool is_quiet;  /* Print only the notices. */
-    bool is_github; /* Also show the notices as annotations. */
-};
-
-/* Sorts the table, and prints it on stdout after an empty line. */
-void summary_print_groups(struct finding_table *table);
-
-/* Counts the checks, rules and opt-in faults that are off in one line, or names each of them and what
- * it needs. It prints nothing if none is off. */
-void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose);
-
-/* Names the opt-in faults that the campaign does not inject, and how to enable them. */
-void summary_print_faults(FILE *out, const struct campaign *campaign);
-
-/* Prints a warning unless all checks are enabled. */
-void summary_print_disabled(FILE *out, check_set enabled);
-
-/* Prints how many runs each entry has accepted, and the entries that matched nothing. */
-void summary_print_known(const struct known_list *list);
-
-/* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
-void summary_print(const struct summary *summary, const struct verdict *verdict,
-                   const struct summary_options *options);
-/* Prints only the totals, as one JSON record. */
-void summary_print_json(const struct summary *summary);
-
 /* Returns true if the campaign had a time limit too, and ran out of seeds before it. */
-bool summary_is_out_of_seeds(const struct summary *summary);
+static inline bool summary_is_out_of_seeds(const struct summary *s) {
+    bool is_stopped = s->result->findings > 0 && !s->campaign->keep_going;
+    bool is_complete = s->result->tally.runs == campaign_seeds(s->campaign);
+    return is_complete && !is_stopped && s->seconds < s->campaign->seconds;
+}
 
 #endif

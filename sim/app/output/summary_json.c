@@ -1,11 +1,13 @@
-/* summary_json.c - the JSON record with the totals of a campaign. merge.c reads it back. */
+/* summary_json.c - writes the record of a summary. */
+#include "summary_json.h"
+
 #include "base/common/json_writer.h"
 #include "base/common/spelling.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
+#include "output.h"
 #include "search/campaign/known.h"
 #include "search/compare/differential_json.h"
-#include "summary.h"
 
 static const char *end_name(const struct campaign *c, const struct campaign_result *r) {
     if (r->is_interrupted) return "interrupted";

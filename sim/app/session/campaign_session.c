@@ -8,7 +8,7 @@
 
 #include "app/output/differential_output.h"
 #include "app/output/github.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
 #include "app/triage/run_file.h"

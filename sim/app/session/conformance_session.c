@@ -8,7 +8,7 @@
 #include "app/output/finding_advice.h"
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"

@@ -16,7 +16,7 @@
 
 #include "app/output/last_line.h"
 #include "app/output/progress_line.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "app/triage/fuzz_finding.h"
 #include "app/triage/known_policy.h"
 #include "base/common/setting.h"

@@ -11,7 +11,7 @@
 #include "app/output/github.h"
 #include "app/output/junit.h"
 #include "app/output/merge_page.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
 #include "search/campaign/merge.h"

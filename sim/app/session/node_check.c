@@ -2,7 +2,7 @@
 #include "node_check.h"
 
 #include "app/output/scenario_report.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 
 struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl) {
     return (struct subject){.impl = impl, .observe = o->observe, .must_be_tested = true};

@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "app/output/finding_output.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"

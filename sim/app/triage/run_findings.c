@@ -5,7 +5,7 @@
 #include <signal.h>
 
 #include "app/output/github.h"
-#include "app/output/summary.h"
+#include "app/output/summary_output.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "known_policy.h"

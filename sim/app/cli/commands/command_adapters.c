@@ -41,7 +41,8 @@ enum exit_code command_adapters(const struct options *o) {
         output_remark("cannot read the installed directory 'adapters': %s", strerror(ENOENT));
         return EXIT_INTERNAL;
     }
-    snprintf(script, sizeof script, "%s/scripts/%s.sh", directory, o->file_count == 0 ? "list" : "build");
+    snprintf(script, sizeof script, "%s/scripts/%s.sh", directory,
+             o->file_count == 0 ? "list" : "build");
     if (o->file_count > 0) return build(o, script);
     execl(script, script, built, (char *)NULL);
     output_remark("cannot execute %s: %s", script, strerror(errno));

@@ -7,7 +7,7 @@
 #include "app/cli/completion.h"
 #include "app/cli/manual.h"
 #include "app/output/json_fields.h"
-#include "app/output/report_formats.h"
+#include "app/output/report/report_formats.h"
 #include "base/common/exemption.h"
 #include "base/common/setting.h"
 #include "base/os/path.h"

@@ -2,8 +2,8 @@
 #include <limits.h>
 #include <string.h>
 
-#include "app/output/report_formats.h"
-#include "app/output/report_gallery.h"
+#include "app/output/report/report_formats.h"
+#include "app/output/report/report_gallery.h"
 #include "app/triage/run_file.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"

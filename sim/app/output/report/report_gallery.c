@@ -6,12 +6,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/output/output.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
 #include "gallery_guide.h"
-#include "output.h"
 #include "report_html.h"
 #include "reports/gallery.h"
 #include "reports/picture.h"

@@ -3,9 +3,9 @@
 #ifndef REPORT_RUN_H
 #define REPORT_RUN_H
 
+#include "app/output/shrink_output.h"
 #include "reports/about.h"
 #include "search/campaign/scenario_job.h"
-#include "shrink_output.h"
 
 struct report_run {
     struct shrink_input run;    /* The choices or the scenario. */

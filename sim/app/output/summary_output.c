@@ -1,5 +1,5 @@
-/* summary.c - prints the end of a campaign: groups of findings, totals, notices and verdict. */
-#include "summary.h"
+/* summary_output.c - prints the end of a campaign: groups of findings, totals, notices and verdict. */
+#include "summary_output.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -13,6 +13,7 @@
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
 #include "node/catalog/wording.h"
+#include "summary_json.h"
 
 void summary_print_groups(struct finding_table *t) {
     int width = 24; /* Every name of a check fits. */
@@ -72,12 +73,6 @@ static void print_sequences(FILE *out, const struct tally *t) {
             fprintf(out, "  %u of %u; never: %s\n", (unsigned)t->most[i], sequence_length(s),
                     s->conditions[t->most[i]].text);
     }
-}
-
-bool summary_is_out_of_seeds(const struct summary *s) {
-    bool is_stopped = s->result->findings > 0 && !s->campaign->keep_going;
-    bool is_complete = s->result->tally.runs == campaign_seeds(s->campaign);
-    return is_complete && !is_stopped && s->seconds < s->campaign->seconds;
 }
 
 /* A campaign shows nothing about a declared capability that it never saw work. */

@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+#include "app/output/output.h"
 #include "base/common/store.h"
 #include "node/catalog/node_pair.h"
-#include "output.h"
 #include "reports/play/play_page.h"
 #include "run/scenario/scenario_print.h"
 #include "search/campaign/exit_code.h"

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/output/finding_output.h"
+#include "app/output/scenario_report.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
-#include "finding_output.h"
-#include "scenario_report.h"
 #include "search/campaign/single_run.h"
 
 /* A cluster in its liveness phase always waits for something, but that explains only a stall. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/output/output.h"
 #include "base/common/embedded_text.h"
 #include "base/common/node_set.h"
 #include "base/common/store.h"
@@ -14,7 +15,6 @@
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
 #include "node/catalog/programs.h"
-#include "output.h"
 #include "reports/page.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/scenario_file.h"

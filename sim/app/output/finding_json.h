@@ -1,0 +1,13 @@
+/* finding_json.h - the JSON record of a finding. merge_read.c reads it back. */
+#ifndef FINDING_JSON_H
+#define FINDING_JSON_H
+
+#include "finding_text.h"
+
+/* Prints the record on stdout. REQUIRES: description and trace are NULL if they are empty. */
+void finding_print_json(const struct finding *finding, const struct finding_context *context);
+
+/* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL. */
+void finding_put_signature(struct json_writer *w, const struct finding *finding);
+
+#endif

@@ -1,0 +1,271 @@
+/* finding_output.c - prints a finding for a terminal. */
+#include "finding_output.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "finding_advice.h"
+#include "finding_json.h"
+#include "last_line.h"
+#include "node/catalog/nodes.h"
+#include "node/catalog/programs.h"
+#include "search/campaign/exit_code.h"
+#include "search/campaign/known.h"
+
+void finding_print_known(const char *indent, const struct finding_known *known) {
+    for (const char *line = known->unmet; *line != 0;) {
+        int length = (int)strcspn(line, "\n");
+        printf("%snot the known finding: %.*s\n", indent, length, line);
+        line += length + (line[length] != 0);
+    }
+    if (known->line[0] == 0) return;
+    fputs(indent, stdout);
+    output_line(stdout, "to accept it, add this line to a --known file: ", known->line);
+}
+
+static const char *skip_lines(const char *text, size_t count) {
+    for (; count > 0; count--) text = strchr(text, '\n') + 1;
+    return text;
+}
+
+/* The head has the settings, and the last actions cause the failure. */
+char *finding_abridge(const char *scenario) {
+    enum { LINES_MAX = 40, FIRST = 15, LAST = LINES_MAX - FIRST - 1 };
+    size_t lines = 0;
+    for (const char *c = scenario; *c != 0; c++) lines += *c == '\n';
+    if (lines <= LINES_MAX) return exit_if_null(strdup(scenario));
+    char *abridged;
+    int size = asprintf(&abridged, "%.*s# ... %zu lines omitted; the file has all of them ...\n%s",
+                        (int)(skip_lines(scenario, FIRST) - scenario), scenario,
+                        lines - FIRST - LAST, skip_lines(scenario, lines - LAST));
+    return exit_if_null(size < 0 ? NULL : abridged);
+}
+
+void finding_print_scenario(const char *scenario) {
+    if (scenario == NULL) return;
+    char *abridged = finding_abridge(scenario);
+    output_lines(stdout, "shrunk scenario", abridged);
+    free(abridged);
+}
+
+static bool is_omitted(const char *line) {
+    static const char *const starts[] = {"\n",
+                                         "title ",
+                                         "reference ",
+                                         "node ",
+                                         "expect violation ",
+                                         "# Shrunk from ",
+                                         "# The original run "};
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
+    return false;
+}
+
+char *finding_actions(const char *scenario) {
+    char *kept = exit_if_null(calloc(strlen(scenario) + 1, 1)), *end = kept;
+    bool is_continued = false; /* The sentence of an omitted comment has not ended. */
+    for (const char *line = scenario; *line != 0;) {
+        const size_t length = strcspn(line, "\n"), size = length + (line[length] != 0);
+        const bool omits = is_omitted(line) || (is_continued && line[0] == '#');
+        is_continued = omits && line[0] == '#' && line[length - 1] != '.';
+        if (!omits) end = mempcpy(end, line, size);
+        line += size;
+    }
+    char *abridged = finding_abridge(kept);
+    free(kept);
+    return abridged;
+}
+
+static void print_actions(const char *scenario) {
+    char *actions = finding_actions(scenario);
+    output_lines(stdout, "shrunk scenario", actions);
+    free(actions);
+}
+
+/* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. So is
+ * each cause of a Java exception, with the call that has thrown it. */
+void finding_print_backtrace(const char *backtrace, bool is_verbose) {
+    enum { END = 6, CAUSE_LINES = 2 };
+    static const char cause[] = "Caused by: ";
+    size_t lines = 0;
+    for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n';
+    if (is_verbose || lines <= 2 * END + 1) {
+        output_lines(stdout, "backtrace", backtrace);
+        return;
+    }
+    char *abridged;
+    size_t size, omitted = 0, kept_until = END;
+    FILE *out = exit_if_null(open_memstream(&abridged, &size));
+    for (size_t i = 0; *backtrace != 0; i++) {
+        size_t length = strcspn(backtrace, "\n");
+        if (strncmp(backtrace, cause, strlen(cause)) == 0 && kept_until < i + CAUSE_LINES)
+            kept_until = i + CAUSE_LINES;
+        bool is_kept = i < kept_until || i >= lines - END;
+        if (is_kept && omitted > 0)
+            fprintf(out, "... %zu line%s omitted; -v prints them ...\n", omitted,
+                    omitted == 1 ? "" : "s");
+        if (is_kept) fprintf(out, "%.*s\n", (int)length, backtrace);
+        omitted = is_kept ? 0 : omitted + 1;
+        backtrace += length + (backtrace[length] != 0);
+    }
+    output_lines(stdout, "backtrace", exit_if_null(fclose(out) == 0 ? abridged : NULL));
+    free(abridged);
+}
+
+/* A seed reproduces the run without any file, so its command comes first. */
+static void print_reproduction(FILE *out, const struct finding_context *context) {
+    char replay[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(replay, sizeof replay);
+    if (context->again == NULL && context->saved_run == NULL) return;
+    if (context->again == NULL) {
+        text_add_quoted(&t, context->program);
+        text_add(&t, " replay ");
+        text_add_quoted(&t, context->saved_run);
+        program_add_option(&t);
+    }
+    fprintf(out, "  reproduce: %s\n", context->again != NULL ? context->again : replay);
+}
+
+static void print_node_options(FILE *out, const struct option_values *options) {
+    char line[OPTION_VALUES_TEXT_SIZE];
+    if (options == NULL || options->count == 0) return;
+    struct text t = text_begin(line, sizeof line);
+    option_values_print(options, " ", &t);
+    fprintf(out, "    options:%s\n", line);
+}
+
+/* A hang and a run that differs each time have no actions that could be kept. */
+static void print_keep(const struct finding *f, const struct finding_context *context) {
+    const char *path = context->scenario != NULL ? context->scenario : context->saved_run;
+    if (path == NULL || (!finding_violation(f)->is_found && f->kind != FINDING_ABORTED)) return;
+    advice_print_keep("  ", context->program, path);
+}
+
+static void print_heading(FILE *out, const struct finding *f, enum wording wording, bool has_step) {
+    fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), finding_describe(f).outcome,
+            output_style(out, STYLE_PLAIN));
+    const char *section = finding_section(&f->result.violation);
+    bool is_of_paper = section != NULL && strstr(section, ".h") == NULL;
+    if (is_of_paper) fprintf(out, " (Raft %s)", section);
+    else if (section != NULL && wording != WORDING_LAB) fprintf(out, " (%s)", section);
+    if (has_step && f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
+    fputc('\n', out);
+}
+
+static struct advice_context advice_of(const struct finding_context *context,
+                                       const char *signature) {
+    return (struct advice_context){.wording = wording_of(context->node),
+                                   .signature = signature,
+                                   .at_level_0 = context->at_level_0,
+                                   .is_verbose = context->is_verbose};
+}
+
+/* True if the text has only one line, and the sentence contains it. */
+static bool is_repeated(const char *text, const char *sentence) {
+    const size_t length = strcspn(text, "\n");
+    return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != NULL;
+}
+
+/* The stacks of a stall are long, and seldom matter unless a task is blocked. */
+static void print_shrunk_run(const struct finding_context *context,
+                             const struct advice_context *advice) {
+    const struct signature *shrunk = context->scenario_failure;
+    const struct description *d = context->scenario_description;
+    const struct violation *v = &shrunk->violation;
+    advice_print_line(advice->wording, "  ", shrunk->sentence);
+    advice_print_evidence(advice->wording, v);
+    if (!is_repeated(d->waits_for, shrunk->sentence))
+        advice_print_lines(advice->wording, "waits for", d->waits_for);
+    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
+        finding_print_backtrace(d->backtrace, context->is_verbose);
+    advice_print_cause(advice, v);
+    advice_print_creation_crash(advice->wording, &shrunk->circumstances);
+    advice_print_peer_names(advice->wording);
+    print_actions(context->scenario_text);
+    if (context->is_verbose) advice_print_logs(advice->wording, d->logs);
+}
+
+static void print_violation(const struct finding *f, const struct finding_context *context,
+                            const struct advice_context *advice) {
+    advice_print_line(advice->wording, "  ", finding_describe(f).message);
+    advice_print_evidence(advice->wording, &f->result.violation);
+    advice_print_cause(advice, &f->result.violation);
+    advice_print_creation_crash(advice->wording, &f->result.circumstances);
+    advice_print_peer_names(advice->wording);
+    if (context->description != NULL)
+        advice_print_logs(advice->wording, context->description->logs);
+}
+
+/* Shrinking changes node numbers and indexes, so the original run then has its own message. */
+static void print_original_run(FILE *out, const struct finding *f,
+                               const struct finding_context *context, enum wording wording) {
+    bool is_shrunk = context->scenario_failure != NULL;
+    const char *label = context->has_other_scenario ? "first found in: "
+                                                    : "before shrinking (other node numbers): ";
+    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", context->origin,
+            f->nodes, plural(f->nodes), context->node, context->build);
+    print_node_options(out, context->node_options);
+    if (is_shrunk) {
+        fputs("    ", out);
+        if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
+        advice_print_line(wording, "", finding_describe(f).message);
+    }
+    if (context->description != NULL)
+        finding_print_backtrace(context->description->backtrace, context->is_verbose);
+    if (context->is_verbose && context->trace != NULL) {
+        fprintf(out, "  last actions (replay --trace prints all of them):\n");
+        trace_ring_print(context->trace, out);
+    }
+    if (context->description != NULL) {
+        advice_print_lines(wording, "waits for", context->description->waits_for);
+        if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
+    }
+    if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
+}
+
+/* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
+static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(f, signature);
+    const struct advice_context advice = advice_of(context, signature);
+    const enum wording wording = advice.wording;
+    const bool is_shrunk = context->scenario_failure != NULL;
+    const bool shows_original = !is_shrunk || context->is_verbose;
+    print_heading(out, f, wording, !is_shrunk);
+    if (is_shrunk) print_shrunk_run(context, &advice);
+    else print_violation(f, context, &advice);
+    if (shows_original) print_original_run(out, f, context, wording);
+    const struct mutant *mutant = mutant_find(context->node);
+    if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
+    if (finding_has_known_file(context->known) || (context->is_verbose && wording != WORDING_LAB)) {
+        struct finding_known known;
+        finding_relate_in(f, context, &known);
+        finding_print_known("  ", &known);
+    }
+    output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
+    output_line(out, "  scenario:  ", context->scenario);
+    output_line(out, "  report:    ", context->report);
+    if (shows_original) output_line(out, "  saved run: ", context->saved_run);
+    if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
+    print_reproduction(out, context);
+    advice_print_explain(context->program, signature);
+    /* Only `lab` builds a solution again, and it keeps its failures by itself. */
+    if (wording == WORDING_LAB)
+        puts("  after a fix: raftsim lab, which replays this finding first");
+    else if (context->is_verbose) print_keep(f, context);
+}
+
+void finding_print(enum output_format format, const struct finding *finding,
+                   const struct finding_context *context) {
+    struct finding_context c = *context;
+    /* A replay that has left its recorded choices ends anywhere. */
+    bool has_end = finding->kind != FINDING_NONDETERMINISTIC || finding->divergence.is_found;
+    const struct description *d = c.description;
+    if (!has_end || (d != NULL && d->state[0] == 0 && d->waits_for[0] == 0 && d->backtrace[0] == 0))
+        c.description = NULL;
+    if (!has_end || (c.trace != NULL && c.trace->count == 0)) c.trace = NULL;
+    if (format == OUTPUT_JSON) finding_print_json(finding, &c);
+    else print_text(stdout, finding, &c);
+    fflush(stdout);
+}

@@ -1,0 +1,9 @@
+/* summary_json.h - the JSON record with the totals of a campaign. merge.c reads it back. */
+#ifndef SUMMARY_JSON_H
+#define SUMMARY_JSON_H
+
+#include "summary.h"
+
+void summary_print_json(const struct summary *summary);
+
+#endif
