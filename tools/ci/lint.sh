@@ -2,11 +2,25 @@
 # lint.sh CLANG_TIDY BUILD [--deep] - runs the linter of each language, from the root of the project; ./dev lint installs them.
 # BUILD is a configured build with tests. --deep adds clang's static analyzer, which takes longer than all other checks of C.
 # .ci/unlinted names the files that are left out, most of them tests and scripts that are older than this check.
-# shellcheck disable=SC2086,SC2317 # lists of directories are words; the loop at the end calls the functions
+#
+# A linter that has passed runs again only if its tools or the contents of its inputs change (cached.sh). --deep checks everything,
+# so the nightly run notices an input that is not listed here.
+# shellcheck disable=SC2016,SC2086,SC2317 # inner shells expand their variables; lists are words; the loop at the end calls the functions
 set -u
 tidy=$1 build=$2 no_analyzer='--checks=-clang-analyzer-*'
-analyzer=$no_analyzer
-[ "${3:-}" != --deep ] || analyzer=--checks=
+cached=$PWD/tools/ci/cached.sh lint_c_file=$PWD/tools/ci/lint_c_file.sh
+if [ "${3:-}" = --deep ]; then
+    analyzer=--checks= LINT_CACHE=''
+else
+    analyzer=$no_analyzer cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/lint
+    find "$cache" -mindepth 1 -mtime +30 -delete 2>/dev/null
+    LINT_CACHE=$cache/$({
+        for tool in "$tidy" shellcheck flake8 mypy node cargo-clippy javac; do "$tool" --version; done
+        go version
+        find .clang-tidy adapters examples fuzz raft reports sdk sim tests threads -name .clang-tidy | sort | xargs cat
+    } 2>&1 | sha256sum | cut -c 1-16)
+fi
+export LINT_CACHE
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 outside="adapters examples" # The code that users build themselves. Each SDK has its own script, for all but its shell scripts.
@@ -15,83 +29,108 @@ outside="adapters examples" # The code that users build themselves. Each SDK has
 sources() {
     pattern=$1
     shift
-    find "$@" '(' -name node_modules -o -name released -o -name target ')' -prune -o -name "$pattern" -print | grep -vxFf .ci/unlinted
+    find "$@" '(' -name node_modules -o -name released -o -name target ')' -prune -o -name "$pattern" -print | sort |
+        grep -vxFf .ci/unlinted
 }
 
-# clang_tidy ARGUMENT... - checks the files that standard input names. Its counts of suppressed warnings would bury the findings.
+# inputs PATH... - all files at these paths, without the output of builds.
+inputs() {
+    find "$@" '(' -name node_modules -o -name target -o -name build -o -name __pycache__ -o -name '.*_cache' ')' -prune -o -type f -print
+}
+
+# clang_tidy - standard input has a line "CHECKS FILE FLAG..." for each file. The counts of suppressed warnings would bury the findings.
 clang_tidy() {
     status=0 errors=$(mktemp -p "$work")
-    xargs -r -P "$(nproc)" -I FILE "$tidy" FILE --quiet --extra-arg=-Xclang --extra-arg=-analyzer-config --extra-arg=-Xclang \
-        --extra-arg=mode=shallow "$@" 2>"$errors" || status=1
+    xargs -r -P "$(nproc)" -L 1 "$lint_c_file" "$tidy" 2>"$errors" || status=1
     grep -vE 'warnings? generated' "$errors"
     return $status
 }
 
-# clang-tidy checks a file once for each command that compiles it. One is enough: that with marks, which sees the most code.
+# Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
+# the analyzer's paths, and the sanitizers run the one that is taken.
 lint_c() {
-    jq 'group_by(.file) | map(max_by(.command | [contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]))' \
-        "$build/compile_commands.json" >"$work/compile_commands.json" &&
-        sources '*.c' raft reports sim threads fuzz examples/server >"$work/files" || return 1
-    code=0
-    grep -v /tests/ "$work/files" | clang_tidy -p "$work" "$analyzer" || code=1
-    # Each assertion of a test doubles the analyzer's paths, and the sanitizers run the one that is taken.
-    grep /tests/ "$work/files" | clang_tidy -p "$work" "$no_analyzer" || code=1
-    return $code
+    sources '*.c' raft reports sim threads fuzz examples/server |
+        jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
+            --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
+            | max_by([contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]) // error("the build lacks \($file)")
+            | sub("^.*? -I"; "-I") | sub(" -MD .*"; "") | split($root) | join("..")
+            | "\(if $file | contains("/tests/") then $no_analyzer else $analyzer end) \($file) \(.)"' >"$work/commands" &&
+        (cd "$build" && clang_tidy <"$work/commands")
 }
 
 # These files are compiled as a user compiles them.
 lint_outside() {
-    code=0
-    for directory in $(sources '*.c' $outside | xargs dirname | grep -v '^examples/server' | sort -u); do
-        if [ "$directory" = adapters/libraft ] && grep -q RAFT_VERSION_MAJOR /usr/include/raft.h; then
-            echo "$directory is not checked: it does not compile with this version of libraft (.ci/skips)"
-            continue
-        fi
-        sources '*.c' "$directory" | clang_tidy "$analyzer" -- -Iinclude -Isdk/c/include "-I$directory" || code=1
-    done
-    return $code
+    omitted=examples/server
+    if grep -qs RAFT_VERSION_MAJOR /usr/include/raft.h; then
+        echo "adapters/libraft is not checked: it does not compile with this version of libraft (.ci/skips)"
+        omitted="$omitted|adapters/libraft"
+    fi
+    for file in $(sources '*.c' $outside | grep -vE "^($omitted)/"); do
+        echo "$analyzer $file -Iinclude -Isdk/c/include -I${file%/*}"
+    done | clang_tidy
 }
 
 # The adapter compiles only with NuRaft's headers. The checks that are off are those of the C++ SDK.
 lint_nuraft() {
     [ -n "${NURAFT_PREFIX:-}" ] || { echo "adapters/nuraft is not checked: NURAFT_PREFIX is not set (.ci/skips)"; return 0; }
     checks=-misc-const-correctness,-misc-non-private-member-variables-in-classes,-performance-enum-size,-cert-err58-cpp
-    sources '*.cpp' adapters/nuraft | clang_tidy --header-filter=adapters/nuraft/ "--checks=$checks,-clang-analyzer-*" -- \
-        -std=c++17 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
+    files=$(sources '*.cpp' adapters/nuraft)
+    inputs adapters/nuraft include sdk/c/include sdk/cpp/include "$NURAFT_PREFIX/include" |
+        "$cached" "$tidy" --quiet --header-filter=adapters/nuraft/ "--checks=$checks,-clang-analyzer-*" $files -- \
+            -std=c++17 -Iinclude -Isdk/c/include -Isdk/cpp/include -isystem "$NURAFT_PREFIX/include"
 }
 
-lint_javascript() { sources '*.js' reports tools/site/theme $outside | xargs reports/tests/lint/run.sh; }
+lint_javascript() {
+    files=$(sources '*.js' reports tools/site/theme $outside)
+    { inputs reports/tests/lint $files && inputs reports | grep '\.js$'; } | "$cached" reports/tests/lint/run.sh $files
+}
 
+# A script depends on itself, and on every file that any script sources.
 lint_shell() {
-    { sources '*.sh' .clusterfuzzlite fuzz raft reports sdk sim tests tools $outside && echo dev .ci/run; } |
-        xargs -n 16 -P "$(nproc)" shellcheck -x
+    { sources '*.sh' .clusterfuzzlite fuzz raft reports sdk sim tests tools $outside && printf '%s\n' dev .ci/run; } >"$work/scripts"
+    xargs sed -n 's/^ *# shellcheck source=\([^ ]*\).*/\1/p' <"$work/scripts" | sort -u >"$work/sourced"
+    xargs -n 1 -P "$(nproc)" sh -c '{ cat "$1" && echo "$2"; } | "$0" shellcheck -x "$2"' "$cached" "$work/sourced" <"$work/scripts"
 }
 
 # PEP 8 asks for the space in a slice that E203 rejects. Tests need no types.
 lint_python() {
-    sources '*.py' tests tools $outside | xargs flake8 --max-line-length 140 --extend-ignore E203 &&
-        sources '*.py' tools $outside | MYPYPATH=sdk/python xargs mypy --strict --cache-dir "$work/mypy"
+    typed=$(sources '*.py' tools $outside) tests=$(sources '*.py' tests)
+    inputs $typed $tests | "$cached" flake8 --max-line-length 140 --extend-ignore E203 $typed $tests &&
+        inputs $typed sdk/python | MYPYPATH=sdk/python MYPY_CACHE_DIR=$work/mypy "$cached" mypy --strict $typed
 }
 
 lint_go() {
     unformatted=$(sources '*.go' $outside | xargs gofmt -l) || return 1
     [ -z "$unformatted" ] || { echo "gofmt would change: $unformatted"; return 1; }
-    for module in $(sources go.mod $outside); do (cd "$(dirname "$module")" && go vet ./...) || return 1; done
+    for module in $(sources go.mod $outside); do
+        inputs "${module%/*}" sdk/go/raftsim | "$cached" go -C "${module%/*}" vet ./... || return 1
+    done
 }
 
 lint_rust() {
     for manifest in $(sources Cargo.toml tests/threads $outside); do
         cargo fmt --check --manifest-path "$manifest" &&
-            CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
-                cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
+            inputs "${manifest%/*}" sdk/rust | CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
+                "$cached" cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
     done
+}
+
+# sdk_inputs DIRECTORY - the files that the script of that SDK reads.
+sdk_inputs() {
+    inputs "$1" sdk/tests tests/lib.sh include sim/app/cli/commands/command_new_node.c
+    case $1 in
+    sdk/c | sdk/cpp) inputs sdk/c/include sim/base/common/*.h sim/node/files/*.h ;;
+    sdk/java) sources '*.java' adapters ;;
+    sdk/lab) inputs sdk/go/raftsim ;;
+    esac
 }
 
 lint_sdk() {
     ninja -C "$build" --quiet raftsim || return 1
     code=0
     for script in $(sources lint.sh sdk); do
-        CLANG_TIDY=$tidy "$script" "$build/raftsim" >"$work/log" 2>&1 || { echo "$script:"; cat "$work/log"; code=1; }
+        sdk_inputs "${script%/tests/*}" | CLANG_TIDY=$tidy "$cached" "$script" "$build/raftsim" >"$work/log" 2>&1 ||
+            { echo "$script:"; cat "$work/log"; code=1; }
     done
     return $code
 }
