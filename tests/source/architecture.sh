@@ -1,6 +1,6 @@
 #!/bin/sh
-# architecture.sh ROOT - each hop in docs/contributing/one-packet.md and each table in ARCHITECTURE.md name files that exist and functions that are
-# defined in them.
+# architecture.sh ROOT - each hop in docs/contributing/one-packet.md and each table in ARCHITECTURE.md and the groups' READMEs name
+# files that exist and functions that are defined in them.
 # shellcheck disable=SC2016 # backquotes are Markdown
 set -eu
 root=$1
@@ -13,7 +13,7 @@ rows=$(awk -F'`' '/^\| .*\.c`/ {
         if ($i ~ /\//) file = $i
         else print file, $i
     }
-}' "$root/ARCHITECTURE.md")
+}' "$root/ARCHITECTURE.md" "$root"/sim/*/README.md)
 [ "$(echo "$rows" | wc -l)" -gt 10 ] || { echo "FAILED: the table of ARCHITECTURE.md is not found"; exit 1; }
 
 # Prints each hop whose function its file does not define.
@@ -28,7 +28,7 @@ found=$(printf '%s\n' "$hops" "$rows" | stale)
 
 # The test can fail.
 [ -n "$(echo 'raft/raft.c no_such_function' | stale)" ] || { echo "FAILED: any function is found"; exit 1; }
-for file in $(grep -ho '`[a-z]*/[^`]*\.[a-z]*`' "$root/ARCHITECTURE.md" "$root/docs/contributing/one-packet.md" | tr -d '`'); do
+for file in $(grep -ho '`[a-z]*/[^`]*\.[a-z]*`' "$root/ARCHITECTURE.md" "$root"/sim/*/README.md "$root/docs/contributing/one-packet.md" | tr -d '`'); do
     [ -e "$root/$file" ] || { echo "FAILED: the pages name $file, which is not there"; exit 1; }
 done
 echo "each hop and each place is there"

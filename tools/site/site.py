@@ -29,7 +29,7 @@ CONTENTS = {
     "Reference": ["scenarios/README.md", "docs/reference/*.md"],
     "Generated reference": [f"{site_reference.DIRECTORY}/*.md"],
     "Evidence": ["adapters/tables/*.md", "docs/evidence/*.md"],
-    "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "docs/contributing/*.md", "CHANGELOG.md"],
+    "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "sim/*/README.md", "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],
 }
 FENCE = re.compile(r"(?ms)^( *)```(\w*)[^\n]*\n(.*?)^ *```$")
 # A link whose text may contain code, or else code.
