@@ -2,7 +2,8 @@
 # store.sh BUILD FOLDER/NAME - the state machine builds against an installed raftsim alone, by the lines in its head, and every
 # check holds; and a mistake in it is found by the first campaign. FULL=1 runs the whole campaigns, and more mistakes.
 set -eu
-build=$(realpath "$1") name=${2#*/} source=$(dirname "$(realpath "$0")")/$2.c
+examples=$(dirname "$(realpath "$0")")
+build=$(realpath "$1") name=${2#*/} source=$examples/$2.c
 [ "$name" != sqlite ] || pkg-config --exists sqlite3 || { echo "skipped: libsqlite3-dev is missing"; exit 77; }
 [ "$name" != blobs ] || echo '#include <leveldb/c.h>' | cc -E - >/dev/null 2>&1 || { echo "skipped: libleveldb-dev is missing"; exit 77; }
 work=$(mktemp -d)
@@ -28,15 +29,14 @@ if [ -z "${FULL:-}" ]; then
 fi
 sh -e ./lines >out || { cat out; exit 1; }
 
-# mistake TEXT SCRIPT [OPTION]... - the first campaign finds it, and the finding says this.
+# mistake TEXT BUG [OPTION]... - the first campaign finds the bug of tests/NAME_BUG.patch, and the finding says this.
 mistake() {
-    text=$1 script=$2
+    text=$1 patch=$examples/tests/${name}_$2.patch
     shift 2
-    sed "$script" "$name.c" >wrong.c
-    if cmp -s wrong.c "$name.c"; then echo "FAILED: $script changes nothing"; exit 1; fi
+    patch --quiet --force --fuzz=1 --input="$patch" --output=wrong.c "$name.c"
     sed -n "s/$name\.c/wrong.c/; s/lib$name/libwrong/; 1,2p" lines | sh -e
-    if raftsim run --machine ./libwrong.so "$@" >out 2>&1; then echo "FAILED: $script: nothing is found"; exit 1; fi
-    grep -q "$text" out || { echo "FAILED: $script: does not say $text"; head -n 9 out; exit 1; }
+    if raftsim run --machine ./libwrong.so "$@" >out 2>&1; then echo "FAILED: $patch: nothing is found"; exit 1; fi
+    grep -q "$text" out || { echo "FAILED: $patch: does not say $text"; head -n 9 out; exit 1; }
     case $* in
     *--no-shrink*) ;;
     *)
@@ -48,34 +48,34 @@ mistake() {
 }
 set --
 case $name in
-queue) mistake '^violation machine-' '/(1) \*\/$/d' ;;
+queue) mistake '^violation machine-' keeps_first ;;
 leases)
-    mistake 'but the model with' 's/s->count < LEASES_MAX/s->count < LEASES_MAX - 1/' --model ./libmodel.so
+    mistake 'but the model with' one_too_few --model ./libmodel.so
     raftsim run --machine ./libwrong.so --seeds 1..30 >out # All replicas make the same mistake.
-    mistake 'propose .*renew' '/l->end_ms = s->now_ms/d' --model ./libmodel.so
-    mistake 'a call of time()' 's/c->time_us . 1000/1000 * time(NULL)/; s/^#include <string.h>/#include <time.h>\n&/'
+    mistake 'propose .*renew' ignores_renewal --model ./libmodel.so
+    mistake 'a call of time()' reads_clock
     ;;
 blobs)
     if [ -n "${FULL:-}" ]; then
-        mistake 'store power-loss' 's/set_sync(writing, 1)/set_sync(writing, 0)/'
+        mistake 'store power-loss' unsynced
     else # tests/threads/storage_engines.sh finds that mistake too.
         set -- --steps 250 --no-shrink
     fi
-    mistake 'n. recovered' 's/sync_directory("db");/NULL; return NULL;/' --profile crashy --seeds 1..1000 "$@"
+    mistake 'n. recovered' unsynced_directories --profile crashy --seeds 1..1000 "$@"
     ;;
 sqlite)
     cc -Wall -Wextra -Werror test.c sqlite.c -lsqlite3 -o unit
     ./unit
     raftsim replay killed-rollback.scn killed-rollback-strict.scn --node raft --machine ./libsqlite.so
     [ -n "${FULL:-}" ] || set -- --nodes 1 --steps 250 # A small run is quick to shrink.
-    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/' "$@"
+    mistake 'store power-loss' unsynced "$@"
     [ -n "${FULL:-}" ] || exit 0
     sed -n '2s/$/ -DWAL/; s/libsqlite/libwal/; p' lines | sh -e >out || { cat out; exit 1; }
-    mistake 'at the limit of 256 open files' 's/^    char verdict.*/&\nwhile (host->open(host, "leak", MACHINE_CREATE) > 0) continue;/'
-    mistake '^violation machine-' "s/('%c', %u, %u.5)/('%c', %u, %u + random() %% 2)/"
-    mistake 'a call of gettimeofday()' "s/('%c', %u, %u.5)/('%c', %u, %u || datetime('now'))/"
-    mistake 'store power-loss' 's/synchronous = FULL/synchronous = OFF/; s/^#ifdef WAL/#if 1/'
-    mistake 'interrupt n. store' 's/"UPDATE raft SET applied = %llu; COMMIT"/"COMMIT; UPDATE raft SET applied = %llu"/'
+    mistake 'at the limit of 256 open files' leaks_files
+    mistake '^violation machine-' random_value
+    mistake 'a call of gettimeofday()' reads_clock
+    mistake 'store power-loss' unsynced_wal
+    mistake 'interrupt n. store' late_index
     # One node shows that, without membership changes or other faults.
     if grep -v '#.*\|^title' shrunk.scn | grep 'n[2-9]\|undo [0-9][0-9]'; then echo "FAILED: the scenario is not minimal"; exit 1; fi
     ;;

@@ -44,8 +44,7 @@ mkdir -p future/tracker && touch future/raft.go future/rawnode.go && printf 'mod
 $is_full || exit 0
 
 campaign_passes 1..500
-# The vote is not saved.
-injected_bug_is_found 1..2000 storage.go 's/ From: n.hard.Vote,//' promise-durable/
+injected_bug_is_found 1..2000 unsaved-vote promise-durable/
 (cd "$here" && go run ./reproduce) >out 2>&1 && fail "the reproduction shows no divergence"
 grep -F 'node 1 applied "y=2", node 2 "x=1"' out || fail "the reproduction prints: $(cat out)"
 

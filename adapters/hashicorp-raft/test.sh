@@ -28,8 +28,7 @@ $is_full || exit 0
 
 campaign_passes 1..50
 digest --node "$node" --seeds 51..150 --check-determinism
-# A command is refused when its leader is deposed, although it may still be committed.
-injected_bug_is_found 1..2000 node.go 's/request, raftsim.Unknown/request, raftsim.Refused/' acknowledged/refused-but-executed
+injected_bug_is_found 1..2000 refuses-when-deposed acknowledged/refused-but-executed
 
 # A copy of the adapter logs its goroutines and its memory in each of 500 seeds, which take more than a million steps.
 # A leak would raise the lowest count of goroutines. Go keeps what it has mapped, so the limit of memory leaves room for the largest run.
@@ -37,7 +36,7 @@ mkdir -p copy/adapters
 cp -R "$here/../scripts" "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
 cp "$here/testdata/leaks.go" "copy/adapters/$name"
-sed -i 's/^\tvar first raft.Configuration$/&\nlogUsage(n.config.ID)/' "copy/adapters/$name/node.go"
+patch_adapter logs-usage "copy/adapters/$name"
 "copy/adapters/$name/build.sh" logging.so
 digest --node ./logging.so --seeds 1..500 -j 1
 sed -n 's/^usage //p' out >usage
@@ -52,9 +51,9 @@ highest() { cut -d ' ' -f 2 | sort -n | tail -n 1; }
 campaign_passes 1..300 "$production" "$known"
 sed -e '/^monotonic\//d' -e 's/| findings[^ ]* */| /' "$known" >others.txt # The paths of scenarios are relative to the file.
 expect 1 '--known file: monotonic/term-decreased' run --node "$production" --known others.txt --seeds 1..1000 --no-shrink
-sed -i 's/raftboltdb.NewBoltStore("raft.db")/raftboltdb.New(raftboltdb.Options{Path: "raft.db", NoSync: true})/' "copy/adapters/$name/production.go"
+patch_adapter unsynced-bolt "copy/adapters/$name"
 "copy/adapters/$name/build.sh" unsynced.so --version production
-expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..5 --profile calm --no-shrink
+expect 1 'violation promise-durable' run --node ./unsynced.so --seeds 1..100 --profile calm --no-shrink
 
 # A scenario in which no check fires expects the correct behaviour, and names the release with the fix.
 for directory in "$here"/findings/*/; do

@@ -17,8 +17,7 @@ mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
 ! java -cp 'target/dependency/*' "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoQuorums|twoLeaders|unsyncedCopy|earlyCommit): ' out)" -eq 4 ] || fail "Reproduce.java: $(cat out)"
 campaign_passes 1..50
-# A vote is not synced.
-injected_bug_is_found 1..20 src/main/java/adapter/ElectionStore.java '/file.sync();/d' promise-durable/vote-not-durable
+injected_bug_is_found 1..200 unsynced-vote promise-durable/vote-not-durable
 
 # The classes of the release stand for those of a checkout.
 for module in clients server-common raft; do

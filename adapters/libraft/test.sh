@@ -14,9 +14,7 @@ for check in match-truth commit-quorum; do
     expect 1 "violation $check " run --node "$node" --nodes 3 --seeds 1..200 --check $check --keep-going --no-shrink
 done
 campaign_passes 1..1000
-# A snapshot from the leader is installed without its state.
-injected_bug_is_found 1..1000 io.c 's/a->snapshot = a->received.snapshot;/& a->snapshot.state = 0;/' \
-    state-machine-safety/snapshot-wrong-state
+injected_bug_is_found 1..1000 snapshot-without-state state-machine-safety/snapshot-wrong-state
 
 # The installed files stand in for a built checkout.
 mkdir -p "my checkout/.libs" "my checkout/include"

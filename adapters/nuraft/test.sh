@@ -23,8 +23,7 @@ cp "$NURAFT_PREFIX/lib/libnuraft.so" "my prefix/lib"
 shared=$(digest "./$("$here/../scripts/build.sh" nuraft --path "my prefix")")
 [ "$one" = "$shared" ] || fail "the static library gives $one, and the shared one gives $shared"
 
-# A follower acknowledges entries that it has not synced.
-injected_bug_is_found 1..1000 store.hpp 's/^            flush();$//' commit-quorum/too-few-copies@not-synced
+injected_bug_is_found 1..1000 unsynced-entries commit-quorum/too-few-copies@not-synced
 
 c++ -std=c++17 -Wall -Wextra -isystem "$NURAFT_PREFIX/include" "$here/reproduce/lost_writes.cpp" "$NURAFT_PREFIX/lib/libnuraft.a" \
     -pthread -o lost_writes

@@ -19,8 +19,7 @@ build_is_refused 'has no crate openraft' --path .
 $is_full || exit 0
 
 campaign_passes 1..500
-# The library does not wait until its vote is durable.
-injected_bug_is_found 1..200 src/store.rs 's/self.save(Record::Vote(\*vote)).await/Ok(drop(self.save(Record::Vote(*vote))))/' promise-durable/
+injected_bug_is_found 1..200 unsynced-vote promise-durable/
 for example in early_purge skipped_entry snapshot_with_gap spliced_log; do example_reproduces $example; done
 older_findings_reproduce
 

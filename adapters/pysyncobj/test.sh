@@ -27,8 +27,7 @@ expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seed
 for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term'; do
     grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
 done
-# A forwarded command counts as refused when the leader changes.
-injected_bug_is_found 1..500 adapter.py 's/^REFUSALS = /&FAIL_REASON.LEADER_CHANGED, /' acknowledged/refused-but-executed
+injected_bug_is_found 1..500 refuses-at-leader-change acknowledged/refused-but-executed
 
 # Half of four voters commit. That has the signature of a known finding, but not its conditions.
 mkdir changed

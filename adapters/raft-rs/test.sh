@@ -20,8 +20,7 @@ expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seed
 $is_full || exit 0
 
 campaign_passes 1..2000
-# Votes and acknowledgements do not wait for their sync.
-injected_bug_is_found 1..200 src/ready.rs 's/if ready.must_sync() {/if false {/' promise-durable/
+injected_bug_is_found 1..200 ignores-must-sync promise-durable/
 for example in late_snapshot long_lease misplaced_batch stale_read term_used_twice; do example_reproduces $example; done
 
 # A checkout is built with its changes. This one keeps the next index above the match index, so the needless snapshot is gone.

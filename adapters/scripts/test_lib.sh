@@ -63,19 +63,23 @@ campaign_passes() {
     expect 0 ' passed, 0 failed' run --node "${2:-$node}" --known "${3:-$here/known.txt}" --seeds "$1" --no-shrink
 }
 
-# injected_bug_is_found SEEDS FILE EDIT SIGNATURE - such a campaign fails with the signature, once the sed script EDIT has injected a
-# bug into a copy of the adapter's FILE.
+# patch_adapter PATCH DIRECTORY - applies the adapter's tests/PATCH.patch to the copy of the adapter in that directory.
+patch_adapter() {
+    patch --quiet --force --fuzz=1 --no-backup-if-mismatch --strip=1 --input="$here/tests/$1.patch" --directory="$2" ||
+        fail "tests/$1.patch does not apply"
+}
+
+# injected_bug_is_found SEEDS PATCH SIGNATURE - with that patch, the campaign of campaign_passes fails with the signature.
 injected_bug_is_found() {
     rm -rf injected && mkdir -p injected/adapters
     cp -R "$here/../scripts" injected/adapters
     tar -C "$here/.." -c --mode=u+w --exclude=target "$name" | tar -C injected/adapters -x
     ln -s "$here/../../include" "$here/../../sdk" injected
-    sed -i -e "$3" "injected/adapters/$name/$2"
-    ! cmp -s "$here/$2" "injected/adapters/$name/$2" || fail "the edit no longer applies to $2"
+    patch_adapter "$2" "injected/adapters/$name"
     _other=$(cd injected && adapters/scripts/build.sh "$name")
     # The bug may also change what the scenarios of the entries show, which would make them stale. The conditions stay.
     sed -E 's/^([^|]*\|[^|]*\|)[^|]*/\1 /' "$here/known.txt" >injected/known.txt
-    expect 1 "$4" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink
+    expect 1 "$3" run --node "injected/$_other" --known injected/known.txt --seeds "$1" --no-shrink
 }
 
 # reproduces_alone COUNT - reproduce/Reproduce.java shows that many bugs with only the library, each in a line "NAME: TEXT".
