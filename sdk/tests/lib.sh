@@ -2,7 +2,7 @@
 # It adds to tests/lib.sh, and puts the program on the PATH. Before it calls the functions below, a script defines
 #
 #   node=PATH           the argument of --node, relative to the project
-#   source=PATH         the file of the project that sdk/LANGUAGE/tests/{vote,sync,commit}.sed edit
+#   source=PATH         the file of the project that the patches of sdk/LANGUAGE/tests/nodes change
 #   build=COMMAND       builds the node; empty if there is nothing to build
 #   runner=COMMAND      runs the project's own test
 #
@@ -100,36 +100,35 @@ detects() {
     without_shrinking
     cp "$source" "$work/correct"
     for _bug; do
-        sed -f "$sdk/tests/$_bug.sed" "$work/correct" >"$source"
-        ! cmp -s "$source" "$work/correct" || fail "$_bug.sed does not change $source"
+        apply_patch "$_bug"
         RAFTSIM=$work/without-shrinking timeout 60 sh -c "$runner" >out 2>err </dev/null
         case $? in
-        0) fail "$runner: passes with $_bug.sed" ;;
-        124) fail "$runner: takes more than a minute with $_bug.sed" ;;
+        0) fail "$runner: passes with $_bug.patch" ;;
+        124) fail "$runner: takes more than a minute with $_bug.patch" ;;
         *) grep -qE '[0-9] passed, [1-9][0-9]* failed.* s\)' out err ||
-            { fail "$runner: fails without raftsim's last line with $_bug.sed"; tail -n 30 out err >&2; } ;;
+            { fail "$runner: fails without raftsim's last line with $_bug.patch"; tail -n 30 out err >&2; } ;;
         esac
+        cat "$work/correct" >"$source"
     done
-    cat "$work/correct" >"$source"
 }
 
 # keeps_finding BUG - the kept finding of that bug fails the project's test, until the bug is fixed.
 keeps_finding() {
     cp "$source" "$work/correct"
-    sed -f "$sdk/tests/$1.sed" "$work/correct" >"$source"
+    apply_patch "$1"
     builds
     rm -rf "$work/found"
     exits 1 run --node "$node" --out "$work/found"
     exits 0 keep "$work"/found/*.scn -o scenarios/kept.scn
-    if RAFTSIM_SEEDS=1..1 sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with the kept finding of $1.sed"; fi
+    if RAFTSIM_SEEDS=1..1 sh -c "$runner" >out 2>err </dev/null; then fail "$runner: passes with the kept finding of $1.patch"; fi
     prints 'FAIL  scenarios/kept.scn'
     cat "$work/correct" >"$source"
     succeeds env RAFTSIM_SEEDS=1..1 sh -c "$runner"
     rm scenarios/kept.scn
 }
 
-# checks_reports - with reports.sed and events.sed, the template reports all that a node can, starts at a high index, takes the optional
-# events, and passes. One build serves both, because builds take most of the time. The variable VARIANT changes it:
+# checks_reports - with reports.patch, the template reports all that a node can, starts at a high index, takes the optional
+# events, and passes. One build serves all of that, because builds take most of the time. The variable VARIANT changes it:
 #
 #   next         an acknowledgement sets the next index to the match index
 #   timer        a message of the leader does not reset the election timer
@@ -137,7 +136,7 @@ keeps_finding() {
 #   recovering   the node reports that it recovers, without which a loss of committed entries is a finding
 checks_reports() {
     cp "$source" "$work/correct"
-    sed -f "$sdk/tests/reports.sed" -f "$sdk/tests/events.sed" "$work/correct" >"$source"
+    apply_patch reports
     builds
     export VARIANT=none
     if $is_full; then passes_seeds 40; else passes_seeds 5; fi
@@ -150,9 +149,9 @@ checks_reports() {
     VARIANT=recovering
     expect 0 '1 passed' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
     VARIANT=next
-    expect 1 next-above-match/next-too-low run --node "$node" --seeds 1..50 -j 1 --no-shrink
+    expect 1 next-above-match/next-too-low run --node "$node" --seeds 1..500 -j 1 --no-shrink
     VARIANT=timer
-    expect 1 contact/election-timer-not-reset run --node "$node" --seeds 1..50 -j 1 --no-shrink
+    expect 1 contact/election-timer-not-reset run --node "$node" --seeds 1..500 -j 1 --no-shrink
     cat "$work/correct" >"$source"
 }
 

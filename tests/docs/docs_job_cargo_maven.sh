@@ -8,7 +8,7 @@ unset CARGO_TARGET_DIR
 export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
 
 use_table rust
-judges_project rust src/lib.rs is_up_to_date
+judges_project rust
 use_table java
-judges_project java src/main/java/sample/Raft.java isUpToDate
+judges_project java
 finish

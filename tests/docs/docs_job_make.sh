@@ -6,9 +6,9 @@
 require git make
 
 use_table c
-judges_project c node.c is_up_to_date
+judges_project c
 
 # The next change does not add that bug, so it passes.
-pull_request 0 node.c 's/(is_up_to_date || true)/(true || is_up_to_date)/'
+pull_request 0 c_stale_vote_reordered
 prints "seeds 100..149" " 0 new, 0 undecided, 0 fixed, "
 finish

@@ -20,21 +20,20 @@ use_table() {
     BUILD=$(echo "$_row" | cut -d '|' -f 4 | xargs) NODE_FILE=$(echo "$_row" | cut -d '|' -f 5 | xargs)
 }
 
-# pull_request CODE FILE SCRIPT - commits that edit of the file, and runs the job.
+# pull_request CODE PATCH - commits that patch, and runs the job.
 pull_request() {
     [ -d .git ] || { git init --quiet && git add . && git commit --quiet --message base; }
-    edit "$2" "$work/edited" "$3"
-    cat "$work/edited" >"$2"
-    git commit --quiet --message change "$2"
+    apply_patch "$2"
+    git commit --quiet --all --message change
     command_exits "$1" env BUILD="$BUILD" NODE_FILE="$NODE_FILE" RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$work/job.sh"
 }
 
-# judges_project LANGUAGE FILE NAME - in a new project, the job fails a change that ignores the variable NAME in the condition of a vote.
+# judges_project LANGUAGE - in a new project, the job fails the change nodes/LANGUAGE_stale_vote.patch.
 # That project becomes the current directory.
 judges_project() {
     exits 0 new-node "$1" "$work/$1"
     cd "$work/$1" || exit 1
-    pull_request 1 "$2" "/$3 :\\?= /!s/$3/($3 || true)/"
+    pull_request 1 "$1_stale_vote"
     prints "violation leader-completeness" " 1 new, "
 }
 

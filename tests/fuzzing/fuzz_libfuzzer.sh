@@ -90,8 +90,7 @@ is_guided ./threaded.so
 (export CASE=recurse && expect 1 "stack overflow in ping" fuzz --node ./threaded.so --no-shrink)
 
 # A library without counters gets a warning, and its crash is a finding.
-edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n    if (index > 1) __builtin_trap();/'
-library dying.c dying.so
+build_node traps_at_commit dying.so
 expect 1 "aborted SIGILL" fuzz --node ./dying.so --no-shrink
 has err "warning: ./dying.so has no coverage counters"
 

@@ -9,15 +9,15 @@ case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 
 quick_go_builds
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/wal" . && cd wal || exit 1
-cp "$root/sdk/go/example/raft.go" .
-edit "$root/sdk/go/example/node.go" node.go 's/\*raftsim.RecordLog/*storage/' 's/raftsim.OpenRecordLog(.*)/openStorage()/'
+cp "$root/sdk/go/example/node.go" "$root/sdk/go/example/raft.go" .
+apply_patch wal_storage
 go run raftsim/cmd/buildnode || { fail "the build"; exit 1; }
 
 set -- run --node ./libnode.so --no-shrink
 export SEGMENT_SIZE=1048576 # No run fills a segment.
 exits 0 "$@" --seeds 1..30 --check-determinism
 exits 0 "$@" --seeds 31..60 --set strict-names=on
-command_exits 1 env NO_SYNC=1 "$raftsim" "$@" --seeds 1..30
+command_exits 1 env NO_SYNC=1 "$raftsim" "$@" --seeds 1..300
 prints promise-durable
 
 # Version 0.4.0 has a bug: after a crash between the seal of a segment and its rotation, Open takes the sealed segment as the tail.

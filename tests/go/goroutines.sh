@@ -109,58 +109,30 @@ command_exits 1 "../the probe/buildnode" -o broken.so . -- -tags broken
 prints 'undefined: missing'
 rm broken.go
 
-# All nodes can reach a mutex in a package variable, which they hold during their syncs.
-sed -i 's/^func (n \*node) Save(.*/var mu sync.Mutex\n\n&\n\tmu.Lock()\n\tdefer mu.Unlock()/; s/^\t"fmt"$/&\n\t"sync"/' node.go
-has node.go 'defer mu.Unlock()'
-must go run raftsim/cmd/buildnode -o shared.so
-exits 0 run --node ./shared.so --seeds "1..$seeds" --check-determinism
-cp "$root/sdk/go/example/node.go" .
-
-# A logger below the root of the subject takes a lock on first use, so a stall hits another operation in the second run of a seed.
-mkdir logger
-cat >logger/logger.go <<'END'
-package logger
-
-import "sync"
-
-var (
-	mu      sync.Mutex
-	isKnown = map[string]bool{}
-)
-
-// Print registers a text on its first use.
-func Print(text string) {
-	if !isKnown[text] {
-		mu.Lock()
-		defer mu.Unlock()
-		isKnown[text] = true
-	}
+# build_patched PATCH OUTPUT - builds the example with only that patch.
+build_patched() {
+    cp "$root/sdk/go/example/node.go" "$root/sdk/go/example/raft.go" .
+    apply_patch "$1"
+    must go run raftsim/cmd/buildnode -o "$2"
 }
-END
-edit "$root/sdk/go/example/node.go" node.go 's/^\t"fmt"$/&\n\t"os"\n\t"strings"/' 's|^\t"raftsim"$|\t"example/logger"\n&|' \
-    's/goroutines.Options{}/goroutines.Options{Subject: strings.Fields(os.Getenv("SUBJECT"))}/' \
-    's/^func (n \*node) Serve(.*/&\n\tlogger.Print(string(request))/'
-must go run raftsim/cmd/buildnode -o lazy.so
-set -- run --node ./lazy.so --seeds 1..20 --steps 300 -j 1 --check-determinism
+
+build_patched shared_mutex shared.so
+exits 0 run --node ./shared.so --seeds "1..$seeds" --check-determinism
+
+build_patched lazy_logger lazy.so
+set -- run --node ./lazy.so --steps 300 -j 1 --check-determinism
 for SUBJECT in 'main example' '-example example/logger main'; do
     export SUBJECT
-    expect 4 'diagnosis: state leaks from one run into the next' "$@"
+    expect 4 'diagnosis: state leaks from one run into the next' "$@" --seeds 1..200
     prints 'usual causes in Go: package variables' 'Options.Subject'
 done
-for SUBJECT in 'main example -example/logger' '-example/logger/'; do exits 0 "$@"; done
+for SUBJECT in 'main example -example/logger' '-example/logger/'; do exits 0 "$@" --seeds 1..20; done
 unset SUBJECT
-cp "$root/sdk/go/example/node.go" .
 
-# A leader that keeps its lock during a call that never times out.
-sed -i 's|n.config.ElectionMin/2|1000*n.config.ElectionMax|' node.go
-sed -i '/slices.Clone/{n;d}; /reply, err := r.env.Call/{n;d}' raft.go
-must go run raftsim/cmd/buildnode -o deadlock.so
-expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..20 --no-shrink
+build_patched calls_under_lock deadlock.so
+expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..200 --no-shrink
 matches out 'goroutine \[Host.Call, locked at raft.go:[0-9]+\] node.Call \(node.go:[0-9]+\) < Raft.replicate'
 
-# A follower whose election timer never runs out stalls the cluster, and the finding shows where it waits.
-cp "$root/sdk/go/example/node.go" "$root/sdk/go/example/raft.go" .
-sed -i 's/time.Until(deadline)/time.Until(deadline) + time.Hour/' raft.go
-must go run raftsim/cmd/buildnode -o stall.so
-expect 3 'goroutine [sleep] Raft.Run (raft.go:' run --node ./stall.so --seed 1 --no-shrink
+build_patched never_times_out stall.so
+expect 3 'goroutine [sleep] Raft.Run (raft.go:' run --node ./stall.so --seeds 1..100 -j 1 --no-shrink
 finish

@@ -31,7 +31,7 @@ lab() {
     [ $status -eq "$expected" ]
 }
 lab 0 1..20
-lab 1 1..200 stale
+lab 1 1..1000 stale
 for language in c go python; do inside image "cd $directory && raftsim new-node $language $language >/dev/null"; done
 inside image "cd $directory && make -s -C c test && (cd go && go test) && (cd python && pytest -q)"
 echo passed

@@ -40,11 +40,10 @@ for node in node bare; do
 done
 
 # A worker process has the trap, too. This state machine has no files, so its first attempt is a finding.
-edit "$root/examples/machine/leases.c" machine.c \
-    's/^const struct machine_impl/THREADED_LIBRARY;\n&/; s/^static size_t apply(.*/void exercise(void);\n&\n    exercise();/'
-library machine.c machine.so "$nodes/inline_calls.c" -include raftsim/threaded.h -D_GNU_SOURCE=
+library "$nodes/inline_calls.c" inline_calls.o -c
+build_node exercised_machine machine.so "-Wl,$work/inline_calls.o"
 ATTEMPT=thread
-expect 1 'a state machine has files only with open()' run --machine ./machine.so --seeds 1..2 -j 2 --no-shrink
+expect 1 'a state machine has files only with open()' run --machine ./machine.so --seeds 1..100 -j 2 --no-shrink
 is_untouched 'a state machine'
 
 for ATTEMPT in prctl mknodat; do expect 1 "unsupported call: $ATTEMPT" replay printing.scn --node ./node.so; done

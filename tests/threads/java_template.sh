@@ -11,10 +11,9 @@ cd project || exit 1
 command_exits 0 $javac src/main/java/*/*.java
 exits 0 run --node ./node.sh --seeds "1..$(is_full && echo 10 || echo 4)" -j 1 --check-determinism
 
-applier=src/main/java/sample/Applier.java
-edit "$threads_sdk/template/$applier" $applier "$(cat "$root/sdk/java/tests/threads/deadlock.sed")"
+apply_patch java_lock_order
 # shellcheck disable=SC2086
-command_exits 0 $javac $applier
+command_exits 0 $javac src/main/java/sample/Applier.java
 expect 1 'deadlock: Applier.commit, Raft.entry' run --node ./node.sh --seeds 1..200 -j 1 --no-shrink
 matches out 'Applier\.java:[0-9]+'
 matches out 'Raft\.java:[0-9]+'

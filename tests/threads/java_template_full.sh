@@ -16,8 +16,7 @@ exits 0 check-node ./node.sh -v
 matches out '^ok +votes for one candidate'
 matches out '^ok +remembers its vote'
 
-raft=src/main/java/sample/Raft.java
-edit "$threads_sdk/template/$raft" $raft "$(cat "$root/sdk/java/tests/threads/race.sed")"
+apply_patch java_racing_proposals
 command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
 matches found/*.scn 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'

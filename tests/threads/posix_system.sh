@@ -13,10 +13,9 @@ ${CC:-cc} -c -fPIC -w -O1 -U_FORTIFY_SOURCE -D_FORTIFY_SOURCE=2 -D_FILE_OFFSET_B
 (export TMPDIR="$work" TZ=EST5 LANG=C.UTF-8 LC_ALL=C.UTF-8 && behaves_as_on_linux fortified "${CC:-cc}" fortified.o -pthread)
 
 export CASE KIB
-library "$nodes/process_cases.c" node.so "$nodes/printing_node.c" -O0 -fno-stack-clash-protection
-edit "$root/examples/machine/leases.c" machine.c \
-    's/^const struct machine_impl/THREADED_LIBRARY;\n&/; s/^static size_t apply(.*/void exercise(void);\n&\n    exercise();/'
-library machine.c machine.so "$nodes/process_cases.c" -O0 -fno-stack-clash-protection -include raftsim/threaded.h -D_GNU_SOURCE=
+library "$nodes/process_cases.c" cases.o -c -O0 -fno-stack-clash-protection
+library cases.o node.so "$nodes/printing_node.c" -O0 -fno-stack-clash-protection
+build_node exercised_machine machine.so "-Wl,$work/cases.o"
 
 # says CASE TEXT
 says() {
@@ -31,7 +30,7 @@ for KIB in 2048 2560 8000; do says frame 'the frame fits'; done
 for KIB in 8200 16384 20000 102400 512000; do
     expect 1 'stack overflow in use_frame' replay printing.scn --node ./node.so
 done
-expect 1 'stack overflow in use_frame' run --machine ./machine.so --seed 1 --out found
+expect 1 'stack overflow in use_frame' run --machine ./machine.so --seeds 1..100 -j 1 --out found
 
 # The site stays that of released known-findings files.
 CASE=underscores

@@ -14,7 +14,7 @@ exits 0 run --node ./node.so --machine ./writer.so --seeds 1..2 --steps 300
 finds() {
     library "$nodes/writer_store.c" wrong.so "-D$1"
     rm -rf raftsim-out
-    expect_json 1 "finding.signature | test(\"^$2\")" run --machine ./wrong.so --seeds 1..100 --steps 300 --profile crashy ${3:+"$3"}
+    expect_json 1 "finding.signature | test(\"^$2\")" run --machine ./wrong.so --seeds 1..1000 --steps 300 --profile crashy ${3:+"$3"}
     [ -n "${3:-}" ] || exits 0 replay raftsim-out/*.scn
 }
 is_full || quickly=--no-shrink
@@ -35,12 +35,9 @@ for _ in 1 2 $(is_full && echo 3 4 5); do printf 'crash n1\nrestart n1\n'; done 
 exits 0 replay restarts.scn --node raft --machine ./slow.so
 
 # Machines without files use the other functions of machine.h, and the memory that raftsim reserves.
-for name in leases leases_model; do
-    edit "$root/examples/machine/$name.c" $name.c 's/^const struct machine_impl/THREADED_LIBRARY;\n&/'
-    library $name.c $name.so -include raftsim/threaded.h
-done
+build_node threaded_leases leases.so
+build_node threaded_leases_model leases_model.so
 exits 0 run --machine ./leases.so --model ./leases_model.so --seeds 1..5
-edit leases.c opens.c 's/^static size_t apply(.*/&\n    fopen("log", "w");/'
-library opens.c opens.so -include raftsim/threaded.h
+build_node opens_undeclared_file opens.so
 expect 1 'a state machine has files only with open() and applied()' run --machine ./opens.so --no-shrink
 finish

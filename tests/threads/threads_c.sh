@@ -24,11 +24,6 @@ fi
 # shellcheck disable=SC2016 # The inner shell expands these.
 command_exits 0 sh -c 'ulimit -v 1000000 && exec "$@"' sh "$raftsim" run --node ./posix.so --seeds 1..6 --profile crashy --steps 500
 
-# The core has every callback and its own asynchronous syncs. Without rewrites of its log it never waits, so it needs no lock.
-edit "$root/raft/host/core.c" core.c 's/HOST_TIMER_RESETS | //' 's/HOST_FILE_CORRUPTION |//' 's/HOST_RECOVERY | //' 's/REWRITE_SIZE = 4096/REWRITE_SIZE = 1 << 30/'
-printf '%s\n' '#include <raftsim/threaded.h>' 'THREADED_LIBRARY;' >declaration.c
-mkdir raft
-find "$root/raft" -maxdepth 1 -name '*.c' ! -name example.c ! -name 'storage*' -exec cp -t raft {} +
-library declaration.c core.so -O0 -I"$root/raft" -I"$root/raft/host" -I"$root/sdk/c/include" core.c raft/*.c
+build_node threaded_core core.so
 expect_json 0 'summary.runs == 40' run --node ./core.so --seeds 1..40 --check-determinism
 finish

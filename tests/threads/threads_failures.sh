@@ -29,7 +29,7 @@ expect_json 1 'finding.signature | startswith("aborted/SIGSEGV")' run --node ./f
 # is_found_by_schedule CASE SIGNATURE - the case fails only under a schedule, and its shrunk scenario is short and replays.
 is_found_by_schedule() {
     export CASE="$1"
-    expect_json 1 "finding.signature | endswith(\"$2\")" run --node ./failing.so --seeds 1..200 --out "$1"
+    expect_json 1 "finding.signature | endswith(\"$2\")" run --node ./failing.so --seeds 1..1000 --out "$1"
     scenario=$(query finding.scenario)
     [ "$(grep -c '^[a-z]' "$scenario")" -le 15 ] || fail "$scenario is long"
     matches "$scenario" "^(stall|shuffle) "

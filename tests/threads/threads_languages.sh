@@ -14,7 +14,7 @@ has_same_digest ./shared.so 4
 has_same_digest ./static.so 4
 export CASE=exception
 for node in shared static; do
-    expect 1 "the log is full" run --node ./$node.so --seed 1 --no-shrink
+    expect 1 "the log is full" run --node ./$node.so --seeds 1..100 -j 1 --no-shrink
     prints "[running]: store::Log::append"
 done
 unset CASE

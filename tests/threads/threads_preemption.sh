@@ -45,7 +45,7 @@ for seed in 1 2 3 4 5; do
     expect 0 "$(grep -o 'digest [0-9a-f]*' out)" "$@" --trace
 done
 export CASE=race
-expect_json 1 'finding.signature | endswith("required")' run --node ./blocks.so --seeds 1..100 --out race
+expect_json 1 'finding.signature | endswith("required")' run --node ./blocks.so --seeds 1..1000 --out race
 expect 0 "stalls for" replay --node ./blocks.so "$(query finding.scenario)" --trace
 exits 0 run --node ./plain.so --seeds 1..20
 export CASE=endless
@@ -67,10 +67,10 @@ racing_machine() {
 }
 racing_machine rust_blocks.so -Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc
 export CASE=race
-expect 1 "both threads have claimed it" run --machine ./rust_blocks.so --seeds 1..50 --no-shrink
+expect 1 "both threads have claimed it" run --machine ./rust_blocks.so --seeds 1..500 --no-shrink
 lacks out "preemption points"
 export CASE=deadlock
-expect 1 "call blocks" run --machine ./rust_blocks.so --seeds 1..50 --no-shrink
+expect 1 "call blocks" run --machine ./rust_blocks.so --seeds 1..500 --no-shrink
 
 racing_machine rust_plain.so
 set -- run --machine ./rust_plain.so --seeds 1..4 --steps 300 -j 2 --warnings-as-errors

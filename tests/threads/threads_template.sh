@@ -14,7 +14,7 @@ prints '20 passed, 0 failed'
 exits 0 replay --node ./libnode.so "$root/scenarios/liveness/narrow-timeouts.scn"
 exits 0 run --node ./libnode.so --seeds 1..4 --check-determinism
 
-edit "$root/sdk/cpp/threads/template/journal.hpp" journal.hpp '/fdatasync/d'
+apply_patch cpp_unsynced_journal
 without_shrinking
 command_exits 2 env RAFTSIM="$work/without-shrinking" RAFTSIM_SEEDS=1..100 make test
 prints 'violation '

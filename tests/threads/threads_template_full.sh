@@ -5,7 +5,6 @@
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 require c++ make
-template=$root/sdk/cpp/threads/template
 
 exits 0 new-node cpp --threads project
 cd project || exit 1
@@ -23,11 +22,10 @@ exits 0 run --node ./libnode.so --seeds "151..${2:-650}" --warnings-as-errors
 
 # ---- mistakes ----
 
-# finds FILE CHECKS SCRIPT... - with that edit, the first finding is of one of the checks, and its scenario fails only with the edit.
+# finds PATCH CHECKS - with that patch, the first finding is of one of the checks, and its scenario fails only with the patch.
 finds() {
-    file=$1 checks=$2
-    shift 2
-    edit "$template/$file" "$file" "$@"
+    checks=$2
+    apply_patch "$1"
     command_exits 0 make CXXFLAGS=-O1
     rm -rf raftsim-out
     began=$(date +%s)
@@ -39,16 +37,10 @@ finds() {
     echo "$(query finding.signature): $(($(date +%s) - began)) s, $length statements"
     exits 0 replay --node ./libnode.so "$scenario"
     exits 1 replay --node ./shared.so "$scenario"
-    cp "$template/$file" .
+    apply_patch "$1" --reverse
 }
 
-finds journal.hpp 'promise-durable|commit-quorum' '/fdatasync/d'
-
-# A second mutex guards the state machine. compact() takes it before the first one, and commit_to() after it.
-finds node.cpp 'panic/panicked/deadlock' 's/^    mutable std::mutex mutex_/&, machine_mutex_/' \
-    's/^    void compact() override {/& const std::lock_guard machine(machine_mutex_);/' \
-    's/^    void commit_to(uint64_t index) {/& const std::lock_guard machine(machine_mutex_);/'
-
-# propose() checks the role before it takes the mutex.
-finds node.cpp 'log-matching|committed-durability|state-machine-safety' '/^    void propose(/{n;h;d}; /if (role_ != HOST_LEADER) return host/G'
+finds cpp_unsynced_journal 'promise-durable|commit-quorum'
+finds cpp_lock_order panic/panicked/deadlock
+finds cpp_role_before_lock 'log-matching|committed-durability|state-machine-safety'
 finish

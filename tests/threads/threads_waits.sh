@@ -19,7 +19,7 @@ waits_last 'back 2s' 5
 waits_last 'forward 2s' 1
 
 for CASE in condition futex; do
-    expect_json 1 'finding.signature | endswith("required")' run --node ./waiting.so --seeds 1..200 --out $CASE
+    expect_json 1 'finding.signature | endswith("required")' run --node ./waiting.so --seeds 1..1000 --out $CASE
     scenario=$(query finding.scenario)
     matches "$scenario" '^shuffle '
     expect 0 "wakes spuriously in trust_$CASE" replay --node ./waiting.so "$scenario" --trace

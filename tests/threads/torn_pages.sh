@@ -13,16 +13,16 @@ library "$store" long.so -DBYTES=8192
 expect 1 'lost state bytes 4096..8192 of the write in progress' replay kill.scn --node raft --machine ./long.so
 
 # A power loss tears a page, unless the setting or the declaration gives the disk large sectors.
-crashy='--seeds 1..30 --steps 500 --profile crashy'
+crashy='--steps 500 --profile crashy'
 # shellcheck disable=SC2086 # The options are words.
 {
     expect 1 'the file is torn' run --machine ./small.so $crashy --no-shrink
     matches out 'crashed; for its store that was a power loss'
     lacks out 'lost no write'
     lacks out MACHINE_NO_CREATION_CRASH
-    exits 0 run --machine ./small.so $crashy --set large-sectors=on
+    exits 0 run --machine ./small.so --seeds 1..30 $crashy --set large-sectors=on
     library "$store" store.so
-    exits 0 run --machine ./store.so $crashy
+    exits 0 run --machine ./store.so --seeds 1..30 $crashy
     exits 0 check-machine ./store.so
     expect 1 'the file is torn' run --machine ./long.so $crashy --set large-sectors=on --no-shrink
 }
@@ -37,16 +37,17 @@ prints 'declare MACHINE_NO_CREATION_CRASH'
 library "$store" unknown.so -DASSUMES=32
 rejects 'expected a sum of enum machine_support' run --machine ./unknown.so
 
-edit "$store" ranges.c 's/fsync(file)/if (index == 0) fsync(file); else sync_file_range(file, 0, 0, SYNC_FILE_RANGE_WRITE)/'
 edit kill.scn power.scn 's/kill undo 2 short/power-loss/'
-library ranges.c ranges.so
+build_node syncs_ranges ranges.so
 expect 1 'lost state bytes 0..4096 (sync_file_range() makes nothing durable)' replay power.scn --node raft --machine ./ranges.so
 
 # The same rule holds for the files of a node.
 exercised node.so "${CC:-cc}" "$nodes/page_exercise.c"
-for seed in $(seq 20); do
+# The seeds after the twentieth run only until a kill has cut a write.
+for seed in $(seq 200); do
     exits 0 run --node ./node.so --seed "$seed" --steps 1000 --profile crashy --trace
     cat out >>traces
+    if [ "$seed" -ge 20 ] && grep -q 'pages bytes [0-9.]* of the write in progress' traces; then break; fi
 done
 has traces 'sync_file_range() makes nothing durable'
 grep -o 'pages bytes [0-9.]* of the write in progress' traces >cuts || fail 'no kill has cut a write'

@@ -15,9 +15,7 @@ set -- "$root/tools/benchmarks/benchmark_fuzzer.py" --raftsim "$raftsim" --fuzze
 command_exits 0 env FLAGS=-fsyntax-only "$@" --trials 0 "$root"/fuzz/rare/*.patch
 equal "$(grep -c ' 0 of 0 |$' out)" "$(find "$root/fuzz/rare" -name '*.patch' | wc -l)" "the bugs that build"
 
-cp "$root/sdk/c/template/node.c" old.c
-edit old.c new.c 's/ && is_up_to_date;/;/'
-{ echo 'signature: leader-completeness/' && diff -u --label a/node.c --label b/node.c old.c new.c; } >stale-vote.patch
+{ echo 'signature: leader-completeness/' && cat "$root/tests/tools/nodes/votes_for_stale_log.patch"; } >stale-vote.patch
 command_exits 0 "$@" --trials 1 --seconds 2 stale-vote.patch
 matches out '^\| stale-vote \| [0-9.]+ s, 1 of 1 \| over [0-9]+ s, 0 of 1 \|$'
 

@@ -1,14 +1,14 @@
 #!/bin/sh
-# benchmark_shrinking.sh RAFTSIM - the runner of the shrinking benchmark, on edits of the naive node.
+# benchmark_shrinking.sh RAFTSIM - the runner of the shrinking benchmark, on a node that aborts.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require python3 jq
 
 mkdir -p built/adapters
-naive dies 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
+build_node aborts_at_proposal dies.so
 mv dies.so built/adapters
-exits 1 run --node built/adapters/dies.so --seed 1 --no-shrink --format json
+search 100 true --node built/adapters/dies.so
 signature=$(query finding.signature)
 
 # rows ROW... - writes the data file, with commas for tabs.
@@ -20,16 +20,16 @@ benchmark() {
     command_exits "$code" "$root/tools/benchmarks/benchmark_shrinking.py" --raftsim "$raftsim" --data findings.tsv --built built "$@"
 }
 
-rows "dies,1,$signature" "missing,1,$signature"
+rows "dies,$seed,$signature" "missing,1,$signature"
 benchmark 0 dies
-matches out '^\| dies \| 1 \| .aborted/SIGABRT/.* \| [0-9,]+ \| [1-9] \| [0-9]+\.[0-9] \| [0-9]+\.[0-9] \| no \|$'
+matches out '^\| dies \| '"$seed"' \| .aborted/SIGABRT/.* \| [0-9,]+ \| [1-9] \| [0-9]+\.[0-9] \| [0-9]+\.[0-9] \| no \|$'
 prints "At most 40 statements: 1 of 1. Cut short: 0."
 
 # ---- errors, which leave no summary ----
 
-rows "dies,1,vote-once/vote-changed" "missing,1,$signature"
+rows "dies,$seed,vote-once/vote-changed" "missing,1,$signature"
 benchmark 1
-prints "dies, seed 1: the seed gives $signature instead of vote-once/vote-changed" "missing, seed 1: the node does not build"
+prints "dies, seed $seed: the seed gives $signature instead of vote-once/vote-changed" "missing, seed 1: the node does not build"
 lacks out "At most"
 benchmark 2 other
 prints "has no findings of 'other'"
@@ -66,7 +66,7 @@ prints "the shrunk scenario gives no finding instead of a/b"
 # ---- the real list names nodes that exist ----
 
 grep -v '^#' "$root/tools/benchmarks/shrinking_findings.tsv" | cut -f 1 | while read -r node; do
-    case $node in lab/*) file=sdk/lab/tests/${node#lab/}.sed ;; *) file=adapters/${node%@*}/build.sh ;; esac
+    case $node in lab/*) file=sdk/lab/tests/nodes/${node#lab/}.patch ;; *) file=adapters/${node%@*}/build.sh ;; esac
     [ -f "$root/$file" ] || fail "the benchmark needs $file"
 done
 

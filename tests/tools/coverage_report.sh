@@ -46,7 +46,7 @@ func Check(id uint64) {
 }
 END
 go mod edit -require example.com/library@v0.0.0 -replace example.com/library=../library
-edit node.go checked.go 's|^\t"raftsim"|&\n\t"example.com/library"|' 's/^func start(.*/&\n\tlibrary.Check(config.ID)/'
+apply_patch go_calls_library --output=checked.go
 rm node.go
 # shellcheck disable=SC2317 # workers_add_up calls it.
 go_starts() { sed -n 's/.*library.go:3\..* //p' "$report/profile.txt"; }
@@ -98,7 +98,7 @@ pub fn check(id: u64) {
 }
 END
 sed -i 's|^raftsim = .*|&\nmy-library = { path = "../library" }|; s/^opt-level = 1/opt-level = 0/' Cargo.toml
-sed -i 's/^    fn start(.*/&\n        my_library::check(config.id.into());/' src/lib.rs
+apply_patch rust_calls_library
 # Tools that cannot read the counters are refused before the build. This rustc has none of its own.
 mkdir "$work/unusable"
 for tool in llvm-profdata $(seq -f 'llvm-profdata-%g' 14 40); do ln -s /bin/false "$work/unusable/$tool"; done

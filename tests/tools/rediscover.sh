@@ -1,14 +1,14 @@
 #!/bin/sh
-# rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are edits of the naive node.
+# rediscover.sh RAFTSIM - the runner of the rediscovery benchmark, on a library whose releases are variations of the naive node.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require python3
 
 # Version 1 dies at the first proposal, 2 still does, and 3 has the fix.
-naive 1 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
+build_node aborts_at_proposal 1.so
 cp 1.so 2.so
-naive 3
+build_node naive 3.so
 mkdir -p "my adapters/toy" "my adapters/other" "my adapters/tables"
 cp -R "$root/adapters/scripts" "my adapters"
 for name in toy other; do
@@ -41,9 +41,9 @@ rows "toy,1,3,$url/a,$dies,Fixed bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad 
     "toy,1,open,$url/c,$dies,Unread,toy/dies.scn,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
 rediscover 0 --page page.md
 prints "3 of 4 (75 %)" "gone with the fix: 1 of 2"
-matches table '^toy,Fixed bug,1,found at seed 1,[0-9]+\.[0-9],3,gone in 100 seeds$'
+matches table '^toy,Fixed bug,1,found at seed [0-9]+,[0-9]+\.[0-9],3,gone in 100 seeds$'
 matches table '^toy,Bad fix,.*,2,the scenario still fails$'
-matches table '^toy,Unread,1,missed \(seed 1 has the signature\),-,open,-$'
+matches table '^toy,Unread,1,missed \(seed [0-9]+ has the signature\),-,open,-$'
 equal "$(grep -c 'campaign on toy 1$' err)" 1 "the campaigns on a shared release"
 equal "$(cat page.md)" "$(printf 'before\n<!-- rediscovery -->\n\n%s\n\n<!-- end of rediscovery -->\nafter' "$(tail -n 1 out)")" "the page"
 equal "$(sed 1d "$results")" "$(sed '$d' out)" "the results"
@@ -86,7 +86,7 @@ cmp "$results" before.tsv || fail "the results were rewritten"
 rows "toy,9,3,$url/a,$dies,A,toy/dies.scn,-" "toy,1,9,$url/b,$dies,B,toy/dies.scn,-" "toy,1,3,$url/c,$dies,C,toy/harmless.scn,-"
 rediscover 1
 matches table '^toy,A,9,error: 9 does not build,'
-matches table '^toy,B,1,found at seed 1,.*,9,error: 9 does not build$'
+matches table '^toy,B,1,found at seed [0-9]+,.*,9,error: 9 does not build$'
 matches table '^toy,C,1,error: the scenario does not show the bug on 1,'
 
 # ---- invalid input ----

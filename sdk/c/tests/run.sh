@@ -12,7 +12,7 @@ accept_template
 keeps_finding commit
 
 succeeds make -C "$sdk" install PREFIX="$work/installed prefix"
-edit node.c panic.c 's/^static void compact(void \*node) {$/&\n    raftsim_panic(node, "commit is %d", 7);/'
+apply_patch panic --output=panic.c
 # shellcheck disable=SC2086
 succeeds ${CC:-cc} -shared -fPIC -I"$work/installed prefix/include" panic.c -o panic.so
 command_exits 1 "$work/installed prefix/bin/raftsim-test" ./panic.so --no-shrink

@@ -11,7 +11,7 @@ succeeds ./test_sdk
 accept_template
 
 # An exception of the standard library has the backtrace of its throw, which starts in that library.
-edit node.cpp panic.cpp 's/^    void compact() override {$/&\n        at(last() + 1);/'
+apply_patch panic --output=panic.cpp
 succeeds c++ -std=c++17 -shared -fPIC -Iinclude panic.cpp -ldl -o panic.so
 exits 1 run --node ./panic.so --no-shrink
 exits 1 replay --trace raftsim-out/panic.so-*.run

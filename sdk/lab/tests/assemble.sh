@@ -1,6 +1,7 @@
 #!/bin/sh
-# assemble.sh DIR EDITION [SCRIPT]... - creates a course directory whose solution is the sample Raft of sdk/go/template in
-# wrapper/wrapper.go. Each SCRIPT then edits it: the name of a .sed file of this directory, such as `stale`, or a sed command.
+# assemble.sh DIR EDITION [PATCH]... - creates a course directory whose solution is the sample Raft of sdk/go/template in
+# wrapper/wrapper.go. Each PATCH, such as `stale`, names a file in nodes/, which is applied before the rewrites for the edition.
+# A patch whose base is another patch must follow that one.
 # EDITION is 2016, 2018, a year from 2020 to 2026, or one of the courses cos418 and cs350.
 #
 # The course's own files are only markers by which the edition is detected. They do not compile, so the driver must replace them.
@@ -22,12 +23,13 @@ esac
 mkdir -p "$package" "$src/raftsim" "$src/labrpc"
 printf 'module 6.5840\n\ngo %s\n' $go >"$src/go.mod"
 cp "$tests/wrapper/host.go" "$src/raftsim"
-cp "$tests/wrapper/wrapper.go" "$package/raft.go"
-for file in node.go message.go; do
-    sed 's/^package main/package raft/; s|"raftsim"|"6.5840/raftsim"|; /^func init/,/^func main/d' "$tests/../../go/template/$file" >"$package/$file"
+cp "$tests/wrapper/wrapper.go" "$tests/../../go/template/node.go" "$tests/../../go/template/message.go" "$package"
+for name in delivers-no-ops "$@"; do
+    patch --quiet --force --fuzz=1 --no-backup-if-mismatch --input="$tests/nodes/$name.patch" --directory="$package" ||
+        { echo "$name.patch does not apply" >&2 && exit 1; }
 done
-# The lab allows no gaps on applyCh, so no-ops are delivered too.
-sed -i 's/^\t\tn.commit++$/&\n\t\tif len(n.log[n.commit-n.base].command) == 0 {\n\t\t\tn.host.Apply(n.commit, nil)\n\t\t}/' "$package/node.go"
+mv "$package/wrapper.go" "$package/raft.go"
+sed -i 's/^package main/package raft/; s|"raftsim"|"6.5840/raftsim"|; /^func init/,/^func main/d' "$package/node.go" "$package/message.go"
 
 echo 'not Go' >"$src/labrpc/labrpc.go"
 case $edition in
@@ -73,10 +75,3 @@ if [ "$edition" -le 2020 ]; then
     esac
     sed -i "s|\"6\.824/|\"$prefix|" "$package"/*.go
 fi
-
-for script; do
-    before=$(cat "$package/raft.go" "$package/node.go")
-    [ ! -f "$tests/$script.sed" ] || script=$(cat "$tests/$script.sed")
-    sed -i -e "$script" "$package/raft.go" "$package/node.go"
-    [ "$before" != "$(cat "$package/raft.go" "$package/node.go")" ] || { echo "this script changes nothing: $script" >&2 && exit 1; }
-done

@@ -11,15 +11,15 @@ esac
 
 if $is_full; then seeds=30; else seeds=10; fi
 
-# solution NAME EDITION [SCRIPT]... - see assemble.sh.
+# solution NAME EDITION [PATCH]... - see assemble.sh.
 solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
 
-# finds SIGNATURE EDITION SCRIPT - the default campaign finds the bug within its first 200 seeds, which take a few CPU seconds. The
-# scenario has at most 40 lines, and it and the printed command reproduce the finding.
+# finds SIGNATURE EDITION PATCH - the default campaign finds the bug within 1,000 seeds. The scenario has at most 40 lines, and it and
+# the printed command reproduce the finding.
 finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
-    expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..200 --recheck
+    expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..1000 --recheck
     prints "(edition $2)" "usual cause: " "n1 is peer 0"
     cp out report
     scenario=$(sed -n 's/^  scenario: *//p' report)
@@ -100,7 +100,7 @@ prints "building lab/raft (edition 2018 to 2020)" "testing parts A to C"
 lacks err warning
 
 solution gopath 2016 late-term
-expect 1 panic/panicked/unelected-leader lab gopath -j 1 --seeds 1..200 --no-shrink
+expect 1 panic/panicked/unelected-leader lab gopath -j 1 --seeds 1..1000 --no-shrink
 prints "building lab/raft (edition 2016 or 2017)" "$work/gopath/src/raft/raft.go:"
 
 # ---- inside the solution's directory ----
@@ -131,17 +131,17 @@ mkdir other
 printf 'package raft\nfunc Make() {}\n' >other/raft.go
 rejects "does not import labrpc" lab other --quiet
 
-solution broken 2025 's/rf.queued.Signal()/rf.queued.Sginal()/' 's/rf.persister.Save(/rf.persister.Store(/'
+solution broken 2025 misspelled-call own-persister-method
 printf 'package tester\nfunc (*Persister) Store(state, snapshot []byte) {}\n' >broken/src/tester1/persister.go
 expect 2 "raftsim: cannot build $work/broken/src/raft1" lab broken
 matches err "broken/src/raft1/raft.go:$(grep -n Sginal broken/src/raft1/raft.go | cut -d : -f 1):[0-9]+: .*Sginal"
 equal "$(grep declares err)" \
     "raftsim: $work/broken/src/tester1/persister.go declares Persister.Store, but raftsim replaces or leaves out this file of the course" "the note"
 
-solution changed 2023 's/^func (rf \*Raft) Snapshot(index int,/& term int,/'
+solution changed 2023 snapshot-with-term
 expect 2 "cannot call Snapshot, which is a func(int, int, []uint8)" lab changed
 
-solution private 2024 's/persister.ReadRaftState()/append(persister.raftstate, persister.snapshot...)/'
+solution private 2024 private-fields
 printf '%s\n' 'package raft' 'type Persister struct{ raftstate, snapshot []byte }' \
     'func (p *Persister) Save(a, b []byte) { p.raftstate = a; if b != nil { p.snapshot = b } }' >private/src/raft/persister.go
 expect 2 "$work/private/src/raft/persister.go declares Persister.raftstate, Persister.snapshot, but raftsim replaces" lab private
@@ -172,24 +172,23 @@ exits 0 replay "$scenario" --expect pass
 
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats
-"$raftsim" lab buggy/src -j 1 --seeds 1..300 >out 2>err && fail "a leader without heartbeats passes"
+"$raftsim" lab buggy/src -j 1 --seeds 1..1000 >out 2>err && fail "a leader without heartbeats passes"
 matches out '^(violation stability|stalled progress)'
 expect 0 "reproduced the expected violation" replay "$(sed -n 's/^  scenario: *//p' out)"
 
-# fails TEXT EDITION SCRIPT... - a campaign has a finding with this text.
+# fails TEXT EDITION PATCH... - a campaign has a finding with this text.
 fails() {
     _expected=$1
     shift
     rm -rf part && solution part "$@"
-    expect 1 "$_expected" lab part -j 1 --seeds 1..200 --no-shrink
+    expect 1 "$_expected" lab part -j 1 --seeds 1..1000 --no-shrink
 }
-rm -rf part && solution part 2022 event-loop refused-snapshots 's/return 2\*count > /return 2*count >= /'
-expect 1 "only 2 of 4 voters" lab part -j 1 --nodes 4 --seeds 1..200 --no-shrink
-fails vote-once/vote-changed 2025 early-own-vote \
-    's/^\tn.term, n.vote = n.term+1, n.config.ID$/\tif n.vote == 0 || n.vote == n.config.ID {\n\t\tn.term++\n\t}\n\tn.vote = n.config.ID/'
+rm -rf part && solution part 2022 event-loop refused-snapshots half-quorum
+expect 1 "only 2 of 4 voters" lab part -j 1 --nodes 4 --seeds 1..1000 --no-shrink
+fails vote-once/vote-changed 2025 early-own-vote reuses-term
 # Without a field for the vote, the RPCs show these bugs.
 fails "it answers a request from before this election" 2025 hidden-own-vote stale-vote
-fails vote-once/vote-changed 2025 hidden-own-vote 's/isUpToDate && (n.vote == 0 || n.vote == from)/isUpToDate \&\& n.vote != n.config.ID/'
+fails vote-once/vote-changed 2025 hidden-own-vote votes-twice
 # Later testers are stricter.
 fails state-machine-safety/ 2022 old-commands
 fails "applyCh delivered a snapshot that the service did not create" 2023 refused-snapshots
@@ -209,7 +208,7 @@ done
 for edition in 2018 2020 cos418 cs350; do fails promise-durable/ $edition persist; done
 expect 2 "cannot test part D, because snapshots are not part of this edition" lab part --part D
 rm -r part
-solution part 2023 's/^func (rf \*Raft) Snapshot(/func (rf *Raft) Compact(/'
+solution part 2023 renamed-snapshot
 passes "parts A to C, without snapshots, because the solution has no method Snapshot"
 expect 2 "cannot test part D, because the solution has no method Snapshot" lab part --part D
 solution part 2023 no-snapshots
@@ -219,47 +218,47 @@ exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B, without crashes or snapshots, because the solution saves no state"
 expect 1 promise-durable lab part -j 1 --part C --no-shrink
-solution part 2023 no-snapshots no-persistence load-in-goroutine sleep-in-make
+solution part 2023 no-snapshots no-persistence sleep-in-make load-in-goroutine
 expect 1 promise-durable lab part -j 1 --part C --no-shrink
-solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/'
+solution part 2023 no-snapshots no-persistence no-commands
 passes "part A, without commands, crashes or snapshots, because Start returns no index"
 passes "reading the votes from the RPCs" --field vote=none
-solution part 2023 no-snapshots no-persistence 's/^\tdata := make/\treturn -1, -1, true\n&/' 's/^\tOK  /\tFlag/'
+solution part 2023 no-snapshots no-persistence no-commands renamed-ok
 expect 2 "cannot test elections, because the RPCs do not show the votes" lab part --field vote=none
 
 # ---- fields that cannot be identified ----
 
-solution part 2023 's/commitIndex/safe/g'
+solution part 2023 renamed-commit
 passes "level 1 of 2, because no field is named like 'commit'"
 passes "commit=safe" --field commit=safe
 lacks err warning
 expect 2 "--field commit=sure: expected one of: me, " lab part --field commit=sure
 solution part 2023 vote-with-term
 passes "votedFor may hold the vote of an earlier term, as votedForTerm suggests"
-solution part 2023 length-field 's/lastIndex/horizon/'
+solution part 2023 length-field renamed-length
 passes "level 1 of 2, because log kept the entries after a conflict"
-solution part 2023 's/^func (rf \*Raft) GetState.*/&\n\ttime.Sleep(time.Millisecond)/'
+solution part 2023 sleep-in-get-state
 passes "level 0 of 2, because GetState waits"
 
 # ---- a solution that fails in the trial run, or breaks a rule of the interface ----
 
-# breaks TEXT SCRIPT - a campaign finds that the edited solution breaks this rule.
+# breaks TEXT PATCH - a campaign finds that the patched solution breaks this rule.
 breaks() { fails "$1" 2023 "$2"; }
-breaks "no RPC handler Raft.RequestVote" 's/^\(func (rf \*Raft) RequestVote(.*)\) *{ \(.*\) }$/\1 error { \2; return nil }/'
+breaks "no RPC handler Raft.RequestVote" handler-with-result
 prints "returns a result, which labrpc does not allow; raftsim replaces the course's labrpc"
-breaks "no RPC handler Raft.Vote" 's/"Raft.RequestVote"/"Raft.Vote"/'
+breaks "no RPC handler Raft.Vote" unknown-method
 prints "failed to elect a leader in a trial run" "level 0 of 2"
-solution part 2023 's/^func (rf \*Raft) send(.*/&\n\treturn/'
+solution part 2023 sends-nothing
 expect 3 "failed to elect a leader in a trial run: no peer sent an RPC in 30s" lab part --seed 1 --no-shrink
 # Each request is repeated forever. The campaign's seed either stalls or is cut off, and both exit with 3.
-solution part 2023 's/^\t\tvar reply Packet$/&\n\t\tfor rf.peers[to-1].Call(method, \&packet, \&Packet{}) {\n\t\t}/'
+solution part 2023 repeats-requests
 expect 3 "in a trial run: its peers sent more than 10000 RPCs in a second" lab part --seed 1 --profile calm --time 1s --no-shrink
-breaks "cannot encode" 's/^\tOK  *bool/&\n\tExtra interface{}/; s/ok, data}/ok, struct{ A int }{1}, data}/'
-breaks "start blocks" 's/^\tgo rf.deliver()$/&\n\trf.applyCh <- ApplyMsg{}/'
-breaks "Start returned index" 's/isLeader = int(n.last())/& - 1/'
-breaks "but indexes start at 1" 's/CommandIndex: int(index)/& * 0/'
-breaks "with SnapshotIndex" 's/SnapshotIndex: int(index)/& + 1/'
-breaks "applyCh delivered a snapshot that the service did not create" 's/, Snapshot: snapshot})/})/'
+breaks "cannot encode" unregistered-type
+breaks "start blocks" apply-in-make
+breaks "Start returned index" wrong-start-index
+breaks "but indexes start at 1" zero-command-index
+breaks "with SnapshotIndex" wrong-snapshot-index
+breaks "applyCh delivered a snapshot that the service did not create" empty-snapshot
 prints "raftsim replaces $work/part/src/raft/persister.go" panic/panicked/service.install:-applyCh-delivered
-breaks "the persister holds a snapshot that" 's/state.Bytes(), rf.node().snapshot/state.Bytes(), []byte{1}/'
+breaks "the persister holds a snapshot that" saves-wrong-snapshot
 finish

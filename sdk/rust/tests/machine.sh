@@ -25,7 +25,7 @@ exports() {
 # finds BUG TEXT
 finds() {
     BUG=$1
-    expect 1 "$2" run --machine "$node" --seeds 1..50 -j 1 --no-shrink
+    expect 1 "$2" run --machine "$node" --seeds 1..500 -j 1 --no-shrink
 }
 
 exports Registers

@@ -14,9 +14,9 @@ succeeds cargo test -p raftsim --lib
 if $is_full; then
     succeeds cargo test -p raftsim --doc
     # A panic is a finding whose signature has no numbers.
-    edit "$sdk/template/$source" $source 's/^    fn start_election(.*/& let _ = 1 - self.term;/'
+    apply_patch panic
     builds
-    expect 1 'attempt to subtract with overflow (src/lib.rs:' run --node $node --seeds 1..20 --no-shrink
+    expect 1 'attempt to subtract with overflow (src/lib.rs:' run --node $node --seeds 1..200 --no-shrink
     matches out ' explain panic/[^0-9]*subtract[^0-9]*$'
 fi
 

@@ -1,1 +1,0 @@
-/record_log_sync(&n->wal)/d

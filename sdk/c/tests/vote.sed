@@ -1,1 +1,0 @@
-/^            n->vote = saved.vote;$/d

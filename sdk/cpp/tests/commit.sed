@@ -1,1 +1,0 @@
-/Never by counting replicas/d

@@ -1,1 +1,0 @@
-/vote_ = saved.vote;/d

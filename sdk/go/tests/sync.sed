@@ -1,2 +1,0 @@
-# Records are written but not synced.
-/must(n\.disk\.Sync())/d

@@ -1,2 +1,0 @@
-# Entries are acknowledged without a sync.
-/void saveEntries/,/^    }/{/disk.sync/d;}

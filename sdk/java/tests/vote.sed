@@ -1,2 +1,0 @@
-# A restart forgets the vote.
-/vote = saved.vote();/d

@@ -1,2 +1,0 @@
-# Nothing is persisted, as in the skeleton.
-/rf.persister.Save(/d

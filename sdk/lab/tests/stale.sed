@@ -1,2 +1,0 @@
-# A reply from an earlier term is accepted.
-/The reply is stale/d

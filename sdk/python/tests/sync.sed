@@ -1,1 +1,0 @@
-/^        self.disk.sync()$/d

@@ -1,1 +1,0 @@
-s/self.term, self.vote = term, vote/self.term, self.vote = term, 0/

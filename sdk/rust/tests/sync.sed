@@ -1,2 +1,0 @@
-# Entries are acknowledged without a sync.
-/cannot sync the entries/d
