@@ -1,0 +1,52 @@
+"""A finding ends with commands, which work as they are printed."""
+
+import re
+
+import pytest
+
+SIGNATURE = "commit-quorum/old-term-entry"
+
+
+@pytest.fixture
+def failing_run(sim):
+    options = "--node hosted:C01 --nodes 3 --profile split --steps 500 --set batch-max=1"
+    return f"run {options} --seed {sim.search(options, SIGNATURE, mean=6)['seed']}"
+
+
+def command(label, text):
+    return re.search(rf"(?m)^  {label}: +(.+)", text)[1]
+
+
+def test_a_finding_has_its_cause_and_ends_with_two_commands(sim, failing_run):
+    out = sim.run(failing_run, 1).out
+    assert "  consequence: " in out
+    assert "  usual cause: The leader commits by counting copies" in out
+    assert "--known" not in out
+    assert re.search(r"(?m)^level 3; off: 2 checks, 4 rules, \d+ disk faults? \(-v lists them\)$", out)
+    assert re.search(r"\n  reproduce: .+\n  explain: .+\n\n", out)
+    assert SIGNATURE in sim.shell(command("explain", out)).out
+
+
+def test_a_verbose_finding_offers_to_keep_its_scenario(sim, failing_run):
+    keep = command("keep", sim.run(f"{failing_run} -v", 1).out)
+    assert re.search(r" keep raftsim-out/.*\.scn$", keep)
+    sim.shell(keep)
+
+
+def test_a_verbose_finding_without_a_scenario_has_its_rule_and_its_saved_run(sim, failing_run):
+    out = sim.run(f"{failing_run} --no-shrink -v", 1).out
+    assert f"--known file: {SIGNATURE}" in out
+    assert re.search(r" keep raftsim-out/.*\.run$", command("keep", out))
+    assert "checks that are off: recovery, shadow" in out
+    assert "  rule: an entry is committed only if it is of the committing term" in out
+
+
+@pytest.mark.parametrize("scenario, explanation", [("harmless", SIGNATURE), ("unmet", "every expectation of a scenario holds")])
+def test_a_failed_scenario_can_be_explained_and_drawn(sim, scenario, explanation):
+    out = sim.run(f"replay {scenario}.scn", 1).out
+    assert explanation in sim.shell(command("explain", out)).out
+    sim.shell(command("draw it", out))
+
+
+def test_an_unmet_expectation_shows_the_nodes(sim):
+    assert "nodes:" in sim.run("replay unmet.scn", 1).out
