@@ -2,6 +2,7 @@
 # dialect_names.sh RAFTSIM - the name of a node with dialects works in each command, and a wrong one lists the right ones.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
+require jq
 
 expect 0 "conflicts: ticks" list dialects
 expect 2 "'taks' is no state machine" run --node hosted:raft+taks
@@ -24,7 +25,8 @@ digest=$(jq -r 'select(.type == "summary").digest' out)
 expect_json 0 "summary.digest == \"$digest\"" run --node hosted:raft+sync-first+deferred-status+forwards --seeds 1..10
 
 # The saved run and the shrunk scenario name the node.
-expect 1 "injected bug: a vote is sent before" run --node hosted:P01+late-sends+forwards --out saved
+search 20 '.check == "promise-durable"' --node hosted:P01+late-sends+forwards
+expect 1 "injected bug: a vote is sent before" run --node hosted:P01+late-sends+forwards --seed "$seed" --out saved
 expect_json 1 'finding.check == "promise-durable"' replay saved/*.run
 expect_json 0 '.[0].node == "hosted:P01+late-sends+forwards"' replay saved/*.scn
 finish

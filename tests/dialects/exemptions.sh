@@ -65,9 +65,10 @@ for shard in 1 2; do "$raftsim" "$@" --shard "$shard/2" --format json >"part-$sh
 expect_json 0 "$warns" merge part-1.json part-2.json
 equal "$(query 'summary | [.exemptions, .exempted_cases, .rule_cases]')" "$counts" "the merged counts"
 
-set -- run --node hosted:raft+unmarked-pre-votes --seeds 1..20
+# The first of these exemptions applies in one of 3 seeds, and the second in one of 14.
+set -- run --node hosted:raft+unmarked-pre-votes --seeds 1..30
 expect 0 "off in some cases: " "$@"
 matches out 'pre-vote/too-few-pre-votes \([0-9]+ x pre-votes-without-promises\)'
 expect_json 0 'summary | .signatures_partly_off | index("pre-vote/too-few-pre-votes") != null' "$@"
-expect 0 "lease-promise/pre-vote-within-lease (" run --node hosted:raft+unmarked-pre-votes --seeds 1..100 --profile reads
+expect 0 "lease-promise/pre-vote-within-lease (" run --node hosted:raft+unmarked-pre-votes --seeds 1..140 --profile reads
 finish

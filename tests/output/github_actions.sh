@@ -3,6 +3,7 @@
 # also: sanitizers
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
+require jq
 
 printf 'cluster 3\nmode manual\ntimeout n1\nsettle\nexpect leader n2\n' >bad.scn
 exits 1 replay bad.scn --github
@@ -19,8 +20,9 @@ grep -A1 '^```mermaid$' summary.md | grep -q '^sequenceDiagram$' || fail "the su
 [ $(($(grep -c '^```' summary.md) % 2)) -eq 0 ] || fail "a code block of the summary is not closed"
 
 # The annotation and the summary describe the run of the diagram and the scenario, as the terminal does.
+search 50 '.signature == "log-retention/committed-entry-deleted"' --node hosted:R01 --nodes 3
 rm summary.md
-exits 1 run --node hosted:R01 --nodes 3
+exits 1 run --node hosted:R01 --nodes 3 --seed "$seed"
 grep '^::error' out >annotation
 sed -n '/^violation/,/^  usual cause/{/^ /s/^ *//p}' out >shrunk
 [ "$(wc -l <shrunk)" -ge 3 ] || fail "the finding has no evidence"

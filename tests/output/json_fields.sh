@@ -18,7 +18,8 @@ collect() {
     exits "$@" --format json
     cat out >>all.json
 }
-collect 1 run --node mutant:P01
+search 20 '.signature == "promise-durable/vote-not-durable"' --node mutant:P01 --out searched
+collect 1 run --node mutant:P01 --seed "$seed"
 collect 3 run --seed 1 --until-covered 1 --sequences
 collect 0 run --seed 1 --base raft
 collect 0 run --seed 1 --verbose
@@ -52,7 +53,7 @@ for type in finding action error summary scenario held situation machine-test kn
         summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
         case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs.sh checks it.
-        [ $type != finding ] || echo node_options # tests/nodes/node_options.sh checks it.
+        [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
 done

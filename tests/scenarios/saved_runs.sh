@@ -6,8 +6,9 @@
 require jq
 violation='finding | .kind == "violation" and .check == "promise-durable"'
 
-exits 1 run --node mutant:P01 --seeds 1..50 --no-shrink
-mv raftsim-out/*.run saved.run
+search 20 '.check == "promise-durable"' --node mutant:P01
+exits 1 run --node mutant:P01 --seed "$seed" --no-shrink --out found
+mv found/*.run saved.run
 expect 1 "violation promise-durable" replay saved.run
 expect_json 1 "$violation" replay saved.run
 expect_json 1 "$violation" replay saved.run --no-fork

@@ -4,7 +4,7 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-naive hanging '/^static void receive_timeout/,/^}/s/^    send_all(n);/    int pause(void);\n    while (n->term > 2) pause();\n&/'
+build_node hanging
 exits 1 run --node ./hanging.so --hang-after 1 --no-shrink
 command_exits 3 timeout -k 1 20 "$raftsim" shrink --time 1s raftsim-out/*-hung.run
 has err "replay exceeded the time limit"

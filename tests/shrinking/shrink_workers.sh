@@ -4,23 +4,10 @@
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
-require script
+require jq script
 
-# The node forgets its vote. A process that has started it 300 times is a worker. The first one to get there removes the file `cue`,
-# notes its id, and raises the signal $SIGNAL.
-cat >cued.sed <<'END'
-s/^static void \*start(.*/#include <signal.h>\n#include <stdio.h>\n#include <unistd.h>\n&\
-    static int starts;\
-    if (++starts == 300 \&\& unlink("cue") == 0) {\
-        FILE *file = fopen("worker", "w");\
-        fprintf(file, "%d\\n", getpid());\
-        fclose(file);\
-        raise(atoi(getenv("SIGNAL")));\
-    }/
-END
-variant cued "$(cat cued.sed)" 's/^    recover(n);/&\n    n->vote = 0;/'
-expect_json 1 'findings | length == 1' run --node ./cued.so --seeds 1..500 --no-shrink
-seed=$(query finding.seed)
+build_node cued
+search 200 '.check == "promise-durable"' --node ./cued.so
 campaign="run --node ./cued.so --seed $seed --out shrunk"
 
 # shellcheck disable=SC2086
