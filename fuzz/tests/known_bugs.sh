@@ -60,12 +60,11 @@ expect_json 1 'map(select(.scenario | contains("/S02-")))[0] | .answer == "canno
     check-node --known-bugs mutant:D05
 
 # A panic is not hidden by the lines `check`.
-variant panics 's/^static void start_election(.*{$/&\n    n->sim.host->panic(n->sim.host, "injected", "a panic");/'
+build_node panics
 expect_json 1 'all(.answer != "HERE") and any(.signature // "" | startswith("panic/"))' check-node --known-bugs ./panics.so
 
 # A crash fails the command, but reproduces no known bug.
-edit "$root/examples/minimal/minimal.c" dying.c 's/^static void commit_to(.*/&\n    if (index > 1) __builtin_trap();/'
-library dying.c dying.so
+build_node dying
 expect_json 1 'all(.answer != "HERE")' check-node --known-bugs ./dying.so
 exits 1 check-node --known-bugs ./dying.so
 matches out '/E01-.* --node ./dying.so --trace$'

@@ -16,14 +16,11 @@ compare() {
     expect_json "$_code" "$_condition" run --node "./$_node.so" --base "./$_base.so" --steps 300 --nodes 3 "$@"
 }
 
-unsaved_vote='/n->vote = from;/{n;d}'
-stale_vote='s/ && is_up_to_date;/;/'
-heartbeats='s/n->sim.config.heartbeat_us :/n->sim.config.heartbeat_us * 9 \/ 10 :/'
-template correct
-template old "$unsaved_vote"
-template faster "$stale_vote" "$heartbeats"
-template worse "$unsaved_vote" "$stale_vote"
-template other "$stale_vote"
+build_node template correct.so
+build_node unsaved_vote old.so
+build_node faster
+build_node both_bugs worse.so
+build_node stale_vote other.so
 
 # ---- the four statuses ----
 
@@ -44,8 +41,8 @@ exits 0 replay "$scenario" --node ./old.so --expect pass --check leader-complete
 compare 1 "finding.scenario == \"$scenario\" and summary.failures == $failures" worse old --seeds 1..2000 -j 3
 
 # One scenario proves nothing if the base has a finding that the node lacks.
-exits 1 run --node ./other.so --steps 300 --nodes 3 --no-shrink --format json
-seed=$(query finding.seed)
+exits 1 run --node ./old.so --steps 300 --nodes 3 --seeds 1..30 --keep-going --no-shrink --format json
+search 30 "[.signature] == $new and (.seed | IN($(query 'findings | map(.seed)')[]))" --node ./other.so --steps 300 --nodes 3
 compare 0 "($(with undecided) | map(.signature) == $new and .[0].base_completes + .[0].base_deviates == 1) and findings == [] and
     (records(\"warning\") | any(.kind == \"undecided-finding\" and (.text | endswith(\".scn\"))))" other old --seed "$seed"
 exits 0 replay raftsim-out/*.scn
@@ -53,19 +50,15 @@ compare 3 'records("error")[0].kind == "undecided-finding"' other old --seed "$s
 
 # ---- variations ----
 
-# crashes_after COUNT - builds a node that crashes if it starts that many elections without getting a packet.
-crashes_after() {
-    template "after$1" 's/^struct node {/& int lonely;/' 's/^static void receive(.*/& ((struct node *)node)->lonely = 0;/' \
-        "s/^static void start_election(.*/& if (++n->lonely == $1) abort();/"
-}
-crashes_after 4
-crashes_after 5
-for node in after4 after5; do
-    exits 1 run --node ./$node.so --steps 300 --nodes 3 --seeds 1..40 --keep-going --no-shrink --format json
-    mv out $node.json
+build_node lonely after4.so -DELECTIONS_MAX=4
+build_node lonely after5.so -DELECTIONS_MAX=5
+# In one of 15 seeds only the node crashes, and the base does in a variation of its scenario.
+varied="$(with old) | length == 1 and .[0].only_node == 1 and .[0].base_fails == 1"
+for seed in $(seq 200); do
+    "$raftsim" run --node ./after4.so --base ./after5.so --steps 300 --nodes 3 --seed "$seed" --format json >out 2>err
+    [ "$(query "$varied")" != true ] || break
 done
-seed=$(query "findings | map(.seed) - $(query 'findings | map(.seed)' after5.json) | first" after4.json)
-compare 0 "$(with old) | length == 1 and .[0].only_node == 1 and .[0].base_fails == 1" after4 after5 --seed "$seed"
+compare 0 "$varied" after4 after5 --seed "$seed"
 equal "$(ls raftsim-out)" "" "the files of an old finding"
 compare 1 "finding.kind == \"aborted\" and ($(with new) | length == 1)" after4 correct --seed "$seed"
 
@@ -88,9 +81,9 @@ expect 0 "old   " run --node ./old.so --base ./old.so --steps 300 --nodes 3 --se
 exits 0 run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40
 [ "$(wc -l <out)" -le 10 ] || fail "a green job prints $(wc -l <out) lines"
 
-# Seed 150 has a warm-up only without a base.
-exits 0 run --node ./correct.so --seed 150 --format json
-expect_json 0 "summary.steps < $(query summary.steps) / 2" run --node ./correct.so --base ./correct.so --seed 150
+# Seed 150 is PROFILE_WARM_UP_FIRST. It has a warm-up only without a base.
+exits 0 run --node ./correct.so --seed 150 --profile calm --nodes 3 --format json
+expect_json 0 "summary.steps < $(query summary.steps) / 2" run --node ./correct.so --base ./correct.so --seed 150 --profile calm --nodes 3
 
 # ---- shards ----
 
@@ -132,8 +125,7 @@ ends_with 130
 holds 'summary.ended == "interrupted" and findings == []'
 
 # The seeds of an interrupted batch count. This node interrupts its campaign within the first one.
-template interrupts 's/^static void \*start(.*/& static int starts; if (++starts == 3000) kill(getppid(), SIGINT);/' \
-    's/^#include <inttypes.h>/&\n#include <signal.h>\n#include <unistd.h>\nint kill(pid_t, int);/'
+build_node interrupts
 compare 130 'summary | .ended == "interrupted" and .runs > 0 and .runs < 128' interrupts correct --seeds 1..2000 -j 1
 
 rejects "--base './missing.so': No such file" run --base ./missing.so
@@ -147,7 +139,7 @@ for side in a b; do
     mkdir $side
     echo 'int version;' >$side/mine.c
     library $side/mine.c $side/libmine.so -Wl,-soname,libmine.so
-    library correct.c $side.so -Og -I"$root/sdk/c/include" -L$side -Wl,--no-as-needed,-rpath,"$work/$side" -lmine
+    build_node template $side.so -L"$work/$side" -Wl,--no-as-needed,-rpath,"$work/$side" -lmine
 done
 rejects "the builds need different files of libmine.so" run --node ./a.so --base ./b.so
 cp a.so same.so

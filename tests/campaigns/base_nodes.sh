@@ -21,11 +21,10 @@ adds_bug 3 hosted:C10 hosted:raft --seeds 1..32 --nodes 1 --steps 100
 
 exits 0 new-node python old
 exits 0 new-node python new
-edit old/node.py new/node.py '/self.vote = candidate/{n;d}'
-chmod +x new/node.py
-adds_bug 1 new/node.py old/node.py --seeds 1..2 --steps 40 --nodes 3
+apply_patch python_unsaved_vote --directory new
+adds_bug 1 new/node.py old/node.py --seeds 1..2 --steps 40 --nodes 3 --profile calm
 # The commands that a finding prints name the node, and not the base.
-expect 1 "--node new/node.py" run --node new/node.py --base old/node.py --seed 1 --steps 40 --nodes 3
+expect 1 "--node new/node.py" run --node new/node.py --base old/node.py --seed 1 --steps 40 --nodes 3 --profile calm
 lacks out "--node old/node.py"
 
 # The template with threads is compiled once. In the second library, its calls of fdatasync() do nothing.
@@ -34,10 +33,10 @@ command_exits 0 c++ -std=c++17 -fPIC -Ithreads/include -c threads/node.cpp
 echo '__attribute__((visibility("hidden"))) int fdatasync(int file) { return 0; }' >unsynced.c
 command_exits 0 c++ -shared -pthread node.o -o threaded.so
 command_exits 0 c++ -shared -pthread node.o -x c unsynced.c -o unsynced.so
-adds_bug 1 ./unsynced.so ./threaded.so --seeds 1..2 --steps 100 --nodes 3
+adds_bug 1 ./unsynced.so ./threaded.so --seeds 1..2 --steps 100 --nodes 3 --profile calm
 
 # No base excuses nondeterminism.
-variant random
+build_node variant random.so
 command_exits 4 env VARIANT=by_static "$raftsim" run --node ./random.so --base hosted:raft --seeds 1..4 --steps 100 --check-determinism
 prints nondeterminism
 finish

@@ -8,10 +8,11 @@ require jq xmllint
 
 # ---- a harmless bug alone ----
 
-# This node declares check-quorum, but its leaders stay.
-template stays 's/capabilities = /&HOST_CHECK_QUORUM | /'
+# With slow clients and long partitions, half of the seeds show the bug.
+build_node stays
 stays=check-quorum/leads-without-quorum
-set -- run --node ./stays.so --seeds 1..30 --nodes 3 --steps 600 --profile split --set check-quorum=on --no-shrink
+set -- run --node ./stays.so --seeds 1..30 --nodes 3 --steps 600 --profile split --set check-quorum=on --no-shrink \
+    --set client=200ms --set fault=300ms
 expect_json 1 "findings | length >= 3 and all(.signature == \"$stays\")" "$@" --keep-going
 cp out all.json
 count=$(query summary.failures)
@@ -43,7 +44,7 @@ expect 1 "not the known finding" "$@" --known known
 early=commit-quorum/too-few-copies@not-synced lost=leader-completeness/elected-without-entry
 set -- run --node hosted:C15 --nodes 1 --check commit-quorum,leader-completeness
 echo 'commit-quorum/* | An early commit | | harmless' >known
-expect_json 1 "finding.signature == \"$lost\" and summary.continued > 0" "$@" --seeds 1..300 --known known
+expect_json 1 "finding.signature == \"$lost\" and summary.continued > 0" "$@" --seeds 1..400 --known known
 seed=$(query finding.seed) step=$(query finding.step) again=$(query finding.again)
 saved=$(query finding.artefact) scenario=$(query finding.scenario)
 expect_json 1 "finding | .check == \"commit-quorum\" and .step < $step" "$@" --seed "$seed" --no-shrink --out first

@@ -8,7 +8,8 @@
 require xmllint
 
 signature=commit-quorum/too-few-copies
-set -- --node hosted:C15 --seeds 1..120 --steps 300 --check commit-quorum --no-shrink --keep-going
+# Slow disks make the bug so frequent that each condition below holds in at least ten findings on average, and fails in as many.
+set -- --node hosted:C15 --profile swarm --set sync-time=0..40ms --seeds 1..120 --steps 300 --check commit-quorum --no-shrink --keep-going
 exits 1 run "$@" --format json
 cp out all.json
 all=$(query 'summary.failures')
@@ -67,7 +68,7 @@ echo "vote-once/vote-forgotten | a bug | | when install" >known
 expect 1 "needs 'install'" run --node hosted:E03 "$@" --known known --no-shrink
 
 # The shrinker prefers three voters. A finding is new here only with four or more, so it keeps them, also when `shrink` continues.
-set -- --node hosted:P03 --seed 1 --nodes 5
+set -- --node hosted:P03 --seed 1 --nodes 5 --profile calm
 exits 1 run "$@" --out free
 matches free/*.scn '^cluster [123]$'
 echo "promise-durable/* | a bug | | when voters<=3" >known
@@ -79,9 +80,8 @@ exits 0 shrink kept/*.scn
 matches out '^cluster [123]$'
 
 # A crash has the circumstances of its dead process, and shrinks within them, too. An option of the node is a setting like any other.
-template dies 's/\.capabilities = /.options = {{"fragile", 3, {7, 8, 9}}}, &HOST_OPTIONS | /' \
-    '1i #include <stdlib.h>' 's/^static void \*start(.*{$/&\n    if (config->id == 1 \&\& config->options[0] != 7) abort();/'
-set -- --node ./dies.so --seeds 1..20 --steps 50
+build_node fragile dies.so
+set -- --node ./dies.so --seeds 1..50 --steps 50
 expect 1 "REASON | when fragile!=7" run "$@" -v
 pattern=$(sed -n 's/.*--known file: \(.*\) | REASON.*/\1/p' out)
 echo "$pattern | a crash | | when fragile!=7" >known

@@ -5,7 +5,10 @@
 . "$(dirname "$0")/../lib.sh"
 require xmllint
 
-set -- --node mutant:C01 --seeds 1..100 --nodes 3 --steps 500 --check commit-quorum,leader-completeness --no-shrink
+# The campaign begins with the violation, because some of its other runs are undecided.
+set -- --node mutant:C01 --nodes 3 --steps 500 --check commit-quorum,leader-completeness
+search 40 '.signature == "commit-quorum/old-term-entry"' "$@"
+set -- "$@" --seeds "$seed..$((seed + 99))" --no-shrink
 exits 1 run "$@" --keep-going --format json
 cp out all.json
 failures=$(query 'summary.failures')
@@ -34,7 +37,7 @@ echo "commit-quorum/too-few-copies | another bug" >other
 expect_json 1 'finding.signature == "commit-quorum/old-term-entry" and summary.known == 0' run "$@" --known other
 
 # A crash can be known, and the campaign continues after it.
-naive dies 's/^static void receive_proposal.*/&\n    assert((n->last | 1) < 0);/'
+build_node dies
 expect 1 "to accept" run --node ./dies.so --no-shrink -v
 sed -n 's/.*--known file: \(.*\)REASON/\1a crash/p' out >crash
 expect_json 0 'summary | .runs == 9 and .known > 1' run --node ./dies.so --seeds 1..9 --known crash
@@ -43,7 +46,7 @@ expect 0 "known: " check-node ./dies.so --known crash
 matches out '^[0-9]+ passed, 0 failed, [0-9]+ known'
 exits 1 check-node ./dies.so --known other
 echo "promise-durable/* | always" >always
-expect 0 "warning: every run ended early" run --node mutant:P01 --seeds 1..3 --known always
+expect 0 "warning: every run ended early" run --node mutant:P01 --nodes 3 --profile calm --seeds 1..3 --known always
 
 # Shards that accept findings merge like shards whose findings the merge accepts.
 for shard in 1 2; do

@@ -3,11 +3,11 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
-variant node 's/^static void compact(void \*node) {$/&\n    while (getenv("HANGS")) continue;/'
+build_node endless_compaction node.so
 
 # A disabled check neither makes a new finding nor its own entry stale. Other entries can still be stale.
 cp "$root/fuzz/mutants/scenarios/C01.scn" bug.scn
-set -- run --node mutant:C01 --seeds 1..1 --steps 10 --known known
+set -- run --node mutant:C01 --seeds 1..1 --steps 10 --profile calm --known known
 echo 'vote-once/* | another bug | bug.scn' >known
 expect 1 "new finding" "$@"
 expect 0 "stale entry" "$@" --check vote-once
@@ -18,7 +18,7 @@ is_empty err
 
 # A scenario with a fault that the node rules out proves nothing.
 printf '%s\n' 'mode manual' 'timeout n1' settle 'crash n1' 'restart n1' settle >crash.scn
-set -- run --node ./node.so --seeds 1..1 --steps 10 --known known
+set -- run --node ./node.so --seeds 1..1 --steps 10 --profile calm --known known
 echo 'commit-quorum/* | another bug | crash.scn' >known
 export VARIANT="forgets no_crashes"
 expect 0 "crash.scn was skipped: it needs crashes" "$@"

@@ -8,11 +8,12 @@ require jq
 
 # Only the first finding of a signature is run again. A later one must not show the trace of an earlier seed.
 export COMPLAINT=full
-store store.so
-expect_json 1 'summary != null and (findings | length > 100)' run --machine ./store.so --nodes 1 --seeds 1..110 --keep-going --no-shrink
+build_node store
+set -- run --machine ./store.so --nodes 1 --profile calm --steps 5000
+expect_json 1 'summary != null and (findings | length > 100)' "$@" --seeds 1..110 --keep-going --no-shrink
 last='findings | map(select(.trace != null))[-1]'
 seed=$(query "$last.seed") trace=$(query "$last.trace")
-expect_json 1 'finding.trace | length > 0' run --machine ./store.so --nodes 1 --seed "$seed" --no-shrink
+expect_json 1 'finding.trace | length > 0' "$@" --seed "$seed" --no-shrink
 equal "$(query finding.trace)" "$trace" "the trace of seed $seed"
 
 # The report of a mutant holds four runs, and a long run has the largest record of choices.

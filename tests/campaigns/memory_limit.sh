@@ -24,23 +24,15 @@ is_short() {
     for word in violation aborted --known; do lacks both "$word"; done
 }
 
-# greedy NAME CODE - builds NAME.so from the C template, which runs the code in each start.
-greedy() {
-    template "$1" "s/^static void recover(struct node \*n) {/& struct host *h = n->sim.host; (void)h; $2/"
-}
-
 printf '%s\n' 'cluster 3' 'run 10ms' >short.scn
-# Files are sparse, so only written bytes need memory.
-greedy files 'static char bytes[1 << 20]; memset(bytes, 1, sizeof bytes); int file = h->open(h, "big", HOST_CREATE);\
-    for (int i = 0; i < 64; i++) raftsim_check(\&n->sim, h->pwrite(h, file, bytes, sizeof bytes, i << 20), "write");'
-greedy packets 'static char bytes[1 << 20]; for (int i = 0; i < 100; i++) h->send(h, 1 + (n->sim.config.id == 1), bytes, sizeof bytes, 0, 0);'
-for node in files packets; do
+for node in large_files large_packets; do
+    build_node $node
     exits 0 replay short.scn --node ./$node.so
-    is_short 300000 run --node ./$node.so --seeds 1..2 -j 1
-    is_short 300000 run --node ./$node.so --seed 1
+    is_short 300000 run --node ./$node.so --nodes 3 --profile calm --seeds 1..2 -j 1
+    is_short 300000 run --node ./$node.so --nodes 3 --profile calm --seed 1
     is_short 300000 replay short.scn --node ./$node.so
 done
-greedy aborting 'abort();'
+build_node aborting
 limited 300000 1 run --node ./aborting.so --seed 1 --no-shrink -v
 prints "aborted/SIGABRT"
 

@@ -138,7 +138,7 @@ merge 1 "records are missing" other
 merge 1 "records are missing" merged.json
 
 # Records are found after the unterminated output of a state machine, after zero bytes, and after a log prefix.
-store store.so
+build_node store
 COMPLAINT=full CHATTER='{"applying": ' "$raftsim" run --machine ./store.so --seeds 1..12 -j 2 --keep-going --no-shrink \
     --format json >chatty.json 2>&1
 { printf 'x\000'; sed 's/^/[pod\/1] /' chatty.json; } >prefixed.json

@@ -1,15 +1,14 @@
 #!/bin/sh
 # nondeterminism.sh RAFTSIM - a failure that does not repeat keeps its message and backtrace, gets the right diagnosis, and comes
-# with a command that reproduces it, or with none. tests/data/flaky.h has the ways in which the node misbehaves.
+# with a command that reproduces it, or with none. nodes/flaky.h has the ways in which the node misbehaves.
 # suite: all
 # also: sanitizers
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq xmllint python3
 
-edit "$root/sdk/c/template/node.c" flaky.c 's/^    return n;/    misbehave(host, config);\n&/'
-library flaky.c 'flaky node.so' -Og -I"$root/sdk/c/include" -include "$data/flaky.h"
-set -- run --node './flaky node.so' --steps 20
+build_node flaky 'flaky node.so'
+set -- run --node './flaky node.so' --steps 20 --profile calm
 export FLAKY
 
 # reproduces CODE TEXT - the command of the last finding or scenario exits with the code, and prints the text.
@@ -113,9 +112,7 @@ has junit.xml 'try (reproduced it in'
 # ---- a program ----
 
 exits 0 new-node python python
-edit "$root/sdk/python/template/node.py" python/node.py 's/^import pickle$/&\nimport itertools\nSTARTS = itertools.count()/' \
-    's/^    def __init__(self, host.*/&\n        if config.id == 1 and host.now_us() == 0 and next(STARTS) == 2: raise LookupError("the cache is stale")/'
-chmod +x python/node.py
+apply_patch python_stale_cache --directory python
 expect_json 4 'finding | (.backtrace | any(contains("node.py"))) and (.nondeterminism | .language == "Python" and .cause == "earlier-runs")' \
     run --node python/node.py --steps 20 --profile calm -j 1
 reproduces 1 'the cache is stale'

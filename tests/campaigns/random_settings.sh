@@ -69,7 +69,7 @@ sync-time 0..0 1ms..1ms 50ms..50ms 0..500ms
 END
 # These values cannot work together, so a stall says nothing about the node.
 expect 3 "too slow for election-min" run --seeds 1..40 --profile calm --steps 50 --set election-max=100ms --set latency=50ms..50ms --no-shrink -j 1
-expect 3 "too many chunks" run --seeds 1..40 --profile split --set snapshot=1MB --set chunk=1 --set compact-after=1 --nodes 3 --no-shrink -j 1
+expect 3 "too many chunks" run --seeds 1..80 --profile split --set snapshot=1MB --set chunk=1 --set compact-after=1 --nodes 3 --no-shrink -j 1
 
 exits 0 list config
 cut -d ' ' -f 1 out | grep -v -x -e wipe-same-id -e excess-corruption | while read -r name; do

@@ -3,9 +3,9 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq
-variant fixed
-variant hasty 's/return 2 \* __builtin_popcountll/return 4 * __builtin_popcountll/'
-set -- run --node ./node.so --nodes 5 --steps 300 --seeds 1..12 --recheck
+build_node variant fixed.so
+build_node hasty
+set -- run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds 1..12 --recheck
 
 # ---- a bug and its fix ----
 
@@ -28,11 +28,12 @@ has results.xml '<failure type="saved-failure"'
 command_exits 1 sh -c "$(sed -n 's/.*; reproduce: //p' err)"
 cmp -s "$list" saved || fail "the same failure changes the list"
 
-printf '%s/* | accepted\n' election-safety commit-quorum promise-durable >known
+printf '%s/* | accepted\n' election-safety commit-quorum leader-completeness promise-durable >known
 expect 0 "0 fixed, 0 still failing, 1 skipped; continuing at seed $seed" "$@" --known known
 expect 1 "0 fixed, 1 still failing" "$@" --keep-going --no-shrink
 prints "seeds $seed..$((seed + 11)),"
-equal "$(head -n 1 "$list")" $((seed + 11)) "the last seed that failed, although it has no scenario"
+exits 1 run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds "$seed..$((seed + 11))" --keep-going --no-shrink --format json
+equal "$(head -n 1 "$list")" "$(query 'findings[-1].seed')" "the last seed that failed, although it has no scenario"
 cp saved "$list"
 
 cp fixed.so node.so

@@ -5,14 +5,14 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-expect_json 1 'finding.check == "election-safety"' \
+expect_json 1 'findings | map(select(.kind != "undecided").check) == ["election-safety"]' \
     run --node mutant:P01 --check election-safety --profile crashy --seeds 1..20000 --no-shrink
 
 # repeats OPTIONS OPTION... - the command that repeats the finding ends with OPTIONS.
 repeats() {
     expected=$1
     shift
-    exits 1 run --node mutant:P01 --seeds 1..500 --nodes 3 --no-shrink --format json "$@"
+    exits 1 run --node mutant:P01 --seeds 1..5000 --nodes 3 --no-shrink --format json "$@"
     equal "$(query 'finding.again | sub(".*--node mutant:P01 ?"; "")')" "$expected" "the command for $*"
 }
 repeats "--check promise-durable,recovery" --check promise-durable,recovery

@@ -50,10 +50,10 @@ expect 0 'it fails until the bug is fixed' keep unmet.scn -o other
 command_exits 0 cmp unmet.scn other/unmet.scn
 
 # The test of a library does not name it, and never runs on the default node instead.
-# keeps NAME CODE SCRIPT - the edit is a bug of the naive node, whose finding has that exit code.
-naive correct
+# keeps NAME CODE - NAME.patch is a bug of the naive node, whose finding has that exit code.
+build_node naive correct.so
 keeps() {
-    naive "$1" "$3"
+    build_node "$1"
     exits "$2" run --node "./$1.so" --nodes 3 --out "$1"
     expect 0 "replay $1.scn --node ./$1.so" keep "$1"/*.scn -o "$1.scn"
     lacks "$1.scn" "node ./$1.so"
@@ -61,16 +61,15 @@ keeps() {
     expect 0 '1 passed, 0 failed (' replay "$1.scn" --node ./correct.so
     expect 2 'names no node; add --node' replay "$1.scn"
 }
-in_timeout='/^static void receive_timeout/,/^}/s/^    send_all(n);/'
-keeps crash 1 "$in_timeout    if (n->term > 2) __builtin_trap();\n&/"
-keeps stall 3 "$in_timeout/"
+keeps crash 1
+keeps stall 3
 
 # After the fix, the actions of a saved run are kept.
 cp correct.so crash.so
 expect 0 'right only if the bug is fixed' keep crash/*.run -o late.scn
 has late.scn 'expect no violation'
 
-naive hang "$in_timeout    int pause(void);\n    while (n->term > 2) pause();\n&/"
+build_node hang
 exits 1 run --node ./hang.so --hang-after 1 --out hang
 rejects 'a hang has no scenario' keep hang/*.run
 

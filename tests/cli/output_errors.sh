@@ -17,9 +17,9 @@ expect 1 "violation promise-durable" replay found/*.run
 ! "$raftsim" run --seeds 1..3 --junit closed.xml >&- 2>err || fail "a closed standard output is not reported"
 has closed.xml 'failures="0" errors="0"'
 
-# When the reader exits, raftsim dies silently from SIGPIPE, like any filter.
+# When the reader exits, raftsim dies silently from SIGPIPE, like any filter. The trace is longer than a pipe holds.
 for format in text json; do
-    { "$raftsim" run --seed 1 --trace --format $format 2>err; echo $? >status; } | head -n 1 >out
+    { "$raftsim" run --seed 1 --steps 10000 --trace --format $format 2>err; echo $? >status; } | head -n 1 >out
     equal "$(cat status)" 141 "the exit code of a trace as $format into head"
     is_empty err
 done

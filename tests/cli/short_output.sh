@@ -33,12 +33,15 @@ expect 1 "last actions" "$@" -v
 prints "state:" "  logs:" "  rule: " "  saved run: "
 matches out "^  (before shrinking \(other node numbers\)|first found in): seed [0-9]+, "
 
-# The usual finding fits in 25 lines, without the line that names the bug of a mutant.
-for mutant in E01 E03 P01 P03 R01 R10 C14; do
+# The usual finding fits in 25 lines, without the line that names the bug of a mutant. Four of these seven are enough, and
+# the last ones may take long to shrink.
+short=0
+for mutant in E01 E03 P01 P03 C14 R01 R10; do
     exits 1 run --node "hosted:$mutant" --nodes 3
     sed -n '/^violation/,/^  explain:/p' out | grep -vc '^  injected bug' >>lengths
+    [ "$(tail -n 1 lengths)" -gt 25 ] || [ $((short += 1)) -lt 4 ] || break
 done
-[ "$(sort -n lengths | sed -n 4p)" -le 25 ] || fail "most findings have more than 25 lines: $(xargs <lengths)"
+[ "$short" -eq 4 ] || fail "most findings have more than 25 lines: $(xargs <lengths)"
 
 expect 0 "reproduced the expected violation of state-machine-safety" replay a/b/*.scn
 ends_in "1 passed, 0 failed"
@@ -46,7 +49,7 @@ exits 1 replay a/b/*.run
 ends_in "0 passed, 1 failed"
 exits 0 replay a/b/*.scn --node raft --expect held
 lacks out reproduced
-exits 1 replay a/b/*.scn --expect pass
+exits 1 replay "$data/short-finding.scn" --expect pass
 has_at_most 27
 expect 1 "last actions" replay a/b/*.scn --expect pass -v
 prints "nodes:"

@@ -30,21 +30,7 @@ ends_with 130
 
 # This state machine sends the signal that $SIGNAL names once, in the middle of a campaign: KILL to its worker, and STOP or
 # INT to the process group, which setsid has separated from that of the test.
-edit "$root/examples/machine/queue.c" signal.c 's/^    unsigned job;/&\n    send_signal();/'
-cat >signal.h <<'END'
-#include <signal.h>
-#include <stdlib.h>
-#include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
-static void send_signal(void) {
-    static int commands;
-    if (++commands != 3000 || getenv("SIGNAL") == NULL || mkdir("sent", 0700) != 0) return;
-    if (strcmp(getenv("SIGNAL"), "KILL") == 0) raise(SIGKILL);
-    kill(0, strcmp(getenv("SIGNAL"), "STOP") == 0 ? SIGSTOP : SIGINT);
-}
-END
-library signal.c signal.so -include signal.h
+build_node signal
 set -- run --machine ./signal.so --seeds 1..100 -j 2
 exits 0 "$@" --format json
 digest=$(query summary.digest)

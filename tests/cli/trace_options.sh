@@ -12,14 +12,14 @@ rejects "--until '0'" run --seed 1 --until 0
 rejects "--trace-nodes 'n0'" run --seed 1 --trace-nodes n0
 rejects "--node 'n1,'" replay nosuch --node n1,
 
-expect 0 "timeout n" run --seed 1 --steps 50 --trace
-exits 0 run --seed 1 --steps 50 --until 7
+set -- run --seed 1 --steps 50 --nodes 3 --profile calm
+expect 0 "timeout n" "$@" --trace
+exits 0 "$@" --until 7
 matches out '^ *7  '
 ! grep '^ *8  ' out || fail "--until 7 prints step 8"
-exits 0 run --seed 1 --steps 50 --last 5 --trace-nodes n2
+exits 0 "$@" --last 5 --trace-nodes n2
 equal "$(grep -cE '^ *[0-9]+ +[0-9.]+  [a-z]' out)" 5 "the actions of --last 5"
-expect_json 0 'records("action") | length > 50 and all(.step >= 0 and .time_us >= 0 and .action != "")' \
-    run --seed 1 --steps 50 --trace
+expect_json 0 'records("action") | length > 50 and all(.step >= 0 and .time_us >= 0 and .action != "")' "$@" --trace
 expect 1 "last actions" run --node mutant:P01 --seeds 1..50 --no-shrink -v
 expect 1 "becomes candidate" replay raftsim-out/*.run --trace
 

@@ -4,13 +4,13 @@
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 export COMPLAINT=full
-store store.so
-naive node
+build_node store
+build_node naive node.so
 
 # reproduces OPTION... - runs a seed with these options.
 reproduces() {
     rm -rf raftsim-out
-    expect 1 "violation machine-invariant" run --seed 1 --nodes 1 --set spares=0 "$@"
+    expect 1 "violation machine-invariant" run --seed 1 --nodes 1 --profile calm --steps 5000 --set spares=0 "$@"
     sed -n 's/^  reproduce: //p' out >commands
     exits 1 replay raftsim-out/*.run
     sed -n 's/^  reproduce: //p' out >>commands
@@ -39,7 +39,8 @@ expect 2 "expected NODE[->UPGRADE][+MACHINE[+MODEL]]" run --node '"./my dir/node
 expect 2 "the path has more than 1023 bytes" run --machine "./$long/$long/$long/store.so"
 
 # Shards merge where their libraries do not exist.
-"$raftsim" run --seed 1 --nodes 1 --profile calm --no-shrink --format json --node './my dir/node.so' --upgrade ./node.so --machine 'a b.so' >part.json
+"$raftsim" run --seed 1 --nodes 1 --profile calm --steps 5000 --no-shrink --format json \
+    --node './my dir/node.so' --upgrade ./node.so --machine 'a b.so' >part.json
 mkdir elsewhere && cd elsewhere || exit 1
 expect 1 "machine-invariant" merge ../part.json
 prints " in 1 run"

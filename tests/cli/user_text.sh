@@ -16,9 +16,10 @@ inert() {
     done
 }
 
-store store.so
+build_node store
+set -- run --machine ./store.so --nodes 3 --profile calm --steps 5000 --seed 1
 export COMPLAINT="$hostile"
-expect 1 'a\x0a::warning::b\x0d' run --machine ./store.so --profile calm --seed 1 --github --junit seeds.xml
+expect 1 'a\x0a::warning::b\x0d' "$@" --github --junit seeds.xml
 inert out err raftsim-out/*.scn
 [ "$(grep -c '^```' summary.md)" -eq $((2 * $(grep -c '^```\+[a-z]' summary.md))) ] || fail "the text closes a code block"
 lacks seeds.xml "$(printf '\357\277\277')"
@@ -26,7 +27,7 @@ lacks seeds.xml '<i>'
 exits 0 replay raftsim-out/*.scn
 expect 1 "violation machine-invariant" replay raftsim-out/*.run
 inert out err
-expect_json 1 'finding != null' run --machine ./store.so --profile calm --seed 1 --no-shrink
+expect_json 1 'finding != null' "$@" --no-shrink
 inert out err
 
 # Released versions wrote the text unescaped into shard results.
@@ -36,9 +37,9 @@ expect 1 '\x0a::warning::b' merge part.json
 inert out err
 
 # The description of a packet is part of every trace.
-naive node 's/"vote-reply"/"vote-reply\\n::warning::b ##[warning]"/'
+build_node hostile_packets node.so
 for format in text json; do
-    expect 0 'x0a::warning::b' run --node ./node.so --seed 1 --until 200 --format $format
+    expect 0 'x0a::warning::b' run --node ./node.so --nodes 3 --profile calm --seed 1 --until 200 --format $format
     inert out err
 done
 
@@ -47,10 +48,10 @@ name=$(printf 'a\n::warning::b')
 printf 'expect leader n1\n' >"$name.scn"
 expect 1 'FAIL' replay "$name.scn" --github
 inert out err
-expect 1 'violation' run --machine ./store.so --profile calm --seed 1 --out "$name"
+expect 1 'violation' "$@" --out "$name"
 inert out err
 
 # A store that does not end its line must not hide the annotation.
-CHATTER='applying ' "$raftsim" run --machine ./store.so --profile calm --seed 1 --no-shrink --format json --github >/dev/null 2>err
+CHATTER='applying ' "$raftsim" "$@" --no-shrink --format json --github >/dev/null 2>err
 grep -q '^::error ' err || fail "the annotation does not start a line"
 finish

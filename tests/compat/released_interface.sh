@@ -31,16 +31,30 @@ echo 'panic/* | A reason | | when no-such-event' >known.txt
 exits 2 run --known known.txt
 events=$(sed 's/.* crash,/crash,/; s/ //g' err)
 
+# later_seeds COMMAND ROUND - prints the option that replaces the seeds of the command, after round 0.
+later_seeds() {
+    case $2:$1 in
+    0:*) ;;
+    *--seeds*) echo "--seeds $(($2 * 50 + 1))..$(($2 * 50 + 50))" ;;
+    *) echo "--seed $(($2 + 1))" ;;
+    esac
+}
+
 # A file `json` has pairs of lines: a command, and the names of the fields that it printed. The members of `exemptions`, `exempted_cases`
 # and `rule_cases` are not among them, because they depend on the runs. Most releases have the same commands, and each runs only once.
 cp "$released"/f9b74b4/P01.scn .
 for file in "$released"/*/json; do
     while read -r command && read -r names; do
-        output=$(echo "$command" | cksum | tr ' ' -).json
-        # shellcheck disable=SC2086 # The command is a list of words.
-        [ -f "$output" ] || "$raftsim" $command --format json >"$output" 2>err </dev/null
-        equal "$(query "(\"$names\" | split(\",\")) - [.. | objects | keys[]] - (\"$events\" | split(\",\"))" "$output")" "[]" \
-            "the missing fields of raftsim $command"
+        missing="(\"$names\" | split(\",\")) - (\"$events\" | split(\",\"))"
+        # Some fields occur only in some runs, so a campaign continues with further seeds while any is missing.
+        for round in $(seq 0 30); do
+            output=$(echo "$command" | cksum | tr ' ' -)-$round.json
+            # shellcheck disable=SC2046,SC2086 # The command and the option are lists of words.
+            [ -f "$output" ] || "$raftsim" $command $(later_seeds "$command" "$round") --format json >"$output" 2>err </dev/null
+            missing=$(query "$missing - [.. | objects | keys[]]" "$output")
+            if [ "$missing" = "[]" ] || [ "${command%% *}" != run ]; then break; fi
+        done
+        equal "$missing" "[]" "the missing fields of raftsim $command"
     done <"$file"
 done
 finish

@@ -32,7 +32,7 @@ exits 0 run --machine ./leases.so --seeds 1..100
 for file in adapters/*/known.txt; do exits 0 merge "$released"/f0943179/shards/*.json --known "$file"; done
 
 # That release saved a run of this node, which votes for a candidate with an outdated log.
-sed -i 's/ && is_current;/;/' examples/adapter/toy.c
+apply_patch toy_stale_vote
 old_node buggy.so
 expect 1 "violation state-machine-safety" replay "$released/f0943179/toy.run" --node ./buggy.so
 
@@ -44,9 +44,7 @@ for file in adapters/*/known.txt; do exits 0 merge "$released"/ab5d47ce/shards/*
 sdk_library() { ${CC:-cc} -shared -fPIC -w -D_GNU_SOURCE -Iinclude -Isdk/c/include -o "$@" || fail "$1 does not build"; }
 
 # That release saved a run and a scenario of this node, which declares two options and panics with one value.
-edit sdk/c/template/node.c options.c 's/\.capabilities = /&HOST_OPTIONS | /' \
-    's/^    \.command_max = /    .options = {{"noise", 2, {0, 1}}, {"mode", 2, {10, 30}}},\n&/' \
-    's/^static void propose(void \*node, .*/&\n    if (raftsim_option(node, "mode") == 30) raftsim_panic(node, "a high mode");/'
+apply_patch options --output options.c
 sdk_library options.so options.c
 exits 0 run --node ./options.so --seeds 1..20 --set mode=10
 expect 1 "a high mode" replay "$released/ab5d47ce/options.run" --node ./options.so
@@ -57,12 +55,12 @@ sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/
 sdk_library writer.so tests/threads/nodes/writer_store.c
 # The node waits on a condition variable without a loop, which is a bug that the spurious wake-ups of schedules show.
 expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace --set schedules=off
-expect 1 "required: pthread_cond_timedwait" run --node ./threads.so --seeds 1..20 --steps 200 --no-shrink
+expect 1 "required: pthread_cond_timedwait" run --node ./threads.so --seeds 1..40 --steps 200 --no-shrink
 exits 0 run --machine ./writer.so --seeds 1..5 --profile crashy
 
-# kept NAME CHECK SCRIPT - `keep` of the release saved the scenario NAME for the template with this edit, which still fails it.
+# kept NAME CHECK - `keep` of the release saved the scenario NAME for the template with kept_NAME.patch, which still fails it.
 kept() {
-    edit sdk/c/template/node.c "$1.c" "$3"
+    apply_patch "kept_$1" --output "$1.c"
     sdk_library "$1.so" "$1.c"
     expect 1 "violation $2" replay --node "./$1.so" "$released/$release/kept/$1.scn"
 }
@@ -75,9 +73,9 @@ for release in dabf38cc 2429cd91; do
     sdk_library template.so sdk/c/template/node.c
     exits 0 run --node ./template.so --seeds 1..20
     exits 0 replay --node ./template.so "$released/$release/kept"
-    kept vote leader-completeness 's/ && is_up_to_date//'
-    kept commit commit-quorum '/(5.4.2)/d'
-    kept sync promise-durable '/record_log_sync/d' # That of dabf38cc was a failed test of check-node.
+    kept vote leader-completeness
+    kept commit commit-quorum
+    kept sync promise-durable # That of dabf38cc was a failed test of check-node.
 
     sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
     expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace

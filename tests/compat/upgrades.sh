@@ -48,8 +48,7 @@ old_core ./old.so
 upgrade_from ./old.so
 mkdir 2ea235f
 tar xzf "$released/2ea235f/core.tar.gz" -C 2ea235f
-# A library may not declare a disk format. Without torn writes, the old core does not fail its assertion at a restart.
-sed -i -e 's/ NODE_HAS_FORMAT |//' -e 's/ NODE_SURVIVES_TEARS |//' 2ea235f/sim/node/node_raft.c
+apply_patch core_as_library --directory 2ea235f
 (cd 2ea235f && old_core ../later.so -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536)
 upgrade_from ./later.so
 campaign 0 --node raft --upgrade raft --seeds "$seeds" # Only options change.
@@ -59,15 +58,13 @@ old_core ./four.so -DRAFT_SESSIONS_MAX=4
 finds 1 state-machine-safety ./old.so ./four.so
 
 # This build assumes that all nodes have its batch size.
-sed -i 's/raft_message_is_wrong(m, r->config.self)/& || m->entry_count > r->config.batch_max/' raft/raft.c
+apply_patch fixed_batch_size
 old_core ./fixed.so
 finds 3 progress ./fixed.so ./fixed.so
 
 # This build keeps its vote in another place on the disk.
-minimal=$root/examples/minimal/minimal.c
-edit "$minimal" new.c 's/save_vote = true;/& n->out->save_words = true, n->out->words[0] = vote;/' 's/disk->vote/disk->words[0]/'
-library "$minimal" minimal.so
-library new.c new.so
+library "$root/examples/minimal/minimal.c" minimal.so
+build_node moved_vote new.so
 finds 1 vote-once ./minimal.so ./new.so
 
 # The model checker tries an upgrade wherever a node may crash. This build forgets its vote when it starts.

@@ -7,43 +7,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-cat >faulty.c <<'END'
-#include <signal.h>
-#include <stdlib.h>
-#include <string.h>
-#include <unistd.h>
-#include "raftsim/node.h"
-extern const struct node_impl core;
-struct node_impl faulty __asm__("raftsim_node");
-static pid_t program;
-static bool is(const char *fault) { return strcmp(getenv("FAULT"), fault) == 0; }
-static void start(void *node, const struct node_config *config, const struct disk *disk, struct node_effects *out) {
-    static int starts;
-    while (is("start")) pause();
-    if (is("crash") && getpid() != program && ++starts == 30) kill(program, SIGINT), usleep(200000);
-    core.start(node, config, disk, out);
-}
-static void step(void *node, const struct node_event *event, struct node_effects *out) {
-    struct node_view view;
-    if (is("slow")) usleep(5000);
-    core.step(node, event, out);
-    core.view(node, &view);
-    if (view.role != NODE_LEADER || is("slow") || is("none")) return;
-    if (is("crash")) abort();
-    if (is("terminate")) kill(program, SIGTERM);
-    for (;;)
-        if (is("sleep")) pause();
-}
-__attribute__((constructor)) static void wrap(void) {
-    program = getpid();
-    faulty = core;
-    faulty.supports &= ~NODE_HAS_FORMAT;
-    faulty.start = start;
-    faulty.step = step;
-}
-END
-core_objects
-core_cc -shared faulty.c core/*.o -o faulty.so
+build_node faulty
 
 # explores FAULT CODE TEXT OPTION... - the search exits by itself, long before the default of --hang-after.
 explores() {
