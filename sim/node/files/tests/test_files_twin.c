@@ -476,7 +476,10 @@ static uint32_t lose_power(const struct files_loss *loss) {
         if (is_pending(i)) pending[count++] = i;
     for (uint32_t i = 0; i < count; i++, nth++) {
         bool is_hit = nth > loss->kept;
-        for (uint32_t x = 0; x < loss->tear_count; x++) is_hit |= loss->tears[x].nth == nth;
+        /* The tear of one sector spares a change of a name or a size. It can have that number,
+         * because a crash first drops the undecided sectors of removed files. */
+        for (uint32_t x = 0; x < loss->tear_count; x++)
+            is_hit |= loss->tears[x].nth == nth && loss->tears[x].sector == 0;
         for (uint32_t j = 0; j < i; j++) is_hit |= is_lost[j] && depends(pending[i], pending[j]);
         is_lost[i] = t.operations[pending[i]].change == FILE_WRITE
                          ? lose_write(pending[i], nth, loss)

@@ -408,6 +408,7 @@ static struct cluster_config good_config(void) {
     struct cluster_config config;
     struct choice_probabilities probabilities;
     profile_draw(&r, 1, &config, &probabilities);
+    config.lease_us = 0; /* A drawn lease would limit the times that the tests set. */
     return config;
 }
 
