@@ -227,7 +227,7 @@ apply_patch() {
     patch --quiet --force --fuzz=1 --no-backup-if-mismatch --strip=1 --input="$_patch" "$@" || fail "$_patch does not apply"
 }
 
-# edit SOURCE OUTPUT SCRIPT... - copies a file through sed. Each script must change it, so that none goes stale unnoticed.
+# edit SOURCE OUTPUT SCRIPT... - copies a data file through sed. Each script must change it, so that none goes stale unnoticed.
 edit() {
     _output=$2
     cp "$1" "$_output" || fail "cannot copy $1"
@@ -236,83 +236,6 @@ edit() {
         sed -i.before -e "$_script" "$_output"
         ! cmp -s "$_output.before" "$_output" || fail "'$_script' does not change $_output"
         rm -f "$_output.before"
-    done
-}
-
-# naive NAME SCRIPT... - builds NAME.so from the naive node, edited by the sed scripts. It is not optimised, because compiling
-# takes longer than most of its runs.
-naive() {
-    _name=$1
-    shift
-    edit "$root/sim/node/catalog/node_naive.c" "$_name.c" "$@"
-    library "$_name.c" "$_name.so" -O0 -Dnode_naive=raftsim_node
-}
-
-# template NAME [SCRIPT]... - builds NAME.so from NAME.c, the C template edited by the sed scripts. -Og compiles much faster than -O1,
-# and a campaign is hardly slower.
-template() {
-    _name=$1
-    shift
-    edit "$root/sdk/c/template/node.c" "$_name.c" "$@"
-    library "$_name.c" "$_name.so" -Og -I"$root/sdk/c/include"
-}
-
-# variant NAME [SCRIPT]... - builds NAME.so from the C template, edited by the sed scripts, behind the filter of data/variant.c.
-variant() {
-    _name=$1
-    shift
-    mkdir "$_name.d"
-    edit "$root/sdk/c/template/node.c" "$_name.d/node.c" "$@"
-    library "$data/variant.c" "$_name.so" -O0 -I"$_name.d" -I"$root/sdk/c/include"
-}
-
-# store OUTPUT - builds a queue that prints $CHATTER without a newline, and whose invariant reports $COMPLAINT once it holds
-# two jobs.
-store() {
-    # shellcheck disable=SC1004 # The line breaks are for sed.
-    edit "$root/examples/machine/queue.c" store.c \
-        's/^    unsigned job;/&\n    if (getenv("CHATTER") != NULL) printf("%s", getenv("CHATTER"));/' \
-        's/^const struct machine_impl/static size_t invariant(void *m, char *text, size_t max) {\
-    return ((struct queue *)m)->count < 2 ? 0 : snprintf(text, max, "%s", getenv("COMPLAINT"));\
-}\n&/' 's/^    \.draw = draw,/& .invariant = invariant,/'
-    library store.c "$1" -include stdlib.h
-}
-
-# core_cc ARGUMENT... - compiles sources of the core and its adapter, which exports the node as `core`.
-core_cc() {
-    ${CC:-cc} -fPIC -O0 -w -I"$root/raft" -I"$root/include" -I"$root" -I"$root/sim" -I"$root/sim/node/catalog" \
-        -DNODE_RAFT=core '-DNODE_RAFT_NAME="core"' -DRAFT_SECTOR=512 -DRAFT_SEGMENT_MAX=65536 "$@" || fail "the core does not build"
-}
-
-# core_objects - compiles the core and its adapter into core/*.o.
-core_objects() (
-    mkdir core && cd core || exit 1
-    cp "$root"/raft/*.c . && rm example.c
-    for _file in node_raft raft_bytes node_bytes disk; do cp "$root/sim/node/catalog/$_file.c" .; done
-    core_cc -c ./*.c "$root/sim/base/common/text.c"
-)
-
-# behaves_like_naive LIBRARY SEEDS - the library gives the digests of the built-in naive node. The test must require jq.
-behaves_like_naive() {
-    for _profile in calm lossy split crashy swarm; do
-        exits 0 run --node naive --profile $_profile --seeds "1..$2" --nodes 3..7 --format json
-        expect_json 0 "summary.digest == \"$(query summary.digest)\"" run --node "$1" --profile $_profile --seeds "1..$2" --nodes 3..7
-    done
-}
-
-# levels_are_monotonic FEW MANY TOP OPTION... - if a level has a finding within FEW seeds, then every higher one up to TOP has one
-# within MANY. A higher level aims its faults differently, so the same seed need not fail there.
-levels_are_monotonic() {
-    _seeds=$1 _many=$2 _top=$3 _found_at=
-    shift 3
-    for _level in $(seq 0 "$_top"); do
-        [ -n "$_found_at" ] || [ "$_level" -lt "$_top" ] || break
-        if "$raftsim" run "$@" --level "$_level" --seeds "1..$_seeds" --no-shrink --format json | grep '"type":"finding"' |
-            grep -qv '"kind":"undecided"'; then
-            _seeds=$_many _found_at=${_found_at:-$_level}
-        elif [ -n "$_found_at" ]; then
-            fail "$*: level $_found_at has a finding, but level $_level has none in $_many seeds"
-        fi
     done
 }
 

@@ -46,13 +46,13 @@ for type in finding action error summary scenario held situation machine-test kn
         finding) printf '%s\n' original nondeterminism ;;
         scenario) echo nondeterminism ;;
         esac
-        # These belong to a node of host.h, and hosted_findings.sh checks them.
+        # These belong to a node of host.h, and tests/findings/hosted_findings checks them.
         case $type in
         finding | scenario) echo backtrace ;;
         action) echo log ;;
         summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
-        case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs.sh checks it.
+        case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs checks it.
         [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"

@@ -120,5 +120,5 @@ class Simulator:
         finding = self.json(f"run {options} --seed {found['seed']}", status_of(found)).finding
         assert finding["signature"] == found["signature"]
         replay = self.run(f"replay {shlex.quote(finding['scenario'])}")
-        assert "reproduced the expected " + (f"violation of {found['check']}" if found.get("check") else "") in replay.text
+        assert "reproduced the expected " + ("crash" if found["kind"] == "aborted" else f"violation of {found['check']}") in replay.text
         return self.work / finding["scenario"]
