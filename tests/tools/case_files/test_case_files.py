@@ -33,7 +33,8 @@ def test_rewriting_changes_output_and_rates_but_no_status(sim):
         "status.golden": fixed,
         "wrong.case": "A node.\n\nbase: hosted:E03\nfails: vote-once/* in 1 of 999 seeds\n",
     }, 1, "--rewrite --measure")
-    assert Path("topic/output.golden").read_text() == "A command.\n\n$ echo new; false\nnew\n[exit status 1]\n\n## A comment.\n$ pwd\n$PWD\n"
+    rewritten = Path("topic/output.golden").read_text()
+    assert rewritten == "A command.\n\n$ echo new; false\nnew\n[exit status 1]\n\n## A comment.\n$ pwd\n$PWD\n"
     assert Path("topic/status.golden").read_text() == fixed
     assert Header(Path("topic/wrong.case")).campaigns[0].seeds < 10
 
