@@ -15,7 +15,7 @@ sed -n 's/^ *[0-9][0-9]* //p' "$root/tests/docs/budgets.txt" | sed 's/README\.md
     [ "$page" = index.html ] || has site/index.html "href=\"$page\""
 done
 has site/source/include/raftsim/host.h.html "HOST_VERSION"
-has site/adapters/bugs.html "reproduce/stale_commit.go.html"
+has site/adapters/tables/bugs.html "reproduce/stale_commit.go.html"
 for text in --keep-going election-timeout HOST_FRESH_IDS scenario_text too-few-copies "Usual causes in an adapter"; do
     jq -e --arg text "$text" 'any(.docs[]; (.location | startswith("docs/generated/")) and (.title + .text | contains($text)))' \
         site/search/search_index.json >/dev/null || fail "the search does not find '$text' in the generated reference"
