@@ -6,7 +6,7 @@
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 44
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/unapplied-removal.scn" --node "$node"
-"$raftsim" replay "$here/unreadable-log.scn" --node "$node"
+"$raftsim" replay "$here/unreadable-log.scn" "$here/batched-change.scn" --node "$node"
 # With asynchronous writes, only the watchdog ends the leadership of a node whose disk hangs.
 sed '/^cluster/a set option async-storage-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
 expect 0 '1 passed' replay hung.scn --node "$node"
@@ -76,3 +76,10 @@ cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-prob
 sed -i '/case pb.MsgHeartbeatResp:/,/^$/{/pr.MsgAppFlowPaused = false/d}' paused-probe/raft.go
 checkout=$("$here/../scripts/build.sh" etcd-raft --path paused-probe)
 expect 3 '--known file: progress/' run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+
+# The index of a pending change ignores its position in the proposal.
+cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-change && chmod -R u+w early-change
+sed -i '/r.pendingConfIndex = /s/ + uint64(i)//' early-change/raft.go
+checkout=$("$here/../scripts/build.sh" etcd-raft --path early-change)
+expect 1 'config is already joint' replay "$here/batched-change.scn" --node "$checkout"
+expect 1 'batched-proposals=1' run --node "$checkout" --known "$here/known.txt" --seeds 1..4000 --no-shrink
