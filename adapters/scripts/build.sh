@@ -23,14 +23,15 @@ export RAFTSIM_COUNTERS="$counters"
 target=$1 name=${1%%@*}
 shift
 is_adapter "$adapters" "$name" || stop 2 "unknown adapter '$name': expected $(adapter_names "$adapters" | paste -s -d , | sed 's/,/, /g')"
+if [ $# -gt 0 ]; then
+    [ -d "$2" ] || stop 2 "--path '$2': not a directory"
+    set -- --path "$(realpath -- "$2")"
+fi
 if [ "$target" != "$name" ]; then
     version=${target#*@}
     is_version "$version" || stop 2 "invalid version '$version': expected a release, as in $name@1.2.3"
-    [ $# -eq 0 ] || stop 2 "--path builds the version in that directory: remove '@$version'"
-    set -- --version "$version"
-elif [ $# -gt 0 ]; then
-    [ -d "$2" ] || stop 2 "--path '$2': not a directory"
-    set -- --path "$(realpath -- "$2")"
+    [ $# -eq 0 ] || is_variant "$adapters/$name" "$version" || stop 2 "--path builds the version in that directory: remove '@$version'"
+    set -- --version "$version" "$@"
 fi
 [ -z "$counters" ] || can_have_counters "$adapters/$name" || stop 2 "cannot add counters to $name: only adapters in Go and Rust can have them"
 missing=$(missing_needs "$adapters/$name")

@@ -1,4 +1,5 @@
 # build_lib.sh - sourced by each NAME/build.sh, whose arguments it reads: OUTPUT [--version VERSION | --path DIR].
+# A variant (layout.sh) may have both options.
 #
 #   $output    the absolute path of the node. A node with more files keeps them in $output.d, and finds them relative to itself,
 #              because `raftsim adapters build` moves both. The line "# output: program" in build.sh declares a node for the pipe.
@@ -12,10 +13,11 @@ here=$(dirname "$(realpath "$0")")
 root=$(realpath "$here/../..")
 cache=${XDG_CACHE_HOME:-${HOME:-}/.cache}/raftsim/${here##*/}
 version='' path='' counters=${RAFTSIM_COUNTERS:-}
-case $#,${2:-} in
-1,) ;;
-3,--version) case $3 in v[0-9]*) version=${3#v} ;; *) version=$3 ;; esac ;;
-3,--path) path=$(realpath -e -- "$3") || exit 2 ;;
+case $#,${2:-},${4:-} in
+1,,) ;;
+5,--version,--path) version=$3 && path=$(realpath -e -- "$5") || exit 2 ;;
+3,--version,) case $3 in v[0-9]*) version=${3#v} ;; *) version=$3 ;; esac ;;
+3,--path,) path=$(realpath -e -- "$3") || exit 2 ;;
 *) echo "usage: $0 OUTPUT [--version VERSION | --path DIR]" >&2 && exit 2 ;;
 esac
 output=$(realpath -s -- "$1")

@@ -13,6 +13,10 @@ adapter_names() { for _needs in "$1"/*/needs; do basename "${_needs%/needs}"; do
 # is_version TEXT - a version becomes part of a file name, and an argument of a package manager.
 is_version() { case $1 in '' | [!0-9A-Za-z]* | *[!0-9A-Za-z.+-]*) return 1 ;; esac; }
 
+# is_variant DIRECTORY VERSION - the adapter's build.sh has the line "# variant: VERSION". Such a version selects a form of the adapter
+# and not a release, so it can be built with a checkout.
+is_variant() { grep -qxF "# variant: $2" "$1/build.sh"; }
+
 # node_suffix DIRECTORY - prints ".so", unless the adapter's build.sh has the line "# output: program".
 node_suffix() { grep -qx '# output: program' "$1/build.sh" || echo .so; }
 

@@ -19,6 +19,7 @@ sample() {
     chmod +x "$share/adapters/$1/build.sh"
 }
 sample library sh=dash <<'END'
+# variant: other
 case $version in
 0.1) unsupported "library 0.1 is not supported" ;;
 fails) echo half >"$output" && exit 1 ;;
@@ -45,6 +46,7 @@ equal "$(cat out)" build/adapters/library.so "the standard output"
 expect 0 "built; next: raftsim run --node build/adapters/library.so" adapters
 exits 0 run --node build/adapters/library.so --seeds 1..3
 expect 0 "built version '1.2.0-rc.1' from ''" adapters build library@1.2.0-rc.1
+expect 0 "built version 'other' from '$(realpath .)/my checkout'" adapters build library@other --path "my checkout"
 expect 0 "built version '' from '$(realpath .)/my checkout'" adapters build library --path "my checkout"
 
 # The files of a program replace those of its previous build.
@@ -107,7 +109,7 @@ for signal in TERM:130 KILL:137; do
     ends_with "${signal#*:}"
 done
 equal "$(find build/adapters -mindepth 1 -maxdepth 1 -printf '%f\n' | LC_ALL=C sort | xargs)" \
-    "library.so library@1.2.0-rc.1.so program program.d" "the nodes"
+    "library.so library@1.2.0-rc.1.so library@other.so program program.d" "the nodes"
 
 rm -r build && touch build
 expect 5 "cannot write to build/adapters" adapters build library
