@@ -54,6 +54,8 @@ var options = []raftsim.Option{
 	{Name: "notify-ch", Values: []uint64{0, 1}},
 	// With each snapshot, the operator also calls ReloadConfig, Stats, and BootstrapCluster, which must fail.
 	{Name: "operator-calls", Values: []uint64{0, 1}},
+	// One snapshot stream in eight ends early and without an error, as when its connection is closed.
+	{Name: "short-snapshots", Values: []uint64{0, 1}},
 }
 
 const (

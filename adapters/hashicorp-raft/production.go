@@ -29,7 +29,7 @@ const (
 // omittedOptions need the adapter's own store or transport.
 var omittedOptions = map[string]bool{
 	"restore-committed-logs": true, "monotonic-log-store": true, "new-addresses": true,
-	"store-errors": true, "read-errors": true, "snapshot-errors": true,
+	"store-errors": true, "read-errors": true, "snapshot-errors": true, "short-snapshots": true,
 }
 
 func adapt(d raftsim.Declaration) raftsim.Declaration {

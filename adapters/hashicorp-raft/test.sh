@@ -8,6 +8,7 @@
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 43 C12 D01 S02
 "$raftsim" replay "$here/pre-vote-after-vote.scn" --node "$node" # This legal run must give no finding.
+expect 0 'failed to receive whole snapshot' replay "$here/short-snapshot.scn" --node "$node" --trace
 expect 1 'violation monotonic' replay "$here/heartbeat-restores-vote.scn" --node "$node" --expect pass # No other check may report it first.
 "$raftsim" replay "$here"/findings/1.1.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 
@@ -78,6 +79,12 @@ checkout=$("$here/../scripts/build.sh" hashicorp-raft --path "my checkout@1")
 reproduces "$checkout" "$here/findings/stale-commit.scn"
 campaign_passes 1..100 "$checkout"
 
+# The production variant uses the checkout's transport.
+sed '/^func NewNetworkTransportWithConfig(/,/{$/s/{$/{ panic("the checkout")/' "$library/net_transport.go" >"my checkout@1/net_transport.go"
+checkout=$("$here/../scripts/build.sh" hashicorp-raft@production --path "my checkout@1")
+expect 1 'the checkout' run --node "$checkout" --seed 1 --no-shrink
+cat "$library/net_transport.go" >"my checkout@1/net_transport.go"
+
 # finds CODE SIGNATURE FILE EDIT - the campaign reports the bug that the sed script injects into the library's file.
 finds() {
     sed -e "$4" "$library/$3" >"my checkout@1/$3"
@@ -86,6 +93,7 @@ finds() {
     cat "$library/$3" >"my checkout@1/$3"
 }
 finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
+finds 1 panic/ raft.go 's/n != req.Size/false/' # This needs a snapshot stream that ends early.
 # These need a read at a deposed leader, an election just after an installation, and a rejection within a pipeline.
 finds 1 linearizable-reads/stale-read@earlier-term replication.go 's/s.notifyAll(resp.Success)/s.notifyAll(true)/'
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/r.getLastEntry()/r.getLastLog()/'

@@ -48,6 +48,10 @@ func (n *node) Serve(from raftsim.ID, body []byte) (reply goroutines.Message, ok
 		return reply, false
 	}
 	defer n.endTurn(at)
+	if len(data) > 0 && n.isOn("short-snapshots") && n.host.Rand().Intn(8) == 0 {
+		n.host.Logf("the snapshot stream ends after %d of %d bytes", len(data)/2, len(data))
+		data = data[:len(data)/2]
+	}
 	rpc := raft.RPC{Command: request, Reader: bytes.NewReader(data), RespChan: responses}
 	// Like the library's TCP transport, this one can handle heartbeats beside the main loop.
 	a, _ := request.(*raft.AppendEntriesRequest)
