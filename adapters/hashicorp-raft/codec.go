@@ -1,6 +1,6 @@
 // Packets and records are MessagePack, with structs as arrays. go-msgpack would take a fifth of a campaign's
-// time, so this file writes and reads the frequent types itself, with the same bytes. It uses reflection
-// because the library's messages differ between its releases.
+// time, so this file writes and reads the frequent types itself, with the same bytes. It finds their fields
+// by reflection, because the library's messages differ between its releases.
 
 package main
 
@@ -10,6 +10,8 @@ import (
 	"encoding/binary"
 	"math"
 	"reflect"
+	"time"
+	"unsafe"
 
 	"github.com/hashicorp/go-msgpack/v2/codec"
 )
@@ -30,47 +32,70 @@ var (
 
 // A layout is what the codec needs to know of a type, which reflection is slow to find.
 type layout struct {
-	kind    reflect.Kind // Invalid for a type that is left to go-msgpack, and Array for bytes.
+	typ     reflect.Type
+	kind    reflect.Kind // Or one of the following.
 	element *layout
 	fields  []field
 }
 
+const (
+	slowKind = reflect.UnsafePointer + 1 + iota // The type is left to go-msgpack.
+	bytesKind
+	timeKind
+)
+
+// Most times are a text of eight bytes: the nanoseconds, and then this many bits of seconds.
+const secondBits = 34
+
 type field struct {
 	*layout
-	index []int
+	offset uintptr
 }
 
 func layoutOf(t reflect.Type) *layout {
 	if l := layouts[t]; l != nil {
 		return l
 	}
-	l := &layout{kind: t.Kind()}
+	l := &layout{typ: t, kind: t.Kind()}
 	switch layouts[t] = l; {
+	case t == reflect.TypeFor[time.Time]():
+		l.kind = timeKind
 	case reflect.PointerTo(t).Implements(reflect.TypeFor[encoding.BinaryMarshaler]()):
-		l.kind = reflect.Invalid
+		l.kind = slowKind
 	case l.kind == reflect.Slice && t.Elem().Kind() == reflect.Uint8:
-		l.kind = reflect.Array
+		l.kind = bytesKind
 	case l.kind == reflect.Slice || l.kind == reflect.Pointer:
 		l.element = layoutOf(t.Elem())
 	case l.kind == reflect.Struct:
-		for _, f := range reflect.VisibleFields(t) {
-			if f.IsExported() && !(f.Anonymous && f.Type.Kind() == reflect.Struct) {
-				l.fields = append(l.fields, field{layoutOf(f.Type), f.Index})
-			}
-		}
-	case l.kind == reflect.Array:
-		l.kind = reflect.Invalid
+		l.addFields(t, 0)
 	}
 	return l
 }
 
+func (l *layout) addFields(t reflect.Type, offset uintptr) {
+	for i := range t.NumField() {
+		if f := t.Field(i); f.Anonymous && f.Type.Kind() == reflect.Struct {
+			l.addFields(f.Type, offset+f.Offset)
+		} else if f.IsExported() {
+			l.fields = append(l.fields, field{layoutOf(f.Type), offset + f.Offset})
+		}
+	}
+}
+
+func (l *layout) at(p unsafe.Pointer) reflect.Value { return reflect.NewAt(l.typ, p).Elem() }
+
+// item returns an element of the slice at p. All slices have the header of a []byte.
+func (l *layout) item(p unsafe.Pointer, i int) unsafe.Pointer {
+	return unsafe.Add(unsafe.Pointer(unsafe.SliceData(*(*[]byte)(p))), uintptr(i)*l.element.typ.Size())
+}
+
 // ---- writing ----
 
-func encode(values ...any) []byte {
+func encode(pointers ...any) []byte {
 	buffer = buffer[:0]
-	for _, value := range values {
-		if v := reflect.ValueOf(value); v.IsValid() {
-			layoutOf(v.Type()).write(v)
+	for _, pointer := range pointers {
+		if v := reflect.ValueOf(pointer); v.IsValid() && !v.IsNil() {
+			layoutOf(v.Type().Elem()).write(v.UnsafePointer())
 		} else {
 			buffer = append(buffer, null)
 		}
@@ -78,41 +103,50 @@ func encode(values ...any) []byte {
 	return bytes.Clone(buffer)
 }
 
-func (l *layout) write(v reflect.Value) {
+func (l *layout) write(p unsafe.Pointer) {
 	switch kind := l.kind; {
-	case kind == reflect.Uint64 || kind == reflect.Uint8:
-		writeNumber(v.Uint())
-	case kind == reflect.Int && uint64(v.Int()) <= math.MaxInt8:
-		buffer = append(buffer, byte(v.Int()))
-	case kind == reflect.Bool && v.Bool():
+	case kind == reflect.Uint64:
+		writeNumber(*(*uint64)(p))
+	case kind == reflect.Uint8:
+		writeNumber(uint64(*(*uint8)(p)))
+	case kind == reflect.Int && *(*uint)(p) <= math.MaxInt8:
+		buffer = append(buffer, byte(*(*int)(p)))
+	case kind == reflect.Bool && *(*bool)(p):
 		buffer = append(buffer, yes)
 	case kind == reflect.Bool:
 		buffer = append(buffer, no)
 	case kind == reflect.String:
-		writeLength(v.Len(), 32, shortText, text16)
-		buffer = append(buffer, v.String()...)
-	case (kind == reflect.Array || kind == reflect.Slice || kind == reflect.Pointer) && v.IsNil():
+		writeText(*(*string)(p))
+	case (kind == bytesKind || kind == reflect.Slice || kind == reflect.Pointer) && *(*unsafe.Pointer)(p) == nil:
 		buffer = append(buffer, null)
-	case kind == reflect.Array:
-		writeLength(v.Len(), 32, shortText, text16)
-		buffer = append(buffer, v.Bytes()...)
+	case kind == bytesKind:
+		writeText(*(*[]byte)(p))
 	case kind == reflect.Slice:
-		writeLength(v.Len(), 16, shortList, list16)
-		for i := range v.Len() {
-			l.element.write(v.Index(i))
+		n := len(*(*[]byte)(p))
+		writeLength(n, 16, shortList, list16)
+		for i := range n {
+			l.element.write(l.item(p, i))
 		}
 	case kind == reflect.Pointer:
-		l.element.write(v.Elem())
+		l.element.write(*(*unsafe.Pointer)(p))
 	case kind == reflect.Struct:
 		writeLength(len(l.fields), 16, shortList, list16)
 		for _, f := range l.fields {
-			f.write(v.FieldByIndex(f.index))
+			f.write(unsafe.Add(p, f.offset))
 		}
+	case kind == timeKind && (*time.Time)(p).Nanosecond() > 0 && (*time.Time)(p).Unix()>>secondBits == 0:
+		t := (*time.Time)(p)
+		buffer = binary.BigEndian.AppendUint64(append(buffer, shortText+8), uint64(t.Nanosecond())<<secondBits|uint64(t.Unix()))
 	default:
 		encoder.ResetBytes(&piece)
-		encoder.MustEncode(v.Interface())
+		encoder.MustEncode(l.at(p).Interface())
 		buffer = append(buffer, piece...)
 	}
+}
+
+func writeText[T string | []byte](text T) {
+	writeLength(len(text), 32, shortText, text16)
+	buffer = append(buffer, text...)
 }
 
 func writeNumber(n uint64) {
@@ -151,8 +185,8 @@ func decode[T any](data []byte, value *T) *T {
 // decodeAll reads what encode has written, and returns the rest. The results refer to the data.
 func decodeAll(data []byte, pointers ...any) []byte {
 	for _, pointer := range pointers {
-		v := reflect.ValueOf(pointer).Elem()
-		data = layoutOf(v.Type()).read(data, v)
+		v := reflect.ValueOf(pointer)
+		data = layoutOf(v.Type().Elem()).read(data, v.UnsafePointer())
 	}
 	return data
 }
@@ -163,46 +197,54 @@ func decodeSlowly(data []byte, pointer any) []byte {
 	return data[decoder.NumBytesRead():]
 }
 
-func (l *layout) read(data []byte, v reflect.Value) []byte {
+func (l *layout) read(data []byte, p unsafe.Pointer) []byte {
 	switch kind, first := l.kind, data[0]; {
+	case first == null && (kind == bytesKind || kind == reflect.Slice):
+		*(*[]byte)(p) = nil
 	case first == null:
-		v.SetZero()
-	case (kind == reflect.Uint64 || kind == reflect.Uint8) && first <= math.MaxInt8:
-		v.SetUint(uint64(first))
-	case kind == reflect.Uint64 || kind == reflect.Uint8:
+		l.at(p).SetZero()
+	case kind == reflect.Uint64 && first <= math.MaxInt8:
+		*(*uint64)(p) = uint64(first)
+	case kind == reflect.Uint64:
 		n, rest := readNumber(data[1:], 1<<(first-number8))
-		v.SetUint(n)
+		*(*uint64)(p) = n
 		return rest
+	case kind == reflect.Uint8 && first <= math.MaxInt8:
+		*(*uint8)(p) = first
 	case kind == reflect.Int && first <= math.MaxInt8:
-		v.SetInt(int64(first))
+		*(*int)(p) = int(first)
 	case kind == reflect.Bool:
-		v.SetBool(first == yes)
+		*(*bool)(p) = first == yes
 	case kind == reflect.String:
 		n, rest := readLength(data, shortText, text16)
-		v.SetString(string(rest[:n]))
+		*(*string)(p) = string(rest[:n])
 		return rest[n:]
-	case kind == reflect.Array:
+	case kind == bytesKind:
 		n, rest := readLength(data, shortText, text16)
-		v.SetBytes(rest[:n:n])
+		*(*[]byte)(p) = rest[:n:n]
 		return rest[n:]
 	case kind == reflect.Slice:
 		n, rest := readLength(data, shortList, list16)
-		v.Set(reflect.MakeSlice(v.Type(), n, n))
+		l.at(p).Set(reflect.MakeSlice(l.typ, n, n))
 		for i := range n {
-			rest = l.element.read(rest, v.Index(i))
+			rest = l.element.read(rest, l.item(p, i))
 		}
 		return rest
 	case kind == reflect.Pointer:
-		v.Set(reflect.New(v.Type().Elem()))
-		return l.element.read(data, v.Elem())
+		*(*unsafe.Pointer)(p) = reflect.New(l.element.typ).UnsafePointer()
+		return l.element.read(data, *(*unsafe.Pointer)(p))
 	case kind == reflect.Struct:
 		_, rest := readLength(data, shortList, list16)
 		for _, f := range l.fields {
-			rest = f.read(rest, v.FieldByIndex(f.index))
+			rest = f.read(rest, unsafe.Add(p, f.offset))
 		}
 		return rest
+	case kind == timeKind && first == shortText+8:
+		n, rest := readNumber(data[1:], 8)
+		*(*time.Time)(p) = time.Unix(int64(n%(1<<secondBits)), int64(n>>secondBits)).UTC()
+		return rest
 	default:
-		return decodeSlowly(data, v.Addr().Interface())
+		return decodeSlowly(data, l.at(p).Addr().Interface())
 	}
 	return data[1:]
 }

@@ -48,7 +48,7 @@ func (i image) Release()                            {}
 type indexedSink interface{ index() uint64 }
 
 func (i image) Persist(sink raft.SnapshotSink) error {
-	if _, err := sink.Write(encode(image{sink.(indexedSink).index(), i.Data})); err != nil {
+	if _, err := sink.Write(encode(&image{sink.(indexedSink).index(), i.Data})); err != nil {
 		return err
 	}
 	return sink.Close()

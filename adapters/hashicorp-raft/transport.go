@@ -22,7 +22,8 @@ var requests = map[string]any{
 var errRemote = errors.New("the server has returned an error")
 
 func (n *node) message(to raft.ServerAddress, kind string, request any, data []byte, at position) goroutines.Message {
-	return goroutines.Message{Body: encode(kind, request, data, at, moveOf(to)), Label: n.host.Label(kind, request)}
+	move := moveOf(to)
+	return goroutines.Message{Body: encode(&kind, request, &data, &at, &move), Label: n.host.Label(kind, request)}
 }
 
 func (n *node) call(to raft.ServerAddress, kind string, request, reply any, data ...byte) error {
