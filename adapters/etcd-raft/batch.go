@@ -4,6 +4,7 @@
 package main
 
 import (
+	"go.etcd.io/raft/v3"
 	pb "go.etcd.io/raft/v3/raftpb"
 	"raftsim"
 )
@@ -27,4 +28,28 @@ func (n *node) proposeChange(change pb.ConfChangeI) error {
 
 func (n *node) proposeBatch(entries ...entry) error {
 	return n.raft.Step(own(&pb.Message{Type: ref(pb.MsgProp), From: ref(n.raft.BasicStatus().ID), Entries: entries}))
+}
+
+// A retry holds a change that this leader has appended, but has not applied.
+type retry struct {
+	change        pb.ConfChangeI
+	term, applied uint64 // As of the last attempt.
+	left          int
+}
+
+const retriesMax = 4 // Each refusal appends an empty entry.
+
+// retryChange proposes the change again whenever entries before it have been applied, and the library must refuse it.
+// raftsim's own requests seldom arrive between two entries of a batch.
+func (n *node) retryChange() {
+	r := &n.retry
+	if r.left == 0 {
+		return
+	}
+	if s := n.raft.BasicStatus(); s.RaftState != raft.StateLeader || val(s.Term) != r.term {
+		r.left = 0
+	} else if s.Applied > r.applied {
+		r.applied, r.left = s.Applied, r.left-1
+		_ = n.raft.ProposeConfChange(r.change)
+	}
 }

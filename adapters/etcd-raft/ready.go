@@ -25,6 +25,7 @@ func (n *node) handleReadys() {
 		for _, read := range ready.ReadStates {
 			n.machine.AwaitIndex(binary.LittleEndian.Uint64(read.RequestCtx), read.Index)
 		}
+		n.retryChange()
 	}
 }
 
@@ -183,6 +184,7 @@ func (n *node) apply(e entry) {
 		n.machine.Apply(val(e.Index), e.Data)
 		return
 	}
+	n.retry = retry{}
 	n.conf = own(n.raft.ApplyConfChange(changeOf(e)))
 	n.machine.Apply(val(e.Index), nil)
 	s, m := n.raft.BasicStatus(), members(n.conf)
