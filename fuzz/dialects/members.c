@@ -121,9 +121,9 @@ static void step_down_if_removed(struct raft *r) {
 
 /* The leader ends a joint configuration before the core's next step, in which the core would. */
 static void apply_members(struct layer *l, const struct item *event) {
+    (void)event;
     struct raft *r = raft_of(l);
     if (r->members_index == UINT64_MAX) r->members_index = layer_find_members(r, r->last);
-    if (event->type == EVENT_START) commit_earlier_members(l);
     for (bool is_due = true; is_due && !l->wrapper->has_exited;) {
         const struct raft_members applied = layer_members_at(r, r->commit);
         is_due = memcmp(&applied, &r->members, sizeof applied) != 0;
@@ -137,10 +137,20 @@ static void apply_members(struct layer *l, const struct item *event) {
     step_down_if_removed(r);
 }
 
+/* Until the first event after its start, the node reports the configuration of its snapshot. */
+static bool take_applied(struct layer *l, struct item *item) {
+    if (!l->flag && item->type != EVENT_START && item->type < CALL_SEND) {
+        l->flag = true;
+        commit_earlier_members(l);
+        apply_members(l, item);
+    }
+    return begin_change(l, item);
+}
+
 /* A node may exit within an event, before apply_members(). */
 static void report_applied(const struct layer *l, struct host_status *out) {
     const struct raft_members applied = layer_members_at(raft_of(l), raft_of(l)->commit);
     out->members = (struct host_members){applied.voters, applied.outgoing, applied.learners};
 }
 const struct hooks applied_members = {
-    .take = begin_change, .after = apply_members, .status = report_applied};
+    .take = take_applied, .after = apply_members, .status = report_applied};

@@ -51,9 +51,13 @@ static void follow_applied(struct checks *k, struct observation *o) {
             find_applied_members(k, o, &members);
         o->is_quiet = false;
     }
-    /* After a restart it may report an old configuration, until it has applied its log again. */
-    n->election_config_index =
-        n->config_index > o->after->commit ? n->config_index : o->after->commit;
+    /* After a restart it may report an old configuration and commit index, until it has applied its log
+     * again. Only its next election shows whether it has forgotten them. */
+    const struct node_view *v = o->after;
+    const uint64_t shown = n->config_index > v->commit ? n->config_index : v->commit;
+    if (v->role != NODE_FOLLOWER || shown > n->election_config_index)
+        n->election_config_index = shown;
+    else if (n->election_config_index > v->last) n->election_config_index = v->last;
 }
 
 static inline __attribute__((always_inline)) void follow_status(struct checks *k,
