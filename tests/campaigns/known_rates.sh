@@ -13,8 +13,10 @@ write() { printf '\357\273\277# rate 1/2 | kept\r\n\r\ncommit-quorum/* | rate of
 write '' 'rate 5/6' '' >known
 chmod 640 known
 exits 0 run "$@" --seeds 1..100 --known known --update-rates --format json
-runs=$(query summary.known)
-write " | rate $runs/100 $options" "rate 0/100 $options" " | rate 0/100 $options" >expected
+runs=$(query 'summary.known_entries["commit-quorum/*"] | .runs - .unrated_runs')
+seeds=$(query 'summary | .runs - .sometimes["run of the adversary"]')
+holds "$runs < summary.known and $seeds < 100"
+write " | rate $runs/$seeds $options" "rate 0/$seeds $options" " | rate 0/$seeds $options" >expected
 cmp known expected || fail "the rewritten file differs: $(cat known)"
 equal "$(stat -c %a known)" 640 "the permissions"
 expect_json 0 'records("warning") == [] and summary.known > 0' run "$@" --seeds 101..200 --known known
@@ -39,7 +41,7 @@ cmp known expected || fail "the file was changed"
 # An excess fails the campaign in every format. Shards leave the test to the merge, which needs no file.
 set -- "$@" --seeds 1..100 --known known
 echo "commit-quorum/* | rare | | rate 10/1000 $options" >known
-excess="commit-quorum/* accepted $runs of 100 runs, but its rate 10/1000 predicts 1.0"
+excess="commit-quorum/* accepted $runs of $seeds runs, but its rate 10/1000 predicts 0.6"
 expect 1 "known:1: $excess" run "$@" --no-shrink --junit excess.xml
 valid_junit excess.xml
 has excess.xml '<failure type="rate"'
@@ -52,6 +54,11 @@ done
 expect 1 "$excess" merge 1.json 2.json
 prints "--node hosted:C15"
 exits 0 merge 1.json 2.json --known expected
+
+# A merge that accepts the findings itself leaves out the same runs.
+exits 1 run --node hosted:C15 --check commit-quorum --steps 300 --seeds 1..100 --keep-going --no-shrink --format json
+cp out all.json
+expect 1 "$excess" merge all.json --known known
 
 # A rate says nothing about other options.
 expect 0 "warning: the rates that were measured with $options are not checked in a campaign with --nodes 3 $options" run "$@" --nodes 3

@@ -21,8 +21,9 @@ for seed in 1 2 3 4; do
     digest $seed swarm 3..5 naive
     digest $seed load 3..5 raft
     digest $seed independent 1..9 raft
+    digest $seed adversary 3..7 raft
 done >"$out"
-[ "$(wc -l <"$out")" -eq 32 ]
+[ "$(wc -l <"$out")" -eq 36 ]
 if [ "$mode" = --rewrite ]; then
     cp "$out" "$golden"
 else

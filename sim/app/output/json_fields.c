@@ -142,9 +142,10 @@ static const struct field summary_rows[] = {
                                "of the `slow-seed` warnings"},
     {"steps, events", "the totals of all runs"},
     {"findings, failures, steps_per_failure", "findings that were reported; runs that failed"},
-    {"known, known_entries", "runs that ended in a known finding, which are not failures; for each "
-                             "pattern and its conditions, the `reason`, the `runs`, their first "
-                             "`seeds`, and any `rate` with its `runs`, `seeds` and `options`"},
+    {"known, known_entries",
+     "runs that ended in a known finding, which are not failures; for each "
+     "pattern and its conditions, the `reason`, the `runs`, their first "
+     "`seeds`, the `unrated_runs`, and any `rate` with its `runs`, `seeds` and `options`"},
     {"continued", "runs that continued past a harmless finding; `known_entries` counts them too"},
     {"undecided, first_undecided", "runs that ended at a limit of raftsim, and are no failures; "
                                    "the `seed` and `reason` of the first, or `null`"},

@@ -76,6 +76,7 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
     json_begin_object(w, e->name);
     json_put_string(w, "reason", e->reason);
     json_put_uint(w, "runs", e->count);
+    json_put_uint(w, "unrated_runs", e->unrated);
     json_begin_array(w, "seeds");
     for (uint32_t i = 0; i < e->seed_count; i++) json_put_uint(w, NULL, e->seeds[i]);
     json_close(w);

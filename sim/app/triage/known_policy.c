@@ -218,15 +218,16 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
         known_rates_update(c, r, v);
         return;
     }
+    const uint64_t seeds = known_rate_seeds(c, &r->tally);
     const bool is_testable = known_rates_are_testable(c, r, v);
     for (size_t i = 0; i < list->count; i++) {
         struct known_entry *entry = &list->entries[i];
         char advice[2 * OUTPUT_COMMAND_MAX];
         struct text t = text_begin(advice, sizeof advice);
-        entry->is_excessive = is_testable && known_rate_is_exceeded(list, entry, r->tally.runs);
+        entry->is_excessive = is_testable && known_rate_is_exceeded(list, entry, seeds);
         if (!entry->is_excessive && !known_rate_is_surprising(entry)) continue;
         investigate(context, entry, &t);
-        known_rate_report(list, entry, r->tally.runs, advice, v);
+        known_rate_report(list, entry, seeds, advice, v);
     }
 }
 

@@ -59,8 +59,8 @@ struct choice_probabilities {
     struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
 
-enum { CHOICE_LABELS_MAX = 128 };
-static_assert((int)CHOICE_LABEL_COUNT <= (int)CHOICE_LABELS_MAX, "a set of labels is two words");
+enum { CHOICE_LABELS_MAX = 192 };
+static_assert((int)CHOICE_LABEL_COUNT <= (int)CHOICE_LABELS_MAX, "a set of labels is three words");
 
 /* A source of answers. It is a plain value; the arrays that it points to must outlive it. */
 struct choices {
@@ -91,17 +91,19 @@ struct choices {
 /* The initialiser of a source whose every answer is 0. */
 #define CHOICES_NONE                                                                               \
     {                                                                                              \
-        .defaults = { UINT64_MAX, UINT64_MAX }                                                     \
+        .defaults = { UINT64_MAX, UINT64_MAX, UINT64_MAX }                                         \
     }
 
 /* From here on every answer is 0. */
 static inline void choice_end_faults(struct choices *c) {
-    c->defaults[0] = c->defaults[1] = UINT64_MAX;
+    c->defaults[0] = c->defaults[1] = c->defaults[2] = UINT64_MAX;
     c->phases_left = 0;
 }
 
 /* Undoes choice_end_faults(): the source is asked about every label. */
-static inline void choice_ask_all(struct choices *c) { c->defaults[0] = c->defaults[1] = 0; }
+static inline void choice_ask_all(struct choices *c) {
+    c->defaults[0] = c->defaults[1] = c->defaults[2] = 0;
+}
 
 /* Undoes choice_end_faults() for a source that was `before` then. Its phases count from `steps`. */
 void choices_resume(struct choices *c, const struct choices *before, uint32_t steps);
@@ -114,13 +116,14 @@ static inline void choices_reach(struct choices *c, uint64_t steps) {
 }
 
 /* True if all these labels have the answer 0, for which the source is not asked and nothing is
- * recorded. For a constant list, this compiles to two comparisons. */
+ * recorded. For a constant list, this compiles to a comparison for each word that it uses. */
 static inline bool choices_are_off(const struct choices *c, const enum choice_label *labels,
                                    size_t count) {
     uint64_t set[CHOICE_LABELS_MAX / 64] = {0};
 #pragma GCC unroll 16
     for (size_t i = 0; i < count; i++) set[labels[i] / 64] |= (uint64_t)1 << labels[i] % 64;
-    return (set[0] & ~c->defaults[0]) == 0 && (set[1] & ~c->defaults[1]) == 0;
+    return (set[0] & ~c->defaults[0]) == 0 && (set[1] & ~c->defaults[1]) == 0 &&
+           (set[2] & ~c->defaults[2]) == 0;
 }
 
 /* Answers in [0, bound). If only one answer is possible, the source is not asked and nothing is

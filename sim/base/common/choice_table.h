@@ -109,8 +109,8 @@ struct choice_row {
     ROW(VICTIM, "victim", PARAMETER, .is_uniform = true)                                           \
     /* The fault at a critical moment (none). */                                                   \
     ROW(MOMENT, "moment", DISTURBANCE, .range = {3, {1, 3, 10, 30}})                               \
-    /* 1: packets long in flight to a leader arrive now. */                                        \
-    ROW(LATE, "late", DISTURBANCE, .range = {2, {3, 10, 20, 40}})                                  \
+    /* Retired. */                                                                                 \
+    ROW(LATE, "late", DISTURBANCE)                                                                 \
     /* The node whose disk hangs (none). */                                                        \
     ROW(HANG, "hang", FAULT, .crashy = 3, .range = {3, {1, 3, 10, 30}})                            \
     /* Microseconds (1). */                                                                        \
@@ -248,8 +248,8 @@ struct choice_row {
     ROW(HOLD_TIME, "hold-time", PARAMETER, .is_uniform = true)                                     \
     /* 1: a leader that was once deposed during a change must remove a voter at the end. */        \
     ROW(FINAL_RETURN, "final-return", PARAMETER, .percent = 90, .is_scripted = true)               \
-    /* 1: with leases, the clients turn to the old leader as its successor wins. */                \
-    ROW(REDIRECT_BACK, "rush-back", PARAMETER, .percent = 90, .is_scripted = true)                 \
+    /* Retired. */                                                                                 \
+    ROW(REDIRECT_BACK, "rush-back", DISTURBANCE)                                                   \
     /* The episode that ends the fault phase (none). */                                            \
     ROW(EPISODE, "episode", DISTURBANCE)                                                           \
     /* The follower that it is about. */                                                           \
@@ -289,7 +289,93 @@ struct choice_row {
     ROW(INTERRUPT_WRITES, "interrupt-writes", DISTURBANCE, .crashy = 30,                           \
         .range = {3, {20, 40, 60, 80}}, .is_scripted = true)                                       \
     /* 1: the warm-up follows the fault phase. */                                                  \
-    ROW(LATE_WARM_UP, "late-warm-up", PARAMETER, .is_scripted = true)
+    ROW(LATE_WARM_UP, "late-warm-up", PARAMETER, .is_scripted = true)                              \
+    /* 1: a follower is down during the warm-up. */                                                \
+    ROW(WARM_UP_AWAY, "warm-up-away", PARAMETER)                                                   \
+    /* 1: the fault phase consists of moves. The remaining labels are those of the adversary. */   \
+    ROW(ADVERSARY, "adversary", DISTURBANCE)                                                       \
+    /* The kind of move that is drawn (waiting). */                                                \
+    ROW(MOVE_KIND, "move-kind", PARAMETER, .is_uniform = true)                                     \
+    /* 1: a drawn move of this kind is made. */                                                    \
+    ROW(MOVE_WAIT, "move-wait", PARAMETER)                                                         \
+    ROW(MOVE_ELECT, "move-elect", PARAMETER)                                                       \
+    ROW(MOVE_STAND, "move-stand", PARAMETER)                                                       \
+    ROW(MOVE_WRITE, "move-write", PARAMETER)                                                       \
+    ROW(MOVE_FORWARD, "move-forward", PARAMETER)                                                   \
+    ROW(MOVE_HEARTBEAT, "move-heartbeat", PARAMETER)                                               \
+    ROW(MOVE_READ, "move-read", PARAMETER)                                                         \
+    ROW(MOVE_SESSIONS, "move-sessions", PARAMETER)                                                 \
+    ROW(MOVE_CHANGE, "move-change", PARAMETER)                                                     \
+    ROW(MOVE_TRANSFER, "move-transfer", PARAMETER)                                                 \
+    ROW(MOVE_COMPACT, "move-compact", PARAMETER)                                                   \
+    ROW(MOVE_RESTART, "move-restart", PARAMETER)                                                   \
+    /* 1: no node leads, so the next move is an election. */                                       \
+    ROW(REPLACE_LEADER, "replace-leader", PARAMETER, .percent = 50)                                \
+    /* 1: the next actor is the node whose change has interrupted the last move. */                \
+    ROW(FOLLOW_UP, "follow-up", PARAMETER, .percent = 60)                                          \
+    /* 1: instead, another node asks for its vote. */                                              \
+    ROW(CHALLENGE, "challenge", PARAMETER)                                                         \
+    /* 1: the preferred node is chosen, as an actor or for a group. */                             \
+    ROW(PREFER, "prefer", PARAMETER)                                                               \
+    /* Otherwise, the node that is chosen (the first suitable one). */                             \
+    ROW(MOVE_NODE, "move-node", PARAMETER, .is_uniform = true)                                     \
+    /* The shape of a group (all nodes). */                                                        \
+    ROW(GROUP, "group", PARAMETER, .is_uniform = true)                                             \
+    /* 1: only a bare quorum takes part in an election. */                                         \
+    ROW(BARE_ELECTION, "bare-election", PARAMETER, .percent = 85)                                  \
+    /* 1: a candidate that is behind in its term stands twice. */                                  \
+    ROW(STAND_TWICE, "stand-twice", PARAMETER, .percent = 75)                                      \
+    /* 1: a heartbeat reaches only one follower, whose log differs. */                             \
+    ROW(REPAIR, "repair", PARAMETER, .percent = 60)                                                \
+    /* 1: a write has one more command. */                                                         \
+    ROW(BURST, "burst", PARAMETER)                                                                 \
+    /* 1: a membership change may leave fewer than three voters. */                                \
+    ROW(FEW_VOTERS, "few-voters", PARAMETER)                                                       \
+    /* 1: after its effect, a move lasts for another heartbeat interval. */                        \
+    ROW(LINGER, "linger", PARAMETER)                                                               \
+    /* The events for which a group runs freely (the fewest). */                                   \
+    ROW(WAIT_EVENTS, "wait-events", PARAMETER, .is_uniform = true)                                 \
+    /* 1: the node may restart again before its role or log has changed. */                        \
+    ROW(RESTART_TWICE, "restart-twice", PARAMETER, .percent = 15)                                  \
+    /* 1: a rare, or a common, change of a node's role or log interrupts the move. */              \
+    ROW(STOP_AT_RARE, "stop-at-rare", PARAMETER)                                                   \
+    ROW(STOP_AT_COMMON, "stop-at-common", PARAMETER)                                               \
+    /* 1: that node becomes the preferred one. */                                                  \
+    ROW(NEW_PREFERRED, "new-preferred", PARAMETER)                                                 \
+    /* 1: a node of the group completes no sync in this move. */                                   \
+    ROW(SLOW_DISK, "slow-disk", PARAMETER)                                                         \
+    /* 1: nor does it in the next move. */                                                         \
+    ROW(STAY_SLOW, "stay-slow", PARAMETER, .percent = 75)                                          \
+    /* 1: a packet is held as it is due, or as its move has left it in flight. */                  \
+    ROW(HOLD_PACKET, "hold-packet", PARAMETER)                                                     \
+    ROW(HOLD_LEFTOVER, "hold-leftover", PARAMETER)                                                 \
+    /* 1: the other packets that were left in flight are lost. */                                  \
+    ROW(LOSE_LEFTOVERS, "lose-leftovers", PARAMETER, .percent = 60)                                \
+    /* 1: a node of the group may get packets that are held for it. */                             \
+    ROW(LATE_PACKETS, "late-packets", PARAMETER, .percent = 40)                                    \
+    /* 1: it gets this one, in the role for which it was meant, or in another role. */             \
+    ROW(RELEASE, "release", PARAMETER, .percent = 50)                                              \
+    ROW(RELEASE_ODD, "release-odd", PARAMETER, .percent = 5)                                       \
+    /* The packets that outlive this move: its replies or its requests (none). */                  \
+    ROW(OUTLIVE, "outlive", PARAMETER)                                                             \
+    /* How one end then forgets the request (it does not). */                                      \
+    ROW(FORGET, "forget", PARAMETER, .percent = 90)                                                \
+    /* 1: all nodes then get a write. */                                                           \
+    ROW(OUTDATE, "outdate", PARAMETER, .percent = 70)                                              \
+    /* 1: that move is repeated now. */                                                            \
+    ROW(REPEAT_MOVE, "repeat-move", PARAMETER, .percent = 50)                                      \
+    /* 1: its actor cannot repeat it, and never will. */                                           \
+    ROW(GIVE_UP, "give-up", PARAMETER, .percent = 15)                                              \
+    /* 1: the node crashes between the writes with which it handles this packet. */                \
+    ROW(SPLIT, "split", PARAMETER)                                                                 \
+    /* The syncs that it completes first (one). */                                                 \
+    ROW(SPLIT_SYNCS, "split-syncs", PARAMETER)                                                     \
+    /* The effect after them before which it crashes (the first). */                               \
+    ROW(SPLIT_POINT, "split-point", PARAMETER)                                                     \
+    /* 1: the packet arrives again after the restart. */                                           \
+    ROW(SPLIT_RETRY, "split-retry", PARAMETER, .percent = 85)                                      \
+    /* 1: in the next move, another node asks for its vote. */                                     \
+    ROW(RIVAL, "rival", PARAMETER, .percent = 50)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

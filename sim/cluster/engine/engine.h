@@ -19,6 +19,9 @@ const struct step_record *cluster_reset(struct cluster *c, const struct cluster_
  * valid until the next call. */
 const struct step_record *cluster_step(struct cluster *c);
 
+/* fault_keep_follower_away() between two events. The checks must observe the record. */
+const struct step_record *cluster_remove_follower(struct cluster *c);
+
 /* Ends the faults: links heal, and nodes resume and restart. Some choices about the liveness phase are
  * taken; every later choice has its default answer. Chosen nodes stay outside; the others, the
  * live quorum, hold a quorum of every configuration that is still in any log. A node outside is cut off

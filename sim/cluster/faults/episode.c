@@ -100,14 +100,6 @@ static bool has_stepped_down(const struct cluster *c) {
     return cluster_view(c, c->episode.leader)->role != NODE_LEADER;
 }
 
-static bool has_compacted(const struct cluster *c) {
-    return cluster_view(c, c->episode.leader)->snapshot.index > c->episode.index;
-}
-
-static bool has_installed(const struct cluster *c) {
-    return cluster_view(c, c->episode.follower)->snapshot.index > c->episode.index;
-}
-
 /* By then the leases that a crashed node has promised have expired, and its peers have synced. */
 static bool may_wipe(const struct cluster *c) {
     return c->config.lease_us == 0 ? after_heartbeats(c) : has_passed(c, c->config.election_us_max);
@@ -242,27 +234,6 @@ static void leave_behind(struct cluster *c) {
     write_entries(c, LAG_ENTRIES);
 }
 
-static void compact(struct cluster *c) {
-    node_id id = newest_leader(c);
-    c->episode.index = cluster_view(c, c->episode.follower)->last;
-    if (cluster_listens(c, id) && !c->processes[id].is_compacting && fault_may_compact(c, id))
-        action_perform(c, &(struct action){.type = ACTION_SNAPSHOT, .node = id});
-}
-
-static void restart_follower(struct cluster *c) { bring_up(c, c->episode.follower); }
-
-/* Until its next entry arrives, only the follower's snapshot says how up-to-date it is. It is asked for
- * its vote by the node that is still behind, or else it is a candidate itself. */
-static void start_election(struct cluster *c) {
-    const struct episode *e = &c->episode;
-    if (e->second == 0) {
-        fault_favour_candidate(c, e->follower, e->leader);
-        return;
-    }
-    cut_off(c, node_bit(e->follower) | node_bit(e->second));
-    bring_up(c, e->second);
-}
-
 static void crash_holder(struct cluster *c) {
     struct episode *e = &c->episode;
     node_set holders = followers_of(c, e->leader);
@@ -327,7 +298,10 @@ static void write_at_successor(struct cluster *c) {
 }
 
 static void compact_if_chosen(struct cluster *c) {
-    if (c->episode.compacts) compact(c);
+    const node_id id = newest_leader(c);
+    if (!c->episode.compacts || !cluster_listens(c, id) || c->processes[id].is_compacting) return;
+    if (fault_may_compact(c, id))
+        action_perform(c, &(struct action){.type = ACTION_SNAPSHOT, .node = id});
 }
 
 /* The log regains its length on one voter too few, so only the old replies could commit it. */
@@ -375,12 +349,6 @@ static const struct episode_step only_learners[] = {
     {is_calm, note_calm}, {at_once, demote_follower}, {after_heartbeats, isolate_with_learners},
     {has_stepped_down, episode_end}};
 
-/* An election follows at once when a snapshot has replaced the log of a follower. */
-static const struct episode_step early_election[] = {
-    {is_calm, note_calm}, {at_once, leave_behind}, {has_commits, compact},
-    {has_compacted, restart_follower}, {has_installed, start_election},
-    {after_elections, episode_end}};
-
 /* A follower fails to write one request while later ones are in flight. Any other fault would reset what
  * its leader believes about it. */
 static const struct episode_step failed_write[] = {
@@ -407,7 +375,6 @@ enum kind {
     TRUNCATED_TAIL,
     REPLACED_TAIL,
     LEARNERS,
-    ELECTION,
     FAILED_WRITE,
     EMPTY_VOTER,
     KIND_COUNT
@@ -422,7 +389,6 @@ static const struct episode_step *steps_of(const struct cluster *c, enum kind ki
     case TRUNCATED_TAIL: return lost_tail;
     case REPLACED_TAIL: return has_snapshots(c) ? lost_tail : NULL;
     case LEARNERS: return has_changes ? only_learners : NULL;
-    case ELECTION: return has_snapshots(c) && may_crash ? early_election : NULL;
     case FAILED_WRITE: return c->config.file_errors != 0 && may_crash ? failed_write : NULL;
     case EMPTY_VOTER: return empty_voter;
     default: return NULL;

@@ -72,6 +72,20 @@ void fault_stop(struct cluster *c, node_id id) {
     action_perform(c, &stop);
 }
 
+void fault_keep_follower_away(struct cluster *c) {
+    const node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    if (leader == 0) return;
+    const struct node_members m = cluster_members(c, leader);
+    FOR_EACH_NODE (id, m.voters & cluster_electors(c) & ~node_bit(leader)) {
+        if (!cluster_is_working_quorum(c, &m, cluster_electors(c) & ~node_bit(id))) continue;
+        cluster_cover(c, COVERAGE_WARM_UP_AWAY);
+        if (node_may_crash(c->impl)) fault_crash(c, id);
+        else fault_isolate(c, id);
+        queue_remove(&c->queue, event_key(EVENT_RESTART, id));
+        return;
+    }
+}
+
 /* A paused node must resume before it is paused again; otherwise the only node of a cluster might
  * never take a step. */
 void fault_pause(struct cluster *c, node_id id) {

@@ -25,6 +25,9 @@ void fault_crash(struct cluster *c, node_id id);
 void fault_pause(struct cluster *c, node_id id);
 /* The node crashes if it is alive, and does not restart by itself. */
 void fault_stop(struct cluster *c, node_id id);
+/* A follower that its leader can do without is down until the liveness phase. If the node must not crash,
+ * it is cut off instead. */
+void fault_keep_follower_away(struct cluster *c);
 /* The disk hangs for a chosen time. */
 void fault_hang(struct cluster *c, node_id id);
 /* True if the node takes snapshots, and may have applied something since its last one. */

@@ -29,14 +29,6 @@ static void handle_election(struct cluster *c, node_id id) {
     }
 }
 
-/* A voter that has broken its promise lets a successor win while the old leader still has its lease. That
- * leader is deposed by the reply to its next heartbeat, and clients seldom read before then. */
-static void redirect_to_old_leader(struct cluster *c, node_id successor) {
-    node_id old = cluster_leader(c, cluster_ids(c) & ~node_bit(successor));
-    if (old != 0 && choice_take(c->choices, CHOICE_REDIRECT_BACK, old, 2) != 0)
-        client_redirect_all(c, old);
-}
-
 /* The reply to a packet of an earlier term must not confirm a read. A late packet arrives only once,
  * and seldom in the round of heartbeats that has its number. Copies of it arrive in many rounds. The
  * late packet may be the leader's, or the reply to it. */
@@ -178,19 +170,8 @@ static bool handle_new_leader(struct cluster *c, node_id id) {
     if (choice_take(c->choices, CHOICE_REDIRECT, id, 2) != 0) {
         cluster_cover(c, COVERAGE_REDIRECT);
         client_redirect_all(c, id);
-    } else if (c->config.lease_us > 0) {
-        redirect_to_old_leader(c, id);
     }
     return false;
-}
-
-/* A late reply from an earlier term of the same leader is dangerous when that node has just become leader
- * again, or when its log has grown to the length that it had in that term. */
-static void handle_moment(struct cluster *c, enum moment moment, node_id id) {
-    if (moment == MOMENT_OFFICE && handle_new_leader(c, id)) return;
-    bool has_grown = moment == MOMENT_OFFICE || moment == MOMENT_MINORITY;
-    if (has_grown && choice_take(c->choices, CHOICE_LATE, id, 2) != 0) fault_expedite(c, id);
-    choose_fault(c, moment, id);
 }
 
 /* ---- a step ---- */
@@ -205,7 +186,8 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
     if (c->effects.save_snapshot) handle_snapshot(c, id);
     if (!c->processes[id].is_alive) return;
     enum moment moment = moment_of(c, id, type);
-    if (moment != MOMENT_NONE) handle_moment(c, moment, id);
+    if (moment == MOMENT_NONE || (moment == MOMENT_OFFICE && handle_new_leader(c, id))) return;
+    choose_fault(c, moment, id);
 }
 
 /* Many runs have none of these faults, and need not look for moments. The list must name the first
@@ -213,9 +195,8 @@ __attribute__((noinline)) static void examine_step(struct cluster *c, enum event
 void moment_inject_faults(struct cluster *c, enum event_type type) {
     static const enum choice_label labels[] = {
         CHOICE_RESTART_VOTERS,   CHOICE_ECHO,     CHOICE_LATE_AT_READ, CHOICE_SNAPSHOT_FAULT,
-        CHOICE_CRASH_NEW_LEADER, CHOICE_REDIRECT, CHOICE_LATE,         CHOICE_MOMENT};
+        CHOICE_CRASH_NEW_LEADER, CHOICE_REDIRECT, CHOICE_MOMENT};
     if (c->isolation.node != 0) isolation_after_step(c);
-    if (c->config.lease_us > 0 ||
-        !choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
+    if (!choices_are_off(c->choices, labels, sizeof labels / sizeof labels[0]))
         examine_step(c, type);
 }

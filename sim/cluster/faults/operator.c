@@ -146,6 +146,27 @@ void operator_demote(struct cluster *c, node_id leader, node_id id) {
     request_change(c, leader);
 }
 
+/* Many draws name a node that already has its new role, or one that may not get it. */
+bool operator_change_now(struct cluster *c, node_id leader, uint32_t voters_min) {
+    enum { DRAWS_MAX = 8 };
+    const struct node_members m = cluster_members(c, leader);
+    struct action *change = &c->operator.request;
+    if (voters_min > node_set_count(m.voters)) voters_min = node_set_count(m.voters);
+    for (uint32_t i = 0; i < DRAWS_MAX; i++) {
+        choose_change(c, leader);
+        if (c->operator.tries == 0) continue;
+        c->operator.tries = 0;
+        change->node = leader;
+        const node_set voters = change->u.wanted.voters;
+        if (voters == m.voters && change->u.wanted.learners == m.learners) continue;
+        if (node_set_count(voters) < voters_min || !is_allowed(c, change)) continue;
+        c->operator.tries = 1;
+        request_change(c, leader);
+        return true;
+    }
+    return false;
+}
+
 /* Returns false if no transfer was chosen. */
 static bool request_transfer(struct cluster *c, node_id leader) {
     if (!(c->impl->supports & NODE_HAS_TRANSFERS)) return false;

@@ -355,16 +355,25 @@ void client_pause(struct cluster *c, uint64_t more_us) {
     }
 }
 
+static void redirect(struct cluster *c, uint32_t number, node_id leader) {
+    struct client *client = &c->clients[number];
+    client->leader = client->turn = leader;
+    client->is_named = false;
+    client->retry_us = number == 0 ? c->clock_us + patience_us(c) : 0;
+    if (client->wait == CLIENT_READ) client->wait = CLIENT_IDLE;
+}
+
+void client_ask_now(struct cluster *c, uint32_t number, node_id leader) {
+    redirect(c, number, leader);
+    pursue(c, number);
+}
+
 void client_redirect_all(struct cluster *c, node_id leader) {
     struct event events[CONFIG_CLIENTS_MAX + 1];
     uint32_t count = take_events(c, events);
     for (uint32_t i = 0; i < count; i++) {
         uint32_t number = events[i].item;
-        struct client *client = &c->clients[number];
-        client->leader = client->turn = leader;
-        client->is_named = false;
-        client->retry_us = number == 0 ? c->clock_us + patience_us(c) : 0;
-        if (client->wait == CLIENT_READ) client->wait = CLIENT_IDLE;
+        redirect(c, number, leader);
         schedule_item(c, 0, EVENT_CLIENT, number, 0);
     }
 }

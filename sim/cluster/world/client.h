@@ -21,6 +21,8 @@ bool client_may_ask(const struct cluster *c, node_id id);
 void client_pause(struct cluster *c, uint64_t more_us);
 /* All clients stop waiting, and send their next request or retry to that node at once. */
 void client_redirect_all(struct cluster *c, node_id leader);
+/* The same for one client with a session, whose request is part of the present event. */
+void client_ask_now(struct cluster *c, uint32_t number, node_id leader);
 /* Delivers the answers and the ends of reads that are in the step record. To be called after a
  * step. */
 void client_hear(struct cluster *c);

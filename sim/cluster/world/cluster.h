@@ -9,6 +9,7 @@
 #include <assert.h>
 
 #include "action.h"
+#include "adversary_state.h"
 #include "base/common/choice.h"
 #include "base/common/config.h"
 #include "base/common/coverage_point.h"
@@ -173,6 +174,7 @@ struct cluster {
     struct episode episode;
     node_set rolling; /* The nodes that a rolling restart has yet to shut down. */
     struct wipe wipe;
+    struct adversary adversary; /* sim/cluster/adversary */
 
     /* The world, which only actions change (perform.c). Arrays are by node id. */
     node_set gone;          /* Nodes that are down and do not restart. */

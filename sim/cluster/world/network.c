@@ -73,6 +73,7 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->source = source;
     p->target = target;
     p->is_copy = false;
+    p->withheld = WITHHELD_NO;
     p->next = 0;
     p->after = 0;
     p->order = 0;

@@ -1,6 +1,6 @@
 /* transport.h - the way of a packet: it is held back until a write is durable, leaves its node, is
  * lost, duplicated or delayed, and arrives or is dropped. Loss, duplication and delay are decided
- * here; only the end of the fault phase (live_quorum.c) and late packets at a new leader (moment.c) touch
+ * here; only the end of the fault phase (live_quorum.c) and some faults (moment.c, the adversary) touch
  * packets in flight besides. */
 #ifndef TRANSPORT_H
 #define TRANSPORT_H

@@ -49,7 +49,7 @@ uint32_t plan_cluster_size(uint32_t fraction, uint32_t min, uint32_t max) {
 /* The range, in percent, follows from the label's row in choice_table.h. This table has the labels
  * whose row has no range, or one that the focused profiles exceed by far. */
 static struct knob rate_knob(uint32_t label) {
-    static const struct knob special[CHOICE_LABEL_COUNT] = {
+    static const struct knob special[PLAN_LABELS] = {
         [CHOICE_EVENT] = {0, 12, 99, false},
         [CHOICE_CRASH] = {55, 2, 60, false},
         [CHOICE_PARTITION] = {20, 10, 80, false},
@@ -62,7 +62,7 @@ static struct knob rate_knob(uint32_t label) {
         [CHOICE_SNAPSHOT_FAULT] = {80, 2, 64, false},
         [CHOICE_CRASH_NEW_LEADER] = {88, 70, 99, true},
     };
-    if (label >= CHOICE_LABEL_COUNT) return (struct knob){0};
+    if (label >= PLAN_LABELS) return (struct knob){0};
     const struct choice_range *range = &choice_table[label].range;
     if (special[label].high != 0 || range->one_in == 0) return special[label];
     uint32_t zeros = 0;
@@ -82,7 +82,7 @@ static uint32_t rate_value(uint32_t label, uint8_t byte, const struct plan_limit
 
 static void apply_rates(const struct plan *plan, const struct plan_limits *limits,
                         struct choice_probabilities *probabilities) {
-    for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++)
+    for (uint32_t label = 0; label < PLAN_LABELS; label++)
         if (plan->rates[label] != 0 && plan_has_rate(label))
             probabilities->by_label[label] = rate_value(label, plan->rates[label], limits);
     assert(plan->phase_count <= CHOICE_PHASES_MAX);
@@ -203,7 +203,7 @@ static uint8_t draw_byte(uint64_t *random) { return (uint8_t)(1 + random_below(r
 void plan_draw_knobs(struct plan *plan, uint64_t *random) {
     for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
         plan->settings[i] = plan_has_setting(i) ? draw_byte(random) : 0;
-    for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++)
+    for (uint32_t i = 0; i < PLAN_LABELS; i++)
         plan->rates[i] = plan_has_rate(i) ? draw_byte(random) : 0;
 }
 
@@ -212,9 +212,19 @@ void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uin
     struct plan_phase *phase = &plan->phases[plan->phase_count++];
     *phase = (struct plan_phase){.step = step, .seed = (uint32_t)random_next(random)};
     for (uint32_t i = 0; i < change_count; i++) {
-        uint32_t label = random_below(random, CHOICE_LABEL_COUNT);
-        while (!plan_has_rate(label)) label = random_below(random, CHOICE_LABEL_COUNT);
+        uint32_t label = random_below(random, PLAN_LABELS);
+        while (!plan_has_rate(label)) label = random_below(random, PLAN_LABELS);
         phase->changes[i].label = (uint8_t)label;
         phase->changes[i].knob = draw_byte(random);
     }
+}
+
+void plan_reseed(struct plan *plan, uint64_t *random) {
+    if (plan->phase_count == 0 || plan->phases[0].step != 0) {
+        if (plan->phase_count < CHOICE_PHASES_MAX) plan->phase_count++;
+        for (uint32_t i = plan->phase_count - 1; i > 0; i--) plan->phases[i] = plan->phases[i - 1];
+        plan->phases[0] = (struct plan_phase){0};
+    }
+    for (uint32_t i = 0; i < plan->phase_count; i++)
+        plan->phases[i].seed = (uint32_t)random_next(random);
 }

@@ -1,5 +1,5 @@
 /* plan.h - a run before its settings and probabilities are computed: a seed of a profile, knobs that
- * replace what the profile draws, and phases. Campaigns draw plans, and the fuzzer adds phases.
+ * replace what the profile draws, and phases. Campaigns draw plans, and the fuzzer reseeds them.
  *
  * A knob is one byte for a setting or for the probability of a choice. The value 0 keeps what the
  * profile draws. The other values are spread over the useful range, whatever the other knobs are,
@@ -13,6 +13,10 @@
 
 /* The last knobs of the settings are those of the node's options. Only stored inputs of the fuzzer turn them. */
 enum { PLAN_SETTINGS_MAX = 64, PLAN_OPTIONS_FIRST = PLAN_SETTINGS_MAX - DECLARED_OPTIONS_KNOBS };
+
+/* An input of the fuzzer has room for so many rates. Only the first PLAN_LABELS labels may have a knob. */
+enum { PLAN_RATES_MAX = 128, PLAN_LABELS = CHOICE_LATE_WARM_UP + 1 };
+static_assert(PLAN_LABELS <= PLAN_RATES_MAX, "each knob has its byte");
 
 /* A phase begins at a step, restarts the random source, and may change some probabilities. A run is
  * the same up to that step with and without the phase. */
@@ -30,7 +34,7 @@ struct plan {
     /* Both arrays are indexed by numbers that never change, so plans can be stored. Bytes without a
      * knob are ignored. */
     uint8_t settings[PLAN_SETTINGS_MAX]; /* By the index in config_fields. */
-    uint8_t rates[CHOICE_LABELS_MAX];    /* By enum choice_label. */
+    uint8_t rates[PLAN_RATES_MAX];       /* By enum choice_label. */
     uint32_t phase_count;
     struct plan_phase phases[CHOICE_PHASES_MAX]; /* In the order of their steps. */
 };
@@ -49,6 +53,9 @@ void plan_draw_knobs(struct plan *plan, uint64_t *random);
 /* Appends a phase with a random seed and `change_count` random changes.
  * REQUIRES: there is room, and no earlier phase has a later step. */
 void plan_add_phase(struct plan *plan, uint32_t step, uint32_t change_count, uint64_t *random);
+
+/* Gives the plan other random numbers from its first event on. Its settings and rates stay. */
+void plan_reseed(struct plan *plan, uint64_t *random);
 
 /* Applies the knobs, the length and the phases to what the plan's profile has drawn. */
 void plan_apply(const struct plan *plan, const struct plan_limits *limits,

@@ -24,8 +24,13 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
         {"independent",
          "all settings and fault rates vary independently, so that every fault meets every "
          "feature; one seed in 32 uses all 63 ids, unless --set spares=3 prevents that"},
-    [PROFILE_MIXED] =
-        {"mixed", "the default: 4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
+    [PROFILE_ADVERSARY] = {"adversary",
+                           "chosen nodes are elected, get requests, compact and restart, "
+                           "while only chosen peers react, so that logs often conflict; below "
+                           "level 2, its seeds are those of mixed"},
+    [PROFILE_MIXED] = {"mixed",
+                       "the default: 5 seeds in 13 are of adversary; the others are "
+                       "4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
 };
 
 bool profile_find(const char *name, enum profile *out) {

@@ -17,6 +17,7 @@ enum profile {
     PROFILE_CHANGES,
     PROFILE_LOAD,
     PROFILE_INDEPENDENT,
+    PROFILE_ADVERSARY,
     PROFILE_MIXED, /* The last one: its runs are those of the others. */
     PROFILE_COUNT,
     PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/evidence/benchmarks.md. */
@@ -35,6 +36,8 @@ bool profile_find(const char *name, enum profile *out);
 enum { PROFILE_STEPS_MIN = 250, PROFILE_STEPS_MAX = 2000, PROFILE_LOAD_LENGTH = 4 };
 /* The period is prime, so that long runs are spread evenly over profiles and shards. */
 enum { PROFILE_WARM_UP_EVERY = 199, PROFILE_WARM_UP_FIRST = 150 };
+/* With the same period, these seeds end with a shorter warm-up that one follower misses. */
+enum { PROFILE_ABSENCE_FIRST = 50 };
 /* Within that range, one seed in so many has a snapshot of megabytes. This period is prime, too. */
 enum { PROFILE_LARGE_SNAPSHOT_EVERY = 1999, PROFILE_LARGE_SNAPSHOT_FIRST = 900 };
 
@@ -53,7 +56,8 @@ struct profile_request {
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
     bool has_slow_installs; /* It is one of host.h with snapshots, so `install-time` blocks it. */
     bool lacks_warm_ups;    /* The seeds that would have one are like all others. */
-    bool has_slow_reads;    /* It declares HOST_SLOW_READS. */
+    bool hides_logs; /* It is below level 2, so other profiles get the seeds of the adversary. */
+    bool has_slow_reads; /* It declares HOST_SLOW_READS. */
 };
 
 /* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */
@@ -62,6 +66,8 @@ static inline uint32_t profile_usual_nodes(const struct profile_request *request
     return request->nodes_min > usual ? request->nodes_min : usual;
 }
 
+/* The profile that a seed has, which differs from the one asked for only in PROFILE_MIXED. */
+enum profile profile_of(enum profile asked, uint64_t seed);
 /* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan);
 /* Computes the configuration, which is valid (config.h), and the probabilities of a plan. The plan's

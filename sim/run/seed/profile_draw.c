@@ -152,7 +152,8 @@ static void draw_base(struct draw *d, enum profile profile, uint64_t seed) {
     if (profile == PROFILE_CHANGES) draw_changes(d);
     if (profile == PROFILE_LOAD) draw_load(d);
     draw_snapshots(d, profile);
-    if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(d->request))
+    if (profile == PROFILE_ADVERSARY) draw_adversary(d);
+    else if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(d->request))
         set_percent(d, CHOICE_EPISODE, 35);
     set_percent(d, CHOICE_UPGRADE, 20); /* Asked only if there are two builds. */
     set_percent(d, CHOICE_OPTION, 50);
@@ -161,14 +162,26 @@ static void draw_base(struct draw *d, enum profile profile, uint64_t seed) {
 
 /* ---- plans ---- */
 
-/* The seeds of PROFILE_MIXED take turns: each is the same run as in the profile that it has. */
-static enum profile profile_of(enum profile asked, uint64_t seed) {
+/* The profiles with random faults take turns. */
+static enum profile random_profile(uint64_t seed) {
     static const enum profile turns[] = {
         PROFILE_SWARM, PROFILE_INDEPENDENT, PROFILE_READS, PROFILE_CHANGES,
         PROFILE_LOAD,  PROFILE_SWARM,       PROFILE_READS, PROFILE_CHANGES,
         PROFILE_SWARM, PROFILE_INDEPENDENT, PROFILE_READS, PROFILE_CHANGES,
         PROFILE_LOAD,  PROFILE_SWARM,       PROFILE_READS, PROFILE_INDEPENDENT};
-    return asked == PROFILE_MIXED ? turns[seed % (sizeof turns / sizeof turns[0])] : asked;
+    return turns[seed % (sizeof turns / sizeof turns[0])];
+}
+
+/* Each seed of PROFILE_MIXED is the same run as in the profile that it has. The adversary's period is
+ * prime, so that it takes evenly from the other profiles and from shards. It leaves them the rare seeds
+ * with a warm-up or a large snapshot. */
+enum profile profile_of(enum profile asked, uint64_t seed) {
+    enum { PERIOD = 13, TURNS = 1 << 2 | 1 << 4 | 1 << 7 | 1 << 9 | 1 << 12 };
+    if (asked != PROFILE_MIXED) return asked;
+    const bool is_special = seed % PROFILE_WARM_UP_EVERY == PROFILE_WARM_UP_FIRST ||
+                            seed % PROFILE_WARM_UP_EVERY == PROFILE_ABSENCE_FIRST ||
+                            seed % PROFILE_LARGE_SNAPSHOT_EVERY == PROFILE_LARGE_SNAPSHOT_FIRST;
+    return (TURNS >> seed % PERIOD & 1) && !is_special ? PROFILE_ADVERSARY : random_profile(seed);
 }
 
 /* A state that one mix of faults builds up, such as a long log on an isolated node, often breaks
@@ -182,8 +195,8 @@ static void draw_phases(struct draw *d, struct plan *plan) {
     }
 }
 
-void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan) {
-    enum profile profile = profile_of(request->profile, seed);
+static void draw_plan(const struct profile_request *request, enum profile profile, uint64_t seed,
+                      struct plan *plan) {
     struct cluster_config config;
     struct choice_probabilities probabilities;
     struct draw d = {.request = request, .config = &config, .probabilities = &probabilities};
@@ -192,6 +205,10 @@ void profile_plan(const struct profile_request *request, uint64_t seed, struct p
     if (profile == PROFILE_INDEPENDENT) plan_draw_knobs(plan, &d.random);
     uint32_t quarters = profile == PROFILE_INDEPENDENT ? 3 : profile == PROFILE_SWARM ? 1 : 0;
     if (between(&d, 0, 3) < quarters) draw_phases(&d, plan);
+}
+
+void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan) {
+    draw_plan(request, profile_of(request->profile, seed), seed, plan);
 }
 
 /* Only one node has the fault, because a start that takes steps lengthens every scenario. */
@@ -232,6 +249,28 @@ static void draw_warm_up(struct draw *d, const struct plan *plan) {
     set_percent(d, CHOICE_LATE_WARM_UP, 100);
 }
 
+/* A leader's windows and counters for one follower overflow only if that follower misses hundreds of
+ * commands. A snapshot or another leader would reset them, so half of these runs keep their logs, and
+ * all nodes are in the live quorum. */
+static void draw_absence(struct draw *d, const struct plan *plan) {
+    enum { ENTRIES_MIN = 260, ENTRIES_MAX = 400 };
+    struct cluster_config *config = d->config;
+    if (plan->seed % PROFILE_WARM_UP_EVERY != PROFILE_ABSENCE_FIRST) return;
+    if (!has_default_steps(d->request) || plan->profile < PROFILE_SWARM) return;
+    if (profile_usual_nodes(d->request) != PLAN_USUAL_NODES || config->byte_us != 0) return;
+    profile_uniform(d->probabilities);
+    set_percent(d, CHOICE_LATE_WARM_UP, 100);
+    set_percent(d, CHOICE_WARM_UP_AWAY, 100);
+    set_percent(d, CHOICE_LIVE_QUORUM, 0);
+    config->nodes = PLAN_USUAL_NODES;
+    config->spares = config->reserve = config->slack_us = config->compact_late = 0;
+    config->steps = PROFILE_STEPS_MIN;
+    config->warm_up = between(d, ENTRIES_MIN, ENTRIES_MAX);
+    config->client_us = config->heartbeat_us / 2;
+    if (plan->seed / PROFILE_WARM_UP_EVERY % 2 == 0)
+        config->compact_after = d->request->log_max / 2;
+}
+
 /* Each copy of such a snapshot costs as much as a whole other run, so this one replaces all that its plan
  * has drawn. It is short and has few commands, and its only fault leaves a follower
  * behind. The network and the disks are fast enough for a node that ignores `chunk`, and sends
@@ -269,10 +308,21 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
                                      request->has_fixed_members ? SPARES_MAX : CONFIG_NODES_MAX,
                                  .log_max = request->log_max};
     struct draw d = {.request = request, .config = config, .probabilities = probabilities};
+    struct plan substitute;
+    if (plan->profile == PROFILE_ADVERSARY && request->hides_logs) {
+        draw_plan(request, random_profile(plan->seed), plan->seed, &substitute);
+        uint64_t random = plan->phases[0].seed;
+        if (plan->phase_count > 0)
+            plan_reseed(&substitute, &random); /* The fuzzer has reused it. */
+        plan = &substitute;
+    }
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);
-    if (!request->lacks_warm_ups) draw_warm_up(&d, plan);
+    if (!request->lacks_warm_ups && plan->profile != PROFILE_ADVERSARY) {
+        draw_warm_up(&d, plan);
+        draw_absence(&d, plan);
+    }
     draw_large_snapshot(&d, plan->seed);
     assert(config_problem(config) == NULL);
 }

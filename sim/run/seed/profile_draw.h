@@ -20,6 +20,7 @@ void draw_swarm(struct draw *d);
 void draw_reads(struct draw *d);
 void draw_changes(struct draw *d);
 void draw_load(struct draw *d);
+void draw_adversary(struct draw *d);
 /* Draws the times of the profile `swarm`, some of which a lease then replaces. */
 void draw_swarm_times(struct draw *d);
 /* Adds to a seed of the profile `swarm` what only some nodes get. */

@@ -49,7 +49,6 @@ static void draw_turnover(struct draw *d) {
         set_percent(d, CHOICE_PAUSE, 0);
     }
     set_percent(d, CHOICE_DELAY, between(d, 10, 30));
-    set_percent(d, CHOICE_LATE, between(d, 20, 50));
     set_percent(d, CHOICE_PARTITION, between(d, 20, 40));
     set_percent(d, CHOICE_HEAL, between(d, 20, 40));
     set_percent(d, CHOICE_TRANSFER, 40);

@@ -11,6 +11,7 @@
 #include "base/os/interrupt.h"
 #include "coverage.h"
 #include "known.h"
+#include "known_rate.h"
 #include "slice.h"
 #include "worker_pool.h"
 
@@ -160,7 +161,8 @@ static void count_harmless(struct campaign_state *s, const struct slice *slice) 
         if (h->ignored.count > 0 && s->watcher->ignored != NULL)
             s->watcher->ignored(s->watcher->context, slice->first + run * c->shards, &h->ignored);
         for (uint32_t i = 0; i < h->count; i++)
-            known_count(&c->known->entries[h->entries[i]], slice->first + run * c->shards);
+            known_count(&c->known->entries[h->entries[i]], slice->first + run * c->shards,
+                        known_rate_covers(c, slice->first + run * c->shards));
     }
 }
 
@@ -176,7 +178,7 @@ static bool merge_finding(struct campaign_state *s, const struct slice *slice, u
     const struct finding *finding = &slice->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
-        if (known != NULL) known_count(known, finding->seed);
+        if (known != NULL) known_count(known, finding->seed, known_rate_covers(s->campaign, finding->seed));
         else count_undecided(s->result, finding);
         s->result->known += known != NULL;
         s->result->tally.failures--;

@@ -84,6 +84,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     struct choice_probabilities probabilities;
     struct profile_request request = campaign->request;
     request.lacks_warm_ups = campaign_turns_off(campaign, "warm-up");
+    request.hides_logs = campaign_level(campaign) < LEVEL_LOG;
     profile_expand(&request, plan, config, &probabilities);
     if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
     needs_scale(campaign->impl, config);

@@ -286,7 +286,8 @@ void known_explain(const struct known_list *list, const char *signature,
     }
 }
 
-void known_count(struct known_entry *entry, uint64_t seed) {
+void known_count(struct known_entry *entry, uint64_t seed, bool is_rated) {
+    entry->unrated += !is_rated;
     entry->count++;
     known_keep_seed(entry, seed);
 }

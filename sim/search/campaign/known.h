@@ -37,7 +37,8 @@ struct known_entry {
     unsigned rate_field;
     unsigned line;     /* In the file; 0: the entry comes from the result of a shard. */
     uint64_t count;    /* The runs in which it has accepted a finding. */
-    bool is_excessive; /* That count has failed the test of its rate. */
+    uint64_t unrated;  /* Those of them that its rate leaves out (known_rate.h). */
+    bool is_excessive; /* The others have failed the test of its rate. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };
@@ -78,7 +79,7 @@ void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out);
 
 /* Counts the run of that seed for the entry. Call it at most once for each run. */
-void known_count(struct known_entry *entry, uint64_t seed);
+void known_count(struct known_entry *entry, uint64_t seed, bool is_rated);
 /* Remembers the seed of a run that is already counted. */
 void known_keep_seed(struct known_entry *entry, uint64_t seed);
 

@@ -8,6 +8,24 @@
 
 #include "base/common/store.h"
 
+/* ---- the sample ---- */
+
+bool known_rate_covers(const struct campaign *c, uint64_t seed) {
+    return c->request.profile != PROFILE_MIXED || campaign_level(c) < LEVEL_LOG ||
+           profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
+}
+
+/* A run whose process has died has no counters, and so only makes the sample larger. */
+uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t) {
+    const uint64_t unrated =
+        c->request.profile == PROFILE_MIXED ? t->counts[COVERAGE_ADVERSARY] : 0;
+    return unrated < t->runs ? t->runs - unrated : t->runs;
+}
+
+static uint64_t rated_count(const struct known_entry *entry) {
+    return entry->unrated < entry->count ? entry->count - entry->unrated : 0;
+}
+
 /* ---- the test ---- */
 
 /* The hypergeometric terms are summed relative to the observed one, in both directions, until they no
@@ -74,13 +92,14 @@ bool known_rate_is_exceeded(const struct known_list *list, const struct known_en
     size_t tests = 0;
     if (!applies(list, entry)) return false;
     for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
-    uint64_t runs = entry->count < seeds ? entry->count : seeds; /* Shards are not trusted. */
+    uint64_t runs =
+        rated_count(entry) < seeds ? rated_count(entry) : seeds; /* Shards are not trusted. */
     double probability = known_rate_probability(&entry->rate, runs, seeds);
     return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
 }
 
 bool known_rate_is_surprising(const struct known_entry *entry) {
-    return entry->rate.seeds > 0 && entry->rate.runs == 0 && entry->count > 0;
+    return entry->rate.seeds > 0 && entry->rate.runs == 0 && rated_count(entry) > 0;
 }
 
 static enum exit_code exit_code_of_pattern(const char *pattern) {
@@ -99,14 +118,14 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
         verdict_add(v, EXIT_PASSED, "rate",
                     "%s%s accepted %" PRIu64 " run%s, although its rate is 0/%" PRIu64
                     "; a new bug may hide behind it. %s",
-                    place, entry->name, entry->count, entry->count == 1 ? "" : "s",
+                    place, entry->name, rated_count(entry), rated_count(entry) == 1 ? "" : "s",
                     entry->rate.seeds, advice);
         return;
     }
     verdict_add(v, exit_code_of_pattern(entry->name), "rate",
                 "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
                 " predicts %.1f; a new bug may hide behind it. %s",
-                place, entry->name, entry->count, seeds, entry->rate.runs, entry->rate.seeds,
+                place, entry->name, rated_count(entry), seeds, entry->rate.runs, entry->rate.seeds,
                 (double)entry->rate.runs * (double)seeds / (double)entry->rate.seeds, advice);
 }
 
@@ -138,7 +157,7 @@ static bool write_entry(const char *line, unsigned rate_field, const struct know
                         const struct known_entry *entry, uint64_t seeds, FILE *out) {
     char rate[KNOWN_LINE_MAX], rated[KNOWN_LINE_MAX + 1];
     struct text t = text_begin(rated, sizeof rated);
-    snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s", entry->count, seeds,
+    snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s", rated_count(entry), seeds,
              list->options[0] != 0 ? " " : "", list->options);
     add_rated_line(line, rate_field, rate, &t);
     fputs(rated, out);
@@ -201,7 +220,7 @@ void known_rates_update(const struct campaign *c, const struct campaign_result *
     const char *obstacle = find_obstacle(c, r);
     if (c->known->options == NULL) obstacle = "the results are from an earlier version";
     if (obstacle != NULL) text_add(&error, "%s", obstacle);
-    else rewrite(c->known, r->tally.runs, &error);
+    else rewrite(c->known, known_rate_seeds(c, &r->tally), &error);
     if (error.length == 0) return;
     verdict_add(v, obstacle != NULL ? EXIT_UNREACHED : EXIT_INTERNAL, "rate",
                 "--update-rates: the file was not changed: %s", cause);

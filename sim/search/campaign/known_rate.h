@@ -3,7 +3,10 @@
  *
  * The recorded rate and the count of a campaign are both samples, so Fisher's exact test compares
  * them. It allows for the sampling error of both, however few seeds they have. The accepted
- * probability of a false alarm is divided among the entries (Bonferroni correction). */
+ * probability of a false alarm is divided among the entries (Bonferroni correction).
+ *
+ * A rate leaves out the seeds that the default profile gives to the adversary. They meet some bugs many
+ * times as often, so the rates in the files of releases up to 0.6.0 would otherwise fail a campaign. */
 #ifndef KNOWN_RATE_H
 #define KNOWN_RATE_H
 
@@ -17,6 +20,11 @@ enum { KNOWN_RATE_CAMPAIGNS = 1000 };
  * samples are among the campaign's `seeds`, if both have the same true rate. It is 1 if the
  * campaign's rate is not the higher one. */
 double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds);
+
+/* Whether rates count the run of this seed. */
+bool known_rate_covers(const struct campaign *c, uint64_t seed);
+/* The number of those runs. */
+uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t);
 
 /* Returns false if the campaign is not a fair sample, for example because it is a shard, is very
  * short or stopped early. Otherwise it adds a warning if some rate cannot be tested, because it was

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/common/json_reader.h"
+#include "known_rate.h"
 #include "merge_read.h"
 #include "node/catalog/needs.h"
 
@@ -125,7 +126,10 @@ static void accept_known(struct merge *m) {
             m->findings[kept++] = *f;
             continue;
         }
-        known_count(known, f->finding.seed);
+        /* The shards of earlier releases have no adversary. */
+        const bool has_adversary = m->result.tally.counts[COVERAGE_ADVERSARY] > 0;
+        known_count(known, f->finding.seed,
+                    !has_adversary || known_rate_covers(&m->campaign, f->finding.seed));
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
         merged_finding_free(f);
@@ -291,6 +295,7 @@ static void add_entry(struct known_entry *entry, const char *value) {
     const char *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
     uint64_t seed;
     entry->count += number_member(value, "runs");
+    entry->unrated += number_member(value, "unrated_runs");
     for (const char *at = json_first_element(seeds); json_number(at, &seed);
          at = json_next_element(at))
         known_keep_seed(entry, seed);

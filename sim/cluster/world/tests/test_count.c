@@ -5,7 +5,7 @@
 #include "world_fixture.h"
 
 /* A step from one view to another, and the set of counters that it increments. */
-struct move {
+struct stimulus {
     enum node_role role_before, role;
     uint64_t term_before, term;
     uint64_t counted;
@@ -15,7 +15,7 @@ struct move {
 };
 
 /* Makes node 1 take that step; node 2 leads an older term all the time. */
-static void take_move(const struct move *move) {
+static void take_move(const struct stimulus *move) {
     begin_run(quiet(3));
     scripts[2].view.role = NODE_LEADER;
     poke(2);
@@ -50,7 +50,7 @@ Test(cluster, steps_are_counted_for_what_they_are) {
     uint64_t prevote = counted(COVERAGE_PREVOTE), split = counted(COVERAGE_SPLIT_VOTE);
     uint64_t election = counted(COVERAGE_ELECTION), two = counted(COVERAGE_TWO_LEADERS);
     uint64_t commit = counted(COVERAGE_COMMIT) | counted(COVERAGE_ACKNOWLEDGED);
-    const struct move moves[] = {
+    const struct stimulus moves[] = {
         {F, F, 5, 6, 0, .commit = 4, .save_from = 5},
         {F, C, 5, 6, .counted = 0},
         {C, C, 5, 5, .counted = 0},

@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "cluster/faults/fault.h"
 #include "cluster/faults/moment.h"
 #include "cluster/world/process.h"
 #include "short_actions.h"
@@ -282,23 +283,19 @@ static void send_late(node_id target, uint64_t word, uint64_t due_us) {
     cr_assert(queue_push(&world->queue, event));
 }
 
-/* Goal: CHOICE_LATE makes late packets to a new leader arrive soon, each of them once, and no
- * others. Method: early and late packets to the leader and to another node, several of them due at
- * the same time; with and without the choice; and another moment, which has no such choice. */
+/* Goal: fault_expedite() makes late packets to a node arrive soon, each of them once, and no
+ * others. Method: early and late packets to it and to another node, several of them due at
+ * the same time; with and without the fault. */
 Test(cluster, late_packets_reach_a_new_leader) {
     enum { SOON_US = 2 * LATENCY_US, LATE_US = 9000, COUNT = 50 };
-    for (uint32_t bits = 0; bits < 4; bits++) {
-        bool is_chosen = bits & 1, is_new = bits & 2, is_hastened = is_chosen && is_new;
+    for (uint32_t is_hastened = 0; is_hastened < 2; is_hastened++) {
         begin();
-        if (!is_new) leads(1, 4);
-        if (!is_new) scripts[1].view.transfer = 3; /* The moment is a transfer. */
         send_late(1, 1, LATENCY_US);
         send_late(1, 2, SOON_US);
         for (uint64_t i = 0; i < COUNT; i++) send_late(1, 3 + i, LATE_US + i / 3);
         for (uint64_t i = 0; i < COUNT; i++) send_late(3, 3 + i, LATE_US + i / 3);
-        forced[CHOICE_LATE] = is_chosen;
         take_office_alone();
-        cr_assert(asked[CHOICE_LATE] == is_new);
+        if (is_hastened) fault_expedite(world, 1);
         cr_assert(world->counts[COVERAGE_EXPEDITED] == (is_hastened ? COUNT : 0));
         heard_count = 0;
         run_for(LATENCY_US);

@@ -144,6 +144,7 @@ static void check_seed(enum profile profile, uint64_t seed, uint32_t nodes_max, 
     snprintf(what, sizeof what, "%s, %s, seed %u", impl->name, profile_table[profile].name,
              (unsigned)seed);
     profile_draw(&request, seed, &config, &probabilities);
+    probabilities.by_label[CHOICE_ADVERSARY] = CHOICE_NEVER; /* It has no checkpoints. */
     /* A mutant of the log format leaves traces in the sectors, which loading would remove. */
     if (impl->supports & NODE_IS_MUTANT) config.disk = DISK_RECORDS;
     /* Loading writes sectors anew (checkpoint.h), so their faults would hit other data. */

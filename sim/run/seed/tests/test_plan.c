@@ -31,8 +31,7 @@ Test(plan, any_bytes_give_a_valid_configuration) {
         for (uint32_t k = 0; k < PLAN_SETTINGS_MAX; k++)
             if (random_next(&random) % one_in == 0)
                 plan.settings[k] = (uint8_t)random_next(&random);
-        for (uint32_t k = 0; k < CHOICE_LABELS_MAX; k++)
-            plan.rates[k] = (uint8_t)random_next(&random);
+        for (uint32_t k = 0; k < PLAN_RATES_MAX; k++) plan.rates[k] = (uint8_t)random_next(&random);
         plan.phases[0].changes[0] = (struct plan_change){(uint8_t)i, (uint8_t)(i >> 8)};
         struct cluster_config config;
         struct choice_probabilities probabilities;

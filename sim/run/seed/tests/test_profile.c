@@ -113,8 +113,7 @@ static uint64_t crashy(void) {
                CHOICE_CORRUPT);
 }
 static uint64_t swarm(void) {
-    return lossy() | crashy() |
-           SET(CHOICE_PARTITION, CHOICE_MOMENT, CHOICE_LATE, CHOICE_CLIENT_TARGET);
+    return lossy() | crashy() | SET(CHOICE_PARTITION, CHOICE_MOMENT, CHOICE_CLIENT_TARGET);
 }
 static uint64_t requests(void) {
     return SET(CHOICE_CHANGE, CHOICE_TRANSFER, CHOICE_OPERATOR_TARGET, CHOICE_CLIENT_FORGET,
@@ -154,7 +153,7 @@ Test(profile, faults_are_those_of_the_name) {
                 else if (choice_table[i].kind == CHOICE_KIND_DISTURBANCE &&
                          choice_table[i].range.one_in == 0 && choice_table[i].percent == 0)
                     cr_assert_eq(probabilities.by_label[i], CHOICE_NEVER);
-                else if (choice_table[i].range.one_in == 0 && i != CHOICE_LATE_WARM_UP)
+                else if (choice_table[i].range.one_in == 0 && i < CHOICE_LATE_WARM_UP)
                     cr_assert(probabilities.by_label[i] != CHOICE_NEVER, "label %u", i);
             }
         }
@@ -250,7 +249,7 @@ Test(profile, mixed_takes_turns) {
                                                    [PROFILE_INDEPENDENT] = 3,
                                                    [PROFILE_LOAD] = 2};
     uint32_t counts[PROFILE_COUNT] = {0};
-    for (uint32_t seed = 0; seed < 1600; seed++) {
+    for (uint32_t seed = 0; seed < 13 * 160; seed++) {
         struct profile_request mixed = request(PROFILE_MIXED, 3, 5), one = mixed;
         struct cluster_config a, b;
         struct choice_probabilities probabilities_a, probabilities_b;
@@ -263,7 +262,10 @@ Test(profile, mixed_takes_turns) {
         cr_assert(memcmp(&a, &b, sizeof a) == 0 &&
                   memcmp(&probabilities_a, &probabilities_b, sizeof probabilities_a) == 0);
     }
-    for (uint32_t p = 0; p < PROFILE_COUNT; p++) cr_assert_eq(counts[p], 100 * shares[p]);
+    /* The adversary leaves about one seed in a hundred to the others, for its warm-up. */
+    cr_assert(counts[PROFILE_ADVERSARY] <= 5 * 160 && counts[PROFILE_ADVERSARY] > 5 * 156);
+    for (uint32_t p = 0; p < PROFILE_ADVERSARY; p++)
+        cr_assert(counts[p] >= 80 * shares[p] && counts[p] <= 82 * shares[p], "profile %u", p);
 }
 
 /* Goal: in swarm, a fault that is off lets other faults go far. Method: over all seeds, each fault

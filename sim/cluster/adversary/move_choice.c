@@ -1,0 +1,121 @@
+/* move_choice.c - first continues what earlier moves have begun, and otherwise draws a move by its
+ * weight. Each function returns a choice without an actor if it has none. */
+#include "move_choice.h"
+
+#include "group.h"
+#include "held_packets.h"
+#include "move_table.h"
+
+static const struct move_choice no_move = {.kind = MOVE_WAIT};
+
+static struct move_choice choose_actor(struct cluster *c, enum move_kind kind, node_set among) {
+    node_set actors = 0;
+    FOR_EACH_NODE (id, among & group_running(c))
+        if (move_table[kind].suits(c, id)) actors |= node_bit(id);
+    node_id actor = move_table[kind].prefers_newest_leader ? cluster_leader(c, actors) : 0;
+    if (actor == 0 || !adversary_chooses(c, CHOICE_VICTIM, actor))
+        actor = group_choose_node(c, actors);
+    return (struct move_choice){.kind = kind, .actor = actor};
+}
+
+/* ---- after packets have outlived their move ---- */
+
+static struct move_choice forget_request(struct cluster *c, node_id actor) {
+    enum { KEEPS_WAITING, ACTOR_RESTARTS, PEER_RESTARTS, NEW_TERM, WAY_COUNT };
+    const node_set ends = held_packets_outliving_ends(c), self = node_bit(actor);
+    c->adversary.restarted &= ~ends;
+    switch (choice_take(c->choices, CHOICE_FORGET, actor, WAY_COUNT)) {
+    case ACTOR_RESTARTS: return choose_actor(c, MOVE_RESTART, self);
+    case PEER_RESTARTS: return choose_actor(c, MOVE_RESTART, ends & ~self);
+    case NEW_TERM: return choose_actor(c, MOVE_ELECT, ~self);
+    default: return no_move;
+    }
+}
+
+/* The old packets can do harm only if what they say is no longer true. */
+static struct move_choice outdate(struct cluster *c) {
+    struct move_choice choice = choose_actor(c, MOVE_WRITE, cluster_ids(c));
+    choice.reaches_all = true;
+    return choice;
+}
+
+/* A deposed leader must be elected again first. If the actor cannot repeat its move for long, the
+ * packets become leftovers. */
+static struct move_choice continue_abandoned(struct cluster *c) {
+    struct abandoned_move *old = &c->adversary.abandoned;
+    if (old->actor == 0) return no_move;
+    if (++old->age == 1) return forget_request(c, old->actor);
+    if (old->age == 2 && adversary_chooses(c, CHOICE_OUTDATE, old->actor)) return outdate(c);
+    if (!adversary_chooses(c, CHOICE_REPEAT_MOVE, old->actor)) return no_move;
+    struct move_choice choice = choose_actor(c, old->kind, node_bit(old->actor));
+    choice.repeats = choice.actor != 0;
+    if (choice.repeats) return choice;
+    if (adversary_chooses(c, CHOICE_GIVE_UP, old->actor)) {
+        held_packets_release(c, WITHHELD_OUTLIVING);
+        old->actor = 0;
+        return no_move;
+    }
+    const bool needs_office = old->kind != MOVE_READ && old->kind != MOVE_FORWARD;
+    return needs_office ? choose_actor(c, MOVE_ELECT, node_bit(old->actor)) : no_move;
+}
+
+/* ---- after a crash between two writes, or an interruption ---- */
+
+/* A node whose state has just changed in a rare way is asked for its vote, by a candidate
+ * that it may have to refuse: one with an older log, or one that competes for its present term. */
+static struct move_choice choose_rival(struct cluster *c, node_id voter) {
+    node_set stale = 0, earlier = 0;
+    FOR_EACH_NODE (id, cluster_ids(c) & ~node_bit(voter)) {
+        if (!group_may_vote(c, voter, id)) stale |= node_bit(id);
+        if (cluster_view(c, id)->term < cluster_view(c, voter)->term) earlier |= node_bit(id);
+    }
+    struct move_choice choice = choose_actor(c, MOVE_STAND, stale | earlier);
+    choice.target = voter;
+    return choice;
+}
+
+static struct move_choice challenge_survivor(struct cluster *c) {
+    const node_id id = c->adversary.split.survivor;
+    if (id == 0 || !adversary_chooses(c, CHOICE_RIVAL, id)) return no_move;
+    const struct move_choice choice = choose_rival(c, id);
+    if (choice.actor != 0) c->adversary.split.survivor = 0;
+    return choice;
+}
+
+/* ---- any move ---- */
+
+/* A drawn kind is accepted with the probability of its label. So its weight is a setting of the seed,
+ * which the fuzzer can reuse. */
+static struct move_choice draw_move(struct cluster *c, node_set among, uint32_t excluded_kinds) {
+    enum { DRAWS_MAX = 100 };
+    for (uint32_t i = 0; i < DRAWS_MAX; i++) {
+        const uint32_t kind = choice_take(c->choices, CHOICE_MOVE_KIND, 0, MOVE_KIND_COUNT);
+        if ((excluded_kinds >> kind & 1) || !adversary_chooses(c, move_table[kind].label, 0))
+            continue;
+        const struct move_choice choice = choose_actor(c, (enum move_kind)kind, among);
+        if (choice.actor != 0) return choice;
+    }
+    return no_move;
+}
+
+/* The state in which a node was interrupted is short-lived. Heartbeats and waiting would end it. */
+static struct move_choice follow_up(struct cluster *c) {
+    const node_id id = c->adversary.interrupted;
+    if (id == 0 || !adversary_chooses(c, CHOICE_FOLLOW_UP, id)) return no_move;
+    if (adversary_chooses(c, CHOICE_CHALLENGE, id)) return choose_rival(c, id);
+    return draw_move(c, node_bit(id), 1u << MOVE_HEARTBEAT | 1u << MOVE_WAIT);
+}
+
+static struct move_choice replace_leader(struct cluster *c) {
+    if (cluster_leader(c, cluster_ids(c)) != 0 || !adversary_chooses(c, CHOICE_REPLACE_LEADER, 0))
+        return no_move;
+    return choose_actor(c, MOVE_ELECT, cluster_ids(c));
+}
+
+struct move_choice move_choose(struct cluster *c) {
+    struct move_choice choice = challenge_survivor(c);
+    if (choice.actor == 0) choice = continue_abandoned(c);
+    if (choice.actor == 0) choice = follow_up(c);
+    if (choice.actor == 0) choice = replace_leader(c);
+    return choice.actor != 0 ? choice : draw_move(c, cluster_ids(c), 0);
+}

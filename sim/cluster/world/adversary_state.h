@@ -1,0 +1,80 @@
+/* adversary_state.h - the state of the adversary (cluster/adversary/adversary.h). It is not in
+ * checkpoints. */
+#ifndef ADVERSARY_STATE_H
+#define ADVERSARY_STATE_H
+
+#include "base/common/node_set.h"
+
+/* The rows of move_table. */
+enum move_kind {
+    MOVE_WAIT,
+    MOVE_ELECT,
+    MOVE_STAND,
+    MOVE_WRITE,
+    MOVE_FORWARD,
+    MOVE_HEARTBEAT,
+    MOVE_READ,
+    MOVE_SESSIONS,
+    MOVE_CHANGE,
+    MOVE_TRANSFER,
+    MOVE_COMPACT,
+    MOVE_RESTART,
+    MOVE_KIND_COUNT
+};
+
+/* The packets of a move that outlive it. */
+enum outliving { OUTLIVING_NONE, OUTLIVING_REPLIES, OUTLIVING_REQUESTS, OUTLIVING_COUNT };
+
+struct move {
+    enum move_kind kind;
+    node_id actor;
+    node_id leader;  /* The one that serves the actor's request; 0: none. */
+    node_id target;  /* Of a leadership transfer, or the voter that decides for MOVE_STAND. */
+    node_set group;  /* The nodes that exchange packets, with the actor; 0: no packet arrives. */
+    node_set slow;   /* These complete no sync. */
+    node_set ageing; /* Voters that are cut off while their leader stickiness expires. */
+    uint64_t before; /* The term, index or count that the move is meant to raise. */
+
+    uint32_t requests; /* Those that the actor has yet to get. No packet arrives meanwhile. */
+    uint32_t events;   /* Those that it may still take; 0: it is over. */
+    uint32_t retries;
+    bool stands_twice;
+    bool has_begun;      /* The actor has got a request, or a timer has fired. */
+    bool has_sent;       /* The actor has sent a packet since the last retry. */
+    bool has_ended_read; /* It has served or refused a read. */
+    bool has_effect;
+    bool lingers; /* After that, the timers of its group fire for one more heartbeat interval. */
+    bool is_disturbed; /* A fault may keep it from having its effect, so it is not retried. */
+    bool releases; /* The outliving packets of an earlier move follow the actor's first packet. */
+    enum outliving outliving;
+
+    /* By node: how much time its timers may still measure, whenever the group is quiet. */
+    uint64_t timers_us[NODE_MAX + 1];
+};
+
+struct adversary {
+    bool is_active; /* Otherwise the other fields are unused. */
+    struct move move;
+    /* Most bugs need several rare events on one node, so moves and groups often choose this one. */
+    node_id preferred;
+    node_id interrupted; /* A change of this node has ended the last move that had a group. */
+    node_set restarted;  /* These have not changed since their restart, so another is pointless. */
+    node_set sticky;     /* These have ignored a candidate while they knew a leader. */
+
+    /* The move whose packets outlive it, until it is repeated (held_packets.h). */
+    struct abandoned_move {
+        enum move_kind kind;
+        node_id actor; /* 0: there is none. */
+        uint32_t age;  /* In moves. */
+    } abandoned;
+
+    /* The crash between the writes of one event (split_crash.h). */
+    struct split_crash {
+        node_id node;         /* 0: none is planned. */
+        uint32_t start_count; /* That of the incarnation that is to crash. */
+        uint32_t syncs;       /* Those that it completes first. */
+        node_id survivor; /* It has restarted after such a crash, and has yet to meet a rival. */
+    } split;
+};
+
+#endif
