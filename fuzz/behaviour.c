@@ -54,3 +54,9 @@ void behaviour_note(const struct cluster *c) {
 void behaviour_note_counts(const struct cluster *c) {
     for (uint32_t i = 0; i < COVERAGE_POINT_COUNT; i++) feedback_max(i, c->counts[i]);
 }
+
+void behaviour_note_sequences(const struct change_sequences *s) {
+    static_assert(CHANGE_SEQUENCE_COUNT <= FEEDBACK_STATES, "each sequence has its own mark");
+    for (uint32_t i = 0; i < CHANGE_SEQUENCE_COUNT; i++)
+        if (s->is_reached[i]) feedback_mark(i);
+}

@@ -2,7 +2,7 @@
 #ifndef BEHAVIOUR_H
 #define BEHAVIOUR_H
 
-#include "cluster/world/cluster.h"
+#include "search/fuzzing/change_sequences.h"
 
 /* Reports that an input has begun. libFuzzer 14 exits if its first input has no coverage at all. */
 void behaviour_note_input(void);
@@ -11,5 +11,7 @@ void behaviour_note_input(void);
 void behaviour_note(const struct cluster *c);
 /* Reports what has happened in the whole run, and how often (coverage_point.h). */
 void behaviour_note_counts(const struct cluster *c);
+/* Reports the sequences of changes that the run has had, in place of its states. */
+void behaviour_note_sequences(const struct change_sequences *s);
 
 #endif

@@ -15,13 +15,13 @@
 
 #include <stdint.h>
 
-/* libFuzzer reads and clears all marks after each run: a target that reports no states is built with few. */
+/* libFuzzer reads and clears all marks after each run: a target that reports few states is built with fewer. */
 #ifndef FEEDBACK_STATES
 #define FEEDBACK_STATES (1 << 14)
 #endif
 
 enum {
-    FEEDBACK_IDS = 128,   /* Quantities. */
+    FEEDBACK_IDS = 160,   /* Quantities. */
     FEEDBACK_VALUES = 32, /* Values of a quantity that are distinguished. */
     FEEDBACK_MARKS = FEEDBACK_STATES + FEEDBACK_IDS * FEEDBACK_VALUES
 };

@@ -20,7 +20,7 @@ static struct features features;
 
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     target_initialize(*argc, *argv);
-    features_begin(&features, target.simulator.cluster);
+    features_begin(&features, target.simulator.cluster, (struct counters){0});
     return 0;
 }
 
@@ -95,7 +95,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (!is_played) return REJECTED;
     const int answer =
         target_end_run(&result.violation, result.outcome != PLAY_PASSED, result.steps);
-    features_begin_run(&features);
-    keep_to_share(features_end_run(&features, true));
+    keep_to_share(features_end_run(&features).has_new);
     return answer;
 }

@@ -64,7 +64,7 @@ bool input_request_parse(const char *request, const struct node_impl *impl, stru
 /* ---- the plan ---- */
 
 enum {
-    HEAD_SIZE = 8 + 1 + 2 + PLAN_SETTINGS_MAX + CHOICE_LABELS_MAX,
+    HEAD_SIZE = 8 + 1 + 2 + PLAN_SETTINGS_MAX + PLAN_RATES_MAX,
     PHASE_SIZE = 2 + 4 + 2 * CHOICE_PHASE_CHANGES_MAX
 };
 static_assert(HEAD_SIZE == 203 && PHASE_SIZE == 18, "another layout is another format");
@@ -90,7 +90,7 @@ void input_plan_read(const uint8_t *bytes, size_t size, struct plan *out) {
     out->profile = (uint32_t)(take(&c, 1) % PROFILE_MIXED);
     out->steps = (uint32_t)(take(&c, 2) % (INPUT_STEPS_MAX + 1));
     for (size_t i = 0; i < PLAN_SETTINGS_MAX; i++) out->settings[i] = (uint8_t)take(&c, 1);
-    for (size_t i = 0; i < CHOICE_LABELS_MAX; i++) out->rates[i] = (uint8_t)take(&c, 1);
+    for (size_t i = 0; i < PLAN_RATES_MAX; i++) out->rates[i] = (uint8_t)take(&c, 1);
     uint32_t step = 0;
     while (c.position < size && out->phase_count < CHOICE_PHASES_MAX) {
         struct plan_phase *phase = &out->phases[out->phase_count++];
@@ -116,7 +116,7 @@ size_t input_plan_write(const struct plan *plan, uint8_t out[INPUT_PLAN_SIZE_MAX
     at = put(at, plan->profile, 1);
     at = put(at, plan->steps, 2);
     at = mempcpy(at, plan->settings, PLAN_SETTINGS_MAX);
-    at = mempcpy(at, plan->rates, CHOICE_LABELS_MAX);
+    at = mempcpy(at, plan->rates, PLAN_RATES_MAX);
     for (const struct plan_phase *p = plan->phases; p < plan->phases + plan->phase_count; p++) {
         at = put(at, p->step, 2);
         at = put(at, p->seed, 4);

@@ -4,7 +4,6 @@
 
 #include "node/catalog/nodes.h"
 #include "search/fuzzing/input.h"
-#include "search/fuzzing/mutation.h"
 
 static struct campaign campaign_of(const char *request) {
     struct campaign c;
@@ -64,40 +63,34 @@ Test(input, a_plan_reads_back) {
             cr_assert_arr_eq(&read, &plan, offsetof(struct plan, phases));
             cr_assert(memcmp(read.phases, plan.phases, plan.phase_count * sizeof plan.phases[0]) ==
                       0);
-            const uint32_t step = 10 * i + random_below(&random, 20);
-            if (mutation_may_branch(&plan, step)) mutation_branch(&plan, step, step, &random);
+            if (plan.phase_count < CHOICE_PHASES_MAX)
+                plan_add_phase(&plan, plan.steps + i, CHOICE_PHASE_CHANGES_MAX, &random);
+            else plan_reseed(&plan, &random);
         }
     }
 }
 
-static const struct run_watch *watch_plan(struct simulator *s, const struct campaign *c,
-                                          const struct plan *plan, bool is_repeat) {
-    static struct run_watch watch;
-    struct cluster_config config;
-    struct choices choices;
-    struct run_result result;
-    watch.is_repeat = is_repeat;
-    s->watch = &watch;
-    campaign_expand(c, plan, NULL, &config, &choices);
-    run_execute(s, &config, &choices, &result);
-    return &watch;
-}
-
-/* Goal: a branch repeats its parent up to its step, and then differs. Method: the digests of all events. */
-Test(input, a_branch_keeps_the_prefix) {
-    struct campaign c = campaign_of(INPUT_REQUEST_DEFAULT);
+/* Also for a node below level 2, in which another profile takes the place of the adversary. */
+Test(input, a_reseeded_plan_keeps_its_settings_but_not_its_run) {
     struct simulator s;
     uint64_t random = 1;
     cr_assert(simulator_new(&s, &node_raft, CHECK_ALL));
     for (uint64_t seed = 1; seed <= 30; seed++) {
+        struct campaign c = campaign_of(seed % 2 == 0 ? INPUT_REQUEST_DEFAULT : "3..5 observe=1");
         struct plan plan;
+        struct cluster_config configs[3];
+        struct run_result results[3];
         profile_plan(&c.request, seed, &plan);
-        watch_plan(&s, &c, &plan, false);
-        const uint32_t step = random_below(&random, plan.steps) % MUTATION_STEP_MAX;
-        mutation_branch(&plan, step, step, &random);
-        const struct run_watch *watch = watch_plan(&s, &c, &plan, true);
-        cr_assert(watch->has_difference);
-        cr_assert_geq(watch->step, step, "seed %u", (unsigned)seed);
+        for (int i = 0; i < 3; i++) {
+            struct choices choices;
+            campaign_expand(&c, &plan, NULL, &configs[i], &choices);
+            run_execute(&s, &configs[i], &choices, &results[i]);
+            plan_reseed(&plan, &random);
+        }
+        cr_assert(results[0].digest != results[1].digest && results[1].digest != results[2].digest);
+        for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT;
+             f++)
+            cr_assert_eq(config_get(&configs[0], f), config_get(&configs[2], f), "%s", f->name);
     }
     simulator_free(&s);
 }
