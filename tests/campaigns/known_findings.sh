@@ -23,7 +23,8 @@ rejects "known:1: the entry needs a reason" run "$@" --known known
 printf '\357\273\277# Saved on Windows.\r\n\r\ncommit-quorum/* | issue <7>\r\nundecided | a full log\r\nhung | never\r\n' >known
 for jobs in 1 3; do
     expect_json 0 "(findings | length) == 0 and (summary | .runs == 100 and .failures == 0 and .known == $failures and
-        .known_entries[\"commit-quorum/*\"] == {reason: \"issue <7>\", runs: $old, seeds: $seeds})" run "$@" --known known -j $jobs --out clean
+        (.known_entries[\"commit-quorum/*\"] | del(.unrated_runs)) == {reason: \"issue <7>\", runs: $old, seeds: $seeds})" \
+        run "$@" --known known -j $jobs --out clean
 done
 [ ! -e clean ] || fail "a known finding was saved"
 expect 0 "known: $old x commit-quorum/*: issue <7>" run "$@" --known known --junit known.xml

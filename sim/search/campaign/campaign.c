@@ -11,7 +11,6 @@
 #include "base/os/interrupt.h"
 #include "coverage.h"
 #include "known.h"
-#include "known_rate.h"
 #include "slice.h"
 #include "worker_pool.h"
 
@@ -162,7 +161,7 @@ static void count_harmless(struct campaign_state *s, const struct slice *slice) 
             s->watcher->ignored(s->watcher->context, slice->first + run * c->shards, &h->ignored);
         for (uint32_t i = 0; i < h->count; i++)
             known_count(&c->known->entries[h->entries[i]], slice->first + run * c->shards,
-                        known_rate_covers(c, slice->first + run * c->shards));
+                        campaign_rates_seed(c, slice->first + run * c->shards));
     }
 }
 
@@ -178,7 +177,7 @@ static bool merge_finding(struct campaign_state *s, const struct slice *slice, u
     const struct finding *finding = &slice->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
-        if (known != NULL) known_count(known, finding->seed, known_rate_covers(s->campaign, finding->seed));
+        if (known != NULL) known_count(known, finding->seed, campaign_rates_seed(s->campaign, finding->seed));
         else count_undecided(s->result, finding);
         s->result->known += known != NULL;
         s->result->tally.failures--;

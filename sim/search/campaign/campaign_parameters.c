@@ -78,6 +78,11 @@ static void avoid_even_cluster(const struct profile_request *r, struct cluster_c
         config->nodes--;
 }
 
+bool campaign_rates_seed(const struct campaign *c, uint64_t seed) {
+    return c->request.profile != PROFILE_MIXED || campaign_level(c) < LEVEL_LOG ||
+           profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
+}
+
 void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {

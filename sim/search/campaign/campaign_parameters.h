@@ -68,6 +68,8 @@ bool campaign_turns_off(const struct campaign *campaign, const char *setting);
 
 /* The level of its runs: that of the node, unless a setting lowers it. */
 enum level campaign_level(const struct campaign *campaign);
+/* Whether the rates of known findings count the run of this seed (known_rate.h). */
+bool campaign_rates_seed(const struct campaign *c, uint64_t seed);
 struct rules_off campaign_rules_off(const struct campaign *campaign);
 
 /* Whether the node could get this fault, but gets it in no run of the campaign. */

@@ -10,11 +10,6 @@
 
 /* ---- the sample ---- */
 
-bool known_rate_covers(const struct campaign *c, uint64_t seed) {
-    return c->request.profile != PROFILE_MIXED || campaign_level(c) < LEVEL_LOG ||
-           profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
-}
-
 /* A run whose process has died has no counters, and so only makes the sample larger. */
 uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t) {
     const uint64_t unrated =

@@ -21,9 +21,7 @@ enum { KNOWN_RATE_CAMPAIGNS = 1000 };
  * campaign's rate is not the higher one. */
 double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds);
 
-/* Whether rates count the run of this seed. */
-bool known_rate_covers(const struct campaign *c, uint64_t seed);
-/* The number of those runs. */
+/* The number of runs that rates count. */
 uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t);
 
 /* Returns false if the campaign is not a fair sample, for example because it is a shard, is very

@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "base/common/json_reader.h"
-#include "known_rate.h"
 #include "merge_read.h"
 #include "node/catalog/needs.h"
 
@@ -129,7 +128,7 @@ static void accept_known(struct merge *m) {
         /* The shards of earlier releases have no adversary. */
         const bool has_adversary = m->result.tally.counts[COVERAGE_ADVERSARY] > 0;
         known_count(known, f->finding.seed,
-                    !has_adversary || known_rate_covers(&m->campaign, f->finding.seed));
+                    !has_adversary || campaign_rates_seed(&m->campaign, f->finding.seed));
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
         merged_finding_free(f);

@@ -36,12 +36,12 @@ static void keep_if_better(struct search *s, const struct plan *plan, double sco
 
 /* Reused runs are counted too. Their features thus become common, and other plans get their turn. */
 bool search_end_run(struct search *s, const struct plan *plan, uint64_t steps) {
-    enum { START_STEPS = 200 /* The fixed cost of a run. */, RUNS_AVERAGED = 4 };
+    enum { START_STEPS = 200 /* The fixed cost of a run. */, runs_averaged = 4 };
     const struct novelty novelty = features_end_run(&s->features);
     const double score = plan != NULL ? novelty.rarity / (double)(START_STEPS + steps) : 0;
     if (s->parent != NULL) {
         s->reused_steps += steps;
-        s->parent->score += (score - s->parent->score) / RUNS_AVERAGED;
+        s->parent->score += (score - s->parent->score) / runs_averaged;
     } else {
         s->fresh_steps += steps;
         if (plan != NULL) keep_if_better(s, plan, score);

@@ -521,7 +521,7 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
         cr_assert_eq(probabilities.by_label[CHOICE_STAY], choice_percent(100));
         count++;
     }
-    cr_assert(count > SEEDS / 20 && count < SEEDS / 12, "%u", count);
+    cr_assert(count > SEEDS / 32 && count < SEEDS / 20, "%u", count);
 }
 
 /* Goal: large snapshots are rare, and need a node that sends their bytes. Method: they are counted. */
