@@ -287,6 +287,30 @@ static void note_appended(struct client_history *l, const struct cluster *c, nod
     }
 }
 
+static bool is_replaced_at(const struct cluster *c, node_id id,
+                           const struct client_history_command *command) {
+    const struct node_view *v = cluster_view(c, id);
+    if (!c->processes[id].is_alive || command->index > v->last) return false;
+    return command->index <= v->snapshot.index ||
+           c->impl->entry(cluster_node(c, id), command->index).command != command->command;
+}
+
+/* A hosted node applies only commands, so only its status shows that another kind of entry has taken the place of
+ * one. If it hides its commit index, all voters must have that entry. */
+static void note_replaced(struct client_history *l, const struct cluster *c, node_id id) {
+    if (!cluster_hides_writes(c) || !c->processes[id].is_alive) return;
+    const struct node_members members = cluster_members(c, id);
+    for (struct client_history_command *command = l->commands;
+         command < l->commands + l->command_count; command++) {
+        if (command->index <= l->applied || command->is_lost || !is_replaced_at(c, id, command))
+            continue;
+        bool is_everywhere = !node_knows_commit(c->impl);
+        FOR_EACH_NODE (voter, members_voting(&members))
+            is_everywhere = is_everywhere && is_replaced_at(c, voter, command);
+        command->is_lost = is_everywhere || cluster_view(c, id)->commit >= command->index;
+    }
+}
+
 static void note_late_refusal(struct client_history *l, const struct refusal *refusal) {
     struct client_history_command *command = command_of_number(l, refusal->operation);
     bool is_last = command != NULL && command->command == refusal->operation;
@@ -338,6 +362,7 @@ static void note_answer(struct client_history *l, const struct fact *fact) {
     if (fact->u.applied.entry.type == NODE_SESSION) note_opened(l, number, fact->u.applied.index);
     struct client_history_command *command = command_of_number(l, number);
     if (command != NULL && fact->u.applied.verdict != NODE_EXPIRED) command->is_acknowledged = true;
+    if (command != NULL && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
     for (uint32_t i = 0; i < l->session_count; i++)
         if (l->sessions[i].command == number) l->sessions[i].index = fact->u.applied.index;
 }
@@ -379,6 +404,7 @@ void client_history_observe(struct client_history *l, const struct cluster *c) {
         if (fact->type == FACT_ANSWER) note_answer(l, fact);
         if (fact->type == FACT_SERVE) note_served(l, fact);
     }
+    if (record->effects != NULL) note_replaced(l, c, record->node);
     if (record->has_answers) note_ended_reads(l, record->effects);
     if (c->reports.refused_step != 0) note_late_refusal_of_operator(l, c->reports.refused_step);
     node_id lost = record->effects != NULL ? record->effects->lost_peer : 0;
