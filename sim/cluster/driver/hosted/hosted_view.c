@@ -4,6 +4,7 @@
 #include "cluster/world/guarantee.h"
 #include "cluster/world/log_members.h"
 #include "cluster/world/probe.h"
+#include "early_commit.h"
 
 /* Keeps c->reports.committed_members, which a hosted node does not report once its log has a later one. */
 static void note_commit(struct cluster *c, const struct status *r) {
@@ -45,8 +46,11 @@ static void follow_recovery(struct cluster *c, node_id id) {
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
+    const bool is_read = instance_read_status(in);
+    if (is_read && !r->given.is_deferred)
+        in->status.given.is_deferred = early_commit_is_pending(c, id, in);
     /* The calls before a failure may rest on what the view lacks. */
-    if (!instance_report(in) || r->given.is_deferred) {
+    if (!instance_end_event(in, is_read) || r->given.is_deferred) {
         p->is_behind = true;
         p->has_deferred = p->has_deferred || r->given.is_deferred;
         p->held = (struct held_status){0};
