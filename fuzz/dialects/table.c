@@ -200,7 +200,7 @@ const struct dialect dialect_table[] = {
      .hooks = &late_apply},
     {"replies-at-commit",
      "It acknowledges a command once it is committed, and applies it before any later read.",
-     .conflicts = "late-apply", .level_min = 2, .hooks = &replies_at_commit},
+     .conflicts = "late-apply", .hooks = &replies_at_commit},
 
     /* ---- packets ---- */
     {"replicates-at-heartbeats", "A leader sends entries only with its heartbeats.",

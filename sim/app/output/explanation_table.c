@@ -276,8 +276,7 @@ static const struct explanation of_ACKNOWLEDGED = {
     .details =
         "A node also must not refuse a command that takes effect. If it cannot know, it replies "
         "that the outcome is unknown, or does not reply.\n"
-        "From level 2, a node may acknowledge a command before its status shows the commit. "
-        "raftsim then verifies that the command is on a quorum, and is executed later.\n",
+        "A node may acknowledge a command before it is applied. It must then be executed before any command that is proposed later, and by the end of the run. From level 2, raftsim also verifies at once that it is on a quorum.\n",
     .implementation =
         "A command is acknowledged when its index is applied, although another leader has put a "
         "different entry there.\n"

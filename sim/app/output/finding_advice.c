@@ -96,6 +96,20 @@ static void print_way_out(enum wording wording, const struct violation *v) {
     output_line(stdout, "  note: ", note);
 }
 
+/* Nobody needs to be told why an outage, a second leader, a false reply or a panic matters. */
+static bool is_evidently_harmful(const struct violation *v) {
+    switch (v->check) {
+    case CHECK_PROGRESS:
+        return !message_is_minor(v->message) && v->message != MESSAGE_MATCH_UNKNOWN;
+    case CHECK_TRANSFER:
+        return v->message == MESSAGE_TRANSFER_REFUSED || v->message == MESSAGE_TRANSFER_TIMED_OUT;
+    case CHECK_READ_COMPLETION: return true;
+    default:
+        return v->message == MESSAGE_TWO_LEADERS ||
+               check_table[v->check].group == CHECK_GROUP_CLIENT;
+    }
+}
+
 /* A consequence says more than the class of the message. */
 static void print_class(const struct advice_context *advice, const struct violation *v) {
     const enum message_class class = message_table[v->message].class;
@@ -103,7 +117,8 @@ static void print_class(const struct advice_context *advice, const struct violat
     if (v->message == MESSAGE_STALE_LEASE)
         puts("  note: if a new leader waits for the end of the old lease, run with --ignore "
              "contact/stale-lease");
-    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL) return;
+    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL || is_evidently_harmful(v))
+        return;
     if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
                     advice->at_level_0);

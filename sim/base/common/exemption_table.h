@@ -116,9 +116,6 @@ EXEMPTION(LEARNER_CHANGE, "learner-change", SAFE, "hosted:raft+overlapping-learn
 EXEMPTION(SAFE_EARLY_CHANGE, "safe-early-change", SAFE, "hosted:raft+applied-members", \
     "A joint change, one that counts only when applied, and that of a sole voter cannot meet a rival change, so they need no earlier commit.", \
     MESSAGE_EARLY_CHANGE) \
-EXEMPTION(LATE_STEP_DOWN, "late-step-down", POSTPONED, "hosted:raft+exits-when-removed", \
-    "A removed leader may step down by exiting, or in a task that is stalled. It is checked again at its next change.", \
-    MESSAGE_LEADER_NOT_VOTER) \
 EXEMPTION(FIRST_CONFIGURATION, "first-configuration", SAFE, "hosted:raft+knows-first-members", \
     "Until its log has a configuration, a node may know the first one or none. Once it has known it, it must keep it.", \
     MESSAGE_MEMBERS_NOT_OF_LOG, MESSAGE_MEMBERS_NOT_APPLIED) \

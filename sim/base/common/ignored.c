@@ -16,7 +16,8 @@ bool ignored_allows(unsigned message) {
            message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
            message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||
            message == MESSAGE_LEADER_NOT_VOTER || message == MESSAGE_EARLY_ELECTION ||
-           message == MESSAGE_COMMIT_DECREASED;
+           message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_TRANSFER_BY_NON_LEADER ||
+           message == MESSAGE_TRANSFER_TO_NON_VOTER;
 }
 
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {

@@ -85,11 +85,11 @@ enum message_id { VIOLATION_TABLE(VIOLATION_SKIP, X) MESSAGE_COUNT };
 
 /* What a violation with the message means for the users of a cluster. */
 enum message_class {
-    CLASS_OUTCOME,       /* The harm has happened: a wrong result, a second leader or an outage. */
-    CLASS_EARLY_WARNING, /* The step is unsafe, but may not have harmed any client yet. */
-    CLASS_AVAILABILITY,  /* Raft is safe without the rule, which protects availability or speed. */
-    CLASS_INTERFACE,     /* The node has broken a contract with raftsim. */
-    CLASS_RETIRED        /* No rule reports it any more, but stored files may name it. */
+    CLASS_OUTCOME,       /* A client can see the harm, so the rule needs no level. */
+    CLASS_EARLY_WARNING, /* An unsafe step has taken effect, but may not have harmed any client yet. */
+    CLASS_AVAILABILITY, /* Something is late, needless or missing, but no result is wrong. */
+    CLASS_INTERFACE,    /* The node has broken a contract with raftsim. */
+    CLASS_RETIRED       /* No rule reports it any more, but stored files may name it. */
 };
 
 struct violation_message {

@@ -171,7 +171,7 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", INTERFACE,
 \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     0, "each term has at most one leader, which a quorum elected") \
-MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", OUTCOME, SEES_ROLE, \
+MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", EARLY_WARNING, SEES_ROLE, \
     "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; no quorum has voted for {candidate}][: {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", EARLY_WARNING, SEES_ROLE, \
     WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \
@@ -357,7 +357,7 @@ MESSAGE(RECOVERY, DISK_DIFFERS, "disk-differs", EARLY_WARNING, SEES_DISK, \
 CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
     SHOWS_LOGS, \
     "a command is committed before it is acknowledged to its client") \
-MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", OUTCOME, SEES_APPLIED_ENTRIES, \
+MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", EARLY_WARNING, SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} acknowledged {entry} at index {index} of its log, but {other_entry} was committed there" BY_OTHER) \
     "{node} acknowledged {entry} at index {index} of its log, but no leader has committed beyond index {leader_commit}") \
 MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", OUTCOME, SEES_REPORTS, \
@@ -385,6 +385,7 @@ CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-inde
     IS_IGNORABLE, \
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", OUTCOME, 0, \
+    WHEN(entry, "{node} served client {client} a stale read ({request}) at index {index}~{observed}: it lacks {entry}, which had been acknowledged" BY_OTHER ", before the read began[ in step {node_step}]") \
     "{node} served client {client} a stale read ({request}) at index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
 MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", EARLY_WARNING, SEES_REPORTS | SEES_READ_INDEXES, \
     "{node} served a read of client {client} with the read index {index}, although a client had been shown index {observed} before the read began") \
@@ -462,7 +463,7 @@ MESSAGE(CONTACT, STALE_LEASE, "stale-lease", EARLY_WARNING, SEES_LOG | SEES_CONT
 \
 CHECK(TRANSFER, "transfer", "D 3.10", INTERNAL, "transfer/ok.scn", \
     0, "only a leader transfers leadership, and without faults the target wins the next term") \
-MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", OUTCOME, SEES_ROLE, \
+MESSAGE(TRANSFER, TRANSFER_REFUSED, "refused", AVAILABILITY, SEES_ROLE, \
     "leader {node} of term {term} refused to transfer leadership to {target}, whose log is up to date") \
 MESSAGE(TRANSFER, TRANSFER_DISRUPTED, "unexpected-election", AVAILABILITY, SEES_ROLE, \
     "{candidate} became {role} in term {new_term} while leader {node} of term {term} was transferring leadership to {target}") \
@@ -470,7 +471,7 @@ MESSAGE(TRANSFER, TRANSFER_BY_NON_LEADER, "not-leader", AVAILABILITY, SEES_REPLI
     "{node} is transferring leadership to {target}, but is not the leader: it is {role} in term {term}") \
 MESSAGE(TRANSFER, TRANSFER_TO_NON_VOTER, "target-not-voter", AVAILABILITY, SEES_REPLICATION, \
     "leader {node} of term {term} is transferring leadership to {target}, which is not a voter in {members}") \
-MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", OUTCOME, SEES_ROLE, \
+MESSAGE(TRANSFER, TRANSFER_TIMED_OUT, "timed-out", AVAILABILITY, SEES_ROLE, \
     "leader {node} of term {term} was asked to transfer leadership to {target}, whose log is up to date, but {target} is not leader at {time_us}") \
 \
 CHECK(STABILITY, "stability", "5.2", INTERNAL, "election/heartbeats.scn", \
@@ -492,25 +493,25 @@ CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \
     "liveness: once faults stop, the cluster elects a leader, commits and converges") \
 MESSAGE(PROGRESS, REPLICATION_IDLE, "replication-waits-for-heartbeat", AVAILABILITY, SEES_EVERY_STEP | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} has entries up to {last}, but waits for a heartbeat to send them to {target}, which has acknowledged {match}") \
-MESSAGE(PROGRESS, NO_LEADER, "no-leader", OUTCOME, SEES_ROLE, \
+MESSAGE(PROGRESS, NO_LEADER, "no-leader", AVAILABILITY, SEES_ROLE, \
     "the live quorum has no leader at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
-MESSAGE(PROGRESS, LEADER_DISK_HUNG, "leader-disk-hung", OUTCOME, SEES_ROLE, \
+MESSAGE(PROGRESS, LEADER_DISK_HUNG, "leader-disk-hung", AVAILABILITY, SEES_ROLE, \
     "the only leader at {time_us} is {node}, whose disk hangs (waiting for {waiting_for})") \
 MESSAGE(PROGRESS, MATCH_UNKNOWN, "match-not-updated", AVAILABILITY, SEES_ROLE, \
     "leader {node} of term {term} has not learned by {time_us} that the log of {target} is up to date (waiting for {waiting_for})") \
-MESSAGE(PROGRESS, STARVED, "starved-under-load", OUTCOME, SEES_LOG, \
+MESSAGE(PROGRESS, STARVED, "starved-under-load", AVAILABILITY, SEES_LOG, \
     "{node} is stuck under load at commit index {commit}, while leader {leader} has reached {leader_commit} at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
-MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", OUTCOME, SEES_LOG, \
+MESSAGE(PROGRESS, NOT_CONVERGED, "not-converged", AVAILABILITY, SEES_LOG, \
     "the live quorum has not converged at {time_us} (waiting for {waiting_for}); leader {node} of term {term} has committed {commit} of {last} entries[; {stuck}][; {cycle}]") \
-MESSAGE(PROGRESS, STORM, "message-storm", OUTCOME, 0, \
+MESSAGE(PROGRESS, STORM, "message-storm", AVAILABILITY, 0, \
     "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
-MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", OUTCOME, 0, \
+MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", AVAILABILITY, 0, \
     "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", AVAILABILITY, SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} does not bring {target} up to date: after {count} heartbeats on an idle link it still lacks entry {index}, although the node declares that a leader sends missing entries at once") \
-MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", OUTCOME, SEES_REPORTS | SEES_LOG, \
+MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", AVAILABILITY, SEES_REPORTS | SEES_LOG, \
     "leader {node} has appended {count} entries in term {term}, for only {value} requests and {events} timers") \
-MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", OUTCOME, SEES_LOG, \
+MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", AVAILABILITY, SEES_LOG, \
     "leader {node} of term {term} was asked {count} times to remove {target}, but has not done so at {time_us}[: {reason}]") \
 \
 CHECK(READ_QUORUM, "read-quorum", "D 6.4", INTERNAL, "read/read-index-partition.scn", \
@@ -543,11 +544,11 @@ MESSAGE(LEASE_PROMISE, PREVOTE_WITHIN_LEASE, "pre-vote-within-lease", EARLY_WARN
 CHECK(READ_COMPLETION, "read-completion", "D 6.4", INTERNAL, "read/follower-read.scn", \
     IS_IGNORABLE | NEEDS_TIMING, \
     "liveness: without faults, every member serves or refuses a read") \
-MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", OUTCOME, SEES_ROLE, \
+MESSAGE(READ_COMPLETION, READ_PENDING, "never-ends", AVAILABILITY, SEES_ROLE, \
     "{node} has neither served nor refused a read after {time_us}, although {leader} is a healthy leader in term {term}") \
-MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", OUTCOME, SEES_ROLE, \
+MESSAGE(READ_COMPLETION, EARLY_READ_PENDING, "dropped-by-new-leader", AVAILABILITY, SEES_ROLE, \
     "{node} got a read as it became leader in term {term}, and has neither served nor refused it after {time_us}") \
-MESSAGE(READ_COMPLETION, REMOVAL_READ_PENDING, "dropped-by-removal", OUTCOME, SEES_ROLE, \
+MESSAGE(READ_COMPLETION, REMOVAL_READ_PENDING, "dropped-by-removal", AVAILABILITY, SEES_ROLE, \
     "leader {node} of term {term} got a read while it removed {target}, and has neither served nor refused it after {time_us}") \
 \
 CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
@@ -555,7 +556,7 @@ CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
 MESSAGE(PANIC, PANICKED, "panicked", OUTCOME, 0, \
     WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
     "{node} panicked with {kind}: {reason}") \
-MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", OUTCOME, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
     WHEN(repeats_kind, "{node} would panic after a power loss~{kind}: {reason}") \
     "{node} would panic after a power loss, with {kind}: {reason}") \
 \
@@ -574,15 +575,15 @@ MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", EARLY_WARNI
 CHECK(REQUEST_COMPLETION, "request-completion", "host.h", CLIENT, NULL, \
     IS_IGNORABLE | NEEDS_TIMING, \
     "liveness: a node that stays up replies to its requests") \
-MESSAGE(REQUEST_COMPLETION, APPLIED_UNANSWERED, "applied-command", OUTCOME, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(REQUEST_COMPLETION, APPLIED_UNANSWERED, "applied-command", AVAILABILITY, SEES_REPORTS | SEES_ROLE, \
     "{node} has applied a command that it got as the leader of term {term} and still leads that term, but has not replied to it after {time_us}") \
-MESSAGE(REQUEST_COMPLETION, COMMAND_UNANSWERED, "command", OUTCOME, SEES_REPORTS | SEES_COMMANDS_END, \
+MESSAGE(REQUEST_COMPLETION, COMMAND_UNANSWERED, "command", AVAILABILITY, SEES_REPORTS | SEES_COMMANDS_END, \
     "{node} has not replied to a command after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", OUTCOME, SEES_REPORTS | SEES_READS_END, \
+MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", AVAILABILITY, SEES_REPORTS | SEES_READS_END, \
     "{node} has not replied to a read after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", OUTCOME, SEES_REPORTS | SEES_TRANSFERS_END, \
+MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", AVAILABILITY, SEES_REPORTS | SEES_TRANSFERS_END, \
     "{node} has not replied to a request for a leadership transfer after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", OUTCOME, SEES_REPORTS | SEES_CHANGES_END, \
+MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", AVAILABILITY, SEES_REPORTS | SEES_CHANGES_END, \
     "{node} has not replied to a request for a membership change after {time_us}, although it declares that it ends each one")
 /* clang-format on */
 

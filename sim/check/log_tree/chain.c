@@ -27,7 +27,6 @@ void chain_extend(struct chain *chain, const struct log_shadow *log, uint64_t in
     for (uint64_t i = chain->last + 1; i <= index; i++) {
         chain_edit(chain, i)->record = shadow_at(log, i);
         chain_edit(chain, i)->term = term;
-        chain_edit(chain, i)->is_acknowledged = false;
         chain_edit(chain, i)->committed = origin;
     }
     chain->last = index;

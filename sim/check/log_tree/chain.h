@@ -13,8 +13,6 @@ struct chain_entry {
     tree_id record;
     uint8_t verdict; /* Up to `applied`: enum node_verdict, as the first node to apply it said. */
     bool is_skipped; /* Up to `applied`: the first node to pass it has applied nothing here. */
-    /* Between `applied` and `last`: a node that reports has acknowledged the entry's command. */
-    bool is_acknowledged;
     uint64_t
         term; /* The lowest term in which this entry, or a later one, is known to be committed. */
     uint64_t state; /* Up to `applied`: the state machine after it. */

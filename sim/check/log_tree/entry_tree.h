@@ -13,6 +13,7 @@
 #include <assert.h>
 #include <stdbool.h>
 
+#include "base/common/origin.h"
 #include "raftsim/node.h"
 
 enum {
@@ -22,17 +23,6 @@ enum {
 
 typedef uint32_t tree_id; /* 0: none. */
 enum { TREE_ROOT = 1 };
-
-/* The event in which a node did something, for the evidence of a violation (provenance.h). A field is 0
- * if it is unknown, or too large. Origins are not in checkpoints. */
-struct origin {
-    uint32_t step;
-    uint32_t delivery_step; /* Of the packet from `source`, if the node was handling one. */
-    uint32_t term;          /* The node's term at the end of the event, with `role`. */
-    node_id node, source;
-    uint8_t role;  /* enum node_role */
-    bool is_start; /* The node has started, and found this in its files. */
-};
 
 struct tree_record {
     uint64_t index, term;

@@ -76,14 +76,10 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->term_max = 0;
     k->electable_in = (struct node_members){0};
     k->request_count = 0;
-    k->shown = (struct shown){0};
-    k->answers.count = 0;
-    k->answers.last = k->answers.applied = 0;
+    client_checker_reset(&k->outcomes);
     k->unseen = (struct unseen_cluster){0};
     k->has_prevote = k->has_lease_read = false;
     k->names = (struct operation_names){0};
-    if (k->has_refusals) memset(k->refusals, 0, sizeof k->refusals);
-    k->has_refusals = false;
     memset(k->clients, 0, sizeof k->clients);
     for (uint32_t client = 0; client <= CONFIG_CLIENTS_MAX; client++)
         memset(k->reads[client], 0, k->read_slots[client] * sizeof k->reads[0][0]);
@@ -158,10 +154,28 @@ void checks_compare(struct checks *k, const struct cluster *c) {
 
 void checks_conclude(struct checks *k, const struct cluster *c) {
     attach(k, c);
+    /* Without clients, a new leader need not commit the entries of earlier terms (5.4.2). */
+    if (cluster_has_clients(c)) check_outcomes_conclude(k);
     check_completion_end(k, c);
     checks_compare(k, c);
     if (k->found.minor.is_found && k->found.undecided == NULL) findings_report_minor(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
+}
+
+bool checks_await_execution(const struct checks *k) {
+    return client_checker_conclude(&k->outcomes).fault != CLIENT_FAULT_NONE;
+}
+
+bool checks_await_handover(const struct checks *k) {
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (k->nodes[id].is_alive && k->nodes[id].handover.term != 0) return true;
+    return false;
+}
+
+void checks_end_reproducer(struct checks *k) {
+    if (k->found.postponing == (check_set)~check_bit(CHECK_ACKNOWLEDGED))
+        check_outcomes_conclude(k);
+    else if (k->found.postponing == 0) check_acknowledged_unfinished(k);
 }
 
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall) {

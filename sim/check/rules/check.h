@@ -56,6 +56,13 @@ void checks_compare(struct checks *k, const struct cluster *c);
 void checks_compare_node(struct checks *k, const struct cluster *c, node_id id);
 /* The liveness phase has reached its goal. A minor violation becomes the result only now. */
 void checks_conclude(struct checks *k, const struct cluster *c);
+/* True if a command is acknowledged, and no node has executed it yet. */
+bool checks_await_execution(const struct checks *k);
+/* True if a leader has committed its own removal or demotion, and has yet to step down. */
+bool checks_await_handover(const struct checks *k);
+/* The scenario of a finding, or its regression test, has ended. Up to 0.6.0 a finding could end at an
+ * acknowledgement that merely preceded the execution, and such a scenario must not pass in silence. */
+void checks_end_reproducer(struct checks *k);
 /* The liveness phase did not reach its goal. The stall replaces a limit of raftsim that the run has
  * reached. */
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall);

@@ -16,9 +16,9 @@ static bool is_in_reach(struct checks *k, uint64_t index) {
 
 static bool may_be_skipped(const struct checks *k, const struct chain_entry *e) {
     uint64_t command = record_of(k, e->record)->command;
-    return command == 0 ||
-           is_exempt(k, EXEMPTION_DROPPED_COMMAND, MESSAGE_COMMAND_NOT_APPLIED,
-                     cluster_may_drop_command(k->cluster, command) && !e->is_acknowledged);
+    return command == 0 || is_exempt(k, EXEMPTION_DROPPED_COMMAND, MESSAGE_COMMAND_NOT_APPLIED,
+                                     cluster_may_drop_command(k->cluster, command) &&
+                                         !client_checker_is_open(&k->outcomes, command));
 }
 
 /* The view of a node may show a commit only after its calls have applied the entry, so each index is
@@ -70,7 +70,8 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
     const struct chain_entry *e = chain_at(&k->chain, index);
     if (verdict == NODE_EXECUTED && e->command != entry->command) apply_report_different(k, o);
     if (verdict != NODE_EXECUTED && e->command != 0) apply_report_result(k, o);
-    if (verdict == NODE_EXPIRED && index <= k->chain.last && e->is_acknowledged && e->command == 0)
+    if (verdict == NODE_EXPIRED && index <= k->chain.last &&
+        client_checker_is_open(&k->outcomes, entry->command))
         apply_report_unexecuted_answer(k, entry->command, (struct origin){.node = o->node});
     return is_first;
 }

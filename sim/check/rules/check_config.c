@@ -15,15 +15,33 @@ static void check_outsider(struct checks *k, const struct observation *o) {
     const struct node_members *members = shadow_acting(k, o->node);
     uint64_t config_index = shadow_config_index(&k->nodes[o->node]);
     uint64_t index = record_of(k, shadow_at(log, config_index))->members_index;
-    count_case(k, MESSAGE_LEADER_NOT_VOTER);
     if (node_set_has(members_voting(members), o->node) || !shadow_holds(log, view->commit)) return;
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
-    bool exits = o->fact->type == FACT_STEP && o->step->effects->shut_down;
-    if (is_exempt(k, EXEMPTION_LATE_STEP_DOWN, MESSAGE_LEADER_NOT_VOTER,
-                  exits || cluster_may_have_delayed_task(o->cluster, o->node)))
+    struct handover *h = &k->nodes[o->node].handover;
+    const bool exits = o->fact->type == FACT_STEP && o->step->effects->shut_down;
+    if (exits || h->term == view->term) return;
+    if (sees(k, SEES_EFFECTS) || members->voters == 0) config_report_outsider(k, o, index);
+    else *h = (struct handover){.term = view->term, .index = index, .last = view->last};
+}
+
+/* Only node.h requires the step-down in the committing step. Another leader may first bring a voter up to date,
+ * and then transfer leadership to it, which takes at most an election timeout (D 3.10). */
+void check_config_handover(struct checks *k, const struct observation *o) {
+    enum { TIMEOUTS_MAX = 2 };
+    struct handover *h = &k->nodes[o->node].handover;
+    if (o->after->role != NODE_LEADER || o->after->term != h->term ||
+        node_set_has(members_voting(shadow_acting(k, o->node)), o->node)) {
+        h->term = 0;
         return;
-    config_report_outsider(k, o, index);
+    }
+    if (o->after->commit < h->last) return;
+    idle_time_step(&h->idle, o->cluster, o->node);
+    if (h->idle.total_us <= (uint64_t)TIMEOUTS_MAX * o->cluster->config.election_us_max ||
+        !unseen_has_view(k, o->node))
+        return;
+    config_report_outsider(k, o, h->index);
+    h->term = 0;
 }
 
 /* Until its log has a configuration, a library may know the first one or none. Once it has known the

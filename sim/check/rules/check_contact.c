@@ -16,6 +16,7 @@
 #include "rules.h"
 
 #include "check/rules/evidence/contact_report.h"
+#include "election_start.h"
 
 /* ---- timers ---- */
 
@@ -28,7 +29,7 @@ static bool is_follower(const struct observation *o) {
 static void check_follower(struct checks *k, const struct observation *o) {
     const struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cluster_config *config = &o->cluster->config;
-    if (last->leader == 0 || is_follower(o)) return;
+    if (last->leader == 0 || is_follower(o) || !election_is_begun(k, o)) return;
     count_case(k, MESSAGE_TIMER_NOT_RESET);
     uint64_t since_us = o->step->cause.now_us - last->at_us;
     uint64_t ticks = config->election_us_min / config->heartbeat_us;

@@ -7,13 +7,19 @@
 #include "check/rules/evidence/goal_report.h"
 #include "cluster/liveness/liveness.h"
 #include "cluster/world/client.h"
+#include "election_start.h"
 
 /* ---- stability ---- */
 
+static bool is_passive(const struct checks *k, const struct observation *o) {
+    return o->after->role == NODE_FOLLOWER || !election_is_begun(k, o);
+}
+
 /* The node follows, or is, the leader on which the live quorum has settled. */
-static bool is_undisturbed(const struct goal *g, const struct node_view *v, node_id id) {
-    if (v->term != g->term) return false;
-    return v->role == (id == g->leader ? NODE_LEADER : NODE_FOLLOWER);
+static bool is_undisturbed(const struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    if (o->after->term != g->term) return false;
+    return o->node == g->leader ? o->after->role == NODE_LEADER : is_passive(k, o);
 }
 
 /* A follower that has just started may be in an earlier term, and pre-votes disturb nobody. It must hear
@@ -22,9 +28,9 @@ static bool is_undisturbed(const struct goal *g, const struct node_view *v, node
 static void check_stability(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     const struct node_view *v = o->after;
-    if (!node_set_has(o->cluster->live_quorum, o->node) || is_undisturbed(g, v, o->node)) return;
+    if (!node_set_has(o->cluster->live_quorum, o->node) || is_undisturbed(k, o)) return;
     bool was_silent = g->stage == GOAL_STAY && o->node == goal_silent_node(g);
-    if (was_silent && v->term <= g->term && v->role < NODE_CANDIDATE) return;
+    if (was_silent && v->term <= g->term && (v->role < NODE_CANDIDATE || is_passive(k, o))) return;
     if (was_silent && o->node == g->stay.restarted) goal_report_restart_disruption(k, o);
     else goal_report_disruption(k, o);
 }
@@ -50,16 +56,18 @@ static void check_storm(struct checks *k, const struct observation *o) {
 /* ---- transfer (D 3.10) ---- */
 
 /* Only the target may start an election, and only in the next term. */
-static bool is_transfer(const struct goal *g, const struct node_view *v, node_id id) {
-    if (v->role == NODE_FOLLOWER) return v->term <= g->term + 1;
-    if (id == g->transfer.target) return v->term == g->term + 1;
-    return v->role == NODE_LEADER && id == g->leader && v->term == g->term;
+static bool is_transfer(const struct checks *k, const struct observation *o) {
+    const struct goal *g = &o->cluster->goal;
+    const struct node_view *v = o->after;
+    if (is_passive(k, o)) return v->term <= g->term + 1;
+    if (o->node == g->transfer.target) return v->term == g->term + 1;
+    return v->role == NODE_LEADER && o->node == g->leader && v->term == g->term;
 }
 
 static void check_final_transfer(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     if (g->transfer.is_refused) goal_report_transfer_refused(k, o);
-    if (node_set_has(o->cluster->live_quorum, o->node) && !is_transfer(g, o->after, o->node))
+    if (node_set_has(o->cluster->live_quorum, o->node) && !is_transfer(k, o))
         goal_report_transfer_disrupted(k, o);
 }
 

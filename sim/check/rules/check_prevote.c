@@ -10,6 +10,7 @@
 
 #include "check/rules/evidence/prevote_report.h"
 #include "election_quorum.h"
+#include "election_start.h"
 
 /* ---- the asker asks ---- */
 
@@ -112,6 +113,7 @@ static bool may_be_transfer(const struct checks *k, const struct observation *o)
 static bool needs_prevotes(const struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     if (after->role < NODE_CANDIDATE || after->term != before->term + 1) return false;
+    if (!election_is_begun(k, o)) return false;
     bool has_option = sees(k, SEES_PREVOTE_OPTION) && o->cluster->processes[o->node].has_pre_vote;
     return before->role == NODE_PRECANDIDATE || (has_option && !o->is_first_of_incarnation);
 }

@@ -63,6 +63,13 @@ static void check_durable_vote(struct checks *k, const struct observation *o,
     promise_report_vote(k, o, p);
 }
 
+/* A node that is no voter may have to campaign (D 4.2.2). Its own vote would not count, so it need cast none. */
+static bool is_request_of_non_voter(const struct checks *k, const struct observation *o,
+                                    const struct promise *p) {
+    return p->candidate == o->node && sees(k, SEES_REPORTS) && o->after->vote != o->node &&
+           !node_set_has(members_voting(shadow_acting(k, o->node)), o->node);
+}
+
 /* ---- entries ---- */
 
 /* An acknowledgement is about the log of the leader: what it had when it was elected, and the
@@ -103,6 +110,7 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
         check_append(k, o, p);
         return;
     }
+    if (is_request_of_non_voter(k, o, p)) return;
     check_only_vote(k, o, p);
     check_durable_vote(k, o, p);
 }

@@ -24,11 +24,8 @@ void check_read_begin(struct checks *k, const struct observation *o) {
     if (read == NULL || read->handle >= handle) return;
     uint32_t slots = (uint32_t)(read - k->reads[client_of(handle)]) + 1;
     if (k->read_slots[client_of(handle)] < slots) k->read_slots[client_of(handle)] = slots;
-    *read = (struct read_record){.handle = handle,
-                                 .stamp = cluster_stamp(o->cluster),
-                                 .step = k->found.step,
-                                 .asked = id,
-                                 .floor = k->shown};
+    *read = (struct read_record){
+        .handle = handle, .stamp = cluster_stamp(o->cluster), .step = k->found.step, .asked = id};
     if (!sees(k, SEES_LOG)) return;
     read->leader = cluster_view(o->cluster, id)->role == NODE_LEADER ? id : 0;
     const struct tree_record *committed = record_of(k, chain_at(&k->chain, k->chain.last)->record);
@@ -80,10 +77,12 @@ static void check_newer_leader(struct checks *k, const struct observation *o,
 /* The read index covers all that was committed before the read began (D 6.4). One that does not makes
  * the read stale only if the state machine happens to be behind, too. */
 void check_read_index(struct checks *k, const struct observation *o) {
-    const struct read_record *read = record_of_read(k, o->fact->u.read.handle);
+    const struct client_operation *read =
+        operations_find(&k->outcomes.operations, OPERATION_READ, o->fact->u.read.handle);
     uint64_t index = o->fact->u.read.read_index;
-    if (index == 0 || read == NULL || read->handle != o->fact->u.read.handle) return;
-    if (index < read->floor.index) client_report_read_index(k, o, read);
+    if (index == 0 || read == NULL) return;
+    const struct client_reply *floor = client_checker_floor(&k->outcomes, read->replies);
+    if (floor != NULL && index < floor->position) client_report_read_index(k, o, read, floor);
 }
 
 /* A leader without a view may have reached a later term, so only its round trips are checked. */

@@ -14,6 +14,7 @@
 #include "check/rules/hosted/hosted_observe.h"
 #include "check/rules/stepped/stepped_observe.h"
 #include "check_log.h"
+#include "election_start.h"
 #include "round_trips.h"
 #include "rules.h"
 #include "tentative.h"
@@ -51,9 +52,9 @@ static void observe_victory(struct checks *k, const struct observation *o) {
 }
 
 /* A leader that resumes its term after a restart has started none. */
-static bool has_started_election(const struct observation *o) {
+static bool has_started_election(const struct checks *k, const struct observation *o) {
     if (o->after->term == o->before->term) return false;
-    return o->after->role == NODE_CANDIDATE ||
+    return (o->after->role == NODE_CANDIDATE && election_is_begun(k, o)) ||
            (o->after->role == NODE_LEADER && !o->is_first_of_incarnation);
 }
 
@@ -64,7 +65,7 @@ static void observe_election(struct checks *k, const struct observation *o) {
     bool has_voted = check_vote_step(k, o);
     if (!o->is_first_of_incarnation) history_record_change(k, o, has_voted);
     if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_completeness_vote(k, o);
-    if (sees(k, SEES_LOG) && has_started_election(o)) check_change_election(k, o);
+    if (sees(k, SEES_LOG) && has_started_election(k, o)) check_change_election(k, o);
     if (o->after->role == NODE_LEADER && !observed_same_leader(o)) observe_victory(k, o);
 }
 
@@ -122,6 +123,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
     if (is_undecided(k)) return;
     if (k->nodes[o->node].rollback.from != 0) check_rollback_step(k, o);
     if (!sees(k, SEES_ROLE)) return;
+    if (k->nodes[o->node].handover.term != 0) check_config_handover(k, o);
     if (k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
     if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);
     if (o->step->command != 0 && !sees(k, SEES_LOCAL_PROPOSALS)) check_client_proposal(k, o);
@@ -142,6 +144,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
 
 static void observe_step(struct checks *k, struct observation *o) {
     o->before = o->step->before;
+    if (o->step->command != 0 && !sees(k, SEES_APPLIED_ENTRIES)) check_outcomes_proposal(k, o);
     history_record_step(k, o);
     if (sees(k, SEES_REPORTS)) hosted_observe_step(k, o);
     else stepped_observe_step(k, o);
@@ -234,13 +237,13 @@ static void observe_prevote(struct checks *k, const struct observation *o) {
 }
 
 static void observe_read(struct checks *k, const struct observation *o) {
-    check_client_read(k, o);
+    check_outcomes_read(k, o);
     check_read_begin(k, o);
     check_completion_begin(k, o);
 }
 
 static void observe_serve(struct checks *k, const struct observation *o) {
-    check_client_serve(k, o);
+    check_outcomes_serve(k, o);
     if (sees(k, SEES_READ_INDEXES)) check_read_index(k, o);
     if (sees(k, SEES_LOG)) check_read_serve(k, o);
     observe_machine(k, o);
@@ -264,6 +267,7 @@ static void observe_apply(struct checks *k, const struct observation *o) {
         bool is_first = sees_entries ? check_entry_apply(k, o) : check_apply_command(k, o);
         k->nodes[o->node].applied = o->fact->u.applied.index;
         provenance_apply(k, o);
+        if (is_first && !sees_entries) check_outcomes_apply(k, o);
         if (is_first) check_client_apply(k, o);
     }
     observe_machine(k, o);
@@ -272,9 +276,9 @@ static void observe_apply(struct checks *k, const struct observation *o) {
 /* An expired command is not executed, and its answer acknowledges nothing. */
 static void observe_answer(struct checks *k, const struct observation *o) {
     if (o->fact->u.applied.verdict == NODE_EXPIRED) return;
-    if (sees(k, SEES_APPLIED_ENTRIES)) check_client_show(k, o, check_entry_answer(k, o));
-    else if (o->fact->u.applied.entry.type == NODE_COMMAND)
-        check_client_show(k, o, check_acknowledged_answer(k, o));
+    check_outcomes_answer(k, o);
+    if (sees(k, SEES_APPLIED_ENTRIES)) check_entry_answer(k, o);
+    else if (sees(k, SEES_LOG)) check_acknowledged_answer(k, o);
 }
 
 /* ---- failures, after which nothing is known of a node ---- */
@@ -331,7 +335,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_RESTORE: observe_restore(k, o); return;
     case FACT_APPLY: observe_apply(k, o); return;
     case FACT_ANSWER: observe_answer(k, o); return;
-    case FACT_REFUSE: check_client_refusal(k, o); return;
+    case FACT_REFUSE: check_outcomes_refusal(k, o); return;
     case FACT_READ: observe_read(k, o); return;
     case FACT_SERVE: observe_serve(k, o); return;
     case FACT_CRASH: observe_crash(k, o); return;
@@ -353,5 +357,4 @@ void dispatch_record(struct checks *k, const struct cluster *c, const struct ste
         o.after = cluster_view(c, fact->node);
         observe_fact(k, &o);
     }
-    if (k->answers.count != 0 && !is_undecided(k)) check_acknowledged_open(k);
 }

@@ -141,6 +141,8 @@ void check_change_step(struct checks *k, const struct observation *o);
 void check_change_election(struct checks *k, const struct observation *o);
 /* A step that is not quiet. */
 void check_config_step(struct checks *k, const struct observation *o);
+/* Any step of a node that has a handover. */
+void check_config_handover(struct checks *k, const struct observation *o);
 /* The node acts on the configuration that its log says. */
 void check_config_compare(struct checks *k, const struct observation *o);
 
@@ -186,11 +188,11 @@ void check_apply_committed(struct checks *k);
 
 /* ---- check_acknowledged.c, stepped/check_entry.c: acknowledged (8) ---- */
 
-/* FACT_ANSWER. Each returns the index that the answer shows to its client; 0: none is known. */
-uint64_t check_acknowledged_answer(struct checks *k, const struct observation *o);
-uint64_t check_entry_answer(struct checks *k, const struct observation *o);
-/* The end of a step after which some acknowledgement is open. */
-void check_acknowledged_open(struct checks *k);
+/* FACT_ANSWER, after check_outcomes_answer(). */
+void check_acknowledged_answer(struct checks *k, const struct observation *o);
+void check_entry_answer(struct checks *k, const struct observation *o);
+/* A regression test ends, perhaps with an open acknowledgement. */
+void check_acknowledged_unfinished(struct checks *k);
 
 /* ---- check_rollback.c: snapshots that move a state machine back (state-machine-safety) ---- */
 
@@ -199,20 +201,26 @@ void check_rollback_restore(struct checks *k, const struct observation *o);
 /* Any step of a node that has a rollback. */
 void check_rollback_step(struct checks *k, const struct observation *o);
 
-/* ---- check_client.c: client-order, exactly-once (D 6.3), linearizable-reads (8, D 6.4) ---- */
+/* ---- check_client.c: client-order, exactly-once (D 6.3) ---- */
 
 /* The step has delivered a proposal to a node that may forward it. */
 void check_client_proposal(struct checks *k, const struct observation *o);
 /* FACT_APPLY, where no state machine has applied the entry before. */
 void check_client_apply(struct checks *k, const struct observation *o);
-/* FACT_ANSWER or FACT_SERVE: a client has learned that the log is applied up to `index`. */
-void check_client_show(struct checks *k, const struct observation *o, uint64_t index);
-/* FACT_REFUSE */
-void check_client_refusal(struct checks *k, const struct observation *o);
-/* FACT_READ */
-void check_client_read(struct checks *k, const struct observation *o);
-/* FACT_SERVE */
-void check_client_serve(struct checks *k, const struct observation *o);
+
+/* ---- check_outcomes.c: what clients see (acknowledged, linearizable-reads; 8, D 6.4) ---- */
+
+/* The step has delivered a proposal. */
+void check_outcomes_proposal(struct checks *k, const struct observation *o);
+/* FACT_APPLY, where no state machine has applied the entry before. */
+void check_outcomes_apply(struct checks *k, const struct observation *o);
+/* FACT_ANSWER, FACT_REFUSE, FACT_READ and FACT_SERVE */
+void check_outcomes_answer(struct checks *k, const struct observation *o);
+void check_outcomes_refusal(struct checks *k, const struct observation *o);
+void check_outcomes_read(struct checks *k, const struct observation *o);
+void check_outcomes_serve(struct checks *k, const struct observation *o);
+/* All acknowledged commands are due. */
+void check_outcomes_conclude(struct checks *k);
 
 /* ---- check_read.c: the grounds of a read (read-quorum, leader-lease; D 6.4) ---- */
 

@@ -4,6 +4,7 @@
 
 #include "base/common/config.h"
 #include "base/common/exemption.h"
+#include "check/clients/client_checker.h"
 #include "check/describe/performed_text.h"
 #include "check/log_tree/chain.h"
 #include "check/rules/evidence/node_history.h"
@@ -203,6 +204,13 @@ struct rollback {
     struct idle_time idle;
 };
 
+/* A leader that is no voter has committed that configuration (check_config.c). */
+struct handover {
+    uint64_t term;         /* 0: the other fields are unused. */
+    uint64_t index, last;  /* The configuration, and the end of the leader's log at that time. */
+    struct idle_time idle; /* Since it has committed `last`. */
+};
+
 /* The fields are ordered by their lifetime, and shadow.c clears each group as a whole. */
 struct node_shadow {
     /* ---- These are 0 when a run begins, and outlast restarts. ---- */
@@ -251,6 +259,7 @@ struct node_shadow {
     struct catch_up catch_up;
     struct log_growth growth;
     struct rollback rollback;
+    struct handover handover;
     /* Of a node that reports: the end of its log when it last had no pending sync. */
     uint64_t synced_index;
     tree_id synced_record;
@@ -263,22 +272,11 @@ struct node_shadow {
     struct provenance provenance;
 };
 
-/* An acknowledgement or a read has shown a client that the log is applied up to `index`. Checkpoints
- * have only the index. */
-struct shown {
-    uint64_t index, operation;
-    struct origin origin;
-    bool is_read;
-};
-
-/* The operations of a client, and the results that it was shown. */
+/* The last operations of a client. */
 struct client_shadow {
-    uint64_t number;    /* The highest of its commands that were executed; 0: none yet. */
-    uint64_t executed;  /* Bit i: its command `number` - i was executed. */
-    uint64_t read;      /* The handle of its pending read; 0: none. */
-    struct shown floor; /* The most that any client had been shown when `read` began. */
-    uint64_t read_step; /* When `read` began, at the node `asked`. Neither is in checkpoints. */
-    node_id asked;
+    uint64_t number;   /* The highest of its commands that were executed; 0: none yet. */
+    uint64_t executed; /* Bit i: its command `number` - i was executed. */
+    uint64_t read;     /* Its newest read, which is the only one in checkpoints; 0: none. */
 };
 
 /* A command that a node has got as the leader of that term, according to its view. */
@@ -288,24 +286,11 @@ struct proposal {
 };
 enum { CHECK_PROPOSALS_MAX = 16 }; /* For each client; an older one may have been forwarded. */
 
-/* The acknowledgements of commands that are not known to be committed yet (check_acknowledged.c). */
-struct open_answers {
-    uint32_t count;
-    uint64_t last, applied; /* Those of the chain when they were last examined. */
-    struct open_answer {
-        uint64_t command;
-        uint64_t applied; /* That of the chain at the acknowledgement. */
-        uint64_t index;   /* A quorum has the command at this index; 0: that is unknown. */
-        struct origin origin;
-    } items[NODE_LOG_MAX];
-};
-
 /* A read, and the stamp of its first request. */
 struct read_record {
     uint64_t handle, stamp;
     uint64_t step; /* That request was delivered to the node `asked` in this step. */
     node_id asked;
-    struct shown floor; /* The most that any client had been shown by then. */
     /* The configuration of the asked node if it was a leader then, and otherwise the committed one. */
     struct node_members members;
     node_id leader; /* The asked node, if it was a leader then; else 0. */
@@ -322,7 +307,7 @@ struct leader_record {
     uint64_t step;      /* Of its victory. */
 };
 
-enum { CHECK_TERMS_MAX = 65536, CHECK_REFUSALS_MAX = 1024 };
+enum { CHECK_TERMS_MAX = 65536 };
 
 struct checks {
     struct findings found;
@@ -341,7 +326,6 @@ struct checks {
                                * `electable_in`. An outdated value is too low, never too high. */
     struct node_members electable_in;
     uint64_t request_count; /* Of clients and the operator, if the nodes report their logs. */
-    struct shown shown;     /* The highest so far. */
     struct unseen_cluster unseen;
     struct operation_names names;
     struct client_shadow clients[CONFIG_CLIENTS_MAX + 1];
@@ -350,12 +334,7 @@ struct checks {
     struct proposal proposals[CONFIG_CLIENTS_MAX + 1][CHECK_PROPOSALS_MAX];
     bool has_prevote;    /* A packet has promised a pre-vote. */
     bool has_lease_read; /* A leader has served a read under its lease. */
-    bool has_refusals;
-    struct command_refusal {
-        uint64_t command;
-        struct origin origin;
-    } refusals[CHECK_REFUSALS_MAX]; /* Recent commands that must never be executed, by number. */
-    struct open_answers answers;
+    struct client_checker outcomes;
     struct entry_tree tree;
     struct chain chain;
     struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */
@@ -397,6 +376,13 @@ static inline bool shadow_is_committed(const struct checks *k, uint64_t index, u
     if (index <= k->tree.base) return true;
     const struct tree_record *r = record_of(k, chain_at(&k->chain, index)->record);
     return r->command == command || r->body == TREE_UNKNOWN;
+}
+
+/* Returns the index at which the command is committed and not applied yet; 0: there is none. */
+static inline uint64_t shadow_find_unapplied(const struct checks *k, uint64_t command) {
+    for (uint64_t i = k->chain.applied + 1; i <= k->chain.last; i++)
+        if (shadow_is_committed(k, i, command)) return i;
+    return 0;
 }
 
 /* The leader, and the peers that have echoed that stamp of it or a later one. */

@@ -318,13 +318,15 @@ static bool needs_proposal(const struct cluster *c) {
            cluster_commit_bound(c, leader) == v->last;
 }
 
+void client_write_again(struct cluster *c) { c->clients[0].has_written = false; }
+
 /* Without the logs, it is not known whether the leader has an entry of its term. So client 0 writes
  * again if the nodes have not converged long after its last command. */
 static void write_again_if_unsettled(struct cluster *c) {
     enum { PATIENCES = 3 };
     struct client *client = &c->clients[0];
     if (!goal_is_settling(&c->goal) || c->goal.stage == GOAL_QUIET || !client->has_written) return;
-    if (c->clock_us > client->retry_us + PATIENCES * patience_us(c)) client->has_written = false;
+    if (c->clock_us > client->retry_us + PATIENCES * patience_us(c)) client_write_again(c);
 }
 
 /* The additional wait between two commands of the load in the liveness phase. The phase may last 360

@@ -29,6 +29,8 @@ void client_hear(struct cluster *c);
 /* True if the client has written and, where reads are supported, read in the liveness phase. */
 bool client_is_done(const struct cluster *c, uint32_t number);
 bool client_all_are_done(const struct cluster *c);
+/* Client 0 is no longer done, and writes until another command is acknowledged. */
+void client_write_again(struct cluster *c);
 /* The highest number of a client; the lowest is 0. */
 uint32_t client_last(const struct cluster *c);
 /* True if replies of the wrong node keep the clients of a stalled liveness phase waiting. */

@@ -9,6 +9,7 @@
 #include "check/describe/performed_text.h"
 #include "check_list.h"
 #include "cluster/engine/engine.h"
+#include "cluster/liveness/goal.h"
 #include "condition.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
@@ -115,10 +116,30 @@ static void fail(struct player *p, enum play_outcome outcome, const char *why) {
     snprintf(p->result->text, sizeof p->result->text, "%s", why);
 }
 
+/* Up to 0.6.0, the scenario of a leader that stays after its removal ended at the commit. It now continues until
+ * that leader's deadline. */
+static void await_handover(struct player *p) {
+    enum { ELECTIONS_MAX = 8 };
+    struct cluster *c = p->simulator->cluster;
+    if (!checks_await_handover(p->simulator->checks)) return;
+    player_act(p, &(struct action){.type = ACTION_HEAL});
+    if (c->is_manual) release(p);
+    const uint64_t until_us = now_us(p) + ELECTIONS_MAX * goal_election_us(c);
+    while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
+}
+
+static void end_reproducer(struct player *p) {
+    struct checks *checks = p->simulator->checks;
+    await_handover(p);
+    if (!p->has_ended) checks_end_reproducer(checks);
+    if (checks_violation(checks) != NULL || checks_undecided(checks) != NULL) p->has_ended = true;
+}
+
 static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
     if (p->options->is_lenient) return;
+    if (s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION) end_reproducer(p);
     bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
     bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
     if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;

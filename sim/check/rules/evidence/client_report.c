@@ -37,26 +37,35 @@ void client_report_command(struct checks *k, const struct observation *o, enum m
     cite_execution(k, index);
 }
 
-void client_report_refusal(struct checks *k, const struct command_refusal *r, uint64_t index) {
+void client_report_refusal(struct checks *k, const struct client_operation *command) {
+    const uint64_t index = command->position;
     struct origin executed = chain_at(&k->chain, index)->applied;
-    check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = r->origin.node,
-               .entry = operation_text(k, r->command).text, .node_step = r->origin.step,
+    check_fail(&k->found, MESSAGE_REFUSED_EXECUTED, .node = command->origin.node,
+               .entry = operation_text(k, command->id).text, .node_step = command->origin.step,
                .index = index, .other = executed.node, .other_step = executed.step);
     cite_execution(k, index);
-    cite_origin(k, r->origin, "refused %s, which tells its client that it will never be executed",
-                operation_text(k, r->command).text);
+    cite_origin(k, command->origin,
+                "refused %s, which tells its client that it will never be executed",
+                operation_text(k, command->id).text);
+}
+
+void client_cite_overtaking(struct checks *k, const struct client_operation *command) {
+    check_cite(&k->found, command->origin.step, command->origin.node,
+               "a client proposed %s at n%u, after that acknowledgement",
+               operation_text(k, command->id).text, command->origin.node);
+    cite_first_applied(k, command->position);
 }
 
 static enum variant_id classify_stale_read(const struct checks *k, const struct observation *o,
-                                           uint64_t index, const struct shown *floor) {
+                                           uint64_t index, const struct client_reply *floor) {
     if (!sees(k, SEES_LOG)) return VARIANT_NONE;
     const struct node_members *m = shadow_acting(k, o->node);
     uint64_t term = o->after->term;
-    bool is_in_chain = floor->index > k->tree.base && floor->index <= k->chain.last;
+    bool is_in_chain = floor->position > k->tree.base && floor->position <= k->chain.last;
     if (node_set_count(members_voting(m)) == 1) return VARIANT_STALE_ONLY_VOTER;
     if (o->fact->u.read.is_lease) return VARIANT_STALE_LEASE;
     if (floor->origin.term > term ||
-        (is_in_chain && chain_at(&k->chain, floor->index)->term > term))
+        (is_in_chain && chain_at(&k->chain, floor->position)->term > term))
         return VARIANT_STALE_DEPOSED;
     if (!leaders_has(k, term, o->node)) return VARIANT_STALE_FOLLOWER;
     return index <= leader_of(k, term)->last ? VARIANT_STALE_NEW_LEADER : VARIANT_STALE_OTHER;
@@ -64,50 +73,58 @@ static enum variant_id classify_stale_read(const struct checks *k, const struct 
 
 /* The usual causes are a leader that was deposed, and a new one that has yet to catch up, so the
  * evidence has the election of the later term. */
-static void cite_floor(struct checks *k, const struct observation *o, const struct shown *floor) {
+static void cite_floor(struct checks *k, const struct observation *o,
+                       const struct client_reply *floor) {
     uint64_t term = floor->origin.term > o->after->term ? floor->origin.term : o->after->term;
     if (floor->origin.term != o->after->term && leader_of(k, term) != NULL)
         history_cite_victory(k, leader_of(k, term)->leader, term);
-    if (floor->is_read) {
-        cite_first_applied(k, floor->index);
+    if (floor->kind == OPERATION_READ) {
+        cite_first_applied(k, floor->position);
         cite_origin(k, floor->origin, "served the read %s at index %llu",
                     operation_text(k, floor->operation).text,
-                    (ull)cluster_own_index(k->cluster, floor->index));
+                    (ull)cluster_own_index(k->cluster, floor->position));
+    } else if (floor->position == 0) {
+        cite_origin(k, floor->origin, "acknowledged %s to its client",
+                    operation_text(k, floor->operation).text);
     } else {
         cite_origin(k, floor->origin, "acknowledged %s, at index %llu, to its client",
                     operation_text(k, floor->operation).text,
-                    (ull)cluster_own_index(k->cluster, floor->index));
+                    (ull)cluster_own_index(k->cluster, floor->position));
     }
 }
 
-void client_report_stale_read(struct checks *k, const struct observation *o, uint64_t index) {
+void client_report_stale_read(struct checks *k, const struct observation *o, uint64_t index,
+                              struct client_verdict verdict) {
     uint64_t handle = o->fact->u.read.handle;
-    const struct client_shadow *s = &k->clients[client_of(handle)];
-    const struct shown *floor = &s->floor;
+    const struct origin request = verdict.operation->origin;
+    struct client_reply shown = *verdict.reply, *floor = &shown;
+    if (shown.position == 0) shown.position = shadow_find_unapplied(k, shown.operation);
     check_fail(&k->found, MESSAGE_STALE_READ, .node = o->node, .client = client_of(handle),
-               .request = operation_text(k, handle).text, .index = index, .observed = floor->index,
-               .other = floor->origin.node, .other_step = floor->origin.step,
-               .node_step = s->read_step);
+               .request = operation_text(k, handle).text, .index = index,
+               .observed = floor->position, .other = floor->origin.node,
+               .other_step = floor->origin.step, .node_step = request.step,
+               .entry = shown.position == 0 ? operation_text(k, shown.operation).text : NULL);
     check_variant(&k->found, classify_stale_read(k, o, index, floor));
     cite_floor(k, o, floor);
     history_cite_crash(k, o->node, floor->origin.step);
     cite_machine_move(k, o->node, o->fact->u.read.index);
-    if (s->read_step != 0)
-        check_cite(&k->found, s->read_step, s->asked, "client %u began the read %s at n%u",
-                   client_of(handle), operation_text(k, handle).text, s->asked);
+    if (request.step != 0)
+        check_cite(&k->found, request.step, request.node, "client %u began the read %s at n%u",
+                   client_of(handle), operation_text(k, handle).text, request.node);
     cite_origin(k, origin_now(k, o), "served the read %s%s at index %llu",
                 operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
                 (ull)cluster_own_index(k->cluster, index));
 }
 
 void client_report_read_index(struct checks *k, const struct observation *o,
-                              const struct read_record *read) {
+                              const struct client_operation *read,
+                              const struct client_reply *floor) {
     uint64_t index = o->fact->u.read.read_index;
-    check_fail(&k->found, MESSAGE_OLD_READ_INDEX, .node = o->node,
-               .client = client_of(read->handle), .index = index, .observed = read->floor.index);
-    cite_floor(k, o, &read->floor);
-    check_cite(&k->found, read->step, read->asked, "the read %s began at n%u",
-               operation_text(k, read->handle).text, read->asked);
+    check_fail(&k->found, MESSAGE_OLD_READ_INDEX, .node = o->node, .client = client_of(read->id),
+               .index = index, .observed = floor->position);
+    cite_floor(k, o, floor);
+    check_cite(&k->found, read->origin.step, read->origin.node, "the read %s began at n%u",
+               operation_text(k, read->id).text, read->origin.node);
     cite_origin(k, origin_now(k, o), "served that read with the read index %llu",
                 (ull)cluster_own_index(k->cluster, index));
 }

@@ -6,11 +6,13 @@
 
 REPORTER void client_report_command(struct checks *k, const struct observation *o,
                                     enum message_id message, uint64_t earlier);
-REPORTER void client_report_refusal(struct checks *k, const struct command_refusal *r,
-                                    uint64_t index);
+REPORTER void client_report_refusal(struct checks *k, const struct client_operation *command);
 REPORTER void client_report_stale_read(struct checks *k, const struct observation *o,
-                                       uint64_t index);
-void client_report_read_index(struct checks *k, const struct observation *o,
-                              const struct read_record *read);
+                                       uint64_t index, struct client_verdict verdict);
+REPORTER void client_report_read_index(struct checks *k, const struct observation *o,
+                                       const struct client_operation *read,
+                                       const struct client_reply *floor);
+/* The command was proposed after the acknowledgement of the latest finding, and is executed first. */
+REPORTER void client_cite_overtaking(struct checks *k, const struct client_operation *command);
 
 #endif

@@ -349,26 +349,39 @@ static void load_leaders(struct checks *k, struct bytes_reader *r) {
 
 /* ---- clients ---- */
 
+/* No acknowledgement of a stepped node is open, so a floor is only a position. */
+static uint64_t floor_after(const struct checks *k, uint64_t replies) {
+    const struct client_reply *floor = client_checker_floor(&k->outcomes, replies);
+    return floor != NULL ? floor->position : 0;
+}
+
 static void save_clients(const struct checks *k, struct bytes_writer *w) {
-    bytes_put(w, k->shown.index);
+    bytes_put(w, floor_after(k, k->outcomes.reply_count));
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         const struct client_shadow *s = &k->clients[i];
+        const struct client_operation *read =
+            s->read != 0 ? operations_find(&k->outcomes.operations, OPERATION_READ, s->read) : NULL;
+        const bool is_pending = read != NULL && !read->is_answered;
         bytes_put(w, s->number);
         if (s->number != 0) bytes_put_word(w, s->executed);
-        bytes_put(w, s->read);
-        if (s->read != 0) bytes_put(w, s->floor.index);
+        bytes_put(w, is_pending ? s->read : 0);
+        if (is_pending) bytes_put(w, floor_after(k, read->replies));
     }
 }
 
 static void load_clients(struct checks *k, struct bytes_reader *r) {
-    k->shown = (struct shown){.index = bytes_get(r, UINT64_MAX)};
+    const uint64_t shown = bytes_get(r, UINT64_MAX);
+    client_checker_reset(&k->outcomes);
     for (uint32_t i = 0; i <= CONFIG_CLIENTS_MAX; i++) {
         struct client_shadow *s = &k->clients[i];
         *s = (struct client_shadow){.number = bytes_get(r, UINT64_MAX)};
         if (s->number != 0) s->executed = bytes_get_word(r);
         s->read = bytes_get(r, UINT64_MAX);
-        if (s->read != 0) s->floor.index = bytes_get(r, UINT64_MAX);
+        if (s->read == 0) continue;
+        client_checker_set_floor(&k->outcomes, bytes_get(r, UINT64_MAX));
+        client_checker_request(&k->outcomes, OPERATION_READ, s->read, false, (struct origin){0});
     }
+    client_checker_set_floor(&k->outcomes, shown);
 }
 
 /* ---- the parts ---- */

@@ -36,7 +36,6 @@ bool check_entry_apply(struct checks *k, const struct observation *o) {
     return false;
 }
 
-uint64_t check_entry_answer(struct checks *k, const struct observation *o) {
+void check_entry_answer(struct checks *k, const struct observation *o) {
     if (!is_of_chain(k, o->fact)) apply_report_uncommitted_answer(k, o);
-    return o->fact->u.applied.index;
 }

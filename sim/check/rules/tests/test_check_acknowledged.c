@@ -40,7 +40,7 @@ Test(acknowledged, probes_verify_an_entry_that_no_status_shows) {
     }
 }
 
-/* Without crashes there are no probes, so nothing contradicts the acknowledgement until the chain grows. */
+/* Without crashes there are no probes, so nothing contradicts the acknowledgement until the run ends. */
 Test(acknowledged, one_that_cannot_be_verified_stays_open) {
     for (uint64_t committed = 1; committed <= 2; committed++) {
         struct host_impl *impl = declare(2);
@@ -55,6 +55,9 @@ Test(acknowledged, one_that_cannot_be_verified_stays_open) {
         node(1)->status.is_deferred = node(2)->status.is_deferred = false;
         replicate(2, committed);
         commit(1);
+        EVENT(1, APPLY(1, committed));
+        cluster->config.client_us = 1000;
+        checks_conclude(scripted_checks(), cluster);
         EXPECT(committed == 1 ? "" : UNEXECUTED);
     }
 }

@@ -238,22 +238,19 @@ Test(linearizable_reads, after_an_expiry) {
     expect_variants(CHECK_LINEARIZABLE_READS, 3, run_expired, FORGED);
 }
 
-static void run_given_up(struct world *w, uint32_t variant) {
-    agree(w, 2);
-    commits(w, 2, 1);
+static void run_late_reply(struct world *w, uint32_t variant) {
+    elects(w, 1, 1, nodes(1, 2));
+    executes(w, 1, 1, 1);
     begins_read(w, READ_A);
     begins_read(w, READ_B);
-    serve(w, 1, variant == LEGAL ? READ_A : READ_B);
-    begins_read(w, READ_OF_2);
-    if (variant == LEGAL) serve(w, 2, READ_A);
-    serve(w, 2, READ_OF_2);
+    if (variant == LEGAL) serve(w, 1, READ_A);
+    serve(w, 2, READ_A);
     if (variant == LEGAL) serve(w, 3, 0);
 }
 
-/* A reply to a read that its client has given up, has completed already or never began is
- * ignored. */
-Test(linearizable_reads, given_up) {
-    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_given_up, FORGED);
+/* The first reply to a read counts, even if its client has begun another. A second one is ignored, and so is a reply to a read that never began. */
+Test(linearizable_reads, late_reply) {
+    expect_variants(CHECK_LINEARIZABLE_READS, 3, run_late_reply, FORGED);
 }
 
 static void run_served_with_the_apply(struct world *w, uint32_t variant) {

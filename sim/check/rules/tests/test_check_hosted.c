@@ -58,12 +58,15 @@ Test(calls, a_snapshot_arrives_whole) {
     cr_assert(strstr(finding(), "/snapshot-incomplete") != NULL, "%s", finding());
 }
 
-Test(calls, only_an_executed_command_is_acknowledged) {
+Test(calls, an_acknowledged_command_is_executed_by_the_end) {
     begin_at(0);
     EVENT(2, APPLY(1, 1));
     EVENT(1, REPLY(1, HOST_OK), REPLY(2, HOST_UNKNOWN));
     EXPECT("");
     EVENT(1, REPLY(2, HOST_OK));
+    EXPECT("");
+    cluster->config.client_us = 1000;
+    checks_conclude(scripted_checks(), cluster);
     EXPECT("acknowledged/acknowledged-unexecuted");
 }
 

@@ -183,15 +183,14 @@ Test(log, the_previous_configuration_commits_only_up_to_the_newest) {
     EXPECT("commit-quorum/too-few-copies@never-stored");
 }
 
-Test(log, a_removed_leader_steps_down_when_its_stall_ends) {
-    begin_change(HOST_TASKS, 0xc, 3);
-    perform_with((struct action){.type = ACTION_STALL, .node = 1, .nth = 1, .u.stall_us = 9}, NULL);
+Test(log, a_removed_leader_steps_down_within_two_timeouts) {
+    begin_change(0, 0xc, 3);
     commit(2);
-    cluster->clock_us += 8;
-    replicate(1, 0);
+    cluster->clock_us += 2 * (uint64_t)cluster->config.election_us_max;
+    EVENT(1, NOTHING);
     EXPECT("");
     cluster->clock_us += 1;
-    replicate(1, 0);
+    EVENT(1, NOTHING);
     EXPECT("configuration/leader-not-voter@removed");
 }
 

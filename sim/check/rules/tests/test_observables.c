@@ -4,6 +4,7 @@
 #include <signal.h>
 #include <string.h>
 
+#include "base/common/ignored.h"
 #include "check/rules/findings.h"
 #include "check/rules/observables.h"
 #include "node/catalog/node_hosted.h"
@@ -104,4 +105,21 @@ Test(observables, a_message_that_is_on_is_reported) { cr_assert(reports_wrong_co
 /* Every test in which a check fires thereby tests the declaration of its message. */
 Test(observables, a_message_that_is_off_fails_an_assertion, .signal = SIGABRT) {
     reports_wrong_commit(SEES_ROLE);
+}
+
+Test(classes, an_outcome_needs_no_level) {
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
+        if (message_table[m].class == CLASS_OUTCOME)
+            cr_expect_eq(message_level(m), LEVEL_CALLS, "%s", message_table[m].id);
+}
+
+/* The others are missed goals of the liveness phase, which has nothing left to do then. */
+Test(classes, a_run_with_faults_can_continue_past_a_rule_about_availability) {
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        const bool is_goal = (check_table[message_table[m].check].traits & NEEDS_TIMING) ||
+                             m == MESSAGE_TRANSFER_REFUSED || m == MESSAGE_TRANSFER_DISRUPTED ||
+                             m == MESSAGE_TRANSFER_TIMED_OUT;
+        if (message_table[m].class == CLASS_AVAILABILITY && !is_goal)
+            cr_expect(ignored_allows(m), "%s", message_table[m].id);
+    }
 }

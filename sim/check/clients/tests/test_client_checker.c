@@ -1,0 +1,103 @@
+/* test_client_checker.c - the three rules, with acknowledgements before and after executions. */
+#include <criterion/criterion.h>
+
+#include "check/clients/client_checker.h"
+
+enum { A = 1, B, READ, LATER_READ };
+
+static struct client_checker c;
+static const struct origin here = {.node = 1};
+
+static void propose(uint64_t id) { client_checker_request(&c, OPERATION_COMMAND, id, false, here); }
+static void retry(uint64_t id) { client_checker_request(&c, OPERATION_COMMAND, id, true, here); }
+static void begin_read(uint64_t id) { client_checker_request(&c, OPERATION_READ, id, false, here); }
+static void acknowledge(uint64_t id) { client_checker_acknowledge(&c, id, here); }
+static enum client_fault execute(uint64_t id, uint64_t at) {
+    return client_checker_execute(&c, id, at).fault;
+}
+static enum client_fault serve(uint64_t id, uint64_t at) {
+    return client_checker_serve(&c, id, at, here).fault;
+}
+static enum client_fault refuse(uint64_t id) { return client_checker_refuse(&c, id, here).fault; }
+static enum client_fault conclude(void) { return client_checker_conclude(&c).fault; }
+
+Test(commands, an_acknowledged_one_is_executed_by_the_end) {
+    propose(A);
+    acknowledge(A);
+    cr_assert_eq(conclude(), CLIENT_FAULT_UNEXECUTED);
+    cr_assert_eq(execute(A, 5), CLIENT_FAULT_NONE);
+    cr_assert_eq(conclude(), CLIENT_FAULT_NONE);
+}
+
+Test(commands, only_a_concurrent_one_may_overtake_an_acknowledged_one) {
+    for (int is_later = 0; is_later <= 1; is_later++) {
+        client_checker_reset(&c);
+        propose(A);
+        if (!is_later) retry(B);
+        acknowledge(A);
+        retry(B);
+        cr_assert_eq(execute(B, 1), is_later ? CLIENT_FAULT_UNEXECUTED : CLIENT_FAULT_NONE);
+    }
+}
+
+Test(commands, a_refusal_is_final_unless_the_client_may_retry) {
+    propose(A);
+    retry(B);
+    cr_assert(refuse(A) == CLIENT_FAULT_NONE && refuse(B) == CLIENT_FAULT_NONE);
+    cr_assert_eq(execute(B, 1), CLIENT_FAULT_NONE);
+    cr_assert_eq(execute(A, 2), CLIENT_FAULT_REFUSED);
+}
+
+Test(reads, one_remembers_the_acknowledgements_that_were_open_when_it_began) {
+    for (int is_executed = 0; is_executed <= 1; is_executed++) {
+        client_checker_reset(&c);
+        propose(A);
+        begin_read(READ);
+        acknowledge(A);
+        begin_read(LATER_READ);
+        if (is_executed) execute(A, 3);
+        cr_assert_eq(serve(READ, 0), CLIENT_FAULT_NONE);
+        cr_assert_eq(serve(LATER_READ, 0), CLIENT_FAULT_STALE_READ);
+    }
+}
+
+Test(reads, one_reflects_what_an_earlier_read_has_shown) {
+    for (uint64_t position = 1; position <= 2; position++) {
+        client_checker_reset(&c);
+        propose(A);
+        propose(B);
+        begin_read(READ);
+        acknowledge(A);
+        execute(A, 1);
+        execute(B, 2);
+        serve(READ, 2);
+        begin_read(LATER_READ);
+        cr_assert_eq(serve(LATER_READ, position),
+                     position == 2 ? CLIENT_FAULT_NONE : CLIENT_FAULT_STALE_READ);
+    }
+}
+
+Test(limits, a_long_run_forgets_no_retried_command_and_blames_no_forgotten_one) {
+    propose(A);
+    retry(B);
+    execute(A, 1);
+    execute(B, 2);
+    for (uint64_t id = 10; id < 3ull * REPLIES_MAX; id++) {
+        propose(id);
+        acknowledge(id);
+        if (execute(id, id) != CLIENT_FAULT_NONE) cr_assert_fail();
+        if (id % 1000 == 0) retry(B);
+    }
+    acknowledge(A);
+    acknowledge(B);
+    cr_assert(conclude() == CLIENT_FAULT_NONE && !c.is_full);
+    begin_read(READ);
+    cr_assert_eq(serve(READ, 2), CLIENT_FAULT_STALE_READ);
+}
+
+Test(limits, an_open_acknowledgement_is_not_forgotten_in_silence) {
+    propose(A);
+    acknowledge(A);
+    for (uint64_t id = 10; id < 10 + OPERATIONS_MAX; id++) propose(id);
+    cr_assert(c.is_full);
+}
