@@ -49,7 +49,7 @@ clang_tidy() {
 # Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
 # the analyzer's paths, and the sanitizers run the one that is taken.
 lint_c() {
-    sources '*.c' raft reports sim threads fuzz examples/server |
+    sources '*.c' raft reports sim threads fuzz examples/server tests/checks/porcupine |
         jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
             --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
             | max_by([contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]) // error("the build lacks \($file)")
@@ -100,9 +100,9 @@ lint_python() {
 }
 
 lint_go() {
-    unformatted=$(sources '*.go' $outside | xargs gofmt -l) || return 1
+    unformatted=$(sources '*.go' tests/checks/porcupine $outside | xargs gofmt -l) || return 1
     [ -z "$unformatted" ] || { echo "gofmt would change: $unformatted"; return 1; }
-    for module in $(sources go.mod $outside); do
+    for module in $(sources go.mod tests/checks/porcupine $outside); do
         inputs "${module%/*}" sdk/go/raftsim | "$cached" go -C "${module%/*}" vet ./... || return 1
     done
 }
