@@ -9,18 +9,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Copies the rest of the first line of the file that contains `key`. */
+/* Copies the rest of the first line of the file that begins with `key`. */
 static bool read_after(const char *directory, const char *name, const char *key,
                        char out[PATH_MAX]) {
     char line[2 * PATH_MAX + 64];
     snprintf(line, sizeof line, "%s/%s", directory, name);
     FILE *file = fopen(line, "re");
     if (file == NULL) return false;
-    const char *found = NULL;
-    while (found == NULL && fgets(line, PATH_MAX, file) != NULL) found = strstr(line, key);
+    bool is_found = false;
+    while (!is_found && fgets(line, PATH_MAX, file) != NULL)
+        is_found = strncmp(line, key, strlen(key)) == 0;
     fclose(file);
-    if (found == NULL) return false;
-    found += strlen(key);
+    if (!is_found) return false;
+    const char *found = line + strlen(key);
     snprintf(out, PATH_MAX, "%.*s", (int)strcspn(found, "\n"), found);
     return true;
 }
@@ -32,9 +33,12 @@ static uint64_t read_number(const char *directory, const char *name, const char 
     return number > 0 ? (uint64_t)number : 0;
 }
 
-static void limit_by_memory(uint64_t bytes, uint64_t *count) {
-    if (bytes != 0 && bytes / CPU_COUNT_WORKER_BYTES < *count)
-        *count = bytes / CPU_COUNT_WORKER_BYTES;
+static void limit_by_memory(uint64_t limit, uint64_t used, uint64_t *count) {
+    /* raftsim itself uses a little, which must not cost a limit of 1 GiB its second worker. */
+    enum { ALLOWANCE = CPU_COUNT_WORKER_BYTES / 4 };
+    used = used > ALLOWANCE ? used - ALLOWANCE : 0;
+    const uint64_t workers = limit > used ? (limit - used) / CPU_COUNT_WORKER_BYTES : 0;
+    if (limit != 0 && workers < *count) *count = workers;
 }
 
 /* A quota of one and a half CPUs is used up only by two workers. */
@@ -43,36 +47,73 @@ static void limit_by_quota(uint64_t quota, uint64_t period, uint64_t *count) {
         *count = (quota - 1) / period + 1;
 }
 
-/* A group has the files of either version 2 or version 1. */
-static void limit_by_group(const char *group, uint64_t *count) {
-    limit_by_quota(read_number(group, "cpu.max", ""), read_number(group, "cpu.max", " "), count);
-    limit_by_memory(read_number(group, "memory.max", ""), count);
-    limit_by_quota(read_number(group, "cpu.cfs_quota_us", ""),
-                   read_number(group, "cpu.cfs_period_us", ""), count);
-    limit_by_memory(read_number(group, "memory.limit_in_bytes", ""), count);
+/* The kernel reclaims its caches before it enforces a limit, and a build leaves them full. */
+static uint64_t read_used(const char *group, const char *name, const char *const *caches) {
+    uint64_t used = read_number(group, name, "");
+    for (; *caches != NULL; caches++) {
+        const uint64_t cached = read_number(group, "memory.stat", *caches);
+        used -= cached < used ? cached : used;
+    }
+    return used;
 }
 
-/* The limits of all ancestors apply. In a container, the top of the hierarchy is often its own group. */
-static void limit_by_hierarchy(const char *root, const char *mount, const char *key,
-                               uint64_t *count) {
-    char path[PATH_MAX], group[2 * PATH_MAX];
-    if (!read_after(root, "proc/self/cgroup", key, path)) return;
-    for (;;) {
-        snprintf(group, sizeof group, "%s/sys/fs/cgroup%s%s", root, mount, path);
-        limit_by_group(group, count);
-        char *last = strrchr(path, '/');
-        if (last == NULL) return;
-        *last = 0;
+static void limit_by_version_1(const char *group, uint64_t *count) {
+    static const char *const caches[] = {"total_active_file ", "total_inactive_file ", NULL};
+    limit_by_quota(read_number(group, "cpu.cfs_quota_us", ""),
+                   read_number(group, "cpu.cfs_period_us", ""), count);
+    limit_by_memory(read_number(group, "memory.limit_in_bytes", ""),
+                    read_used(group, "memory.usage_in_bytes", caches), count);
+}
+
+static void limit_by_version_2(const char *group, uint64_t *count) {
+    static const char *const caches[] = {"active_file ", "inactive_file ", "slab_reclaimable ",
+                                         NULL};
+    char text[PATH_MAX], *period;
+    if (read_after(group, "cpu.max", "", text)) {
+        const uint64_t quota = strtoull(text, &period, 10);
+        limit_by_quota(quota, strtoull(period, NULL, 10), count);
     }
+    const uint64_t used = read_used(group, "memory.current", caches);
+    limit_by_memory(read_number(group, "memory.max", ""), used, count);
+    limit_by_memory(read_number(group, "memory.high", ""), used, count);
+}
+
+/* The limits of all ancestors apply. In a container, the top of the hierarchy is often its own group.
+ * Version 2 has no controller in its paths. */
+static void limit_by_hierarchy(const char *root, const char *controller, const char *path,
+                               uint64_t *count) {
+    char group[2 * PATH_MAX];
+    for (const char *end = path + strlen(path); end != NULL;
+         end = memrchr(path, '/', (size_t)(end - path))) {
+        snprintf(group, sizeof group, "%s/sys/fs/cgroup/%s%.*s", root, controller,
+                 (int)(end - path), path);
+        if (controller[0] == 0) limit_by_version_2(group, count);
+        else limit_by_version_1(group, count);
+    }
+}
+
+/* Each line is like "4:cpuacct,cpu:/path", with any controllers in any order. */
+static void limit_by_groups(const char *root, uint64_t *count) {
+    char line[PATH_MAX];
+    snprintf(line, sizeof line, "%s/proc/self/cgroup", root);
+    FILE *file = fopen(line, "re");
+    if (file == NULL) return;
+    while (fgets(line, sizeof line, file) != NULL) {
+        char *rest = line;
+        strsep(&rest, ":");
+        char *controllers = strsep(&rest, ":");
+        const char *path = strsep(&rest, "\n");
+        for (const char *name; path != NULL && (name = strsep(&controllers, ",")) != NULL;)
+            if (name[0] == 0 || strcmp(name, "cpu") == 0 || strcmp(name, "memory") == 0)
+                limit_by_hierarchy(root, name, path, count);
+    }
+    fclose(file);
 }
 
 uint32_t cpu_count_below(const char *root, uint32_t cpus) {
     uint64_t count = cpus;
-    limit_by_memory(1024 * read_number(root, "proc/meminfo", "MemAvailable:"), &count);
-    limit_by_hierarchy(root, "", "0::", &count);
-    limit_by_hierarchy(root, "/cpu", ":cpu:", &count);
-    limit_by_hierarchy(root, "/cpu", ":cpu,cpuacct:", &count);
-    limit_by_hierarchy(root, "/memory", ":memory:", &count);
+    limit_by_memory(1024 * read_number(root, "proc/meminfo", "MemAvailable:"), 0, &count);
+    limit_by_groups(root, &count);
     return count > 0 ? (uint32_t)count : 1;
 }
 

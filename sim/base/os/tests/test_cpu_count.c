@@ -60,10 +60,41 @@ Test(cpu_count, version_1_has_other_files) {
                  3);
 }
 
+Test(cpu_count, controllers_come_in_any_order) {
+    cr_expect_eq(COUNT("proc/self/cgroup", "4:cpuacct,cpu:/job\n",
+                       "sys/fs/cgroup/cpu/job/cpu.cfs_quota_us", "200000\n",
+                       "sys/fs/cgroup/cpu/job/cpu.cfs_period_us", "100000\n"),
+                 2);
+}
+
+Test(cpu_count, the_limit_for_throttling_applies) {
+    cr_expect_eq(COUNT(GROUP, "sys/fs/cgroup/pod/memory.high", "1073741824\n",
+                       "sys/fs/cgroup/pod/memory.current", "9000000\n"),
+                 2);
+}
+
+#define USED_1                                                                                     \
+    "proc/self/cgroup", "3:memory:/\n", "sys/fs/cgroup/memory/memory.limit_in_bytes",              \
+        "4294967296\n", "sys/fs/cgroup/memory/memory.usage_in_bytes", "3758096384\n"
+#define USED_2                                                                                     \
+    GROUP, "sys/fs/cgroup/memory.max", "4294967296\n", "sys/fs/cgroup/memory.current",             \
+        "3758096384\n"
+
+Test(cpu_count, memory_in_use_counts_unless_it_is_a_cache) {
+    cr_expect_eq(COUNT(USED_1), 1);
+    cr_expect_eq(COUNT(USED_2), 1);
+    cr_expect_eq(
+        COUNT(USED_1, "sys/fs/cgroup/memory/memory.stat", "total_inactive_file 1073741824\n"), 3);
+    cr_expect_eq(COUNT(USED_2, "sys/fs/cgroup/memory.stat",
+                       "inactive_file 536870912\nactive_file 2147483648\n"),
+                 6);
+}
+
 Test(cpu_count, other_texts_set_no_limit) {
     cr_expect_eq(COUNT(GROUP, "sys/fs/cgroup/cpu.max", "", "sys/fs/cgroup/memory.max", "max\n",
                        "sys/fs/cgroup/cpu.cfs_quota_us", "-1\n", "sys/fs/cgroup/cpu.cfs_period_us",
                        "100000\n", "sys/fs/cgroup/pod/cpu.max", "5 0\n"),
                  16);
     cr_expect_eq(COUNT("proc/self/cgroup", "0::"), 16);
+    cr_expect_eq(COUNT("proc/self/cgroup", "\nx\n1:cpu\n"), 16);
 }
