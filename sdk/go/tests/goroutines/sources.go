@@ -10,6 +10,7 @@ import (
 	"runtime"
 	"sync"
 	"time"
+	_ "unsafe" // For go:linkname.
 )
 
 // sources has a function for each source of nondeterminism in ordinary Go. Those whose names start with
@@ -19,6 +20,9 @@ var sources = map[string]func() any{
 	"seeded-rand-seed":     func() any { rand.Seed(1); return rand.Int63() },            //lint:ignore SA1019 Old code calls it.
 	"seeded-rand-read":     func() any { b := make([]byte, 5); rand.Read(b); return b }, //lint:ignore SA1019 Likewise.
 	"seeded-rand-v2":       func() any { return rand2.Uint64() },
+	"seeded-fastrand":      func() any { return fastrand() },
+	"seeded-fastrandn":     func() any { return fastrandn(1000) },
+	"seeded-fastrand-wide": func() any { return fastrand64() },
 	"seeded-crypto":        func() any { return crand.Text() },
 	"seeded-uuid":          newUUID,
 	"seeded-maphash":       func() any { return maphash.MakeSeed() },
@@ -45,6 +49,15 @@ var (
 	valuesFromInit = fmt.Sprint(rand.Int63(), time.Now().UnixNano(), os.Getpid(), parentAndHost())
 	cache          sync.Once
 )
+
+//go:linkname fastrand runtime.fastrand
+func fastrand() uint32
+
+//go:linkname fastrandn runtime.fastrandn
+func fastrandn(uint32) uint32
+
+//go:linkname fastrand64 runtime.fastrand64
+func fastrand64() uint64
 
 func parentAndHost() any {
 	name, err := os.Hostname()
