@@ -144,6 +144,8 @@ static int track_sync(int result, uint64_t node_token) {
 }
 
 static int sync_file(struct host *host, int file) {
+    const uint64_t range = scheduler_current->sync_range;
+    if (range != 0) forward_pread(host, file, NULL, 0, range);
     if (is_starting) return note_result(forward_sync(host, file));
     return await_sync(forward_sync_async(host, file, ++last_token));
 }

@@ -89,6 +89,8 @@ static void wait_for_disk(void) {
 
 static int sync_file(struct host *host, int file) {
     wait_for_disk();
+    const uint64_t range = scheduler_current->sync_range;
+    if (range != 0) forward_pread(host, file, NULL, 0, range);
     return forward_sync(host, file);
 }
 

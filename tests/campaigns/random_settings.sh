@@ -63,6 +63,9 @@ install-time 0 1us 1s
 warm-up 0 1 100
 byte-time 0 1us 1ms
 schedules on off
+range-syncs on off
+directory-order 0 1 999
+split-writes on off
 election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20s..60s
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms
 sync-time 0..0 1ms..1ms 50ms..50ms 0..500ms

@@ -4,6 +4,8 @@
  * read. So the first read lists the whole directory, and later ones use that listing. */
 #include "libc_descriptors.h"
 #include "libc_result.h"
+#include "node/files/runtime_calls.h"
+#include "threads/process_random.h"
 
 #include <dirent.h>
 #include <fcntl.h>
@@ -34,6 +36,30 @@ static int name_at(const struct anchor *directory, size_t nth, char *name, size_
     return (int)nth + 1;
 }
 
+static int compare_offsets(const void *a, const void *b) {
+    const off_t first = ((const struct dirent *)a)->d_off,
+                second = ((const struct dirent *)b)->d_off;
+    return (first > second) - (first < second);
+}
+
+/* As in ext4, a hash of the names decides, and "." and ".." may be anywhere. */
+static void shuffle(struct listing *listing, uint64_t seed) {
+    for (struct dirent *e = listing->entries; e < listing->entries + listing->count; e++) {
+        uint64_t hash = seed;
+        for (const char *c = e->d_name; *c != '\0'; c++)
+            hash = random_step(&(uint64_t){hash + (unsigned char)*c});
+        e->d_off = (off_t)hash;
+    }
+    qsort(listing->entries, listing->count, sizeof listing->entries[0], compare_offsets);
+}
+
+static void arrange(struct listing *listing) {
+    const int64_t seed =
+        runtime_host != NULL ? runtime_host->size(runtime_host, RUNTIME_DIRECTORY_ORDER) : 0;
+    if (seed > 0) shuffle(listing, (uint64_t)seed);
+    for (size_t i = 0; i < listing->count; i++) listing->entries[i].d_off = (off_t)i + 1;
+}
+
 static int list(int descriptor, struct description *d) {
     struct dirent entry;
     size_t count = 0;
@@ -48,11 +74,11 @@ static int list(int descriptor, struct description *d) {
         struct stat status;
         if (fstatat(descriptor, e->d_name, &status, 0) < 0) return -errno;
         e->d_ino = status.st_ino;
-        e->d_off = (off_t)d->listing->count + 1;
         e->d_reclen = (unsigned short)((offsetof(struct dirent, d_name) + length + 8) / 8 * 8);
         e->d_type = S_ISDIR(status.st_mode) ? DT_DIR : DT_REG;
         d->listing->count++;
     }
+    arrange(d->listing);
     return 0;
 }
 

@@ -2,8 +2,10 @@
 #include "libc_descriptors.h"
 #include "libc_page_cache.h"
 #include "libc_result.h"
+#include "node/files/runtime_calls.h"
 #include "threads/process_memory.h"
 #include "threads/runtime_services.h"
+#include "threads/thread_scheduler.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -23,6 +25,7 @@ struct mapping {
     size_t size;
     int protection, flags;
     struct description *file; /* NULL: it is anonymous. */
+    uint64_t offset;          /* Of `start` in the file. */
     struct cached_file *cached;
     struct mapping *next;
 };
@@ -72,6 +75,7 @@ static void split_at(uint64_t block, char *address) {
     struct mapping *rest = add(*m);
     rest->start = address;
     rest->size -= kept;
+    rest->offset += kept;
     m->size = kept;
 }
 
@@ -161,13 +165,13 @@ static void require(long result) {
     if (result < 0) runtime_services->shortage("map a file of a node");
 }
 
-static int attach_file(struct mapping *m, off_t offset) {
+static int attach_file(struct mapping *m) {
     const int error = page_cache_open(m->file->file, &m->cached);
     if (error < 0) return error;
     if (writes_file(m)) page_cache_watch(m->cached);
     const int type = is_shared_file(m) ? MAP_SHARED : MAP_PRIVATE;
     require(kernel_call(SYS_mmap, (long)m->start, (long)m->size, m->protection & ACCESS,
-                        type | MAP_FIXED | MAP_NORESERVE, m->cached->memory, offset));
+                        type | MAP_FIXED | MAP_NORESERVE, m->cached->memory, (long)m->offset));
     return 0;
 }
 
@@ -175,12 +179,13 @@ static int attach_file(struct mapping *m, off_t offset) {
 static void *map(struct mapping wanted, void *start, off_t offset) {
     int error = 0;
     wanted.block = ++last_block;
+    wanted.offset = (uint64_t)offset;
     if (wanted.file != NULL) wanted.size = min(wanted.size, FILE_SIZE_MAX);
     if (wanted.flags & MAP_FIXED_NOREPLACE) error = take_free_place(start, &wanted);
     else if (wanted.flags & MAP_FIXED) error = take_place_of(start, &wanted);
     else wanted.start = runtime_pages_take(wanted.size);
     if (wanted.start == NULL) return map_failure(error < 0 ? error : lack_addresses());
-    if (wanted.file != NULL) error = attach_file(&wanted, offset);
+    if (wanted.file != NULL) error = attach_file(&wanted);
     if (error == 0) return add(wanted)->start;
     runtime_pages_release(wanted.start, wanted.size);
     return map_failure(error);
@@ -265,16 +270,42 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
     return int_result(error);
 }
 
-/* Like sync_file_range(), MS_ASYNC makes nothing durable. MS_SYNC syncs the whole file. */
+static int sync_pages(const struct mapping *m, const char *start, size_t size) {
+    const uint64_t offset = m->offset + (size_t)(start - m->start);
+    scheduler_current->sync_range = sync_range(offset, offset + size);
+    const int error = runtime_host->sync(runtime_host, m->file->file);
+    scheduler_current->sync_range = 0;
+    return error;
+}
+
+/* The size of a mapping together with those that continue it, as after mprotect(). */
+static size_t joined_size(const struct mapping *m) {
+    for (size_t size = m->size;;) {
+        const struct mapping *next = find(m->start + size);
+        if (next == NULL || !is_shared_file(next) || !is_shared_file(m) ||
+            next->cached != m->cached || next->offset != m->offset + size)
+            return size;
+        size += next->size;
+    }
+}
+
+/* Like sync_file_range(), MS_ASYNC makes nothing durable. Other threads may change the mappings during
+ * each sync. */
 REPLACES int msync(void *start, size_t size, int flags) {
-    (void)size;
     const int kind = flags & ~MS_INVALIDATE;
     if (!is_aligned((uintptr_t)start) || (kind != 0 && kind != MS_SYNC && kind != MS_ASYNC))
         return int_result(-EINVAL);
-    const struct mapping *m = find(start);
-    if (m == NULL) return int_result(-ENOMEM);
-    if (!is_shared_file(m) || !(flags & MS_SYNC)) return 0;
-    return int_result(runtime_host->sync(runtime_host, m->file->file));
+    size = whole_pages(size);
+    for (const char *at = start;;) {
+        const struct mapping *m = find(at);
+        if (m == NULL) return int_result(size > 0 ? -ENOMEM : 0);
+        const size_t joined = joined_size(m), part = min(size, joined - (size_t)(at - m->start));
+        const bool is_cut = m->file != NULL && m->offset + joined >= FILE_SIZE_MAX;
+        const int error = is_shared_file(m) && kind == MS_SYNC ? sync_pages(m, at, part) : 0;
+        if (error < 0 || part == size || is_cut) return int_result(error);
+        at += part;
+        size -= part;
+    }
 }
 
 /* Only one advice changes what a program sees: MADV_DONTNEED discards the stores to private memory. */

@@ -1,7 +1,7 @@
 #include "libc_page_cache.h"
 
 #include "libc_descriptors.h"
-#include "node/files/mapped_stores.h"
+#include "node/files/runtime_calls.h"
 #include "threads/process_failure.h"
 #include "threads/process_memory.h"
 #include "threads/runtime_services.h"

@@ -117,7 +117,13 @@
     ROW("stall-limit", stall_limit, NUMBER(0, 6000), 0, \
         "Election timeouts without progress that are a stall under a stable leader; 0 means 60. Elections get six times as many") \
     ROW("creation-crash", creation_crash, NODES, 0, \
-        "Nodes of host.h whose first start takes steps like a restart, so that a crash can interrupt it")
+        "Nodes of host.h whose first start takes steps like a restart, so that a crash can interrupt it") \
+    ROW("range-syncs", range_syncs, WORDS(switch_words), 0, \
+        "Make only the given pages durable in a sync of a memory mapping, instead of the whole file") \
+    ROW("directory-order", directory_order, NUMBER(0, 999), 0, \
+        "Seed of the order in which code with threads or goroutines lists a directory; 0 sorts the names") \
+    ROW("split-writes", split_writes, WORDS(switch_words), 0, \
+        "Deliver each write to a connection of a node with goroutines in two parts")
 /* clang-format on */
 
 #endif

@@ -14,7 +14,9 @@ void check_machine_reset(struct checks *k, const struct cluster_config *config) 
     replicas_set_files_model(k->replicas,
                              (struct files_model){.has_strict_names = config->strict_names != 0,
                                                   .has_garbage = config->garbage != 0,
-                                                  .has_large_sectors = config->large_sectors != 0});
+                                                  .has_large_sectors = config->large_sectors != 0,
+                                                  .has_range_syncs = config->range_syncs != 0,
+                                                  .directory_order = config->directory_order});
     replicas_reset(k->replicas, config->node_seed);
 }
 

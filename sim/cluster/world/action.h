@@ -142,7 +142,10 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(UPGRADE, "upgrades")                                                                       \
     ROW(SCHEDULE, "task scheduling")                                                               \
     ROW(RESET, "connection resets")                                                                \
-    ROW(SHUTDOWN, "clean shutdowns")
+    ROW(SHUTDOWN, "clean shutdowns")                                                               \
+    ROW(RANGE_SYNC, "mappings synced only in the given range")                                     \
+    ROW(DIRECTORY_ORDER, "unsorted directories")                                                   \
+    ROW(SPLIT, "split writes to connections")
 
 #define FAULT_KIND_ID(kind, name) FAULT_##kind,
 enum fault_kind { FAULT_NONE, FAULT_KINDS(FAULT_KIND_ID) FAULT_KIND_COUNT };

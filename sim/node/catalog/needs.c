@@ -1,7 +1,10 @@
 /* needs.c - the flags of node.h and host.h that stand for settings. */
 #include "needs.h"
 
+#include "base/common/choice.h"
 #include "base/common/hash.h"
+#include "node/machine/machines.h"
+#include "node_pair.h"
 #include "node_traits.h"
 
 const struct node_need node_needs[] = {
@@ -36,6 +39,19 @@ bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *
     return impl->host != NULL && !node_requires(impl, fault->excluded_by);
 }
 
+/* Range syncs only add outcomes to a power loss, so every seed has them. The other two may break a node
+ * at once, and would then hide its other bugs. */
+static void draw_for_runtimes(const struct node_impl *impl, uint64_t seed,
+                              struct cluster_config *config) {
+    enum { UNSORTED_ONE_IN = 2, SPLIT_ONE_IN = 4, ORDERS = 999 };
+    if (!node_has_tasks(impl) && !machine_is_threaded(node_machine(impl))) return;
+    uint64_t random = hash_words(0, &seed, 1);
+    config->range_syncs = 1;
+    if (random_below(&random, UNSORTED_ONE_IN) == 0)
+        config->directory_order = 1 + random_below(&random, ORDERS);
+    config->split_writes = node_has_tasks(impl) && random_below(&random, SPLIT_ONE_IN) == 0;
+}
+
 /* The hash leaves the random source alone, so a declaration changes no other setting of a seed. A node
  * pays for file-corruption with slower writes, which are wasted in a seed that corrupts nothing. */
 void needs_draw_faults(const struct node_impl *impl, uint64_t seed, bool corrupts,
@@ -45,6 +61,7 @@ void needs_draw_faults(const struct node_impl *impl, uint64_t seed, bool corrupt
     if (impl->host == NULL || (impl->host->capabilities & HOST_WIPES) ||
         node_requires(impl, HOST_NO_CREATION_CRASH | HOST_NO_CRASHES))
         config->creation_crash = 0;
+    draw_for_runtimes(impl, seed, config);
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (!needs_allow_fault(impl, fault) || !(impl->host->capabilities & fault->capability))
             continue;

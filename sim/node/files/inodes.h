@@ -73,6 +73,8 @@ struct file_operation {
 struct open_file {
     uint32_t inode; /* INODE_NONE: closed. */
     bool is_append;
+    bool has_range; /* Its next sync covers only `range`. */
+    struct files_range range;
 };
 
 /* A sector of a failed sync. The durable image has its new bytes, but a power loss may bring these
@@ -181,6 +183,13 @@ static inline struct inode *queue_of(const struct files *f,
 /* True if no later change of a name may be durable without this operation. */
 static inline bool precedes_names(const struct files *f, const struct file_operation *operation) {
     return operation->change == FILE_RESIZE && !f->model.has_strict_names;
+}
+
+/* True if a sync of this range covers an operation on its file. Like fdatasync(), it saves the size. */
+static inline bool is_in_range(const struct file_operation *operation, struct files_range range) {
+    if (operation->change == FILE_RESIZE) return true;
+    return operation->offset / FILES_BLOCK < range.end &&
+           (operation->offset + operation->size - 1) / FILES_BLOCK >= range.first;
 }
 
 static inline void mark_directories(struct files *f, const struct file_operation *name) {

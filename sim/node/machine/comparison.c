@@ -36,6 +36,7 @@ bool comparison_start(struct replicas *r, uint32_t machine, const char *event) {
     }
     struct files_model model = r->files_model;
     model.has_pages = p->environment != NULL; /* It uses the files of the C library. */
+    model.directory_order = files_directory_order(model.directory_order, machine);
     if (p->directory != NULL) directory_set_model(p->directory, model);
     p->libc.random = hash_apply(r->node_seed, machine, r->start_count++);
     const char *error = replica_start(p);

@@ -62,13 +62,35 @@ static void add_setting(struct scenario *s, const struct cluster_config *config,
 
 /* The settings that a manual cluster reads. */
 static void add_settings(struct scenario *s, const struct cluster_config *config) {
-    static const char *const names[] = {
-        "election-timeout", "heartbeat",    "pre-vote", "check-quorum",    "lease",
-        "batch-max",        "window",       "snapshot", "chunk",           "reserve",
-        "node-seed",        "links",        "disk",     "observe",         "command-size",
-        "strict-names",     "file-errors",  "ids",      "voters-min",      "install-time",
-        "byte-time",        "compact-late", "garbage",  "file-corruption", "large-sectors",
-        "creation-crash"};
+    static const char *const names[] = {"election-timeout",
+                                        "heartbeat",
+                                        "pre-vote",
+                                        "check-quorum",
+                                        "lease",
+                                        "batch-max",
+                                        "window",
+                                        "snapshot",
+                                        "chunk",
+                                        "reserve",
+                                        "node-seed",
+                                        "links",
+                                        "disk",
+                                        "observe",
+                                        "command-size",
+                                        "strict-names",
+                                        "file-errors",
+                                        "ids",
+                                        "voters-min",
+                                        "install-time",
+                                        "byte-time",
+                                        "compact-late",
+                                        "garbage",
+                                        "file-corruption",
+                                        "large-sectors",
+                                        "creation-crash",
+                                        "range-syncs",
+                                        "directory-order",
+                                        "split-writes"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;

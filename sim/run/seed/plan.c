@@ -7,7 +7,8 @@
 
 enum { MS = 1000, KNOB_MAX = 255 };
 
-static_assert((int)CONFIG_FIELD_COUNT <= (int)PLAN_OPTIONS_FIRST, "each setting has a byte");
+/* The later bytes of a plan belong to the node's options, so the later settings can have no knob. */
+enum { SETTING_KNOBS = PLAN_OPTIONS_FIRST };
 
 /* `off` percent of a knob's values, the lowest ones, mean 0. The others run from `low` to `high`, and
  * each doubling gets as many of them, unless the knob is linear. */
@@ -105,7 +106,7 @@ static void apply_rates(const struct plan *plan, const struct plan_limits *limit
 
 /* A setting without a row has no knob, because it leaves Raft's fault model or restricts the run.
  * setting_value() converts the values of the rows that have a comment. */
-static const struct knob setting_knobs[CONFIG_FIELD_COUNT] = {
+static const struct knob setting_knobs[SETTING_KNOBS] = {
     [INDEX(nodes)] = {0, 0, PLAN_FRACTION_MAX, true}, /* A fraction of the requested range. */
     [INDEX(batch_max)] = {0, 0, 3, true},             /* The exponent. */
     [INDEX(compact_after)] = {0, 1, 8, false},        /* The highest bytes: up to half the log. */
@@ -140,7 +141,7 @@ static const struct knob setting_knobs[CONFIG_FIELD_COUNT] = {
 };
 
 bool plan_has_setting(uint32_t index) {
-    return index < CONFIG_FIELD_COUNT && setting_knobs[index].high != 0;
+    return index < SETTING_KNOBS && setting_knobs[index].high != 0;
 }
 
 static uint32_t at_most(uint32_t value, uint32_t most) { return value < most ? value : most; }
@@ -179,7 +180,7 @@ static uint32_t setting_value(uint32_t index, uint8_t byte, const struct plan_li
 static void apply_settings(const struct plan *plan, const struct plan_limits *limits,
                            struct cluster_config *c) {
     const struct cluster_config drawn = *c;
-    for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
+    for (uint32_t i = 0; i < SETTING_KNOBS; i++)
         if (plan->settings[i] != 0 && plan_has_setting(i))
             config_set(c, &config_fields[i], setting_value(i, plan->settings[i], limits, c));
     if (plan->settings[INDEX(election_us_max)] == 0)
@@ -201,7 +202,7 @@ void plan_apply(const struct plan *plan, const struct plan_limits *limits,
 static uint8_t draw_byte(uint64_t *random) { return (uint8_t)(1 + random_below(random, KNOB_MAX)); }
 
 void plan_draw_knobs(struct plan *plan, uint64_t *random) {
-    for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
+    for (uint32_t i = 0; i < SETTING_KNOBS; i++)
         plan->settings[i] = plan_has_setting(i) ? draw_byte(random) : 0;
     for (uint32_t i = 0; i < PLAN_LABELS; i++)
         plan->rates[i] = plan_has_rate(i) ? draw_byte(random) : 0;

@@ -1,6 +1,7 @@
 /* fault_summary.c - collects the kinds of faults of a run (FAULT_KINDS in action.h). Most kinds
  * follow from the row of an action. Crashes, partitions and reordering follow from its effects, and
- * delays and pauses also from what does not happen (timing_faults.h). */
+ * delays and pauses also from what does not happen (timing_faults.h). Those of the runtimes follow
+ * from their settings, which shrinking removes unless they are needed. */
 #include "fault_summary.h"
 
 static_assert((int)FAULT_KIND_COUNT <= 32, "a set of kinds is one word");
@@ -84,6 +85,9 @@ void fault_summary_begin(struct fault_summary *summary) {
 }
 
 void fault_summary_end(struct fault_summary *summary, const struct cluster *c) {
+    if (c->config.range_syncs != 0) add_kind(summary, FAULT_RANGE_SYNC);
+    if (c->config.directory_order != 0) add_kind(summary, FAULT_DIRECTORY_ORDER);
+    if (c->config.split_writes != 0) add_kind(summary, FAULT_SPLIT);
     if (c->action.unfinished.type != ACTION_TYPE_COUNT)
         add_kind(summary, kind_of(summary, c, &c->action.unfinished, 1));
 }
@@ -107,7 +111,9 @@ void fault_summary_describe(uint32_t has, bool is_minimal, struct text *out) {
 }
 
 void fault_summary_describe_removed(uint32_t has, uint32_t had, struct text *out) {
-    uint32_t removed = had & ~has;
+    /* A run may have had these settings without any call that they affect. */
+    enum { OF_SETTINGS = 1 << FAULT_RANGE_SYNC | 1 << FAULT_DIRECTORY_ORDER | 1 << FAULT_SPLIT };
+    uint32_t removed = had & ~has & ~(uint32_t)OF_SETTINGS;
     if (removed == 0) return;
     text_add(out, "The original run also had: ");
     add_list(removed, out);

@@ -52,12 +52,16 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     in->calls.handles_errors =
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
+    in->calls.splits_writes = config->split_writes != 0;
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(in->calls.files,
                     (struct files_model){.has_strict_names = config->strict_names != 0,
                                          .has_garbage = config->garbage != 0,
                                          .has_large_sectors = config->large_sectors != 0,
-                                         .has_pages = library_is_threaded(impl)});
+                                         .has_pages = library_is_threaded(impl),
+                                         .has_range_syncs = config->range_syncs != 0,
+                                         .directory_order = files_directory_order(
+                                             config->directory_order, options->self)});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
 }

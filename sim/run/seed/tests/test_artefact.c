@@ -324,7 +324,10 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "byte-time",
                                         "large-sectors",
                                         "stall-limit",
-                                        "creation-crash"};
+                                        "creation-crash",
+                                        "range-syncs",
+                                        "directory-order",
+                                        "split-writes"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

@@ -341,11 +341,28 @@ Test(profile, ranges_follow_their_rows) {
 /* Goal: swarm moves every limit up and down. Method: each field takes many values over the seeds;
  * the slack is none, some and infinite. Times on which others depend stay. */
 Test(profile, swarm_moves_every_limit) {
-    static const char *const fixed[] = {
-        "steps",        "sync-min",   "wipe-same-id",  "links",           "excess-corruption",
-        "ids",          "voters-min", "disk",          "observe",         "command-size",
-        "strict-names", "garbage",    "file-errors",   "file-corruption", "schedules",
-        "warm-up",      "byte-time",  "large-sectors", "stall-limit"};
+    static const char *const fixed[] = {"steps",
+                                        "sync-min",
+                                        "wipe-same-id",
+                                        "links",
+                                        "excess-corruption",
+                                        "ids",
+                                        "voters-min",
+                                        "disk",
+                                        "observe",
+                                        "command-size",
+                                        "strict-names",
+                                        "garbage",
+                                        "file-errors",
+                                        "file-corruption",
+                                        "schedules",
+                                        "warm-up",
+                                        "byte-time",
+                                        "large-sectors",
+                                        "stall-limit",
+                                        "range-syncs",
+                                        "directory-order",
+                                        "split-writes"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;
     uint32_t slack_none = 0, slack_all = 0;
