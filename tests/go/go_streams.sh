@@ -20,7 +20,7 @@ prints 'address n2:7: the host is not a node of the cluster, such as n1 or 192.0
     'address n0:7: the host is not' 'address n1: missing port' 'address n1:echo: invalid port'
 
 # Without crashes, each of the four echoes completes in both directions.
-printf 'cluster 2\nfaults loss 10%% duplicate 10%% delay 5%%\nrun 120s\n' >lossy.scn
+printf 'cluster 2\nset split-writes on\nfaults loss 10%% duplicate 10%% delay 5%%\nrun 120s\n' >lossy.scn
 exits 0 replay lossy.scn --node ./node.so --seeds 1..5
 equal "$(grep -c '^= echo' err)" 40 "the complete echoes"
 
@@ -30,4 +30,15 @@ for DISCONNECTS in '' 1; do
     exits 0 replay faults.scn --node ./node.so --seeds 1..5
     prints 'echo of 300 bytes' 'echo of 12000 bytes' 'echo of 1100000 bytes'
 done
+
+# Campaigns split writes, and shrinking keeps that only for a bug that needs it.
+set -- run --node ./node.so --nodes 2 --check all,-progress --steps 500 -j 1
+export BUG
+for BUG in one-read half-at-deadline; do
+    expect 1 'split writes to connections' "$@" --seeds 1..300
+    exits 0 "$@" --seeds 1..10 --set split-writes=off
+done
+BUG=any-message
+expect 1 'Faults needed' "$@" --seeds 1..10 --set split-writes=on
+lacks out 'split writes to connections'
 finish

@@ -5,7 +5,13 @@ import (
 	"io/fs"
 	"strings"
 	"syscall"
+
+	"raftsim/internal/scheduler"
 )
+
+func init() {
+	scheduler.DescriptorSize = func(host any, descriptor int) int64 { return host.(*Host).c.size(descriptor) }
+}
 
 // OpenFlag is a set of options of [Host.Open].
 type OpenFlag uint32

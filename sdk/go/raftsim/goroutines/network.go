@@ -25,6 +25,7 @@ type network struct {
 	connections []*conn
 	ends        uint64 // The number of connections so far.
 	assigned    int    // The number of ports that were assigned.
+	loopback    loopback
 }
 
 // Listen accepts the connections of [Host.Dial] at an address such as ":7000". Its host may also be this

@@ -9,9 +9,12 @@ const readAndWrite = syscall.PROT_READ | syscall.PROT_WRITE
 type mapping struct {
 	inode      *inode
 	start, end uintptr
+	offset     int64 // Of start in the file.
 	isShared   bool
 	mayWrite   bool // It is private, or its file was opened for writing.
 }
+
+func (m mapping) offsetOf(address uintptr) int64 { return m.offset + int64(address-m.start) }
 
 func wholePages(size int64) uintptr {
 	page := uintptr(syscall.Getpagesize())
@@ -50,7 +53,7 @@ func (p caller) mmap(length int64, protection, flags, descriptor int, offset int
 	if err != nil {
 		return 0, err
 	}
-	m.end = m.start + wholePages(length)
+	m.end, m.offset = m.start+wholePages(length), offset
 	m.noteProtection(protection)
 	p.addMapping(m)
 	return int64(m.start), nil
@@ -81,10 +84,10 @@ func (p caller) changeMapping(c *Call) (int64, error) {
 	}
 	var err error
 	switch {
-	case wholePages(int64(start)) != start:
+	case wholePages(int64(start)) != start || c.Number == syscall.SYS_MSYNC && !areSyncFlags(c.int(2)):
 		err = syscall.EINVAL
 	case c.Number == syscall.SYS_MSYNC && c.int(2)&syscall.MS_SYNC != 0 && m.isShared && !p.isObserving:
-		err = m.inode.Sync()
+		err = m.inode.syncRange(m.offsetOf(start), m.offsetOf(start+size))
 	case c.Number == syscall.SYS_MPROTECT && c.int(2)&syscall.PROT_WRITE != 0 && !m.mayWrite:
 		err = syscall.EACCES
 	case c.Number == syscall.SYS_MPROTECT:
@@ -102,6 +105,11 @@ func (p caller) changeMapping(c *Call) (int64, error) {
 	return 0, err
 }
 
+func areSyncFlags(flags int) bool {
+	kind := flags &^ syscall.MS_INVALIDATE
+	return kind == 0 || kind == syscall.MS_SYNC || kind == syscall.MS_ASYNC
+}
+
 func (p caller) remap(index int, start, size, newSize uintptr, flags int) (int64, error) {
 	const mayMove = 1
 	switch {
@@ -115,7 +123,7 @@ func (p caller) remap(index int, start, size, newSize uintptr, flags int) (int64
 		return 0, err
 	}
 	moved := p.mappings[index]
-	moved.start, moved.end = address, address+newSize
+	moved.start, moved.end, moved.offset = address, address+newSize, moved.offsetOf(start)
 	p.addMapping(moved)
 	p.removeRange(index, start, start+size)
 	return int64(address), nil
@@ -131,7 +139,7 @@ func (p caller) addMapping(m mapping) {
 // removeRange replaces a mapping by its parts before and after the range.
 func (p caller) removeRange(index int, start, end uintptr) {
 	before, after := p.mappings[index], p.mappings[index]
-	before.end, after.start = start, end
+	before.end, after.start, after.offset = start, end, after.offsetOf(end)
 	p.mappings = append(p.mappings[:index], p.mappings[index+1:]...)
 	p.addMapping(before)
 	p.addMapping(after)

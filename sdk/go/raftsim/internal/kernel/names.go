@@ -5,7 +5,10 @@ package kernel
 import (
 	"encoding/binary"
 	"path"
+	"sort"
 	"syscall"
+
+	"raftsim/internal/scheduler"
 )
 
 func (p caller) mkdir(n name) error {
@@ -94,7 +97,7 @@ func (p caller) readLink(n name, out []byte) (int64, error) {
 	return 0, syscall.EINVAL
 }
 
-// list is getdents64. The names are sorted.
+// list is getdents64.
 func (p caller) list(descriptor int, out []byte) (int64, error) {
 	d, err := p.description(descriptor)
 	switch {
@@ -110,6 +113,7 @@ func (p caller) list(descriptor int, out []byte) (int64, error) {
 			return 0, err
 		}
 		d.names = append([]string{".", ".."}, names...)
+		p.arrange(d.names)
 	}
 	size := 0
 	for ; d.offset < int64(len(d.names)); d.offset++ {
@@ -122,6 +126,21 @@ func (p caller) list(descriptor int, out []byte) (int64, error) {
 		size += copy(out[size:], record)
 	}
 	return int64(size), nil
+}
+
+// arrange obeys the setting directory-order. As in ext4, a hash of the names decides.
+func (p caller) arrange(names []string) {
+	seed := scheduler.DescriptorSize(p.host, directoryOrder)
+	rank := func(name string) int64 {
+		hash := uint64(seed)
+		for _, b := range []byte(name) {
+			hash = scheduler.Mix(hash + uint64(b))
+		}
+		return int64(hash)
+	}
+	if seed > 0 {
+		sort.Slice(names, func(a, b int) bool { return rank(names[a]) < rank(names[b]) })
+	}
 }
 
 // directoryRecord returns the syscall.Dirent at the offset, or nothing if that name has been removed since.

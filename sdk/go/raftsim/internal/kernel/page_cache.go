@@ -14,12 +14,6 @@ import (
 	"raftsim/internal/scheduler"
 )
 
-// A kill keeps all or none of the writes between empty ones at these offsets (sim/node/files/mapped_stores.h).
-const (
-	storesBegin = 0xffffff1
-	storesEnd   = 0xffffff2
-)
-
 type cache struct {
 	memory uintptr // A descriptor of the real kernel.
 	size   int64

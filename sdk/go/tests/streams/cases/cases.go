@@ -44,7 +44,7 @@ func write(name string, c net.Conn, text string) {
 func Run(listen func(string) (net.Listener, error), dial func(context.Context, string) (net.Conn, error)) {
 	l := must(listen("127.0.0.1:0"))
 	address := l.Addr().(*net.TCPAddr).String()
-	for _, run := range []func(a, b net.Conn){order, deadlines, closing, closingUnread, halfClosing, fullWindow, writers} {
+	for _, run := range []func(a, b net.Conn){order, deadlines, closing, closingUnread, halfClosing, fullWindow, writers, endless} {
 		a, b := must(dial(context.Background(), address)), must(l.Accept())
 		run(a, b)
 		a.Close()
@@ -149,4 +149,15 @@ func writers(a, b net.Conn) {
 	data := make([]byte, 2*size)
 	_, err := io.ReadFull(b, data)
 	show("two writers", bytes.Count(data[:size], data[:1]) == size, err)
+}
+
+// endless shows that time passes during a stream that never waits.
+func endless(a, b net.Conn) {
+	go io.Copy(io.Discard, b)
+	time.AfterFunc(pause, func() { a.Close() })
+	var err error
+	for data := make([]byte, 64); err == nil; {
+		_, err = a.Write(data)
+	}
+	show("Close ends an endless stream", nil, err)
 }
