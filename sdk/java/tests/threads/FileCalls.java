@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -51,6 +52,8 @@ final class FileCalls {
         calls.paths();
         calls.channels();
         calls.mappings();
+        calls.archives();
+        calls.listings();
         return calls.results;
     }
 
@@ -190,6 +193,29 @@ final class FileCalls {
             note(file.write(ByteBuffer.allocate(9), 1)::get);
         }
         noteBytes("k");
+    }
+
+    /** The archives stay open, so the JDK still has them when the node restarts. */
+    private void archives() throws IOException {
+        for (int version = 1; version <= 2; version++) {
+            try (var out = new ZipOutputStream(Files.newOutputStream(path("open.zip")))) {
+                out.putNextEntry(new ZipEntry("version " + version));
+                out.write(version);
+            }
+            Files.setLastModifiedTime(path("open.zip"), FileTime.fromMillis(version * 1000L));
+            ZipFile zip = new ZipFile(file("open.zip"));
+            ZipEntry entry = zip.entries().nextElement();
+            note(() -> entry + " has " + zip.getInputStream(entry).read());
+        }
+    }
+
+    private void listings() throws IOException {
+        DirectoryStream<Path> listing = Files.newDirectoryStream(root);
+        var paths = listing.iterator();
+        note(listing::iterator);
+        listing.close();
+        note(paths::hasNext);
+        note(listing::iterator);
     }
 
     private void mappings() throws IOException {

@@ -1,12 +1,15 @@
 package raftsim;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import jdk.internal.raftsim.Disk;
 
@@ -19,9 +22,17 @@ final class HostDisk implements Disk {
     /** raftsim limits the length of a line. */
     private static final int CHUNK_MAX = 1 << 20;
 
+    // sim/node/files/runtime_calls.h explains these numbers.
+    private static final int STORES_BEGIN = 0xffffff1;
+    private static final int STORES_END = 0xffffff2;
+    private static final int DIRECTORY_ORDER = 0xffffff3;
+    private static final long RANGE_TAG = 0xa5a;
+    private static final int RANGE_BITS = 20;
+    private static final int PAGE = 4096;
+
     private final Host host; // It is null for the main method, which has no files.
     private final boolean isProbe;
-    private final Map<String, List<?>> listings = new HashMap<>();
+    private final Map<String, List<String>> listings = new HashMap<>();
     private final Map<String, Stat> statsOfOthers = new HashMap<>(); // Directories, and errors.
     private final Map<String, Stat> statsByPath = new HashMap<>();
     private final Map<Integer, Stat> statsByFile = new HashMap<>();
@@ -29,6 +40,8 @@ final class HostDisk implements Disk {
     private long syncsEnded; // It is also the token of the last one that has ended.
     private boolean syncsBlockNode = true;
     private boolean hasTemporaryDirectory;
+    private boolean isInStatus;
+    private Integer directoryOrder; // It is null until it is needed.
 
     HostDisk(Host host, boolean isProbe) {
         this.host = host;
@@ -38,6 +51,10 @@ final class HostDisk implements Disk {
     /** Until here a sync has blocked the whole node, so that no status shows half a recovery. */
     void endStart() {
         syncsBlockNode = false;
+    }
+
+    void setInStatus(boolean isInStatus) {
+        this.isInStatus = isInStatus;
     }
 
     boolean hasPendingSync() {
@@ -113,6 +130,25 @@ final class HostDisk implements Disk {
     }
 
     @Override
+    public boolean takesStores() {
+        return !isInStatus;
+    }
+
+    @Override
+    public void store(List<Store> stores) {
+        host.noteWrite();
+        postStore(new Store(stores.getFirst().file(), STORES_BEGIN, new byte[0]));
+        stores.forEach(this::postStore);
+        postStore(new Store(stores.getFirst().file(), STORES_END, new byte[0]));
+    }
+
+    /** A store fails only at a limit of the disk, which raftsim then reports. */
+    private void postStore(Store store) {
+        host.call(onFile("pwrite", store.file()).put("offset", store.offset())
+                .put("bytes", store.bytes()).put("no_reply", true));
+    }
+
+    @Override
     public int truncate(int file, long size) {
         forgetSizes();
         return result(onFile("truncate", file).put("size", size));
@@ -124,9 +160,17 @@ final class HostDisk implements Disk {
     }
 
     @Override
+    public int syncRange(int file, long start, long end) {
+        long range = RANGE_TAG << 2 * RANGE_BITS | start / PAGE << RANGE_BITS
+                | Math.ceilDiv(end, PAGE);
+        host.call(onFile("pread", file).put("offset", range).put("size", 0).put("no_reply", true));
+        return sync(file);
+    }
+
+    @Override
     public int syncDirectory(String path) {
         if (!stat(path).isDirectory()) {
-            return ENOENT; // It was renamed or removed after it was opened.
+            return 0; // It was removed after it was opened.
         }
         return syncsBlockNode ? post(onPath("sync_directory", path), 0)
                 : await(onPath("sync_directory_async", path));
@@ -171,10 +215,31 @@ final class HostDisk implements Disk {
             if (answer.number("result") < 0) {
                 return (int) answer.number("result");
             }
-            listings.put(path, answer.list("names"));
+            listings.put(path, arrange(answer.list("names")));
         }
-        listings.get(path).forEach(name -> names.add((String) name));
+        names.addAll(listings.get(path));
         return 0;
+    }
+
+    /** Obeys the setting directory-order. As in ext4, a hash of the names decides. */
+    private List<String> arrange(List<?> sorted) {
+        if (directoryOrder == null) {
+            directoryOrder = result(onFile("size", DIRECTORY_ORDER));
+        }
+        List<String> names = new ArrayList<>();
+        sorted.forEach(name -> names.add((String) name));
+        if (directoryOrder > 0) {
+            names.sort(Comparator.comparingLong(this::rank));
+        }
+        return names;
+    }
+
+    private long rank(String name) {
+        long hash = directoryOrder;
+        for (byte b : name.getBytes(StandardCharsets.UTF_8)) {
+            hash = new SplittableRandom(hash + Byte.toUnsignedInt(b)).nextLong();
+        }
+        return hash;
     }
 
     @Override

@@ -125,25 +125,25 @@ public final class ChannelHooks {
     @Replaces(in = FILES)
     public static long map0(FileDescriptor file, int mode, long offset, long size)
             throws IOException {
-        if (!isSimulated(file) || size > Integer.MAX_VALUE) {
+        if (!isSimulated(file)) {
             ProcessHooks.refuse();
         }
         Mappings mappings = OpenFiles.current().mappings;
-        return check(mappings.map(get(file), offset, (int) size, Mappings.Mode.values()[mode]));
+        return check(mappings.map(get(file), offset, size, Mappings.Mode.values()[mode]));
     }
 
     /** The JDK's cleaner must not pass the address of a simulated mapping to munmap. */
     @Replaces(in = FILES, when = Replaces.ALWAYS)
     public static void unmap0(long address) {
-        if (Scheduler.isInside() && OpenFiles.current().mappings.fileAt(address) != null) {
+        if (Scheduler.isInside()) {
             OpenFiles.current().mappings.unmap(address);
         }
     }
 
     @Replaces(in = MAPPED, names = "force0")
-    public static void forceMapping(FileDescriptor closed, long address) throws IOException {
-        OpenFile file = OpenFiles.current().mappings.fileAt(address);
-        check(file == null ? Disk.EINVAL : file.sync());
+    public static void forceMapping(FileDescriptor closed, long address, long size)
+            throws IOException {
+        check(OpenFiles.current().mappings.sync(address, size));
     }
 
     @Replaces(in = MAPPED, names = {"load0", "unload0"})

@@ -17,6 +17,9 @@ public interface Disk {
     /** Describes a file or a directory, unless the result is negative. */
     record Stat(int result, long id, long size, int links, boolean isDirectory) {}
 
+    /** The changed bytes of one page of a mapped file. */
+    record Store(int file, long offset, byte[] bytes) {}
+
     /** Returns a handle for reading and writing. */
     int open(String path, boolean creates, boolean isExclusive, boolean truncates);
 
@@ -29,11 +32,20 @@ public interface Disk {
     /** Returns the number of bytes written. */
     int write(int file, long offset, byte[] source, int start, int size);
 
+    /** Returns false during a status, which must not change the disk. */
+    boolean takesStores();
+
+    /** Writes stores, of which a process crash keeps all or none. They get no injected error. */
+    void store(List<Store> stores);
+
     /** Shortens or extends a file. */
     int truncate(int file, long size);
 
     /** Blocks the calling thread until the file is durable. */
     int sync(int file);
+
+    /** Does the same for the pages between two offsets. */
+    int syncRange(int file, long start, long end);
 
     /** Blocks the calling thread until the names in a directory are durable. */
     int syncDirectory(String path);
@@ -44,7 +56,7 @@ public interface Disk {
     /** Describes a name. */
     Stat stat(String path);
 
-    /** Adds the sorted names in a directory. */
+    /** Adds the names in a directory, in the order that the run has chosen. */
     int list(String path, List<String> names);
 
     /** Creates a directory. */

@@ -102,6 +102,6 @@ public final class FileHooks {
 
     @Replaces(in = FILES)
     public static boolean rename0(Object files, File from, File to) {
-        return disk().rename(path(from), path(to)) >= 0;
+        return OpenFiles.rename(path(from), path(to)) >= 0;
     }
 }

@@ -13,8 +13,9 @@ public final class OpenFile {
     long position;
 
     private final Mappings mappings;
-    private final String path;
-    private int users = 1; // The descriptor, and each mapping.
+    private String path; // That of a directory follows its renames.
+    private long id; // It is 0 until it is needed.
+    private int users = 1; // The descriptor, and the cache of its mappings.
 
     OpenFile(OpenFiles files, String path, int handle, int flags) {
         disk = files.disk;
@@ -29,6 +30,19 @@ public final class OpenFile {
         return handle < 0 ? disk.stat(path) : disk.stat(handle);
     }
 
+    long id() {
+        if (id == 0) {
+            id = stat().id();
+        }
+        return id;
+    }
+
+    void followRename(String from, String to) {
+        if (handle < 0 && (path + "/").startsWith(from + "/")) {
+            path = to + path.substring(from.length());
+        }
+    }
+
     long size() {
         Disk.Stat stat = stat();
         return stat.result() < 0 ? stat.result() : stat.size();
@@ -39,7 +53,9 @@ public final class OpenFile {
         if (handle < 0 || (flags & OpenFiles.WRITE_ONLY) != 0) {
             return handle < 0 ? handle : Disk.EBADF;
         }
-        mappings.writeBack(this);
+        if (mappings.find(this) != null) {
+            mappings.writeBack();
+        }
         int count = disk.read(handle, offset < 0 ? position : offset, target, start, size);
         if (offset < 0 && count > 0) {
             position += count;
@@ -57,7 +73,9 @@ public final class OpenFile {
         if (count < 0) {
             return count;
         }
-        mappings.update(this, at, source, start, count);
+        if (count > 0 && mappings.find(this) instanceof CachedFile cached) {
+            cached.showWrite(at, source, start, count);
+        }
         if (offset < 0) {
             position = at + count;
         }
@@ -88,17 +106,19 @@ public final class OpenFile {
         }
         int result = disk.truncate(handle, size);
         if (result >= 0) {
-            mappings.truncate(this, size);
+            showSize(size);
         }
         return result;
     }
 
-    int sync() {
-        if (handle < 0) {
-            return disk.syncDirectory(path);
+    void showSize(long size) {
+        if (mappings.find(this) instanceof CachedFile cached) {
+            cached.resize(size);
         }
-        mappings.writeBack(this);
-        return disk.sync(handle);
+    }
+
+    int sync() {
+        return handle < 0 ? disk.syncDirectory(path) : disk.sync(handle);
     }
 
     void retain() {

@@ -25,11 +25,12 @@ public final class OpenFiles {
     private static int opened;
 
     final Disk disk;
-    final Mappings mappings = new Mappings();
+    final Mappings mappings;
     private final Map<Integer, OpenFile> byNumber = new HashMap<>();
 
     OpenFiles(Disk disk) {
         this.disk = disk;
+        mappings = new Mappings(disk);
     }
 
     static OpenFiles current() {
@@ -65,8 +66,21 @@ public final class OpenFiles {
             return handle;
         }
         int number = FIRST_NUMBER + opened++ % FIRST_NUMBER;
-        current().byNumber.put(number, new OpenFile(current(), normal, handle, flags));
+        OpenFile file = new OpenFile(current(), normal, handle, flags);
+        if ((flags & TRUNCATE) != 0) {
+            file.showSize(0);
+        }
+        current().byNumber.put(number, file);
         return number;
+    }
+
+    /** Renames a file or a directory, which stays open. */
+    public static int rename(String from, String to) {
+        int result = disk().rename(from, to);
+        if (result >= 0) {
+            current().byNumber.values().forEach(file -> file.followRename(from, to));
+        }
+        return result;
     }
 
     /** Returns an open file of the running node, or null. */

@@ -71,6 +71,15 @@ public final class StreamHooks {
         open(file, path, flags | ((mode & MODE_SYNC) == 0 ? 0 : OpenFiles.SYNC));
     }
 
+    /**
+     * The JDK shares an open archive among all files with equal inodes and times. Those of two
+     * nodes, or two versions of one file, cannot be distinguished in that way.
+     */
+    @Replaces(in = "java.util.zip.ZipFile$Source$Key", names = "equals", when = Replaces.ALWAYS)
+    public static boolean isSameArchive(Object key, Object other) {
+        return key == other;
+    }
+
     private static void open(Object stream, String path, int flags) throws IOException {
         int number = OpenFiles.open(path, flags);
         if (number >= 0 && OpenFiles.find(number).handle == Disk.EISDIR) {

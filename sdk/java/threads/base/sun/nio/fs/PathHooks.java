@@ -7,7 +7,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.List;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.raftsim.Disk;
@@ -118,7 +117,7 @@ public final class PathHooks {
 
     @Replaces(in = UNIX)
     public static void rename0(long from, long to) throws UnixException {
-        check(disk().rename(path(from), path(to)));
+        check(OpenFiles.rename(path(from), path(to)));
     }
 
     @Replaces(in = UNIX)
@@ -157,15 +156,7 @@ public final class PathHooks {
                 paths.add(directory.resolve(name));
             }
         }
-        return new DirectoryStream<>() {
-            @Override
-            public Iterator<Path> iterator() {
-                return List.copyOf(paths).iterator();
-            }
-
-            @Override
-            public void close() {}
-        };
+        return new ListedDirectory(paths);
     }
 
     private static int listReal(Path directory, List<String> names) {
