@@ -46,6 +46,7 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
         incarnation = new Incarnation(config.seed(), disk,
                 config.heartbeat().toNanos() / SLACKS_PER_HEARTBEAT);
         scheduler = incarnation.scheduler;
+        host.setBeforeEffect(incarnation::writeBackMappings);
         start(factory);
         disk.endStart();
         endEvent();
@@ -143,7 +144,9 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
             return deferWhileBlocked();
         }
         FutureTask<T> result = new FutureTask<>(reader);
+        disk.setInStatus(true);
         Task observer = scheduler.observe(result);
+        disk.setInStatus(false);
         if (hasFailed()) {
             return null;
         }

@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * The host of one node: its network, timers, clock, random source, state machine and files.
@@ -27,6 +28,10 @@ public final class Host {
     private static final int FREE_CLOCK_READS = 1000;
     private static final JsonObject IO_ERROR = new JsonObject().add("result", -5L);
 
+    /** These calls change no file, and nobody else can see them. */
+    private static final Set<String> WITHOUT_EFFECT = Set.of("log", "set_timer", "cancel_timer",
+            "no_stall", "snapshot", "close", "pread", "size", "stat", "fstat", "list", "lock");
+
     /** In the threaded mode, all threads of a node may call the host of the latest event. */
     private static boolean isThreaded;
     private static Host latest;
@@ -36,6 +41,7 @@ public final class Host {
     private final boolean isProbe;
     private final Random random;
     private final HostExecutor executor = new HostExecutor(this);
+    private Runnable beforeEffect; // Only the threaded mode has one.
     private JsonObject options;
     private Schedule schedule;
     private long eventMicros;
@@ -324,6 +330,10 @@ public final class Host {
         isStopped = true;
     }
 
+    void setBeforeEffect(Runnable action) {
+        beforeEffect = action;
+    }
+
     void noteWrite() {
         hasWritten = true;
     }
@@ -347,6 +357,9 @@ public final class Host {
         }
         if (current() != this) {
             throw new IllegalStateException("a host is called outside the events of its node");
+        }
+        if (beforeEffect != null && !WITHOUT_EFFECT.contains(call.callName())) {
+            beforeEffect.run();
         }
         pipe.write(call);
     }
