@@ -51,11 +51,11 @@ probe 0 mapping crashes.scn
 equal "$(grep -c '^= ' err)" 21 "the starts"
 [ "$(grep '^= ' err | sort -u | wc -l)" -lt 10 ] || fail "crashes do not free the addresses of mappings"
 
-# ---- memory mappings ----
+# ---- the cases of all modes ----
 
-# shellcheck source=tests/threads/mappings/cases.sh
-. "$root/tests/threads/mappings/cases.sh"
-(export PROBE=cases && check_mappings native ./node.so)
+# shellcheck source=tests/threads/file_cases/cases.sh
+. "$root/tests/threads/file_cases/cases.sh"
+(export PROBE=cases; check_files native ./node.so; check_system_calls native ./node.so)
 
 # ---- real files ----
 

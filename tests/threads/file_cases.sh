@@ -1,13 +1,14 @@
 #!/bin/sh
-# mappings.sh RAFTSIM - memory mappings of a node or a state machine with threads behave as on Linux, also when its process is killed.
+# file_cases.sh RAFTSIM - the files and mappings of a node or a state machine with threads behave as on Linux, also in crashes.
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
-# shellcheck source=tests/threads/mappings/cases.sh
-. "$root/tests/threads/mappings/cases.sh"
+# shellcheck source=tests/threads/file_cases/cases.sh
+. "$root/tests/threads/file_cases/cases.sh"
 
-${CC:-cc} -w -DAS_PROGRAM "$nodes/mapping_cases.c" -o program
-library "$nodes/mapping_cases.c" node.so -O0
-check_mappings program ./node.so
+${CC:-cc} -w -DAS_PROGRAM "$nodes/file_cases.c" -o program
+library "$nodes/file_cases.c" node.so -O0
+check_files program ./node.so
+check_system_calls program ./node.so
 
 library "$nodes/mapped_store.c" store.so
 for undone in 0 1 2 3; do

@@ -1,27 +1,42 @@
-/* mapping_cases.c - interprets the statements of ../mappings/cases.txt: in the timer event of a
+/* file_cases.c - interprets the statements of ../file_cases: in the timer event of a
  * node, or as a program if AS_PROGRAM is defined. */
 #define _GNU_SOURCE
 #include <assert.h>
+#include <dirent.h>
 #include <fcntl.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 static void send_packet(void);
 static void await_kill(void);
 
 static char *mappings[128];
+static int held;
 
-static int open_file(char name, int flags) {
-    return open((char[]){name, 0}, O_RDWR | O_CREAT | flags, 0644);
+static int open_file(const char *name, int flags) {
+    return open(name, O_RDWR | O_CREAT | flags, 0644);
 }
 
 static void show(const char *line, const char *page, size_t size) {
     const char first = page[0], last = page[size - 1];
-    printf("%s: %c%c\n", line, first != 0 ? first : '.', last != 0 ? last : '.');
+    printf("= %s: %c%c\n", line, first != 0 ? first : '.', last != 0 ? last : '.');
+    fflush(stdout);
+}
+
+static void show_success(const char *line, int result) {
+    dprintf(STDOUT_FILENO, "= %s: %s\n", line, result == 0 ? "true" : "false");
+}
+
+static void list(const char *line, DIR *directory) {
+    printf("= %s:", line);
+    for (const struct dirent *e; (e = readdir(directory)) != NULL;)
+        if (e->d_name[0] != '.') printf(" %s", e->d_name);
+    printf("\n");
     fflush(stdout);
 }
 
@@ -31,19 +46,20 @@ static int protection_of(const char *mode) {
 
 static void execute(const char *line) {
     const size_t page = (size_t)getpagesize();
-    char verb[16], name = 0, words[3][16] = {0}, buffer[page];
-    size_t first = 0;
-    sscanf(line, "%s %c %zu %s %s %s", verb, &name, &first, words[0], words[1], words[2]);
-    const size_t offset = first * page, size = (size_t)atoi(words[0]) * page;
-    char **mapping = &mappings[(int)name];
+    char verb[16], name[16] = "", other[16] = "", words[3][16] = {0}, buffer[page];
+    sscanf(line, "%s %s %s %s %s %s", verb, name, other, words[0], words[1], words[2]);
+    const size_t offset = (size_t)atoi(other) * page, size = (size_t)atoi(words[0]) * page;
+    char **mapping = &mappings[(int)name[0]];
 #define IS(text) (strcmp(verb, text) == 0)
     if (IS("map")) {
         const int type = strcmp(words[2], "private") == 0 ? MAP_PRIVATE : MAP_SHARED;
-        const int file = open_file(words[1][0], 0);
+        const int file = open_file(words[1], 0);
         *mapping = mmap(NULL, size, protection_of(words[2]), type, file, offset);
         close(file);
     }
     if (IS("store")) memset(*mapping + offset, words[0][0], page);
+    if (IS("last")) (*mapping)[offset + page - 1] = words[0][0];
+    if (IS("msync")) assert(msync(*mapping + offset, size, MS_SYNC) == 0);
     if (IS("load")) show(line, *mapping + offset, page);
     if (IS("remap")) *mapping = mremap(*mapping, offset, size, MREMAP_MAYMOVE);
     if (IS("unmap")) assert(munmap(*mapping + offset, size) == 0);
@@ -54,15 +70,26 @@ static void execute(const char *line) {
     if (IS("empty")) open_file(name, O_TRUNC);
     if (IS("write")) pwrite(open_file(name, 0), memset(buffer, words[0][0], page), page, offset);
     if (IS("read") && pread(open_file(name, 0), buffer, page, offset) > 0) show(line, buffer, page);
+    if (IS("append")) write(open_file(name, O_APPEND), memset(buffer, words[0][0], page), page);
+    if (IS("length"))
+        dprintf(STDOUT_FILENO, "= %s: %zu\n", line, lseek(open_file(name, 0), 0, SEEK_END) / page);
+    if (IS("sync")) assert(fsync(open_file(name, 0)) == 0);
+    if (IS("mkdir")) show_success(line, mkdir(name, 0755));
+    if (IS("remove")) show_success(line, remove(name));
+    if (IS("rename")) show_success(line, rename(name, other));
+    if (IS("link")) show_success(line, link(name, other));
+    if (IS("list")) list(line, opendir(name));
+    if (IS("hold")) held = open(name, O_RDONLY);
+    if (IS("sync-held")) assert(fsync(held) == 0);
     if (IS("send")) send_packet();
     if (IS("kill")) await_kill();
 }
 
 static void run(void) {
-    const int starts = open("starts", O_WRONLY | O_CREAT | O_APPEND, 0644);
+    const int starts = open("s", O_WRONLY | O_CREAT | O_APPEND, 0644);
     long kills_left = lseek(starts, 0, SEEK_END);
     write(starts, "1", 1);
-    for (char *line = strtok(strdup(getenv("MAPPINGS")), "\n"); line != NULL && kills_left >= 0;
+    for (char *line = strtok(strdup(getenv("STATEMENTS")), "\n"); line != NULL && kills_left >= 0;
          line = strtok(NULL, "\n")) {
         if (kills_left == 0) execute(line);
         kills_left -= strcmp(line, "kill") == 0;

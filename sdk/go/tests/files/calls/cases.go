@@ -14,13 +14,13 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// RunMappings interprets the statements of tests/threads/mappings/cases.txt. It returns true at a kill.
-func RunMappings(send func()) (wantsKill bool) {
-	starts := open("starts", os.O_WRONLY|os.O_CREATE|os.O_APPEND)
+// RunCases interprets the statements of tests/threads/file_cases. It returns true at a kill.
+func RunCases(send func()) (wantsKill bool) {
+	starts := open("s", os.O_WRONLY|os.O_CREATE|os.O_APPEND)
 	killsLeft := get(starts.Seek(0, io.SeekEnd))
 	get(starts.WriteString("1"))
 	addresses := map[string]uintptr{}
-	for _, line := range strings.Split(os.Getenv("MAPPINGS"), "\n") {
+	for _, line := range strings.Split(os.Getenv("STATEMENTS"), "\n") {
 		switch {
 		case line == "kill":
 			if killsLeft--; killsLeft < 0 {
@@ -36,6 +36,8 @@ func RunMappings(send func()) (wantsKill bool) {
 	return false
 }
 
+var held *os.File
+
 func execute(line string, addresses map[string]uintptr) {
 	words, page := append(strings.Fields(line), "", "", ""), os.Getpagesize()
 	name, letter := words[1], []byte(words[3])
@@ -45,8 +47,9 @@ func execute(line string, addresses map[string]uintptr) {
 	address := addresses[name] + offset
 	memory := func() []byte { return unsafe.Slice((*byte)(unsafe.Add(nil, address)), page) }
 	file := func(name string) *os.File { return open(name, os.O_RDWR|os.O_CREATE) }
+	report := func(result any) { fmt.Printf("= %s: %v\n", line, result) }
 	show := func(data []byte) {
-		fmt.Printf("%s: %s\n", line, bytes.ReplaceAll([]byte{data[0], data[page-1]}, []byte{0}, []byte(".")))
+		report(strings.ReplaceAll(string([]byte{data[0], data[page-1]}), "\x00", "."))
 	}
 	protections := map[string]uintptr{"r": unix.PROT_READ, "rw": unix.PROT_READ | unix.PROT_WRITE}
 	switch words[0] {
@@ -59,6 +62,10 @@ func execute(line string, addresses map[string]uintptr) {
 		must(f.Close())
 	case "store":
 		copy(memory(), bytes.Repeat(letter, page))
+	case "last":
+		memory()[page-1] = letter[0]
+	case "msync":
+		call(unix.SYS_MSYNC, address, size, unix.MS_SYNC, 0, 0, 0)
 	case "load":
 		show(memory())
 	case "remap":
@@ -81,6 +88,26 @@ func execute(line string, addresses map[string]uintptr) {
 		data := make([]byte, page)
 		get(file(name).ReadAt(data, int64(offset)))
 		show(data)
+	case "append":
+		get(open(name, os.O_WRONLY|os.O_APPEND).Write(bytes.Repeat(letter, page)))
+	case "length":
+		report(get(os.Stat(name)).Size() / int64(page))
+	case "sync":
+		must(file(name).Sync())
+	case "mkdir":
+		report(os.Mkdir(name, 0o755) == nil)
+	case "remove":
+		report(os.Remove(name) == nil)
+	case "rename":
+		report(syscall.Rename(name, words[2]) == nil)
+	case "link":
+		report(os.Link(name, words[2]) == nil)
+	case "list":
+		report(strings.Join(get(open(name, os.O_RDONLY).Readdirnames(0)), " "))
+	case "hold":
+		held = open(name, os.O_RDONLY)
+	case "sync-held":
+		must(held.Sync())
 	}
 }
 
