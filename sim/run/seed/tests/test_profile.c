@@ -67,14 +67,16 @@ Test(profile, every_length_comes) {
         bool is_long = seed % 8 == 4 || drawn.warm_up != 0;
         cr_assert_geq(drawn.steps, range.steps_min);
         cr_assert_leq(drawn.steps, range.steps * (is_long ? PROFILE_LOAD_LENGTH : 1));
-        hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
+        if (profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY) /* Its range is narrower. */
+            hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
         if (drawn.warm_up != 0) continue; /* A fixed length has none. */
         one.steps = drawn.steps;
         profile_draw(&one, seed, &fixed, &probabilities);
         cr_assert_arr_eq(&drawn, &fixed, sizeof drawn);
     }
     for (int i = 0; i < 3; i++)
-        cr_assert(hits[i] > SEEDS / 4, "%u steps or more: %u times", least[i], hits[i]);
+        cr_assert(hits[i] > (hits[0] + hits[1] + hits[2]) / 4, "%u steps or more: %u times",
+                  least[i], hits[i]);
 }
 
 /* Goal: a seed is always the same run. Method: drawn twice into memory with different garbage, the
