@@ -682,8 +682,7 @@ const struct explanation kind_explanations[] = {
             "Such a run has neither passed nor failed. Its message names the limit or the "
             "assumption.\n",
         .implementation =
-            "A leader appends a no-op at each heartbeat, so the cluster is never seen to converge. "
-            "Append them less often, or run with --level 1.\n"
+            "A leader appends periodic no-ops, and compacts its log only after commands.\n"
             "The log is never compacted, or the node sends or writes far more than it needs to.\n"
             "Its heartbeat interval is about as long as its least election timeout, so a stall "
             "need not be a bug. It can be one, so read what the cluster waits for.\n",

@@ -269,8 +269,8 @@ static void wait_for_proposal(struct wait_context *s, struct text *t) {
 /* Adds the first difference between the node and the leader. */
 static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
     const struct node_view *v = cluster_view(s->c, id), *leader = s->view;
-    ull last = (ull)leader->last, commit = (ull)liveness_final_commit(s->c, leader);
-    enum lag lag = liveness_lag(s->c, id, leader);
+    ull last = (ull)leader->last, commit = (ull)liveness_final_commit(s->c, s->leader);
+    enum lag lag = liveness_lag(s->c, id, s->leader);
     if (lag != LAG_NONE && lag != LAG_CONFLICT && describe_is_learner(s->c, id))
         text_add(t, "learner ");
     switch (lag) {

@@ -42,7 +42,7 @@ static bool repeats(const struct stall *s, const struct exchange_kind *kind) {
 static enum lag lag_of(const struct stall *s, node_id id) {
     const struct cluster *c = s->c;
     const struct process *p = &c->processes[id], *ahead = &c->processes[s->ahead];
-    enum lag lag = c->level >= LEVEL_LOG ? liveness_lag(c, id, &ahead->view) : LAG_NONE;
+    enum lag lag = c->level >= LEVEL_LOG ? liveness_lag(c, id, s->ahead) : LAG_NONE;
     if (lag == LAG_COMMIT && id != s->ahead && p->view.commit >= ahead->view.commit)
         return LAG_NONE;
     if (lag != LAG_NONE) return lag;

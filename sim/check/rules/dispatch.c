@@ -283,15 +283,15 @@ static void observe_answer(struct checks *k, const struct observation *o) {
 
 /* ---- failures, after which nothing is known of a node ---- */
 
-/* Logs never become equal for long if each heartbeat adds an entry, and only level 2 waits for that. */
+/* raftsim offers a snapshot only after commands, so periodic no-ops can fill the log of an idle node. */
 static const char *describe_full_log(const struct checks *k, const struct observation *o) {
     enum { NOOPS_MIN = 64 };
     const struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t index = log->last;
     while (index > log->base && record_of(k, shadow_at(log, index))->command == 0) index--;
     if (log->last - index < NOOPS_MIN) return "a log that is longer than the simulator can hold";
-    return "a log that is longer than the simulator can hold and ends in no-ops; append them less "
-           "often, or run with --level 1";
+    return "a log that is longer than the simulator can hold and ends in no-ops; compact it "
+           "without waiting for an offer, or run with --level 1";
 }
 
 static void observe_breach(struct checks *k, const struct observation *o) {

@@ -22,8 +22,26 @@ bool liveness_has_new_entry(const struct cluster *c, const struct node_view *lea
            c->config.client_us > 0;
 }
 
-uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *leader) {
-    return liveness_has_new_entry(c, leader) ? leader->last : leader->commit;
+/* A leader that appends a no-op at each heartbeat is always ahead of its followers. The first entry of
+ * its term still counts, because it commits the earlier ones (5.4.2). The bound keeps a follower that is
+ * stuck among the no-ops from passing. */
+uint64_t liveness_final_entry(const struct cluster *c, node_id leader) {
+    enum { NOOPS_MAX = 8 };
+    const struct node_view *v = cluster_view(c, leader);
+    const void *node = cluster_node(c, leader);
+    uint64_t index = v->last;
+    if (!c->processes[leader].is_alive) return index;
+    for (; index > v->snapshot.index && v->last - index < NOOPS_MAX; index--) {
+        if (c->impl->entry(node, index).type != NODE_NOOP) break;
+        bool is_first = index - 1 == v->snapshot.index;
+        if ((is_first ? v->snapshot.term : c->impl->entry(node, index - 1).term) != v->term) break;
+    }
+    return index;
+}
+
+uint64_t liveness_final_commit(const struct cluster *c, node_id leader) {
+    const struct node_view *v = cluster_view(c, leader);
+    return liveness_has_new_entry(c, v) ? liveness_final_entry(c, leader) : v->commit;
 }
 
 /* If a node hides its commit index, an upper bound of it is enough. The exception is the leader's
@@ -31,7 +49,7 @@ uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *
  * committed. */
 static bool has_final_commit(const struct cluster *c, node_id id, uint64_t final) {
     uint64_t commit = cluster_view(c, id)->commit, change = c->processes[id].members_index;
-    if (node_knows_commit(c->impl)) return commit == final;
+    if (node_knows_commit(c->impl)) return commit >= final;
     bool leads = cluster_view(c, id)->role == NODE_LEADER;
     if (leads && cluster_has_clients(c) && commit < change && change <= final) return false;
     return cluster_commit_bound(c, id) >= final;
@@ -47,14 +65,14 @@ static bool has_applied(const struct cluster *c, node_id id, uint64_t commit) {
 
 /* Two differences count only if the leader has an entry of its own term. Without one, a follower
  * does not truncate a longer log (5.3), and a node that has lost entries does not vote again. */
-enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader) {
-    const struct node_view *v = cluster_view(c, id);
+enum lag liveness_lag(const struct cluster *c, node_id id, node_id leader_id) {
+    const struct node_view *v = cluster_view(c, id), *leader = cluster_view(c, leader_id);
     if (!c->processes[id].is_alive) return LAG_DOWN;
     if (v->term != leader->term) return LAG_TERM;
-    if (v->last < leader->last) return LAG_MISSING_ENTRIES;
+    if (v->last < liveness_final_entry(c, leader_id)) return LAG_MISSING_ENTRIES;
     if (v->last > leader->last && liveness_has_new_entry(c, leader)) return LAG_EXCESS_ENTRIES;
-    if (v->last == leader->last && v->last_term != leader->last_term) return LAG_CONFLICT;
-    if (!has_final_commit(c, id, liveness_final_commit(c, leader))) return LAG_COMMIT;
+    if (v->last <= leader->last && v->last_term != leader->last_term) return LAG_CONFLICT;
+    if (!has_final_commit(c, id, liveness_final_commit(c, leader_id))) return LAG_COMMIT;
     if (!has_applied(c, id, v->commit)) return LAG_APPLY;
     if (v->is_recovering && liveness_has_new_entry(c, leader)) return LAG_RECOVERY;
     return LAG_NONE;
@@ -114,6 +132,6 @@ bool liveness_has_converged(const struct cluster *c) {
     if (m.outgoing != 0 || !node_set_has(m.voters, leader)) return false;
     if (c->level < LEVEL_LOG) return true;
     FOR_EACH_NODE (id, c->live_quorum & node_members_all(&m))
-        if (liveness_lag(c, id, cluster_view(c, leader)) != LAG_NONE) return false;
+        if (liveness_lag(c, id, leader) != LAG_NONE) return false;
     return true;
 }

@@ -44,9 +44,11 @@ uint64_t liveness_progress(const struct cluster *c, node_id id);
  * commits nothing (5.4.2), and a follower with a longer log does not truncate it. A leader that
  * appends no no-op gets an entry only from a client. */
 bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader);
-/* The index up to which the members must commit. It is the leader's last index, or only its commit
+/* The index up to which the members must store the leader's log: its end, without trailing no-ops. */
+uint64_t liveness_final_entry(const struct cluster *c, node_id leader);
+/* The index up to which the members must commit. It is the final entry, or only the leader's commit
  * index if it will never have an entry of its term. */
-uint64_t liveness_final_commit(const struct cluster *c, const struct node_view *leader);
+uint64_t liveness_final_commit(const struct cluster *c, node_id leader);
 
 /* The ways in which a node can differ from its leader. A difference may cause those that follow it
  * in this list. */
@@ -62,7 +64,7 @@ enum lag {
     LAG_RECOVERY /* It had lost entries, and does not vote yet. */
 };
 /* Returns the first difference. REQUIRES: level 2 or higher. */
-enum lag liveness_lag(const struct cluster *c, node_id id, const struct node_view *leader);
+enum lag liveness_lag(const struct cluster *c, node_id id, node_id leader);
 
 /* True if all members keep applying the commands of client 0, but that client gets no reply. It
  * then never stops writing, so the followers are almost always behind, although replication

@@ -4,6 +4,7 @@
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
+#include "liveness.h"
 
 /* Only a voter of the live quorum can win. A node that acts only on applied configurations may not know
  * yet that it votes, or may refuse to start an election while a change waits for its state machine. A
@@ -30,15 +31,20 @@ void match_begin(struct cluster *c) {
 }
 
 /* A leader may refuse a target that it believes to be behind, so the operator waits until the
- * target's match index is the leader's last index, if the node reports match indexes. */
+ * target's match index is the leader's last index, if the node reports match indexes. With periodic
+ * no-ops, that is so only between two heartbeats, or never. */
 void match_tick(struct cluster *c) {
+    enum { TICKS_PER_HEARTBEAT = 8 };
     const struct goal *g = &c->goal;
     const struct node_view *v = cluster_view(c, g->leader);
     const void *node = cluster_node(c, g->leader);
     if (v->role != NODE_LEADER) return; /* The check `stability` reports that. */
     bool reveals_match = node_level(c->impl) >= LEVEL_REPLICATION;
-    if (reveals_match && c->impl->progress(node, g->transfer.target).match < v->last)
+    uint64_t match = reveals_match ? c->impl->progress(node, g->transfer.target).match : v->last;
+    if (match < (c->level >= LEVEL_LOG ? liveness_final_entry(c, g->leader) : v->last))
         schedule_event(c, 0, EVENT_OPERATOR, c->config.heartbeat_us);
+    else if (match < v->last && c->clock_us + stage_elections_us(c, 1) < g->due_us)
+        schedule_event(c, 0, EVENT_OPERATOR, 1 + c->config.heartbeat_us / TICKS_PER_HEARTBEAT);
     else stage_end(c);
 }
 

@@ -166,19 +166,6 @@ static bool is_growing(const struct stall_watch *w, const struct progress_point 
            recent_us * RATE_SHARE_MIN > now->clock_us - w->middle.clock_us;
 }
 
-/* If a leader appends an entry at each heartbeat, the logs are seldom equal, although nobody is stuck. */
-static bool keeps_committing(const struct stall_watch *w, const struct cluster *c) {
-    if (c->level < LEVEL_LOG || c->goal.stage == GOAL_LOAD || w->served_clients <= client_last(c))
-        return false;
-    const node_id leader = cluster_leader(c, c->live_quorum);
-    FOR_EACH_NODE (id, liveness_members(c))
-        if (w->marks[id].commit.index <= w->index_max ||
-            w->marks[id].commit.index + GOAL_LOAD_RATE < w->marks[leader].last.index)
-            return false;
-    return leader != 0 &&
-           w->marks[leader].commit.step > w->stable.step + (c->steps - w->stable.step) / 2;
-}
-
 /* If the operator has to intervene (liveness_is_blocked), it does so only at the deadline of the
  * stage, so these shorter limits do not apply. */
 static enum stall_limit exceeded_limit(const struct stall_watch *w, const struct cluster *c,
@@ -190,7 +177,6 @@ static enum stall_limit exceeded_limit(const struct stall_watch *w, const struct
     const struct progress_point now = point_now(w, c),
                                 *from = is_stable ? &w->stable : &w->progress;
     const bool is_storm = events_us(w, from, &now) > now.clock_us - from->clock_us;
-    if (!is_storm && is_stable && keeps_committing(w, c)) return STALL_NO_LIMIT;
     return is_storm || (is_stable && is_growing(w, &now)) ? STALL_EVENT_LIMIT : STALL_TIME_LIMIT;
 }
 

@@ -425,7 +425,13 @@ static bool have_same_state(const struct query *q) {
     return first != 0;
 }
 
+static bool lacks_only_noops(const struct cluster *c, node_id id, node_id leader) {
+    return liveness_final_entry(c, leader) < cluster_view(c, leader)->last &&
+           liveness_lag(c, id, leader) == LAG_NONE;
+}
+
 static bool agrees_with_leader(const struct query *q, node_id id, node_id leader) {
+    if (lacks_only_noops(q->cluster, id, leader)) return have_same_machine(q, id, leader);
     uint64_t commit = cluster_view(q->cluster, id)->commit;
     uint64_t leader_commit = cluster_view(q->cluster, leader)->commit;
     if (!have_same_term(q, id, leader) || !have_same_log(q, id, leader, "")) return false;
@@ -452,7 +458,7 @@ static bool has_converged(const struct query *q) {
     const struct node_view *v = cluster_view(c, leader);
     SAY(q, "the leader n%u has committed %llu of %llu entries, and all live members agree with it",
         leader, (ull)v->commit, (ull)v->last);
-    return cluster_commit_bound(c, leader) == v->last;
+    return cluster_commit_bound(c, leader) >= liveness_final_entry(c, leader);
 }
 
 /* ---- all of them ---- */

@@ -134,9 +134,10 @@ static enum variant_id classify_log(const struct checks *k, const struct stall_r
                    ? VARIANT_STALL_SNAPSHOTS_OVER_LOG
                    : VARIANT_STALL_SNAPSHOTS;
     if (!is_prefix(k, id, leader)) return VARIANT_STALL_CONFLICT;
-    if (v->last < ahead->last) return VARIANT_STALL_MISSING;
-    if (v->commit < ahead->commit) return VARIANT_STALL_COMMIT;
-    switch (liveness_lag(k->cluster, id, ahead)) {
+    const uint64_t final = liveness_final_entry(k->cluster, leader);
+    if (v->last < final) return VARIANT_STALL_MISSING;
+    if (v->commit < ahead->commit && v->commit < final) return VARIANT_STALL_COMMIT;
+    switch (liveness_lag(k->cluster, id, leader)) {
     case LAG_COMMIT: return VARIANT_STALL_LEADER_COMMIT;
     case LAG_RECOVERY: return VARIANT_NONE;
     default: return VARIANT_STALL_APPLY;
