@@ -14,9 +14,7 @@ expect 0 '1 passed' replay hung.scn --node "$node"
 expect 0 'transfers leadership to n1' replay "$here/unapplied-target.scn" --node "$node" --trace
 expect 0 'transfers leadership to n4' replay "$here/late-change.scn" --node "$node" --trace
 # A stall is excused only if the live quorum lacks a node that the restarted one needs.
-expect 3 'undecided: a membership change' replay "$here/forgotten-commit.scn" --node "$node"
-sed 's/^outside n2/outside n3/' "$here/forgotten-commit.scn" >reachable.scn
-"$raftsim" replay reachable.scn --node "$node"
+expect 0 '1 passed' replay "$here/forgotten-commit.scn" --node "$node"
 "$raftsim" replay "$here"/findings/3.*/ --node "$node" --expect pass # They are fixed in the pinned version.
 for writes in async-storage-writes background-sync; do
     expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --set $writes=1 --check-determinism

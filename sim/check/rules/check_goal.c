@@ -119,9 +119,9 @@ static bool is_full_of_noops(const struct cluster *c, node_id id) {
  * commit. No node can then lead, and none may drop an entry, because it may have been acknowledged. */
 static const char *find_limit(const struct cluster *c, const struct stall_report *stall) {
     if (goal_is_transferring(&c->goal)) return NULL;
-    if (!stall->is_storm && liveness_lacks_quorum(c))
-        return "a membership change that no log showed when the faults ended needs a node outside "
-               "the live quorum";
+    if (!stall->is_storm && liveness_missing_voters(c) != 0)
+        return "a membership change that no log showed when the faults ended needs a node that "
+               "has lost its disk";
     uint64_t compacted = 0;
     for (node_id id = 1; id <= cluster_count(c); id++)
         compacted += cluster_view(c, id)->snapshot.index;

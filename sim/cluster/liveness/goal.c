@@ -295,6 +295,10 @@ static const struct stage *stage_of(const struct cluster *c) {
 
 void stage_extend(struct cluster *c) { c->goal.due_us = c->clock_us + stage_of(c)->limit_us(c); }
 
+uint64_t stage_elapsed_us(const struct cluster *c) {
+    return c->clock_us + stage_of(c)->limit_us(c) - c->goal.due_us;
+}
+
 void stage_end(struct cluster *c) {
     if (stage_of(c)->end != NULL) stage_of(c)->end(c);
     struct transition t = find_transition(c);

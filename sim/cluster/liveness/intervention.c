@@ -107,12 +107,32 @@ static node_set find_only_requested(const struct cluster *c) {
     return c->live_quorum & active.named & ~active.logged;
 }
 
+/* ---- a live quorum that has become too small ---- */
+
+static node_set find_needed(const struct cluster *c) {
+    return liveness_missing_voters(c) & ~c->unrecoverable;
+}
+
+bool liveness_can_widen(const struct cluster *c) { return find_needed(c) != 0; }
+
+/* The nodes that return may bring later terms, which excuse an election. */
+static void widen(struct cluster *c) {
+    const node_set needed = find_needed(c);
+    FOR_EACH_NODE (id, needed) liveness_admit(c, id);
+    c->goal.no_election_us = 0;
+    c->goal.established.count = 0;
+}
+
+/* ---- all of them ---- */
+
 bool liveness_is_blocked(const struct cluster *c) {
-    return find_blocking_leader(c) != 0 || find_disruptors(c) != 0 || find_only_requested(c) != 0;
+    return liveness_can_widen(c) || find_blocking_leader(c) != 0 || find_disruptors(c) != 0 ||
+           find_only_requested(c) != 0;
 }
 
 void liveness_unblock(struct cluster *c) {
     node_id leader = find_blocking_leader(c);
-    if (leader != 0) fault_crash(c, leader);
+    if (liveness_can_widen(c)) widen(c);
+    else if (leader != 0) fault_crash(c, leader);
     else retire(c, find_disruptors(c) | find_only_requested(c));
 }

@@ -45,8 +45,9 @@ static void choose_live_quorum(struct cluster *c) {
     if (c->live_quorum != members) cluster_cover(c, COVERAGE_PARTIAL_LIVE_QUORUM);
 }
 
-static bool is_live_quorum_of(const struct cluster *c, struct node_members m) {
-    return cluster_is_working_quorum(c, &m, c->live_quorum);
+static node_set find_missing(const struct cluster *c, struct node_members m) {
+    if (cluster_is_working_quorum(c, &m, c->live_quorum & cluster_electors(c))) return 0;
+    return members_voting(&m) & cluster_ids(c) & ~c->live_quorum;
 }
 
 /* The live quorum was chosen for the configurations in the logs, and for the last requested one.
@@ -54,13 +55,14 @@ static bool is_live_quorum_of(const struct cluster *c, struct node_members m) {
  * configuration that nobody asked for. And the log of a node that was down was unknown: if it acts
  * only on applied configurations and has lost its commit index, it restarts with an earlier
  * configuration than the others have. */
-bool liveness_lacks_quorum(const struct cluster *c) {
+node_set liveness_missing_voters(const struct cluster *c) {
+    if (!c->has_changed || !node_traits(c->impl)->has_long_events) return 0;
     node_id newest = liveness_newest_log(c);
-    if (!c->has_changed || !node_traits(c->impl)->has_long_events || newest == 0) return false;
-    if (!is_live_quorum_of(c, active_members_latest(c, newest))) return true;
-    return (c->impl->supports & NODE_APPLIES_MEMBERS) != 0 &&
-           cluster_leader(c, c->live_quorum) == 0 &&
-           !is_live_quorum_of(c, active_members_committed(c, newest));
+    if (newest == 0) return 0;
+    node_set missing = find_missing(c, active_members_latest(c, newest));
+    if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0 && cluster_leader(c, c->live_quorum) == 0)
+        missing |= find_missing(c, active_members_committed(c, newest));
+    return missing;
 }
 
 /* ---- the nodes outside ---- */
@@ -124,6 +126,17 @@ static void place_outside(struct cluster *c, node_id id) {
     uint32_t place = choice_take(c->choices, CHOICE_OUTSIDE, id, OUTSIDE_PLACE_COUNT);
     if (place == OUTSIDE_LINKED) keep_link(c, id);
     if (place == OUTSIDE_HUNG) keep_hung(c, id);
+}
+
+/* Only a restart repairs a disk that hangs for ever. */
+void liveness_admit(struct cluster *c, node_id id) {
+    FOR_EACH_NODE (peer, c->live_quorum & ~node_bit(id)) join(c, id, peer);
+    c->live_quorum |= node_bit(id);
+    c->reach |= node_bit(id);
+    c->gone &= ~node_bit(id);
+    c->goal.absent &= ~node_bit(id);
+    if (!c->processes[id].is_alive) schedule_again(c, id, EVENT_RESTART, 0);
+    else if (c->processes[id].hung_us == UINT64_MAX) fault_crash(c, id);
 }
 
 /* ---- the beginning ---- */

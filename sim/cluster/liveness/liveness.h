@@ -23,9 +23,11 @@ enum outside_place {
 /* Ends the faults, chooses the live quorum, and cuts off the other nodes as `enum outside_place`
  * says. Every later choice has the answer 0. REQUIRES: goal_begin() has chosen the stages. */
 void liveness_begin(struct cluster *c);
-/* True if the live quorum is not a quorum of a configuration that the node with the newest log has
- * reported since the faults ended. A correct Raft may then make no progress. */
-bool liveness_lacks_quorum(const struct cluster *c);
+/* If the live quorum is not a quorum of a configuration that the node with the newest log has reported
+ * since the faults ended, this returns the voters outside it. A correct Raft may need them. */
+node_set liveness_missing_voters(const struct cluster *c);
+/* Adds the node to the live quorum, connects it, and restarts it if necessary. */
+void liveness_admit(struct cluster *c, node_id id);
 
 /* True if all nodes run with a feature such as pre-vote. `setting` is the value of the setting that
  * turns it on. */
@@ -87,8 +89,10 @@ void liveness_retire(struct cluster *c);
 /* Shuts down the nodes that are not in the leader's configuration. REQUIRES: the live quorum has
  * converged. */
 void liveness_retire_others(struct cluster *c);
+/* True if the live quorum needs further voters, and some of them can run. */
+bool liveness_can_widen(const struct cluster *c);
 /* True if a node prevents convergence without breaking a rule of Raft. liveness_unblock() restarts
- * or shuts down that node. */
+ * or shuts down that node, or admits it to the live quorum. */
 bool liveness_is_blocked(const struct cluster *c);
 void liveness_unblock(struct cluster *c);
 

@@ -17,6 +17,8 @@ uint64_t stage_elections_us(const struct cluster *c, uint32_t count);
 void stage_end(struct cluster *c);
 /* Sets the deadline of the present stage as if the stage began now. */
 void stage_extend(struct cluster *c);
+/* The time since that deadline was set. */
+uint64_t stage_elapsed_us(const struct cluster *c);
 /* True if more than convergence remains: a planned stage, or the quiet time that ends a ban on
  * elections (goal.no_election_us). */
 bool stage_has_more(const struct cluster *c);

@@ -10,6 +10,7 @@
 #include "cluster/faults/fault.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
+#include "liveness.h"
 
 static node_set members_of_leader(const struct cluster *c) {
     struct node_members m = cluster_members(c, c->goal.leader);
@@ -44,12 +45,9 @@ void return_begin(struct cluster *c) { schedule_again(c, 0, EVENT_OPERATOR, 0); 
 
 void return_tick(struct cluster *c) {
     FOR_EACH_NODE (id, c->goal.absent) {
-        reconnect(c, id);
-        c->live_quorum |= node_bit(id);
-        c->reach |= node_bit(id);
+        liveness_admit(c, id);
         cluster_cover(c, COVERAGE_FINAL_RETURN);
     }
-    c->goal.absent = 0;
 }
 
 bool return_is_done(const struct cluster *c) { return c->goal.absent == 0; }

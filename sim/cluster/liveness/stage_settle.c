@@ -83,12 +83,20 @@ static void count_established(struct cluster *c) {
 }
 
 /* The operator intervenes only at the deadline, so that it cannot hide a stall that the nodes should
- * have ended by themselves in that time. */
+ * have ended by themselves in that time. Nothing can replace a missing voter, so that wait is
+ * shorter. It only lets the nodes discard the configuration, or learn of a later one. */
+static bool is_intervention_due(const struct cluster *c) {
+    enum { WIDEN_ELECTIONS = 12 };
+    if (c->clock_us > c->goal.due_us) return liveness_is_blocked(c);
+    return c->has_changed && stage_elapsed_us(c) > stage_elections_us(c, WIDEN_ELECTIONS) &&
+           liveness_can_widen(c);
+}
+
 void settle_observe(struct cluster *c) {
     count_unanswered(c);
     count_established(c);
     stage_observe_read(c);
-    if (c->clock_us <= c->goal.due_us || !liveness_is_blocked(c)) return;
+    if (!is_intervention_due(c)) return;
     stage_extend(c);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
 }

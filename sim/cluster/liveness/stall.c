@@ -166,7 +166,7 @@ static bool is_growing(const struct stall_watch *w, const struct progress_point 
            recent_us * RATE_SHARE_MIN > now->clock_us - w->middle.clock_us;
 }
 
-/* If the operator has to intervene (liveness_is_blocked), it does so only at the deadline of the
+/* If the operator has to intervene (liveness_is_blocked), it may wait for the deadline of the
  * stage, so these shorter limits do not apply. */
 static enum stall_limit exceeded_limit(const struct stall_watch *w, const struct cluster *c,
                                        uint64_t stable_limit_us, uint64_t limit_us) {

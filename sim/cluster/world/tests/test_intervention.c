@@ -36,7 +36,8 @@ Test(cluster, leader_with_a_commit_quorum_blocks_nobody) {
 }
 
 /* Goal: a removed node is shut down only if the others can elect a leader. Method: three members and
- * a removed node are live, and a member needs a snapshot of several chunks. */
+ * a removed node are live, and a member needs a snapshot of several chunks. The other two members would
+ * join the live quorum, unless they have lost their disks. */
 Test(cluster, removed_node_stays_without_an_election_quorum) {
     struct cluster_config config = quiet(5);
     config.spares = 1;
@@ -45,6 +46,8 @@ Test(cluster, removed_node_stays_without_an_election_quorum) {
     world->live_quorum |= node_bit(6);
     world->has_changed = true;
     world->processes[1].view.snapshot.index = world->processes[1].view.last = 9;
+    cr_assert(is_blocked_with_other_quorums());
+    world->unrecoverable = node_bit(4) | node_bit(5);
     cr_assert(liveness_is_blocked(world));
     cr_assert_not(is_blocked_with_other_quorums());
 }
