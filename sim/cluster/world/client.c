@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "client_load.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -56,14 +57,18 @@ static void follow(struct cluster *c, struct client *client, node_id named) {
  * entries, since it can commit nothing else (5.4.2). */
 bool client_may_ask(const struct cluster *c, node_id id) {
     enum { BACKLOG_MAX = 4 };
-    if (cluster_backlog(c, id) > BACKLOG_MAX || cluster_reserves_log(c, id)) return false;
+    if (cluster_backlog(c, id) > BACKLOG_MAX || client_load_is_full(c, id) ||
+        cluster_reserves_log(c, id))
+        return false;
     const struct node_view *v = cluster_view(c, id);
     return !supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
            v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
 }
 
-/* A node outside the live quorum may be blocked by its disk for ever, so no client waits for it. */
+/* A node outside the live quorum may be blocked by its disk for ever, so no client waits for it. Nor
+ * does one wait for a node that leaves its requests open. */
 static bool is_stuck(const struct cluster *c, node_id id) {
+    if (client_load_is_full(c, id)) return true;
     return c->is_liveness_phase && !node_set_has(c->live_quorum, id) && cluster_backlog(c, id) > 0;
 }
 

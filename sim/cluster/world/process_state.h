@@ -55,6 +55,9 @@ struct process {
     bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
     bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */
     uint32_t backlog; /* The events that it has not finished, including one that blocks it. */
+    /* The requests of clients that it has not ended, as the time at which the last one is presumed to be
+     * dropped (client_load.h). */
+    uint64_t drained_us;
     struct held_status held; /* Valid while the view is behind. */
     uint64_t transfer_term;  /* The last term in which a leadership transfer made it a candidate. */
 

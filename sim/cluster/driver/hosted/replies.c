@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster/world/client_load.h"
 #include "cluster/world/command.h"
 
 static bool forwards(const struct cluster *c) {
@@ -66,7 +67,7 @@ void replies_note_apply(struct cluster *c, node_id id, uint64_t command) {
     if (r != NULL && c->clock_us - r->at_us < c->config.election_us_min) r->is_applied = true;
 }
 
-void replies_note_reply(struct cluster *c, node_id id, uint64_t request) {
+static void close_request(struct cluster *c, node_id id, uint64_t request) {
     FOR_EACH_NODE (asked, forwards(c) ? cluster_ids(c) : node_bit(id)) {
         struct open_requests *list = &c->open_requests[asked];
         struct open_request *r = find_open(list, request);
@@ -93,6 +94,16 @@ void replies_note_request(struct cluster *c, node_id id, const struct node_event
     struct request_record *r = slot_of(c, operation);
     if (r->operation != operation) *r = (struct request_record){.operation = operation};
     r->nodes |= node_bit(id);
+    client_load_add(c, id);
+}
+
+void replies_note_reply(struct cluster *c, node_id id, uint64_t request) {
+    close_request(c, id, request);
+    if (request_type(request) == REQUEST_OPERATOR) return;
+    const struct request_record *r = slot_of(c, request_operation(request));
+    bool is_for_others =
+        forwards(c) && r->operation == request_operation(request) && !node_set_has(r->nodes, id);
+    FOR_EACH_NODE (asked, is_for_others ? r->nodes : node_bit(id)) client_load_remove(c, asked);
 }
 
 bool replies_reach_client(struct cluster *c, node_id id, uint64_t operation) {
