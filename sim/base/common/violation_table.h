@@ -486,6 +486,7 @@ MESSAGE(STABILITY, ELECTION_AFTER_TRANSFER, "election-after-transfer", AVAILABIL
 MESSAGE(STABILITY, ELECTION_AFTER_REMOVAL, "election-after-removal", AVAILABILITY, SEES_LOG, \
     "{node} entered term {term} after the request to remove {target}, although {leader} was a healthy leader in term {leader_term}") \
 MESSAGE(STABILITY, ELECTION_STORM, "election-storm", AVAILABILITY, SEES_LOG, \
+    WHEN(role, "without any fault, {leader} has stepped down and won term {leader_term} again {count} times, and is now {role}~{node}~{term}") \
     "without any fault, {count} leaders in a row were deposed after all nodes had followed them; the last was {leader} in term {leader_term}, when {node} entered term {term}") \
 \
 CHECK(PROGRESS, "progress", "5.2", INTERNAL, "liveness/partial-partition.scn", \

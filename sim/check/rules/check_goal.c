@@ -46,11 +46,15 @@ static void check_budget(struct checks *k, const struct observation *o) {
 /* An established leader may be deposed by a timer or a request from before its election, but each of
  * these acts only once. Leaders that are deposed for ever are a stall, so this message is minor. */
 static void check_storm(struct checks *k, const struct observation *o) {
-    enum { DEPOSED_MIN = 16 };
     const struct established *e = &o->cluster->goal.established;
-    if (e->count >= DEPOSED_MIN && o->after->term > e->term &&
+    if (e->count >= GOAL_STORM_ELECTIONS && o->after->term > e->term &&
         node_set_has(o->cluster->live_quorum, o->node))
         goal_report_election_storm(k, o);
+    const struct reelections *r = &o->cluster->goal.reelections;
+    bool steps_down = o->before->role == NODE_LEADER && o->after->role != NODE_LEADER;
+    if (r->count >= GOAL_STORM_ELECTIONS && steps_down && o->before->term == r->term &&
+        sees(k, SEES_LOG))
+        goal_report_reelections(k, o);
 }
 
 /* ---- transfer (D 3.10) ---- */

@@ -277,7 +277,8 @@ void check_goal_step(struct checks *k, const struct observation *o);
 /* False if check_goal_step() would do nothing, as in most steps. */
 static inline bool check_goal_is_due(const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
-    return o->after->transfer != 0 || g->stage != GOAL_SETTLE || g->established.count != 0;
+    return o->after->transfer != 0 || g->stage != GOAL_SETTLE || g->established.count != 0 ||
+           g->reelections.count != 0;
 }
 /* The liveness phase did not reach its goal. `storm_events` is the exceeded limit of events per node,
  * or 0 if the time ran out. */

@@ -82,6 +82,15 @@ static void count_established(struct cluster *c) {
         *e = (struct established){e->count + 1, leader, term};
 }
 
+/* Some libraries let a leader that has stepped down win its term again, so no new term shows a storm. */
+static void count_reelections(struct cluster *c) {
+    struct reelections *r = &c->goal.reelections;
+    const struct node_view *v = cluster_view(c, c->record.node);
+    if (c->record.effects == NULL || !node_set_has(c->live_quorum, c->record.node)) return;
+    if (v->role != NODE_LEADER || c->record.before->role == NODE_LEADER) return;
+    *r = (struct reelections){v->term == r->term ? r->count + 1 : 0, v->term};
+}
+
 /* The operator intervenes only at the deadline, so that it cannot hide a stall that the nodes should
  * have ended by themselves in that time. Nothing can replace a missing voter, so that wait is
  * shorter. It only lets the nodes discard the configuration, or learn of a later one. */
@@ -95,6 +104,7 @@ static bool is_intervention_due(const struct cluster *c) {
 void settle_observe(struct cluster *c) {
     count_unanswered(c);
     count_established(c);
+    count_reelections(c);
     stage_observe_read(c);
     if (!is_intervention_due(c)) return;
     stage_extend(c);

@@ -68,10 +68,13 @@ static void begin_stage(struct stall_watch *w, const struct cluster *c) {
     note_progress(w, c);
 }
 
+/* Elections that the same node keeps winning in the same term do not depend on chance. */
 static bool is_in_election(struct stall_watch *w, const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     const bool has_new_term = v->term != w->terms[id];
     w->terms[id] = v->term;
+    const struct reelections *r = &c->goal.reelections;
+    if (r->count >= GOAL_STORM_ELECTIONS && r->term == v->term) return has_new_term;
     return has_new_term || v->role == NODE_CANDIDATE || v->role == NODE_PRECANDIDATE;
 }
 

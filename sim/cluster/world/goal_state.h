@@ -46,6 +46,9 @@ enum { GOAL_ROUNDS_MAX = 4, GOAL_BURST_REQUESTS = 13 /* For a leader. */ };
 /* The commands of GOAL_LOAD in the longest election timeout, at most. */
 enum { GOAL_LOAD_RATE = 32 };
 
+/* This many needless elections in a row are a storm. */
+enum { GOAL_STORM_ELECTIONS = 16 };
+
 /* What a run has chosen to do once the live quorum has converged. It does not change. */
 struct goal_agenda {
     bool has_stay;
@@ -102,6 +105,11 @@ struct goal {
         node_id leader;
         uint64_t term;
     } established;
+    /* The last term that a node of the live quorum has won, and how often it has won it again. */
+    struct reelections {
+        uint32_t count;
+        uint64_t term;
+    } reelections;
 
     /* The requests that the operator has yet to send (stage_burst.c). */
     struct burst {

@@ -68,6 +68,14 @@ void goal_report_election_storm(struct checks *k, const struct observation *o) {
     cite_disruption(k, o, e->leader, e->term);
 }
 
+void goal_report_reelections(struct checks *k, const struct observation *o) {
+    const struct reelections *r = &o->cluster->goal.reelections;
+    check_fail(&k->found, MESSAGE_ELECTION_STORM, .count = r->count, .node = o->node,
+               .term = o->after->term, .leader = o->node, .leader_term = r->term,
+               .role = role_text(o->after->role));
+    cite_disruption(k, o, o->node, r->term);
+}
+
 /* ---- requests ---- */
 
 static enum message_id message_of(const struct open_request *r) {
@@ -237,6 +245,11 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
         report_not_converged(k, c, stall);
     }
     stall_variant_add(k, stall);
+    if (g->reelections.count >= GOAL_STORM_ELECTIONS)
+        check_cite(&k->found, 0, 0,
+                   "the leader of term %" PRIu64
+                   " has stepped down and won that term again %u times",
+                   g->reelections.term, g->reelections.count);
     for (const struct evidence *e = stall->evidence; e < stall->evidence + stall->evidence_count;
          e++)
         check_cite(&k->found, e->step, e->node, "%s", e->text);

@@ -10,6 +10,7 @@ REPORTER void goal_report_disruption(struct checks *k, const struct observation 
 REPORTER void goal_report_restart_disruption(struct checks *k, const struct observation *o);
 REPORTER void goal_report_needless_election(struct checks *k, const struct observation *o);
 void goal_report_election_storm(struct checks *k, const struct observation *o);
+void goal_report_reelections(struct checks *k, const struct observation *o);
 
 REPORTER void goal_report_unanswered(struct checks *k, node_id id, const struct open_request *r);
 

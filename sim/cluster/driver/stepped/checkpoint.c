@@ -340,6 +340,8 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->established.count);
     bytes_put(w, g->established.leader);
     bytes_put(w, g->established.term);
+    bytes_put(w, g->reelections.count);
+    bytes_put(w, g->reelections.term);
     bytes_put(w, g->load_index);
     bytes_put(w, g->caught_up);
     bytes_put(w, g->quiet_us);
@@ -378,6 +380,8 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->established.count = (uint32_t)bytes_get(r, UINT32_MAX);
     g->established.leader = (node_id)bytes_get(r, cluster_count(c));
     g->established.term = bytes_get(r, NODE_BYTES_MAX);
+    g->reelections.count = (uint32_t)bytes_get(r, UINT32_MAX);
+    g->reelections.term = bytes_get(r, NODE_BYTES_MAX);
     g->load_index = bytes_get(r, NODE_BYTES_MAX);
     g->caught_up = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->quiet_us = bytes_get(r, UINT64_MAX);
