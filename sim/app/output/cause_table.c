@@ -360,6 +360,10 @@ static const char *const message_causes[MESSAGE_COUNT] = {
     [MESSAGE_COMMITTED_DROPPED] =
         "A follower truncates its log on a late or duplicated append, or for a snapshot, although "
         "its entries do not conflict.",
+    [MESSAGE_LEAK] =
+        "A thread, a goroutine or memory is kept for each command or packet.",
+    [MESSAGE_NEEDLESS_EXIT] =
+        "The node acts on a removal that has been undone, or closes itself after an internal error.",
     [MESSAGE_PROBE_PANICKED] =
         "The node writes a file that its recovery cannot read, or recovery does not expect a torn "
         "or missing file, as a power loss can leave it.",

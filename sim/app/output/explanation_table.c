@@ -539,7 +539,12 @@ static const struct explanation of_PANIC = {
     .details =
         "A node must also be able to start from its durable files at any time. The signature ends "
         "with the kind of the exception, as in panic/panicked/KeyError, and the finding has the "
-        "backtrace.\n",
+        "backtrace.\n"
+        "A node has a leak if it reaches a limit of threads, goroutines or heap while it keeps "
+        "applying commands in a healthy cluster.\n"
+        "A node may exit while it starts, waits for a sync or knows no leader, and after a file "
+        "error, corruption, its removal or a request to shut down. Any other exit is "
+        "panic/needless-exit.\n",
     .implementation =
         "A late or duplicated packet names an index that has been compacted or truncated.\n"
         "Recovery does not expect the files as a crash has left them.\n",

@@ -560,6 +560,10 @@ MESSAGE(PANIC, PANICKED, "panicked", OUTCOME, 0, \
 MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
     WHEN(repeats_kind, "{node} would panic after a power loss~{kind}: {reason}") \
     "{node} would panic after a power loss, with {kind}: {reason}") \
+MESSAGE(PANIC, LEAK, "leak", OUTCOME, SEES_REPORTS, \
+    "{node} has grown to a limit while it applied {count} commands in a healthy cluster~{kind}: {reason}") \
+MESSAGE(PANIC, NEEDLESS_EXIT, "needless-exit", AVAILABILITY, SEES_REPORTS | SEES_ROLE, \
+    "{node} exited as {role} in term {term}, although it is a member, has a working disk, and was not asked to shut down") \
 \
 CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, NULL, \
     IS_IGNORABLE, \

@@ -122,8 +122,10 @@ static void observe_event(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     if (is_undecided(k)) return;
     if (k->nodes[o->node].rollback.from != 0) check_rollback_step(k, o);
+    if (sees(k, SEES_REPORTS)) check_leak_step(k, o);
     if (!sees(k, SEES_ROLE)) return;
     if (k->nodes[o->node].handover.term != 0) check_config_handover(k, o);
+    if (sees(k, SEES_REPORTS)) check_exit_step(k, o);
     if (k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
     if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);
     if (o->step->command != 0 && !sees(k, SEES_LOCAL_PROPOSALS)) check_client_proposal(k, o);
@@ -186,6 +188,7 @@ static void observe_recovery(struct checks *k, const struct observation *o) {
 static void observe_wipe(struct checks *k, const struct observation *o) {
     history_record_loss(k, o);
     shadow_wipe(k, o->node);
+    check_exit_wipe(k, o);
     if (sees(k, SEES_DISK)) check_durability_all(k);
     observe_machine(k, o);
 }
@@ -268,6 +271,7 @@ static void observe_apply(struct checks *k, const struct observation *o) {
         k->nodes[o->node].applied = o->fact->u.applied.index;
         provenance_apply(k, o);
         if (is_first && !sees_entries) check_outcomes_apply(k, o);
+        if (sees(k, SEES_REPORTS)) check_leak_apply(k, o);
         if (is_first) check_client_apply(k, o);
     }
     observe_machine(k, o);
@@ -341,7 +345,10 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_CRASH: observe_crash(k, o); return;
     case FACT_WIPE: observe_wipe(k, o); return;
     case FACT_CONTRACT: observe_breach(k, o); return;
-    case FACT_PANIC: failure_report_panic(k, o); return;
+    case FACT_PANIC:
+        check_leak_panic(k, o);
+        failure_report_panic(k, o);
+        return;
     case FACT_UNUSABLE: failure_report_unusable_files(k, o); return;
     case FACT_LOG: return;
     }

@@ -271,6 +271,15 @@ void check_catch_up_step(struct checks *k, const struct observation *o);
 /* Any step of a node that reports its log, with the last index of that log. */
 void check_growth_step(struct checks *k, const struct observation *o, uint64_t last);
 
+/* ---- check_exit.c, check_leak.c: a node neither stops nor grows without a reason (panic) ---- */
+
+void check_exit_step(struct checks *k, const struct observation *o);
+void check_exit_wipe(struct checks *k, const struct observation *o);
+
+void check_leak_step(struct checks *k, const struct observation *o);
+void check_leak_apply(struct checks *k, const struct observation *o);
+void check_leak_panic(struct checks *k, const struct observation *o);
+
 /* ---- check_goal.c: stability, transfer (D 3.10) and progress, once faults have ended ---- */
 
 void check_goal_step(struct checks *k, const struct observation *o);

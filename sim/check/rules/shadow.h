@@ -147,6 +147,13 @@ struct log_growth {
     uint64_t term, last, request_count, timer_count;
 };
 
+/* What check_leak.c knows of a node. It is not in checkpoints. */
+struct steady_work {
+    uint64_t commands; /* Those that it has applied since the work was last interrupted. */
+    uint32_t batches;  /* The steps in which it has applied them. */
+    uint32_t inputs;   /* The packets and requests since the last of these steps. */
+};
+
 /* The indexes of a log, and the record of its last entry. */
 struct log_extent {
     uint64_t base, last;
@@ -230,6 +237,9 @@ struct node_shadow {
     uint64_t applied;        /* The index of its state machine (check_apply.c). */
     struct log_key accepted; /* The last entry that it may have got in that entry's own term. */
     uint64_t viewed_term;    /* The term of its last view, even if it has crashed since. */
+    /* These two and `may_know_removal` are reasons to exit (check_exit.c), and not in checkpoints. */
+    uint64_t outside_step; /* The last step of a leader that did not have it as a member. */
+    bool was_wiped;
     struct vote_history votes;
     struct candidacy candidacy;
     struct prevote_shadow prevote;
@@ -258,6 +268,8 @@ struct node_shadow {
     struct quorum_contact contact;
     struct catch_up catch_up;
     struct log_growth growth;
+    struct steady_work work;
+    bool may_know_removal;
     struct rollback rollback;
     struct handover handover;
     /* Of a node that reports: the end of its log when it last had no pending sync. */

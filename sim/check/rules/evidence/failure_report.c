@@ -1,10 +1,11 @@
-/* failure_report.c - builds the findings after which nothing is known of a node, and ends the run. */
+/* failure_report.c - builds the findings about a node that stops. Most of them end the run. */
 #include "failure_report.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include "base/common/text.h"
+#include "check/describe/node_text.h"
 #include "history_cite.h"
 #include "node/host/panic_limit.h"
 
@@ -33,6 +34,25 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     if (crash != NULL && (is_starting || crash->lost_count > 0))
         history_cite_restart(k, o->node, 0);
     k->found.undecided = "a node that has panicked";
+}
+
+void failure_report_leak(struct checks *k, const struct observation *o, uint64_t commands) {
+    const char *text = o->fact->u.panic.text;
+    char reason[VIOLATION_TEXT_SIZE];
+    snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    check_fail(&k->found, MESSAGE_LEAK, .node = o->node, .count = commands,
+               .kind = o->fact->u.panic.kind, .reason = reason);
+    history_cite_cause(k, o);
+}
+
+void failure_report_exit(struct checks *k, const struct observation *o) {
+    const uint64_t outside_step = k->nodes[o->node].outside_step;
+    check_fail(&k->found, MESSAGE_NEEDLESS_EXIT, .node = o->node,
+               .role = role_text(o->before->role), .term = o->before->term);
+    if (outside_step != 0)
+        check_cite(&k->found, outside_step, o->node,
+                   "a leader's configuration lacked n%u for the last time", o->node);
+    history_cite_cause(k, o);
 }
 
 void failure_report_unusable_files(struct checks *k, const struct observation *o) {

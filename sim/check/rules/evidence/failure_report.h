@@ -1,4 +1,4 @@
-/* failure_report.h - builds the findings after which nothing is known of a node, and ends the run. */
+/* failure_report.h - builds the findings about a node that stops. Most of them end the run. */
 #ifndef FAILURE_REPORT_H
 #define FAILURE_REPORT_H
 
@@ -7,6 +7,8 @@
 
 REPORTER void failure_report_breach(struct checks *k, const struct observation *o);
 REPORTER void failure_report_panic(struct checks *k, const struct observation *o);
+REPORTER void failure_report_leak(struct checks *k, const struct observation *o, uint64_t commands);
+REPORTER void failure_report_exit(struct checks *k, const struct observation *o);
 REPORTER void failure_report_unusable_files(struct checks *k, const struct observation *o);
 REPORTER void failure_report_probe(struct checks *k, node_id id, const struct probe *p);
 

@@ -13,6 +13,7 @@
 /* Each incarnation begins with all fields at 0. */
 struct hosted_node {
     bool wants_exit;        /* It stops at the end of its event. */
+    bool may_exit;          /* It had a reason of its own when it asked for that. */
     bool is_new;            /* It has started on an empty disk. */
     uint32_t crash_call;    /* It crashes before this file call from now on, from 1; 0: no. */
     uint64_t timer_due_us;  /* The timer in the queue, on its own clock; UINT64_MAX: none. */
@@ -31,6 +32,7 @@ enum { HOSTED_REQUESTS_MAX = 1024 };
 struct hosted {
     struct hosted_node nodes[NODE_MAX + 1];
     uint64_t writes_max[NODE_MAX + 1]; /* The most writes of each node in one event of this run. */
+    node_set corrupted;                /* A node may notice that in any later incarnation. */
     struct request_record requests[HOSTED_REQUESTS_MAX];
 };
 
