@@ -1,7 +1,8 @@
 /* exemption_table.h - every case that a rule lets pass for the sake of some correct Raft.
  *
  * EXEMPTION(ID, name, effect, node, argument, MESSAGE...)
- *   effect    an enum exemption_effect, without its prefix
+ *   effect    an enum exemption_effect, without its prefix. POSTPONED needs a wrong node that uses the exemption
+ *             and is still found, in tests/dialects/postponed/NAME.scn
  *   node      a correct node, usually a dialect, that fails without the exemption, in tests/dialects/exemptions/NAME.scn
  *   argument  why such a node is safe, and what still finds a wrong one
  *   MESSAGE   the messages that it can suppress. is_exempt() asserts that it gets one of them.
@@ -145,7 +146,7 @@ EXEMPTION(TIMEOUT_IN_TICKS, "timeout-in-ticks", SAFE, "hosted:raft+ticks", \
 EXEMPTION(REQUEST_OF_WINNER, "request-of-winner", SAFE, "hosted:raft+late-vote-requests", \
     "A request for votes may leave when its sender has already won, as that of a sole voter to its learners does. It is no heartbeat.", \
     MESSAGE_TIMER_NOT_RESET) \
-EXEMPTION(AMBIGUOUS_REPLY, "ambiguous-reply", POSTPONED, "hosted:raft+adopts-commit", \
+EXEMPTION(AMBIGUOUS_REPLY, "ambiguous-reply", OFF, "hosted:raft+adopts-commit", \
     "A follower's packet may be no reply if it leaves with another, before a sync ends, or as the follower enters the term. Its later packets count.", \
     MESSAGE_NEEDLESS_STEP_DOWN, MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
 EXEMPTION(DELAYED_TASK, "delayed-task", OFF, "hosted:raft+tasks-with-timer-resets", \

@@ -1,0 +1,31 @@
+"""Without its exemption, a scenario fails with a suppressed signature. With it, the node gets further, and is found then."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+from support import ROOT
+
+NAMES = re.findall(r'"([a-z-]+)", POSTPONED', (ROOT / "sim/base/common/exemption_table.h").read_text())
+
+
+def violation(sim, name):
+    node = re.search(r"(?m)^node (.*)", Path(f"{name}.scn").read_text())[1]
+    record = sim.json(f"replay {name}.scn --node {node}", 1).records("scenario")[0]
+    assert record["outcome"] == "violation"
+    return record["steps"], record["signature"]
+
+
+def test_each_scenario_belongs_to_an_exemption(sim):
+    assert {path.stem for path in Path().glob("*.scn")} == set(NAMES)
+
+
+@pytest.mark.parametrize("name", NAMES)
+def test_a_wrong_node_uses_the_exemption_and_is_found(sim, monkeypatch, name):
+    suppressed = re.search(rf"(?ms)^{name}:.*?^  signatures:(.*?)$", sim.run("list exemptions").out)[1].split()
+    late = violation(sim, name)
+    monkeypatch.setenv("RAFTSIM_WITHOUT_EXEMPTION", name)
+    early = violation(sim, name)
+    assert early[1] in suppressed
+    assert early != late and early[0] <= late[0]
