@@ -28,6 +28,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->enforced = options->enforced | (is_foreign ? guarantee_bit(GUARANTEE_ORDERED_LINKS) : 0);
     p->is_reproducer = scenario_is_reproducer(scenario);
     p->is_regression_test = scenario_is_regression_test(scenario);
+    p->is_portable =
+        scenario_find(scenario, FORM_SETUP) != NULL || scenario_find(scenario, FORM_FOUND) != NULL;
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);
@@ -201,6 +203,31 @@ enum action_status player_act(struct player *p, struct action *a) {
     if (is_timer && status == ACTION_OK) repeat_ticks(p, a);
     player_finish_events(p);
     return status;
+}
+
+/* Like the adversary (move_election.c), this fires timers until they have their effect, for at most twice
+ * the longest election timeout. A pre-vote need not show in the view, but a packet after a long silence
+ * is no ping of a failure detector. */
+enum action_status player_time_out(struct player *p, node_id id) {
+    const struct cluster *c = p->simulator->cluster;
+    const struct process *process = &c->processes[id];
+    const struct node_view before = process->view, *now = &process->view;
+    if (!node_traits(c->impl)->has_own_timers || c->level < LEVEL_ROLE || !process->is_alive)
+        return player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
+    enum { FIRINGS_MAX = 256 }; /* Timers that are overdue do not advance the clock. */
+    const uint64_t first_us = c->driver->event_clocks(c, id).monotonic_us;
+    for (uint64_t from_us = first_us, count = 0; count < FIRINGS_MAX; count++) {
+        enum action_status status =
+            player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
+        if (status != ACTION_OK) return count == 0 ? status : ACTION_OK;
+        if (p->has_ended || !process->is_alive || process->is_behind) break;
+        if (now->term != before.term || now->role != before.role) break;
+        const uint64_t to_us = c->driver->event_clocks(c, id).monotonic_us;
+        if (to_us - from_us > c->config.election_us_min / 2) break;
+        if (to_us - first_us > 2 * (uint64_t)c->config.election_us_max) break;
+        from_us = to_us;
+    }
+    return ACTION_OK;
 }
 
 /* ---- time ---- */

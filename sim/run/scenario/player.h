@@ -73,6 +73,7 @@ struct player {
     uint64_t loaded;     /* The commands that `load` has proposed. */
     guarantee_set enforced;
     bool is_reproducer, is_regression_test;
+    bool is_portable; /* It has a set-up or describes a known bug, so it is meant for any node. */
     bool has_ended;   /* By a check, or by the number of events. */
     node_set stopped; /* By `stop`: the liveness phase leaves them down. */
     node_set doomed;  /* They crash in the first step that gets there, and stay down. */
@@ -105,6 +106,8 @@ struct operation_names player_operation_names(const struct player *p);
 void player_observe(struct player *p);
 /* Performs the action now, unless the result says why it is not enabled. */
 enum action_status player_act(struct player *p, struct action *a);
+/* Fires the node's timers until it starts an election, also if other timers send packets before. */
+enum action_status player_time_out(struct player *p, node_id id);
 /* Makes the node's writes durable, unless its disk hangs, and lets a hosted node finish its event. */
 void player_finish_event(struct player *p, node_id id);
 /* The same for all nodes, in manual mode without a manual disk. player_act() ends with it. */

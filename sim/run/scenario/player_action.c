@@ -153,6 +153,8 @@ static const char *do_action(struct player *p, const struct statement *s) {
         return a.type == ACTION_DELIVER ? "with links=tcp packets arrive in order" : is_ruled_out;
     if (s->form == FORM_PROPOSE || s->form == FORM_READ)
         player_name(p, a.u.request.command, s->name);
+    if (s->form == FORM_TIMEOUT && p->is_portable)
+        return player_status_texts[player_time_out(p, a.node)];
     return player_status_texts[player_act(p, &a)];
 }
 

@@ -18,7 +18,7 @@ static void time_out(struct player *p, node_id id, int count) {
     for (int i = 0; i < count; i++) {
         player_finish_event(p, id);
         if (p->has_ended || cluster_view(p->simulator->cluster, id)->role == NODE_LEADER) return;
-        player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
+        player_time_out(p, id);
     }
 }
 

@@ -10,7 +10,9 @@
 
 #include "base/common/store.h"
 #include "base/os/os_error.h"
+#include "node/catalog/needs.h"
 #include "node/catalog/programs.h"
+#include "other_setups.h"
 #include "run/scenario/scenario_parse.h"
 #include "search/campaign/exit_code.h"
 
@@ -153,18 +155,48 @@ static bool decide_test(const struct subject *node, struct node_test *out) {
 }
 
 struct suite_run {
+    const struct embedded_text *sources;
     struct node_test *tests;
     const struct subject *node;
     node_test_handler *handler;
     void *context;
+    uint32_t last_setup; /* It has worked for the last test, whose seed was the same. */
 };
+
+static bool run_text(const struct suite_run *r, struct node_test *test, const char *text) {
+    const struct embedded_text source = {.name = test->name, .text = text};
+    scenario_free(&test->scenario);
+    return parse_test(&source, r->node->impl->name, test) &&
+           activity_of_job(test->job, &test->result, &test->activity);
+}
+
+/* If all of them fail, the original test explains the skip. */
+static bool try_other_setups(struct suite_run *r, struct node_test *test, const char *original) {
+    if (outcome_of_setup(test) != NODE_SETUP_FAILED) return true;
+    const struct cluster_config config = {.observe = r->node->observe};
+    const bool sees_roles = needs_level(r->node->impl, &config) >= LEVEL_ROLE;
+    const uint32_t count =
+        other_setups_count(&test->scenario, test->result.play.statement, sees_roles);
+    for (uint32_t i = 0; i < count; i++) {
+        const uint32_t number = (r->last_setup + i) % count;
+        char text[NODE_TEST_TEXT_MAX];
+        struct text t = text_begin(text, sizeof text);
+        other_setups_write(&t, original, number, sees_roles);
+        if (!run_text(r, test, text)) return false;
+        if (outcome_of_setup(test) == NODE_SETUP_FAILED) continue;
+        r->last_setup = number;
+        return true;
+    }
+    return count == 0 || run_text(r, test, original);
+}
 
 static bool finish_test(void *context, size_t index, const struct scenario_job_result *result,
                         const struct activity *activity) {
-    const struct suite_run *r = context;
+    struct suite_run *r = context;
     struct node_test *test = &r->tests[index];
     test->result = *result;
     test->activity = *activity;
+    if (test->missing == NULL && !try_other_setups(r, test, r->sources[index].text)) return false;
     if (test->missing == NULL && !decide_test(r->node, test)) return false;
     skip_if_cut_short(test, r->tests);
     return r->handler(r->context, test);
@@ -176,7 +208,7 @@ bool node_tests_run(const struct embedded_text *sources, const struct subject *n
     while (sources[count].name != NULL) count++;
     struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
     struct scenario_job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
-    struct suite_run run = {tests, node, handler, context};
+    struct suite_run run = {sources, tests, node, handler, context, 0};
     bool is_done = true;
     for (size_t i = 0; i < count && is_done; i++) {
         is_done = prepare_test(&sources[i], node, &tests[i]);

@@ -13,8 +13,9 @@
  *   - It avoids `leader` if it can, which a node of level 0 does not reveal.
  *   - What it needs, but Raft does not require, lies between `setup` and `end setup`.
  *
- * A test is skipped if the node lacks a capability (requirement.h), does not get through the set-up,
- * or does not do what the test is about. A violation or a crash fails it even in the set-up. */
+ * A test is skipped if the node lacks a capability (requirement.h), does not get through its set-up
+ * or another one (other_setups.h), or does not do what the test is about.
+ * A violation or a crash fails it even in the set-up. */
 #ifndef NODE_SUITE_H
 #define NODE_SUITE_H
 
