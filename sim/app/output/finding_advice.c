@@ -103,10 +103,11 @@ static bool is_evidently_harmful(const struct violation *v) {
         return !message_is_minor(v->message) && v->message != MESSAGE_MATCH_UNKNOWN;
     case CHECK_TRANSFER:
         return v->message == MESSAGE_TRANSFER_REFUSED || v->message == MESSAGE_TRANSFER_TIMED_OUT;
-    case CHECK_READ_COMPLETION: return true;
-    default:
-        return v->message == MESSAGE_TWO_LEADERS ||
-               check_table[v->check].group == CHECK_GROUP_CLIENT;
+    case CHECK_ACKNOWLEDGED:
+    case CHECK_PANIC:
+    case CHECK_READ_COMPLETION:
+    case CHECK_REQUEST_COMPLETION: return true;
+    default: return v->message == MESSAGE_TWO_LEADERS;
     }
 }
 

@@ -58,7 +58,7 @@ static struct client_operation *add_operation(struct client_checker *c, enum ope
 /* A command without a request counts as begun with the run, like those of a scenario's first logs. Returns
  * NULL if it may be a forgotten one. */
 static struct client_operation *find_command(struct client_checker *c, uint64_t id) {
-    struct client_operation *op = operations_find(&c->operations, OPERATION_COMMAND, id);
+    struct client_operation *op = operations_edit(&c->operations, OPERATION_COMMAND, id);
     if (op != NULL || operations_oldest(&c->operations) != NULL) return op;
     return add_operation(c, OPERATION_COMMAND, id);
 }
@@ -74,7 +74,7 @@ static void renew(struct client_checker *c, struct client_operation *old) {
 
 void client_checker_request(struct client_checker *c, enum operation_kind kind, uint64_t id,
                             bool is_repeatable, struct origin origin) {
-    struct client_operation *op = operations_find(&c->operations, kind, id);
+    struct client_operation *op = operations_edit(&c->operations, kind, id);
     if (op != NULL) {
         renew(c, op);
         return;
@@ -120,7 +120,7 @@ struct client_verdict client_checker_refuse(struct client_checker *c, uint64_t c
 
 struct client_verdict client_checker_serve(struct client_checker *c, uint64_t read,
                                            uint64_t position, struct origin origin) {
-    struct client_operation *op = operations_find(&c->operations, OPERATION_READ, read);
+    struct client_operation *op = operations_edit(&c->operations, OPERATION_READ, read);
     if (op == NULL || op->is_answered) return no_fault;
     op->is_answered = true;
     client_checker_show(c, (struct client_reply){read, OPERATION_READ, position, origin});

@@ -9,10 +9,10 @@ static uint32_t bucket_of(uint64_t id) {
     return (uint32_t)((id + (id >> 48) * CLIENT_STRIDE) % OPERATION_BUCKETS);
 }
 
-static struct client_operation *item(const struct operations *table, uint64_t number) {
+static const struct client_operation *item(const struct operations *table, uint64_t number) {
     if (number == 0 || table->count - number >= OPERATIONS_MAX || number > table->count)
         return NULL;
-    return (struct client_operation *)&table->items[number % OPERATIONS_MAX];
+    return &table->items[number % OPERATIONS_MAX];
 }
 
 /* The buckets are not cleared between runs. One that is outdated names no operation of its own. */
@@ -21,11 +21,17 @@ static uint64_t newest_in(const struct operations *table, uint32_t bucket) {
     return op != NULL && bucket_of(op->id) == bucket ? table->newest[bucket] : 0;
 }
 
-struct client_operation *operations_find(const struct operations *table, enum operation_kind kind,
-                                         uint64_t id) {
-    struct client_operation *op = item(table, newest_in(table, bucket_of(id)));
+const struct client_operation *operations_find(const struct operations *table,
+                                               enum operation_kind kind, uint64_t id) {
+    const struct client_operation *op = item(table, newest_in(table, bucket_of(id)));
     while (op != NULL && (op->id != id || op->kind != kind)) op = item(table, op->older);
     return op;
+}
+
+struct client_operation *operations_edit(struct operations *table, enum operation_kind kind,
+                                         uint64_t id) {
+    const struct client_operation *op = operations_find(table, kind, id);
+    return op != NULL ? &table->items[op - table->items] : NULL;
 }
 
 struct client_operation *operations_add(struct operations *table, enum operation_kind kind,

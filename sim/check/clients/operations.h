@@ -29,9 +29,12 @@ struct operations {
     struct client_operation items[OPERATIONS_MAX];
 };
 
-/* Returns NULL if the operation was never added, or is forgotten. */
-struct client_operation *operations_find(const struct operations *table, enum operation_kind kind,
+/* Both return NULL if the operation was never added, or is forgotten. */
+const struct client_operation *operations_find(const struct operations *table,
+                                               enum operation_kind kind, uint64_t id);
+struct client_operation *operations_edit(struct operations *table, enum operation_kind kind,
                                          uint64_t id);
+
 struct client_operation *operations_add(struct operations *table, enum operation_kind kind,
                                         uint64_t id);
 /* The operation that operations_add() will forget, or NULL. */
