@@ -7,14 +7,25 @@
 #include "last_line.h"
 #include "output.h"
 
-static void print_status(FILE *out, const struct differential *d, enum diff_status status,
-                         int width) {
+/* Each status has a table, and so have the undecided signatures that were not examined. */
+enum { TABLE_UNEXAMINED = DIFF_COUNT, TABLE_COUNT };
+
+static int table_of(const struct differential *d, const struct compared *row) {
+    const enum diff_status status = differential_status(d, row);
+    return status == DIFF_UNDECIDED && !differential_is_examined(row) ? TABLE_UNEXAMINED
+                                                                      : (int)status;
+}
+
+static const char *table_name(int table) {
+    return table == TABLE_UNEXAMINED ? "not examined" : diff_status_name((enum diff_status)table);
+}
+
+static void print_table(FILE *out, const struct differential *d, int table, int width) {
     bool has_heading = false;
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
-        if (differential_is_empty(row) || differential_status(d, row) != status) continue;
+        if (differential_is_empty(row) || table_of(d, row) != table) continue;
         if (!has_heading)
-            fprintf(out, "\n%-*s %8s %8s  seed\n", width + 2, diff_status_name(status), "node",
-                    "base");
+            fprintf(out, "\n%-*s %8s %8s  seed\n", width + 2, table_name(table), "node", "base");
         has_heading = true;
         fputs("  ", out);
         output_printable(out, row->signature);
@@ -26,25 +37,23 @@ static void print_status(FILE *out, const struct differential *d, enum diff_stat
 
 void differential_print(FILE *out, const struct differential *d, bool lists_all) {
     int width = 24;
-    size_t counts[DIFF_COUNT] = {0};
+    size_t counts[TABLE_COUNT] = {0};
+    bool has_more = false;
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (differential_is_empty(row)) continue;
-        const enum diff_status status = differential_status(d, row);
-        const int length = (int)strlen(row->signature);
-        if (length > width && (lists_all || status == DIFF_NEW)) width = length;
-        counts[status]++;
+        const int table = table_of(d, row), length = (int)strlen(row->signature);
+        if (!lists_all && table != DIFF_NEW) has_more = true;
+        else if (length > width) width = length;
+        counts[table]++;
     }
     /* The lines that matter most come last, next to the verdict. */
-    for (int i = lists_all ? DIFF_COUNT - 1 : DIFF_NEW; i >= 0; i--)
-        print_status(out, d, (enum diff_status)i, width);
+    for (int i = lists_all ? TABLE_COUNT - 1 : DIFF_NEW; i >= 0; i--) print_table(out, d, i, width);
     fputs("\nbase ", out);
     output_printable(out, d->base);
     fprintf(out, ", %" PRIu64 " seed%s; signatures:", d->base_runs, plural(d->base_runs));
-    for (int i = 0; i < DIFF_COUNT; i++)
-        fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i],
-                diff_status_name((enum diff_status)i));
-    const bool has_more =
-        !lists_all && counts[DIFF_UNDECIDED] + counts[DIFF_FIXED] + counts[DIFF_OLD] > 0;
+    for (int i = 0; i < TABLE_COUNT; i++)
+        if (i != TABLE_UNEXAMINED || counts[i] > 0)
+            fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i], table_name(i));
     fputs(has_more ? " (-v lists them)\n" : "\n", out);
 }
 
@@ -52,6 +61,8 @@ static void add_evidence(struct text *t, const struct compared *row) {
     const uint64_t completed = row->outcomes[BASE_COMPLETES], others = row->outcomes[BASE_DEVIATES];
     text_add(t, "%s occurs in %" PRIu64 " seed%s in which the base lacks it", row->signature,
              row->only_node, plural(row->only_node));
+    if (row->both + row->only_base > 0)
+        text_add(t, "; the base has it in %" PRIu64, row->both + row->only_base);
     if (completed > 0)
         text_add(t, "; the base passes %" PRIu64 " scenario%s", completed, plural(completed));
     if (others > 0)
@@ -88,7 +99,7 @@ void differential_add_notices(const struct differential *d, const struct recover
         add_evidence(&t, row);
         if (status == DIFF_NEW && !row->is_shown)
             verdict_add(v, exit_code_of(row->kind), "new-finding", "new finding: %s", evidence);
-        else if (status == DIFF_UNDECIDED)
+        else if (status == DIFF_UNDECIDED && differential_is_suspicious(d, row))
             verdict_add(v, warning, "undecided-finding", "this finding may be new or old: %s",
                         evidence);
     }

@@ -72,6 +72,7 @@ static const struct field compared_rows[] = {
     {"kind, signature, variant", "as in a finding"},
     {"both, only_node, only_base", "the seeds in which both builds have it, or only one"},
     {"runs", "the seeds of `only_node` in which it is the first such signature"},
+    {"hidden", "those in which the base's run has ended at a finding that the node lacks"},
     {"base_fails, base_completes, base_deviates",
      "the scenarios in which the base has it too, passes, or cannot follow the actions"},
     {"base_untested", "the examined seeds that gave no short scenario"},
@@ -164,7 +165,7 @@ static const struct field summary_rows[] = {
      "with `--base`: its `node`, `build`, `runs` and `recovery`, the runs of the node that any "
      "finding "
      "has `affected`, and the `signatures`. `known` then counts the runs whose findings are "
-     "all old or undecided"},
+     "all old"},
     {"covered", "whether `--until-covered` was satisfied"},
     {"ended", "`seeds`, `time`, `finding`, `covered`, `setting` (`--set` conflicts with a seed), "
               "`interrupted` or `failed`"},

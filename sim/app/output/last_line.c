@@ -19,6 +19,8 @@ void last_line_print(const struct last_line *l) {
     printf("%s%" PRIu64 " passed, %" PRIu64 " failed",
            output_style(stdout, has_failed ? STYLE_BAD : STYLE_GOOD), l->passed, l->failed);
     if (l->known > 0) printf(", %" PRIu64 " known", l->known);
+    if (l->undecided > 0) printf(", %" PRIu64 " undecided", l->undecided);
+    if (l->unexamined > 0) printf(", %" PRIu64 " not examined", l->unexamined);
     if (l->skipped > 0) printf(", %" PRIu64 " skipped", l->skipped);
     if (l->errors > 0) printf(", %" PRIu64 " error%s", l->errors, plural(l->errors));
     if (l->is_interrupted) fputs(", interrupted", stdout);

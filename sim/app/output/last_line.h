@@ -9,9 +9,10 @@
 
 struct last_line {
     uint64_t passed, failed;
-    uint64_t known, skipped; /* These and `errors` are omitted if they are 0. */
-    uint64_t errors;         /* Other causes of a nonzero exit code, such as a missing shard. */
-    uint64_t steps;          /* Omitted if they were not counted. */
+    uint64_t known, skipped;        /* These and the next three are omitted if they are 0. */
+    uint64_t undecided, unexamined; /* With --base: runs whose findings may be new or old. */
+    uint64_t errors; /* Other causes of a nonzero exit code, such as a missing shard. */
+    uint64_t steps;  /* Omitted if they were not counted. */
     double seconds;
     bool is_interrupted;
 };

@@ -378,11 +378,16 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
     struct last_line line = {0};
     if (s != NULL) {
         const struct tally *t = &s->result->tally;
-        uint64_t others = t->failures + s->result->known + s->result->undecided;
+        struct affected_runs compared = {0};
+        if (s->differential != NULL) compared = differential_affected_runs(s->differential);
+        uint64_t others = t->failures + s->result->known + s->result->undecided +
+                          compared.undecided + compared.unexamined;
         line = (struct last_line){.passed = t->runs > others ? t->runs - others : 0,
                                   .failed = t->failures,
                                   .known = s->result->known,
                                   .skipped = s->result->undecided,
+                                  .undecided = compared.undecided,
+                                  .unexamined = compared.unexamined,
                                   .steps = t->steps,
                                   .seconds = s->seconds};
     }

@@ -15,27 +15,20 @@
 #include "run/scenario/scenario_file.h"
 #include "search/compare/base_replay.h"
 
-/* Only all shards together have the counts that justify a verdict. A warm-up costs as much as dozens of
- * other seeds, and seldom shows what a small change has broken. */
-void base_session_adjust(struct campaign *c) {
-    const struct config_field *warm_up = config_find("warm-up");
-    if (c->shards > 1) c->keep_going = true;
-    if (campaign_override_of(c, warm_up) == NULL)
-        c->overrides[c->override_count++] = (struct campaign_override){warm_up, 0};
-}
-
 struct comparer {
     struct run_session *session;
     struct paired_campaign *paired;
     const struct campaign_watcher *outer;
     uint64_t nondeterministic; /* The findings of that kind that were shown. */
-    uint64_t work;             /* That of all examinations, as in trial.h. */
-    bool has_failed;           /* An error has ended the examination. */
+    /* The work of the examinations, as in trial.h. Stalls shrink slowly, and must not use up the budget of
+     * the findings about safety. */
+    uint64_t safety_work, other_work;
+    bool has_failed; /* An error has ended the examination. */
 };
 
 /* ---- the budget ---- */
 
-/* All examinations share one budget, of which signatures with low confidence get only the first quarter.
+/* Signatures with low confidence get only the first quarter of the budget that they share.
  * One that is certain to fail the job does not depend on it. A budget of 0 means no examination. */
 static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
     enum { SHARED_BUDGET = 2 * SHRINK_BUDGET };
@@ -44,19 +37,26 @@ static struct shrink_effort effort_for(const struct comparer *c, const struct co
     if (confidence == CONFIDENCE_CERTAIN || differential_status(d, row) == DIFF_NEW)
         return (struct shrink_effort){.budget = SHRINK_BUDGET};
     const uint64_t limit = confidence == CONFIDENCE_LOW ? SHARED_BUDGET / 4 : SHARED_BUDGET;
-    const uint64_t left = limit > c->work ? limit - c->work : 0;
+    const uint64_t work = differential_is_about_safety(row) ? c->safety_work : c->other_work;
+    const uint64_t left = limit > work ? limit - work : 0;
     return (struct shrink_effort){left < SHRINK_BUDGET ? left : SHRINK_BUDGET,
                                   .is_impatient = confidence == CONFIDENCE_LOW};
 }
 
-static void count_steps(struct comparer *c, uint64_t steps) {
-    c->work += steps * node_event_cost_us(c->paired->campaign->impl);
+static void count_work(struct comparer *c, const struct compared *row, uint64_t work) {
+    if (differential_is_about_safety(row)) c->safety_work += work;
+    else c->other_work += work;
+}
+
+static void count_steps(struct comparer *c, const struct compared *row, uint64_t steps) {
+    count_work(c, row, steps * node_event_cost_us(c->paired->campaign->impl));
 }
 
 /* Besides the shrinker's replays, the seed has run to its verdict, to be saved, and twice for its recording. */
-static void count_examination(struct comparer *c, const struct shown_finding *shown) {
-    count_steps(c, 4 * c->session->repetition.finding.result.steps);
-    if (shown->files.result.state != NULL) c->work += shown->files.result.state->work;
+static void count_examination(struct comparer *c, const struct compared *row,
+                              const struct shown_finding *shown) {
+    count_steps(c, row, 4 * c->session->repetition.finding.result.steps);
+    if (shown->files.result.state != NULL) count_work(c, row, shown->files.result.state->work);
 }
 
 /* ---- examining a seed ---- */
@@ -73,7 +73,7 @@ static enum base_outcome ask_base(struct comparer *c, const struct compared *row
         .tries_variations = differential_doubts_timing(&c->paired->differential, row)};
     uint64_t steps = 0;
     c->has_failed = !base_replay_run(&replay, &outcome, &steps);
-    count_steps(c, steps);
+    count_steps(c, row, steps);
     if (c->has_failed && !interrupt_signal) {
         os_error_print("replay %s on the base", path);
         c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
@@ -142,9 +142,9 @@ static void examine(struct comparer *c, struct occurrence *o) {
     struct run_session *s = c->session;
     struct shown_finding shown;
     progress_line_clear(&s->line);
-    const struct shrink_effort effort = effort_for(c, &c->paired->differential.rows[o->row]);
-    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort, &shown);
-    if (has_finding) count_examination(c, &shown);
+    const struct compared *row = &c->paired->differential.rows[o->row];
+    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort_for(c, row), &shown);
+    if (has_finding) count_examination(c, row, &shown);
     if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
         c->has_failed = true;
     } else if (!has_finding) {

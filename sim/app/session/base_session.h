@@ -8,9 +8,6 @@
 #include "app/triage/run_findings.h"
 #include "search/compare/paired_campaign.h"
 
-/* Changes what a campaign with --base does differently from others. */
-void base_session_adjust(struct campaign *c);
-
 /* Runs the campaign, and shows its new findings. `out` gets the result and the status of each signature;
  * the caller frees it. The watcher gets the killed workers. */
 void base_session_run(struct run_session *s, const struct node_impl *base_node,

@@ -81,8 +81,14 @@ struct trial {
     struct cluster_place place;
     uint64_t steps;
     bool is_complete; /* Every action was possible, and nothing ended the run. */
+    bool has_stalled;
     char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
 };
+
+static bool is_stall(const struct violation *v) {
+    return v->is_found && v->check == CHECK_PROGRESS &&
+           message_table[v->message].class == CLASS_OUTCOME;
+}
 
 /* The run continues past other checks, since the base may have other bugs on the way. */
 static void run_trial(void *context, void *state) {
@@ -108,6 +114,7 @@ static void run_trial(void *context, void *state) {
     scenario_play(&player, &s, &varied, &options, &played);
     t->steps = played.steps;
     t->is_complete = played.skipped == 0 && !player.has_ended;
+    t->has_stalled = is_stall(&played.violation);
     struct text name = text_begin(t->signature, sizeof t->signature);
     if (played.violation.is_found) violation_add_signature(&name, &played.violation);
 }
@@ -149,11 +156,19 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     return false;
 }
 
+/* The signature of a stall is a diagnosis, which may differ between two runs of one bug. An edit could cause
+ * an unrelated stall, so a variation must have the same signature. */
+static bool has_same_bug(const struct search *s, const struct trial *t) {
+    if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) return true;
+    return t->variation.edit == EDIT_NONE && t->has_stalled &&
+           is_stall(&s->replay->finding->result.violation);
+}
+
 static bool merge_trial(void *context, const void *state) {
     struct search *s = context;
     const struct trial *t = state;
     s->steps += t->steps;
-    if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) s->outcome = BASE_FAILS;
+    if (has_same_bug(s, t)) s->outcome = BASE_FAILS;
     else if (t->variation.edit == EDIT_NONE && t->is_complete) s->outcome = BASE_COMPLETES;
     return s->outcome != BASE_FAILS;
 }

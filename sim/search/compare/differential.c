@@ -12,7 +12,11 @@ enum {
     SCENARIOS_MAX = 4, /* For each signature. Each may take seconds to shrink. */
     /* The timing counts as the same if the builds share this many findings for each one that only
      * the base has. */
-    KEPT_PER_MOVED = 8
+    KEPT_PER_MOVED = 8,
+    /* Any change of the timing alters the rate of an old bug, but seldom by this factor. */
+    EXCESS_FACTOR = 2,
+    /* One in 32 old signatures with this many seeds has them all in the node. */
+    SUSPICIOUS_SEEDS = 5
 };
 
 size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind) {
@@ -64,13 +68,13 @@ static bool has_same_timing(const struct differential *d) {
 }
 
 /* A sign test on the seeds in which only one build has a signature: true if `more` exceeds `fewer`
- * by more than chance. As in known_rate.h, the accepted probability of a false alarm is divided
- * among all signatures. */
+ * by more than chance. While seeds remain, the test is repeated after each batch, and can wait for more
+ * evidence, so the accepted probability of a false alarm is divided among all signatures. */
 static bool is_significant(const struct differential *d, uint64_t more, uint64_t fewer) {
     /* With samples this large, Fisher's exact test becomes the sign test. */
     const uint64_t seeds = UINT32_MAX;
     const struct known_rate rate = {.runs = fewer, .seeds = seeds};
-    const double tests = (double)(d->count * KNOWN_RATE_CAMPAIGNS);
+    const double tests = (double)((d->has_more_seeds ? d->count : 1) * KNOWN_RATE_CAMPAIGNS);
     return known_rate_probability(&rate, more, seeds) * tests < 1;
 }
 
@@ -117,8 +121,14 @@ static bool is_proven_by_scenarios(const struct differential *d, const struct co
     return passes >= passes_needed(d, row) && passes > row->outcomes[BASE_FAILS];
 }
 
+/* If the base has the bug too, hidden seeds prove nothing: the change may have fixed what ended those runs,
+ * or given their stall another diagnosis. */
 static bool is_proven_by_counts(const struct differential *d, const struct compared *row) {
-    return base_lacks(row) && is_frequent(d, row);
+    if (!is_frequent(d, row)) return false;
+    if (base_lacks(row) && row->outcomes[BASE_FAILS] == 0) return true;
+    const uint64_t gained = row->only_node > row->hidden ? row->only_node - row->hidden : 0;
+    return row->both + gained >= EXCESS_FACTOR * (row->both + row->only_base) &&
+           is_significant(d, gained, 0);
 }
 
 /* Even a proof by counts needs one examined seed, which shows that the finding repeats. */
@@ -164,17 +174,64 @@ bool differential_doubts_timing(const struct differential *d, const struct compa
     return base_lacks(row) || !has_same_timing(d);
 }
 
+/* After a change of the timing, some rare old bugs always occur in the node alone. */
+bool differential_is_suspicious(const struct differential *d, const struct compared *row) {
+    if (has_same_timing(d) || row->only_node >= SUSPICIOUS_SEEDS) return true;
+    return row->outcomes[BASE_COMPLETES] > 0 && differential_is_about_safety(row);
+}
+
+bool differential_is_examined(const struct compared *row) { return scenarios_of(row) > 0; }
+
+bool differential_is_about_safety(const struct compared *row) {
+    const size_t length = strcspn(row->signature, VARIANT_SEPARATOR);
+    if (row->kind != FINDING_VIOLATED) return row->kind == FINDING_ABORTED;
+    for (enum message_id id = 0; id < MESSAGE_COUNT; id++) {
+        if (message_table[id].class != CLASS_AVAILABILITY) continue;
+        const struct message_signature name = message_signature(id);
+        if (strlen(name.text) == length && memcmp(name.text, row->signature, length) == 0)
+            return false;
+    }
+    return true;
+}
+
 bool differential_is_empty(const struct compared *row) {
     return base_lacks(row) && row->only_node == 0;
 }
 
-/* A new signature counts as at least one failed run, even if another signature precedes it in all
- * of its runs. */
+/* ---- runs ---- */
+
+/* Subtracts up to `wanted` runs, and returns their number. */
+static uint64_t take_runs(uint64_t *runs, uint64_t wanted) {
+    const uint64_t taken = wanted < *runs ? wanted : *runs;
+    *runs -= taken;
+    return taken;
+}
+
+/* A run belongs to its first signature that the base lacks. Yet every seed that a new signature has gained
+ * has failed, even if another signature precedes it there. */
+struct affected_runs differential_affected_runs(const struct differential *d) {
+    struct affected_runs r = {.old = d->affected};
+    uint64_t failed_min = 0;
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
+        const enum diff_status status = differential_status(d, row);
+        if (status == DIFF_NEW) {
+            r.failed += take_runs(&r.old, row->runs);
+            if (row->only_node > failed_min) failed_min = row->only_node;
+        } else if (status == DIFF_UNDECIDED) {
+            uint64_t *runs = differential_is_examined(row) ? &r.undecided : &r.unexamined;
+            *runs += take_runs(&r.old, row->runs);
+        }
+    }
+    uint64_t *const others[] = {&r.unexamined, &r.undecided, &r.old};
+    for (size_t i = 0; i < sizeof others / sizeof others[0] && r.failed < failed_min; i++)
+        r.failed += take_runs(others[i], failed_min - r.failed);
+    r.unexamined += take_runs(&r.old, d->uncompared);
+    return r;
+}
+
 void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
                              struct campaign_result *result) {
-    uint64_t runs = 0;
-    for (const struct compared *row = d->rows; row != differential_end(d); row++)
-        if (differential_status(d, row) == DIFF_NEW) runs += row->runs > 0 ? row->runs : 1;
-    result->tally.failures = runs + nondeterministic;
-    result->known = d->affected > runs ? d->affected - runs : 0;
+    const struct affected_runs runs = differential_affected_runs(d);
+    result->tally.failures = runs.failed + nondeterministic;
+    result->known = runs.old;
 }

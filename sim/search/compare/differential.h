@@ -26,7 +26,8 @@ enum diff_confidence {
 
 /* What the base does in the shrunk scenario of a finding of the node. */
 enum base_outcome {
-    BASE_FAILS,     /* It has the same signature, in that scenario or a variation of it. */
+    /* It has the same signature, in that scenario or a variation of it; or both builds stall in it. */
+    BASE_FAILS,
     BASE_COMPLETES, /* It performs every action, without that signature. */
     BASE_DEVIATES,  /* An action is impossible, or another finding ends the run. */
     /* It lacks the signature, but the scenario is so long that it only repeats the seed. */
@@ -40,6 +41,9 @@ struct compared {
     uint64_t both, only_node, only_base; /* The seeds in which these builds have the signature. */
     /* The seeds of only_node in which it is the first signature that the base lacks. */
     uint64_t runs;
+    /* The seeds of only_node in which the base's run has ended at a finding that the node lacks. That
+     * finding may have hidden this one. */
+    uint64_t hidden;
     uint64_t outcomes[BASE_OUTCOME_COUNT];
     uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
     char *again, *scenario; /* Its command, and the path of its scenario; owned, or NULL. */
@@ -51,6 +55,7 @@ struct differential {
     char *base, *build;  /* The name and the build of the base; owned. */
     uint64_t base_runs;  /* The seeds that the base has run. */
     uint64_t affected;   /* The seeds in which the node has any finding. */
+    uint64_t uncompared; /* Those of them that an interrupt has kept the base from running. */
     bool has_more_seeds; /* The counts are not final. */
     size_t count;
     struct compared *rows; /* Owned. */
@@ -76,12 +81,22 @@ enum diff_confidence differential_confidence(const struct differential *d,
                                              const struct compared *row);
 /* True if an old bug could miss its scenario on the base merely because the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row);
+/* True if an undecided signature has more evidence than a harmless change usually produces. */
+bool differential_is_suspicious(const struct differential *d, const struct compared *row);
+bool differential_is_examined(const struct compared *row);
+/* True for a crash, and for the violation of a rule that is not about progress or availability. */
+bool differential_is_about_safety(const struct compared *row);
 
 /* True if neither build has the signature any more, because its findings did not repeat. */
 bool differential_is_empty(const struct compared *row);
 
-/* Counts the runs with a new finding and the nondeterministic ones as failures, and those with any other
- * finding as known. */
+/* The runs in which the node has a finding. Each counts once. */
+struct affected_runs {
+    uint64_t failed, unexamined, undecided, old;
+};
+struct affected_runs differential_affected_runs(const struct differential *d);
+/* Counts the runs with a new finding and the nondeterministic ones as failures, and those with only old
+ * findings as known. */
 void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
                              struct campaign_result *result);
 

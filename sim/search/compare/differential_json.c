@@ -21,6 +21,7 @@ static void put_row(struct json_writer *w, const struct differential *d,
     json_put_uint(w, "only_node", row->only_node);
     json_put_uint(w, "only_base", row->only_base);
     json_put_uint(w, "runs", row->runs);
+    json_put_uint(w, "hidden", row->hidden);
     for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
         json_put_uint(w, outcome_names[i], row->outcomes[i]);
     json_put_uint(w, "seed", row->seed);
@@ -98,6 +99,8 @@ static bool add_row(struct differential *d, const char *element) {
     if (row == NULL || !take_example(row, element, d->count > before)) return false;
     for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
         if (!add_number(element, outcome_names[i], &row->outcomes[i])) return false;
+    if (json_member(element, "hidden") != NULL && !add_number(element, "hidden", &row->hidden))
+        return false;
     return add_number(element, "both", &row->both) &&
            add_number(element, "only_node", &row->only_node) &&
            add_number(element, "only_base", &row->only_base) &&

@@ -53,6 +53,13 @@ static bool has_match(const struct occurrences *list, const struct occurrence *o
 
 /* ---- counting ---- */
 
+static bool only_base_ends_early(const struct paired_campaign *s, uint64_t seed) {
+    const struct occurrences *list = &s->of_base;
+    for (size_t i = find_seed(list, seed); i < list->count && list->items[i].seed == seed; i++)
+        if (list->items[i].ends_run) return !has_match(&s->of_node, &list->items[i]);
+    return false;
+}
+
 static void count_node(struct paired_campaign *s) {
     const struct occurrence *unmatched = NULL;
     for (size_t i = 0; i < s->of_node.count; i++) {
@@ -65,6 +72,7 @@ static void count_node(struct paired_campaign *s) {
         if (!o->is_unmatched) continue;
         if (row->only_node++ == 0 && row->again == NULL) row->seed = o->seed;
         row->runs += unmatched == NULL || unmatched->seed != o->seed;
+        row->hidden += only_base_ends_early(s, o->seed);
         unmatched = o;
     }
 }
@@ -73,9 +81,9 @@ static void count_node(struct paired_campaign *s) {
 static bool count(struct paired_campaign *s) {
     struct differential *c = &s->differential;
     bool differs = false;
-    c->affected = s->uncompared;
+    c->affected = c->uncompared;
     for (struct compared *row = c->rows; row != differential_end(c); row++)
-        row->both = row->only_node = row->only_base = row->runs = 0;
+        row->both = row->only_node = row->only_base = row->runs = row->hidden = 0;
     count_node(s);
     for (size_t i = 0; i < s->of_base.count; i++) {
         const struct occurrence *o = &s->of_base.items[i];
@@ -122,9 +130,13 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
     struct pass *p = context;
     struct paired_campaign *s = p->paired;
     (void)c;
-    if (finding->kind == FINDING_NONDETERMINISTIC)
+    if (finding->kind == FINDING_NONDETERMINISTIC) {
         s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
-    else note(p, finding->seed, row_of(s, finding))->ignored = finding->ignored;
+        return;
+    }
+    struct occurrence *o = note(p, finding->seed, row_of(s, finding));
+    o->ignored = finding->ignored;
+    o->ends_run = true;
 }
 
 /* The list begins with the signatures that the user has ignored. */
@@ -243,7 +255,7 @@ static void drop_findings(struct paired_campaign *s, uint64_t first, bool keeps_
     const struct occurrences *list = &s->of_node;
     const size_t kept = find_seed(list, first);
     for (size_t i = kept; i < list->count && keeps_seeds; i++)
-        s->uncompared += i == kept || list->items[i - 1].seed != list->items[i].seed;
+        s->differential.uncompared += i == kept || list->items[i - 1].seed != list->items[i].seed;
     s->of_node.count = kept;
     s->of_base.count = find_seed(&s->of_base, first);
 }

@@ -17,7 +17,8 @@ struct occurrence {
     size_t row;
     struct ignored ignored; /* The earlier signatures of the run. */
     bool is_unmatched;      /* The other build lacks it in this seed. */
-    bool is_examined;       /* For the caller. */
+    bool ends_run;
+    bool is_examined; /* For the caller. */
 };
 
 /* Sorted by seed, and then in the order of the run. */
@@ -38,9 +39,6 @@ struct paired_campaign {
     struct occurrences of_node, of_base;
     uint64_t seeds;      /* The number of seeds that both builds are done with. */
     uint64_t base_seeds; /* The base has run all of the first `base_seeds` seeds. */
-    /* The seeds in which the node has a finding, but which an interrupt has kept the base from
-     * running. */
-    uint64_t uncompared;
     /* The seed with the node's slowest recovery so far, and the signatures that its run has
      * ignored. */
     struct {

@@ -1,8 +1,9 @@
 /* command_run.c - raftsim run: rejects options that conflict, and starts the campaign. */
-#include "app/session/base_session.h"
 #include "app/session/campaign_session.h"
 #include "app/triage/known_policy.h"
+#include "app/triage/repetition.h"
 #include "app/triage/repro_command.h"
+#include "app/triage/trial_process.h"
 #include "base/common/store.h"
 #include "commands.h"
 
@@ -64,7 +65,8 @@ enum exit_code command_run(const struct options *o) {
     struct common_options common = o->common;
     const struct campaign_options own = {
         .resume_path = o->progress, .rechecks = o->rechecks, .base = o->base};
-    if (o->base != NULL) base_session_adjust(&common.campaign);
+    /* Only all shards together have the counts that justify a verdict. */
+    if (o->base != NULL && common.campaign.shards > 1) common.campaign.keep_going = true;
     struct known_list known;
     struct verdict verdict = {0};
     if (!check_base(o) || !known_policy_load(&o->common, &known)) return EXIT_USAGE;
