@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "benchmark_output.h"
 #include "last_line.h"
 #include "output.h"
 
@@ -46,6 +47,7 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
         else if (length > width) width = length;
         counts[table]++;
     }
+    if (lists_all) benchmark_pairs_print(out, d->benchmarks);
     /* The lines that matter most come last, next to the verdict. */
     for (int i = lists_all ? TABLE_COUNT - 1 : DIFF_NEW; i >= 0; i--) print_table(out, d, i, width);
     fputs("\nbase ", out);
@@ -55,6 +57,7 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
         if (i != TABLE_UNEXAMINED || counts[i] > 0)
             fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i], table_name(i));
     fputs(has_more ? " (-v lists them)\n" : "\n", out);
+    benchmark_pairs_print_counts(out, d->benchmarks);
 }
 
 static void add_evidence(struct text *t, const struct compared *row) {
@@ -75,23 +78,10 @@ static void add_evidence(struct text *t, const struct compared *row) {
     else text_add(t, "; see seed %" PRIu64, row->seed);
 }
 
-static void check_recovery(const struct differential *d, const struct recovery_times *times,
-                           enum exit_code code, struct verdict *v) {
-    const uint32_t percent = recovery_times_find_slowdown(times, &d->base_recovery);
-    if (percent == 0) return;
-    verdict_add(v, code, "slow-recovery",
-                "recovery has become much slower: %u %% of the runs need at least %.1f election "
-                "timeouts, against %.1f in the base; the slowest is seed %" PRIu64 "%s%s",
-                percent, recovery_times_of_slowest(times, percent),
-                recovery_times_of_slowest(&d->base_recovery, percent), times->worst_seed,
-                d->slow_scenario != NULL ? "; see " : "",
-                d->slow_scenario != NULL ? d->slow_scenario : "");
-}
-
-void differential_add_notices(const struct differential *d, const struct recovery_times *times,
-                              bool warnings_are_errors, struct verdict *v) {
+void differential_add_notices(const struct differential *d, bool warnings_are_errors,
+                              struct verdict *v) {
     const enum exit_code warning = warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED;
-    check_recovery(d, times, warning, v);
+    benchmark_pairs_add_notices(d->benchmarks, warning, v);
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         char evidence[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(evidence, sizeof evidence);

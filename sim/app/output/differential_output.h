@@ -8,11 +8,12 @@
 #include "search/compare/differential.h"
 
 /* Prints a table of the new signatures, or one for each status, with the number of seeds in each build.
- * A line of counts follows. */
+ * The counts follow. */
 void differential_print(FILE *out, const struct differential *d, bool lists_all);
 
-/* Adds an error for each new signature that no finding has shown, and a notice for each undecided one. */
-void differential_add_notices(const struct differential *d, const struct recovery_times *times,
-                              bool warnings_are_errors, struct verdict *v);
+/* Adds an error for each new signature that no finding has shown, and a notice for each suspicious one
+ * and each worse benchmark. */
+void differential_add_notices(const struct differential *d, bool warnings_are_errors,
+                              struct verdict *v);
 
 #endif

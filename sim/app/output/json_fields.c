@@ -67,6 +67,15 @@ static const struct field diagnosis_rows[] = {
     {0},
 };
 
+static const struct field benchmark_rows[] = {
+    {"node, base", "the `runs` of each build, those that stayed `unrecovered`, and their means: "
+                   "`time_us`, `packets`, `bytes`, `syncs` and `disk_bytes`"},
+    {"needs", "why the benchmark was skipped, or `null`"},
+    {"worse, again",
+     "the first mean that has become worse, and the command of its worst run; or `null`"},
+    {0},
+};
+
 static const struct field compared_rows[] = {
     {"status", "`new`, `undecided`, `fixed` or `old`"},
     {"kind, signature, variant", "as in a finding"},
@@ -117,7 +126,7 @@ static const struct field kinds_rows[] = {
      "with --base: a signature is new by the counts of all shards (exit 1 or 3), or may be new or "
      "old (0, or 3 with --warnings-as-errors)"},
     {"slow-recovery",
-     "exit 0, or 3 with --warnings-as-errors: with --base, recovery has become much slower"},
+     "exit 0, or 3 with --warnings-as-errors: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
@@ -163,9 +172,8 @@ static const struct field summary_rows[] = {
     {"profile, node, set", "the options that change the runs"},
     {"base",
      "with `--base`: its `node`, `build`, `runs` and `recovery`, the runs of the node that any "
-     "finding "
-     "has `affected`, and the `signatures`. `known` then counts the runs whose findings are "
-     "all old"},
+     "finding has `affected`, the `signatures`, and the `benchmarks` by name. `known` then counts "
+     "the runs whose findings are all old"},
     {"covered", "whether `--until-covered` was satisfied"},
     {"ended", "`seeds`, `time`, `finding`, `covered`, `setting` (`--set` conflicts with a seed), "
               "`interrupted` or `failed`"},
@@ -305,6 +313,7 @@ static const struct section {
     {"The kinds of warning and error", kinds_rows},
     {"summary, the last line of run", summary_rows},
     {"The members of each of its signatures, with --base", compared_rows},
+    {"The members of each of its recovery benchmarks, with --base", benchmark_rows},
     {"scenario, of replay", scenario_rows},
     {"summary, the last line of replay with several scenarios", totals_rows},
     {"held, of replay with a saved run that passes", held_rows},

@@ -284,7 +284,7 @@ static void print_time_use(FILE *out, const struct time_use *use) {
 static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
     fputs("recovery, in election timeouts: ", out);
-    if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_of_slowest(r, 50));
+    if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_median(r));
     fprintf(out, "%.1f (seed %" PRIu64 ")\n", recovery_timeouts(r->worst), r->worst_seed);
 }
 

@@ -6,13 +6,14 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/output/shrink_output.h"
+#include "app/triage/repro_command.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "node/catalog/node_cost.h"
 #include "run/scenario/scenario_file.h"
+#include "run/scenario/scenario_print.h"
 #include "search/compare/base_replay.h"
 
 struct comparer {
@@ -210,24 +211,40 @@ static void examine_all(struct comparer *c) {
     while (!has_ended(c) && (o = next_to_examine(c)) != NULL) examine(c, o);
 }
 
-/* ---- a slower recovery ---- */
+/* ---- the recovery benchmarks ---- */
 
-/* The run violates no rule, so there is nothing by which it could be shrunk. */
-static void save_slowest_run(const struct common_options *o, struct paired_campaign *v) {
-    const struct recovery_times *times = &v->result.tally.recovery;
-    if (recovery_times_find_slowdown(times, &v->differential.base_recovery) == 0) return;
-    struct campaign campaign = o->campaign;
-    if (v->slowest.seed == times->worst_seed) campaign.ignored = v->slowest.ignored;
-    struct shrink_input run = repetition_input(&campaign, times->worst_seed);
-    struct shrink_result recorded;
-    char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/seed-%" PRIu64 "-slow-recovery.scn", o->out_dir,
-             times->worst_seed);
-    if (!store_make_directories(path)) return;
-    run.is_recorded_only = run.is_explained = true;
-    if (shrink_and_save(&run, path, &recorded) && recorded.text != NULL)
-        v->differential.slow_scenario = copy(path);
-    shrink_result_free(&recorded);
+/* Saves the scenario of that seed. Returns the command that replays it, or NULL if it cannot be saved. */
+static char *save_benchmark(const struct common_options *o, size_t index, uint64_t seed) {
+    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+    struct scenario scenario;
+    struct store_error error;
+    if (!benchmark_scenario(&o->campaign, index, seed, &scenario)) return NULL;
+    char *text = exit_if_null(scenario_to_text(&scenario));
+    snprintf(path, sizeof path, "%s/%s-slow-recovery.scn", o->out_dir, benchmark_texts[index].name);
+    const bool is_saved =
+        store_make_directories(path) && store_file(path, text, strlen(text), &error);
+    free(text);
+    scenario_free(&scenario);
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " replay ");
+    text_add_quoted(&t, path);
+    repro_add_node(o->campaign.impl, &t);
+    text_add(&t, " --trace");
+    return is_saved && !t.is_cut ? copy(command) : NULL;
+}
+
+static void run_benchmarks(struct run_session *s, struct paired_campaign *paired) {
+    struct benchmark_pair *pairs = paired->differential.benchmarks;
+    if (!s->options->is_quiet && progress_line_is_due(&s->line))
+        progress_line_show(&s->line, "running the recovery benchmarks");
+    if (!benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, pairs) &&
+        !interrupt_signal) {
+        os_error_print("run the recovery benchmarks");
+        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+    }
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++)
+        if (pairs[i].is_worse) pairs[i].again = save_benchmark(s->options, i, pairs[i].seed);
 }
 
 /* ---- batches ---- */
@@ -298,7 +315,7 @@ void base_session_run(struct run_session *s, const struct node_impl *base_node,
         out->differential.has_more_seeds = false;
         examine_all(&c);
     }
-    if (is_complete && !has_ended(&c)) save_slowest_run(o, out);
+    if (is_complete && !has_ended(&c)) run_benchmarks(s, out);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;
     differential_count_runs(&out->differential, c.nondeterministic, &out->result);

@@ -1,7 +1,9 @@
 /* base_session.h - raftsim run --base: a campaign that fails only for the findings that its base lacks.
  *
  *     batches of seeds on both builds (paired_campaign.h) --> signatures that the node has gained
- *     --> shrink a seed --> replay it on the base (base_replay.h) --> status (differential.h) */
+ *     --> shrink a seed --> replay it on the base (base_replay.h) --> status (differential.h)
+ *
+ * The recovery benchmarks (benchmark_pair.h) follow, unless a finding has ended the campaign. */
 #ifndef BASE_SESSION_H
 #define BASE_SESSION_H
 

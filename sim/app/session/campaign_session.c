@@ -162,8 +162,7 @@ static void report_result(struct run_session *s, const struct campaign_result *r
     /* A campaign that has stopped early leaves signatures unexamined, which deserve no warning. */
     bool is_stopped = result->findings > 0 && !o->campaign.keep_going;
     if (differential != NULL && !is_stopped && !result->is_interrupted)
-        differential_add_notices(differential, &result->tally.recovery, o->warnings_are_errors,
-                                 &s->verdict);
+        differential_add_notices(differential, o->warnings_are_errors, &s->verdict);
     recheck_end(&s->recheck, &s->verdict);
     verdict_conclude(&s->verdict);
     end_junit(s, result, differential, seconds);

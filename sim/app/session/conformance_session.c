@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <string.h>
 
+#include "app/output/benchmark_output.h"
 #include "app/output/finding_advice.h"
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
@@ -156,6 +157,19 @@ static enum level level_of(const struct common_options *o, const struct node_imp
     return needs_level(impl, &(struct cluster_config){.observe = o->observe});
 }
 
+/* Returns false after Ctrl-C, or with os_error set. */
+static bool print_benchmarks(const struct common_options *o, const struct node_impl *impl) {
+    enum { SEEDS = 4 }; /* They take about as long as the tests. */
+    struct benchmark benchmarks[BENCHMARK_COUNT] = {0};
+    struct campaign campaign = o->campaign;
+    campaign_set_node(&campaign, impl);
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) benchmarks[i].seeds_wanted = SEEDS;
+    if (!benchmarks_run(&campaign, benchmarks)) return false;
+    putchar('\n');
+    benchmarks_print(stdout, benchmarks);
+    return true;
+}
+
 static void print_untested(const struct common_options *o, const struct node_impl *impl) {
     char command[NODE_CHECK_TEXT_MAX];
     guide_print(stdout, impl, level_of(o, impl));
@@ -192,6 +206,10 @@ enum exit_code conformance_session_run(const struct common_options *o,
     progress_line_begin(&totals.progress);
     bool is_done = node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals);
     progress_line_clear(&totals.progress);
+    /* A node that fails most tests would only run into the limits of the benchmarks. */
+    if (is_done && o->is_verbose && o->format == OUTPUT_TEXT &&
+        totals.line.failed < totals.line.passed)
+        is_done = print_benchmarks(o, impl);
     if (!is_done) {
         os_error_print("run the conformance test");
         return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;

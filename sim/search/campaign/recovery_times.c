@@ -1,4 +1,4 @@
-/* recovery_times.c - a histogram of recovery times, its comparison with another, and its JSON. */
+/* recovery_times.c - a histogram of recovery times, and its JSON. */
 #include "recovery_times.h"
 
 #include <stdlib.h>
@@ -44,37 +44,13 @@ void recovery_times_merge(struct recovery_times *sum, const struct recovery_time
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) sum->buckets[i] += r->buckets[i];
 }
 
-double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percent) {
+double recovery_times_median(const struct recovery_times *r) {
     uint32_t bucket = RECOVERY_BUCKETS - 1;
     for (uint64_t slower = 0; bucket > 0; bucket--) {
         slower += r->buckets[bucket];
-        if (slower > 0 && 100 * slower >= percent * r->runs) break;
+        if (slower > 0 && 2 * slower >= r->runs) break;
     }
     return recovery_timeouts(least_of(bucket));
-}
-
-/* ---- two builds ---- */
-
-/* The worst run is a matter of chance, so a quantile is compared only if a dozen runs lie beyond
- * it. The builds may also differ in their election timeouts. With a shorter one, the same time is
- * more timeouts; with a longer one, the same number of timeouts is more time. A slowdown must
- * therefore show both in timeouts and in absolute time. */
-uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
-                                      const struct recovery_times *base) {
-    enum { SLOW_RUNS_MIN = 12 };
-    const double factor = 3, timeouts_min = 2;
-    static const uint32_t percents[] = {50, 10, 1};
-    if (r->timeouts_us == 0 || base->timeouts_us == 0) return 0;
-    const double unit = (double)r->timeouts_us / (double)r->runs;
-    const double base_unit = (double)base->timeouts_us / (double)base->runs;
-    for (size_t i = 0; i < sizeof percents / sizeof percents[0]; i++) {
-        if (percents[i] * r->runs < (uint64_t)100 * SLOW_RUNS_MIN) break;
-        const double before = recovery_times_of_slowest(base, percents[i]);
-        double time = recovery_times_of_slowest(r, percents[i]);
-        if (unit < base_unit) time *= unit / base_unit;
-        if (time >= factor * before && time >= before + timeouts_min) return percents[i];
-    }
-    return 0;
 }
 
 /* ---- JSON ---- */
@@ -86,7 +62,7 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     }
     json_begin_object(w, "recovery");
     json_put_uint(w, "runs", r->runs);
-    json_put_double(w, "median", recovery_times_of_slowest(r, 50), 2);
+    json_put_double(w, "median", recovery_times_median(r), 2);
     json_put_double(w, "worst", recovery_timeouts(r->worst), 2);
     json_put_uint(w, "worst_seed", r->worst_seed);
     json_put_uint(w, "timeouts_us", r->timeouts_us);

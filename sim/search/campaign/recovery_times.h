@@ -6,7 +6,7 @@
 #include "base/common/json_writer.h"
 #include "run/seed/run.h"
 
-/* Each doubling of the time has eight buckets, so a quantile is at most an eighth too low. */
+/* Each doubling of the time has eight buckets, so the median is at most an eighth too low. */
 enum { RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
 
 static inline double recovery_timeouts(uint64_t units) {
@@ -23,12 +23,8 @@ struct recovery_times {
 void recovery_times_add(struct recovery_times *r, uint64_t seed, const struct run_result *result);
 void recovery_times_merge(struct recovery_times *sum, const struct recovery_times *r);
 
-/* The time, in election timeouts, that this percentage of the runs reach or exceed. */
-double recovery_times_of_slowest(const struct recovery_times *r, uint32_t percent);
-/* Returns P if the slowest P % of the runs recover much more slowly than those of the base; 0:
- * there is no such slowdown. */
-uint32_t recovery_times_find_slowdown(const struct recovery_times *r,
-                                      const struct recovery_times *base);
+/* Returns it in election timeouts. */
+double recovery_times_median(const struct recovery_times *r);
 
 /* Writes the member "recovery". */
 void recovery_times_put(struct json_writer *w, const struct recovery_times *r);

@@ -11,6 +11,7 @@
 #ifndef DIFFERENTIAL_H
 #define DIFFERENTIAL_H
 
+#include "benchmark_pair.h"
 #include "search/campaign/campaign.h"
 
 enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
@@ -60,7 +61,7 @@ struct differential {
     size_t count;
     struct compared *rows; /* Owned. */
     struct recovery_times base_recovery;
-    char *slow_scenario; /* The path of the node's slowest recovery; owned, or NULL. */
+    struct benchmark_pair benchmarks[BENCHMARK_COUNT];
 };
 
 /* Returns the place after the last row. C allows no arithmetic on the NULL of an empty comparison. */

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/json_reader.h"
+#include "benchmark_json.h"
 
 static const char *const outcome_names[] = {[BASE_FAILS] = "base_fails",
                                             [BASE_COMPLETES] = "base_completes",
@@ -37,6 +38,7 @@ void differential_put(struct json_writer *w, const struct differential *d) {
     json_put_uint(w, "runs", d->base_runs);
     json_put_uint(w, "affected", d->affected);
     recovery_times_put(w, &d->base_recovery);
+    benchmark_pairs_put(w, d->benchmarks);
     json_begin_array(w, "signatures");
     for (size_t i = 0; i < d->count; i++)
         if (!differential_is_empty(&d->rows[i])) put_row(w, d, &d->rows[i]);
@@ -115,6 +117,7 @@ bool differential_add_json(struct differential *d, const char *member) {
     for (const char *at = json_first_element(rows); at != NULL; at = json_next_element(at))
         if (!add_row(d, at)) return false;
     return recovery_times_add_json(&d->base_recovery, json_member(member, "recovery")) &&
+           benchmark_pairs_add_json(d->benchmarks, json_member(member, "benchmarks")) &&
            add_number(member, "runs", &d->base_runs) &&
            add_number(member, "affected", &d->affected);
 }

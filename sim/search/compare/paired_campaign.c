@@ -143,12 +143,6 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
     struct pass *p = context;
     struct ignored earlier = p->paired->campaign->ignored;
-    const struct recovery_times *batch = &p->result.tally.recovery;
-    if (p->picks == NULL && seed == batch->worst_seed &&
-        batch->worst > p->paired->result.tally.recovery.worst) {
-        p->paired->slowest.seed = seed;
-        p->paired->slowest.ignored = *ignored;
-    }
     while (earlier.count < ignored->count) {
         char signature[FINDING_SIGNATURE_MAX];
         struct text t = text_begin(signature, sizeof signature);
@@ -269,11 +263,7 @@ bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds) {
     struct pass node = {.paired = s};
     uint64_t base_runs = 0;
     bool is_done = run_pass(&node, c) && run_base(s, s->seeds, end, true, &base_runs);
-    struct recovery_times times = s->result.tally.recovery;
-    recovery_times_merge(&times, &node.result.tally.recovery);
-    const bool is_slower =
-        recovery_times_find_slowdown(&times, &s->differential.base_recovery) != 0;
-    if (is_done && (count(s) || is_slower || s->base_seeds > 0)) {
+    if (is_done && (count(s) || s->base_seeds > 0)) {
         is_done = run_base(s, s->base_seeds, end, false, &base_runs);
         s->base_seeds = end;
     }

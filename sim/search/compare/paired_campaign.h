@@ -2,9 +2,8 @@
  *
  * A run continues past every finding that it can ignore, so a seed may have several. While the
  * builds agree, the base runs only the seeds in which the node has a finding, and a sample of the
- * others, which shows if the change has fixed a frequent bug. After the first difference, or once
- * the node seems to recover more slowly, it runs all seeds, so that the counts of the two builds
- * can be compared. */
+ * others, which shows if the change has fixed a frequent bug. After the first difference it runs
+ * all seeds, so that the counts of the two builds can be compared. */
 #ifndef PAIRED_CAMPAIGN_H
 #define PAIRED_CAMPAIGN_H
 
@@ -39,12 +38,6 @@ struct paired_campaign {
     struct occurrences of_node, of_base;
     uint64_t seeds;      /* The number of seeds that both builds are done with. */
     uint64_t base_seeds; /* The base has run all of the first `base_seeds` seeds. */
-    /* The seed with the node's slowest recovery so far, and the signatures that its run has
-     * ignored. */
-    struct {
-        uint64_t seed;
-        struct ignored ignored;
-    } slowest;
 };
 
 /* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.

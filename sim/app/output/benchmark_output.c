@@ -1,0 +1,105 @@
+/* benchmark_output.c - prints the tables of the recovery benchmarks, and words their warnings. */
+#include "benchmark_output.h"
+
+#include <inttypes.h>
+
+#include "output.h"
+
+enum { NAME_WIDTH = 18, FIGURE_WIDTH = 10 };
+
+static const struct {
+    const char *heading, *unit;
+} figure_words[] = {[FIGURE_TIME] = {"time (ms)", "ms of virtual time"},
+                    [FIGURE_PACKETS] = {"packets", "packets"},
+                    [FIGURE_BYTES] = {"bytes", "bytes of packets"},
+                    [FIGURE_SYNCS] = {"syncs", "syncs"},
+                    [FIGURE_DISK] = {"disk bytes", "bytes of disk space"}};
+
+static uint64_t shown_mean(const struct benchmark_figures *f, enum figure figure) {
+    return figure == FIGURE_TIME ? (f->means[figure] + 500) / 1000 : f->means[figure];
+}
+
+/* ---- tables ---- */
+
+static void print_heading(FILE *out) {
+    fprintf(out, "%-*s  runs", NAME_WIDTH, "recovery benchmark");
+    for (int i = 0; i < FIGURE_COUNT; i++)
+        fprintf(out, " %*s", FIGURE_WIDTH, figure_words[i].heading);
+    fputc('\n', out);
+}
+
+static void print_row(FILE *out, const char *name, const struct benchmark_figures *f) {
+    fprintf(out, "  %-*s%4" PRIu64, NAME_WIDTH, name, f->runs);
+    for (enum figure i = 0; i < FIGURE_COUNT; i++)
+        fprintf(out, " %*" PRIu64, FIGURE_WIDTH, shown_mean(f, i));
+    if (f->unrecovered > 0) fprintf(out, "  (%" PRIu64 " did not recover)", f->unrecovered);
+    fputc('\n', out);
+}
+
+static void print_skipped(FILE *out, const char *name, const char *needs) {
+    fprintf(out, "  %-*s", NAME_WIDTH, name);
+    output_line(out, "needs ", needs);
+}
+
+void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]) {
+    print_heading(out);
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
+        const struct benchmark_figures figures = benchmark_figures(&benchmarks[i]);
+        if (figures.runs > 0) print_row(out, benchmark_texts[i].name, &figures);
+        else print_skipped(out, benchmark_texts[i].name, benchmarks[i].needs);
+    }
+}
+
+void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
+    size_t printed = 0;
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
+        if (benchmark_pair_is_empty(&pairs[i])) continue;
+        if (printed++ == 0) {
+            fputc('\n', out);
+            print_heading(out);
+        }
+        if (pairs[i].needs != NULL) {
+            print_skipped(out, benchmark_texts[i].name, pairs[i].needs);
+        } else {
+            print_row(out, benchmark_texts[i].name, &pairs[i].node);
+            print_row(out, "  base", &pairs[i].base);
+        }
+    }
+}
+
+/* ---- the verdict ---- */
+
+void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
+    size_t count = 0, worse = 0, skipped = 0;
+    for (const struct benchmark_pair *p = pairs; p < pairs + BENCHMARK_COUNT; p++) {
+        count += !benchmark_pair_is_empty(p);
+        worse += p->is_worse;
+        skipped += p->needs != NULL;
+    }
+    fputs("recovery benchmarks: ", out);
+    if (count == 0)
+        fprintf(out, "not run; they follow a complete campaign of at least %d seeds",
+                CAMPAIGN_SEEDS_PER_BENCHMARK_SEED);
+    else fprintf(out, "%zu compared, %zu worse", count - skipped, worse);
+    if (skipped > 0) fprintf(out, ", %zu skipped", skipped);
+    fputc('\n', out);
+}
+
+void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
+                                 enum exit_code code, struct verdict *v) {
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
+        const struct benchmark_pair *p = &pairs[i];
+        if (!p->is_worse) continue;
+        char details[OUTPUT_COMMAND_MAX];
+        struct text t = text_begin(details, sizeof details);
+        if (p->node.unrecovered > 0)
+            text_add(&t, "; %" PRIu64 " of %" PRIu64 " runs did not recover", p->node.unrecovered,
+                     p->node.runs);
+        if (p->again != NULL) text_add(&t, "; replay the worst run: %s", p->again);
+        verdict_add(v, code, "slow-recovery",
+                    "the recovery benchmark %s takes %" PRIu64 " %s, against %" PRIu64
+                    " in the base%s",
+                    benchmark_texts[i].name, shown_mean(&p->node, p->figure),
+                    figure_words[p->figure].unit, shown_mean(&p->base, p->figure), details);
+    }
+}

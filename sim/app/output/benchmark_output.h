@@ -1,0 +1,20 @@
+/* benchmark_output.h - the figures of the recovery benchmarks, for people. */
+#ifndef BENCHMARK_OUTPUT_H
+#define BENCHMARK_OUTPUT_H
+
+#include <stdio.h>
+
+#include "search/campaign/verdict.h"
+#include "search/compare/benchmark_pair.h"
+
+/* Each prints a table: that of one build, or that of both. */
+void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]);
+void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
+
+/* Prints a line that says how many are worse, and how many were not compared. */
+void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
+/* Adds a notice with that code for each benchmark that has become worse. */
+void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
+                                 enum exit_code code, struct verdict *v);
+
+#endif

@@ -1,0 +1,159 @@
+/* benchmark.c - plays the seeds of the benchmarks in a pool of workers, and counts what each run uses. */
+#include "benchmark.h"
+
+#include <stdio.h>
+
+#include "base/common/setting.h"
+#include "base/os/interrupt.h"
+#include "node/catalog/needs.h"
+#include "run/scenario/requirement.h"
+#include "search/campaign/worker_pool.h"
+
+struct benchmark_timing benchmark_timing(const struct node_impl *impl) {
+    struct cluster_config config = setting_defaults().config;
+    needs_scale(impl, &config);
+    return (struct benchmark_timing){config.election_us_min, config.election_us_max,
+                                     config.heartbeat_us};
+}
+
+struct series {
+    const struct campaign *campaign;
+    struct benchmark *benchmarks;
+};
+
+/* ---- a worker ---- */
+
+struct task {
+    struct observer observer; /* It is the first member, so that count_action() finds the task. */
+    size_t index;
+    struct benchmark_run run;
+    char needs[BENCHMARK_NEEDS_SIZE]; /* If it is not empty, the run does not count. */
+    bool is_impossible;
+};
+
+static void rule_out(struct task *t, const char *needs) {
+    snprintf(t->needs, sizeof t->needs, "%s", needs);
+    t->is_impossible = true;
+}
+
+static void count_action(struct observer *self, const struct cluster *c,
+                         const struct performed *p) {
+    uint64_t *figures = ((struct task *)self)->run.figures;
+    (void)c;
+    figures[FIGURE_SYNCS] += p->action->type == ACTION_SYNC;
+    if (p->packet == NULL) return;
+    figures[FIGURE_PACKETS]++;
+    figures[FIGURE_BYTES] += p->packet->whole_size;
+}
+
+static uint64_t disk_bytes(const struct cluster *c) {
+    uint64_t bytes = 0;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        const struct files *files = c->disk_driver->files(c, id);
+        bytes += files != NULL ? (uint64_t)FILES_SECTOR * files_sector_count(files, NULL)
+                               : c->disks[id].entry_count * sizeof(struct node_entry);
+    }
+    return bytes;
+}
+
+static void measure(struct task *t, struct simulator *s, const struct scenario *scenario) {
+    enum { EVENTS_MAX = 200 * 1000 }; /* In a message storm, the time limit may never come. */
+    static struct player player;
+    static struct play_result played;
+    const struct play_options options = {.seed = t->run.seed, .events_max = EVENTS_MAX};
+    scenario_play_begin(&player, s, scenario, &options, &played);
+    scenario_play_to(&player,
+                     (size_t)(scenario_find(scenario, FORM_SETUP_END) - scenario->statements));
+    const char *needs = requirement_of_setup(scenario, &played);
+    if (needs != NULL) {
+        snprintf(t->needs, sizeof t->needs, "%s", needs);
+        return;
+    }
+    const uint64_t from_us = played.clock_us;
+    t->observer.observe = count_action;
+    s->cluster->observer = &t->observer;
+    scenario_play_to(&player, scenario->statement_count);
+    s->cluster->observer = NULL;
+    t->run.figures[FIGURE_DISK] = disk_bytes(s->cluster);
+    t->run.has_recovered = played.outcome == PLAY_PASSED;
+    if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played.clock_us - from_us;
+}
+
+static void run_task(void *context, void *state) {
+    static struct simulator s;
+    const struct campaign *c = ((const struct series *)context)->campaign;
+    struct task *t = state;
+    struct scenario scenario;
+    if (s.cluster == NULL) supervisor_simulator_new(&s, c->impl, CHECK_ALL, NULL);
+    subprocess_set_quiet(true);
+    subprocess_beat();
+    if (!benchmark_scenario(c, t->index, t->run.seed, &scenario)) {
+        rule_out(t, "other settings");
+        return;
+    }
+    const char *missing =
+        requirement_missing(&scenario, &(struct subject){.impl = c->impl, .must_be_tested = true});
+    if (missing != NULL) rule_out(t, missing);
+    else measure(t, &s, &scenario);
+    checks_stop_machines(s.checks); /* The parent kills this process after its last run. */
+    scenario_free(&scenario);
+}
+
+/* ---- the parent ---- */
+
+static bool next_task(void *context, void *state) {
+    const struct series *s = context;
+    struct task *t = state;
+    for (; t->index < BENCHMARK_COUNT; t->index++) {
+        struct benchmark *b = &s->benchmarks[t->index];
+        if (b->is_impossible || b->seeds >= b->seeds_wanted) continue;
+        t->run.seed = ++b->seeds;
+        t->run.figures[FIGURE_TIME] =
+            BENCHMARK_LIMIT_TIMEOUTS * benchmark_timing(s->campaign->impl).election_us_min;
+        return true;
+    }
+    return false;
+}
+
+/* A run that crashes has not recovered. Hangs take too long to be repeated with each seed. */
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    (void)context;
+    if (worker->state == SUBPROCESS_HUNG) rule_out(state, "a node that does not hang");
+    return false;
+}
+
+static bool merge_task(void *context, const void *state) {
+    const struct task *t = state;
+    struct benchmark *b = &((const struct series *)context)->benchmarks[t->index];
+    if (b->is_impossible) return true;
+    if (t->needs[0] == 0) b->runs[b->run_count++] = t->run;
+    else snprintf(b->needs, sizeof b->needs, "%.*s", BENCHMARK_NEEDS_SIZE - 1, t->needs);
+    b->is_impossible = t->is_impossible;
+    if (b->is_impossible) b->run_count = 0;
+    return true;
+}
+
+bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]) {
+    assert(benchmark_texts[BENCHMARK_COUNT].name == NULL);
+    const struct worker_pool pool = {.workers = c->workers,
+                                     .tasks_max = 2 * c->workers,
+                                     .hang_seconds = c->hang_seconds,
+                                     .state_size = sizeof(struct task),
+                                     .context = &(struct series){c, benchmarks},
+                                     .next = next_task,
+                                     .run = run_task,
+                                     .crashed = record_crash,
+                                     .merge = merge_task};
+    return worker_pool_run(&pool) && !interrupt_signal;
+}
+
+struct benchmark_figures benchmark_figures(const struct benchmark *b) {
+    struct benchmark_figures f = {.runs = b->run_count};
+    for (const struct benchmark_run *run = b->runs; run < b->runs + b->run_count; run++) {
+        f.unrecovered += !run->has_recovered;
+        for (int i = 0; i < FIGURE_COUNT; i++) f.means[i] += run->figures[i];
+    }
+    for (int i = 0; i < FIGURE_COUNT && f.runs > 0; i++)
+        f.means[i] = (f.means[i] + f.runs / 2) / f.runs;
+    return f;
+}

@@ -1,0 +1,49 @@
+/* benchmark.h - measures what the recovery benchmarks (benchmark_scenario.h) cost one build. The figures are
+ * those of the simulation, so they are the same on every machine. */
+#ifndef BENCHMARK_H
+#define BENCHMARK_H
+
+#include "benchmark_scenario.h"
+
+enum figure {
+    FIGURE_TIME,    /* In microseconds. A run that never recovers counts at its limit. */
+    FIGURE_PACKETS, /* Those that have arrived or were lost. */
+    FIGURE_BYTES,   /* The size of those packets. */
+    FIGURE_SYNCS,
+    FIGURE_DISK, /* The bytes on all disks at the end. */
+    FIGURE_COUNT
+};
+
+enum { BENCHMARK_SEEDS_MAX = 32, BENCHMARK_NEEDS_SIZE = 80 };
+
+struct benchmark_run {
+    uint64_t seed, figures[FIGURE_COUNT];
+    bool has_recovered;
+};
+
+/* The runs of one benchmark. It is all zeros at first. */
+struct benchmark {
+    uint32_t seeds_wanted; /* The caller raises it, up to BENCHMARK_SEEDS_MAX. */
+    uint32_t seeds;        /* The seeds from 1 up to this one have run. */
+    uint32_t run_count;    /* Those of them that got through the set-up. */
+    struct benchmark_run runs[BENCHMARK_SEEDS_MAX];
+    char needs[BENCHMARK_NEEDS_SIZE]; /* Why a seed has no run. It completes "needs ...". */
+    bool is_impossible;               /* No further seed will run. */
+};
+
+/* The means of such runs. */
+struct benchmark_figures {
+    uint64_t runs, unrecovered, means[FIGURE_COUNT];
+};
+
+/* Runs the wanted seeds that have not run yet. Returns false after Ctrl-C, or with os_error set. */
+bool benchmarks_run(const struct campaign *c, struct benchmark benchmarks[BENCHMARK_COUNT]);
+struct benchmark_figures benchmark_figures(const struct benchmark *b);
+
+/* The timeouts with which a node runs the benchmarks. */
+struct benchmark_timing {
+    uint64_t election_us_min, election_us_max, heartbeat_us;
+};
+struct benchmark_timing benchmark_timing(const struct node_impl *impl);
+
+#endif

@@ -1,0 +1,12 @@
+/* benchmark_json.h - the member "benchmarks" of a comparison. Each benchmark belongs to one shard. */
+#ifndef BENCHMARK_JSON_H
+#define BENCHMARK_JSON_H
+
+#include "base/common/json_writer.h"
+#include "benchmark_pair.h"
+
+void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
+/* Adds what such a member holds; it may be NULL. Returns false if it is malformed. */
+bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT], const char *member);
+
+#endif

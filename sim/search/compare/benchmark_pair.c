@@ -1,0 +1,141 @@
+/* benchmark_pair.c - a figure is worse if its mean has doubled, by an amount that matters, and not by chance. */
+#include "benchmark_pair.h"
+
+#include <string.h>
+
+#include "search/campaign/exit_code.h"
+
+struct build {
+    struct benchmark_timing timing;
+    struct benchmark benchmarks[BENCHMARK_COUNT];
+};
+
+struct builds {
+    struct build node, base;
+};
+
+/* ---- one figure ---- */
+
+static double larger(double a, double b) { return a > b ? a : b; }
+
+/* Returns the largest factor by which a timeout of `a` exceeds that of `b`, and at least 1. */
+static double timeout_factor(const struct benchmark_timing *a, const struct benchmark_timing *b) {
+    const double election = larger((double)a->election_us_min / (double)b->election_us_min,
+                                   (double)a->election_us_max / (double)b->election_us_max);
+    return larger(1, larger(election, (double)a->heartbeat_us / (double)b->heartbeat_us));
+}
+
+/* Returns the factor that other declared timeouts explain. Longer ones make a run take longer, and shorter
+ * ones put more heartbeats into that time. */
+static double explained_factor(const struct builds *b, enum figure figure) {
+    const double longer = timeout_factor(&b->node.timing, &b->base.timing);
+    return figure == FIGURE_TIME ? longer
+                                 : longer * timeout_factor(&b->base.timing, &b->node.timing);
+}
+
+/* Returns the smallest increase that matters. One more election or a few heartbeats cost less. */
+static double increase_min(const struct builds *b, enum figure figure) {
+    static const double counts[FIGURE_COUNT] = {
+        [FIGURE_PACKETS] = 100, [FIGURE_BYTES] = 16000, [FIGURE_SYNCS] = 50, [FIGURE_DISK] = 8000};
+    return figure == FIGURE_TIME ? (double)b->node.timing.election_us_max : counts[figure];
+}
+
+struct estimate {
+    double mean, variance; /* The variance is that of the mean. */
+};
+
+/* REQUIRES: the benchmark has a run. */
+static struct estimate estimate(const struct benchmark *b, enum figure figure, double factor) {
+    const double count = b->run_count;
+    struct estimate e = {.mean = factor * (double)benchmark_figures(b).means[figure]};
+    for (uint32_t i = 0; i < b->run_count && b->run_count > 1; i++) {
+        const double deviation = factor * (double)b->runs[i].figures[figure] - e.mean;
+        e.variance += deviation * deviation / (count * (count - 1));
+    }
+    return e;
+}
+
+enum change { CHANGE_NONE, CHANGE_SUSPECTED, CHANGE_WORSE };
+
+/* Half of the increase is enough for a suspicion. Welch's test keeps a rare old stall, which dominates the mean
+ * of whichever build meets it, from counting as a change. */
+static enum change compare_figure(const struct builds *b, size_t index, enum figure figure) {
+    const double deviations_min = 3.5;
+    const struct estimate node = estimate(&b->node.benchmarks[index], figure, 1);
+    const struct estimate base =
+        estimate(&b->base.benchmarks[index], figure, explained_factor(b, figure));
+    const double increase = node.mean - base.mean,
+                 needed = larger(base.mean, increase_min(b, figure));
+    if (2 * increase < needed) return CHANGE_NONE;
+    const bool is_significant =
+        increase * increase > deviations_min * deviations_min * (node.variance + base.variance);
+    return increase > needed && is_significant ? CHANGE_WORSE : CHANGE_SUSPECTED;
+}
+
+/* ---- one benchmark ---- */
+
+static bool is_set_up(const struct benchmark *b) { return b->run_count > b->seeds / 4; }
+
+static bool is_suspicious(const struct builds *b, size_t index) {
+    const bool has_node = is_set_up(&b->node.benchmarks[index]);
+    if (has_node != is_set_up(&b->base.benchmarks[index])) return true;
+    for (enum figure figure = 0; figure < FIGURE_COUNT && has_node; figure++)
+        if (compare_figure(b, index, figure) != CHANGE_NONE) return true;
+    return false;
+}
+
+/* Returns false if the benchmark has had that many seeds, or all that it can have. */
+static bool want_seeds(struct builds *b, size_t index, uint64_t seeds) {
+    struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
+    if (node->is_impossible || base->is_impossible) return false;
+    node->seeds_wanted = base->seeds_wanted =
+        seeds < BENCHMARK_SEEDS_MAX ? (uint32_t)seeds : BENCHMARK_SEEDS_MAX;
+    return node->seeds_wanted > node->seeds;
+}
+
+static uint64_t worst_seed(const struct benchmark *b, enum figure figure) {
+    const struct benchmark_run *worst = b->runs;
+    for (const struct benchmark_run *run = b->runs; run < b->runs + b->run_count; run++)
+        if (run->figures[figure] > worst->figures[figure]) worst = run;
+    return worst->seed;
+}
+
+static void conclude(const struct builds *b, size_t index, struct benchmark_pair *out) {
+    const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
+    *out =
+        (struct benchmark_pair){.node = benchmark_figures(node), .base = benchmark_figures(base)};
+    if (!is_set_up(node) || !is_set_up(base)) {
+        out->needs = exit_if_null(strdup(is_set_up(node) ? base->needs : node->needs));
+        return;
+    }
+    for (enum figure figure = 0; figure < FIGURE_COUNT && !out->is_worse; figure++) {
+        if (compare_figure(b, index, figure) != CHANGE_WORSE) continue;
+        out->is_worse = true;
+        out->figure = figure;
+        out->seed = worst_seed(node, figure);
+    }
+}
+
+/* ---- all of them ---- */
+
+bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                         struct benchmark_pair out[BENCHMARK_COUNT]) {
+    struct builds b = {.node.timing = benchmark_timing(node->impl),
+                       .base.timing = benchmark_timing(base->impl)};
+    const uint64_t of_all_shards =
+        seeds == campaign_seeds(node) ? node->last - node->first + 1 : seeds * node->shards;
+    bool has_more = false;
+    for (size_t i = node->shard - 1; i < BENCHMARK_COUNT; i += node->shards)
+        has_more |= want_seeds(&b, i, of_all_shards / CAMPAIGN_SEEDS_PER_BENCHMARK_SEED);
+    while (has_more) {
+        if (!benchmarks_run(node, b.node.benchmarks) || !benchmarks_run(base, b.base.benchmarks))
+            return false;
+        has_more = false;
+        for (size_t i = 0; i < BENCHMARK_COUNT; i++)
+            if (is_suspicious(&b, i))
+                has_more |= want_seeds(&b, i, 2 * (uint64_t)b.node.benchmarks[i].seeds);
+    }
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++)
+        if (b.node.benchmarks[i].seeds > 0) conclude(&b, i, &out[i]);
+    return true;
+}

@@ -1,0 +1,32 @@
+/* benchmark_pair.h - runs the recovery benchmarks on a node and on its base, and decides which have become worse.
+ *
+ * Each benchmark begins with a few seeds, in proportion to those of the campaign. Their number doubles while
+ * any figure of the node looks worse, so only a suspicious benchmark costs much. */
+#ifndef BENCHMARK_PAIR_H
+#define BENCHMARK_PAIR_H
+
+#include "benchmark.h"
+
+/* The benchmarks begin with one seed for so many of the campaign. A shorter campaign runs none. */
+enum { CAMPAIGN_SEEDS_PER_BENCHMARK_SEED = 200 };
+
+/* It is all zeros if the benchmark has not run. */
+struct benchmark_pair {
+    struct benchmark_figures node, base;
+    char *needs; /* Why it was skipped; owned, or NULL. */
+    bool is_worse;
+    enum figure figure; /* The first one that is worse. */
+    uint64_t seed;      /* The node's worst seed by that figure. */
+    char *again;        /* The command that replays it; owned, or NULL. */
+};
+
+static inline bool benchmark_pair_is_empty(const struct benchmark_pair *p) {
+    return p->needs == NULL && p->node.runs == 0;
+}
+
+/* Runs the benchmarks of the campaign's shard, which has run that many seeds. Returns false after Ctrl-C, or
+ * with os_error set. */
+bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                         struct benchmark_pair out[BENCHMARK_COUNT]);
+
+#endif
