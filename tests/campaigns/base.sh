@@ -44,9 +44,15 @@ compare 1 "finding.scenario == \"$scenario\" and summary.failures == $failures" 
 exits 1 run --node ./old.so --steps 300 --nodes 3 --seeds 1..30 --keep-going --no-shrink --format json
 search 30 "[.signature] == $new and (.seed | IN($(query 'findings | map(.seed)')[]))" --node ./other.so --steps 300 --nodes 3
 compare 0 "($(with undecided) | map(.signature) == $new and .[0].base_completes + .[0].base_deviates == 1) and findings == [] and
-    (records(\"warning\") | any(.kind == \"undecided-finding\" and (.text | endswith(\".scn\"))))" other old --seed "$seed"
+    summary.known == 0" other old --seed "$seed"
+cp out undecided.json
 exits 0 replay raftsim-out/*.scn
-compare 3 'records("error")[0].kind == "undecided-finding"' other old --seed "$seed" --warnings-as-errors
+# It deserves a warning only if the base can follow that scenario.
+jq -c '(.base.signatures[]? | select(.status == "undecided")) += {base_completes: 1, base_deviates: 0}' undecided.json >completes.json
+jq -c '(.base.signatures[]? | select(.status == "undecided")) += {base_completes: 0, base_deviates: 1}' undecided.json >deviates.json
+expect_json 0 'records("warning") | any(.kind == "undecided-finding" and (.text | endswith(".scn")))' merge completes.json
+expect_json 3 'records("error")[0].kind == "undecided-finding"' merge completes.json --warnings-as-errors
+expect 0 "0 passed, 0 failed, 1 undecided" merge deviates.json --warnings-as-errors
 
 # ---- variations ----
 
@@ -69,7 +75,7 @@ command_exits 1 env GITHUB_STEP_SUMMARY=summary.md "$raftsim" "$@" --github --ju
 prints "::error title=violation leader-completeness" "base ./old.so, 60 seeds; signatures: "
 matches out '^new  +node +base +seed$'
 lacks out "old   "
-prints "old (-v lists them)" ", warm-up 0"
+prints "old (-v lists them)"
 matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0  [0-9]+$'
 has summary.md "### Comparison with the base"
 matches summary.md '^old  +node +base +seed$'
@@ -80,10 +86,6 @@ has run.xml '<skipped message="old finding in '
 expect 0 "old   " run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40 -v
 exits 0 run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40
 [ "$(wc -l <out)" -le 10 ] || fail "a green job prints $(wc -l <out) lines"
-
-# Seed 150 is PROFILE_WARM_UP_FIRST. It has a warm-up only without a base.
-exits 0 run --node ./correct.so --seed 150 --profile calm --nodes 3 --format json
-expect_json 0 "summary.steps < $(query summary.steps) / 2" run --node ./correct.so --base ./correct.so --seed 150 --profile calm --nodes 3
 
 # ---- shards ----
 

@@ -1,5 +1,5 @@
 #!/bin/sh
-# base_budget.sh RAFTSIM - `run --base` gives up on runs that do not shrink, and stops examining signatures when its budget is spent.
+# base_budget.sh RAFTSIM - `run --base` gives up on runs that do not shrink, and stops examining signatures when their budget is spent.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -16,12 +16,20 @@ while read -r _ <&3; do printf '%s\n' '{"call":"panic","kind":"old","text":"an o
 END
 chmod +x base.sh
 
+# The last seed stalls, so its turn comes when the panics have spent their budget.
+exits 1 run --node ./node.so --nodes 1 --steps 2000 --profile calm --seed 40 --no-shrink
+STALLING_SEED=$(head -n 1 starts)
+export STALLING_SEED
+rm starts
+
 expect_json 0 'summary.runs == 40' run --node ./node.so --base ./base.sh --nodes 1 --steps 2000 --profile calm --seeds 1..40 -j 1
 holds 'summary.base.signatures | map(select(.only_node > 0)) | length == 40 and all(.status == "undecided")'
+holds 'summary.base.signatures | any(.kind == "stalled" and .again != null)'
 examined=$(query 'summary.base.signatures | map(.base_untested) | add')
 # Without giving up, one or two runs would use the whole budget.
 [ "$examined" -ge 4 ] || fail "only $examined signatures were examined, so shrinking has not given up on them"
 [ "$examined" -le 30 ] || fail "$examined signatures were examined, which exceeds the budget"
 # An examination consists of 16 replays and a few repetitions.
-[ "$(wc -l <starts)" -le $((40 + 35 * examined)) ] || fail "$examined examinations took $(wc -l <starts) runs"
+runs=$(grep -cvx "$STALLING_SEED" starts)
+[ "$runs" -le $((40 + 35 * examined)) ] || fail "$examined examinations took $runs runs"
 finish

@@ -40,10 +40,10 @@ bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed,
     char text[TEXT_SIZE];
     struct scenario_errors errors;
     struct text t = text_begin(text, sizeof text);
-    const char *title = benchmark_texts[index].text, *body = strchr(title, '\n') + 1;
-    text_add(&t, "%.*sseed %" PRIu64 "\ncheck panic\n", (int)(body - title), title, seed);
+    const char *title = benchmark_texts[index].text, *assumes = strchr(title, '\n') + 1;
+    text_add(&t, "%.*sseed %" PRIu64 "\ncheck panic\n", (int)(assumes - title), title, seed);
     add_settings(c, &t);
-    text_add(&t, "%s", body);
+    text_add(&t, "%s", strchr(assumes, '\n') + 1);
     if (t.is_cut || !scenario_parse(text, t.length, out, &errors)) return false;
     stretch_waits(out, seed);
     return true;

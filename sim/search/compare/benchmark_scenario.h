@@ -1,7 +1,8 @@
 /* benchmark_scenario.h - the scenario of a recovery benchmark, for one node and one seed.
  *
  * Each benchmark is a file in scenarios/recovery, which the build embeds. Its first line is its title.
- * Its set-up builds the state that matters, and all that follows `end setup` is measured. */
+ * The second is `assumes`, so that a replay of the file fails no slow node; a benchmark omits that line.
+ * The set-up builds the state that matters, and all that follows `end setup` is measured. */
 #ifndef BENCHMARK_SCENARIO_H
 #define BENCHMARK_SCENARIO_H
 

@@ -1,4 +1,5 @@
-/* hashes.c - a node that panics after many commands, with their hash as the signature. */
+/* hashes.c - a node that panics after many commands, with their hash as the signature. If its seed is
+ * $STALLING_SEED, it stalls instead. */
 #include <raftsim/host.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -6,14 +7,17 @@
 struct node {
     struct host *host;
     unsigned count, hash;
+    bool stalls;
 };
 
 static void *start(struct host *host, const struct host_config *config) {
     struct node *n = malloc(sizeof *n);
     FILE *starts = fopen("starts", "a");
-    fputs("\n", starts);
+    const char *stalling = getenv("STALLING_SEED");
+    fprintf(starts, "%llu\n", (unsigned long long)config->seed);
     fclose(starts);
-    *n = (struct node){.host = host};
+    *n = (struct node){.host = host,
+                       .stalls = stalling && strtoull(stalling, NULL, 10) == config->seed};
     return n;
 }
 
@@ -24,7 +28,7 @@ static void propose(void *node, uint64_t request, const void *command, size_t si
     struct node *n = node;
     for (size_t i = 0; i < size; i++) n->hash = 31 * n->hash + ((const char *)command)[i];
     n->host->reply(n->host, request, HOST_REFUSED, 0);
-    if (++n->count < 600) return;
+    if (++n->count < 600 || n->stalls) return;
     char kind[] = "aaaaaa";
     for (char *c = kind; *c != 0; c++, n->hash /= 26) *c += n->hash % 26;
     n->host->panic(n->host, kind, "too many commands");

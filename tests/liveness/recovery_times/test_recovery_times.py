@@ -1,4 +1,4 @@
-"""Recovery times are reported for one campaign, and compared between two builds."""
+"""Recovery times are reported for one campaign."""
 
 import re
 from pathlib import Path
@@ -6,7 +6,6 @@ from pathlib import Path
 import pytest
 
 CORE = "run --node hosted:raft --steps 200"
-SLOWER = "run --node ./slow.so --base ./usual.so --seeds 1..200 --steps 200"
 
 
 def write_shards(sim, command):
@@ -43,25 +42,11 @@ def test_a_run_that_fails_has_not_recovered(sim):
     assert sim.json(f"run --node hosted:P01 --seed {seed} --no-shrink", 1).summary.get("recovery") is None
 
 
-def test_a_slower_build_gets_a_warning_with_a_scenario(sim):
-    result = sim.run(SLOWER)
-    assert "base ./usual.so, 200 seeds" in result.text
-    assert re.search(r"(?m)^warning: recovery has become much slower: 50 % of the runs need at least [\d.]+ election timeouts, "
-                     r"against [\d.]+ in the base; .*; see .*\.scn$", result.out)
-    sim.run("replay raftsim-out/*-slow-recovery.scn")
+@pytest.mark.parametrize("level", [0, 1, 2])
+def test_the_delays_of_a_slow_client_do_not_count(sim, level):
+    options = f"--level {level} --profile calm --nodes 3 --set client=3s --seeds 1..40"
+    assert sim.json(f"{CORE} {options}").summary["recovery"]["median"] < 1
 
 
-def test_the_warning_can_be_an_error(sim):
-    assert [error["kind"] for error in sim.json(f"{SLOWER} --warnings-as-errors", 3).records("error")] == ["slow-recovery"]
-
-
-def test_a_merge_has_the_warning(sim):
-    write_shards(sim, SLOWER)
-    assert "recovery has become much slower" in sim.run("merge 1.json 2.json").text
-
-
-@pytest.mark.parametrize("node, base", [("usual", "slow"), ("shorter", "usual"), ("longer", "usual"),
-                                        *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("usual", "shorter", "longer"))])
-def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    result = sim.json(f"run --node ./{node}.so --base ./{base}.so --seeds 1..200 --steps 200")
-    assert "slow-recovery" not in [warning["kind"] for warning in result.records("warning")]
+def test_the_time_in_which_a_leader_refuses_commands_counts(sim):
+    assert sim.json("run --node ./slow_leader.so --profile calm --nodes 3 --steps 20 --seeds 1..40").summary["recovery"]["median"] > 10

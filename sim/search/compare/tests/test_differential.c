@@ -2,6 +2,7 @@
 #include "search/compare/differential.h"
 
 #include <criterion/criterion.h>
+#include <stdio.h>
 
 #include "node/catalog/nodes.h"
 
@@ -58,17 +59,46 @@ Test(differential, a_frequent_signature_that_the_base_lacks_is_new_once_it_is_co
     cr_expect_eq(status(moved, seeds(0, 11, 0)), DIFF_UNDECIDED);
     cr_expect_eq(status(moved, with(seeds(0, 11, 0), BASE_DEVIATES, 1)), DIFF_NEW);
     cr_expect_eq(status(moved, with(seeds(0, 11, 0), BASE_FAILS, 1)), DIFF_NEW);
-    cr_expect_eq(status(moved, with(seeds(0, 10, 0), BASE_DEVIATES, 1)), DIFF_UNDECIDED);
+    cr_expect_eq(status(moved, with(seeds(0, 9, 0), BASE_DEVIATES, 1)), DIFF_UNDECIDED);
 }
 
 Test(differential, a_signature_of_the_base_is_examined_only_if_it_has_gained_seeds) {
     cr_expect_eq(status(moved, seeds(2, 40, 30)), DIFF_OLD);
     cr_expect_eq(status(moved, seeds(0, 3, 1)), DIFF_OLD);
-    cr_expect_eq(status(moved, seeds(2, 90, 30)), DIFF_UNDECIDED);
-    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_FAILS, 2)), DIFF_OLD);
-    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_COMPLETES, 2)), DIFF_NEW);
+    cr_expect_eq(status(moved, seeds(50, 90, 30)), DIFF_UNDECIDED);
+    cr_expect_eq(status(moved, with(seeds(50, 90, 30), BASE_FAILS, 2)), DIFF_OLD);
+    cr_expect_eq(status(moved, with(seeds(50, 90, 30), BASE_COMPLETES, 2)), DIFF_NEW);
     cr_expect_eq(status(in_place, seeds(40, 2, 2)), DIFF_OLD);
     cr_expect_eq(status(in_place, with(seeds(40, 2, 0), BASE_COMPLETES, 1)), DIFF_NEW);
+}
+
+Test(differential, a_significant_excess_of_an_old_signature_is_new) {
+    cr_expect_eq(status(moved, with(seeds(0, 17, 2), BASE_UNTESTED, 1)), DIFF_NEW);
+    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_FAILS, 1)), DIFF_NEW);
+    cr_expect_eq(status(moved, with(seeds(0, 12, 2), BASE_UNTESTED, 1)), DIFF_OLD);
+    cr_expect_eq(status(moved, with(seeds(0, 300, 200), BASE_FAILS, 1)), DIFF_OLD);
+}
+
+Test(differential, a_fix_that_uncovers_an_old_bug_is_no_excess) {
+    struct compared row = with(seeds(2, 90, 0), BASE_FAILS, 1);
+    row.hidden = 90;
+    cr_expect_eq(status(moved, row), DIFF_OLD);
+}
+
+static bool is_suspicious(struct compared others, struct compared row, const char *signature) {
+    struct compared rows[] = {row, others};
+    snprintf(rows[0].signature, sizeof rows[0].signature, "%s", signature);
+    return differential_is_suspicious(&(struct differential){.count = 2, .rows = rows}, &rows[0]);
+}
+
+Test(differential, after_a_change_of_the_timing_a_few_seeds_deserve_no_warning) {
+    const char *safety = "commit-quorum/too-few-copies@deleted";
+    const char *speed = "progress/catch-up-waits-for-heartbeats";
+    cr_expect(is_suspicious(in_place, seeds(0, 1, 0), speed));
+    cr_expect(is_suspicious(moved, seeds(0, 5, 0), speed));
+    cr_expect(is_suspicious(moved, with(seeds(0, 1, 0), BASE_COMPLETES, 1), safety));
+    cr_expect_not(is_suspicious(moved, with(seeds(0, 1, 0), BASE_COMPLETES, 1), speed));
+    cr_expect_not(is_suspicious(moved, with(seeds(0, 4, 0), BASE_DEVIATES, 4), safety));
 }
 
 Test(differential, a_signature_is_fixed_only_if_chance_cannot_have_removed_it) {
@@ -93,7 +123,7 @@ Test(differential, confidence_is_high_once_the_seeds_could_prove_a_signature_new
     cr_expect_eq(confidence(false, moved, seeds(0, 2, 0)), CONFIDENCE_HIGH);
     cr_expect_eq(confidence(true, moved, seeds(0, 11, 0)), CONFIDENCE_CERTAIN);
     cr_expect_eq(confidence(false, in_place, seeds(1, 1, 0)), CONFIDENCE_LOW);
-    cr_expect_eq(confidence(true, moved, seeds(2, 90, 30)), CONFIDENCE_HIGH);
+    cr_expect_eq(confidence(true, moved, seeds(50, 90, 30)), CONFIDENCE_HIGH);
 }
 
 Test(differential, a_base_without_findings_shows_its_timing_only_after_the_last_seed) {

@@ -1,0 +1,29 @@
+"""The verdicts of whole jobs. sim/search/compare/tests has the rules that judge the counts."""
+
+import re
+
+SHORT = "--nodes 1 --steps 20 --profile calm"
+
+
+def test_a_significant_excess_of_an_old_signature_fails(sim):
+    rows = sim.json(f"run --node ./often.so --base ./seldom.so {SHORT} --seeds 1..199 --keep-going", 1).summary["base"]["signatures"]
+    assert all(row["status"] == "new" for row in rows)
+    assert any(row["only_base"] > 0 for row in rows)
+
+
+def test_findings_that_were_not_examined_are_not_known(sim):
+    out = sim.run(f"run --node ./often.so --base ./template.so {SHORT} --seeds 1..199 -v", 1).out
+    assert "1 new, 0 undecided, 0 fixed, 0 old, 1 not examined" in out
+    failed, unexamined = (re.findall(rf"(?m)^{table} .*\n +\S+ +(\d+)", out)[0] for table in ("new", "not examined"))
+    assert f" passed, {failed} failed, {unexamined} not examined (" in out
+
+
+def test_a_stall_is_old_if_the_base_stalls_with_another_diagnosis(sim):
+    result = sim.json(f"run --node ./never_commits.so --base ./never_leads.so {SHORT} --seeds 1..20")
+    assert {row["status"] for row in result.summary["base"]["signatures"] if row["only_node"]} == {"old"}
+
+
+def test_a_bug_that_needs_a_warm_up_fails(sim):
+    """One seed in 199 has a warm-up, from seed 150 on."""
+    job = "run --node ./narrow_index.so --base ./template.so --nodes 3 --profile calm --seeds 150..1000 --shard 1/199"
+    assert sim.json(job, 3).finding["check"] == "progress"

@@ -1,0 +1,77 @@
+"""Each benchmark notices its kind of slowdown, and none objects to other timeouts."""
+
+import re
+from pathlib import Path
+
+import pytest
+
+
+def job(node, base, seeds=400):
+    """The campaign is as short as it can be, and finds nothing."""
+    return f"run --node ./{node}.so --base ./{base}.so --seeds 1..{seeds} --steps 1 --nodes 1 --profile calm"
+
+
+def benchmarks(result):
+    return result.summary["base"]["benchmarks"]
+
+
+SLOWER = job("slow_repair", "template")
+
+
+@pytest.mark.parametrize("node, base, name, figure", [
+    ("keeps_backing_off", "backs_off", "long-absence", "time_us"),
+    ("repeats_appends", "pipelines", "many-entries", "packets"),
+    ("slow_repair", "template", "conflicting-tail", "time_us"),
+    ("slow_leader", "template", "rolling-restart", "time_us"),
+    ("never_compacts", "template", "lossy-writes", "disk_bytes")])
+def test_a_worse_build_is_noticed(sim, node, base, name, figure):
+    assert benchmarks(sim.json(job(node, base)))[name]["worse"] == figure
+
+
+def test_the_warning_has_both_figures_and_a_command(sim):
+    warning = re.search(r"(?m)^warning: the recovery benchmark conflicting-tail takes (\d+) ms of virtual time, "
+                        r"against (\d+) in the base; replay the worst run: (.*)$", sim.run(SLOWER).out)
+    assert warning and int(warning[1]) > 2 * int(warning[2])
+    assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
+
+
+def test_the_warning_can_be_an_error(sim):
+    assert "slow-recovery" in [error["kind"] for error in sim.json(f"{SLOWER} --warnings-as-errors", 3).records("error")]
+
+
+def test_a_run_that_never_recovers_counts_at_its_limit(sim):
+    snapshot = benchmarks(sim.json(job("dies_of_snapshot", "template")))["snapshot"]
+    assert snapshot["node"]["unrecovered"] == snapshot["node"]["runs"]
+    assert snapshot["node"]["time_us"] == 30_000_000
+    sim.shell(snapshot["again"], 1)
+
+
+def test_shards_divide_the_benchmarks(sim):
+    for shard in (1, 2, 3):
+        sim.run(f"{SLOWER} --shard {shard}/3 -j 2 --format json >{shard}.json")
+    assert benchmarks(sim.json("merge ?.json")) == benchmarks(sim.json(f"{SLOWER} -j 1"))
+    assert "the recovery benchmark conflicting-tail takes" in sim.run("merge ?.json").text
+    Path("2.json").write_text(Path("2.json").read_text().replace('"worse":null', '"worse":"x"'))
+    assert "malformed" in sim.run("merge ?.json", 2).err
+
+
+@pytest.mark.parametrize("node, base", [
+    ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
+    *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
+def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
+    assert "recovery benchmarks: 7 compared, 0 worse\n" in sim.run(job(node, base)).out
+
+
+def test_the_cost_follows_that_of_the_campaign(sim):
+    assert {b["node"]["runs"] for b in benchmarks(sim.json(job("template", "template", 600))).values()} <= {1, 2, 3}
+    assert "recovery benchmarks: not run" in sim.run(job("template", "template", 199)).out
+
+
+def test_skipped_benchmarks_are_reported(sim):
+    out = sim.run(f"{job('template', 'template')} --level 0 -v").out
+    assert "4 compared, 0 worse, 3 skipped" in out
+    assert re.search(r"failover +needs level 1", out)
+
+
+def test_check_node_prints_the_figures_of_one_build(sim):
+    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){6}$", sim.run("check-node ./template.so -v").out)) == 7
