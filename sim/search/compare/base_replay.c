@@ -86,8 +86,7 @@ struct trial {
 };
 
 static bool is_stall(const struct violation *v) {
-    return v->is_found && v->check == CHECK_PROGRESS &&
-           message_table[v->message].class == CLASS_OUTCOME;
+    return v->is_found && v->check == CHECK_PROGRESS && !message_is_minor(v->message);
 }
 
 /* The run continues past other checks, since the base may have other bugs on the way. */
