@@ -47,7 +47,7 @@ expect 1 'double free' replay printing.scn --node ./node.so
 
 # ---- files ----
 
-says user 'raftsim, Operation not permitted'
+says user 'host 1, raftsim, Operation not permitted'
 says own-tmp "tmp is the node's own"
 printf '%s\n' 'cluster 1' 'set strict-names on' 'run 1s' 'crash n1' 'restart n1' 'run 1s' >crash.scn
 says syncfs 'kept 1' crash.scn

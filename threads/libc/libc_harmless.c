@@ -45,7 +45,7 @@ static const char streams[] =
     " ftell ftello fwrite getc getchar getdelim getline perror putc putchar puts rewind setbuf"
     " setbuffer setlinebuf setvbuf ungetc fbufsize flbf"
     " fpending fpurge freadable freading fsetlocking fwritable fwriting overflow uflow IO_getc"
-    " IO_putc fmemopen fopencookie open_memstream ";
+    " IO_putc fmemopen fopencookie open_memstream getmntent endmntent hasmntopt ";
 
 static const char threads_and_program[] =
     " pthread_attr_* pthread_barrierattr_* pthread_condattr_* pthread_mutexattr_*"

@@ -91,6 +91,8 @@ REPLACES_UNDECLARED(int, __gethostname_chk, (char *out, size_t size, size_t room
     return gethostname(out, size);
 }
 
+REPLACES long gethostid(void) { return 1; }
+
 REPLACES int get_nprocs(void) { return PROCESSORS; }
 REPLACES_ALSO(get_nprocs, get_nprocs_conf);
 

@@ -7,6 +7,7 @@
 #include "libc_result.h"
 
 #include <fcntl.h>
+#include <mntent.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -107,6 +108,9 @@ REPLACES FILE *fopen(const char *name, const char *mode) {
     return flags < 0 ? null_result(flags) : adopt(open(name, flags, 0666), mode);
 }
 REPLACES_ALSO(fopen, fopen64);
+
+/* A node's disk has no table of mounts, as in a chroot, unless the node writes one. */
+REPLACES FILE *setmntent(const char *name, const char *mode) { return fopen(name, mode); }
 
 /* The file loses its name at once, so it need not be in the temporary directory. */
 REPLACES FILE *tmpfile(void) {

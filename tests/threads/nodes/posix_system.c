@@ -6,6 +6,7 @@
 #include <ftw.h>
 #include <langinfo.h>
 #include <locale.h>
+#include <mntent.h>
 #include <pthread.h>
 #include <pwd.h>
 #include <semaphore.h>
@@ -203,6 +204,10 @@ static void describe_system(void) {
     SHOW(sysconf(_SC_GETPW_R_SIZE_MAX));
     SHOW(getpwuid_r(geteuid(), &user, text, sizeof text, &found));
     SHOW(getpwnam("no such user") == NULL);
+    SHOW(setmntent("no such table", "r") == NULL);
+    FILE *mounts = setmntent("/dev/null", "r");
+    SHOW(getmntent(mounts) == NULL);
+    SHOW(endmntent(mounts));
     SHOW(sysinfo(&system));
     SHOW(system.totalram * system.mem_unit / getpagesize() == sysconf(_SC_PHYS_PAGES));
 }

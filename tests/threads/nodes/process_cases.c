@@ -52,6 +52,7 @@ static void lock_after_free(void) {
 void __engine_evict(void) { abort(); }
 
 static void describe_user(void) {
+    printf("host %ld, ", gethostid());
     printf("%s, %s\n", getpwuid(getuid())->pw_name, symlink("a", "b") < 0 ? strerror(errno) : "");
 }
 
