@@ -539,7 +539,8 @@ static const struct explanation of_PANIC = {
     .details =
         "A node must also be able to start from its durable files at any time. The signature ends "
         "with the kind of the exception, as in panic/panicked/KeyError, and the finding has the "
-        "backtrace.\n"
+        "backtrace. If a Java library has \"only logged\" a routine exception, pass "
+        "HostLogging.install a test that rejects it.\n"
         "A node has a leak if it reaches a limit of threads, goroutines or heap while it keeps "
         "applying commands in a healthy cluster.\n"
         "A node may exit while it starts, waits for a sync or knows no leader, and after a file "
