@@ -10,6 +10,11 @@
 
 struct os_error os_error;
 
+const char *os_error_cause(const struct os_error *error) {
+    if (error->number != OS_ERROR_INTERNAL) return strerror(error->number);
+    return "internal error of raftsim's SDK, not a finding; please report it";
+}
+
 bool os_fail(const char *format, ...) {
     os_error.number = errno;
     va_list arguments;
@@ -31,5 +36,5 @@ void os_error_print(const char *purpose_format, ...) {
     va_start(arguments, purpose_format);
     vfprintf(stderr, purpose_format, arguments);
     va_end(arguments);
-    fprintf(stderr, ": %s: %s\n", os_error.operation, strerror(os_error.number));
+    fprintf(stderr, ": %s: %s\n", os_error.operation, os_error_cause(&os_error));
 }

@@ -121,8 +121,13 @@ void subprocess_beat(void) {
 }
 
 _Noreturn void subprocess_fail(void) {
-    assert(own_progress != NULL);
+    enum { EXIT_INTERNAL = 5 };
     assert(os_error.number != 0);
+    if (own_progress == NULL) {
+        fflush(stdout);
+        os_error_print("continue");
+        _exit(EXIT_INTERNAL);
+    }
     own_progress->error = os_error;
     _exit(1);
 }

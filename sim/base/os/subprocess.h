@@ -109,8 +109,8 @@ static inline double subprocess_silent_seconds(const struct subprocess *p) {
 _Atomic uint64_t *subprocess_heartbeat(void);
 /* Increments that heartbeat. It does nothing in a process that is not a child. */
 void subprocess_beat(void);
-/* Exits because a resource is unavailable, and passes os_error to the parent. In a child,
- * shortage_exit() does the same. */
+/* Exits because of os_error, which a child passes to its parent and another process prints. In a
+ * child, shortage_exit() does the same. */
 _Noreturn void subprocess_fail(void);
 /* Discards stdout and stderr, or sends both unbuffered to the parent's stderr. The code under test
  * never writes to the parent's stdout, which may carry JSON. */

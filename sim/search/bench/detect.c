@@ -22,7 +22,7 @@ struct bench {
 static const char *describe_os_error(void) {
     static char text[300];
     snprintf(text, sizeof text, "cannot start a trial: %s: %s", os_error.operation,
-             strerror(os_error.number));
+             os_error_cause(&os_error));
     return text;
 }
 

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <sys/time.h>
 
-#include "base/common/shortage.h"
 #include "base/common/simulated_libc.h"
 #include "base/os/shared_memory.h"
 #include "base/os/threaded_library.h"
@@ -150,7 +149,7 @@ static int dry_run(struct checks *checks, void (*work)(void *context), void *con
     struct subprocess child = {
         .work = work_in_child, .context = shared, .progress = &shared->progress, .is_quiet = true};
     if (!supervisor_start(&child) || subprocess_wait(&child) == SUBPROCESS_DONE) return 0;
-    if (child.state == SUBPROCESS_FAILED) shortage_exit(os_error.operation);
+    if (child.state == SUBPROCESS_FAILED) subprocess_fail();
     counted.fatal = shared->calls;
     *crash = shared->progress.crash;
     if (child.signal != 0) return child.signal;

@@ -37,6 +37,14 @@ def test_a_failure_in_an_event_is_a_panic(sim, monkeypatch, commands, kind, prob
     assert_panics(sim, kind, problem)
 
 
+@pytest.mark.parametrize("command", [RUN, f"{RUN} --trace", "replay --node ./mock.sh wait.scn", "check-node ./mock.sh"])
+def test_an_internal_error_of_the_sdk_is_no_finding(sim, monkeypatch, command):
+    Path("wait.scn").write_text("cluster 1\nrun 10s\n")
+    monkeypatch.setenv("ON_TIMER", """say '{"call":"internal_error","text":"broken"}'""")
+    text = " ".join(sim.run(command, 5).text.split())
+    assert "broken: internal error of raftsim's SDK" in text and "panic" not in text
+
+
 def test_the_trace_has_the_last_output_of_a_crashed_program(sim, monkeypatch):
     monkeypatch.setenv("ON_TIMER", "echo last words; kill -SEGV $$")
     assert "last words" in sim.run(f"{RUN} --last 1", 1).text

@@ -2,12 +2,15 @@ package raftsim;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Describes an exception for a finding. */
 final class Panic {
     /** A stack overflow would have 1,024. */
     private static final int FRAMES_MAX = 40;
+    private static final String JDK_OR_SDK = "(java|jdk|sun|raftsim)\\..*";
     private static final String CALLERS_OF_EVENTS =
             "raftsim\\.(Instance|ThreadedNode)|jdk\\.internal\\.raftsim\\.Task";
 
@@ -18,7 +21,7 @@ final class Panic {
         String name = simpleName(error.getClass().getName());
         for (StackTraceElement frame : error.getStackTrace()) {
             String type = frame.getClassName();
-            if (!type.matches("(java|jdk|sun|raftsim)\\..*")) {
+            if (!type.matches(JDK_OR_SDK)) {
                 // The number of a lambda changes with unrelated code.
                 String method = frame.getMethodName().replaceAll("^lambda\\$|\\$\\d+$", "");
                 return name + " in " + simpleName(type) + "." + method;
@@ -43,6 +46,25 @@ final class Panic {
             }
         }
         return text.toString();
+    }
+
+    /**
+     * Returns whether the threaded mode has failed outside the node's threads. The rest of the SDK
+     * also throws over a node's mistakes, and a node can exhaust the memory.
+     */
+    static boolean isInternal(Throwable error) {
+        List<String> types =
+                Stream.of(error.getStackTrace()).map(StackTraceElement::getClassName).toList();
+        return types.contains("raftsim.ThreadedNode") && !(error instanceof OutOfMemoryError)
+                && types.stream().allMatch(type -> type.matches(JDK_OR_SDK));
+    }
+
+    /** Returns one line on an internal error, with raftsim's innermost frame. */
+    static String summary(Throwable error) {
+        StackTraceElement frame = Stream.of(error.getStackTrace())
+                .filter(f -> f.getClassName().contains("raftsim.")).findFirst().orElseThrow();
+        return error.getClass().getSimpleName() + " at " + frame.getFileName() + ":"
+                + frame.getLineNumber() + ": " + error.getMessage();
     }
 
     private static String simpleName(String type) {
