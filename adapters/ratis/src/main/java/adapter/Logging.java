@@ -1,5 +1,6 @@
 package adapter;
 
+import java.util.function.Consumer;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
@@ -26,6 +27,10 @@ final class Logging extends Handler {
 
     /** Reports an exception whose first cause is a mistake in a program. */
     static void check(Host host, Throwable error) {
+        check(error, host::panic);
+    }
+
+    private static void check(Throwable error, Consumer<Throwable> report) {
         Throwable cause = error;
         while (cause.getCause() != null) {
             cause = cause.getCause();
@@ -35,7 +40,7 @@ final class Logging extends Handler {
             cause.setStackTrace(Stream.of(cause.getStackTrace())
                     .dropWhile(frame -> frame.getClassName().equals(Preconditions.class.getName()))
                     .toArray(StackTraceElement[]::new));
-            host.panic(cause);
+            report.accept(cause);
         }
     }
 
@@ -48,7 +53,7 @@ final class Logging extends Handler {
         Throwable error = record.getThrown();
         host.log(record.getMessage() + (error == null ? "" : ": " + error));
         if (error != null) {
-            check(host, error);
+            check(error, cause -> HostLogging.panic(host, cause));
         }
     }
 

@@ -1,5 +1,6 @@
 package raftsim;
 
+import java.util.function.Predicate;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -18,9 +19,24 @@ public final class HostLogging {
      * exception is a finding, because many libraries catch their exceptions and only log them.
      */
     public static void install() {
+        install(record -> true);
+    }
+
+    /** The same, but only those SEVERE records with an exception are findings that pass a test. */
+    public static void install(Predicate<LogRecord> isFinding) {
         LogManager.getLogManager().reset();
         root = Logger.getLogger("");
-        root.addHandler(new Forwarder());
+        root.addHandler(new Forwarder(isFinding));
+    }
+
+    /** Reports an exception like {@link Host#panic}, and says that it was only logged. */
+    public static void panic(Host host, Throwable error) {
+        host.panic(Panic.kind(error), "only logged: " + Panic.text(error));
+    }
+
+    /** Returns whether a traced run shows the records of this level. */
+    static boolean isTraced(Level level) {
+        return root != null && level.intValue() >= Level.INFO.intValue();
     }
 
     /** Without a trace, the library need not format the records that would be dropped. */
@@ -31,15 +47,23 @@ public final class HostLogging {
     }
 
     private static final class Forwarder extends Handler {
+        private final Predicate<LogRecord> isFinding;
+
+        Forwarder(Predicate<LogRecord> isFinding) {
+            this.isFinding = isFinding;
+        }
+
         @Override
         public void publish(LogRecord record) {
             Host host = Host.current();
             if (host == null) {
                 return;
             }
-            host.log(new SimpleFormatter().formatMessage(record));
-            if (record.getLevel().equals(Level.SEVERE) && record.getThrown() != null) {
-                host.panic(record.getThrown());
+            Throwable error = record.getThrown();
+            String message = new SimpleFormatter().formatMessage(record);
+            host.log(error == null ? message : message + ": " + error);
+            if (error != null && record.getLevel().equals(Level.SEVERE) && isFinding.test(record)) {
+                panic(host, error);
             }
         }
 
