@@ -8,8 +8,8 @@ use_java_threads
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac -sourcepath "$root/sdk/java/src/main/java" "$root"/sdk/java/tests/threads/*.java
 # The name Thread must not share the class ThreadCalls.
-printf '#!/bin/sh\nexec "%s" -Draftsim.shared=Thread,FileCalls -cp target/classes Commands\n' "$threads_sdk/java.sh" >node.sh
-chmod +x node.sh
+java_node node.sh '-Draftsim.shared=Thread,FileCalls,Commands\$Sleepy' "-Djava.util.prefs.userRoot=$work" \
+    --add-opens java.base/jdk.internal.raftsim=ALL-UNNAMED -cp target/classes Commands
 
 # The sync takes longer than a sleep may defer the status. The second incarnation must find nothing of the first but its files.
 printf '%s\n' 'cluster 1' 'set sync-time 400ms..401ms' 'propose n1 "first"' 'run 8s' 'crash n1 keep 1000' 'restart n1' \
@@ -42,7 +42,8 @@ prints 'handled Input/output error' 'the file has 2' 'the file has 7'
 
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
 handle=0
-for command in hibernate starve deadlock throw exit listen select spawn load symlink bean shared; do
+for command in hibernate starve deadlock throw exit listen select spawn load symlink preferences dump offset cycle refuse complain \
+    sabotage bean shared; do
     handle=$((handle + 1))
     jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
         . + {event: "start", config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
@@ -50,7 +51,7 @@ for command in hibernate starve deadlock throw exit listen select spawn load sym
         . + {event: "propose", request: 1, command: ($command | @base64)},
         . + {event: "timer", timer: 4503599627370495, now_us: 4000000}'
 done >events
-command_exits 1 env RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls
+command_exits 1 env LOGGING=1 RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls
 prints 'a thread waits in the initializer of a class that all nodes share' 'Commands$Sleepy.<init>(Commands.java:'
 jq -r 'select(.call == "panic").kind' calls >kinds
 diff - kinds <<'END' || fail "the findings differ"
@@ -64,7 +65,15 @@ unsupported call: Selector.open
 unsupported call: ProcessBuilder.start
 unsupported call: System.loadLibrary
 unsupported call: Files.createSymbolicLink
+unsupported call: Preferences.userRoot
+unsupported call: HotSpotDiagnostic.dumpHeap
+unsupported call: AtomicIntegerFieldUpdater.newUpdater
+deadlock: Commands$Egg.$initialize, Commands$Hen.$initialize
+Error in Commands.propose
 END
+has calls 'only logged: java.lang.Error'
+has calls '"internal_error","text":"NullPointerException at Scheduler.java:'
+for file in .java heap.hprof; do [ ! -e $file ] || fail "a node has created the real file $file"; done
 equal "$(grep -c is_deferred calls)" 3 "the statuses that were deferred first"
 lacks calls cgroups
 matches calls 'Commands\.lockBoth \(Commands\.java:[0-9]+\)'

@@ -1,6 +1,6 @@
 #!/bin/sh
 # java_template_full.sh RAFTSIM - the Maven project of `new-node java --threads` passes its own test and a campaign, and an injected race
-# is found and shrunk to a scenario that cites the line of the delay.
+# is found and shrunk to a scenario that cites the line of the delay. A race on a concurrent map is found too.
 # suite: full
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -21,4 +21,9 @@ command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
 matches found/*.scn 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
 expect 0 'reproduced the expected violation' replay --node ./node.sh found/*.scn
+
+cp "$threads_sdk/template/src/main/java/sample/Raft.java" src/main/java/sample
+apply_patch java_map_race
+command_exits 0 mvn --batch-mode --quiet compile
+expect 1 'NullPointerException in Adapter.receive' run --node ./node.sh --seeds 1..1000 --no-shrink
 finish

@@ -64,3 +64,11 @@ use_java_threads() {
     # shellcheck disable=SC2034 # The tests use it.
     javac="$jdk/bin/javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes"
 }
+
+# java_node FILE ARGUMENT... - writes a program that passes these words to java.sh.
+java_node() {
+    _file=$1
+    shift
+    printf '#!/bin/sh\nset -f\nexec "%s" %s\n' "$threads_sdk/java.sh" "$*" >"$_file"
+    chmod +x "$_file"
+}

@@ -11,6 +11,9 @@ sdk=$here/../src/main/java/raftsim
 # The runtime depends on the JDK's internals. With another release it can report false failures without any other sign.
 tested=25
 
+# These modules are patched besides java.base.
+modules=java.logging,java.prefs,jdk.jfr,jdk.management,jdk.unsupported,jdk.zipfs
+
 fail() {
     echo "java.sh: $*" >&2
     exit 2
@@ -36,16 +39,17 @@ find_jdk() {
     fail "the threaded mode is tested only with JDK $tested, which was not found${found:+; the PATH has JDK $found}. $advice"
 }
 
-# build DIRECTORY - compiles the hooks into base/ and the launcher into classes/, and adds the patched JDK to base/.
+# build DIRECTORY - compiles the hooks into java.base/ and the launcher into classes/, and adds the patched classes of each module.
 build() {
     quick='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData'
     # shellcheck disable=SC2046,SC2086 # The lists are split into words.
-    "$jdk/bin/javac" $(printf -- '-J%s ' $quick) -encoding UTF-8 -XDstringConcat=inline --patch-module "java.base=$here/base" -d "$1/base" \
+    "$jdk/bin/javac" $(printf -- '-J%s ' $quick) -encoding UTF-8 -XDstringConcat=inline --patch-module "java.base=$here/base" -d "$1/java.base" \
         "$here"/base/*/*/*.java "$here"/base/*/*/*/*.java &&
         "$jdk/bin/javac" $(printf -- '-J%s ' $quick) -encoding UTF-8 -XDstringConcat=inline -XDignore.symbol.file -nowarn \
-            --patch-module "java.base=$1/base" --add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED \
+            --patch-module "java.base=$1/java.base" --add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED \
             --add-exports java.base/jdk.internal.vm=ALL-UNNAMED -d "$1/classes" "$sdk"/*.java "$here"/launcher/raftsim/*.java &&
-        "$jdk/bin/java" $quick -cp "$1/classes" raftsim.JdkPatcher "$1/base"
+        cp -R "$here/launcher/loggers" "$1/classes/raftsim-loggers" &&
+        "$jdk/bin/java" $quick -cp "$1/classes" raftsim.JdkPatcher "$1" java.base,$modules
 }
 
 # An entry of the cache appears by a rename, and so is complete or absent. The lock makes concurrent starts wait for one build, and
@@ -66,7 +70,7 @@ fill_cache() {
 
 find_jdk
 [ "$*" != --jdk ] || exec echo "$jdk"
-key=$(cat "$jdk/release" "$0" "$sdk"/*.java "$here"/launcher/*/*.java "$here"/base/*/*/*.java "$here"/base/*/*/*/*.java |
+key=$(cat "$jdk/release" "$0" "$sdk"/*.java "$here"/launcher/*/* "$here"/base/*/*/*.java "$here"/base/*/*/*/*.java |
     sha256sum | cut -c 1-16)
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/java-threads/$key
 case $cache in /*) ;; *) cache=$PWD/$cache ;; esac
@@ -87,13 +91,14 @@ case $1 in -cp | -classpath | --class-path) ;; *) fail "the last arguments must 
 class_path=$2 main=$3
 shift 3
 [ -d "$cache" ] || fill_cache
+for module in java.base $(echo $modules | tr , ' '); do set -- "$@" --patch-module "$module=$cache/$module"; done
 
 # The first options are defaults. One compiler and one collector thread suit a process that runs beside other workers. The later
 # ones keep the machine, the collector and addresses from affecting a run, and keep the stack trace of a frequent exception.
 exec "$jdk/bin/java" -ea -Xmx1g -Xmn64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData \
     -XX:ActiveProcessorCount=2 -Duser.timezone=UTC -Duser.language=en -Duser.country=US -Duser.name=raftsim -Duser.home=/ "$@" \
-    --patch-module "java.base=$cache/base" --add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED \
+    --add-exports java.base/jdk.internal.raftsim=ALL-UNNAMED,$modules \
     --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --finalization=disabled --sun-misc-unsafe-memory-access=allow \
-    -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote \
+    -XX:+UnlockExperimentalVMOptions -XX:hashCode=2 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -XX:-CheckIntrinsics \
     -XX:-OmitStackTraceInFastThrow -XX:MaxDirectMemorySize=1024g -Xshare:off --enable-native-access=ALL-UNNAMED -Duser.dir=/ \
     -cp "$cache/classes" raftsim.ThreadedMain "$PWD" "$class_path" "$main"

@@ -1,7 +1,9 @@
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.lang.management.ManagementFactory;
+import java.lang.reflect.Field;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.channels.FileChannel;
@@ -9,15 +11,18 @@ import java.nio.channels.Selector;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicIntegerFieldUpdater;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.FileHandler;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import java.util.prefs.Preferences;
 import raftsim.Config;
 import raftsim.Declaration;
 import raftsim.Host;
+import raftsim.HostLogging;
 import raftsim.Node;
 import raftsim.Raftsim;
 import raftsim.Role;
@@ -35,6 +40,9 @@ public final class Commands implements Node {
     public static void main(String[] arguments) throws IOException {
         if (System.getenv("LEVEL") != null) {
             Logger.getLogger("store").setLevel(Level.parse(System.getenv("LEVEL")));
+        }
+        if (System.getenv("LOGGING") != null) {
+            HostLogging.install(record -> !record.getMessage().equals("routine"));
         }
         Raftsim.serve(Declaration.level(1), Commands::new);
     }
@@ -60,6 +68,17 @@ public final class Commands implements Node {
             case "spawn" -> new ProcessBuilder("true").start();
             case "load" -> System.loadLibrary("absent");
             case "symlink" -> Files.createSymbolicLink(Path.of("from"), Path.of("to"));
+            case "preferences" -> Preferences.userRoot().flush();
+            case "dump" -> ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
+                    .dumpHeap("heap.hprof", true);
+            case "offset" -> AtomicIntegerFieldUpdater.newUpdater(Counted.class, "count");
+            case "cycle" -> {
+                new Thread(() -> host.log(Egg.FIRST)).start();
+                host.log(Hen.FIRST);
+            }
+            case "refuse" -> Logger.getGlobal().log(Level.SEVERE, "routine", new IOException());
+            case "complain" -> Logger.getGlobal().log(Level.SEVERE, "bad", new Error());
+            case "sabotage" -> breakRuntime();
             case "bean" -> ManagementFactory.getOperatingSystemMXBean();
             case "shared" -> host.log(Sleepy.INSTANCE);
             default -> {
@@ -129,6 +148,29 @@ public final class Commands implements Node {
         Level level = Level.parse(System.getenv().getOrDefault("LEVEL", "INFO"));
         Logger.getLogger("store.index.page").log(level, "inherited");
         assert Files.readString(Path.of("/log")).contains("inherited");
+    }
+
+    /** Stands for a bug of the runtime, which fails at the end of this event. */
+    private static void breakRuntime() throws ReflectiveOperationException {
+        Field running = Class.forName("jdk.internal.raftsim.Scheduler").getDeclaredField("running");
+        Field scheduler = running.getType().getDeclaredField("scheduler");
+        Field timed = scheduler.getType().getDeclaredField("timed");
+        Field.setAccessible(new Field[] {running, scheduler, timed}, true);
+        timed.set(scheduler.get(running.get(null)), null);
+    }
+
+    private interface Hen {
+        String FIRST = Probes.slowly("") + Egg.FIRST;
+    }
+
+    private interface Egg {
+        String FIRST = Hen.FIRST.trim();
+    }
+
+    private enum Counted {
+        INSTANCE;
+
+        volatile int count;
     }
 
     private enum Sleepy {

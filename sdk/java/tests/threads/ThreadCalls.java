@@ -22,6 +22,7 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 /** Uses threads, clocks and random sources, and asserts what Java promises of them. */
@@ -125,6 +126,7 @@ final class ThreadCalls {
         return List.of(new Random().nextInt(), Math.random(), new SplittableRandom().nextInt(),
                 ThreadLocalRandom.current().nextInt(), new SecureRandom().nextInt(),
                 CompletableFuture.supplyAsync(() -> ThreadLocalRandom.current().nextInt()).join(),
+                RandomGenerator.getDefault().nextInt(),
                 UUID.randomUUID(), shuffled, Set.of(1, 2, 3, 4, 5, 6, 7), new Object(),
                 new HashSet<>(List.of(TimeUnit.values())), new Thread().getName(),
                 Executors.defaultThreadFactory().newThread(() -> {}).getName(),

@@ -14,6 +14,7 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
@@ -130,13 +131,18 @@ abstract class CallRewriter {
                 MethodTypeDesc.ofDescriptor(type).insertParameterTypes(0, CD_Object));
     }
 
+    /** Returns the static method that replaces the target of a method reference, or null. */
+    DirectMethodHandleDesc retarget(InvokeDynamicInstruction site, DirectMethodHandleDesc target) {
+        return redirect(
+                internalName(target.owner()), target.methodName(), target.lookupDescriptor());
+    }
+
     /** The second argument of a lambda's bootstrap method is its target, as in System::nanoTime. */
     private void rewriteMethodReference(InvokeDynamicInstruction site) {
         ConstantDesc[] arguments = site.bootstrapArgs().toArray(ConstantDesc[]::new);
         if (site.bootstrapMethod().owner().displayName().equals("LambdaMetafactory")
                 && arguments[1] instanceof DirectMethodHandleDesc target
-                && redirect(internalName(target.owner()), target.methodName(),
-                        target.lookupDescriptor()) instanceof DirectMethodHandleDesc other) {
+                && retarget(site, target) instanceof DirectMethodHandleDesc other) {
             arguments[1] = other;
             // A captured receiver must have exactly the type of the new method's parameter.
             MethodTypeDesc type = site.typeSymbol().parameterCount() == 0 ? site.typeSymbol()
@@ -168,6 +174,14 @@ abstract class CallRewriter {
     /** Calls a method of the runtime that has neither parameters nor a result. */
     final void call(String type, String name) {
         code.invokestatic(runtime(type), name, MethodTypeDesc.of(CD_void));
+    }
+
+    final List<Bracket> bracket(String type, String begin, String end) {
+        return List.of(new Bracket(() -> call(type, begin), () -> call(type, end)));
+    }
+
+    static boolean isRead(FieldInstruction access) {
+        return access.opcode() == Opcode.GETFIELD || access.opcode() == Opcode.GETSTATIC;
     }
 
     static ClassDesc runtime(String name) {

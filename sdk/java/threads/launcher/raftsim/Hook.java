@@ -15,7 +15,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A method with the annotation {@code Replaces}, which describes the members. */
-record Hook(MethodModel method, List<String> owners, List<String> names, String when) {
+record Hook(MethodModel method, List<String> owners, List<String> names, String when,
+        boolean precedes) {
     /** Returns the hooks in a compiled class. */
     static List<Hook> allIn(ClassModel type) {
         List<Hook> hooks = new ArrayList<>();
@@ -26,7 +27,8 @@ record Hook(MethodModel method, List<String> owners, List<String> names, String 
                 hooks.add(new Hook(method,
                         strings(replaces, "in", "").stream().map(n -> n.replace('.', '/')).toList(),
                         strings(replaces, "names", method.methodName().stringValue()),
-                        strings(replaces, "when", "").getFirst()));
+                        strings(replaces, "when", "").getFirst(),
+                        strings(replaces, "precedes", "").contains("true")));
             }
         }
         return hooks;
@@ -37,8 +39,8 @@ record Hook(MethodModel method, List<String> owners, List<String> names, String 
             if (element.name().equalsString(name)) {
                 List<AnnotationValue> values = element.value() instanceof AnnotationValue.OfArray a
                         ? a.values() : List.of(element.value());
-                return values.stream().map(v -> ((AnnotationValue.OfString) v).stringValue())
-                        .toList();
+                return values.stream().map(AnnotationValue.OfConstant.class::cast)
+                        .map(value -> value.resolvedValue().toString()).toList();
             }
         }
         return List.of(fallback);
@@ -78,9 +80,9 @@ record Hook(MethodModel method, List<String> owners, List<String> names, String 
         });
     }
 
-    /** Writes code that calls the hook at the start of a constructor, if it applies. */
-    void writeBeforeConstructor(CodeBuilder code) {
-        writeIfApplies(code, () -> invoke(code, method, 1));
+    /** Writes code that calls the hook with the variables from this slot, if it applies. */
+    void writeCall(CodeBuilder code, int slot) {
+        writeIfApplies(code, () -> invoke(code, method, slot));
     }
 
     private void writeIfApplies(CodeBuilder code, Runnable body) {

@@ -42,14 +42,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Writes those classes of the running JDK's java.base that must call the hooks. An ordinary method
- * tests the hook's condition first. A native method or a static field gets a wrapper that does so,
+ * Writes those classes of the running JDK's modules that must call the hooks. An ordinary method
+ * tests the hook's condition first. A native method or a field gets a wrapper that does so,
  * and which all classes then use.
  */
 final class JdkPatcher {
     /** These wait, or call a node's code, while they hold a monitor. */
-    private static final Pattern SIMULATED_MONITORS = Pattern.compile("java/lang/Thr(ead|owable)"
-            + "|java/util/(?!zip/|jar/).*|java/io/.*|java/nio/channels/.*|sun/nio/(ch|cs)/.*");
+    private static final Pattern SIMULATED_MONITORS = Pattern.compile(
+            "java/lang/(Thread|Throwable|StringBuffer)|java/util/(?!zip/|jar/).*|java/(io|text)/.*"
+            + "|java/util/(zip|jar)/\\w*Stream|java/nio/channels/.*|sun/nio/(ch|cs)/.*"
+            + "|jdk/nio/zipfs/.*");
 
     /** A node must not reach a native method of these that has no hook, unless it is harmless. */
     private static final Pattern SYSTEM_CALLS =
@@ -59,7 +61,7 @@ final class JdkPatcher {
 
     private static final int WRAPPER = ACC_PUBLIC | ACC_STATIC | ACC_SYNTHETIC;
 
-    private final Map<String, ClassModel> classes;
+    private final Map<String, ClassModel> classes = new TreeMap<>();
 
     /** The keys are those of {@link #key}. */
     private final Map<String, Hook> hooks = new HashMap<>();
@@ -67,24 +69,36 @@ final class JdkPatcher {
     private final Set<String> wrappedNames = new HashSet<>();
     private final Set<String> changedClasses = new HashSet<>();
 
-    private JdkPatcher(Map<String, ClassModel> classes) {
-        this.classes = classes;
-    }
+    private JdkPatcher() {}
 
-    /** The argument is the directory that has the compiled hooks, and gets the JDK's classes. */
+    /**
+     * The arguments are a directory, and modules with commas between them. Each module gets a
+     * subdirectory for its classes, and that of java.base has the compiled hooks.
+     */
     public static void main(String[] arguments) throws IOException {
-        Path patch = Path.of(arguments[0]);
-        Path base = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base");
-        JdkPatcher patcher = new JdkPatcher(read(base));
-        for (ClassModel type : read(patch).values()) {
+        Path patches = Path.of(arguments[0]);
+        Path jdk = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules");
+        Map<String, Map<String, ClassModel>> modules = new TreeMap<>();
+        JdkPatcher patcher = new JdkPatcher();
+        for (String module : arguments[1].split(",")) {
+            modules.put(module, read(jdk.resolve(module)));
+            patcher.classes.putAll(modules.get(module));
+        }
+        for (ClassModel type : read(patches.resolve("java.base")).values()) {
             Hook.allIn(type).forEach(patcher::attach);
         }
         patcher.classes.forEach(patcher::wrapSystemCalls);
-        for (var entry : patcher.classes.entrySet()) {
-            if (patcher.needsPatch(entry.getKey(), entry.getValue())) {
-                Path file = patch.resolve(entry.getKey() + ".class");
+        for (var module : modules.entrySet()) {
+            patcher.write(module.getValue(), patches.resolve(module.getKey()));
+        }
+    }
+
+    private void write(Map<String, ClassModel> module, Path directory) throws IOException {
+        for (var entry : module.entrySet()) {
+            if (needsPatch(entry.getKey(), entry.getValue())) {
+                Path file = directory.resolve(entry.getKey() + ".class");
                 Files.createDirectories(file.getParent());
-                Files.write(file, patcher.patch(entry.getKey(), entry.getValue()));
+                Files.write(file, patch(entry.getKey(), entry.getValue()));
             }
         }
     }
@@ -134,26 +148,29 @@ final class JdkPatcher {
 
     private boolean attach(Hook hook, String owner, String name) {
         int count = hooks.size();
+        boolean isMethod = false;
         for (MethodModel method : classes.get(owner).methods()) {
             if (method.methodName().equalsString(name) && hook.fits(staticType(owner, method))) {
                 hooks.put(key(owner, method), hook);
+                isMethod = true;
                 if (has(method, ACC_NATIVE) && !hook.isUnconditional()) {
                     wrap(key(owner, method), owner, name, staticType(owner, method));
                 }
             }
         }
-        boolean isMethod = hooks.size() > count;
         for (FieldModel field : classes.get(owner).fields()) {
             if (!isMethod && field.fieldName().equalsString(name)) {
                 String key = key(owner, name, field.fieldType().stringValue());
                 hooks.put(key, hook);
-                wrap(key, owner, name, MethodTypeDesc.of(field.fieldTypeSymbol()));
+                MethodTypeDesc getter = MethodTypeDesc.of(field.fieldTypeSymbol());
+                wrap(key, owner, name, (field.flags().flagsMask() & ACC_STATIC) != 0 ? getter
+                        : getter.insertParameterTypes(0, ClassDesc.ofInternalName(owner)));
             }
         }
         if (!isMethod && name.equals("hashCode")) {
             hooks.put(key(owner, name, "()I"), hook);
         }
-        return hooks.size() > count;
+        return isMethod || hooks.size() > count;
     }
 
     private void wrapSystemCalls(String owner, ClassModel type) {
@@ -239,11 +256,15 @@ final class JdkPatcher {
             int kept = isSimulated ? flags & ~ACC_SYNCHRONIZED : flags;
             CallRewriter.copy(type, method, name, kept, code -> {
                 if (hook != null && name.equals("<init>")) {
-                    hook.writeBeforeConstructor(code);
+                    hook.writeCall(code, 1);
+                } else if (hook != null && hook.precedes()) {
+                    hook.writeCall(code, 0);
                 } else if (hook != null) {
                     hook.writeReplacement(code, result);
                 }
-                new Body(code, method, isSimulated).rewriteBody(method.code().get(), List.of());
+                Body body = new Body(code, method, isSimulated);
+                body.rewriteBody(method.code().get(), Loggers.formats(owner, name)
+                        ? body.bracket("Observers", "begin", "end") : List.of());
             });
         }
     }
@@ -277,7 +298,10 @@ final class JdkPatcher {
         if (wrapper != null) {
             type.withMethodBody(wrapper.methodName(), wrapper.invocationType(), WRAPPER, code -> {
                 hooks.get(key).writeReplacement(code, field.fieldTypeSymbol());
-                code.getstatic(wrapper.owner(), name, field.fieldTypeSymbol()).areturn();
+                boolean isStatic = wrapper.invocationType().parameterCount() == 0;
+                Hook.loadArguments(code, wrapper.invocationType(), 0);
+                code.fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, wrapper.owner(),
+                        name, field.fieldTypeSymbol()).areturn();
             });
         }
     }
@@ -304,7 +328,7 @@ final class JdkPatcher {
 
         @Override
         void rewrite(CodeElement element) {
-            if (element instanceof FieldInstruction field && field.opcode() == Opcode.GETSTATIC
+            if (element instanceof FieldInstruction field && isRead(field)
                     && wrapper(field.owner().asInternalName(), field.name().stringValue(),
                             field.type().stringValue()) instanceof DirectMethodHandleDesc getter) {
                 code.invokestatic(getter.owner(), getter.methodName(), getter.invocationType());

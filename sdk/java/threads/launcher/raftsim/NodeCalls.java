@@ -12,26 +12,19 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryUsage;
 import java.lang.management.OperatingSystemMXBean;
 import java.lang.management.RuntimeMXBean;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.logging.FileHandler;
+import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.management.MBeanServer;
 import jdk.internal.raftsim.ClockHooks;
-import jdk.internal.raftsim.Fields;
 import jdk.internal.raftsim.Incarnation;
 import jdk.internal.raftsim.Observers;
-import jdk.internal.raftsim.Scheduler;
-import jdk.internal.raftsim.Statics;
-import jdk.internal.raftsim.ThreadHooks;
 
 /**
  * What a node's classes call instead of the SDK's methods, and of the JDK's outside java.base. It
@@ -39,6 +32,7 @@ import jdk.internal.raftsim.ThreadHooks;
  */
 public final class NodeCalls {
     private static final Map<String, DirectMethodHandleDesc> REPLACEMENTS = new HashMap<>();
+    private static final Map<String, Object> ENUM_CONSTANTS = new HashMap<>();
 
     /** Marks the replacement of a method that has the same name, and takes its receiver first. */
     @Retention(RetentionPolicy.RUNTIME)
@@ -117,37 +111,11 @@ public final class NodeCalls {
         send(host, to, packet, label, null);
     }
 
-    // ---- reflection on classes whose static fields have moved ----
+    // ---- enums ----
 
-    /** Initializes a class, as Class.forName promises. */
-    public static void afterForName(Class<?> type) {
-        if (table(type) instanceof NodeClasses.Table table) {
-            Statics.of(table.id);
-        }
-    }
-
-    /** Returns the true result of Field.get, which has returned the last argument. */
-    public static Object afterFieldGet(Field field, Object receiver, Object real) {
-        NodeClasses.Table table =
-                Modifier.isStatic(field.getModifiers()) ? table(field.getDeclaringClass()) : null;
-        int index = table == null ? -1 : table.names.indexOf(field.getName());
-        if (index < 0) {
-            return real;
-        }
-        // The table has an Integer for each of the smaller types too.
-        Object value = Statics.of(table.id)[index];
-        return switch (field.getType().isPrimitive() ? real : "") {
-            case Boolean _ -> (Object) ((int) value != 0);
-            case Character _ -> (Object) (char) (int) value;
-            case Short _ -> (Object) (short) (int) value;
-            case Byte _ -> (Object) (byte) (int) value;
-            default -> value;
-        };
-    }
-
-    private static NodeClasses.Table table(Class<?> type) {
-        return type.getClassLoader() instanceof NodeClasses classes
-                ? Scheduler.outside(() -> classes.table(type.getName().replace('.', '/'))) : null;
+    /** Returns the object that the first incarnation has allocated for this constant. */
+    public static Object enumConstant(Object allocated, String key) {
+        return ENUM_CONSTANTS.computeIfAbsent(key, _ -> allocated);
     }
 
     // ---- the module java.logging ----
@@ -168,15 +136,13 @@ public final class NodeCalls {
         });
     }
 
-    /** FileHandler has a static set with the names of the open log files. */
-    static void separateLogFiles() throws NoSuchFieldException {
-        Set<Object> names = new HashSet<>();
-        Object ofNode = Proxy.newProxyInstance(null, new Class<?>[] {Set.class}, (_, call, args) ->
-                call.invoke(Incarnation.copyOf("log files", names, _ -> new HashSet<>()), args));
-        Fields.setStatic(FileHandler.class.getDeclaredField("locks"), ofNode);
+    /** A traced run, in which HostLogging lowers the level, must take the same path as others. */
+    @Of("java.util.logging.Logger")
+    public static boolean isLoggable(Logger logger, Level level) {
+        return logger.isLoggable(level) || HostLogging.isTraced(level);
     }
 
-    // ---- the modules java.management and jdk.unsupported ----
+    // ---- the module java.management ----
 
     /** The real server would keep dead nodes alive, and refuse their names to later ones. */
     @Of("java.lang.management.ManagementFactory")
@@ -226,15 +192,5 @@ public final class NodeCalls {
     @Of("java.lang.management.RuntimeMXBean")
     public static long getStartTime(RuntimeMXBean bean) {
         return ClockHooks.currentTimeMillis() - getUptime(bean);
-    }
-
-    @Of("sun.misc.Unsafe")
-    public static void park(sun.misc.Unsafe unsafe, boolean isAbsolute, long time) {
-        ThreadHooks.park(unsafe, isAbsolute, time);
-    }
-
-    @Of("sun.misc.Unsafe")
-    public static void unpark(sun.misc.Unsafe unsafe, Object thread) {
-        LockSupport.unpark((Thread) thread);
     }
 }

@@ -1,25 +1,24 @@
 package raftsim;
 
-import static java.lang.classfile.ClassFile.ACC_ENUM;
-import static java.lang.classfile.ClassFile.ACC_INTERFACE;
+import static java.lang.classfile.ClassFile.ACC_ABSTRACT;
 import static java.lang.classfile.ClassFile.ACC_STATIC;
-import static java.lang.classfile.ClassFile.ACC_SYNTHETIC;
+import static java.lang.constant.ConstantDescs.CLASS_INIT_NAME;
 
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
-import java.lang.classfile.TypeKind;
 import java.lang.classfile.constantpool.ClassEntry;
-import java.lang.constant.ConstantDescs;
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
+import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.NewObjectInstruction;
+import java.lang.reflect.AccessFlag;
+import java.net.JarURLConnection;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.security.CodeSigner;
+import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
@@ -27,6 +26,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import jdk.internal.raftsim.Scheduler;
@@ -34,57 +34,16 @@ import jdk.internal.raftsim.Statics;
 
 /** Loads the classes of the nodes, once for all of them, and knows their static fields. */
 final class NodeClasses extends URLClassLoader implements Statics.Classes {
-    /** The new name of an initializer that runs in each incarnation. */
-    static final String INITIALIZER = "$initialize";
-
     private final Set<String> shared = new HashSet<>(); // Internal names, which have slashes.
     private final Map<String, Optional<ClassModel>> models = new HashMap<>();
-    private final Map<String, Table> tables = new HashMap<>(); // A value may be null.
+    private final Map<String, FieldTable> tables = new HashMap<>(); // A value may be null.
     private final Map<String, List<URL>> resources = new HashMap<>();
-    private final List<Table> tablesById = new ArrayList<>();
-
-    /** The static fields of a class that each incarnation has for itself. */
-    static final class Table {
-        final int id;
-        final List<String> names = new ArrayList<>();
-        final List<Object> zeros = new ArrayList<>(); // Those of numbers are boxed.
-        private final ClassModel model;
-        private final Table parent;
-        private final boolean hasInitializer;
-        private MethodHandle initializer;
-
-        private Table(int id, ClassModel model, Table parent) {
-            this.id = id;
-            this.model = model;
-            this.parent = parent;
-            hasInitializer = model.methods().stream().anyMatch(
-                    method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
-            for (FieldModel field : model.fields()) {
-                if ((field.flags().flagsMask() & ACC_STATIC) != 0) {
-                    add(field);
-                }
-            }
-        }
-
-        private void add(FieldModel field) {
-            Object constant = field.findAttribute(Attributes.constantValue())
-                    .map(value -> value.constant().constantValue()).orElse(null);
-            if (constant == null) {
-                names.add(field.fieldName().stringValue());
-                zeros.add(switch (TypeKind.from(field.fieldTypeSymbol()).asLoadable()) {
-                    case INT -> (Object) 0;
-                    case LONG -> (Object) 0L;
-                    case FLOAT -> (Object) 0f;
-                    case DOUBLE -> (Object) 0d;
-                    default -> null;
-                });
-            }
-        }
-    }
+    private final List<FieldTable> tablesById = new ArrayList<>();
 
     /** Commas separate the names of the shared packages and classes. */
     NodeClasses(URL[] path, String sharedNames) {
         super(path, NodeClasses.class.getClassLoader());
+        shared.addAll(Loggers.PACKAGES);
         for (String name : sharedNames.split(",")) {
             shared.add(name.strip().replaceAll("[.$*]+$", "").replace('.', '/'));
         }
@@ -95,13 +54,34 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         Class<?> found = Scheduler.outside(() -> {
             ClassModel model = model(name.replace('.', '/'));
-            byte[] bytes = model == null ? null : NodeRewriter.rewrite(this, model);
-            return bytes == null ? null : defineClass(name, bytes, 0, bytes.length);
+            return model == null ? null : define(name, NodeRewriter.rewrite(this, model));
         });
         if (found == null) {
             throw new ClassNotFoundException(name);
         }
         return found;
+    }
+
+    /** Libraries read their version from their package, or from the JAR file of a class. */
+    private Class<?> define(String name, byte[] bytes) {
+        try {
+            URL file = findResource(name.replace('.', '/') + ".class");
+            String pack = name.substring(0, Math.max(name.lastIndexOf('.'), 0));
+            URL location;
+            if (file.openConnection() instanceof JarURLConnection jar) {
+                location = jar.getJarFileURL();
+                if (getDefinedPackage(pack) == null && jar.getManifest() != null) {
+                    definePackage(pack, jar.getManifest(), location);
+                }
+            } else {
+                String up = "./" + "../".repeat(name.split("\\.").length - 1);
+                location = URI.create(file.toString()).resolve(up).toURL();
+            }
+            return defineClass(name, bytes, 0, bytes.length,
+                    new CodeSource(location, (CodeSigner[]) null));
+        } catch (IOException error) {
+            throw new UncheckedIOException("cannot load " + name, error);
+        }
     }
 
     /** Each incarnation looks for its service providers again, in all JAR files. */
@@ -115,7 +95,7 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
 
     /** Returns null for a class that is missing, or of the JDK or the SDK. */
     ClassModel model(String name) {
-        if (name.startsWith("java/") || name.startsWith("raftsim/")) {
+        if (name.startsWith("java/") || name.startsWith("raftsim/") || name.startsWith("[")) {
             return null;
         }
         return models.computeIfAbsent(name,
@@ -138,32 +118,77 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
     }
 
     /** Returns null if a class has no static state, or has it once for all nodes. */
-    Table table(String name) {
+    FieldTable table(String name) {
         if (!tables.containsKey(name)) {
             ClassModel model = isShared(name) ? null : model(name);
-            Table table = null;
-            if (model != null && canMoveStatics(model)) {
-                Table parent = model.superclass().map(c -> table(c.asInternalName())).orElse(null);
-                table = new Table(tablesById.size(), model, parent);
-                if (table.hasInitializer || !table.names.isEmpty() || parent != null) {
-                    tablesById.add(table);
-                } else {
-                    table = null;
-                }
-            }
-            tables.put(name, table);
+            tables.put(name, model == null || hidesConstants(model) ? null : newTable(model));
         }
         return tables.get(name);
     }
 
-    /**
-     * The JDK caches the constants of an enum. A synthetic class holds the tables of switches over
-     * enums. Before Java 8, an interface could have no static method.
-     */
-    private static boolean canMoveStatics(ClassModel model) {
-        int flags = model.flags().flagsMask();
-        boolean isOld = model.majorVersion() < ClassFile.JAVA_8_VERSION;
-        return (flags & (ACC_ENUM | ACC_SYNTHETIC | (isOld ? ACC_INTERFACE : 0))) == 0;
+    @Override
+    public FieldTable table(int id) {
+        return tablesById.get(id);
+    }
+
+    /** A class that a library has generated has none. */
+    @Override
+    public FieldTable table(Class<?> type) {
+        return tables.get(type.getName().replace('.', '/'));
+    }
+
+    private FieldTable newTable(ClassModel model) {
+        List<FieldTable> parents = new ArrayList<>();
+        if (!model.flags().has(AccessFlag.INTERFACE)) {
+            model.superclass().ifPresent(parent -> parents.add(table(parent.asInternalName())));
+            addInterfaces(model, parents);
+            parents.removeIf(Objects::isNull);
+        }
+        FieldTable table = new FieldTable(this, tablesById.size(), model, parents);
+        if (table.isEmpty()) {
+            return null;
+        }
+        tablesById.add(table);
+        return table;
+    }
+
+    /** A class initializes those of its interfaces that have a default method (JLS 12.4.2). */
+    private void addInterfaces(ClassModel model, List<FieldTable> parents) {
+        for (ClassEntry entry : model.interfaces()) {
+            if (model(entry.asInternalName()) instanceof ClassModel parent) {
+                addInterfaces(parent, parents);
+                if (parent.methods().stream()
+                        .anyMatch(method -> !CallRewriter.has(method, ACC_ABSTRACT | ACC_STATIC))) {
+                    parents.add(table(entry.asInternalName()));
+                }
+            }
+        }
+    }
+
+    /** An enum stays shared unless its initializer itself creates the constants, as javac's do. */
+    private boolean hidesConstants(ClassModel model) {
+        return model.superclass().orElseThrow().name().equalsString("java/lang/Enum")
+                && model.methods().stream()
+                        .filter(method -> method.methodName().equalsString(CLASS_INIT_NAME))
+                        .flatMap(method -> method.code().orElseThrow().elementStream())
+                        .noneMatch(element -> element instanceof NewObjectInstruction creation
+                                && isEnum(creation.className().asInternalName()));
+    }
+
+    private boolean isEnum(String name) {
+        return model(name) instanceof ClassModel model && model.flags().has(AccessFlag.ENUM);
+    }
+
+    /** Returns the node's type that has the called method, or else its superclass in the JDK. */
+    String declarer(InvokeInstruction call) {
+        String name = call.owner().asInternalName();
+        while (!call.isInterface() && model(name) instanceof ClassModel model
+                && model.methods().stream().noneMatch(method ->
+                        method.methodName().equalsString(call.name().stringValue())
+                        && method.methodType().equalsString(call.type().stringValue()))) {
+            name = model.superclass().orElseThrow().asInternalName();
+        }
+        return name;
     }
 
     /** Resolves a field as the JVM does: in the class, its interfaces, and then its superclass. */
@@ -183,31 +208,5 @@ final class NodeClasses extends URLClassLoader implements Statics.Classes {
             }
         }
         return model.superclass().map(parent -> field(parent.asInternalName(), name)).orElse(null);
-    }
-
-    @Override
-    public String name(int id) {
-        return tablesById.get(id).model.thisClass().asInternalName();
-    }
-
-    @Override
-    public Object[] newFields(int id) {
-        return tablesById.get(id).zeros.toArray();
-    }
-
-    @Override
-    public void initialize(int id) throws Throwable {
-        Table table = tablesById.get(id);
-        if (table.parent != null) {
-            Statics.of(table.parent.id);
-        }
-        if (table.hasInitializer) {
-            if (table.initializer == null) {
-                Class<?> type = loadClass(name(id).replace('/', '.'));
-                table.initializer = MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-                        .findStatic(type, INITIALIZER, MethodType.methodType(void.class));
-            }
-            table.initializer.invokeExact();
-        }
     }
 }

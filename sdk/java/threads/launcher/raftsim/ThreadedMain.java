@@ -19,7 +19,7 @@ import jdk.internal.raftsim.Statics;
 /** The main class of the JVM that java.sh starts. It runs the user's, and then serves its nodes. */
 final class ThreadedMain {
     /** An event of a library such as Ratis passes a few hundred preemption points. */
-    private static final int STALL_POINTS = 256;
+    private static final int STALL_POINTS = 512;
 
     /** These start a real thread or keep a pool, so a node must not be their first user. */
     private static final List<String> INITIALIZED_EARLY = List.of("java.lang.VirtualThread",
@@ -38,10 +38,10 @@ final class ThreadedMain {
         for (String name : INITIALIZED_EARLY) {
             Class.forName(name);
         }
-        NodeCalls.separateLogFiles();
+        Loggers.setDefaults();
         List<Path> classPath = expand(Path.of(arguments[0]), arguments[1]);
         Path runtime = Path.of(System.getProperty("java.class.path")).getParent();
-        String shared = "org.slf4j," + System.getProperty("raftsim.shared", "");
+        String shared = System.getProperty("raftsim.shared", "");
         List<String> roots = new ArrayList<>(classPath.stream().map(Path::toString).toList());
         System.setProperty("java.class.path", String.join(File.pathSeparator, roots));
         roots.addAll(List.of(runtime.toString(), System.getProperty("java.home")));
@@ -96,6 +96,8 @@ final class ThreadedMain {
                 throw error.getCause();
             }
         });
+        setup.scheduler.runUntilIdle();
+        setup.scheduler.spawn("loggers", () -> Loggers.configure(classes));
         setup.scheduler.runUntilIdle();
         Failure failure = setup.scheduler.failure();
         if (failure != null || factory == null) {

@@ -1,6 +1,5 @@
 package jdk.internal.raftsim;
 
-import java.lang.reflect.Field;
 import jdk.internal.misc.Unsafe;
 
 /** Reaches the JDK's private fields, as the native methods do that the hooks replace. */
@@ -26,11 +25,5 @@ public final class Fields {
     /** Sets a field that the object's own class declares. */
     public static void setReference(Object object, String name, Object value) {
         UNSAFE.putReference(object, offset(object.getClass(), name), value);
-    }
-
-    /** It must precede the class's first use, because a compiler may fold a final field. */
-    public static void setStatic(Field field, Object value) {
-        UNSAFE.ensureClassInitialized(field.getDeclaringClass());
-        UNSAFE.putReference(UNSAFE.staticFieldBase(field), UNSAFE.staticFieldOffset(field), value);
     }
 }

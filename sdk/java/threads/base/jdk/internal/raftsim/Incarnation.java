@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import jdk.internal.access.SharedSecrets;
@@ -29,6 +30,9 @@ public final class Incarnation {
     long wallOffsetNanos;
     long nextThreadId = FIRST_THREAD_ID;
     Object[][] statics = new Object[0][];
+    final Map<Integer, Statics.Unfinished> unfinished = new HashMap<>();
+    final DefaultHooks.Defaults defaults = new DefaultHooks.Defaults();
+    ForkJoinPool commonPool; // It is null until its first use.
     Thread.UncaughtExceptionHandler defaultHandler;
 
     /** Weak references must not be cleared, because the collector's timing would affect a run. */
@@ -67,6 +71,8 @@ public final class Incarnation {
         files.mappings.free();
         // The JDK's caches may still refer to an object of the node, and so to this one.
         statics = null;
+        unfinished.clear();
+        commonPool = null;
         referents.clear();
         singletons.clear();
         collectDirectBuffers();

@@ -44,7 +44,9 @@ public final class Monitors {
         Task task = Scheduler.running;
         Monitor monitor = find(object);
         while (monitor != null && monitor.owner != null && monitor.owner != task) {
-            if (task.observerDepth > 0) {
+            // An initializer would keep for good what it has read of a half-initialized class.
+            boolean mustWait = task.initializer != null && object instanceof Statics.Unfinished;
+            if (task.observerDepth > 0 && !mustWait) {
                 Observers.pass(object);
                 return;
             }
@@ -129,9 +131,10 @@ public final class Monitors {
         exit(object);
         boolean isEndless = millis == 0 && nanos == 0 || millis > Scheduler.NEVER / 2_000_000;
         task.scheduler.blockInterruptibly(isEndless ? Scheduler.NEVER : millis * 1_000_000 + nanos);
+        // A thread that already waits for the monitor must not use up a later notification.
+        boolean wasNotified = !monitor.waiting.remove(task);
         enter(object);
         owned(object).depth = depth;
-        boolean wasNotified = !monitor.waiting.remove(task);
         if (!wasNotified && Thread.interrupted()) {
             throw new InterruptedException();
         }

@@ -36,7 +36,7 @@ public final class Points {
         return stalledCount > 0;
     }
 
-    /** Precedes a lock, a write of a volatile field, and a call of java.util.concurrent. */
+    /** Precedes a lock, an access of a volatile field, and a call on a concurrent object. */
     public static void point() {
         if (!Scheduler.isInside() || Scheduler.running.atomicDepth > 0) {
             return;
@@ -49,7 +49,15 @@ public final class Points {
         count(task, 1);
     }
 
-    /** Precedes a read of a volatile field or of a clock. */
+    /** Precedes a call whose declared type does not say whether it synchronizes. */
+    public static void pointIfConcurrent(Object receiver) {
+        if (Scheduler.isInside() && Scheduler.running.atomicDepth == 0
+                && Receivers.isConcurrent(receiver)) {
+            point();
+        }
+    }
+
+    /** Precedes a read of a clock or of a thread's state. */
     public static void poll() {
         if (Scheduler.isInside() && Scheduler.running.atomicDepth == 0) {
             count(Scheduler.running, 1);

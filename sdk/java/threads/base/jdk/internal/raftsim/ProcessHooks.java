@@ -1,15 +1,16 @@
 package jdk.internal.raftsim;
 
 import java.lang.ref.Cleaner;
+import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.util.Properties;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Hides the real process and machine from a node, and refuses what is not simulated. */
 public final class ProcessHooks {
     private static final String RUNTIME = "java.lang.Runtime";
+    private static final String QUEUE = "java.lang.ref.ReferenceQueue";
 
     private static ClassLoader nodeLoader;
 
@@ -33,9 +34,11 @@ public final class ProcessHooks {
     }
 
     /** Ends the node with a finding that names the method which it has called. */
-    @Replaces(in = {RUNTIME, "java.lang.ProcessBuilder", "jdk.internal.loader.RawNativeLibraries",
-        "jdk.internal.foreign.abi.AbstractLinker"},
-            names = {"load0", "loadLibrary0", "start", "load", "downcallHandle"},
+    @Replaces(in = {"java.lang.ProcessBuilder", "java.util.prefs.Preferences",
+        "com.sun.management.internal.HotSpotDiagnostic",
+        "com.sun.management.internal.DiagnosticCommandImpl", "jdk.jfr.FlightRecorder"},
+            names = {"start", "userRoot", "systemRoot", "dumpHeap", "setVMOption", "invoke",
+                "getFlightRecorder"},
             when = "isCalledByNode")
     public static void refuse() {
         refuse(Stacks.callee(new Throwable().getStackTrace()));
@@ -43,9 +46,7 @@ public final class ProcessHooks {
 
     /** Ends the node with a finding that names this call. */
     public static void refuse(String call) {
-        String place = Stacks.place(new Throwable().getStackTrace());
-        Scheduler.fail(new Failure("unsupported call: " + call,
-                place + " calls " + call + ", which raftsim does not simulate"));
+        Scheduler.fail(Failure.unsupported(call));
     }
 
     /** An initializer of the JDK loads its own libraries, and asks what the system supports. */
@@ -85,13 +86,6 @@ public final class ProcessHooks {
         return 1;
     }
 
-    /** A node starts with the properties that the main method has left. */
-    @Replaces(in = "java.lang.System", names = "props")
-    public static Properties properties() {
-        return Incarnation.copyOf("properties", Scheduler.outside(System::getProperties),
-                real -> (Properties) real.clone());
-    }
-
     // ---- the garbage collector ----
 
     @Replaces(in = "java.lang.ref.Reference", names = "<init>")
@@ -100,6 +94,35 @@ public final class ProcessHooks {
         if (!(referent instanceof ThreadLocal)) {
             Incarnation.current().referents.add(referent);
         }
+    }
+
+    /** The JVM's own threads use such queues too, so their real monitors must stay. */
+    @Replaces(in = QUEUE)
+    public static Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
+        return remove(queue, 0);
+    }
+
+    @Replaces(in = QUEUE)
+    public static Reference<?> remove(ReferenceQueue<?> queue, long millis)
+            throws InterruptedException {
+        long start = ClockHooks.nanoTime();
+        Monitors.enter(queue);
+        try {
+            Reference<?> next = queue.poll();
+            for (long left = millis; next == null && (millis == 0 || left != 0);) {
+                Monitors.monitorWait(queue, left);
+                next = queue.poll();
+                left = Math.max(millis - (ClockHooks.nanoTime() - start) / 1_000_000, 0);
+            }
+            return next;
+        } finally {
+            Monitors.exit(queue);
+        }
+    }
+
+    @Replaces(in = QUEUE, precedes = true)
+    public static void enqueue(ReferenceQueue<?> queue) {
+        Monitors.wakeAll(queue);
     }
 
     /** The cleaner's real thread must not run a node's code. */

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Makes random numbers follow from the node's seed, and hash codes equal in all processes. */
 public final class RandomHooks {
     private static final String LOCAL_RANDOM = "java.util.concurrent.ThreadLocalRandom";
+    private static final String GENERATORS = "jdk.internal.random.";
     private static final int HASHED_CHARACTERS = 12;
 
     private RandomHooks() {}
@@ -25,7 +26,12 @@ public final class RandomHooks {
         return source().nextLong();
     }
 
-    @Replaces(in = "java.util.SplittableRandom")
+    @Replaces(in = {"java.util.SplittableRandom", GENERATORS + "L32X64MixRandom",
+        GENERATORS + "L64X128MixRandom", GENERATORS + "L64X128StarStarRandom",
+        GENERATORS + "L64X256MixRandom", GENERATORS + "L64X1024MixRandom",
+        GENERATORS + "L128X128MixRandom", GENERATORS + "L128X256MixRandom",
+        GENERATORS + "L128X1024MixRandom", GENERATORS + "Xoroshiro128PlusPlus",
+        GENERATORS + "Xoshiro256PlusPlus"}, names = {"defaultGen", "DEFAULT_GEN"})
     public static AtomicLong defaultGen() {
         return new AtomicLong(source().nextLong());
     }

@@ -104,7 +104,7 @@ public final class Scheduler {
             try {
                 body.run();
             } catch (Throwable error) {
-                fail(new Failure(error));
+                fail(Failure.of(error));
             }
         }));
     }
@@ -247,7 +247,7 @@ public final class Scheduler {
     }
 
     /** Ends the running node. It does not return, so the node's code cannot catch the failure. */
-    static void fail(Failure cause) {
+    public static void fail(Failure cause) {
         if (running.scheduler.failure == null) {
             running.scheduler.failure = cause;
         }

@@ -1,28 +1,61 @@
 package jdk.internal.raftsim;
 
+import java.lang.invoke.VarHandle;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
  * The static fields of a node's classes. Each incarnation has an array for each class, and runs the
  * class's initializer again. A class loader for each incarnation would have the same effect, but
  * the JVM would then compile all code again at every start.
+ *
+ * <p>The JDK and shared classes cache the constants of an enum, so all incarnations construct them
+ * in the same objects. Their instance fields are therefore here too.
  */
 public final class Statics {
     private static Classes classes;
 
     private Statics() {}
 
-    /** The classes whose static fields have been moved here, by their numbers. */
+    /** The loader of the classes whose fields have been moved here. */
     public interface Classes {
-        /** Returns the name of a class. */
-        String name(int id);
+        /** Returns the table with this number. */
+        Table table(int id);
 
-        /** Returns its fields with their default values. */
-        Object[] newFields(int id);
+        /** Returns the table of one of its classes, or null. */
+        Table table(Class<?> type);
+    }
 
-        /** Runs the initializers of its superclass and of itself. */
-        void initialize(int id) throws Throwable;
+    /** The moved fields and the initializer of one class. */
+    public interface Table {
+        /** Returns its number. */
+        int id();
+
+        /** Returns the internal name of the class. */
+        String name();
+
+        /** Returns whether this field has been moved. */
+        boolean contains(String field);
+
+        /** Returns a handle that reaches the running node's copy of a moved field. */
+        VarHandle handle(String field);
+
+        /** Returns the fields with their default values. */
+        Object[] newFields();
+
+        /** Runs the initializers of its supertypes and of itself. */
+        void initialize() throws Throwable;
+    }
+
+    /** A class whose initializer has failed, or is running and holds this object's monitor. */
+    static final class Unfinished {
+        final Object[] fields;
+        Throwable error;
+
+        Unfinished(Object[] fields) {
+            this.fields = fields;
+        }
     }
 
     /** What a thread had before it began the initializer of a class. */
@@ -41,23 +74,69 @@ public final class Statics {
         return fields != null ? fields : initialize(id);
     }
 
-    private static Object[] initialize(int id) {
-        Incarnation incarnation = Incarnation.current();
-        if (id >= incarnation.statics.length) {
-            incarnation.statics = Arrays.copyOf(incarnation.statics, 2 * id + 1);
+    /** The same for the fields of an enum's constants, which do not wait for its initializer. */
+    public static Object[] ofConstants(int id) {
+        Map<Integer, Unfinished> all = Incarnation.current().unfinished;
+        return !all.isEmpty() && all.get(id) instanceof Unfinished type ? type.fields : of(id);
+    }
+
+    /** Returns whether each incarnation has its own copy of a field. */
+    public static boolean isMoved(Class<?> type, String field) {
+        return table(type) instanceof Table table && table.contains(field);
+    }
+
+    /** Returns {@link Table#handle}. */
+    public static VarHandle handle(Class<?> type, String field) {
+        return table(type).handle(field);
+    }
+
+    private static Table table(Class<?> type) {
+        return type.getClassLoader() instanceof Classes loader ? loader.table(type) : null;
+    }
+
+    static void initialize(Class<?> type) {
+        if (table(type) instanceof Table table) {
+            of(table.id());
         }
-        Object[] fields = classes.newFields(id);
-        incarnation.statics[id] = fields;
-        begin(false, incarnation, classes.name(id));
+    }
+
+    /** Follows JLS 12.4.2: other threads wait, recursion does not, and a failure is final. */
+    private static Object[] initialize(int id) {
+        Table table = classes.table(id);
+        Unfinished type = Incarnation.current().unfinished.get(id);
+        if (type == null) {
+            return runInitializer(table);
+        }
+        Monitors.enter(type);
+        Monitors.exit(type);
+        if (type.error != null) {
+            throw (Error) new NoClassDefFoundError("Could not initialize class "
+                    + table.name().replace('/', '.')).initCause(type.error);
+        }
+        return type.fields;
+    }
+
+    private static Object[] runInitializer(Table table) {
+        Incarnation incarnation = Incarnation.current();
+        Unfinished type = new Unfinished(table.newFields());
+        incarnation.unfinished.put(table.id(), type);
+        Monitors.enter(type);
+        begin(false, incarnation, table.name());
         try {
-            classes.initialize(id);
-            return fields;
+            table.initialize();
         } catch (Throwable error) {
-            incarnation.statics[id] = null; // The next use must fail too.
+            type.error = error;
             throw error instanceof Error same ? same : new ExceptionInInitializerError(error);
         } finally {
             end();
+            Monitors.exit(type);
         }
+        incarnation.unfinished.remove(table.id());
+        if (table.id() >= incarnation.statics.length) {
+            incarnation.statics = Arrays.copyOf(incarnation.statics, 2 * table.id() + 1);
+        }
+        incarnation.statics[table.id()] = type.fields;
+        return type.fields;
     }
 
     /**
@@ -77,7 +156,7 @@ public final class Statics {
         }
     }
 
-    /** No other thread may see a class half initialized, so there are no preemption points. */
+    /** A traced run may initialize a class sooner, so an initializer has no preemption points. */
     private static void begin(boolean isShared, Incarnation incarnation, String stream) {
         Task task = Scheduler.running;
         task.initializer = new Initializer(task.initializer, isShared, task.incarnation,

@@ -73,7 +73,7 @@ public final class Task extends Continuation implements Comparable<Task> {
         try {
             thread.getUncaughtExceptionHandler().uncaughtException(thread, error);
         } catch (Throwable inHandler) {
-            Scheduler.fail(new Failure(inHandler));
+            Scheduler.fail(Failure.of(inHandler));
         }
     }
 
@@ -96,7 +96,7 @@ public final class Task extends Continuation implements Comparable<Task> {
         String cause = failure == null ? "a thread waits" : failure.kind();
         Scheduler.runningThread = null;
         System.err.println("raftsim: " + cause + " in the initializer of a class that all nodes "
-                + "share, which is an enum, a class of the JDK or one of raftsim.shared:");
+                + "share, which is a class of the JDK, of a logger or of raftsim.shared:");
         System.err.println(Stacks.format(new Throwable().getStackTrace()));
         Runtime.getRuntime().halt(1);
     }

@@ -1,7 +1,9 @@
 package jdk.internal.raftsim;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import jdk.internal.misc.InnocuousThread;
 
@@ -10,6 +12,7 @@ public final class ThreadHooks {
     private static final String THREAD = "java.lang.Thread";
     private static final String UNSAFE = "jdk.internal.misc.Unsafe";
     private static final String POOL = "java.util.concurrent.ForkJoinPool";
+    private static final int NO_INHERIT_THREAD_LOCALS = 4; // As in java.lang.Thread.
 
     private ThreadHooks() {}
 
@@ -125,7 +128,8 @@ public final class ThreadHooks {
     /** A virtual thread would need the JDK's own scheduler, and an ordinary one is as cheap. */
     @Replaces(in = "java.lang.ThreadBuilders")
     public static Thread newVirtualThread(Object scheduler, String name, int flags, Runnable body) {
-        Thread thread = new Thread(body, name == null ? "" : name);
+        boolean inherits = (flags & NO_INHERIT_THREAD_LOCALS) == 0;
+        Thread thread = new Thread(null, body, name == null ? "" : name, 0, inherits);
         thread.setDaemon(true);
         return thread;
     }
@@ -140,7 +144,7 @@ public final class ThreadHooks {
     @Replaces(in = THREAD)
     public static Thread.UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
         Thread.UncaughtExceptionHandler own = Incarnation.current().defaultHandler;
-        return own != null ? own : (_, error) -> Scheduler.fail(new Failure(error));
+        return own != null ? own : (_, error) -> Scheduler.fail(Failure.of(error));
     }
 
     // ---- the JDK's static state, of which each node needs its own ----
@@ -148,7 +152,30 @@ public final class ThreadHooks {
     @Replaces(in = {POOL, "java.util.concurrent.CompletableFuture"},
             names = {"common", "ASYNC_POOL"})
     public static ForkJoinPool commonPool() {
-        return Incarnation.current().singleton("common pool", () -> new ForkJoinPool(2));
+        Incarnation incarnation = Incarnation.current();
+        if (incarnation.commonPool == null) {
+            incarnation.commonPool = new ForkJoinPool(2);
+        }
+        return incarnation.commonPool;
+    }
+
+    /** The condition of the hooks that keep the common pool from ending. */
+    public static boolean isCommon(ForkJoinPool pool) {
+        return Scheduler.isInside() && pool == Incarnation.current().commonPool;
+    }
+
+    @Replaces(in = POOL, names = {"shutdown", "close"}, when = "isCommon")
+    public static void keepRunning() {}
+
+    @Replaces(in = POOL, when = "isCommon")
+    public static List<Runnable> shutdownNow() {
+        return List.of();
+    }
+
+    @Replaces(in = POOL, when = "isCommon")
+    public static boolean awaitTermination(ForkJoinPool pool, long timeout, TimeUnit unit) {
+        pool.awaitQuiescence(timeout, unit);
+        return false;
     }
 
     @Replaces(in = "java.lang.Thread$ThreadIdentifiers", names = "next")
