@@ -46,6 +46,8 @@ cp "$released"/f9b74b4/P01.scn .
 for file in "$released"/*/json; do
     while read -r command && read -r names; do
         missing="(\"$names\" | split(\",\")) - (\"$events\" | split(\",\"))"
+        # The members of `set` are the overridden settings. Up to 0.6.0, --base implied this one.
+        case $command in run*--base*) command="$command --set warm-up=0" ;; esac
         # Some fields occur only in some runs, so a campaign continues with further seeds while any is missing.
         for round in $(seq 0 30); do
             output=$(echo "$command" | cksum | tr ' ' -)-$round.json

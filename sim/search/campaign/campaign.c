@@ -177,7 +177,8 @@ static bool merge_finding(struct campaign_state *s, const struct slice *slice, u
     const struct finding *finding = &slice->findings[index];
     struct known_entry *known = known_find(s->campaign->known, finding);
     if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
-        if (known != NULL) known_count(known, finding->seed, campaign_rates_seed(s->campaign, finding->seed));
+        if (known != NULL)
+            known_count(known, finding->seed, campaign_rates_seed(s->campaign, finding->seed));
         else count_undecided(s->result, finding);
         s->result->known += known != NULL;
         s->result->tally.failures--;

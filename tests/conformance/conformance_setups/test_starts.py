@@ -31,7 +31,8 @@ def test_a_legal_start_hides_no_bug(sim):
 
 
 @pytest.mark.parametrize("node", ["busy_candidate", "pings"])
-@pytest.mark.parametrize("bug, test", [("votes_twice", "votes for one candidate"), ("forgets", "remembers its vote")])
+@pytest.mark.parametrize("bug, test", [("busy_candidate_votes_twice", "votes for one candidate"),
+                                       ("busy_candidate_forgets", "remembers its vote")])
 def test_a_node_that_is_hard_to_steer_hides_no_double_vote(sim, node, bug, test):
     assert f"FAIL  {test}" in sim.run(f"check-node ./{node}_{bug}.so", 1).out
 
