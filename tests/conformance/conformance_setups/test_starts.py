@@ -30,11 +30,10 @@ def test_a_legal_start_hides_no_bug(sim):
     assert "FAIL  votes for one candidate" in sim.run("check-node ./votes_twice.so", 1).out
 
 
-@pytest.mark.parametrize("node", ["busy_candidate", "pings"])
-@pytest.mark.parametrize("bug, test", [("busy_candidate_votes_twice", "votes for one candidate"),
-                                       ("busy_candidate_forgets", "remembers its vote")])
-def test_a_node_that_is_hard_to_steer_hides_no_double_vote(sim, node, bug, test):
-    assert f"FAIL  {test}" in sim.run(f"check-node ./{node}_{bug}.so", 1).out
+@pytest.mark.parametrize("node", ["busy_candidate_votes_twice", "busy_candidate_forgets", "pings_votes_twice", "pings_forgets"])
+def test_a_node_that_is_hard_to_steer_hides_no_double_vote(sim, node):
+    test = "remembers its vote" if node.endswith("forgets") else "votes for one candidate"
+    assert f"FAIL  {test}" in sim.run(f"check-node ./{node}.so", 1).out
 
 
 @pytest.mark.parametrize("variant", ["", "level0"])

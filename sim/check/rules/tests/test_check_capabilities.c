@@ -20,7 +20,9 @@ static void begin_with(uint32_t capabilities) {
 static void fire_after(node_id id, uint64_t delay_us, enum host_role role) {
     EVENT(id, TIMER(0, delay_us));
     node(id)->status.role = role;
-    cr_assert(ACT(TIMER, id, NOTHING));
+    if (role == HOST_PRE_CANDIDATE)
+        cr_assert(ACT(TIMER, id, SEND(3))); /* It asks for a pre-vote. */
+    else cr_assert(ACT(TIMER, id, NOTHING));
 }
 
 /* ---- HOST_NEXT_INDEXES ---- */

@@ -183,7 +183,7 @@ Test(timers, a_node_with_tasks_is_checked_while_it_is_at_rest) {
         RECEIVE(1, 2, SEND(1), TIMER(0, MS));
         if (is_syncing) complete(2);
         node(2)->status.role = HOST_PRE_CANDIDATE;
-        ACT(TIMER, 2, NOTHING);
+        ACT(TIMER, 2, SEND(3));
         EXPECT(is_syncing ? "" : "contact/election-timer-not-reset");
     }
 }
