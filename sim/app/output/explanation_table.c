@@ -182,7 +182,7 @@ static const struct explanation of_VOTE_ONCE = {
 static const struct explanation of_PROMISE_DURABLE = {
     .details =
         "From level 1, the votes that elect a leader must be durable. From level 3, the check "
-        "sees each packet that the node marks as a promise.\n"
+        "sees each packet that the node marks as a promise. A reply that only states the end of its sender's log, which the leader compares with its own, is no promise.\n"
         "A node may ask for votes while its own is being written. From level 2, its term must be "
         "durable before a follower has one of its entries, because it could otherwise lead that "
         "term again after a crash.\n"

@@ -115,8 +115,8 @@ EXEMPTION(LEARNER_CHANGE, "learner-change", SAFE, "hosted:raft+overlapping-learn
     "A change of the learners alters no quorum, so it may overlap with any other change.", \
     MESSAGE_CONCURRENT_CHANGE) \
 EXEMPTION(SAFE_EARLY_CHANGE, "safe-early-change", SAFE, "hosted:raft+applied-members", \
-    "A joint change, one that counts only when applied, and that of a sole voter cannot meet a rival change, so they need no earlier commit.", \
-    MESSAGE_EARLY_CHANGE) \
+    "A joint change, one that counts only when applied, and that of a sole voter cannot meet a rival change, so they need no earlier commit. A joint change may also follow the uncommitted end of another.", \
+    MESSAGE_EARLY_CHANGE, MESSAGE_CONCURRENT_CHANGE) \
 EXEMPTION(FIRST_CONFIGURATION, "first-configuration", SAFE, "hosted:raft+knows-first-members", \
     "Until its log has a configuration, a node may know the first one or none. Once it has known it, it must keep it.", \
     MESSAGE_MEMBERS_NOT_OF_LOG, MESSAGE_MEMBERS_NOT_APPLIED) \

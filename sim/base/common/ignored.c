@@ -17,7 +17,9 @@ bool ignored_allows(unsigned message) {
            message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||
            message == MESSAGE_LEADER_NOT_VOTER || message == MESSAGE_EARLY_ELECTION ||
            message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_TRANSFER_BY_NON_LEADER ||
-           message == MESSAGE_TRANSFER_TO_NON_VOTER || message == MESSAGE_NEEDLESS_EXIT;
+           message == MESSAGE_TRANSFER_TO_NON_VOTER || message == MESSAGE_NEEDLESS_EXIT ||
+           message == MESSAGE_VOTE_FORGOTTEN || message == MESSAGE_VOTE_CHANGED ||
+           message == MESSAGE_SECOND_VOTE_SENT;
 }
 
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {

@@ -175,7 +175,9 @@ bool checks_await_handover(const struct checks *k) {
 void checks_end_reproducer(struct checks *k) {
     if (k->found.postponing == (check_set)~check_bit(CHECK_ACKNOWLEDGED))
         check_outcomes_conclude(k);
-    else if (k->found.postponing == 0) check_acknowledged_unfinished(k);
+    if (k->found.postponing != 0) return;
+    check_acknowledged_unfinished(k);
+    check_commit_unfinished(k);
 }
 
 void checks_stalled(struct checks *k, const struct cluster *c, const struct stall_report *stall) {

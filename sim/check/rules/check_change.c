@@ -72,6 +72,20 @@ static bool may_be_committed(struct checks *k, const struct observation *o, uint
            inferred_commit_is_possible(k, (struct inferred_commit){o->node, pending, index});
 }
 
+/* Once the joint configuration of A and B is committed, every leader needs a quorum of B, until the next joint one
+ * is committed. So that of B and C need not wait for the commit of B alone. */
+static bool chains_joint_changes(const struct checks *k, const struct observation *o,
+                                 uint64_t index, uint64_t pending) {
+    const struct node_shadow *n = &k->nodes[o->node];
+    if (!sees(k, SEES_REPORTS) || shadow_acts_on_apply(n) || pending <= n->memory.base)
+        return false;
+    const struct node_members *first = &record_of(k, shadow_at(&n->memory, pending - 1))->members;
+    const struct node_members *between = &record_of(k, shadow_at(&n->memory, pending))->members;
+    const struct node_members *next = &record_of(k, shadow_at(&n->memory, index))->members;
+    return first->outgoing != 0 && between->outgoing == 0 && first->voters == between->voters &&
+           next->outgoing == between->voters;
+}
+
 /* "A leader must not append a configuration before the last one is committed" (D 4.1). A follower
  * copies the new one at `index` from a log whose leader had committed the one at `past`. */
 static void check_one_at_a_time(struct checks *k, const struct observation *o, uint64_t index,
@@ -82,6 +96,9 @@ static void check_one_at_a_time(struct checks *k, const struct observation *o, u
     uint64_t pending = last_change_of_voters(k, log, past);
     if (is_exempt(k, EXEMPTION_LEARNER_CHANGE, MESSAGE_CONCURRENT_CHANGE,
                   !changes_voters(k, log, index) || is_committed(k, log, pending)))
+        return;
+    if (is_exempt(k, EXEMPTION_SAFE_EARLY_CHANGE, MESSAGE_CONCURRENT_CHANGE,
+                  chains_joint_changes(k, o, index, pending)))
         return;
     if (!may_be_committed(k, o, pending, index)) config_report_concurrent(k, o, index, pending);
 }

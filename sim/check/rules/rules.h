@@ -120,6 +120,8 @@ void check_match_rewritten(struct checks *k, const struct observation *o);
 bool check_commit_step(struct checks *k, const struct observation *o);
 /* After the chain was extended: the commit index of the node is a prefix of the chain. */
 void check_commit_prefix(struct checks *k, const struct observation *o);
+/* A regression test ends, perhaps at a commit that has not taken effect. */
+void check_commit_unfinished(struct checks *k);
 
 /* ---- check_durability.c: committed-durability (5.4.1) ---- */
 

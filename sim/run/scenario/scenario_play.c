@@ -128,8 +128,20 @@ static void await_handover(struct player *p) {
     while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
 }
 
-static void end_reproducer(struct player *p) {
+/* Up to 0.6.0, a finding could also end at a commit that had not taken effect. One more event shows it. */
+static void show_early_commits(struct player *p) {
+    struct cluster *c = p->simulator->cluster;
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        if (!c->processes[id].is_alive || !c->processes[id].has_early_commit || p->has_ended)
+            continue;
+        c->processes[id].shows_early_commits = true;
+        player_act(p, &(struct action){.type = ACTION_TIMER, .node = id});
+    }
+}
+
+static void end_reproducer(struct player *p, const struct statement *s) {
     struct checks *checks = p->simulator->checks;
+    if (s->form == FORM_VIOLATION && s->word == CHECK_COMMIT_QUORUM + 1) show_early_commits(p);
     await_handover(p);
     if (!p->has_ended) checks_end_reproducer(checks);
     if (checks_violation(checks) != NULL || checks_undecided(checks) != NULL) p->has_ended = true;
@@ -139,7 +151,7 @@ static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
     if (p->options->is_lenient) return;
-    if (s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION) end_reproducer(p);
+    if (s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION) end_reproducer(p, s);
     bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
     bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
     if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;

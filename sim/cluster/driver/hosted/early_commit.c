@@ -3,8 +3,18 @@
 
 #include "cluster/world/probe.h"
 
-static bool syncs_in_silence(const struct cluster *c, node_id id, const struct calls *calls) {
-    bool is_syncing = c->disks[id].pending > 0;
+/* The write may wait for a delayed task or a short timer. The bound exposes a node that polls, and never syncs. */
+static bool may_write_soon(const struct cluster *c, const struct instance *in) {
+    enum { EVENTS_MAX = 64, TIMERS_PER_HEARTBEAT = 4 };
+    if (in->calls.host.now_us < in->stall_end_us) return true;
+    return in->status.deferred_count < EVENTS_MAX &&
+           (in->has_waiting_timer ||
+            instance_timer_us(in) <= in->clock_us + c->config.heartbeat_us / TIMERS_PER_HEARTBEAT);
+}
+
+static bool syncs_in_silence(const struct cluster *c, node_id id, const struct instance *in) {
+    const struct calls *calls = &in->calls;
+    bool is_syncing = c->disks[id].pending > 0 || may_write_soon(c, in);
     for (const struct call *call = calls->items; call < calls->items + calls->count; call++) {
         if (call->type == CALL_SEND) return false;
         if (call->type == CALL_SYNC && !call->u.sync.is_blocking) is_syncing = true;
@@ -31,7 +41,7 @@ bool early_commit_is_pending(const struct cluster *c, node_id id, const struct i
     if (c->level < LEVEL_LOG || !r->has_reported || !node_may_crash(c->impl)) return false;
     if (s->role != HOST_LEADER && (r->view.role != NODE_LEADER || r->view.term != s->term))
         return false;
-    if (!syncs_in_silence(c, id, &in->calls) || !needs_own_copy(c, id, r)) return false;
+    if (!syncs_in_silence(c, id, in) || !needs_own_copy(c, id, r)) return false;
     const struct probe *durable = probe_durable(c, id);
     const uint64_t safe = durable->view.last > r->view.commit ? durable->view.last : r->view.commit;
     return !durable->has_failed && used <= safe && safe < s->commit;

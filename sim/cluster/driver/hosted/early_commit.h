@@ -1,6 +1,6 @@
 /* early_commit.h - a commit that has not taken effect yet.
  *
- * A leader may count its own copy of an entry when it begins the write, if it acts on that commit only after
+ * A leader may count its own copy of an entry before it is durable, if it acts on that commit only after
  * the sync. A crash would erase the commit without a trace. Its status therefore counts as deferred, until the
  * entry is durable, or the leader sends a packet, or applies or compacts the entry. The checks verify its
  * replies meanwhile, as those of any node that defers its status. */

@@ -47,8 +47,9 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
     const bool is_read = instance_read_status(in);
-    if (is_read && !r->given.is_deferred)
-        in->status.given.is_deferred = early_commit_is_pending(c, id, in);
+    p->has_early_commit = is_read && !r->given.is_deferred && !p->shows_early_commits &&
+                          early_commit_is_pending(c, id, in);
+    if (p->has_early_commit) in->status.given.is_deferred = true;
     /* The calls before a failure may rest on what the view lacks. */
     if (!instance_end_event(in, is_read) || r->given.is_deferred) {
         p->is_behind = true;

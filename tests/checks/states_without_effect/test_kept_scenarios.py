@@ -1,0 +1,14 @@
+"""Up to 0.6.0, a finding could end at a state that had had no effect yet."""
+
+import pytest
+
+
+def test_a_regression_test_that_ends_at_the_commit_waits_for_the_deadline(sim):
+    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so", 1).text
+    sim.run("replay removal.scn --node ./hand_over.so")
+
+
+@pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 0, "reproduced"), ("no violation", 3, "has had no effect yet")])
+def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
+    sim.shell(f"echo expect {end} >>no_op.scn")
+    assert text in sim.run("replay no_op.scn --node hosted:C15", status).text
