@@ -58,6 +58,10 @@ static void follow_applied(struct checks *k, struct observation *o) {
     if (v->role != NODE_FOLLOWER || shown > n->election_config_index)
         n->election_config_index = shown;
     else if (n->election_config_index > v->last) n->election_config_index = v->last;
+    /* The crash may have brought back entries that were never committed. */
+    while (n->election_config_index > shown && n->election_config_index <= k->chain.last &&
+           !chain_is_held(&k->chain, &n->memory, n->election_config_index))
+        n->election_config_index--;
 }
 
 static inline __attribute__((always_inline)) void follow_status(struct checks *k,
