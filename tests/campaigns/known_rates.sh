@@ -7,7 +7,7 @@
 require xmllint
 
 # Only the rates change: not the comments, the line breaks, the other clauses or the permissions.
-set -- --node hosted:C15 --check commit-quorum --steps 300
+set -- --node mutant:C15 --check commit-quorum --steps 300
 options="--steps 300 --check commit-quorum"
 write() { printf '\357\273\277# rate 1/2 | kept\r\n\r\ncommit-quorum/* | rate of 3/4%s \r\n  hung | b |  | %s  | when crash\nundecided | c |%s' "$@"; }
 write '' 'rate 5/6' '' >known
@@ -52,11 +52,11 @@ for shard in 1 2; do
     cp out $shard.json
 done
 expect 1 "$excess" merge 1.json 2.json
-prints "--node hosted:C15"
+prints "--node mutant:C15"
 exits 0 merge 1.json 2.json --known expected
 
 # A merge that accepts the findings itself leaves out the same runs.
-exits 1 run --node hosted:C15 --check commit-quorum --steps 300 --seeds 1..100 --keep-going --no-shrink --format json
+exits 1 run --node mutant:C15 --check commit-quorum --steps 300 --seeds 1..100 --keep-going --no-shrink --format json
 cp out all.json
 expect 1 "$excess" merge all.json --known known
 
