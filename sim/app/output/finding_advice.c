@@ -96,7 +96,7 @@ static void print_way_out(enum wording wording, const struct violation *v) {
     output_line(stdout, "  note: ", note);
 }
 
-/* Nobody needs to be told why an outage, a second leader, a false reply or a panic matters. */
+/* Nobody needs to be told why an outage, a false reply or a panic matters. */
 static bool is_evidently_harmful(const struct violation *v) {
     switch (v->check) {
     case CHECK_PROGRESS:
@@ -107,7 +107,7 @@ static bool is_evidently_harmful(const struct violation *v) {
     case CHECK_PANIC:
     case CHECK_READ_COMPLETION:
     case CHECK_REQUEST_COMPLETION: return true;
-    default: return v->message == MESSAGE_TWO_LEADERS;
+    default: return false;
     }
 }
 

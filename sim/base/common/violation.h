@@ -85,7 +85,7 @@ enum message_id { VIOLATION_TABLE(VIOLATION_SKIP, X) MESSAGE_COUNT };
 
 /* What a violation with the message means for the users of a cluster. */
 enum message_class {
-    CLASS_OUTCOME,       /* A client can see the harm, so the rule needs no level. */
+    CLASS_OUTCOME, /* The harm has happened: a client can see it, or a term has two leaders. */
     CLASS_EARLY_WARNING, /* An unsafe step has taken effect, but may not have harmed any client yet. */
     CLASS_AVAILABILITY, /* Something is late, needless or missing, but no result is wrong. */
     CLASS_INTERFACE,    /* The node has broken a contract with raftsim. */

@@ -171,7 +171,7 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", INTERFACE,
 \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     0, "each term has at most one leader, which a quorum elected") \
-MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", EARLY_WARNING, SEES_ROLE, \
+MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", OUTCOME, SEES_ROLE, \
     "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; no quorum has voted for {candidate}][: {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", EARLY_WARNING, SEES_ROLE, \
     WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \

@@ -107,9 +107,9 @@ Test(observables, a_message_that_is_off_fails_an_assertion, .signal = SIGABRT) {
     reports_wrong_commit(SEES_ROLE);
 }
 
-Test(classes, an_outcome_needs_no_level) {
+Test(classes, an_outcome_for_clients_needs_no_level) {
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
-        if (message_table[m].class == CLASS_OUTCOME)
+        if (message_table[m].class == CLASS_OUTCOME && m != MESSAGE_TWO_LEADERS)
             cr_expect_eq(message_level(m), LEVEL_CALLS, "%s", message_table[m].id);
 }
 
