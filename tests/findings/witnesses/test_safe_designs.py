@@ -19,6 +19,4 @@ def test_ignoring_that_rule_does_not_hide_an_unsafe_commit(sim):
 
 
 def test_a_log_of_endless_no_ops_is_offered_a_lower_level(sim):
-    advice = "or run with --level 1"
-    seed = sim.search("--node ./noops.so", lambda finding: advice in finding["text"], mean=2)["seed"]
-    assert advice in sim.run(f"run --node ./noops.so --seed {seed}", 3).text
+    assert "or run with --level 1" in sim.run("replay idle.scn --node ./noops.so", 3).text
