@@ -301,6 +301,16 @@ static const char *needed_argument(const char *command) {
     return "a file";
 }
 
+/* A report cannot be turned back into the file that it was made from. */
+static bool spares_inputs(const struct options *o, const char *option, const char *path) {
+    if (path == NULL) return true;
+    bool is_input = o->common.known != NULL && path_is_same(path, o->common.known);
+    for (size_t i = 0; i < o->file_count; i++)
+        is_input = is_input || path_is_same(path, o->files[i]);
+    return !is_input || path_is_directory(path) ||
+           output_fail("%s: %s is an input file, and would be overwritten", option, path);
+}
+
 static bool parse_command(struct options *o, int argc, char **argv) {
     const struct command_row *command = o->command;
     option_set_defaults(o, command->name);
@@ -350,6 +360,9 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->files = argv + optind;
         o->file_count = (size_t)arguments;
     }
+    if (!spares_inputs(o, "--junit", o->common.junit)) return false;
+    if (strcmp(command->name, "report") == 0 && !spares_inputs(o, "--output", o->output))
+        return false;
     /* Its node is not built yet, so only the `run` that it starts knows the node's own options. */
     return strcmp(command->name, "line-coverage") == 0 || complete(o);
 }

@@ -42,11 +42,9 @@ static struct timespec time_of(const char *path) {
 }
 
 static bool is_outdated(const char *node, const struct project *p, const char *built) {
-    struct stat given, own;
-    if (stat(node, &given) != 0 || stat(p->node, &own) != 0) return false;
-    const bool is_same = given.st_dev == own.st_dev && given.st_ino == own.st_ino;
+    if (!path_is_same(node, p->node)) return false;
     const struct timespec build_time = time_of(built);
-    return is_same && build_time.tv_sec != 0 && is_before(build_time, time_of(p->source));
+    return build_time.tv_sec != 0 && is_before(build_time, time_of(p->source));
 }
 
 void project_note_print(const char *node) {

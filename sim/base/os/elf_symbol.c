@@ -150,3 +150,24 @@ bool elf_section_find(const char *path, const char *name, uintptr_t *address, si
     munmap(image.bytes, image.size);
     return section != NULL;
 }
+
+/* The dynamic linker has its own messages for files of other formats and word sizes. */
+static bool is_truncated(const struct image *image) {
+    const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
+    if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
+    if (header->e_phentsize != sizeof(ElfW(Phdr))) return false;
+    const ElfW(Phdr) *segments =
+        range_at(image, header->e_phoff, header->e_phnum * sizeof *segments, alignof(ElfW(Phdr)));
+    if (segments == NULL) return true;
+    for (const ElfW(Phdr) *s = segments; s < segments + header->e_phnum; s++)
+        if (s->p_filesz > 0 && range_at(image, s->p_offset, s->p_filesz, 1) == NULL) return true;
+    return range_at(image, header->e_shoff, header->e_shnum * sizeof(ElfW(Shdr)), 1) == NULL;
+}
+
+bool elf_is_truncated(const char *path) {
+    struct image image;
+    if (!map_image(path, &image)) return false;
+    const bool is_short = is_truncated(&image);
+    munmap(image.bytes, image.size);
+    return is_short;
+}

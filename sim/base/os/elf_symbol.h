@@ -20,4 +20,8 @@ bool elf_symbol_is_imported(const char *path, const char *prefix);
 /* Finds a section that is loaded with the file. Its address is relative to the load address. */
 bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size);
 
+/* True for an ELF file that ends within a segment or a table of headers. The dynamic linker does not
+ * check that, and dies of SIGBUS. */
+bool elf_is_truncated(const char *path);
+
 #endif

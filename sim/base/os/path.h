@@ -7,6 +7,8 @@
 
 bool path_is_directory(const char *path);
 bool path_is_link(const char *path);
+/* True if both paths name one existing file. */
+bool path_is_same(const char *a, const char *b);
 /* Ignores case, because Windows writes some extensions in capitals. */
 bool path_has_suffix(const char *path, const char *suffix);
 

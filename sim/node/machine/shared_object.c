@@ -19,6 +19,7 @@
 #include "base/common/hash.h"
 #include "base/common/shortage.h"
 #include "base/os/address_space.h"
+#include "base/os/elf_symbol.h"
 #include "base/os/gcov.h"
 #include "base/os/path.h"
 #include "base/os/threaded_library.h"
@@ -202,6 +203,8 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     if (strlen(path) >= SHARED_PATH_SIZE)
         return shared_fail(error, "the path has more than %d bytes", SHARED_PATH_SIZE - 1);
     if (!hash_file(path, &out->hash, error)) return false;
+    if (elf_is_truncated(path))
+        return shared_fail(error, "the file is truncated; build or copy it again");
     char full[SHARED_PATH_SIZE + 2];
     path_for_loader(path, full, sizeof full);
     out->is_threaded = threaded_library_is(path);
