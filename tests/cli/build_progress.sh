@@ -57,6 +57,9 @@ equal "$(cut -c 1-19 out err | xargs)" "preparing the build go: a message in tw 
 command_exits 5 script -qec "exec \"\$raftsim\" lab --quiet" /dev/null
 lacks out building
 lacks out preparing
+mkdir -p build/lab
+exits 5 lab
+lacks err preparing
 
 # The campaign has a worker for each CPU, unless -j says otherwise. This builder builds nothing.
 cat >tools/go <<'END'

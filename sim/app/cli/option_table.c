@@ -441,7 +441,7 @@ const struct option_row option_table[] = {
            "first replay earlier failures, then start at the last seed that failed",
            FLAG(rechecks)),
     OPTION(CLUSTER, "nodes", "run detect fuzz",
-           "set the number of voters; each seed picks from a range (default 1..5)",
+           "set the number of voters, or a range (default 1..5; in a lab, 3 or 5)",
            CUSTOM("5, 3..7", set_nodes, "a number of nodes or a range in 1..63"),
            .is_reproduced = true),
     OPTION(CLUSTER, "steps", "run detect",

@@ -321,7 +321,7 @@ static void check_result(struct fuzzing *f, uint32_t lost) {
     }
     if (interrupt_signal) {
         output_remark("fuzzing was interrupted");
-        stop_with_error(f, EXIT_INTERRUPTED);
+        f->code = exit_code_worse(f->code, EXIT_INTERRUPTED);
     }
     if (f->code != EXIT_PASSED || count_totals(f).passed > 0) return;
     output_remark("inconclusive: %s", f->known_runs > 0
@@ -360,6 +360,7 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
                                         .known = f->known_runs,
                                         .skipped = totals.undecided,
                                         .errors = f->errors,
+                                        .is_interrupted = interrupt_signal != 0,
                                         .steps = totals.steps,
                                         .seconds = clock_seconds() - f->begin});
 }

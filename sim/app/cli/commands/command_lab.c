@@ -54,7 +54,7 @@ static enum exit_code build(const struct options *o, const char *sdk, const char
     add(&w, "%s", o->common.program);
     add(&w, "%s", directory);
     for (size_t i = 0; i < o->given_count; i++) add_option(&w, &o->given[i]);
-    if (!o->common.is_quiet)
+    if (!o->common.is_quiet && !path_is_directory("build/lab"))
         fputs("preparing the build; the first one can take a few minutes\n", stderr);
     enum exit_code code = build_script_run((const char *const *)w.items,
                                            o->common.is_quiet ? NULL : "the lab", output);
