@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "app/output/line_wrap.h"
 #include "option_table.h"
 
 static const char help_end[] =
@@ -19,6 +20,27 @@ static const char help_end[] =
     "  5    internal or I/O error\n"
     "  130  interrupted\n";
 
+static void print_row(FILE *out, int name_width, const char *name, const char *text) {
+    char line[OUTPUT_TEXT_MAX];
+    snprintf(line, sizeof line, "  %-*s %s", name_width, name, text);
+    line_wrap_print(out, line, (size_t)name_width + 3, line_wrap_width(out));
+}
+
+/* The table's paragraphs are broken for 100 columns, so a narrower terminal gets them filled again. */
+static void print_usage(FILE *out, const struct command_row *command) {
+    enum { TABLE_WIDTH = 100 };
+    const size_t width = line_wrap_width(out);
+    char about[OUTPUT_COMMAND_MAX];
+    snprintf(about, sizeof about, "%s", command->about);
+    for (char *at = about + 1; width < TABLE_WIDTH && (at = strchr(at, '\n')) != NULL; at++)
+        if (at[-1] != '\n' && at[1] > ' ') *at = ' ';
+    fprintf(out, "usage: raftsim %s %s\n\n", command->name, command->arguments);
+    for (char *rest = about; rest != NULL && *rest != 0;) {
+        const char *line = strsep(&rest, "\n");
+        line_wrap_print(out, line, strspn(line, " "), width);
+    }
+}
+
 static void print_commands(FILE *out) {
     fputs("raftsim - deterministic simulation testing and fuzzing for Raft\n\n"
           "usage: raftsim COMMAND [ARGUMENT]... [OPTION]...\n"
@@ -26,7 +48,7 @@ static void print_commands(FILE *out) {
           out);
     for (const struct command_row *c = command_table; c < command_table + command_count; c++) {
         if (c->heading != NULL) fprintf(out, "\n%s:\n", c->heading);
-        fprintf(out, "  %-14s %s\n", c->name, c->summary);
+        print_row(out, 14, c->name, c->summary);
     }
     fputs(help_end, out);
 }
@@ -40,7 +62,7 @@ static void print_option(FILE *out, const struct option_row *row) {
     text_add(&t, "--%s", row->name);
     if (row->argument != NULL) text_add(&t, " %s", row->argument);
     assert(!t.is_cut);
-    fprintf(out, "  %-20s %s\n", left, row->help);
+    print_row(out, 20, left, row->help);
 }
 
 void help_print(FILE *out, const struct command_row *command) {
@@ -48,7 +70,7 @@ void help_print(FILE *out, const struct command_row *command) {
         print_commands(out);
         return;
     }
-    fprintf(out, "usage: raftsim %s %s\n\n%s", command->name, command->arguments, command->about);
+    print_usage(out, command);
     option_list(out, command->name, print_heading, print_option);
     if (command->examples[0] != 0) fprintf(out, "\nExamples:\n%s", command->examples);
 }
@@ -61,7 +83,7 @@ void help_print_brief(FILE *out, const struct command_row *command) {
         help_print(out, command);
         return;
     }
-    fprintf(out, "usage: raftsim run %s\n\n%s", command->arguments, command->about);
+    print_usage(out, command);
     print_heading(out, "Common options");
     for (size_t i = 0; i < sizeof common / sizeof common[0]; i++)
         print_option(out, option_named("run", common[i]));

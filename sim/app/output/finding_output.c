@@ -14,14 +14,17 @@
 #include "search/campaign/known.h"
 
 void finding_print_known(const char *indent, const struct finding_known *known) {
+    struct output_buffer unmet;
+    FILE *out = output_buffer_begin(&unmet);
     for (const char *line = known->unmet; *line != 0;) {
         int length = (int)strcspn(line, "\n");
-        printf("%snot the known finding: %.*s\n", indent, length, line);
+        fprintf(out, "%snot the known finding: %.*s\n", indent, length, line);
         line += length + (line[length] != 0);
     }
+    output_buffer_print(&unmet, stdout);
     if (known->line[0] == 0) return;
     fputs(indent, stdout);
-    output_line(stdout, "to accept it, add this line to a --known file: ", known->line);
+    output_unbroken(stdout, "to accept it, add this line to a --known file: ", known->line);
 }
 
 static const char *skip_lines(const char *text, size_t count) {

@@ -182,13 +182,11 @@ void github_show_merged(enum output_format format, const char *signature, const 
 }
 
 void github_show_differential(const struct differential *d) {
-    char *tables = NULL;
-    size_t size;
+    struct output_buffer text;
     FILE *out = open_summary();
     if (out == NULL) return;
-    FILE *text = exit_if_null(open_memstream(&tables, &size));
-    differential_print(text, d, true);
-    if (fclose(text) != 0) exit_if_null(NULL);
+    differential_print(output_buffer_begin(&text), d, true);
+    char *tables = output_buffer_end(&text);
     fputs("\n### Comparison with the base\n", out);
     write_block(out, "text", tables + 1); /* They begin with an empty line. */
     free(tables);

@@ -195,7 +195,9 @@ void nondeterminism_print(const struct nondeterminism *n) {
     char lines[2 * OUTPUT_COMMAND_MAX];
     struct text t = text_begin(lines, sizeof lines);
     nondeterminism_add_lines(&t, n, "\n  ");
-    puts(lines + 1);
+    struct output_buffer wrapped;
+    fputs(lines + 1, output_buffer_begin(&wrapped));
+    output_buffer_print(&wrapped, stdout);
 }
 
 /* ---- JSON ---- */

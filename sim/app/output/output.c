@@ -2,11 +2,14 @@
 #include "output.h"
 
 #include <stdarg.h>
+#include <stdint.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
 #include "base/common/text.h"
+#include "line_wrap.h"
+#include "search/campaign/exit_code.h"
 
 void output_printable(FILE *out, const char *text) {
     for (const char *at = text; *at != 0; at++)
@@ -14,11 +17,38 @@ void output_printable(FILE *out, const char *text) {
         else fputc(*at, out);
 }
 
-void output_line(FILE *out, const char *label, const char *text) {
+FILE *output_buffer_begin(struct output_buffer *b) {
+    b->stream = exit_if_null(open_memstream(&b->text, &b->size));
+    return b->stream;
+}
+
+char *output_buffer_end(struct output_buffer *b) {
+    return exit_if_null(fclose(b->stream) == 0 ? b->text : NULL);
+}
+
+/* A nested item is indented by two columns, so a continuation needs more. */
+void output_buffer_print(struct output_buffer *b, FILE *out) {
+    enum { CONTINUATION = 4 };
+    char *text = output_buffer_end(b);
+    for (char *rest = text; rest != NULL && *rest != 0;) {
+        const char *line = strsep(&rest, "\n");
+        line_wrap_print(out, line, strspn(line, " ") + CONTINUATION, line_wrap_width(out));
+    }
+    free(text);
+}
+
+void output_unbroken(FILE *out, const char *label, const char *text) {
     if (text == NULL) return;
     fputs(label, out);
     output_printable(out, text);
     fputc('\n', out);
+}
+
+void output_line(FILE *out, const char *label, const char *text) {
+    struct output_buffer line;
+    const bool wraps = line_wrap_width(out) != SIZE_MAX;
+    output_unbroken(wraps ? output_buffer_begin(&line) : out, label, text);
+    if (wraps) output_buffer_print(&line, out);
 }
 
 void output_lines(FILE *out, const char *heading, const char *lines) {
@@ -34,22 +64,11 @@ void output_lines(FILE *out, const char *heading, const char *lines) {
 }
 
 void output_wrapped(FILE *out, const char *label, const char *text) {
-    enum { WIDTH = 100 };
-    size_t indent = strlen(label), column = indent;
-    fputs(label, out);
-    for (const char *word = text; *word != 0; word += strspn(word, " ")) {
-        size_t length = strcspn(word, " ");
-        if (word != text && column + 1 + length > WIDTH) {
-            fprintf(out, "\n%*s", (int)indent, "");
-            column = indent;
-        } else if (word != text) {
-            fputc(' ', out);
-            column++;
-        }
-        column += fwrite(word, 1, length, out);
-        word += length;
-    }
-    fputc('\n', out);
+    enum { WIDTH_MAX = 100 };
+    const size_t width = line_wrap_width(out);
+    char line[OUTPUT_COMMAND_MAX];
+    snprintf(line, sizeof line, "%s%s", label, text);
+    line_wrap_print(out, line, strlen(label), width < WIDTH_MAX ? width : WIDTH_MAX);
 }
 
 void output_remark(const char *format, ...) {

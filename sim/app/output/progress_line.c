@@ -6,10 +6,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/ioctl.h>
 #include <unistd.h>
 
 #include "base/os/clock.h"
+#include "line_wrap.h"
 
 static double pause_of(const struct progress_line *p) { return p->is_terminal ? 0.2 : 30; }
 
@@ -20,9 +20,8 @@ static bool can_clear_lines(void) {
 
 /* Only one line can be erased, so the text must not wrap. */
 static int width_of(const struct progress_line *p) {
-    struct winsize size = {0};
-    bool is_known = p->is_terminal && ioctl(STDERR_FILENO, TIOCGWINSZ, &size) == 0;
-    return is_known && size.ws_col > 0 ? size.ws_col - 1 : INT_MAX;
+    const size_t width = line_wrap_width(stderr);
+    return p->is_terminal && width < INT_MAX ? (int)width - 1 : INT_MAX;
 }
 
 void progress_line_begin(struct progress_line *p) {

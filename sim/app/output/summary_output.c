@@ -229,21 +229,21 @@ void summary_print_disabled(FILE *out, check_set enabled) {
     fputc('\n', out);
 }
 
-void summary_print_known(const struct known_list *list) {
+void summary_print_known(FILE *out, const struct known_list *list) {
     const char *before = "note: no finding matched line ";
     for (size_t i = 0; list != NULL && i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
-        printf("known: %" PRIu64 " x ", e->count);
-        output_printable(stdout, e->name);
-        output_line(stdout, ": ", e->reason);
+        fprintf(out, "known: %" PRIu64 " x ", e->count);
+        output_printable(out, e->name);
+        output_line(out, ": ", e->reason);
     }
     for (size_t i = 0; list != NULL && i < list->count; i++) {
         if (list->entries[i].count > 0 || list->entries[i].line == 0) continue;
-        printf("%s%u", before, list->entries[i].line);
+        fprintf(out, "%s%u", before, list->entries[i].line);
         before = ", ";
     }
-    if (before[0] == ',') output_line(stdout, " of ", list->path);
+    if (before[0] == ',') output_line(out, " of ", list->path);
 }
 
 static void print_range(FILE *out, uint64_t first, uint64_t last) {
@@ -328,7 +328,7 @@ static void print_totals(FILE *out, const struct summary *s) {
     summary_print_off(out, c, s->is_verbose);
     if (!c->is_lab) print_partly_off(out, &s->result->tally.exemptions);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
-    summary_print_known(c->known);
+    summary_print_known(out, c->known);
     summary_print_disabled(out, c->enabled);
     print_unchecked(out, c, r);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
@@ -411,7 +411,10 @@ void summary_print(const struct summary *s, const struct verdict *v,
         if (has_totals && s->has_counts) print_coverage(stdout, &s->result->tally);
         if (has_totals && s->has_counts) print_exemptions(stdout, &s->result->tally.exemptions);
         if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
-        if (has_totals) print_totals(stdout, s);
+        struct output_buffer totals;
+        FILE *out = output_buffer_begin(&totals);
+        if (has_totals) print_totals(out, s);
+        output_buffer_print(&totals, stdout);
         print_notices(v, o);
         if (!o->is_quiet) print_last_line(v, s);
     }

@@ -28,7 +28,7 @@ void summary_print_faults(FILE *out, const struct campaign *campaign);
 void summary_print_disabled(FILE *out, check_set enabled);
 
 /* Prints how many runs each entry has accepted, and the entries that matched nothing. */
-void summary_print_known(const struct known_list *list);
+void summary_print_known(FILE *out, const struct known_list *list);
 
 /* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
 void summary_print(const struct summary *summary, const struct verdict *verdict,

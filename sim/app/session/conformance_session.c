@@ -83,7 +83,7 @@ static void print_failure(const struct common_options *o, const struct node_test
         return;
     }
     memcpy(totals->last_reason, f->reason, sizeof f->reason);
-    if (f->place[0] != 0) printf("      %s\n", f->place);
+    if (f->place[0] != 0) output_line(stdout, "      ", f->place);
     enum wording wording = wording_of(test->job.impl->name);
     advice_print_line(wording, "      ", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
@@ -185,7 +185,7 @@ static void print_next(const struct common_options *o, const struct node_impl *i
     write_command(o, "check-node --propose", impl, command);
     guide_add_next(&t, impl, level_of(o, impl), command);
     write_command(o, "run --node", impl, command);
-    printf("next: %s\n", t.length > 0 ? advice : command);
+    output_line(stdout, "next: ", t.length > 0 ? advice : command);
 }
 
 static enum exit_code conclude_tests(const struct common_options *o, struct test_totals *totals) {
@@ -217,7 +217,9 @@ enum exit_code conformance_session_run(const struct common_options *o,
     totals.line.seconds = clock_seconds() - start;
     if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
     if (o->is_verbose || totals.line.failed > 0) putchar('\n');
-    summary_print_known(o->campaign.known);
+    struct output_buffer known;
+    summary_print_known(output_buffer_begin(&known), o->campaign.known);
+    output_buffer_print(&known, stdout);
     if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);
     last_line_print(&totals.line);

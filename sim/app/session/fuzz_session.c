@@ -340,21 +340,25 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
         printf("failed: %" PRIu64 " x", f->groups.rows[i].findings);
         output_line(stdout, " ", f->groups.rows[i].signature);
     }
-    fputs("node ", stdout);
-    output_printable(stdout, c->impl->name);
-    printf(", %u", c->request.nodes_min);
-    if (c->request.nodes_max > c->request.nodes_min) printf("..%u", c->request.nodes_max);
-    printf(" node%s", plural(c->request.nodes_max));
+    struct output_buffer lines;
+    FILE *out = output_buffer_begin(&lines);
+    fputs("node ", out);
+    output_printable(out, c->impl->name);
+    fprintf(out, ", %u", c->request.nodes_min);
+    if (c->request.nodes_max > c->request.nodes_min) fprintf(out, "..%u", c->request.nodes_max);
+    fprintf(out, " node%s", plural(c->request.nodes_max));
     for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
          set++)
-        printf(", %s=%s", set->field->name, setting_show(set->field, set->value));
+        fprintf(out, ", %s=%s", set->field->name, setting_show(set->field, set->value));
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
-        printf(", %s=%u", c->option_overrides.items[i].name, c->option_overrides.items[i].value);
-    printf(", %" PRIu64 " input%s", inputs, plural(inputs));
-    output_line(stdout, " in ", f->corpus);
-    summary_print_off(stdout, c, f->options->is_verbose);
-    summary_print_disabled(stdout, c->enabled);
-    summary_print_known(&f->known);
+        fprintf(out, ", %s=%u", c->option_overrides.items[i].name,
+                c->option_overrides.items[i].value);
+    fprintf(out, ", %" PRIu64 " input%s", inputs, plural(inputs));
+    output_line(out, " in ", f->corpus);
+    summary_print_off(out, c, f->options->is_verbose);
+    summary_print_disabled(out, c->enabled);
+    summary_print_known(out, &f->known);
+    output_buffer_print(&lines, stdout);
     last_line_print(&(struct last_line){.passed = totals.passed,
                                         .failed = f->failed,
                                         .known = f->known_runs,

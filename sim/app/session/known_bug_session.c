@@ -75,7 +75,7 @@ static void print_bug(const struct known_bug *bug) {
             printf("%16s%s, %llu: %s\n", "", scenario_text(s, found->name),
                    (unsigned long long)found->count, scenario_text(s, found->value));
     }
-    if (verdict != BUG_NOT_REPRODUCED) printf("%16s%s\n", "", bug->reason);
+    if (verdict != BUG_NOT_REPRODUCED) output_line(stdout, "                ", bug->reason);
     if (fails(bug)) printf("%16sreproduce: %s\n", "", bug->command);
     if (bug->known != NULL) output_line(stdout, "                known: ", bug->known->reason);
 }
