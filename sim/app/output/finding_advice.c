@@ -116,14 +116,15 @@ static void print_class(const struct advice_context *advice, const struct violat
     const enum message_class class = message_table[v->message].class;
     const bool is_lab = advice->wording == WORDING_LAB;
     if (v->message == MESSAGE_STALE_LEASE)
-        puts("  note: if a new leader waits for the end of the old lease, run with --ignore "
-             "contact/stale-lease");
+        output_line(stdout, "  note: ",
+                    "if a new leader waits for the end of the old lease, run with --ignore "
+                    "contact/stale-lease");
     if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL || is_evidently_harmful(v))
         return;
     if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
                     advice->at_level_0);
-    else printf("  note: %s\n", explanation_of_class(class));
+    else output_line(stdout, "  note: ", explanation_of_class(class));
     if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && !is_lab)
         print_way_out(advice->wording, v);
 }
