@@ -14,7 +14,7 @@ expect 1 'violation monotonic' replay "$here/heartbeat-restores-vote.scn" --node
 
 # digest OPTION... - prints the digest of a campaign that passes.
 digest() {
-    expect 0 ' passed, 0 failed' run --known "$here/known.txt" --no-shrink "$@" >&2
+    expect 0 ' passed, 0 failed' run -v --known "$here/known.txt" --no-shrink "$@" >&2
     grep -o 'digest [0-9a-f]*' out
 }
 if $is_full; then seeds=1..100; else seeds=1..20; fi

@@ -5,7 +5,7 @@
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here"/*.scn --node "$node"
-expect 0 ", links tcp, ids once, voters-min 2, digest " run --node "$node" --nodes 3 --profile calm --seeds 1..50 \
+expect 0 ", links tcp, ids once, voters-min 2, digest " run -v --node "$node" --nodes 3 --profile calm --seeds 1..50 \
     --known "$here/known.txt" --check-determinism
 $is_full || exit 0
 

@@ -7,7 +7,7 @@ reproduces "$node" "$here"/findings/*.scn
 
 # digest NODE OPTION... - prints the digest of a campaign that passes.
 digest() {
-    expect 0 ' passed, 0 failed' run --known "$here/known.txt" --no-shrink --seeds $seeds --node "$@" >&2
+    expect 0 ' passed, 0 failed' run -v --known "$here/known.txt" --no-shrink --seeds $seeds --node "$@" >&2
     grep -o 'digest [0-9a-f]*' out
 }
 if $is_full; then seeds=1..1000; else seeds=1..20; fi

@@ -7,7 +7,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
-set -- run --seeds 1..30000 --until-covered 100 --nodes 3..7
+set -- run -v --seeds 1..30000 --until-covered 100 --nodes 3..7
 exits 0 "$@" --sometimes -j 2
 has out "election won"
 ! grep -w never out || fail "the campaign misses coverage points"

@@ -21,7 +21,7 @@ merge() {
 }
 # same FILE FILE - two outputs are equal apart from their times.
 same() {
-    for file; do sed 's/, [0-9.]* s)$/)/' "$file" >"$file.plain"; done
+    for file; do sed '/^time of all/d; s/, [0-9.]* s)$/)/' "$file" >"$file.plain"; done
     diff "$1.plain" "$2.plain" || fail "the merged result differs from that of one campaign"
 }
 # change FILE FILTER - writes the records, changed by a jq filter, to the file `other`.
@@ -31,7 +31,7 @@ change() { jq -c "$2" "$1" >other || fail "jq $2 $1"; }
 
 campaign() { "$raftsim" run --seeds 5..104 --nodes 3..5 --steps 300 --set spares=0 "$@"; }
 for i in 1 2 3; do campaign --sequences --shard $i/3 --format json >$i.json; done
-campaign --sequences >one
+campaign --sequences -v >one
 merge 0 "seeds 5..104" 3.json 1.json 2.json
 same one out
 is_empty err
@@ -97,7 +97,7 @@ mkdir job-1 job-2
 count=$(cat job-?/part.json | query 'findings | length' /dev/stdin)
 [ "$count" -gt 2 ] || fail "only $count findings"
 merge 1 "report:    job-" job-1/part.json job-2/part.json
-buggy --no-shrink | sed -n '/^seeds 1..22,/,$p' >one.sum
+buggy --no-shrink -v | sed -n '/^seeds 1..22,/,$p' >one.sum
 sed -n '/^seeds 1..22,/,$p' out >all.sum
 has all.sum digest
 same one.sum all.sum

@@ -8,7 +8,7 @@ require jq
 expect 0 "20 passed, 0 failed" run --seeds 1..20 --out new
 [ ! -e new ] || fail "a campaign without findings created its directory"
 expect_json 0 'summary | .runs == 20 and .failures == 0' run --seeds 1..20
-expect 0 "digest" run --seeds 1..50 --check-determinism --steps 200
+expect 0 "digest" run -v --seeds 1..50 --check-determinism --steps 200
 expect_json 0 'summary | [.runs, .seed_first, .seed_last] == [2, 1, 2]' run --seeds 1..2 --shard 1/1
 
 # The summary names the options that change the runs. The last value of a setting counts.

@@ -15,6 +15,7 @@ has_at_most() { [ "$(wc -l <out)" -le "$1" ] || fail "the output has $(wc -l <ou
 exits 0 run --seeds 1..300
 has_at_most 5
 ends_in "300 passed, 0 failed"
+lacks out digest
 expect 0 "seed 7, " run --seed 7 --nodes 6 --check all,-pre-vote
 prints " 6 nodes" "warning: disabled checks: pre-vote"
 has_at_most 5

@@ -35,7 +35,7 @@ set -- run --machine ./signal.so --seeds 1..100 -j 2
 exits 0 "$@" --format json
 digest=$(query summary.digest)
 
-command_exits 0 env SIGNAL=KILL "$raftsim" "$@"
+command_exits 0 env SIGNAL=KILL "$raftsim" "$@" -v
 has err "killed externally by SIGKILL"
 has out "killed externally"
 has out "$digest"

@@ -40,7 +40,7 @@ CC=${CC% *}
 polls_deterministically ./blocks.so count
 polls_deterministically ./blocks.so spin-lock
 for seed in 1 2 3 4 5; do
-    set -- run --node ./blocks.so --seed $seed --nodes 3 --steps 300
+    set -- run --node ./blocks.so --seed $seed --nodes 3 --steps 300 -v
     exits 0 "$@"
     expect 0 "$(grep -o 'digest [0-9a-f]*' out)" "$@" --trace
 done

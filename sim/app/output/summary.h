@@ -13,7 +13,7 @@ struct summary {
     const char *options; /* The options that reproduce any of its seeds; NULL: too long. */
     double seconds;
     bool has_counts; /* The text lists the coverage counters. */
-    bool is_verbose; /* It names all that is off. */
+    bool is_verbose; /* It has the digest, and names all that is off. */
 };
 
 /* Returns true if the campaign had a time limit too, and ran out of seeds before it. */

@@ -12,8 +12,8 @@
 #include "last_line.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
-#include "node/catalog/wording.h"
 #include "summary_json.h"
+#include "unchecked_output.h"
 
 void summary_print_groups(struct finding_table *t) {
     int width = 24; /* Every name of a check fits. */
@@ -49,19 +49,6 @@ static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
                     exemption_uses(counts, i));
 }
 
-/* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
-static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
-    const char *before = "off in some cases: ";
-    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
-        const struct exempted_cases off = exemption_cases_of(counts, m, EFFECT_OFF);
-        if (off.count == 0) continue;
-        fprintf(out, "%s%s (%" PRIu64 " x %s)", before, message_signature(m).text, off.count,
-                off.most_used->name);
-        before = ", ";
-    }
-    if (before[0] == ',') fputc('\n', out);
-}
-
 /* For a sequence that never completed, the table shows the first step that was not reached. */
 static void print_sequences(FILE *out, const struct tally *t) {
     fprintf(out, "\nsequences\n");
@@ -86,133 +73,6 @@ static void print_unobserved(FILE *out, const struct campaign *c, const struct t
         before = ", ";
     }
     if (before[0] == ',') fputc('\n', out);
-}
-
-static void print_worded(FILE *out, enum wording wording, const char *text) {
-    char words[OUTPUT_TEXT_MAX];
-    struct text t = text_begin(words, sizeof words);
-    wording_add(&t, wording, text);
-    fputs(words, out);
-}
-
-/* A check or a signature that is off. Those with the same need are printed together. */
-struct item_off {
-    const char *check, *message, *needs;
-};
-
-struct items_off {
-    struct item_off items[MESSAGE_COUNT];
-    size_t count;
-};
-
-static void print_items_off(FILE *out, enum wording wording, struct items_off *list) {
-    struct item_off *items = list->items;
-    const size_t count = list->count;
-    for (size_t first = 0; first < count; first++) {
-        const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
-        if (needs == NULL) continue;
-        for (struct item_off *item = items + first; item < items + count; item++) {
-            if (item->needs != needs) continue;
-            fprintf(out, "%s%s", before, item->check);
-            if (item->message != NULL) fprintf(out, "/%s", item->message);
-            item->needs = NULL;
-            before = ", ";
-        }
-        fputs(" (need ", out);
-        print_worded(out, wording, needs);
-        fputc(')', out);
-    }
-    fputc('\n', out);
-}
-
-/* Of a check that is on, only the rules are named that a declaration would add. The level explains the
- * others. */
-static void list_off(const struct rules_off *off, struct items_off *checks,
-                     struct items_off *rules) {
-    check_set set = rules_off_checks(off);
-    checks->count = rules->count = 0;
-    if (off->level == LEVEL_NODE_H) return;
-    for (enum check_id i = 0; i < CHECK_COUNT; i++)
-        if (set & check_bit(i))
-            checks->items[checks->count++] =
-                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
-        const struct violation_message *m = &message_table[i];
-        if (!off->is_off[i] || (set & check_bit(m->check)) || message_level(i) > off->level)
-            continue;
-        rules->items[rules->count++] =
-            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(off, i)};
-    }
-}
-
-static bool is_set(const struct campaign *c, const char *field) {
-    for (uint32_t i = 0; i < c->override_count; i++)
-        if (c->overrides[i].field == config_find(field)) return true;
-    return false;
-}
-
-/* A declaration would not help against an explicit setting. */
-void summary_print_faults(FILE *out, const struct campaign *c) {
-    const char *before = "faults that are off: ";
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
-        if (!campaign_omits_fault(c, fault)) continue;
-        fprintf(out, "%s%s", before, fault->field);
-        before = ", ";
-    }
-    if (before[0] != ',') return;
-    fputs(" (enable with run --set NAME=on", out);
-    before = ", or declare ";
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
-        if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
-        fputs(before, out);
-        print_worded(out, wording_of(c->impl->name), fault->capability_name);
-        before = ", ";
-    }
-    fputs(")\n", out);
-}
-
-static void print_counts_off(FILE *out, const struct campaign *c, enum level level, size_t checks,
-                             size_t rules) {
-    size_t faults = 0;
-    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
-        faults += campaign_omits_fault(c, fault);
-    if (checks + rules + faults == 0) return;
-    if (level != LEVEL_NODE_H) fprintf(out, "level %d; ", level);
-    fputs("off:", out);
-    if (checks > 0) fprintf(out, " %zu check%s", checks, plural(checks));
-    if (rules > 0) fprintf(out, "%s %zu rule%s", checks > 0 ? "," : "", rules, plural(rules));
-    if (faults > 0)
-        fprintf(out, "%s %zu disk fault%s", checks + rules > 0 ? "," : "", faults, plural(faults));
-    fputs(" (-v lists them)\n", out);
-}
-
-/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
-static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
-    if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
-        fprintf(out, "not tested: %s%ssnapshots (part D)\n",
-                campaign_turns_off(c, "client") ? "commands (part B), " : "",
-                node_may_crash(c->impl) ? "" : "crashes (part C), ");
-    if (level >= LEVEL_LOG) return;
-    fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
-            level, level == LEVEL_CALLS ? "votes and logs" : "logs");
-}
-
-void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose) {
-    const struct rules_off off = campaign_rules_off(c);
-    enum wording wording = wording_of(c->impl->name);
-    struct items_off checks, rules;
-    list_off(&off, &checks, &rules);
-    if (wording == WORDING_LAB) {
-        print_off_in_lab(out, c, off.level);
-    } else if (!is_verbose) {
-        print_counts_off(out, c, off.level, checks.count, rules.count);
-    } else {
-        if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
-        if (checks.count > 0) print_items_off(out, wording, &checks);
-        if (rules.count > 0) fputs("rules that are off:", out);
-        if (rules.count > 0) print_items_off(out, wording, &rules);
-        summary_print_faults(out, c);
-    }
 }
 
 void summary_print_disabled(FILE *out, check_set enabled) {
@@ -251,7 +111,8 @@ static void print_range(FILE *out, uint64_t first, uint64_t last) {
     fprintf(out, "%" PRIu64, last);
 }
 
-static void print_unchecked(FILE *out, const struct campaign *c, const struct campaign_result *r) {
+static void print_ignored_and_undecided(FILE *out, const struct campaign *c,
+                                        const struct campaign_result *r) {
     char ignored[IGNORED_MAX * IGNORED_SIGNATURE_SIZE];
     struct text t = text_begin(ignored, sizeof ignored);
     ignored_print(&c->ignored, " ", "", &t);
@@ -283,9 +144,10 @@ static void print_time_use(FILE *out, const struct time_use *use) {
 
 static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
-    fputs("recovery, in election timeouts: ", out);
+    fputs("recovery time (for information): ", out);
     if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_median(r));
-    fprintf(out, "%.1f (seed %" PRIu64 ")\n", recovery_timeouts(r->worst), r->worst_seed);
+    fprintf(out, "%.1f election timeouts (seed %" PRIu64 ")\n", recovery_timeouts(r->worst),
+            r->worst_seed);
 }
 
 static void print_totals(FILE *out, const struct summary *s) {
@@ -323,14 +185,14 @@ static void print_totals(FILE *out, const struct summary *s) {
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     if (node_requires(c->impl, HOST_NO_CREATION_CRASH)) fputs(", creation-crash off", out);
-    fprintf(out, ", digest %016" PRIx64 "\n", t->digest);
+    if (s->is_verbose) fprintf(out, ", digest %016" PRIx64, t->digest);
+    fputc('\n', out);
     print_recovery(out, &t->recovery);
-    summary_print_off(out, c, s->is_verbose);
-    if (!c->is_lab) print_partly_off(out, &s->result->tally.exemptions);
+    unchecked_print(out, c, &t->exemptions, s->is_verbose);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
     summary_print_known(out, c->known);
     summary_print_disabled(out, c->enabled);
-    print_unchecked(out, c, r);
+    print_ignored_and_undecided(out, c, r);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
     if (r->gaps > 0)
         fprintf(out,

@@ -17,13 +17,6 @@ struct summary_options {
 /* Sorts the table, and prints it on stdout after an empty line. */
 void summary_print_groups(struct finding_table *table);
 
-/* Counts the checks, rules and opt-in faults that are off in one line, or names each of them and what
- * it needs. It prints nothing if none is off. */
-void summary_print_off(FILE *out, const struct campaign *c, bool is_verbose);
-
-/* Names the opt-in faults that the campaign does not inject, and how to enable them. */
-void summary_print_faults(FILE *out, const struct campaign *campaign);
-
 /* Prints a warning unless all checks are enabled. */
 void summary_print_disabled(FILE *out, check_set enabled);
 

@@ -10,6 +10,7 @@
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
 #include "app/output/summary_output.h"
+#include "app/output/unchecked_output.h"
 #include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
@@ -173,7 +174,7 @@ static bool print_benchmarks(const struct common_options *o, const struct node_i
 static void print_untested(const struct common_options *o, const struct node_impl *impl) {
     char command[NODE_CHECK_TEXT_MAX];
     guide_print(stdout, impl, level_of(o, impl));
-    summary_print_faults(stdout, &(struct campaign){.impl = impl});
+    unchecked_print_faults(stdout, &(struct campaign){.impl = impl});
     write_command(o, "check-node --propose", impl, command);
     if (node_traits(impl)->has_declarations)
         printf("to find the flags that need no code: %s\n", command);

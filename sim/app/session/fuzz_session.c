@@ -17,6 +17,7 @@
 #include "app/output/last_line.h"
 #include "app/output/progress_line.h"
 #include "app/output/summary_output.h"
+#include "app/output/unchecked_output.h"
 #include "app/triage/fuzz_finding.h"
 #include "app/triage/known_policy.h"
 #include "base/common/setting.h"
@@ -355,7 +356,7 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
                 c->option_overrides.items[i].value);
     fprintf(out, ", %" PRIu64 " input%s", inputs, plural(inputs));
     output_line(out, " in ", f->corpus);
-    summary_print_off(out, c, f->options->is_verbose);
+    unchecked_print(out, c, NULL, f->options->is_verbose);
     summary_print_disabled(out, c->enabled);
     summary_print_known(out, &f->known);
     output_buffer_print(&lines, stdout);

@@ -7,4 +7,4 @@ def test_the_rule_is_off_at_level_0(sim):
 
 def test_the_rule_is_off_for_a_duplicated_proposal(sim):
     """One of nine seeds has such a proposal."""
-    assert "off in some cases: exactly-once/executed-twice" in sim.run("run --node ./unordered.so --seeds 1..100").out
+    assert "off in some cases: exactly-once/executed-twice" in sim.run("run --node ./unordered.so --seeds 1..100 -v").out

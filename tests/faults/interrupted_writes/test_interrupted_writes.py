@@ -21,7 +21,7 @@ def test_the_finding_and_its_short_scenario_name_the_requirement(sim):
 
 
 def test_the_requirement_turns_the_fault_off(sim):
-    assert ", creation-crash off, " in sim.run("run --node ./spared.so --seeds 1..100").text
+    assert ", creation-crash off\n" in sim.run("run --node ./spared.so --seeds 1..100").text
 
 
 def test_a_known_finding_may_have_the_fault_as_its_condition(sim):

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 
-@pytest.mark.parametrize("node, seeds, text", [("equal", 200, ", pre-vote equal,"), ("always", 50, ", pre-vote on,")])
+@pytest.mark.parametrize("node, seeds, text", [("equal", 200, ", pre-vote equal"), ("always", 50, ", pre-vote on")])
 def test_a_campaign_passes_and_names_the_requirement(sim, node, seeds, text):
     assert text in sim.run(f"run --node ./{node}.so --seeds 1..{seeds}").text
 

@@ -1,0 +1,170 @@
+/* unchecked_output.c - prints one plain line, or with -v the name and the need of each item. */
+#include "unchecked_output.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "last_line.h"
+#include "node/catalog/needs.h"
+#include "node/catalog/node_traits.h"
+#include "node/catalog/wording.h"
+#include "output.h"
+
+/* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
+static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
+    const char *before = "off in some cases: ";
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+        const struct exempted_cases off = exemption_cases_of(counts, m, EFFECT_OFF);
+        if (off.count == 0) continue;
+        fprintf(out, "%s%s (%" PRIu64 " x %s)", before, message_signature(m).text, off.count,
+                off.most_used->name);
+        before = ", ";
+    }
+    if (before[0] == ',') fputs("; see 'raftsim list exemptions'\n", out);
+}
+
+static void print_worded(FILE *out, enum wording wording, const char *text) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    wording_add(&t, wording, text);
+    fputs(words, out);
+}
+
+/* A check or a signature that is off. Those with the same need are printed together. */
+struct item_off {
+    const char *check, *message, *needs;
+};
+
+struct items_off {
+    struct item_off items[MESSAGE_COUNT];
+    size_t count;
+};
+
+static void print_items_off(FILE *out, enum wording wording, struct items_off *list) {
+    struct item_off *items = list->items;
+    const size_t count = list->count;
+    for (size_t first = 0; first < count; first++) {
+        const char *needs = items[first].needs, *before = first == 0 ? " " : "; ";
+        if (needs == NULL) continue;
+        for (struct item_off *item = items + first; item < items + count; item++) {
+            if (item->needs != needs) continue;
+            fprintf(out, "%s%s", before, item->check);
+            if (item->message != NULL) fprintf(out, "/%s", item->message);
+            item->needs = NULL;
+            before = ", ";
+        }
+        fputs(" (need ", out);
+        print_worded(out, wording, needs);
+        fputc(')', out);
+    }
+    fputc('\n', out);
+}
+
+/* Of a check that is on, only the rules are named that a declaration would add. The level explains the
+ * others. */
+static void list_off(const struct rules_off *off, struct items_off *checks,
+                     struct items_off *rules) {
+    check_set set = rules_off_checks(off);
+    checks->count = rules->count = 0;
+    if (off->level == LEVEL_NODE_H) return;
+    for (enum check_id i = 0; i < CHECK_COUNT; i++)
+        if (set & check_bit(i))
+            checks->items[checks->count++] =
+                (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
+    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
+        const struct violation_message *m = &message_table[i];
+        if (!off->is_off[i] || (set & check_bit(m->check)) || message_level(i) > off->level)
+            continue;
+        rules->items[rules->count++] =
+            (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(off, i)};
+    }
+}
+
+static bool is_set(const struct campaign *c, const char *field) {
+    for (uint32_t i = 0; i < c->override_count; i++)
+        if (c->overrides[i].field == config_find(field)) return true;
+    return false;
+}
+
+/* A declaration would not help against an explicit setting. */
+void unchecked_print_faults(FILE *out, const struct campaign *c) {
+    const char *before = "faults that are off: ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault)) continue;
+        fprintf(out, "%s%s", before, fault->field);
+        before = ", ";
+    }
+    if (before[0] != ',') return;
+    fputs(" (enable with run --set NAME=on", out);
+    before = ", or declare ";
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
+        if (!campaign_omits_fault(c, fault) || is_set(c, fault->field)) continue;
+        fputs(before, out);
+        print_worded(out, wording_of(c->impl->name), fault->capability_name);
+        before = ", ";
+    }
+    fputs(")\n", out);
+}
+
+static void add_exempted_cases(struct text *t, const struct exemption_counts *counts) {
+    uint64_t cases[CHECK_COUNT] = {0};
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
+        cases[message_table[m].check] += exemption_cases_of(counts, m, EFFECT_OFF).count;
+    for (enum check_id i = 0; i < CHECK_COUNT; i++)
+        if (cases[i] > 0)
+            text_add(t, ", %" PRIu64 " case%s of %s", cases[i], plural(cases[i]),
+                     check_table[i].name);
+}
+
+static bool lacks_optional_rules(const struct rules_off *off) {
+    for (enum message_id m = 0; m < MESSAGE_COUNT && off->level != LEVEL_NODE_H; m++)
+        if (off->is_off[m] && message_level(m) <= off->level) return true;
+    return false;
+}
+
+static void print_plainly(FILE *out, const struct campaign *c, const struct rules_off *off,
+                          const struct exemption_counts *exemptions) {
+    char items[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(items, sizeof items);
+    size_t faults = 0;
+    for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
+        faults += campaign_omits_fault(c, fault);
+    if (off->level == LEVEL_CALLS) text_add(&t, ", terms, votes");
+    if (off->level < LEVEL_LOG) text_add(&t, ", logs");
+    if (off->level <= LEVEL_LOG) text_add(&t, ", match indexes");
+    if (lacks_optional_rules(off)) text_add(&t, ", some optional rules");
+    if (faults > 0) text_add(&t, ", %zu kind%s of disk fault", faults, plural(faults));
+    if (exemptions != NULL) add_exempted_cases(&t, exemptions);
+    if (t.length > 0) fprintf(out, "not checked: %s (see -v)\n", items + strlen(", "));
+}
+
+/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
+static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
+    if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
+        fprintf(out, "not tested: %s%ssnapshots (part D)\n",
+                campaign_turns_off(c, "client") ? "commands (part B), " : "",
+                node_may_crash(c->impl) ? "" : "crashes (part C), ");
+    if (level >= LEVEL_LOG) return;
+    fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
+            level, level == LEVEL_CALLS ? "votes and logs" : "logs");
+}
+
+void unchecked_print(FILE *out, const struct campaign *c, const struct exemption_counts *exemptions,
+                     bool is_verbose) {
+    const struct rules_off off = campaign_rules_off(c);
+    enum wording wording = wording_of(c->impl->name);
+    struct items_off checks, rules;
+    list_off(&off, &checks, &rules);
+    if (wording == WORDING_LAB) {
+        print_off_in_lab(out, c, off.level);
+    } else if (!is_verbose) {
+        print_plainly(out, c, &off, exemptions);
+    } else {
+        if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
+        if (checks.count > 0) print_items_off(out, wording, &checks);
+        if (rules.count > 0) fputs("rules that are off:", out);
+        if (rules.count > 0) print_items_off(out, wording, &rules);
+        unchecked_print_faults(out, c);
+        if (exemptions != NULL) print_partly_off(out, exemptions);
+    }
+}
