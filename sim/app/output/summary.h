@@ -2,12 +2,14 @@
 #ifndef SUMMARY_H
 #define SUMMARY_H
 
+#include "finding_groups.h"
 #include "search/campaign/campaign.h"
 #include "search/compare/differential.h"
 
 struct summary {
     const struct campaign *campaign;
     const struct campaign_result *result;
+    const struct finding_groups *groups;
     const struct differential *differential; /* That of --base, or NULL. */
     const char *build;
     const char *options; /* The options that reproduce any of its seeds; NULL: too long. */

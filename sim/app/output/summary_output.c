@@ -8,25 +8,23 @@
 #include "base/common/setting.h"
 #include "base/common/text.h"
 #include "differential_output.h"
+#include "finding_advice.h"
 #include "github.h"
 #include "last_line.h"
+#include "line_wrap.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
 #include "summary_json.h"
 #include "unchecked_output.h"
 
+/* The signature comes last, so that a long one does not push the numbers off the screen. */
 void summary_print_groups(struct finding_table *t) {
-    int width = 24; /* Every name of a check fits. */
     if (t->count == 0) return;
     finding_table_sort(t);
-    for (size_t i = 0; i < t->count; i++)
-        if ((int)strlen(t->rows[i].signature) > width) width = (int)strlen(t->rows[i].signature);
-    printf("\n  %-*s %8s  first seed\n", width, "finding", "seeds");
+    printf("\n%8s  first seed  finding\n", "seeds");
     for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++) {
-        fputs("  ", stdout);
-        output_printable(stdout, row->signature);
-        printf("%*s %8" PRIu64 "  %" PRIu64 "\n", width - (int)strlen(row->signature), "",
-               row->findings, row->first_seed);
+        printf("%8" PRIu64 "  %10" PRIu64, row->findings, row->first_seed);
+        output_unbroken(stdout, "  ", row->signature);
     }
 }
 
@@ -235,6 +233,14 @@ static void print_notices(const struct verdict *v, const struct summary_options 
         if (v->notices[i].code != EXIT_INTERRUPTED) print_notice(&v->notices[i], o);
 }
 
+/* The top of a finding has usually left the screen. Several signatures have their table instead. */
+static void repeat_headline(const struct summary *s) {
+    if (s->groups->table.count != 1 || line_wrap_width(stdout) == SIZE_MAX) return;
+    const char *message = s->groups->examples[0].message;
+    if (message != NULL)
+        advice_print_line(wording_of(s->campaign->impl->name), "failed: ", message);
+}
+
 /* The line shows a failure, an error or an interruption if and only if the exit code is not 0. */
 static void print_last_line(const struct verdict *v, const struct summary *s) {
     struct last_line line = {0};
@@ -278,6 +284,7 @@ void summary_print(const struct summary *s, const struct verdict *v,
         if (has_totals) print_totals(out, s);
         output_buffer_print(&totals, stdout);
         print_notices(v, o);
+        if (has_totals) repeat_headline(s);
         if (!o->is_quiet) print_last_line(v, s);
     }
     fflush(stdout);

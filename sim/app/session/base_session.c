@@ -99,11 +99,6 @@ static void remove_files(const struct finding_context *about) {
         if (paths[i] != NULL) unlink(paths[i]);
 }
 
-static void show(struct comparer *c, const struct finding_context *about) {
-    c->session->findings++;
-    run_findings_show(c->session, about);
-}
-
 /* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
 static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
     struct compared *row = &c->paired->differential.rows[o->row];
@@ -135,7 +130,7 @@ static void decide(struct comparer *c, struct occurrence *o, struct shown_findin
     if (status != DIFF_NEW) return;
     row->is_shown = true;
     run_findings_write_report(c->session, shown);
-    show(c, &shown->about);
+    run_findings_show(c->session, &shown->about);
 }
 
 /* The repetition of a crash may have another site, and so another signature. */
@@ -156,7 +151,7 @@ static void examine(struct comparer *c, struct occurrence *o) {
         paired_campaign_correct(c->paired, o, NULL);
     } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
         c->nondeterministic++;
-        show(c, &shown.about);
+        run_findings_show(c->session, &shown.about);
         paired_campaign_correct(c->paired, o, NULL);
     } else {
         paired_campaign_correct(c->paired, o, &s->repetition.finding);

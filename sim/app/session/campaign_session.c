@@ -169,9 +169,10 @@ static void report_result(struct run_session *s, const struct campaign_result *r
     recheck_end(&s->recheck, &s->verdict);
     verdict_conclude(&s->verdict);
     end_junit(s, result, differential, seconds);
-    run_findings_print_groups(s);
+    if (differential == NULL) run_findings_print_groups(s);
     struct summary summary = {.campaign = &o->campaign,
                               .result = result,
+                              .groups = &s->groups,
                               .differential = differential,
                               .build = node_build_id(o->campaign.impl),
                               .options = repro_options(&o->campaign),

@@ -71,22 +71,26 @@ static void show_group(const struct common_options *o, struct merge *m,
 }
 
 /* Shows the findings group by group, and saves a page about them. */
-static void show_findings(const struct common_options *o, struct merge *m) {
+static void show_findings(const struct common_options *o, struct merge *m,
+                          struct finding_groups *groups) {
     const struct merged_finding *shortest;
-    struct finding_table groups = {0};
     struct store_error error;
     char page[PATH_MAX];
     if (m->finding_count == 0) return;
     for (size_t i = 0, count; i < m->finding_count; i += count) {
         count = merge_group(m, i, &shortest);
         show_group(o, m, shortest, count);
+        const struct finding_example example = {.signature = shortest->signature,
+                                                .message = shortest->text,
+                                                .again = shortest->again,
+                                                .report = shortest->report,
+                                                .scenario = shortest->scenario};
+        for (const struct merged_finding *f = m->findings + i; f < m->findings + i + count; f++) {
+            finding_groups_add(groups, f->finding.seed, &example);
+            if (o->format == OUTPUT_JSON) puts(f->line);
+        }
     }
-    for (size_t i = 0; i < m->finding_count; i++) {
-        finding_table_add(&groups, m->findings[i].signature, m->findings[i].finding.seed);
-        if (o->format == OUTPUT_JSON) puts(m->findings[i].line);
-    }
-    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups);
-    finding_table_free(&groups);
+    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups->table);
     if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
         report_error(m, "--out", &error);
     else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", page);
@@ -150,12 +154,14 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (has_totals)
         known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
                                  &(struct advice){o, &m});
-    if (is_merged) show_findings(o, &m);
+    struct finding_groups groups = {0};
+    if (is_merged) show_findings(o, &m, &groups);
     if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
     verdict_conclude(&m.verdict);
     save_junit(o, &m, has_totals, differential);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
+                              .groups = &groups,
                               .differential = differential,
                               .build = m.build,
                               .options = has_totals ? repro_options(&m.campaign) : NULL,
@@ -168,6 +174,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     enum exit_code code = m.verdict.code;
     known_free(&known);
     differential_free(&counts);
+    finding_groups_free(&groups);
     merge_free(&m);
     return code;
 }

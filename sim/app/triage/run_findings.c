@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <signal.h>
 
+#include "app/output/finding_advice.h"
 #include "app/output/github.h"
 #include "app/output/summary_output.h"
 #include "base/os/clock.h"
@@ -94,14 +95,35 @@ static void describe_finding(struct run_session *s, struct shown_finding *out) {
     out->files = (struct failure_files){0};
 }
 
+/* Returns true for the first finding of its signature. */
+static bool add_to_groups(struct run_session *s, const struct finding *finding,
+                          const struct finding_context *about) {
+    const struct signature *shrunk = about->scenario_failure;
+    const struct finding_text text = finding_describe(finding);
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    const struct finding_example example = {
+        .signature = signature,
+        .message = shrunk != NULL ? shrunk->sentence : text.message,
+        .cause = advice_cause(shrunk != NULL ? &shrunk->violation : &finding->result.violation),
+        .again = about->again,
+        .report = about->report,
+        .scenario = about->scenario_text};
+    s->findings++;
+    return finding_groups_add(&s->groups, finding->seed, &example);
+}
+
+/* A finding that has files of its own is shown even if its signature is not new. */
 void run_findings_show(struct run_session *s, const struct finding_context *about) {
     const struct finding *shown = &s->repetition.finding;
+    const bool is_example = add_to_groups(s, shown, about) || about->saved_run != NULL;
     verdict_add_finding(&s->verdict, shown);
     recheck_add(&s->recheck, shown->seed, about->scenario);
-    finding_print(s->options->format, shown, about);
+    if (is_example || s->options->format == OUTPUT_JSON)
+        finding_print(s->options->format, shown, about);
     if (s->options->junit != NULL) junit_add_finding(&s->junit, shown, about);
-    if (github_is_wanted(s->options->is_github))
-        github_show_finding(s->options->format, s->findings, shown, about,
+    if (is_example && github_is_wanted(s->options->is_github))
+        github_show_finding(s->options->format, s->groups.table.count, shown, about,
                             s->options->campaign.impl);
     if (ferror(stdout)) interrupt_signal = SIGPIPE; /* The reader of the output is gone. */
 }
@@ -127,8 +149,6 @@ void run_findings_take(void *context, const struct campaign *c, const struct fin
     progress_line_clear(&s->line);
     s->of_seed.campaign = *c;
     s->of_seed.campaign.ignored = finding->ignored;
-    s->findings++;
-    add_to_table(&s->groups, finding);
     finding_signature(finding, signature);
     repeat_finding(s, finding, of_worker, !finding_table_has(&s->saved, signature));
     bool is_new = r->path[0] != 0 && add_to_table(&s->saved, &r->finding);
@@ -185,8 +205,6 @@ static bool show_if_other_cause(struct run_session *s, const struct shown_findin
     const struct signature *shrunk = shown->about.scenario_failure;
     if (shrunk == NULL || signature_is_known(shrunk, s->options->campaign.known)) return false;
     s->repetition.finding.result.circumstances = shrunk->circumstances;
-    s->findings++;
-    add_to_table(&s->groups, &s->repetition.finding);
     run_findings_show(s, &shown->about);
     return true;
 }
@@ -222,14 +240,14 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
 
 /* Many findings often are a few bugs. */
 void run_findings_print_groups(struct run_session *s) {
-    if (s->findings < 2 || s->options->is_quiet || s->options->format != OUTPUT_TEXT) return;
-    summary_print_groups(&s->groups);
-    if (s->saved.count > 0 && s->findings > s->groups.count)
-        printf("only the first finding of each signature was saved in %s\n", s->options->out_dir);
+    if (s->findings < 2 || s->options->format != OUTPUT_TEXT) return;
+    summary_print_groups(&s->groups.table);
+    if (s->findings > s->groups.table.count)
+        puts("only the first finding of each signature is shown");
 }
 
 void run_findings_free(struct run_session *s) {
-    finding_table_free(&s->groups);
+    finding_groups_free(&s->groups);
     finding_table_free(&s->saved);
     repetition_free(&s->repetition);
 }

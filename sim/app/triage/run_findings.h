@@ -1,9 +1,10 @@
 /* run_findings.h - what `raftsim run` does with a finding. The first one of each signature is repeated,
- * saved (repetition.h) and shrunk. Each one is passed to the terminal, JUnit and GitHub. */
+ * saved (repetition.h), shrunk, and shown in the terminal and on GitHub. JSON and JUnit get them all. */
 #ifndef RUN_FINDINGS_H
 #define RUN_FINDINGS_H
 
 #include "app/output/failure_files.h"
+#include "app/output/finding_groups.h"
 #include "app/output/junit.h"
 #include "app/output/progress_line.h"
 #include "recheck.h"
@@ -16,7 +17,7 @@ struct run_session {
         of_seed; /* The same with all that one seed ignores. `repetition` uses these. */
     struct verdict verdict;
     uint32_t findings;
-    struct finding_table groups;
+    struct finding_groups groups;
     struct finding_table saved; /* The signatures of which a finding was saved. */
     struct time_use time_use;
     struct progress_line line;
