@@ -18,7 +18,7 @@ done
         sed '/@style@/,$d' "$page"
         cat $styles
         sed '1,/@style@/d; /@script@/,$d' "$page"
-        cat $scripts
+        [ -z "$scripts" ] || cat $scripts
         sed '1,/@script@/d' "$page"
     } | od -An -v -t o1 | sed "s/[0-7][0-7]*/'\\\\&',/g"
     echo '0};'

@@ -157,7 +157,9 @@ const struct command_row command_table[] = {
      "write an HTML report or a trace file of a run",
      "Replay a saved run, a fuzz input or a scenario, and write a report. The HTML report of a\n"
      "failure includes its shrunk scenario; 'raftsim list formats' shows the other formats. A\n"
-     "directory of scenarios becomes a directory of HTML reports with an index.\n",
+     "directory of scenarios becomes a directory of HTML reports with an index. The output\n"
+     "directory of a campaign gets an overview of its findings and recovery times.\n",
+     "  raftsim report raftsim-out\n"
      "  raftsim report raftsim-out/C01-seed-4-commit-quorum.run\n"
      "  raftsim report scenarios/paper/figure-8.scn -o figure-8.html\n"
      "  raftsim report --play scenarios/paper/figure-8.scn -o play.html\n"

@@ -21,6 +21,10 @@ static const char *table_name(int table) {
     return table == TABLE_UNEXAMINED ? "not examined" : diff_status_name((enum diff_status)table);
 }
 
+const char *differential_status_text(const struct differential *d, const struct compared *row) {
+    return table_name(table_of(d, row));
+}
+
 static void print_table(FILE *out, const struct differential *d, int table, int width) {
     bool has_heading = false;
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {

@@ -16,4 +16,7 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
 void differential_add_notices(const struct differential *d, bool warnings_are_errors,
                               struct verdict *v);
 
+/* Returns the heading of the table that lists the row, such as "new" or "not examined". */
+const char *differential_status_text(const struct differential *d, const struct compared *row);
+
 #endif

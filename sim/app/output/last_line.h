@@ -6,6 +6,7 @@
 
 #include <stdbool.h>
 #include <stdint.h>
+#include <stdio.h>
 
 struct last_line {
     uint64_t passed, failed;
@@ -18,6 +19,9 @@ struct last_line {
 };
 
 void last_line_print(const struct last_line *line);
+/* Prints the part before the parentheses, without colours. */
+void last_line_print_counts(FILE *out, const struct last_line *line);
+bool last_line_has_failed(const struct last_line *line);
 
 /* Returns the ending of a regular noun after that number. */
 static inline const char *plural(uint64_t count) { return count == 1 ? "" : "s"; }

@@ -18,9 +18,8 @@
 #include "unchecked_output.h"
 
 /* The signature comes last, so that a long one does not push the numbers off the screen. */
-void summary_print_groups(struct finding_table *t) {
+void summary_print_groups(const struct finding_table *t) {
     if (t->count == 0) return;
-    finding_table_sort(t);
     printf("\n%8s  first seed  finding\n", "seeds");
     for (const struct finding_row *row = t->rows; row < t->rows + t->count; row++) {
         printf("%8" PRIu64 "  %10" PRIu64, row->findings, row->first_seed);
@@ -148,13 +147,10 @@ static void print_recovery(FILE *out, const struct recovery_times *r) {
             r->worst_seed);
 }
 
-static void print_totals(FILE *out, const struct summary *s) {
+void summary_print_settings(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
-    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     const struct tally *t = &r->tally;
-    if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
-    else if (r->findings > 0 || s->has_counts || c->has_sequences) fputc('\n', out);
     if (t->runs == 0) {
         fputs("no seeds", out);
     } else {
@@ -185,10 +181,14 @@ static void print_totals(FILE *out, const struct summary *s) {
     if (node_requires(c->impl, HOST_NO_CREATION_CRASH)) fputs(", creation-crash off", out);
     if (s->is_verbose) fprintf(out, ", digest %016" PRIx64, t->digest);
     fputc('\n', out);
-    print_recovery(out, &t->recovery);
+}
+
+void summary_print_caveats(FILE *out, const struct summary *s) {
+    const struct campaign *c = s->campaign;
+    const struct campaign_result *r = s->result;
+    const struct tally *t = &r->tally;
+    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     unchecked_print(out, c, &t->exemptions, s->is_verbose);
-    if (r->time_use != NULL) print_time_use(out, r->time_use);
-    summary_print_known(out, c->known);
     summary_print_disabled(out, c->enabled);
     print_ignored_and_undecided(out, c, r);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
@@ -207,6 +207,20 @@ static void print_totals(FILE *out, const struct summary *s) {
                 "note: the seeds ran out before the time limit; use --seeds %" PRIu64 "..%" PRIu64
                 " to continue until then\n",
                 c->first, c->first + enough);
+}
+
+static void print_totals(const struct summary *s) {
+    const struct campaign_result *r = s->result;
+    struct output_buffer lines;
+    FILE *out = output_buffer_begin(&lines);
+    if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
+    else if (r->findings > 0 || s->has_counts || s->campaign->has_sequences) fputc('\n', out);
+    summary_print_settings(out, s);
+    print_recovery(out, &r->tally.recovery);
+    if (r->time_use != NULL) print_time_use(out, r->time_use);
+    summary_print_known(out, s->campaign->known);
+    summary_print_caveats(out, s);
+    output_buffer_print(&lines, stdout);
 }
 
 /* ---- the verdict ---- */
@@ -242,7 +256,7 @@ static void repeat_headline(const struct summary *s) {
 }
 
 /* The line shows a failure, an error or an interruption if and only if the exit code is not 0. */
-static void print_last_line(const struct verdict *v, const struct summary *s) {
+struct last_line summary_last_line(const struct summary *s, const struct verdict *v) {
     struct last_line line = {0};
     if (s != NULL) {
         const struct tally *t = &s->result->tally;
@@ -264,7 +278,7 @@ static void print_last_line(const struct verdict *v, const struct summary *s) {
     line.is_interrupted = v->code == EXIT_INTERRUPTED;
     if (v->code != EXIT_PASSED && !line.is_interrupted && line.failed + line.errors == 0)
         line.errors = 1;
-    last_line_print(&line);
+    return line;
 }
 
 void summary_print(const struct summary *s, const struct verdict *v,
@@ -279,13 +293,11 @@ void summary_print(const struct summary *s, const struct verdict *v,
         if (has_totals && s->has_counts) print_coverage(stdout, &s->result->tally);
         if (has_totals && s->has_counts) print_exemptions(stdout, &s->result->tally.exemptions);
         if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
-        struct output_buffer totals;
-        FILE *out = output_buffer_begin(&totals);
-        if (has_totals) print_totals(out, s);
-        output_buffer_print(&totals, stdout);
+        if (has_totals) print_totals(s);
         print_notices(v, o);
         if (has_totals) repeat_headline(s);
-        if (!o->is_quiet) print_last_line(v, s);
+        const struct last_line line = summary_last_line(s, v);
+        if (!o->is_quiet) last_line_print(&line);
     }
     fflush(stdout);
 }

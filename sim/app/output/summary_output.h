@@ -2,6 +2,7 @@
 #ifndef SUMMARY_OUTPUT_H
 #define SUMMARY_OUTPUT_H
 
+#include "last_line.h"
 #include "output.h"
 #include "search/campaign/finding_table.h"
 #include "search/campaign/known.h"
@@ -14,14 +15,21 @@ struct summary_options {
     bool is_github; /* Also show the notices as annotations. */
 };
 
-/* Sorts the table, and prints it on stdout after an empty line. */
-void summary_print_groups(struct finding_table *table);
+/* Prints the table on stdout after an empty line. */
+void summary_print_groups(const struct finding_table *table);
 
 /* Prints a warning unless all checks are enabled. */
 void summary_print_disabled(FILE *out, check_set enabled);
 
 /* Prints how many runs each entry has accepted, and the entries that matched nothing. */
 void summary_print_known(FILE *out, const struct known_list *list);
+
+/* Prints the line with the seeds, the node and the settings. */
+void summary_print_settings(FILE *out, const struct summary *s);
+/* Prints the lines that say what the campaign has left untested. */
+void summary_print_caveats(FILE *out, const struct summary *s);
+/* `s` may be NULL. */
+struct last_line summary_last_line(const struct summary *s, const struct verdict *v);
 
 /* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
 void summary_print(const struct summary *summary, const struct verdict *verdict,

@@ -8,6 +8,7 @@
 
 #include "app/output/differential_output.h"
 #include "app/output/github.h"
+#include "app/output/report/campaign_record.h"
 #include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
@@ -17,6 +18,7 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/path.h"
 #include "base/os/threaded_library.h"
 #include "base_session.h"
 #include "node/catalog/nodes.h"
@@ -156,6 +158,25 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
             "too few seeds: a coverage point was never hit, or the last seeds added coverage");
 }
 
+/* A campaign that has saved nothing creates no directory. The run of one seed usually reproduces a
+ * finding of the recorded campaign, and so leaves that record alone. */
+static void save_record(const struct run_session *s, const struct summary *summary) {
+    const struct common_options *o = s->options;
+    struct store_error error;
+    if (o->campaign.first == o->campaign.last || !path_is_directory(o->out_dir)) return;
+    if (!campaign_record_save(o->out_dir, summary, &s->groups, &s->verdict, &error)) {
+        output_remark("warning: --out: %s", error.text);
+        return;
+    }
+    if (s->findings < 2 || o->is_quiet || o->format != OUTPUT_TEXT) return;
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " report ");
+    text_add_quoted(&t, o->out_dir);
+    output_unbroken(stdout, "for an overview in HTML: ", command);
+}
+
 /* `differential` is NULL without --base. */
 static void report_result(struct run_session *s, const struct campaign_result *result,
                           const struct differential *differential, double seconds) {
@@ -169,6 +190,7 @@ static void report_result(struct run_session *s, const struct campaign_result *r
     recheck_end(&s->recheck, &s->verdict);
     verdict_conclude(&s->verdict);
     end_junit(s, result, differential, seconds);
+    finding_table_sort(&s->groups.table);
     if (differential == NULL) run_findings_print_groups(s);
     struct summary summary = {.campaign = &o->campaign,
                               .result = result,
@@ -179,6 +201,7 @@ static void report_result(struct run_session *s, const struct campaign_result *r
                               .seconds = seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = o->is_verbose};
+    save_record(s, &summary);
     /* If the first seed already has an invalid setting, the error is all there is to print. */
     bool is_quiet = o->is_quiet || (result->has_invalid_seed && result->tally.runs == 0);
     summary_print(&summary, &s->verdict,

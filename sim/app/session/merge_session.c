@@ -4,13 +4,15 @@
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/output/differential_output.h"
 #include "app/output/finding_advice.h"
 #include "app/output/github.h"
 #include "app/output/junit.h"
-#include "app/output/merge_page.h"
+#include "app/output/report/campaign_page.h"
+#include "app/output/report/campaign_record.h"
 #include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
@@ -70,13 +72,9 @@ static void show_group(const struct common_options *o, struct merge *m,
     if (is_text) finding_print_scenario(f->scenario);
 }
 
-/* Shows the findings group by group, and saves a page about them. */
 static void show_findings(const struct common_options *o, struct merge *m,
                           struct finding_groups *groups) {
     const struct merged_finding *shortest;
-    struct store_error error;
-    char page[PATH_MAX];
-    if (m->finding_count == 0) return;
     for (size_t i = 0, count; i < m->finding_count; i += count) {
         count = merge_group(m, i, &shortest);
         show_group(o, m, shortest, count);
@@ -90,10 +88,27 @@ static void show_findings(const struct common_options *o, struct merge *m,
             if (o->format == OUTPUT_JSON) puts(f->line);
         }
     }
+    finding_table_sort(&groups->table);
     if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups->table);
-    if (!path_in(o, "", ".html", page, &error) || !merge_page_save(m, page, &error))
-        report_error(m, "--out", &error);
-    else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", page);
+}
+
+/* A merge without findings creates no directory, but it replaces the record that a shard has left. */
+static void save_page(const struct common_options *o, struct merge *m,
+                      const struct summary *summary, const struct finding_groups *groups) {
+    struct store_error error;
+    char path[PATH_MAX], *record = NULL;
+    if (m->finding_count == 0 && !campaign_record_exists(o->out_dir)) return;
+    if (path_in(o, "", ".html", path, &error) &&
+        campaign_record_save(o->out_dir, summary, groups, &m->verdict, &error))
+        record = campaign_record_load(o->out_dir, &error);
+    const struct campaign_page page = {
+        .directory = o->out_dir, .record = record, .site = o->out_dir, .name = "merged.html"};
+    const bool is_saved = record != NULL && campaign_page_save(&page, &error);
+    free(record);
+    if (m->finding_count == 0 && !is_saved) output_remark("warning: --out: %s", error.text);
+    if (m->finding_count == 0) return;
+    if (!is_saved) report_error(m, "--out", &error);
+    else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", path);
 }
 
 /* The file is written for refused input too, or a CI server would show that of an earlier run. */
@@ -158,7 +173,6 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (is_merged) show_findings(o, &m, &groups);
     if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
     verdict_conclude(&m.verdict);
-    save_junit(o, &m, has_totals, differential);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
                               .groups = &groups,
@@ -168,6 +182,8 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
                               .seconds = m.seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = true};
+    if (is_merged) save_page(o, &m, has_totals ? &summary : NULL, &groups);
+    save_junit(o, &m, has_totals, differential);
     summary_print(
         has_totals ? &summary : NULL, &m.verdict,
         &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});

@@ -2,6 +2,7 @@
 #include "path.h"
 
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -9,6 +10,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/common/text.h"
 #include "executable.h"
 
 bool path_is_directory(const char *path) {
@@ -29,6 +31,20 @@ bool path_is_same(const char *a, const char *b) {
 bool path_has_suffix(const char *path, const char *suffix) {
     size_t length = strlen(path), suffix_length = strlen(suffix);
     return length > suffix_length && strcasecmp(path + length - suffix_length, suffix) == 0;
+}
+
+bool path_from(const char *directory, const char *file, char *out, size_t size) {
+    char from[PATH_MAX + 1], to[PATH_MAX];
+    if (realpath(directory, from) == NULL || realpath(file, to) == NULL) return false;
+    if (from[1] != 0) memcpy(from + strlen(from), "/", sizeof "/");
+    size_t common = 0;
+    for (size_t i = 0; from[i] != 0 && from[i] == to[i]; i++)
+        if (from[i] == '/') common = i + 1;
+    struct text t = text_begin(out, size);
+    for (const char *at = from + common; *at != 0; at++)
+        if (*at == '/') text_add(&t, "../");
+    text_add(&t, "%s", to + common);
+    return !t.is_cut;
 }
 
 /* tee() copies from a pipe without consuming it. A named pipe is skipped, because opening it a second

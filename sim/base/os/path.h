@@ -12,6 +12,9 @@ bool path_is_same(const char *a, const char *b);
 /* Ignores case, because Windows writes some extensions in capitals. */
 bool path_has_suffix(const char *path, const char *suffix);
 
+/* Writes the path that leads from the directory to the file. Returns false if either is missing. */
+bool path_from(const char *directory, const char *file, char *out, size_t size);
+
 /* Reads the first bytes of a file and returns their number, or 0 on any error. A pipe such as
  * /dev/stdin keeps its bytes. */
 size_t path_peek(const char *path, void *bytes, size_t size);

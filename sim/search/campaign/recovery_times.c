@@ -7,17 +7,15 @@
 
 /* ---- the histogram ---- */
 
-enum { DOUBLING_BUCKETS = 8 };
-
-static uint64_t least_of(uint32_t bucket) {
-    if (bucket < DOUBLING_BUCKETS) return bucket;
-    return (uint64_t)(DOUBLING_BUCKETS + bucket % DOUBLING_BUCKETS)
-           << (bucket / DOUBLING_BUCKETS - 1);
+uint64_t recovery_bucket_start(uint32_t bucket) {
+    if (bucket < RECOVERY_DOUBLING) return bucket;
+    return (uint64_t)(RECOVERY_DOUBLING + bucket % RECOVERY_DOUBLING)
+           << (bucket / RECOVERY_DOUBLING - 1);
 }
 
 static uint32_t bucket_of(uint64_t time) {
     uint32_t bucket = 0;
-    while (bucket + 1 < RECOVERY_BUCKETS && least_of(bucket + 1) <= time) bucket++;
+    while (bucket + 1 < RECOVERY_BUCKETS && recovery_bucket_start(bucket + 1) <= time) bucket++;
     return bucket;
 }
 
@@ -50,7 +48,7 @@ double recovery_times_median(const struct recovery_times *r) {
         slower += r->buckets[bucket];
         if (slower > 0 && 2 * slower >= r->runs) break;
     }
-    return recovery_timeouts(least_of(bucket));
+    return recovery_timeouts(recovery_bucket_start(bucket));
 }
 
 /* ---- JSON ---- */
@@ -70,7 +68,7 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) {
         if (r->buckets[i] == 0) continue;
         json_begin_array(w, NULL);
-        json_put_double(w, NULL, recovery_timeouts(least_of(i)), 2);
+        json_put_double(w, NULL, recovery_timeouts(recovery_bucket_start(i)), 2);
         json_put_uint(w, NULL, r->buckets[i]);
         json_close(w);
     }

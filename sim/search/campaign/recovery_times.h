@@ -7,7 +7,7 @@
 #include "run/seed/run.h"
 
 /* Each doubling of the time has eight buckets, so the median is at most an eighth too low. */
-enum { RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
+enum { RECOVERY_DOUBLING = 8, RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
 
 static inline double recovery_timeouts(uint64_t units) {
     return (double)units / (double)RECOVERY_UNITS;
@@ -19,6 +19,9 @@ struct recovery_times {
     uint64_t worst, worst_seed;
     uint64_t buckets[RECOVERY_BUCKETS];
 };
+
+/* Returns the shortest time that the bucket counts. */
+uint64_t recovery_bucket_start(uint32_t bucket);
 
 void recovery_times_add(struct recovery_times *r, uint64_t seed, const struct run_result *result);
 void recovery_times_merge(struct recovery_times *sum, const struct recovery_times *r);

@@ -1,7 +1,10 @@
 /* command_report.c - raftsim report: writes a run as an HTML report, or as a file for another tool. */
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "app/output/report/campaign_page.h"
+#include "app/output/report/campaign_record.h"
 #include "app/output/report/report_formats.h"
 #include "app/output/report/report_gallery.h"
 #include "app/triage/run_file.h"
@@ -29,9 +32,50 @@ static bool prepare_scenario(const void *options, const char *path, const struct
     return true;
 }
 
-/* A directory becomes a gallery. */
+static enum exit_code write_gallery(const struct options *o, const char *index) {
+    return report_gallery(&(struct gallery_input){.directory = o->file,
+                                                  .output = o->output,
+                                                  .index = index,
+                                                  .prepare = prepare_scenario,
+                                                  .context = o});
+}
+
+/* A directory without scenarios is listed as itself. */
+static bool has_scenarios(const struct options *o) {
+    struct file_list list;
+    if (!file_list_make(&list, o->files, 1)) return true; /* The gallery reports the error. */
+    const bool has_any = list.count > 1 || !path_is_directory(list.paths[0]);
+    file_list_free(&list);
+    return has_any;
+}
+
+/* Without --output, the page links to the reports that the campaign has saved, and needs no node. */
+static enum exit_code report_campaign(const struct options *o) {
+    static const char gallery[] = "all-scenarios.html";
+    struct store_error error;
+    char *record = campaign_record_load(o->file, &error);
+    if (record == NULL) {
+        output_remark("%s", error.text);
+        return EXIT_USAGE;
+    }
+    const bool has_gallery = o->output != NULL && has_scenarios(o);
+    const enum exit_code code = has_gallery ? write_gallery(o, gallery) : EXIT_PASSED;
+    const struct campaign_page page = {.directory = o->file,
+                                       .record = record,
+                                       .site = o->output != NULL ? o->output : o->file,
+                                       .name = "index.html",
+                                       .gallery =
+                                           has_gallery && code == EXIT_PASSED ? gallery : NULL};
+    const bool is_saved = campaign_page_save(&page, &error) || output_fail("%s", error.text);
+    free(record);
+    if (is_saved) printf("%s/%s\n", page.site, page.name);
+    return is_saved ? code : EXIT_INTERNAL;
+}
+
 static enum exit_code report_directory(const struct options *o) {
-    const char *problem = o->output == NULL                ? "needs --output DIR for its reports"
+    const bool is_campaign = campaign_record_exists(o->file);
+    const char *problem = o->output == NULL && !is_campaign
+                              ? "without a campaign needs --output DIR for its reports"
                           : o->report > &report_formats[0] ? "supports only --format html"
                                                            : NULL;
     if (problem != NULL) {
@@ -39,8 +83,7 @@ static enum exit_code report_directory(const struct options *o) {
         return EXIT_USAGE;
     }
     interrupt_catch();
-    return report_gallery(&(struct gallery_input){
-        .directory = o->file, .output = o->output, .prepare = prepare_scenario, .context = o});
+    return is_campaign ? report_campaign(o) : write_gallery(o, "index.html");
 }
 
 /* On another build the choices of a run may ask for what it never recorded. */

@@ -156,7 +156,7 @@ static bool write_entry(struct site *site, size_t i) {
     struct scenario scenario;
     char path[PATH_MAX];
     struct page_place place = {.path = entry->path,
-                               .gallery = {"index.html", "All scenarios"},
+                               .gallery = {site->input->index, "All scenarios"},
                                .previous = link_to(site, i - 1),
                                .next = link_to(site, i + 1)};
     struct html_report report = {.place = &place, .picture = site->picture};
@@ -199,7 +199,7 @@ static bool write_index(const struct site *site) {
     struct store store;
     struct store_error error;
     char path[PATH_MAX];
-    snprintf(path, sizeof path, "%s/index.html", site->input->output);
+    snprintf(path, sizeof path, "%s/%s", site->input->output, site->input->index);
     FILE *out = store_open(&store, path, &error);
     if (out != NULL) gallery_write(out, &gallery);
     free(entries);
@@ -216,7 +216,7 @@ enum exit_code report_gallery(const struct gallery_input *input) {
         is_good = write_entry(&site, i);
     is_good = is_good && !interrupt_signal && write_index(&site);
     if (is_good)
-        printf("%s/index.html: %zu scenario%s\n", input->output, site.count,
+        printf("%s/%s: %zu scenario%s\n", input->output, input->index, site.count,
                site.count == 1 ? "" : "s");
     if (is_good && site.unreadable > 0)
         fprintf(stderr, "raftsim: %zu of %zu scenarios could not be read and were left out\n",

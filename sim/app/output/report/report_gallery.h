@@ -8,6 +8,7 @@
 struct gallery_input {
     const char *directory; /* It is searched recursively. */
     const char *output;    /* The directory of the site, which is created if necessary. */
+    const char *index;     /* The file name of its list of scenarios. */
     /* Sets up the run of a loaded scenario. Returns false after printing why it cannot be run. */
     bool (*prepare)(const void *context, const char *path, const struct scenario *scenario,
                     struct report_run *out);

@@ -1,0 +1,165 @@
+/* campaign_record.c - saves and loads the record of a campaign. */
+#include "campaign_record.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "app/output/differential_output.h"
+#include "app/output/finding_output.h"
+#include "app/output/summary_output.h"
+#include "base/common/json_reader.h"
+#include "base/os/path.h"
+
+static const char *path_of(const char *directory, char path[PATH_MAX]) {
+    snprintf(path, PATH_MAX, "%s/campaign.summary", directory);
+    return path;
+}
+
+/* ---- the signatures ---- */
+
+struct record {
+    struct json_writer json;
+    const char *directory;
+    const struct finding_groups *groups;
+};
+
+static void begin_row(struct record *r, const char *signature, const char *status, uint64_t seeds) {
+    json_begin_object(&r->json, NULL);
+    json_put_string(&r->json, "signature", signature);
+    json_put_string(&r->json, "status", status);
+    json_put_uint(&r->json, "seeds", seeds);
+}
+
+static void put_example(struct record *r, const char *signature) {
+    const struct finding_example *e = finding_groups_example(r->groups, signature);
+    char report[PATH_MAX];
+    if (e == NULL) return;
+    json_put_string(&r->json, "message", e->message);
+    json_put_string(&r->json, "cause", e->cause);
+    json_put_string(&r->json, "again", e->again);
+    if (e->report != NULL && path_from(r->directory, e->report, report, sizeof report))
+        json_put_string(&r->json, "report", report);
+    char *actions = e->scenario != NULL ? finding_actions(e->scenario) : NULL;
+    json_put_string(&r->json, "scenario", actions);
+    free(actions);
+}
+
+static bool is_compared(const struct differential *d, const char *signature) {
+    for (size_t i = 0; d != NULL && i < d->count; i++)
+        if (strcmp(d->rows[i].signature, signature) == 0 && !differential_is_empty(&d->rows[i]))
+            return true;
+    return false;
+}
+
+/* With a base, the groups hold only the examined seeds, and the comparison has the counts. */
+static void put_failed(struct record *r, const struct differential *d) {
+    for (size_t i = 0; i < r->groups->table.count; i++) {
+        const struct finding_row *row = &r->groups->table.rows[i];
+        if (is_compared(d, row->signature)) continue;
+        begin_row(r, row->signature, "failed", row->findings);
+        put_example(r, row->signature);
+        json_close(&r->json);
+    }
+}
+
+static void put_compared(struct record *r, const struct differential *d, enum diff_status status) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
+        if (differential_is_empty(row) || differential_status(d, row) != status) continue;
+        begin_row(r, row->signature, differential_status_text(d, row), row->both + row->only_node);
+        json_put_uint(&r->json, "base_seeds", row->both + row->only_base);
+        put_example(r, row->signature);
+        json_close(&r->json);
+    }
+}
+
+static void put_known(struct record *r, const struct known_list *list) {
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct known_entry *e = &list->entries[i];
+        if (e->count == 0) continue;
+        begin_row(r, e->name, "known", e->count);
+        json_put_string(&r->json, "message", e->reason);
+        json_close(&r->json);
+    }
+}
+
+static void put_signatures(struct record *r, const struct summary *s) {
+    const struct differential *d = s != NULL ? s->differential : NULL;
+    json_begin_array(&r->json, "signatures");
+    put_failed(r, d);
+    for (enum diff_status status = 0; d != NULL && status < DIFF_COUNT; status++)
+        put_compared(r, d, status);
+    if (s != NULL) put_known(r, s->campaign->known);
+    json_close(&r->json);
+}
+
+/* ---- the totals ---- */
+
+static void put_buffer(struct json_writer *w, const char *key, struct output_buffer *b) {
+    char *text = output_buffer_end(b);
+    json_put_string(w, key, text);
+    free(text);
+}
+
+static void put_verdict(struct json_writer *w, const struct summary *s, const struct verdict *v) {
+    const struct last_line line = summary_last_line(s, v);
+    struct output_buffer b;
+    json_put_bool(w, "has_failed", last_line_has_failed(&line));
+    FILE *out = output_buffer_begin(&b);
+    if (s != NULL) last_line_print_counts(out, &line);
+    else fputs("No shard has finished", out);
+    put_buffer(w, "verdict", &b);
+    out = output_buffer_begin(&b);
+    for (size_t i = 0; i < v->notice_count; i++)
+        output_line(
+            out, v->notices[i].code == EXIT_PASSED ? "warning: " : "error: ", v->notices[i].text);
+    if (s != NULL) summary_print_caveats(out, s);
+    put_buffer(w, "caveats", &b);
+}
+
+static void put_totals(struct json_writer *w, const struct summary *s) {
+    struct output_buffer b;
+    summary_print_settings(output_buffer_begin(&b), s);
+    put_buffer(w, "settings", &b);
+    json_put_string(w, "build", s->build);
+    json_put_uint(w, "runs", s->result->tally.runs);
+    recovery_times_put(w, &s->result->tally.recovery);
+}
+
+/* ---- the file ---- */
+
+bool campaign_record_save(const char *directory, const struct summary *summary,
+                          const struct finding_groups *groups, const struct verdict *verdict,
+                          struct store_error *error) {
+    struct store store;
+    char path[PATH_MAX];
+    FILE *out = store_open(&store, path_of(directory, path), error);
+    if (out == NULL) return false;
+    struct record r = {json_begin_line(out, NULL), directory, groups};
+    put_verdict(&r.json, summary, verdict);
+    if (summary != NULL) put_totals(&r.json, summary);
+    put_signatures(&r, summary);
+    json_end_line(&r.json);
+    return store_close(&store, out, true, error);
+}
+
+bool campaign_record_exists(const char *directory) {
+    char path[PATH_MAX];
+    struct stat status;
+    return stat(path_of(directory, path), &status) == 0 && S_ISREG(status.st_mode);
+}
+
+char *campaign_record_load(const char *directory, struct store_error *error) {
+    char path[PATH_MAX], *text = NULL;
+    size_t capacity = 0;
+    FILE *in = fopen(path_of(directory, path), "r");
+    snprintf(error->text, sizeof error->text, "cannot read %.200s: %s", path,
+             in == NULL ? strerror(errno) : "it is truncated or malformed");
+    if (in == NULL) return NULL;
+    const bool is_read = getdelim(&text, &capacity, 0, in) > 0;
+    fclose(in);
+    if (is_read && json_end(text) != NULL && json_member(text, "verdict") != NULL) return text;
+    free(text);
+    return NULL;
+}

@@ -1,0 +1,20 @@
+/* campaign_record.h - OUT/campaign.summary, one JSON object with all that the page of the latest campaign
+ * shows. Its paths are relative to OUT, so that the directory can be moved. The name does not end in
+ * ".json", because users pass all such files to `merge`. */
+#ifndef CAMPAIGN_RECORD_H
+#define CAMPAIGN_RECORD_H
+
+#include "app/output/summary.h"
+#include "base/common/store.h"
+#include "search/campaign/verdict.h"
+
+/* `summary` is NULL for a merge in which no shard has finished. The directory must exist. */
+bool campaign_record_save(const char *directory, const struct summary *summary,
+                          const struct finding_groups *groups, const struct verdict *verdict,
+                          struct store_error *error);
+
+bool campaign_record_exists(const char *directory);
+/* Returns the object, which the caller frees, or NULL if it is unreadable or malformed. */
+char *campaign_record_load(const char *directory, struct store_error *error);
+
+#endif
