@@ -19,6 +19,7 @@ struct report_about {
     char outcome[64];  /* "violation commit-quorum", "held", "stalled progress", ... */
     char text[1536];   /* The message of the finding. */
     const char *check; /* The name of the check that failed. */
+    char cause[512];   /* The line that the terminal prints about its cause. */
     struct violation violation;
     uint32_t crashed_node; /* The node in whose call the process died or hung, or 0. */
     char waits[4096];      /* Lines: what a run that has stalled waits for. */

@@ -91,6 +91,8 @@ static void write_summary(FILE *out, const struct page_run *run) {
         fputs("<p>Rule: ", out);
         page_add_html(out, check_table[a->violation.check].holds);
     }
+    if (a->cause[0] != 0) fputs("<p>", out);
+    page_add_html(out, a->cause);
     if (a->replay != NULL) fputs("<p>Reproduce: <code>", out);
     page_add_html(out, a->replay);
     if (a->replay != NULL) fputs("</code>\n", out);
@@ -161,6 +163,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "scenario", a->scenario);
     put_text(w, "outcome", outcome_of(a));
     put_text(w, "text", a->text);
+    put_text(w, "cause", a->cause);
     put_text(w, "waits", a->waits);
     put_text(w, "backtrace", a->backtrace);
     put_text(w, "check", a->check);

@@ -521,7 +521,7 @@ class Diagram {
     pen.font = `12px ${MONO}`;
     pen.fillStyle = ink.quiet;
     const items = drawnItems(this, row), share = items.length > 0 ? 0.62 : 1;
-    const words = clip(pen, run.words(row), (right - start) * share);
+    const words = clip(pen, run.label(row), (right - start) * share);
     pen.fillText(words, start, y + 4);
     let left = start + pen.measureText(words).width + 12;
     for (const item of items) {

@@ -163,7 +163,8 @@ function showVerdict(run) {
   const note = about.role === 'rule' ? `This scenario illustrates the check ${page.original.about.check}. It is unrelated to the failing run.` : reference;
   byId('rule').replaceChildren(about.holds ? `Rule: ${about.holds}. ` : note ?? '',
     example ? make('button', { type: 'button', class: 'jump', onclick: () => showRun(example) }, 'See an example of the rule (not this bug)') : '');
-  const { title } = page.original.about; // Where a shrunk run comes from.
+  // A shrunk run may stem from another seed than the original one.
+  const title = page.original.about.title.replace(/^A run of/, about.role === 'shrunk' ? 'First found in' : '$&');
   byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
   byId('origin').title = byId('origin').textContent;
 }

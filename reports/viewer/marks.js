@@ -34,7 +34,7 @@ function marksOf(run, citations) {
 function wholeLines(diagram, row) {
   const { pen, run, width, textLeft } = diagram, note = noteOf(diagram, row).size;
   const left = BADGE, right = width - 10 - textLeft;
-  const words = run.words(row).split(' ').map((/** @type {string} */ text) => ({ text, font: `12px ${MONO}`, gap: 7 }));
+  const words = run.label(row).split(' ').map((/** @type {string} */ text) => ({ text, font: `12px ${MONO}`, gap: 7 }));
   const items = drawnItems(diagram, row).map(text => ({ text, font: `${MAIN_ITEM.test(text) ? 650 : 400} 13px ${FONT}`, gap: 12 }));
   /** @type {Piece[][]} */
   const lines = [[]];

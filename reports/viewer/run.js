@@ -237,6 +237,14 @@ class Run {
     return this.action.get(row) + (message < 0 ? '' : ' ' + this.messages.text.get(message));
   }
 
+  // The words for the diagram. A node that has waited for its disk acts when the sync ends, so that row names the event that it continues.
+  label(row) {
+    const trigger = this.trigger(row), message = this.message[trigger];
+    if (trigger === row || !this.action.startsWith(row, 'sync ') || this.fault(row)) return this.words(row);
+    const event = message < 0 ? this.action.get(trigger) : `${this.messages.text.get(message).split(' ')[0]} from n${this.messages.source[message]}`;
+    return `${event}, synced`;
+  }
+
   // A client asks a node for something.
   isRequest(row) { return !this.isLost(row) && ['propose ', 'open ', 'read '].some(word => this.action.startsWith(row, word)); }
 

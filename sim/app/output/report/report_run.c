@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "app/output/finding_advice.h"
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
 #include "base/os/os_error.h"
@@ -19,6 +20,8 @@ static void take_violation(const struct violation *v, const struct description *
     if (!v->is_found) return;
     about->check = check_table[v->check].name;
     about->violation = *v;
+    const char *cause = advice_cause(v);
+    if (cause != NULL) snprintf(about->cause, sizeof about->cause, CAUSE_LABEL "%s", cause);
 }
 
 /* ---- a recorded run ---- */
