@@ -1,0 +1,87 @@
+"""The text and the page are compared with the JSON of the same campaign."""
+
+import html
+import json
+import re
+from collections import Counter
+from urllib.parse import unquote
+
+import pytest
+
+CAMPAIGN = "run --node hosted:P01 --nodes 3 --steps 100 --seeds 1..30 --keep-going -j 1"  # Most seeds fail.
+
+
+def signatures(result):
+    return Counter("@".join(filter(None, (finding["signature"], finding.get("variant")))) for finding in result.findings)
+
+
+def page(sim, directory="raftsim-out"):
+    sim.run(f"report {directory}")
+    return (sim.work / directory / "index.html").read_text()
+
+
+def rows(text, status):
+    return {name: int(count) for count, name in re.findall(rf'(?s)data-status="{status}".*?<b>(\d+)</b>.*?<h3>(.*?)</h3>', text)}
+
+
+def reports(path):
+    return [(path.parent / unquote(link)).resolve(strict=True) for link in re.findall('href="(.*?)">Open', path.read_text())]
+
+
+@pytest.mark.parametrize("option", ["", "--quiet"])
+def test_the_text_has_each_signature_once_and_junit_every_seed(sim, option):
+    counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
+    out = sim.run(f"{CAMPAIGN} --no-shrink --junit all.xml {option}", 1).out
+    assert out.count("  explain: ") == len(counts) < counts.total()
+    assert {name: int(count) for count, name in re.findall(r"(?m)^ +(\d+) +\d+  (\S+)$", out)} == counts
+    assert (sim.work / "all.xml").read_text().count("<failure ") == counts.total()
+
+
+def test_the_page_leads_to_each_report_after_a_move(sim):
+    result = sim.json(CAMPAIGN, 1)
+    sim.shell(f"{result.finding['again']} --no-shrink", 1)  # This must not replace the campaign.
+    (sim.work / "raftsim-out").rename(sim.work / "moved")
+    assert rows(page(sim, "moved"), "failed") == signatures(result)
+    sim.run("report moved -o site")
+    for name in ("moved", "site"):
+        assert [path.parent.name for path in reports(sim.work / name / "index.html")] == [name] * len(signatures(result))
+
+
+def test_the_page_and_the_report_have_the_cause_of_the_terminal(sim):
+    cause = re.search("(?m)^  (.*cause: .*)", sim.run("run --node hosted:R01 --nodes 3 --check leader-completeness -j 1", 1).out)[1]
+    assert cause in html.unescape(page(sim))
+    assert cause in html.unescape(reports(sim.work / "raftsim-out/index.html")[0].read_text())
+
+
+def test_a_passing_campaign_replaces_a_failed_one(sim):
+    sim.run(f"{CAMPAIGN} --no-shrink", 1)
+    recovery = sim.json("run --seeds 1..30 --steps 100").summary["recovery"]
+    text = page(sim)
+    assert "<h1>30 passed, 0 failed" in text and not rows(text, "failed")
+    bars = re.findall(r'"row">(\S+) to (\S+?)<td>(\d+)', text)
+    assert sum(int(runs) for _, _, runs in bars) == recovery["runs"]
+    for low, high, runs in bars:
+        assert int(runs) == sum(count for time, count in recovery["distribution"] if float(low) <= time < float(high))
+
+
+def test_known_and_old_findings_are_not_shown_as_failures(sim):
+    counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
+    (sim.work / "known.txt").write_text("".join(f"{name} | <script>\n" for name in counts))
+    sim.run(f"{CAMPAIGN} --known known.txt")
+    text = page(sim)
+    assert sum(rows(text, "known").values()) == counts.total() and "<script>" not in text and not rows(text, "failed")
+    sim.run(f"{CAMPAIGN} --base hosted:P01")
+    text = page(sim)
+    assert counts.keys() <= rows(text, "old").keys() and not rows(text, "failed")
+
+
+def test_a_damaged_record_is_refused_or_shown_in_part(sim):
+    sim.run(f"{CAMPAIGN} --no-shrink", 1)
+    path = sim.work / "raftsim-out/campaign.summary"
+    whole = path.read_text()
+    for text in ("", "[]", whole[:len(whole) // 2]):
+        path.write_text(text)
+        assert "truncated or malformed" in sim.run("report raftsim-out", 2).err
+    for value in (None, -1, "x", [[], 1, {}], {"distribution": [[]]}):
+        path.write_text(json.dumps(dict.fromkeys(json.loads(whole), value)))
+        page(sim)
