@@ -242,7 +242,7 @@ class Run {
     const trigger = this.trigger(row), message = this.message[trigger];
     if (trigger === row || !this.action.startsWith(row, 'sync ') || this.fault(row)) return this.words(row);
     const event = message < 0 ? this.action.get(trigger) : `${this.messages.text.get(message).split(' ')[0]} from n${this.messages.source[message]}`;
-    return `${event}, synced`;
+    return `sync after ${event}`;
   }
 
   // A client asks a node for something.

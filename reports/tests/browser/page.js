@@ -448,6 +448,22 @@ async function judgeAccess(file, name) {
   }
 }
 
+// The overview of a campaign fits a phone, and leads to a report that names the cause.
+async function readCampaign() {
+  const directory = join(work, 'campaign');
+  spawnSync(raftsim, ['run', '--node', 'hosted:R01', '--nodes', '3', '--check', 'leader-completeness', '--out', directory]);
+  execFileSync(raftsim, ['report', directory]);
+  const page = await open(join(directory, 'index.html'), '', { ready: '#findings', viewport: { width: 390, height: 800 } });
+  for (const summary of await page.locator('summary').all()) await summary.click();
+  check(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), 'campaign: the page fits a phone');
+  await judgePage(page, 'campaign');
+  const cause = await page.textContent('.cause');
+  await page.click('text=Open the report');
+  await page.waitForSelector('#viewer:not([hidden])');
+  check(await page.textContent('#cause') === cause, 'campaign: its report has the same cause');
+  await close(page, 'campaign');
+}
+
 async function openLong(run, steps) {
   const file = report(run, '--no-shrink'), start = Date.now();
   const page = await open(file), opened = Date.now() - start;
@@ -504,6 +520,7 @@ if (process.env.FULL) {
   await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
     crashReport(), ...reportOfEachCheck()]);
 }
+await readCampaign();
 await compareRuns(page);
 await markFaults(report(figure));
 const [playedStory, playedFailure] = [figure, failure].map(file => report(file, '--play'));

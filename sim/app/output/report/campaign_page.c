@@ -63,8 +63,8 @@ static void write_example(FILE *out, const struct campaign_page *page, const cha
     }
     write_text(out, "<details><summary>Reproduce</summary><pre>", json_member(row, "again"),
                "</pre></details>\n");
-    write_text(out, "<details><summary>Shrunk scenario</summary><pre>",
-               json_member(row, "scenario"), "</pre></details>\n");
+    write_text(out, "<details><summary>Scenario</summary><pre>", json_member(row, "scenario"),
+               "</pre></details>\n");
     fputs("</div>", out);
 }
 
