@@ -176,6 +176,10 @@ for option in --no-shrink --verbose; do
 done
 has lists "--accept=commit-quorum/* --harmless"
 
+# An interrupt is no error.
+target fuzz_actions 'kill -INT $PPID' "$idle"
+expect 130 " 0 failed, interrupted (" "$@"
+
 # With --keep-going it also restarts after a new finding, which is reported once.
 target fuzz_actions 'echo "$*" >lists' '[ ! -e twice ] || exit 0' '[ ! -e once ] || : >twice' ': >once' 'cp actions "${prefix}crash-4"' \
     'report crash-4'

@@ -86,21 +86,35 @@ void summary_print_disabled(FILE *out, check_set enabled) {
     fputc('\n', out);
 }
 
-void summary_print_known(FILE *out, const struct known_list *list) {
+static bool is_unmatched(const struct known_entry *e) { return e->count == 0 && e->line != 0; }
+
+/* Most entries of a library's file are too rare for a short campaign. */
+static void print_unmatched(FILE *out, const struct known_list *list, bool is_verbose) {
+    enum { LISTED_MAX = 5 };
+    size_t count = 0;
+    for (size_t i = 0; i < list->count; i++) count += is_unmatched(&list->entries[i]);
+    if (count == 0) return;
+    const bool lists = is_verbose || count <= LISTED_MAX;
     const char *before = "note: no finding matched line ";
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
+    for (size_t i = 0; lists && i < list->count; i++) {
+        if (!is_unmatched(&list->entries[i])) continue;
+        fprintf(out, "%s%u", before, list->entries[i].line);
+        before = ", ";
+    }
+    if (!lists) fprintf(out, "note: no finding matched %zu lines (see -v)", count);
+    output_line(out, " of ", list->path);
+}
+
+void summary_print_known(FILE *out, const struct known_list *list, bool is_verbose) {
+    if (list == NULL) return;
+    for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->count == 0) continue;
         fprintf(out, "known: %" PRIu64 " x ", e->count);
         output_printable(out, e->name);
         output_line(out, ": ", e->reason);
     }
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
-        if (list->entries[i].count > 0 || list->entries[i].line == 0) continue;
-        fprintf(out, "%s%u", before, list->entries[i].line);
-        before = ", ";
-    }
-    if (before[0] == ',') output_line(out, " of ", list->path);
+    print_unmatched(out, list, is_verbose);
 }
 
 static void print_range(FILE *out, uint64_t first, uint64_t last) {
@@ -141,7 +155,7 @@ static void print_time_use(FILE *out, const struct time_use *use) {
 
 static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
-    fputs("recovery time (for information): ", out);
+    fputs("recovery (for information): ", out);
     if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_median(r));
     fprintf(out, "%.1f election timeouts (seed %" PRIu64 ")\n", recovery_timeouts(r->worst),
             r->worst_seed);
@@ -218,7 +232,7 @@ static void print_totals(const struct summary *s) {
     summary_print_settings(out, s);
     print_recovery(out, &r->tally.recovery);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
-    summary_print_known(out, s->campaign->known);
+    summary_print_known(out, s->campaign->known, s->is_verbose);
     summary_print_caveats(out, s);
     output_buffer_print(&lines, stdout);
 }

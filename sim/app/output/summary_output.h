@@ -22,7 +22,7 @@ void summary_print_groups(const struct finding_table *table);
 void summary_print_disabled(FILE *out, check_set enabled);
 
 /* Prints how many runs each entry has accepted, and the entries that matched nothing. */
-void summary_print_known(FILE *out, const struct known_list *list);
+void summary_print_known(FILE *out, const struct known_list *list, bool is_verbose);
 
 /* Prints the line with the seeds, the node and the settings. */
 void summary_print_settings(FILE *out, const struct summary *s);

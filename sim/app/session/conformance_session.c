@@ -219,7 +219,7 @@ enum exit_code conformance_session_run(const struct common_options *o,
     if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
     if (o->is_verbose || totals.line.failed > 0) putchar('\n');
     struct output_buffer known;
-    summary_print_known(output_buffer_begin(&known), o->campaign.known);
+    summary_print_known(output_buffer_begin(&known), o->campaign.known, o->is_verbose);
     output_buffer_print(&known, stdout);
     if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);

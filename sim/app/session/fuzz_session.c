@@ -358,7 +358,7 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
     output_line(out, " in ", f->corpus);
     unchecked_print(out, c, NULL, f->options->is_verbose);
     summary_print_disabled(out, c->enabled);
-    summary_print_known(out, &f->known);
+    summary_print_known(out, &f->known, f->options->is_verbose);
     output_buffer_print(&lines, stdout);
     last_line_print(&(struct last_line){.passed = totals.passed,
                                         .failed = f->failed,

@@ -14,7 +14,7 @@ def write_shards(sim, command):
 
 
 def test_a_campaign_prints_the_median_and_the_worst_time(sim):
-    assert re.search(r"(?m)^recovery time \(for information\): median [\d.]+, worst [\d.]+ election timeouts \(seed \d+\)$",
+    assert re.search(r"(?m)^recovery \(for information\): median [\d.]+, worst [\d.]+ election timeouts \(seed \d+\)$",
                      sim.run(f"{CORE} --seeds 1..100").out)
 
 

@@ -85,3 +85,9 @@ def test_a_damaged_record_is_refused_or_shown_in_part(sim):
     for value in (None, -1, "x", [[], 1, {}], {"distribution": [[]]}):
         path.write_text(json.dumps(dict.fromkeys(json.loads(whole), value)))
         page(sim)
+
+
+def test_many_unmatched_entries_are_only_counted(sim):
+    (sim.work / "known.txt").write_text("".join(f"panic/panicked/error-{name} | rare\n" for name in "abcdef"))
+    assert "no finding matched 6 lines" in sim.run("run --seeds 1..2 --known known.txt").out
+    assert "no finding matched line 1, 2, 3, 4, 5, 6 of" in sim.run("run --seeds 1..2 --known known.txt -v").out
