@@ -130,7 +130,9 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     verdict_check_capabilities(v, capability_declared(c->impl), &r->tally,
                                s->options->warnings_are_errors);
     verdict_check_faults(v, c, &r->tally);
-    if (!c->is_lab) verdict_check_exemptions(v, &r->tally.exemptions);
+    if (!c->is_lab)
+        verdict_check_exemptions(v, &r->tally.exemptions,
+                                 s->options->is_verbose || s->options->format == OUTPUT_JSON);
     check_preemption(v);
     verdict_check_real_files(v, r);
     verdict_check_known(v, r);

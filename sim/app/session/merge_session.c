@@ -163,7 +163,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (has_totals)
         verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
                                    o->warnings_are_errors);
-    if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions);
+    if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions, true);
     if (has_totals) verdict_check_known(&m.verdict, &m.result);
     if (has_totals) known_policy_check_undecided(o, &m.campaign, &m.result, &m.verdict);
     if (has_totals)

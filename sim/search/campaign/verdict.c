@@ -94,16 +94,20 @@ void verdict_check_real_files(struct verdict *v, const struct campaign_result *r
 }
 
 /* A correct node may need an exemption in every case, so this is never an error. */
-void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts) {
+void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
+                              bool names_them) {
     enum { CASES_MIN = 100, PERCENT_MIN = 95 };
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
         const uint64_t cases = counts->cases[m];
         const struct exempted_cases exempted = exemption_cases_of(counts, m, EFFECT_SAFE);
         if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;
+        char detail[160] = " (see -v)";
+        if (names_them)
+            snprintf(detail, sizeof detail, ", most often by %s; see 'raftsim list exemptions'",
+                     exempted.most_used->name);
         verdict_add(v, EXIT_PASSED, "exemption",
-                    "%s was exempted in nearly all of its %" PRIu64
-                    " cases, most often by %s; see 'raftsim list exemptions'",
-                    message_signature(m).text, cases, exempted.most_used->name);
+                    "the rule %s was exempted in nearly all of its %" PRIu64 " cases%s",
+                    message_signature(m).text, cases, detail);
     }
 }
 

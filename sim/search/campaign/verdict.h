@@ -42,7 +42,8 @@ void verdict_check_faults(struct verdict *v, const struct campaign *c, const str
 /* Warns if the code under test had a real file open for writing. */
 void verdict_check_real_files(struct verdict *v, const struct campaign_result *result);
 /* Warns of each rule that exemptions have turned off in almost all of its cases. */
-void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts);
+void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
+                              bool names_them);
 void verdict_free(struct verdict *v);
 
 #endif
