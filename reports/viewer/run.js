@@ -241,8 +241,8 @@ class Run {
   label(row) {
     const trigger = this.trigger(row), message = this.message[trigger];
     if (trigger === row || !this.action.startsWith(row, 'sync ') || this.fault(row)) return this.words(row);
-    const event = message < 0 ? this.action.get(trigger) : `${this.messages.text.get(message).split(' ')[0]} from n${this.messages.source[message]}`;
-    return `sync after ${event}`;
+    const event = message < 0 ? this.action.get(trigger) : this.messages.text.get(message);
+    return `sync: ${event.split(' ')[0]}`;
   }
 
   // A client asks a node for something.

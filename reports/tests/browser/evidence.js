@@ -209,6 +209,7 @@ async function readSyncs(harness) {
   const { page, texts } = await firstScreen(harness, harness.report(file, '--node', library));
   harness.check(texts.some(({ text }) => text === 'sends vote-reply to n1') && !texts.some(({ text }) => /^(begins|durable:) sync/.test(text)),
     'the numbers of syncs do not displace the effects of a row');
+  harness.check(texts.some(({ text }) => text === 'sync: timeout'), 'a sync names the event that it continues');
   await harness.close(page, 'syncs');
 }
 
