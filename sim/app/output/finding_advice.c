@@ -45,7 +45,10 @@ static void print_lab_causes(const char *causes) {
 }
 
 const char *advice_cause(const struct violation *v) {
-    if (!v->is_found) return NULL;
+    /* At level 0, almost any bug ends in one of these two. */
+    if (!v->is_found || v->message == MESSAGE_APPLY_DIFFERENT ||
+        v->message == MESSAGE_APPLY_SKIPPED)
+        return NULL;
     return explanation_cause(v->message, v->variant, v->blocked_call[0] != 0);
 }
 

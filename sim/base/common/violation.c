@@ -220,6 +220,7 @@ void evidence_add_packet(struct text *t, const struct evidence *e) {
     if (p->source == 0) return;
     text_add(t, "%spacket from n%" PRIu32, p->is_duplicate ? "duplicate " : "", p->source);
     if (p->sent_step != 0) text_add(t, ", sent in step %" PRIu64, p->sent_step);
+    if (p->restarted != 0) text_add(t, ", before n%" PRIu32 " restarted", p->restarted);
     if (p->delivered_step != e->step) text_add(t, ", received in step %" PRIu64, p->delivered_step);
     text_add(t, ": %s", p->label);
 }
@@ -243,7 +244,8 @@ uint64_t violation_nodes(const struct violation *v) {
     uint64_t nodes = 0;
     for (const struct violation_field *f = v->fields; f < v->fields + v->field_count; f++)
         if (field_table[f->name].type == FIELD_NODE) nodes |= bit_of(f->value);
-    for (uint32_t i = 0; i < v->evidence_count; i++) nodes |= bit_of(v->evidence[i].node);
+    for (uint32_t i = 0; i < v->evidence_count; i++)
+        if (!v->evidence[i].is_aside) nodes |= bit_of(v->evidence[i].node);
     return nodes;
 }
 

@@ -127,12 +127,15 @@ struct violation_fields {
 
 enum { VIOLATION_FIELDS_MAX = 12, VIOLATION_TEXT_SIZE = 400 };
 enum { VIOLATION_CALL_SIZE = 64 };
-enum { EVIDENCE_MAX = 12, EVIDENCE_TEXT_SIZE = 256, EVIDENCE_LABEL_SIZE = 200 };
+/* A rule leaves room for what only an observer knows (run_history.h). */
+enum { EVIDENCE_OF_RULE_MAX = 12, EVIDENCE_MAX = 24 };
+enum { EVIDENCE_TEXT_SIZE = 256, EVIDENCE_LABEL_SIZE = 200 };
 
 /* The packet that a cited step has handled. Only an observed run has it (packet_history.h). */
 struct evidence_packet {
     uint32_t source; /* 0: there is none. */
     bool is_duplicate;
+    uint32_t restarted; /* Its target or source, if that has restarted since the sending; else 0. */
     uint64_t sent_step, delivered_step; /* The first is 0 if it is unknown. */
     char label[EVIDENCE_LABEL_SIZE];    /* One printable line. */
 };
@@ -142,7 +145,10 @@ struct evidence {
     uint64_t step;                 /* 0: it is a fact of the state, or its step is unknown. */
     uint32_t node;                 /* 0: it is about no single node. */
     char text[EVIDENCE_TEXT_SIZE]; /* One printable line, without the step. */
-    bool is_fault; /* A crash or a start, which has the number of the step before it. */
+    bool is_fault; /* A fault or a start. Between two steps, it has the number of the first. */
+    bool
+        is_aside; /* No rule has cited it, so it does not make its node one of violation_nodes(). */
+    enum { CITES_NO_CRASH, CITES_CRASH, CITES_STORE_CRASH } crash;
     struct evidence_packet packet;
 };
 
@@ -172,6 +178,7 @@ struct violation {
     /* It rests on a status of that node and step, which was taken while a task waited; 0: on none. */
     uint64_t half_done_step;
     uint32_t half_done_node;
+    uint64_t clues; /* A set of enum clue (clue.h). */
     enum witness_kind witness;
     char consequence[EVIDENCE_TEXT_SIZE]; /* The witness in words; empty for WITNESS_UNKNOWN. */
     uint32_t evidence_count;

@@ -27,7 +27,7 @@
 #define VIOLATION_FIELDS(NODE, NUMBER, TEXT) \
     NODE(node) /* The node at fault, if there is one. */ \
     NODE(candidate) NODE(leader) NODE(other) NODE(peer) NODE(previous_vote) NODE(target) NODE(vote) \
-    NODE(voter) TEXT(voters) TEXT(members) TEXT(other_members) TEXT(rule) NUMBER(repeats_kind) \
+    NODE(voter) TEXT(voters) TEXT(members) TEXT(other_members) TEXT(rule) NUMBER(repeats_kind) NUMBER(is_observed) \
     NUMBER(client) NUMBER(command) NUMBER(commit) NUMBER(commit_term) NUMBER(count) \
     NUMBER(declared_first) NUMBER(declared_last) NUMBER(disk_term) NUMBER(entry_term) \
     NUMBER(events) NUMBER(first) NUMBER(index) NUMBER(last) NUMBER(last_term) NUMBER(leader_commit) \
@@ -275,8 +275,10 @@ MESSAGE(VOTE_ONCE, VOTE_OVERWRITTEN, "vote-overwritten", EARLY_WARNING, SEES_DIS
 MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", EARLY_WARNING, SEES_REPLICATION, \
     "{node} sent a vote for {vote} in term {term} after sending one for {previous_vote}") \
 MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", EARLY_WARNING, SEES_ROLE, \
+    WHEN(last_term, "{node} carried its vote for {previous_vote} from term {last_term} into term {term}, and cleared it only later[, when it became {role}]") \
     "{node} forgot its vote for {previous_vote} in term {term}[ when it became {role}]") \
 MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+    WHEN(last_term, "{node} carried its vote for {previous_vote} from term {last_term} into term {term}, and then replaced it with one for {vote}") \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
 MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
     "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
@@ -293,7 +295,7 @@ MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", EARLY_WARNING, 
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", EARLY_WARNING, SEES_REPLICATION, \
     "{node} acknowledged entry {index} of term {entry_term}, which leader {leader} of term {term} does not have") \
 MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
-    WHEN(voters, "{node} became leader in term {term} without a quorum: only the votes of {voters} can have reached it, and only {count} of {size} {group} have a durable vote for it") \
+    WHEN(voters, "{node} became leader in term {term} without a quorum: of {size} {group}, only the votes of {voters} can have reached it~{count}") \
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash[: {voter} ][{reason}]") \
 MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", EARLY_WARNING, SEES_REPORTS | SEES_LOG, \
     "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}: {node} {reason}, and so could lead that term again after a crash") \
@@ -555,6 +557,7 @@ MESSAGE(READ_COMPLETION, REMOVAL_READ_PENDING, "dropped-by-removal", AVAILABILIT
 CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
     0, "a node raises no exception and fails no assertion") \
 MESSAGE(PANIC, PANICKED, "panicked", OUTCOME, 0, \
+    WHEN(is_observed, "{node} was stopped by raftsim ({kind}): {reason}") \
     WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
     "{node} panicked with {kind}: {reason}") \
 MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \

@@ -7,6 +7,8 @@
 
 #include "raftsim/node.h"
 
+struct text;
+
 struct node_text {
     char text[128]; /* A longer text is cut off. */
 };
@@ -20,6 +22,8 @@ struct node_text members_text(const struct node_members *members);
 /* "0.25 s" */
 struct node_text seconds_text(uint64_t time_us);
 const char *role_text(enum node_role role);
+/* Adds "n1 crashed, and lost LOST", or the number of lost writes if `lost` is empty. */
+void crash_add_text(struct text *t, node_id id, bool is_exit, uint64_t count, const char *lost);
 /* True if the kind of a panic adds nothing to its message: it is the start of that message, perhaps
  * after a prefix as in "lib.rs: cannot start", or the format string from which the message was made. */
 bool panic_repeats_kind(const char *kind, const char *message);

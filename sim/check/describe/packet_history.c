@@ -3,11 +3,13 @@
 
 #include <string.h>
 
+#include "base/common/clue.h"
 #include "performed_text.h"
 
-static void follow_elections(struct packet_history *h, const struct cluster *c,
-                             const struct performed *p, uint64_t trigger) {
+static void follow_nodes(struct packet_history *h, const struct cluster *c,
+                         const struct performed *p, uint64_t trigger) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type == FACT_START) h->start_steps[f->node] = c->steps;
         if (f->type != FACT_STEP) continue;
         const struct node_view *before = c->record.before, *after = cluster_view(c, f->node);
         if (after->term != before->term) h->term_steps[f->node] = trigger;
@@ -15,6 +17,12 @@ static void follow_elections(struct packet_history *h, const struct cluster *c,
         h->winner = f->node;
         h->victory_step = c->steps;
     }
+}
+
+static node_id find_restarted(const struct packet_history *h, const struct packet *p) {
+    if (p->sent_step == 0) return 0;
+    if (h->start_steps[p->target] >= p->sent_step) return p->target;
+    return h->start_steps[p->source] >= p->sent_step ? p->source : 0;
 }
 
 void packet_history_add(struct packet_history *h, const struct cluster *c,
@@ -26,7 +34,7 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
     }
     uint64_t trigger = triggers_follow(&h->triggers, c, p);
     if (trigger != c->steps) s->trigger = trigger;
-    follow_elections(h, c, p, trigger);
+    follow_nodes(h, c, p, trigger);
     if (p->action->type != ACTION_DELIVER) return;
     s->echo_step = p->packet->echo_step;
     s->target = p->packet->target;
@@ -34,6 +42,7 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
     s->packet.source = p->packet->source;
     s->packet.is_duplicate = p->packet->is_copy;
     s->packet.sent_step = p->packet->sent_step;
+    s->packet.restarted = find_restarted(h, p->packet);
     s->packet.delivered_step = c->steps;
     performed_text_packet(c, p->packet, s->packet.label, sizeof s->packet.label);
 }
@@ -108,6 +117,8 @@ void packet_history_cite(const struct packet_history *h, struct violation *v) {
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)
             if (packet != NULL && earlier->packet.delivered_step == packet->delivered_step)
                 packet = NULL;
-        if (packet != NULL) e->packet = *packet;
+        if (packet == NULL) continue;
+        e->packet = *packet;
+        if (e->step == v->step && packet->restarted == e->node) clue_add(v, CLUE_OLD_INCARNATION);
     }
 }

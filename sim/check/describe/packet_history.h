@@ -1,5 +1,4 @@
-/* packet_history.h - the packets that the last steps of a run have handled, which an observer adds to
- * the evidence of a violation. The checks cannot do that, because only an observed run has labels. */
+/* packet_history.h - the packets that the last steps of a run have handled, as evidence. */
 #ifndef PACKET_HISTORY_H
 #define PACKET_HISTORY_H
 
@@ -12,9 +11,10 @@ enum { PACKET_HISTORY_STEPS = 2048 }; /* An earlier step is cited without its pa
 struct packet_history {
     struct triggers triggers;
     uint64_t last_step;
-    uint64_t term_steps[NODE_MAX + 1]; /* That of the event in which the node entered its term. */
-    node_id winner;                    /* The node that last became leader, */
-    uint64_t victory_step;             /* and the step in which it did. */
+    uint64_t term_steps[NODE_MAX + 1];  /* That of the event in which the node entered its term. */
+    uint64_t start_steps[NODE_MAX + 1]; /* The step before its last restart. */
+    node_id winner;                     /* The node that last became leader, */
+    uint64_t victory_step;              /* and the step in which it did. */
     struct handled_step {
         uint64_t step, trigger;
         node_id target;     /* Of the packet that the step has delivered; 0: there is none. */

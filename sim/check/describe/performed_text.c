@@ -359,3 +359,12 @@ void performed_text_logs(const struct performed *p, struct text *out) {
         if (f->type == FACT_PANIC) describe_lines(f->u.panic.text, out);
     }
 }
+
+const char *performed_text_delay(const char *line) {
+    const char *stall =
+        strncmp(line, "stall of ", strlen("stall of ")) == 0 ? line : strstr(line, " stall of ");
+    if (stall == NULL) stall = strstr(line, " stalls for ");
+    if (stall == NULL) stall = strstr(line, " is stalled");
+    if (stall == NULL) return NULL;
+    return strstr(stall, " in ") != NULL ? strstr(stall, " in ") : line;
+}

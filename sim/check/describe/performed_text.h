@@ -39,6 +39,9 @@ enum { PERFORMED_LOGS_MAX = 8192 };
 /* Adds the lines that a hosted node has logged in the action, and those of its panic, as
  * describe_lines() does. */
 void performed_text_logs(const struct performed *p, struct text *out);
+/* If a runtime reports a delayed task in this log line, returns its end from " in PLACE" on, or else all
+ * of it. Returns NULL for any other line. */
+const char *performed_text_delay(const char *line);
 /* Adds what a crash, a corruption or a failed write has lost. False: the fact is of another type, or
  * has left the disk as the node saw it, and durable. */
 bool performed_text_loss(const struct cluster *c, const struct fact *fact, struct text *out);

@@ -298,7 +298,7 @@ static void write_cycle(const struct stall *s) {
 /* Returns the text of the new item, which has no room if the list is full. */
 static struct text cite(struct stall_report *out, uint64_t step, node_id node) {
     static char unused[1];
-    if (out->evidence_count == EVIDENCE_MAX) return text_begin(unused, sizeof unused);
+    if (out->evidence_count == EVIDENCE_OF_RULE_MAX) return text_begin(unused, sizeof unused);
     struct evidence *item = &out->evidence[out->evidence_count++];
     *item = (struct evidence){.step = step, .node = node};
     return text_begin(item->text, sizeof item->text);

@@ -18,7 +18,7 @@ struct stall_report {
     char cycle[200];      /* "9600 packets since step 950 repeat: n1 -> n2 append, n2 -> n1 ..." */
     /* The configurations, repeated log lines, and one turn of the cycle. */
     uint32_t evidence_count;
-    struct evidence evidence[EVIDENCE_MAX];
+    struct evidence evidence[EVIDENCE_OF_RULE_MAX];
 };
 
 /* `e` covers the steps since the last progress, apart from the first ones. `full` names the limit of

@@ -70,9 +70,16 @@ static inline void findings_reach_limit(struct findings *f, const char *reason) 
 /* Gives the violation of the preceding check_fail() its variant, if that was recorded. */
 __attribute__((cold)) void check_variant(struct findings *f, enum variant_id variant);
 
+/* Notes a clue (clue.h) in the same violation, if the condition holds. */
+static inline void check_clue(struct findings *f, unsigned clue, bool holds) {
+    if (f->latest != NULL && holds) f->latest->clues |= (uint64_t)1 << clue;
+}
+
 /* Adds evidence to the violation of the preceding check_fail(), if that was recorded:
  * check_cite(&k->found, step, voter, "n%u voted for n%u", voter, candidate) */
 #define check_cite(f, ...)                                                                         \
-    ((f)->latest != NULL ? violation_add_evidence((f)->latest, __VA_ARGS__) : NULL)
+    ((f)->latest != NULL && (f)->latest->evidence_count < EVIDENCE_OF_RULE_MAX                     \
+         ? violation_add_evidence((f)->latest, __VA_ARGS__)                                        \
+         : NULL)
 
 #endif

@@ -53,6 +53,7 @@ void files_free(struct files *f) {
     free(f->sorted);
     free(f->operations);
     free(f->undecided);
+    free(f->lost_files);
     free(f);
 }
 
@@ -66,7 +67,7 @@ void files_clear(struct files *f) {
     f->used_bytes = 0;
     f->last = f->last_of_crash = 0;
     f->durable_version++;
-    f->undecided_count = 0;
+    f->undecided_count = f->lost_file_count = 0;
     f->limit = NULL;
     f->is_storing = false;
     f->lost[0] = '\0';

@@ -5,6 +5,7 @@
  * the rules in files.h: some sectors, the size of a file, or some names. It then undoes the whole
  * journal, which makes the current image the durable one. */
 #include "inodes.h"
+#include "lost_files.h"
 
 #include <assert.h>
 #include <string.h>
@@ -61,6 +62,12 @@ struct power_loss {
      * change are marked. */
     uint64_t first_lost;
     struct loss_report report;
+    /* The same for each file on its own, if lost files are watched. */
+    uint32_t file_count;
+    struct file_report {
+        struct lost_file *file;
+        struct loss_report report;
+    } *by_file;
 };
 
 /* ---- the report ---- */
@@ -163,6 +170,26 @@ void files_describe_unsynced(const struct files *f, uint32_t count, struct text 
     *out = r.words;
 }
 
+/* NULL: the file gets no report of its own. */
+static struct file_report *report_of(struct power_loss *p, uint32_t inode) {
+    for (uint32_t i = 0; i < p->file_count; i++)
+        if (p->by_file[i].file->inode == inode) return &p->by_file[i];
+    struct lost_file *file =
+        p->file_count < LOST_FILES_MAX ? lost_files_add(p->files, inode) : NULL;
+    if (file == NULL) return NULL;
+    p->by_file[p->file_count] = (struct file_report){
+        file, begin_report(p->files, text_begin(file->words, sizeof file->words))};
+    return &p->by_file[p->file_count++];
+}
+
+static void lose_bytes(struct power_loss *p, const struct file_operation *write, bool is_garbage) {
+    struct file_report *own = report_of(p, write->inode);
+    report_bytes(&p->report, write, is_garbage);
+    if (own == NULL) return;
+    own->report.truncated = p->report.truncated;
+    report_bytes(&own->report, write, is_garbage);
+}
+
 /* ---- one write ---- */
 
 /* The tear of the visited write that hits this sector of it, from 1. With 0: that hits all. */
@@ -225,11 +252,16 @@ static void visit_undecided(struct power_loss *p, const struct undecided *u) {
     }
     undecided_revert(p->files, u);
     report_undecided(&p->report, u);
+    struct file_report *own = report_of(p, u->place.inode);
+    if (own != NULL) report_undecided(&own->report, u);
 }
 
 static void lose_change(struct power_loss *p, const struct file_operation *operation,
                         const uint8_t *data) {
+    struct file_report *own = report_of(p, operation->inode);
     report_change(&p->report, operation, data);
+    if (own != NULL) report_change(&own->report, operation, data);
+    if (own != NULL && operation->change == FILE_NAME) own->file->has_lost_name = true;
     const bool is_ordered = operation->change == FILE_NAME || precedes_names(p->files, operation);
     if (is_ordered && operation->number < p->first_lost) p->first_lost = operation->number;
 }
@@ -299,7 +331,7 @@ static void visit_part(struct power_loss *p, const struct file_operation *part, 
     struct frozen_size *frozen = find_frozen_size(p, part->inode);
     if (frozen != NULL && !is_lost) zero_cut_bytes(p->files, frozen, sector);
     if (is_garbage) write_garbage(p->files, part);
-    if (is_lost) report_bytes(&p->report, part, is_garbage);
+    if (is_lost) lose_bytes(p, part, is_garbage);
     else inodes_apply(p->files, IMAGE_DURABLE, part, data);
 }
 
@@ -353,7 +385,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     struct file_operation tail = *write;
     tail.offset += head.size;
     tail.size -= head.size;
-    if (tail.size > 0) report_bytes(&p->report, &tail, false);
+    if (tail.size > 0) lose_bytes(p, &tail, false);
     freeze_torn_sectors(p, write);
     if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_BYTES_MAX);
 }
@@ -361,7 +393,9 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
 /* ---- all writes ---- */
 
 static uint32_t lose_power(struct files *f, uint32_t kept) {
+    struct file_report by_file[LOST_FILES_MAX];
     struct power_loss p = {.files = f,
+                           .by_file = by_file,
                            .kept = kept,
                            .first_lost = UINT64_MAX,
                            .report = begin_report(f, text_begin(f->lost, sizeof f->lost))};
@@ -381,6 +415,7 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
     if (p.report.has_range_sync)
         text_add(&p.report.words, " (sync_file_range() makes nothing durable)");
     end_report(&p.report);
+    for (uint32_t i = 0; i < p.file_count; i++) end_report(&by_file[i].report);
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
     if (f->model.has_strict_names) inodes_remove_orphans(f);
@@ -395,9 +430,11 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
     for (int file = (int)f->open_count; file > 0; file--) files_close(f, file);
     journal_undo(f, issued);
     f->lost[0] = '\0';
+    f->crash_count++;
     f->kill_sector = 0;
     f->is_storing = false;
     const uint32_t lost = is_process_crash(f, issued, kept) ? 0 : lose_power(f, kept);
+    lost_files_end_crash(f);
     f->last_of_crash = f->last;
     f->tear_count = 0;
     return lost;
@@ -441,6 +478,9 @@ uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
     struct text words = text_begin(f->lost, sizeof f->lost);
     inodes_add_file(f, write->inode, &words);
     text_add(&words, " bytes %u..%u of the write in progress", end, write->offset + write->size);
+    struct lost_file *file = lost_files_add(f, write->inode);
+    if (file != NULL) memcpy(file->words, f->lost, sizeof file->words - 1);
+    lost_files_end_crash(f);
     journal_shorten(f, end - write->offset);
     return 1;
 }

@@ -149,7 +149,7 @@ static void write_logs(const struct trace *t, node_set nodes, char text[TRACE_LI
 
 void trace_explain(const struct trace *t, const struct cluster *c, struct violation *v,
                    struct description *out) {
-    packet_history_cite(&t->packets, v);
+    run_history_cite(&t->run, c, v);
     violation_logs_write(&(struct log_source){c, &t->history, &t->names}, v, out->logs,
                          sizeof out->logs);
 }
@@ -284,10 +284,23 @@ static void add_to_ring(struct trace_ring *ring, const struct trace_entry *entry
     ring->count++;
 }
 
+/* A crash within a step is reported when it happens. One of a scenario is also reported when it is planned. */
+static bool repeats_plan(struct trace *t, const struct cluster *c, const struct performed *p) {
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
+        if (f->type == FACT_CRASH) t->doomed &= ~node_bit(f->node);
+    if (p->action->type == ACTION_END_FAULTS) t->doomed = 0;
+    if (p->action->type != ACTION_CRASH_BEFORE) return false;
+    const node_id id = p->action->node;
+    if (!c->processes[id].is_alive) return node_set_has(t->doomed, id);
+    t->doomed |= node_bit(id);
+    return false;
+}
+
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct trace *t = (struct trace *)self;
     apply_history_add(&t->history, c, p);
-    packet_history_add(&t->packets, c, p);
+    run_history_add(&t->run, c, p);
+    if (repeats_plan(t, c, p)) return;
     if (c->steps < t->from || (t->until != 0 && c->steps > t->until)) return;
     if (!is_about(t, c, p->action)) return;
     bool is_first = !t->has_begun;

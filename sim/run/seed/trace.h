@@ -17,7 +17,7 @@
 #include "base/common/json_writer.h"
 #include "check/describe/describe.h"
 #include "check/describe/log_text.h"
-#include "check/describe/packet_history.h"
+#include "check/describe/run_history.h"
 #include "cluster/engine/engine.h"
 
 enum { TRACE_LINE_MAX = 8192, TRACE_LAST_MAX = 1000 };
@@ -69,12 +69,13 @@ struct trace {
     } cells[NODE_MAX + 1];
     char logs[NODE_MAX + 1][LOG_TEXT_LINE_SIZE]; /* With `has_logs`; "": not yet read. */
     struct apply_history history;
-    struct packet_history packets;
+    struct run_history run;
+    node_set doomed; /* The nodes for which a crash within a step is planned. */
 };
 
 /* Initialises a trace. The caller then sets the fields from `format` to `names`. */
 void trace_begin(struct trace *t);
-/* After the run: adds the packets to the evidence of its violation, and writes the logs that explain
+/* After the run: adds the packets and faults to the evidence of its violation, and writes the logs that explain
  * it, as violation_logs_write() does. */
 void trace_explain(const struct trace *t, const struct cluster *c, struct violation *v,
                    struct description *out);

@@ -133,27 +133,22 @@ static void cite_change(struct checks *k, node_id id, const struct history_event
                    e->is_new_term ? "entered" : "continued in", e->term, vote_text(e->vote).text);
 }
 
-/* The files describe only their last crash, which the checks may have yet to observe in this step. */
+/* The files describe only their last crash, which the checks may have yet to observe in this step.
+ * Only an observer learns which of them the node has missed. Without that or a probe, the names may be
+ * those of any files of a server. */
 static const char *lost_files(const struct checks *k, node_id id, const struct history_event *e) {
     const struct cluster *c = k->cluster;
     const struct files *files = c->disk_driver->files(c, id);
     bool is_last = c->processes[id].is_alive ? e == history_last_crash(k, id)
                                              : e == event_at(k, id, end(k, id) - 1);
-    return files != NULL && is_last ? files_lost(files) : "";
+    return files != NULL && is_last && sees(k, SEES_ROLE) ? files_lost(files) : "";
 }
 
 static void cite_crash(struct checks *k, node_id id, const struct history_event *e) {
-    const char *lost = lost_files(k, id, e), *verb = e->is_exit ? "exited" : "crashed";
-    if (e->lost_count == 0)
-        history_mark_fault(
-            check_cite(&k->found, e->step, id, "n%u %s, and lost no write", id, verb));
-    else if (lost[0] != 0)
-        history_mark_fault(
-            check_cite(&k->found, e->step, id, "n%u %s, and lost %s", id, verb, lost));
-    else
-        history_mark_fault(check_cite(&k->found, e->step, id,
-                                      "n%u %s, and lost %" PRIu64 " unsynced write%s", id, verb,
-                                      e->lost_count, e->lost_count == 1 ? "" : "s"));
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    crash_add_text(&t, id, e->is_exit, e->lost_count, lost_files(k, id, e));
+    history_mark_crash(check_cite(&k->found, e->step, id, "%s", line), false);
 }
 
 void history_cite(struct checks *k, node_id id, const struct history_event *e) {

@@ -36,9 +36,13 @@ const struct history_packet *history_packet(const struct checks *k, node_id id, 
 /* The event that the observed node is handling. If that is the end of a sync, it is its last other event.
  * Never NULL; an unknown event has the step 0. */
 const struct cause *history_input(const struct checks *k, const struct observation *o);
-/* Marks the result of check_cite(), which may be NULL, as a crash or a start. */
+/* Marks the result of check_cite(), which may be NULL, as a fault or a start. */
 static inline void history_mark_fault(struct evidence *e) {
     if (e != NULL) e->is_fault = true;
+}
+static inline void history_mark_crash(struct evidence *e, bool is_of_store) {
+    history_mark_fault(e);
+    if (e != NULL) e->crash = is_of_store ? CITES_STORE_CRASH : CITES_CRASH;
 }
 /* If the node has no configuration, the rule that keeps it out of elections; else NULL. */
 const char *history_missing_members(const struct checks *k, node_id id);

@@ -14,9 +14,10 @@ static void cite_last_crash(struct checks *k, node_id id) {
     const char *event = reopen_last_crash(k->replicas, id);
     if (crash == NULL || event == NULL) history_cite(k, id, crash);
     else
-        history_mark_fault(check_cite(&k->found, crash->step, id,
+        history_mark_crash(check_cite(&k->found, crash->step, id,
                                       "n%u %s; for its store that was %s", id,
-                                      crash->is_exit ? "exited" : "crashed", event));
+                                      crash->is_exit ? "exited" : "crashed", event),
+                           true);
 }
 
 /* A machine that has agreed with the reference so far differs from it only by its crashes and snapshots,

@@ -330,8 +330,9 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
         const struct history_event *crash = history_last_crash(k, id);
         if (crash != NULL && crash->step == loss->crash_step) history_cite(k, id, crash);
         else if (loss->crash_step != 0)
-            history_mark_fault(check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
-                                          loss->follows_exit ? "exited" : "crashed"));
+            history_mark_crash(check_cite(&k->found, loss->crash_step, id, "n%u %s", id,
+                                          loss->follows_exit ? "exited" : "crashed"),
+                               false);
         cite_origin(k, loss->origin, "restarted without entry %llu",
                     (ull)cluster_own_index(k->cluster, index));
     } else if (loss->base > loss->before.base) {

@@ -1,0 +1,153 @@
+/* fault_evidence.c - selects the faults of a history that a violation cites. */
+#include "fault_history.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/clue.h"
+#include "base/common/text.h"
+#include "node/files/lost_files.h"
+#include "node_text.h"
+
+enum { SCENARIO_FAULTS_MAX = 10, RANDOM_FAULTS_MAX = 3 };
+
+struct choice_of_faults {
+    const struct cluster *c;
+    struct violation *v;
+    node_set involved;
+    uint64_t first_step; /* The first one that the rule has cited. */
+    uint32_t matched;    /* Bit i: item i of the evidence is a fault of the history. */
+    uint32_t count, room;
+    bool is_incomplete;
+    struct chosen {
+        const struct past_fault *fault;
+        enum past_kind kind;
+    } chosen[SCENARIO_FAULTS_MAX];
+};
+
+/* A node that is still down has read nothing, but a probe may have done so in its place. */
+static void add_crash(struct text *t, const struct cluster *c, const struct past_fault *f) {
+    const struct files *files = c->disk_driver->files(c, f->node);
+    char missed[EVIDENCE_TEXT_SIZE];
+    struct text m = text_begin(missed, sizeof missed);
+    const bool has_own_files = node_traits(c->impl)->has_own_files;
+    const bool is_probed = has_own_files && c->level >= LEVEL_ROLE &&
+                           !c->processes[f->node].is_alive &&
+                           f->crash == lost_files_last_crash(files);
+    if (has_own_files && !is_probed) lost_files_add_missed(files, f->crash, &m);
+    else text_add(&m, "%s", f->text);
+    crash_add_text(t, f->node, f->is_exit, f->lost_count, missed);
+}
+
+/* Returns false if the rule has not cited the fault. */
+static bool update_citation(struct choice_of_faults *s, const struct past_fault *f,
+                            enum past_kind kind) {
+    for (uint32_t i = s->v->evidence_count; i-- > 0;) {
+        struct evidence *e = &s->v->evidence[i];
+        if (e->step != f->step || e->node != f->node || (s->matched >> i & 1)) continue;
+        if (kind == PAST_CRASH ? e->crash == CITES_NO_CRASH : strcmp(e->text, f->text) != 0)
+            continue;
+        s->matched |= 1u << i;
+        if (e->crash != CITES_CRASH) return true;
+        struct text t = text_begin(e->text, sizeof e->text);
+        add_crash(&t, s->c, f);
+        return true;
+    }
+    return false;
+}
+
+static bool is_recent_jump(const struct choice_of_faults *s, const struct past_fault *f) {
+    const enum check_id check = s->v->check;
+    return (check == CHECK_STABILITY || check == CHECK_CONTACT || check == CHECK_TRANSFER) &&
+           f->action != ACTION_CLOCK && f->node == s->c->record.node &&
+           s->c->clock_us - f->at_us <= s->c->config.election_us_min;
+}
+
+static bool is_related(const struct choice_of_faults *s, const struct past_fault *f,
+                       enum past_kind kind) {
+    if (kind == PAST_CLOCK) return is_recent_jump(s, f);
+    return kind == PAST_CALL && node_set_has(s->involved, f->node) && f->step >= s->first_step;
+}
+
+static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
+                      const struct past_fault *f, enum past_kind kind) {
+    if (kind == PAST_CLOCK && f->action == ACTION_WALL) clue_add(s->v, CLUE_WALL_JUMP);
+    if (kind == PAST_CALL && strstr(f->text, "() fails for ") != NULL &&
+        strstr(f->text, "pread()") == NULL && h->crash_steps[f->node] < f->step)
+        clue_add(s->v, CLUE_FAILED_WRITE);
+}
+
+static void choose(const struct fault_history *h, struct choice_of_faults *s) {
+    for (uint64_t age = 1; age <= PAST_FAULTS_MAX; age++) {
+        for (enum past_kind kind = 0; kind < PAST_KIND_COUNT; kind++) {
+            const struct past_faults *list = &h->kinds[kind];
+            const struct past_fault *f = &list->ring[(list->count - age) % PAST_FAULTS_MAX];
+            if (f->number == 0 || f->step > s->v->step || update_citation(s, f, kind)) continue;
+            if (is_related(s, f, kind)) add_clues(h, s, f, kind);
+            else if (!s->c->is_scripted) continue;
+            if (s->count < s->room) s->chosen[s->count++] = (struct chosen){f, kind};
+            else s->is_incomplete = true;
+        }
+    }
+}
+
+static int compare_numbers(const void *a, const void *b) {
+    const struct chosen *one = a, *other = b;
+    return one->fault->number < other->fault->number ? -1 : 1;
+}
+
+/* A call and a delay precede the result of their step, and a crash precedes the start that the rule has cited. */
+static bool precedes(const struct evidence *e, enum past_kind kind, const struct evidence *other,
+                     const struct evidence *previous) {
+    if (other == previous || other->step != e->step || other->node != e->node) return false;
+    if (kind == PAST_CALL || kind == PAST_DELAYED_TASK || kind == PAST_INTERRUPTED_TASK)
+        return true;
+    return kind == PAST_CRASH && other->is_fault;
+}
+
+/* `previous` is the fault that was cited last. */
+static const struct evidence *cite(struct choice_of_faults *s, struct chosen chosen,
+                                   const struct evidence *previous) {
+    const struct past_fault *f = chosen.fault;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    if (f->step == 0) text_add(&t, "before step 1, ");
+    if (chosen.kind == PAST_CRASH) add_crash(&t, s->c, f);
+    else text_add(&t, "%s", f->text);
+    if (f->repeats > 0) text_add(&t, " (%llu more like it)", (unsigned long long)f->repeats);
+    struct evidence *e = violation_add_evidence(s->v, f->step, f->node, "%s", line);
+    if (e == NULL) return NULL;
+    struct evidence item = *e;
+    item.is_fault = item.is_aside = true;
+    for (; e > s->v->evidence && precedes(&item, chosen.kind, e - 1, previous); e--) *e = e[-1];
+    *e = item;
+    return e;
+}
+
+/* Items without a step stand last, but these faults have preceded all steps. */
+static void move_earliest_to_front(struct violation *v) {
+    struct evidence *front = v->evidence;
+    for (struct evidence *e = front; e < v->evidence + v->evidence_count; e++) {
+        if (e->step != 0 || !e->is_aside || !e->is_fault) continue;
+        const struct evidence item = *e;
+        memmove(front + 1, front, (size_t)(e - front) * sizeof item);
+        *front++ = item;
+    }
+}
+
+void fault_history_cite(const struct fault_history *h, const struct cluster *c,
+                        struct violation *v) {
+    const bool has_step = v->evidence_count > 0 && v->evidence[0].step != 0;
+    struct choice_of_faults s = {.c = c,
+                                 .v = v,
+                                 .involved = violation_nodes(v),
+                                 .first_step = has_step ? v->evidence[0].step : v->step,
+                                 .room = c->is_scripted ? SCENARIO_FAULTS_MAX : RANDOM_FAULTS_MAX};
+    choose(h, &s);
+    qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
+    const struct evidence *previous = NULL;
+    for (uint32_t i = 0; i < s.count; i++) previous = cite(&s, s.chosen[i], previous);
+    if (s.is_incomplete && c->is_scripted)
+        violation_add_evidence(v, 0, 0, "the trace shows further, earlier faults");
+    move_earliest_to_front(v);
+}

@@ -1,0 +1,192 @@
+/* fault_history.c - puts each fault into words as it happens. */
+#include "fault_history.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "node/files/lost_files.h"
+#include "node_text.h"
+#include "performed_text.h"
+
+static struct past_fault *newest(struct fault_history *h, enum past_kind kind) {
+    struct past_faults *list = &h->kinds[kind];
+    return &list->ring[(list->count - 1) % PAST_FAULTS_MAX];
+}
+
+static struct past_fault *append(struct fault_history *h, const struct cluster *c,
+                                 enum past_kind kind, node_id id, const char *text) {
+    struct past_fault *fault = newest(h, kind);
+    const bool may_repeat = kind == PAST_CALL || kind == PAST_NETWORK;
+    if (may_repeat && fault->number == h->count && strcmp(fault->text, text) == 0) {
+        fault->repeats++;
+        return fault;
+    }
+    h->kinds[kind].count++;
+    fault = newest(h, kind);
+    *fault = (struct past_fault){
+        .number = ++h->count, .step = c->steps, .at_us = c->clock_us, .node = id};
+    struct text t = text_begin(fault->text, sizeof fault->text);
+    text_add_printable(&t, text);
+    return fault;
+}
+
+/* ---- faults that are actions ---- */
+
+static void add_duration(struct text *t, const struct action *a) {
+    if (a->u.until_us != UINT64_MAX && a->u.until_us > a->at_us)
+        text_add(t, " for up to %s", seconds_text(a->u.until_us - a->at_us).text);
+}
+
+static void add_clock_fault(struct text *t, const struct action *a) {
+    if (a->type == ACTION_WALL)
+        text_add(t, "the wall clock of n%u jumped %s by %s", a->node,
+                 a->u.wall_us < 0 ? "back" : "forward",
+                 seconds_text((uint64_t)llabs(a->u.wall_us)).text);
+    else if (a->type == ACTION_JUMP)
+        text_add(t, "the clock of n%u jumped forward by %s", a->node,
+                 seconds_text(a->u.jump_us).text);
+    else if (a->u.slow != 0)
+        text_add(t, "the clock of n%u began to run %s", a->node, a->u.slow < 0 ? "fast" : "slow");
+}
+
+static void add_node_fault(struct text *t, const struct cluster *c, const struct performed *p) {
+    const struct action *a = p->action;
+    switch (a->type) {
+    case ACTION_PAUSE:
+    case ACTION_HANG:
+        text_add(t, a->type == ACTION_HANG ? "the disk of n%u hung" : "n%u was paused", a->node);
+        add_duration(t, a);
+        return;
+    case ACTION_CORRUPT:
+        text_add(t, "the disk of n%u was corrupted", a->node);
+        performed_text_caused(&(struct operation_names){0}, c, p, ": ", t);
+        return;
+    case ACTION_INTERRUPT:
+        if (!c->processes[a->node].is_alive) text_add(t, "a start of n%u was interrupted", a->node);
+        return;
+    case ACTION_WIPE: text_add(t, "n%u lost its whole disk", a->node); return;
+    case ACTION_FAIL: text_add(t, "a write of n%u failed", a->node); return;
+    case ACTION_UPGRADE: text_add(t, "n%u changed to its other build", a->node); return;
+    case ACTION_SHUTDOWN: text_add(t, "n%u was asked to shut down", a->node); return;
+    default: return;
+    }
+}
+
+static void add_packet_fault(struct text *t, const struct cluster *c, const struct performed *p) {
+    char label[EVIDENCE_LABEL_SIZE];
+    performed_text_packet(c, p->packet, label, sizeof label);
+    text_add(t, "a packet from n%u to n%u was %s: %s", p->packet->source, p->packet->target,
+             p->action->type == ACTION_DROP ? "lost" : "duplicated", label);
+}
+
+static void add_network_fault(struct text *t, const struct fault_history *h,
+                              const struct cluster *c, const struct performed *p) {
+    const struct action *a = p->action;
+    switch (a->type) {
+    case ACTION_DROP:
+    case ACTION_DUPLICATE: add_packet_fault(t, c, p); return;
+    case ACTION_DROP_ALL:
+        if (h->has_packets) text_add(t, "all packets in flight were lost");
+        return;
+    case ACTION_PARTITION:
+    case ACTION_CUT:
+        if (a->u.links.side == 0 || a->u.links.other == 0) return;
+        text_add(t,
+                 a->type == ACTION_CUT ? "the links from %s to %s were cut"
+                                       : "a partition separated %s from %s",
+                 nodes_text(a->u.links.side).text, nodes_text(a->u.links.other).text);
+        return;
+    case ACTION_HEAL:
+    case ACTION_END_FAULTS:
+        if (h->has_cut) text_add(t, "all links were healed");
+        return;
+    case ACTION_JOIN:
+        if (h->has_cut) text_add(t, "the link between n%u and n%u was healed", a->source, a->node);
+        return;
+    case ACTION_DISCONNECT:
+        if (p->fact_count > 0)
+            text_add(t, "the connection of n%u to n%u was reset", a->node, a->source);
+        return;
+    default: return;
+    }
+}
+
+static void note_action(struct fault_history *h, const struct cluster *c,
+                        const struct performed *p) {
+    const struct action *a = p->action;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    const bool is_clock = action_table[a->type].fault == FAULT_CLOCK;
+    if (is_clock) add_clock_fault(&t, a);
+    else add_node_fault(&t, c, p);
+    const enum past_kind kind = is_clock ? PAST_CLOCK : t.length > 0 ? PAST_NODE : PAST_NETWORK;
+    if (kind == PAST_NETWORK) add_network_fault(&t, h, c, p);
+    if (t.length > 0)
+        append(h, c, kind, kind == PAST_NETWORK ? 0 : a->node, line)->action = a->type;
+}
+
+/* ---- faults that show in facts ---- */
+
+static void note_log_line(struct fault_history *h, const struct cluster *c, const struct fact *f) {
+    static const char mark[] = "raftsim: ";
+    const char *place = h->delays[f->node].count > 0 ? performed_text_delay(f->u.text) : NULL;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    if (strncmp(f->u.text, mark, strlen(mark)) == 0) {
+        text_add(&t, "on n%u, %s", f->node, f->u.text + strlen(mark));
+        append(h, c, PAST_CALL, f->node, line);
+    } else if (place != NULL) {
+        text_add(&t, "a task of n%u was delayed%s%s", f->node, place == f->u.text ? ": " : "",
+                 place);
+        h->delays[f->node].fault = append(h, c, PAST_DELAYED_TASK, f->node, line)->number;
+    }
+}
+
+/* With several stalls, it is unknown which of them still lasts. */
+static void note_interrupted_task(struct fault_history *h, const struct cluster *c, node_id id) {
+    struct past_fault *ring = h->kinds[PAST_DELAYED_TASK].ring;
+    if (h->delays[id].fault == 0 || !cluster_may_have_delayed_task(c, id)) return;
+    for (struct past_fault *delay = ring; delay < ring + PAST_FAULTS_MAX; delay++) {
+        if (delay->number != h->delays[id].fault) continue;
+        const size_t length = strlen(delay->text);
+        struct text t = text_begin(delay->text + length, sizeof delay->text - length);
+        if (h->delays[id].count == 1) text_add(&t, ", until its process ended");
+        h->kinds[PAST_INTERRUPTED_TASK].count++;
+        *newest(h, PAST_INTERRUPTED_TASK) = *delay;
+        delay->number = 0;
+    }
+}
+
+static void note_crash(struct fault_history *h, const struct cluster *c, const struct fact *f) {
+    const struct files *files = c->disk_driver->files(c, f->node);
+    note_interrupted_task(h, c, f->node);
+    struct past_fault *fault =
+        append(h, c, PAST_CRASH, f->node, files != NULL ? files_lost(files) : "");
+    fault->is_exit = record_is_exit(&c->record, f->node);
+    fault->crash = files != NULL ? lost_files_last_crash(files) : 0;
+    fault->lost_count = f->u.write;
+    h->crash_steps[f->node] = c->steps;
+    h->delays[f->node] = (struct delays){0};
+}
+
+static void follow_state(struct fault_history *h, const struct cluster *c,
+                         const struct performed *p) {
+    const node_id id = p->fact_count > 0 && c->record.effects != NULL ? c->record.node : 0;
+    if (id != 0 && !cluster_may_have_delayed_task(c, id) && cluster_backlog(c, id) == 0 &&
+        c->record.event != NODE_SAVED && c->record.event != NODE_CONTINUE)
+        h->delays[id] = (struct delays){0};
+    h->has_packets = network_after(&c->network, 0) != 0;
+    h->has_cut = false;
+    FOR_EACH_NODE (node, cluster_ids(c)) h->has_cut |= c->network.cut[node] != 0;
+}
+
+void fault_history_add(struct fault_history *h, const struct cluster *c,
+                       const struct performed *p) {
+    if (p->action->type == ACTION_STALL) h->delays[p->action->node].count++;
+    note_action(h, c, p);
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type == FACT_LOG) note_log_line(h, c, f);
+        if (f->type == FACT_CRASH) note_crash(h, c, f);
+    }
+    follow_state(h, c, p);
+}

@@ -1,0 +1,13 @@
+/* run_history.c - feeds each history, and collects their evidence. */
+#include "run_history.h"
+
+void run_history_add(struct run_history *h, const struct cluster *c, const struct performed *p) {
+    packet_history_add(&h->packets, c, p);
+    fault_history_add(&h->faults, c, p);
+}
+
+void run_history_cite(const struct run_history *h, const struct cluster *c, struct violation *v) {
+    if (!v->is_found) return;
+    packet_history_cite(&h->packets, v);
+    fault_history_cite(&h->faults, c, v);
+}
