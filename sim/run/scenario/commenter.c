@@ -158,23 +158,18 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
     if (performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
 }
 
-/* These are the words with which the runtimes of the SDKs log a delayed task. */
-static bool is_about_stall(const char *line) {
-    return strstr(line, "stall of ") != NULL || strstr(line, " stalls for ") != NULL ||
-           strstr(line, " is stalled") != NULL;
-}
-
 /* A stall takes effect in the node's next event, and so in a later statement. The duration in its line
  * may be scaled, so only the place is quoted if there is one. */
 static void note_stall(struct commenter *n, const struct performed *p) {
     if (p->action->type == ACTION_STALL) n->stalls[p->action->node] = n->statement + 1;
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        if (f->type != FACT_LOG || n->stalls[f->node] == 0 || !is_about_stall(f->u.text)) continue;
+        if (f->type != FACT_LOG || n->stalls[f->node] == 0) continue;
+        const char *place = performed_text_delay(f->u.text);
+        if (place == NULL) continue;
         char words[2 * COMMENTER_NOTE_SIZE];
         struct text t = text_begin(words, sizeof words);
-        const char *place = strstr(strstr(f->u.text, "stall"), " in ");
-        if (place != NULL) text_add(&t, "delays a task");
-        text_add_printable(&t, place != NULL ? place : f->u.text);
+        if (place != f->u.text) text_add(&t, "delays a task");
+        text_add_printable(&t, place);
         extend_comment(n, n->stalls[f->node] - 1, words);
         n->stalls[f->node] = 0;
     }
@@ -241,6 +236,7 @@ static void add_cited_steps(const struct commenter *n, size_t position, const st
     uint32_t count = 0;
     bool follows_step = false;
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        if (e->is_aside && !is_interruption(span, e)) continue; /* Its statement is evident. */
         if (e->step == 0 || e->step == failing || is_of_later_statement(n, position, e)) continue;
         follows_step = follows_step || is_interruption(span, e);
         bool is_repeated = count > 0 && steps[count - 1] == e->step;

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/common/node_set.h"
-#include "check/describe/packet_history.h"
+#include "check/describe/run_history.h"
 #include "cluster/world/command.h"
 #include "fault_summary.h"
 #include "run/scenario/commenter.h"
@@ -287,14 +287,14 @@ static size_t head_length(const struct scenario *s) {
 struct history_observer {
     struct observer observer; /* First: the observer is this. */
     struct apply_history applies;
-    struct packet_history packets;
+    struct run_history run;
 };
 
 static void observe_history(struct observer *self, const struct cluster *c,
                             const struct performed *p) {
     struct history_observer *history = (struct history_observer *)self;
     apply_history_add(&history->applies, c, p);
-    packet_history_add(&history->packets, c, p);
+    run_history_add(&history->run, c, p);
 }
 
 static void describe_failure(struct shrinker *k, const struct history_observer *history) {
@@ -327,7 +327,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
     k->simulator->cluster->observer = NULL;
-    packet_history_cite(&history.packets, &failure.violation);
+    run_history_cite(&history.run, k->simulator->cluster, &failure.violation);
     commenter_cite(&commenter, &failure.violation);
     commenter_end(&commenter);
     fault_summary_end(&faults, k->simulator->cluster);
