@@ -26,6 +26,9 @@ func openPersister(host *raftsim.Host, rules profile.Rules) *tester.Persister {
 		files[i] = file
 	}
 	return tester.NewPersister(rules, last.state, last.snapshot, func(state, snapshot []byte) {
+		if len(snapshot) == 0 && len(last.snapshot) > 0 {
+			host.Logf("raftsim: Save gets no snapshot, and so erases the saved one") // A finding cites such a line.
+		}
 		last = save{last.number + 1, state, snapshot}
 		_, err := files[last.number%2].WriteAt(last.encode(), 0)
 		must(err)

@@ -20,7 +20,7 @@ finds() {
     rm -rf buggy raftsim-out
     solution buggy "$2" "$3"
     expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..1000 --recheck
-    prints "(edition $2)" "usual cause: " "n1 is peer 0"
+    prints "(edition $2)" "n1 is peer 0"
     cp out report
     scenario=$(sed -n 's/^  scenario: *//p' report)
     # The campaign limits the time for shrinking, which a busy machine may need.

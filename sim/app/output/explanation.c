@@ -23,16 +23,6 @@ const char *explanation_rule(const char *signature) {
     return kind != NULL ? kind->rule : NULL;
 }
 
-const char *explanation_lab_causes(const char *signature) {
-    for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
-        if (e->lab != NULL && explanation_is_within(signature, e->name)) return e->lab;
-    const struct explanation *e = explanation_of_kind(signature);
-    for (int i = 0; i < CHECK_COUNT; i++)
-        if (explanation_is_within(signature, check_table[i].name)) e = check_explanations[i];
-    if (e == NULL) return NULL;
-    return e->lab != NULL ? e->lab : e->implementation;
-}
-
 const char *explanation_of_class(enum message_class class) {
     switch (class) {
     case CLASS_EARLY_WARNING:

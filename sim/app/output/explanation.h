@@ -1,4 +1,4 @@
-/* explanation.h - the meaning and the usual causes of findings (explanation_table.c, cause_table.c). */
+/* explanation.h - the meaning and the usual causes of findings (explanation_table.c, suspect_table.c). */
 #ifndef EXPLANATION_H
 #define EXPLANATION_H
 
@@ -27,12 +27,10 @@ bool explanation_is_within(const char *signature, const char *name);
 const struct explanation *explanation_of_kind(const char *signature);
 /* Returns the rule of the signature or of its kind, or NULL if that of its check applies. */
 const char *explanation_rule(const char *signature);
-/* Returns the usual cause of a violation as one sentence, or NULL if it has no common one. `is_blocked`:
+/* Returns the first suspects for a violation as one sentence, or NULL if it has none. `is_blocked`:
  * a blocked call takes the place of its variant. */
-const char *explanation_cause(enum message_id message, enum variant_id variant, bool is_blocked);
+const char *explanation_suspects(enum message_id message, enum variant_id variant, bool is_blocked);
 /* Returns what a violation with a message of that class means, or NULL if its text says that. */
 const char *explanation_of_class(enum message_class class);
-/* Returns the most specific causes for a student of the lab, or NULL if the signature is unknown. */
-const char *explanation_lab_causes(const char *signature);
 
 #endif

@@ -231,9 +231,9 @@ static void print_topic(const struct topic *topic, bool is_verbose) {
     const struct check *check = &check_table[topic->check];
     bool is_signature = topic->message != MESSAGE_COUNT;
     const char *cause =
-        is_signature ? explanation_cause(topic->message, variant_of(topic), is_blocked(topic))
+        is_signature ? explanation_suspects(topic->message, variant_of(topic), is_blocked(topic))
                      : NULL;
-    if (cause != NULL) output_wrapped(stdout, "Usual cause: ", cause);
+    if (cause != NULL) output_wrapped(stdout, "Suspect first: ", cause);
     output_wrapped(stdout, "Rule: ", check->holds);
     print_source(check->section);
     if (is_signature) print_message(topic->message);

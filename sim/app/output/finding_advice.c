@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cause_table.h"
 #include "explanation.h"
 #include "node/catalog/programs.h"
 #include "output.h"
@@ -35,32 +36,14 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
         advice_print_line(wording, "  " CONSEQUENCE_LABEL, v->consequence);
 }
 
-static void print_lab_causes(const char *causes) {
-    for (const char *at = causes; *at != 0; at = strchr(at, '\n') + 1) {
-        char cause[OUTPUT_TEXT_MAX];
-        snprintf(cause, sizeof cause, "%s", at);
-        cause[strcspn(cause, "\n")] = 0;
-        output_line(stdout, at == causes ? "  " CAUSE_LABEL : "  other cause: ", cause);
-    }
-}
+const char *advice_cause(const struct violation *v) { return cause_of(v).text; }
 
-const char *advice_cause(const struct violation *v) {
-    /* At level 0, almost any bug ends in one of these two. */
-    if (!v->is_found || v->message == MESSAGE_APPLY_DIFFERENT ||
-        v->message == MESSAGE_APPLY_SKIPPED)
-        return NULL;
-    return explanation_cause(v->message, v->variant, v->blocked_call[0] != 0);
-}
-
-/* The causes of the lab are in the words of the course, but those of a variant are more specific.
- * Returns false if there is no cause. */
-static bool print_cause(const struct advice_context *advice, const struct violation *v) {
-    const char *cause = advice_cause(v), *of_lab = explanation_lab_causes(advice->signature);
-    const bool is_specific = cause != NULL && v->variant != VARIANT_NONE;
-    const bool is_of_lab = advice->wording == WORDING_LAB && of_lab != NULL && !is_specific;
-    if (is_of_lab) print_lab_causes(of_lab);
-    else output_line(stdout, "  " CAUSE_LABEL, cause);
-    return is_of_lab || cause != NULL;
+/* The message of a stall does not say what its variant has observed. */
+static void print_observation(const struct violation *v) {
+    if (v->blocked_call[0] != 0)
+        output_line(stdout, "  observed: a task is blocked in ", v->blocked_call);
+    else if (v->is_found && violation_waiting_for(v) != NULL && v->variant != VARIANT_NONE)
+        output_line(stdout, "  observed: ", variant_table[v->variant].meaning);
 }
 
 /* The SDKs for Java and Rust declare the variation themselves, and have no name for it. */
@@ -87,6 +70,7 @@ static void print_half_done(enum wording wording, const struct violation *v) {
 
 /* A commit rule may reject a design that is safe for a reason which raftsim does not know. */
 static void print_way_out(enum wording wording, const struct violation *v) {
+    if (v->message == MESSAGE_TOO_FEW_COPIES && advice_cause(v) != NULL) return;
     char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
     snprintf(words, sizeof words,
              "if such a commit is always safe in your design, %srun with --ignore %s; an entry "
@@ -99,19 +83,11 @@ static void print_way_out(enum wording wording, const struct violation *v) {
     output_line(stdout, "  note: ", note);
 }
 
-/* Nobody needs to be told why an outage, a false reply or a panic matters. */
-static bool is_evidently_harmful(const struct violation *v) {
-    switch (v->check) {
-    case CHECK_PROGRESS:
-        return !message_is_minor(v->message) && v->message != MESSAGE_MATCH_UNKNOWN;
-    case CHECK_TRANSFER:
-        return v->message == MESSAGE_TRANSFER_REFUSED || v->message == MESSAGE_TRANSFER_TIMED_OUT;
-    case CHECK_ACKNOWLEDGED:
-    case CHECK_PANIC:
-    case CHECK_READ_COMPLETION:
-    case CHECK_REQUEST_COMPLETION: return true;
-    default: return false;
-    }
+/* Nobody needs to be told why something matters that clients notice, such as an outage. */
+static bool is_noticed_by_clients(enum message_id message) {
+    const struct check *check = &check_table[message_table[message].check];
+    return check->group == CHECK_GROUP_CLIENT ||
+           ((check->traits & NEEDS_TIMING) && !message_is_minor(message));
 }
 
 /* A consequence says more than the class of the message. */
@@ -122,7 +98,8 @@ static void print_class(const struct advice_context *advice, const struct violat
         output_line(stdout, "  note: ",
                     "if a new leader waits for the end of the old lease, run with --ignore "
                     "contact/stale-lease");
-    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL || is_evidently_harmful(v))
+    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL ||
+        is_noticed_by_clients(v->message))
         return;
     if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
@@ -135,7 +112,18 @@ static void print_class(const struct advice_context *advice, const struct violat
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
     const char *rule = explanation_rule(advice->signature);
     if (rule == NULL && v->is_found) rule = check_table[v->check].holds;
-    if (!print_cause(advice, v) || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if (v->variant == VARIANT_VICTORY_EARLY) rule = check_table[CHECK_ELECTION_SAFETY].holds;
+    const char *cause = advice_cause(v);
+    print_observation(v);
+    output_line(stdout, "  " CAUSE_LABEL, cause);
+    if (cause == NULL || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    if (v->variant == VARIANT_VICTORY_EARLY)
+        output_line(
+            stdout, "  note: ",
+            "despite the name of this check, the votes are missing, and not merely unsaved");
+    if (cause == NULL && advice->wording == WORDING_LAB)
+        output_line(stdout,
+                    "  note: ", "with -v, the explain command lists possible causes in this lab");
     if (!v->is_found) return;
     print_class(advice, v);
     if (advice->wording != WORDING_LAB && v->half_done_node != 0)
@@ -143,7 +131,8 @@ void advice_print_cause(const struct advice_context *advice, const struct violat
 }
 
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run) {
-    if (run->met[MET_CREATION_CRASH] == 0 || wording == WORDING_LAB) return;
+    const node_set involved = run->involved != 0 ? run->involved : ~(node_set)0;
+    if ((run->met[MET_CREATION_CRASH] & involved) == 0 || wording == WORDING_LAB) return;
     advice_print_line(wording, "  note: ",
                       "a crash interrupted a start on an empty disk; make that start atomic, or "
                       "declare HOST_NO_CREATION_CRASH");
@@ -169,7 +158,7 @@ void advice_print_logs(enum wording wording, const char *logs) {
 
 void advice_print_peer_names(enum wording wording) {
     if (wording == WORDING_LAB)
-        puts("  in scenarios, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
+        puts("  in files, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
 }
 
 /* The place of a crash and the line of a scenario add nothing to the explanation of their kind. */

@@ -14,7 +14,7 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
 #define CAUSE_LABEL "usual cause: "
-/* Returns the usual cause of the violation, which may be empty, or NULL if it has no common one. */
+/* Returns the cause of the violation, which may be empty, or NULL if its facts select none. */
 const char *advice_cause(const struct violation *v);
 struct advice_context {
     enum wording wording;
@@ -26,7 +26,8 @@ struct advice_context {
  * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
  * empty. */
 void advice_print_cause(const struct advice_context *advice, const struct violation *v);
-/* Notes that the run had a crash which a requirement could rule out. */
+/* Notes that the run had a crash which a requirement could rule out. Only in a scenario does that
+ * suggest a connection with the failure. */
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run);
 /* Prints the table of violation_logs_write(), which may be NULL or empty. */
 void advice_print_logs(enum wording wording, const char *logs);

@@ -86,9 +86,12 @@ struct finding_text finding_describe(const struct finding *finding) {
     return out;
 }
 
-/* Each interface has a contract of its own, and the message names the one that was broken. */
+/* Each interface has a contract of its own, and the message names the one that was broken. A panic
+ * breaks no rule of a header. */
 const char *finding_section(const struct violation *v) {
-    return v->is_found && v->check != CHECK_CONTRACT ? check_table[v->check].section : NULL;
+    return v->is_found && v->check != CHECK_CONTRACT && v->check != CHECK_PANIC
+               ? check_table[v->check].section
+               : NULL;
 }
 
 void finding_add_evidence(struct text *t, const struct violation *v) {

@@ -44,6 +44,7 @@ static bool update_citation(struct choice_of_faults *s, const struct past_fault 
                             enum past_kind kind) {
     for (uint32_t i = s->v->evidence_count; i-- > 0;) {
         struct evidence *e = &s->v->evidence[i];
+        if (kind == PAST_LATE_PACKET && e->packet.delivered_step == f->step) return true;
         if (e->step != f->step || e->node != f->node || (s->matched >> i & 1)) continue;
         if (kind == PAST_CRASH ? e->crash == CITES_NO_CRASH : strcmp(e->text, f->text) != 0)
             continue;
@@ -72,8 +73,9 @@ static bool is_related(const struct choice_of_faults *s, const struct past_fault
 static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
                       const struct past_fault *f, enum past_kind kind) {
     if (kind == PAST_CLOCK && f->action == ACTION_WALL) clue_add(s->v, CLUE_WALL_JUMP);
+    if (s->v->variant == VARIANT_VICTORY_EARLY) return; /* No write bears on missing votes. */
     if (kind == PAST_CALL && strstr(f->text, "() fails for ") != NULL &&
-        strstr(f->text, "pread()") == NULL && h->crash_steps[f->node] < f->step)
+        strstr(f->text, "pread()") == NULL && h->crashes[f->node].step < f->step)
         clue_add(s->v, CLUE_FAILED_WRITE);
 }
 
@@ -96,18 +98,22 @@ static int compare_numbers(const void *a, const void *b) {
     return one->fault->number < other->fault->number ? -1 : 1;
 }
 
-/* A call and a delay precede the result of their step, and a crash precedes the start that the rule has cited. */
-static bool precedes(const struct evidence *e, enum past_kind kind, const struct evidence *other,
-                     const struct evidence *previous) {
-    if (other == previous || other->step != e->step || other->node != e->node) return false;
-    if (kind == PAST_CALL || kind == PAST_DELAYED_TASK || kind == PAST_INTERRUPTED_TASK)
-        return true;
-    return kind == PAST_CRASH && other->is_fault;
+/* A call and a delay precede the result of their step. The rule may also have cited a crash or a start that
+ * has the same step, but follows the fault. */
+static bool precedes(const struct fault_history *h, struct chosen chosen,
+                     const struct evidence *other) {
+    const struct past_fault *f = chosen.fault;
+    if (other->step != f->step) return false;
+    if (other->is_fault && h->crashes[other->node].step == f->step)
+        return h->crashes[other->node].number >= f->number;
+    if (other->node != f->node) return false;
+    return chosen.kind == PAST_CALL || chosen.kind == PAST_DELAYED_TASK ||
+           chosen.kind == PAST_INTERRUPTED_TASK || (chosen.kind == PAST_CRASH && other->is_fault);
 }
 
 /* `previous` is the fault that was cited last. */
-static const struct evidence *cite(struct choice_of_faults *s, struct chosen chosen,
-                                   const struct evidence *previous) {
+static const struct evidence *cite(const struct fault_history *h, struct choice_of_faults *s,
+                                   struct chosen chosen, const struct evidence *previous) {
     const struct past_fault *f = chosen.fault;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
@@ -119,7 +125,7 @@ static const struct evidence *cite(struct choice_of_faults *s, struct chosen cho
     if (e == NULL) return NULL;
     struct evidence item = *e;
     item.is_fault = item.is_aside = true;
-    for (; e > s->v->evidence && precedes(&item, chosen.kind, e - 1, previous); e--) *e = e[-1];
+    for (; e > s->v->evidence && e - 1 != previous && precedes(h, chosen, e - 1); e--) *e = e[-1];
     *e = item;
     return e;
 }
@@ -146,7 +152,7 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
     choose(h, &s);
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
     const struct evidence *previous = NULL;
-    for (uint32_t i = 0; i < s.count; i++) previous = cite(&s, s.chosen[i], previous);
+    for (uint32_t i = 0; i < s.count; i++) previous = cite(h, &s, s.chosen[i], previous);
     if (s.is_incomplete && c->is_scripted)
         violation_add_evidence(v, 0, 0, "the trace shows further, earlier faults");
     move_earliest_to_front(v);

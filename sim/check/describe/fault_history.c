@@ -16,8 +16,7 @@ static struct past_fault *newest(struct fault_history *h, enum past_kind kind) {
 static struct past_fault *append(struct fault_history *h, const struct cluster *c,
                                  enum past_kind kind, node_id id, const char *text) {
     struct past_fault *fault = newest(h, kind);
-    const bool may_repeat = kind == PAST_CALL || kind == PAST_NETWORK;
-    if (may_repeat && fault->number == h->count && strcmp(fault->text, text) == 0) {
+    if (kind == PAST_CALL && fault->number == h->count && strcmp(fault->text, text) == 0) {
         fault->repeats++;
         return fault;
     }
@@ -72,6 +71,18 @@ static void add_node_fault(struct text *t, const struct cluster *c, const struct
     }
 }
 
+/* A shrunk scenario counts these requests among its faults. */
+static void add_request(struct text *t, const struct cluster *c, const struct action *a) {
+    if (a->type == ACTION_SNAPSHOT) text_add(t, "n%u was asked to take a snapshot", a->node);
+    if (a->type == ACTION_TRANSFER)
+        text_add(t, "n%u was asked to transfer its leadership to n%u", a->source, a->node);
+    if (a->type != ACTION_RECONFIGURE) return;
+    const struct node_members wanted = {.voters = a->u.wanted.voters,
+                                        .learners = a->u.wanted.learners};
+    text_add(t, "n%u %s the configuration %s", a->node,
+             c->effects.refused ? "refused" : "was asked for", members_text(&wanted).text);
+}
+
 static void add_packet_fault(struct text *t, const struct cluster *c, const struct performed *p) {
     char label[EVIDENCE_LABEL_SIZE];
     performed_text_packet(c, p->packet, label, sizeof label);
@@ -111,6 +122,16 @@ static void add_network_fault(struct text *t, const struct fault_history *h,
     }
 }
 
+/* Packets that are lost together share a line. Returns false if this loss is the first. */
+static bool extend_loss(struct fault_history *h, const struct cluster *c, const struct action *a) {
+    struct past_fault *last = newest(h, PAST_NETWORK);
+    if (a->type != ACTION_DROP || last->action != ACTION_DROP || last->step != c->steps)
+        return false;
+    struct text t = text_begin(last->text, sizeof last->text);
+    text_add(&t, "%llu packets were lost", (unsigned long long)++last->lost_count + 1);
+    return true;
+}
+
 static void note_action(struct fault_history *h, const struct cluster *c,
                         const struct performed *p) {
     const struct action *a = p->action;
@@ -119,21 +140,41 @@ static void note_action(struct fault_history *h, const struct cluster *c,
     const bool is_clock = action_table[a->type].fault == FAULT_CLOCK;
     if (is_clock) add_clock_fault(&t, a);
     else add_node_fault(&t, c, p);
+    if (!c->is_liveness_phase) add_request(&t, c, a);
     const enum past_kind kind = is_clock ? PAST_CLOCK : t.length > 0 ? PAST_NODE : PAST_NETWORK;
     if (kind == PAST_NETWORK) add_network_fault(&t, h, c, p);
     if (t.length > 0)
         append(h, c, kind, kind == PAST_NETWORK ? 0 : a->node, line)->action = a->type;
 }
 
+/* The random latencies of the liveness phase are no faults. */
+static void note_late_packet(struct fault_history *h, const struct cluster *c,
+                             const struct performed *p) {
+    if (p->action->type != ACTION_DELIVER || p->fact_count == 0 || c->is_liveness_phase) return;
+    const struct packet *packet = p->packet;
+    const bool is_overtaken =
+        packet->sent_step < c->stamps.newest_step[packet->target][packet->source];
+    const bool is_old_reply = packet->answered_term != 0 &&
+                              packet->answered_term < c->record.before->term &&
+                              c->record.before->role == NODE_LEADER;
+    if (!is_overtaken && !is_old_reply) return;
+    char label[EVIDENCE_LABEL_SIZE], line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    performed_text_packet(c, packet, label, sizeof label);
+    text_add(&t, "n%u received a late packet, which n%u had sent in step %llu: %s", packet->target,
+             packet->source, (unsigned long long)packet->sent_step, label);
+    append(h, c, PAST_LATE_PACKET, packet->target, line);
+}
+
 /* ---- faults that show in facts ---- */
 
 static void note_log_line(struct fault_history *h, const struct cluster *c, const struct fact *f) {
-    static const char mark[] = "raftsim: ";
+    const char *remark = performed_text_remark(f->u.text);
     const char *place = h->delays[f->node].count > 0 ? performed_text_delay(f->u.text) : NULL;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
-    if (strncmp(f->u.text, mark, strlen(mark)) == 0) {
-        text_add(&t, "on n%u, %s", f->node, f->u.text + strlen(mark));
+    if (remark != NULL) {
+        text_add(&t, "on n%u, %s", f->node, remark);
         append(h, c, PAST_CALL, f->node, line);
     } else if (place != NULL) {
         text_add(&t, "a task of n%u was delayed%s%s", f->node, place == f->u.text ? ": " : "",
@@ -165,7 +206,7 @@ static void note_crash(struct fault_history *h, const struct cluster *c, const s
     fault->is_exit = record_is_exit(&c->record, f->node);
     fault->crash = files != NULL ? lost_files_last_crash(files) : 0;
     fault->lost_count = f->u.write;
-    h->crash_steps[f->node] = c->steps;
+    h->crashes[f->node] = (struct last_crash){c->steps, fault->number};
     h->delays[f->node] = (struct delays){0};
 }
 
@@ -183,7 +224,8 @@ static void follow_state(struct fault_history *h, const struct cluster *c,
 void fault_history_add(struct fault_history *h, const struct cluster *c,
                        const struct performed *p) {
     if (p->action->type == ACTION_STALL) h->delays[p->action->node].count++;
-    note_action(h, c, p);
+    if (!extend_loss(h, c, p->action)) note_action(h, c, p);
+    note_late_packet(h, c, p);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->type == FACT_LOG) note_log_line(h, c, f);
         if (f->type == FACT_CRASH) note_crash(h, c, f);

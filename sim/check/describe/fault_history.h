@@ -15,7 +15,8 @@ enum past_kind {
     PAST_INTERRUPTED_TASK, /* A crash has ended a delay. */
     PAST_DELAYED_TASK,
     PAST_CLOCK,
-    PAST_NODE, /* Any other fault of a node or its disk. */
+    PAST_NODE, /* Any other fault of a node or its disk, or a request of the operator. */
+    PAST_LATE_PACKET,
     PAST_NETWORK,
     PAST_KIND_COUNT
 };
@@ -30,7 +31,8 @@ struct past_fault {
     uint64_t repeats; /* The equal faults that have followed it directly. */
     /* PAST_CRASH; `crash` is as in lost_files.h. */
     bool is_exit;
-    uint64_t crash, lost_count;
+    uint64_t crash;
+    uint64_t lost_count; /* The writes of a crash, or the further packets of a loss. */
     char text[EVIDENCE_TEXT_SIZE];
 };
 
@@ -38,7 +40,9 @@ struct past_fault {
 struct fault_history {
     uint64_t count;
     bool has_packets, has_cut; /* After the last action. */
-    uint64_t crash_steps[NODE_MAX + 1];
+    struct last_crash {
+        uint64_t step, number;
+    } crashes[NODE_MAX + 1];
     /* The stalls since the node last had no delayed task, and the last fault that one of them has caused. */
     struct delays {
         uint64_t count, fault;

@@ -86,6 +86,8 @@ static void cite_reply(const struct handled_step *s, const char *remark, struct 
 /* The checks know who has voted, but not what the winner has counted. */
 static void cite_suspect_votes(const struct packet_history *h, struct violation *v) {
     const struct handled_step *first[NODE_MAX + 1] = {0};
+    const struct handled_step *victory = find_step(h, h->victory_step);
+    const uint64_t deciding = victory != NULL ? victory->trigger : 0;
     const uint64_t start = h->term_steps[h->winner];
     for (uint64_t step = start; start != 0 && step <= h->victory_step; step++) {
         const struct handled_step *s = find_step(h, step);
@@ -94,11 +96,14 @@ static void cite_suspect_votes(const struct packet_history *h, struct violation 
         const node_id voter = (node_id)s->packet.source;
         if (s->echo_step != 0 && s->echo_step < start) {
             cite_reply(s, "; it answers a request from before this election", v);
+            if (step == deciding) clue_add(v, CLUE_STALE_VOTE);
         } else if (first[voter] == NULL) {
             first[voter] = s;
         } else {
             cite_reply(first[voter], "", v);
             cite_reply(s, "; that node has already replied in this election", v);
+            if (step == deciding && strcmp(s->packet.label, first[voter]->packet.label) == 0)
+                clue_add(v, CLUE_REPEATED_VOTE);
         }
     }
 }

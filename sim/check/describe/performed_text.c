@@ -360,6 +360,11 @@ void performed_text_logs(const struct performed *p, struct text *out) {
     }
 }
 
+const char *performed_text_remark(const char *line) {
+    static const char mark[] = "raftsim: ";
+    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : NULL;
+}
+
 const char *performed_text_delay(const char *line) {
     const char *stall =
         strncmp(line, "stall of ", strlen("stall of ")) == 0 ? line : strstr(line, " stall of ");

@@ -39,6 +39,8 @@ enum { PERFORMED_LOGS_MAX = 8192 };
 /* Adds the lines that a hosted node has logged in the action, and those of its panic, as
  * describe_lines() does. */
 void performed_text_logs(const struct performed *p, struct text *out);
+/* If the log line is a remark of raftsim or of a runtime, returns it without its mark; else NULL. */
+const char *performed_text_remark(const char *line);
 /* If a runtime reports a delayed task in this log line, returns its end from " in PLACE" on, or else all
  * of it. Returns NULL for any other line. */
 const char *performed_text_delay(const char *line);

@@ -3,11 +3,13 @@
 
 void run_history_add(struct run_history *h, const struct cluster *c, const struct performed *p) {
     packet_history_add(&h->packets, c, p);
+    output_history_add(&h->outputs, c, p);
     fault_history_add(&h->faults, c, p);
 }
 
 void run_history_cite(const struct run_history *h, const struct cluster *c, struct violation *v) {
     if (!v->is_found) return;
     packet_history_cite(&h->packets, v);
+    output_history_cite(&h->outputs, v);
     fault_history_cite(&h->faults, c, v);
 }

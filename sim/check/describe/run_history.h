@@ -4,11 +4,13 @@
 #define RUN_HISTORY_H
 
 #include "fault_history.h"
+#include "output_history.h"
 #include "packet_history.h"
 
 /* All zeros is the state before the first action. */
 struct run_history {
     struct packet_history packets;
+    struct output_history outputs;
     struct fault_history faults;
 };
 

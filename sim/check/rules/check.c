@@ -8,6 +8,7 @@
 #include "base/common/limit.h"
 #include "check/describe/stall_report.h"
 #include "check/rules/evidence/half_done.h"
+#include "check/rules/evidence/last_step.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/stepped/stepped_observe.h"
 #include "dispatch.h"
@@ -132,6 +133,7 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);
+    if (k->found.violation.is_found) last_step_describe(k, record, &k->found.violation);
     if (k->found.violation.is_found && !k->has_history) forget_steps(&k->found.violation);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
     enum { COMPARE_STEPS = 1024 };

@@ -66,8 +66,25 @@ static unsigned long node_of(const char *word, size_t length) {
     return is_node ? strtoul(word + 1, NULL, 10) : 0;
 }
 
+/* A Save of the lab is durable at once. Returns the length of the phrase that was replaced, or 0. */
+static size_t add_lab_phrase(struct text *t, const char *text) {
+    static const char *const phrases[][2] = {{"power loss", "crash"},
+                                             {"but not synced it", "but too late"}};
+    const size_t blanks = strspn(text, " ");
+    if (blanks > 2 && text[blanks] == '#')
+        return blanks - 2; /* The names undo the alignment of comments. */
+    for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
+        if (strncmp(text, phrases[i][0], strlen(phrases[i][0])) != 0) continue;
+        text_add(t, "%s", phrases[i][1]);
+        return strlen(phrases[i][0]);
+    }
+    return 0;
+}
+
 void wording_add(struct text *t, enum wording wording, const char *text) {
     for (size_t length; *text != 0; text += length) {
+        length = wording == WORDING_LAB ? add_lab_phrase(t, text) : 0;
+        if (length > 0) continue;
         for (length = 0; isalnum((unsigned char)text[length]) || text[length] == '_';) length++;
         if (length == 0) length = 1;
         const struct host_flag *flag = find_flag(text, length);

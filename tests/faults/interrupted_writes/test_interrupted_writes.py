@@ -11,6 +11,7 @@ def test_the_finding_and_its_short_scenario_name_the_requirement(sim):
     assert "no magic number" in text
     assert "a crash interrupted a start on an empty disk" in text
     assert "HOST_NO_CREATION_CRASH" in text
+    assert "HOST_NO_CREATION_CRASH" not in sim.run(f"run --node ./fragile.so --seed {seed} --no-shrink", 1).text
 
     [scenario] = Path("found").glob("*.scn")
     assert "creation-crash on" in scenario.read_text()

@@ -21,7 +21,7 @@ def test_a_finding_of_a_lab_names_peers_except_in_json(sim):
     options = "--node ./lab.so --nodes 4"
     finding = sim.search(options, "leader-completeness/vote-for-stale-log", mean=2)
     out = sim.run(f"run {options} --seed {finding['seed']} --no-shrink -v", 1).out
-    assert "usual cause: RequestVote must compare the last terms first" in out
+    assert "usual cause: The vote does not depend on the true last entries" in out
     assert "n1 is peer 0" in out
     assert re.search(r"(?m)^  in term \d+, peer [0-3] voted for peer [0-3],", out)
     assert re.search(r"(?m)^    peer [0-3] .* t\d", out)
@@ -29,3 +29,11 @@ def test_a_finding_of_a_lab_names_peers_except_in_json(sim):
         assert text not in out
     assert "usual cause: " in sim.run("replay raftsim-out/lab*.run", 1).out
     assert re.search("n[1-4] voted", sim.json("replay raftsim-out/lab*.run", 1).finding["text"])
+
+
+def test_the_scenario_of_a_lab_names_peers_too(sim):
+    options = "--node ./lab.so --nodes 3"
+    seed = sim.search(options, "leader-completeness/vote-for-stale-log", mean=3)["seed"]
+    scenario = sim.run(f"run {options} --seed {seed}", 1).out.partition("shrunk scenario:")[2]
+    assert "peer 0" in scenario
+    assert not re.search(r"\bn[1-3]\b", scenario)

@@ -13,14 +13,14 @@ def evidence(finding):
 
 def test_a_voter_that_syncs_before_it_replies_is_not_blamed(sim):
     finding = failure(sim, "half", "half")
-    assert "without a quorum: only the votes of n1 and n2 can" in finding["text"]
+    assert "without a quorum: of 4 voters, only the votes of n1 and n2 can" in finding["text"]
     assert "voter" not in finding["fields"]
     assert finding["variant"] == "votes-missing"
 
 
 def test_a_voter_whose_old_reply_is_counted_is_not_blamed(sim):
     finding = failure(sim, "stale_vote", "stale_vote")
-    assert "without a quorum: only the votes of n1 can" in finding["text"]
+    assert "without a quorum: of 3 voters, only the votes of n1 can" in finding["text"]
     assert "voter" not in finding["fields"]
 
 

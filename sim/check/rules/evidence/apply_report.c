@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "base/common/clue.h"
 #include "base/common/text.h"
 #include "consequence.h"
 #include "history_cite.h"
@@ -272,6 +273,7 @@ void apply_report_wrong_state(struct checks *k, const struct observation *o, uin
                .reason = held > due ? "already holds" : "lacks",
                .entry = operation_text(k, e->command).text, .other = e->applied.node,
                .other_step = e->applied.step);
+    check_clue(&k->found, CLUE_SNAPSHOT_STATE, held != INDEX_NONE && held != 0);
     cite_first_applied(k, differing);
     cite_restored(k, o, index);
     cite_compactions(k, index);

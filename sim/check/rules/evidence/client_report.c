@@ -1,6 +1,7 @@
 /* client_report.c - builds the findings of the checks of clients, with their evidence. */
 #include "client_report.h"
 
+#include "base/common/clue.h"
 #include "check/rules/shadow_members.h"
 #include "cluster/world/command.h"
 #include "history_cite.h"
@@ -105,8 +106,13 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
                .other_step = floor->origin.step, .node_step = request.step,
                .entry = shown.position == 0 ? operation_text(k, shown.operation).text : NULL);
     check_variant(&k->found, classify_stale_read(k, o, index, floor));
+    const struct leader_record *own = leader_of(k, o->after->term);
+    check_clue(&k->found, CLUE_NO_OWN_COMMIT,
+               own != NULL && sees(k, SEES_COMMIT) && unseen_has_view(k, o->node) &&
+                   o->after->commit <= own->last);
     cite_floor(k, o, floor);
     history_cite_crash(k, o->node, floor->origin.step);
+    if (sees(k, SEES_LOG)) history_cite_members(k, o->node);
     cite_machine_move(k, o->node, o->fact->u.read.index);
     if (request.step != 0)
         check_cite(&k->found, request.step, request.node, "client %u began the read %s at n%u",

@@ -1,6 +1,7 @@
 /* commit_report.c - builds the findings of commit-quorum and of commit indexes, with their evidence. */
 #include "commit_report.h"
 
+#include "base/common/clue.h"
 #include "check/rules/shadow_members.h"
 #include "consequence.h"
 #include "history_cite.h"
@@ -69,6 +70,7 @@ void commit_report_old_term(struct checks *k, const struct observation *o, tree_
     struct committer by = find_committer(k, o, record);
     check_fail(&k->found, MESSAGE_OLD_TERM_ENTRY, .node = by.id, .term = by.term,
                .other = by.follower, .index = r->index, .entry_term = r->term);
+    check_clue(&k->found, CLUE_OWN_COMMIT, by.follower == 0 && observed_same_leader(o));
     cite_created(k, record);
     history_cite_victory(k, by.id, by.term);
     cite_commit(k, o);
@@ -87,16 +89,49 @@ static void cite_last_packet(struct checks *k, node_id leader, node_id peer, tre
                (ull)p->sent_step, is_earlier ? ", before the entry existed" : "");
 }
 
+/* A node that is still syncing the entry is a bystander, unless the leader has heard from it since it got
+ * that entry. With tasks, a status may show an entry later than a packet does. */
+static bool may_have_acknowledged(const struct checks *k, node_id leader, node_id id,
+                                  tree_id record) {
+    const struct tree_record *r = record_of(k, record);
+    const struct node_shadow *n = &k->nodes[id];
+    if (id == leader || !k->has_history || !sees(k, SEES_DIRECT_REPLIES)) return true;
+    uint64_t since = r->origin.role == NODE_LEADER ? r->origin.delivery_step : 0;
+    if (sees(k, SEES_WHOLE_EVENTS) && provenance_loss(k, id, r->index, record) == NULL) {
+        const bool is_shown = chain_record_in(&k->chain, &n->memory, r->index) == record;
+        since = is_shown ? n->provenance.appended[r->index % NODE_LOG_MAX].delivery_step
+                         : n->history.input.step;
+    }
+    return k->cluster->stamps.newest_step[leader][id] >= since;
+}
+
 /* Returns the first kind of missing copies that, with the earlier kinds, would complete the quorum. */
-static enum variant_id classify_copies(const struct checks *k, uint64_t index, tree_id record,
-                                       const struct node_members *members, node_set durable) {
+static enum variant_id classify_copies(const struct checks *k, node_id leader, uint64_t index,
+                                       tree_id record, const struct node_members *members,
+                                       node_set durable) {
     node_set missing = members_voting(members) & ~durable;
     for (enum variant_id kind = VARIANT_COPIES_CRASHED; kind < VARIANT_COPIES_ABSENT; kind++) {
         FOR_EACH_NODE (id, missing)
-            if (missing_copy_variant(k, id, index, record) == kind) durable |= node_bit(id);
+            if (missing_copy_variant(k, id, index, record) == kind &&
+                (kind != VARIANT_COPIES_UNSYNCED || may_have_acknowledged(k, leader, id, record)))
+                durable |= node_bit(id);
         if (cluster_is_quorum(k->cluster, QUORUM_COMMIT, members, durable)) return kind;
     }
     return VARIANT_COPIES_ABSENT;
+}
+
+/* The copy of a learner explains the commit only if it would complete the quorum. Any other node may have
+ * been a voter until this very commit. */
+static void cite_non_voter(struct checks *k, node_id id, const struct node_members *members,
+                           node_set durable) {
+    if (id == 0 || node_set_has(members_voting(members), id)) return;
+    const bool is_learner = node_set_has(members->learners, id);
+    check_clue(&k->found, CLUE_NON_VOTER,
+               is_learner && members->outgoing == 0 &&
+                   shadow_is_majority_with_others(members, durable | node_bit(id)));
+    check_cite(&k->found, 0, id,
+               "n%u, whose packet has led to the commit, is %s of that configuration", id,
+               is_learner ? "a learner" : "no member");
 }
 
 /* The facts do not tell whether the leader has miscounted, or a follower has replied too early. So the
@@ -112,18 +147,21 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
                .other = by.follower, .index = index, .entry = record_text(k, record).text,
                .peer = source, .count = lacking.count, .size = lacking.size, .group = lacking.kind,
                .reason = missing_copies_text(k, missing, index, record).text);
-    const enum variant_id variant = classify_copies(k, index, record, members, durable);
+    const enum variant_id variant = classify_copies(k, by.id, index, record, members, durable);
     check_variant(&k->found, variant);
     cite_created(k, record);
     cite_commit(k, o);
     check_cite(&k->found, 0, 0, "entry %llu is durable on %s of %s",
                (ull)cluster_own_index(k->cluster, index), nodes_text(voters & durable).text,
                members_text(members).text);
+    cite_non_voter(k, source, members, durable);
+    if (variant != VARIANT_COPIES_UNSYNCED) history_cite_reelection(k, by.id, by.term);
     if (node_set_has(missing, source)) cite_missing_copy(k, source, index, record);
     FOR_EACH_NODE (id, missing)
         if (id != source) cite_missing_copy(k, id, index, record);
     FOR_EACH_NODE (id, missing & ~node_bit(by.id))
-        if (id != source && missing_copy_variant(k, id, index, record) == variant)
+        if (id != source && (variant == VARIANT_COPIES_ABSENT ||
+                             missing_copy_variant(k, id, index, record) == variant))
             cite_last_packet(k, by.id, id, record);
     consequence_of_commit(k, record, o->before->commit);
 }

@@ -1,6 +1,7 @@
 /* completeness_report.c - builds the findings of leader-completeness, with their evidence. */
 #include "completeness_report.h"
 
+#include "base/common/clue.h"
 #include "base/common/text.h"
 #include "consequence.h"
 #include "history_cite.h"
@@ -12,9 +13,14 @@ void completeness_report_vote(struct checks *k, const struct observation *o, str
     check_fail(&k->found, MESSAGE_VOTE_FOR_STALE_LOG, .node = o->node, .term = after->term,
                .candidate = candidate, .last = log.index, .last_term = log.term,
                .index = after->last, .entry_term = after->last_term);
+    check_clue(&k->found, CLUE_ASKED, history_input(k, o)->source == candidate);
     history_cite_candidacy(k, candidate, after->term, log);
     const struct log_shadow *own = &k->nodes[o->node].memory;
     if (own->last > own->base) cite_appended(k, o->node, own->last, shadow_at(own, own->last));
+    else if (own->base != 0)
+        check_cite(&k->found, 0, o->node, "the log of n%u has no entry after its snapshot",
+                   o->node);
+    if (own->last == own->base) cite_restore(k, o->node, own->base, own->base);
     history_cite_cause(k, o);
     history_cite(k, o->node, history_vote(k, o->node, after->term, candidate));
     consequence_of_stale_vote(k, o->node, candidate);

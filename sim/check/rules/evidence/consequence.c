@@ -140,6 +140,7 @@ void consequence_of_victory(struct checks *k, node_id leader, uint64_t term) {
 static bool is_winning(const struct checks *k, node_id candidate, uint64_t term, node_id voter) {
     const struct node_view *own = cluster_view(k->cluster, candidate);
     if (leader_of(k, term) != NULL) return leaders_has(k, term, candidate);
+    if (own->role == NODE_LEADER && own->term == term) return true; /* In this very step. */
     if (!unseen_has_view(k, candidate) || own->role != NODE_CANDIDATE || own->term != term)
         return false;
     node_set votes = node_bit(candidate) | node_bit(voter);
@@ -156,6 +157,7 @@ void consequence_of_lost_vote(struct checks *k, node_id voter, node_id candidate
         name_second_leader(
             k, (struct witness_query){.term = term, .rival = candidate, .forgetful = voter});
     else
-        conclude(k, WITNESS_NONE, "the vote has not made n%u the winner of term %" PRIu64,
-                 candidate, term);
+        conclude(k, WITNESS_NONE, "the vote %s made n%u the winner of term %" PRIu64,
+                 unseen_is_behind(k, candidate) ? "is not known to have" : "has not", candidate,
+                 term);
 }

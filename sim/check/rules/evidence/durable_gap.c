@@ -133,7 +133,8 @@ static void add_losses(struct text *t, const struct checks *k, node_id id, enum 
             text_add(t, "; its crash has lost %s", files_lost(files));
     } else if (count == 0) {
         if (gap == GAP_UNSYNCED) text_add(t, ", because it writes only later in its event");
-        else text_add(t, ", although it has synced all that it has written");
+        else if (!node_requires(k->cluster->impl, HOST_NO_POWER_LOSS))
+            text_add(t, ", although it has synced all that it has written");
     } else if (gap == GAP_UNSYNCED || gap == GAP_UNKNOWN) {
         text_add(t, " after a power loss, which would lose ");
         probe_add_losses(t, k->cluster, id);

@@ -1,6 +1,7 @@
 /* election_report.c - builds the findings of election-safety, with their evidence. */
 #include "election_report.h"
 
+#include "base/common/clue.h"
 #include "check/rules/durable.h"
 #include "check/rules/election_quorum.h"
 #include "check/rules/hosted/unseen.h"
@@ -119,10 +120,46 @@ static void cite_voters(struct checks *k, const struct observation *o, node_set 
     }
 }
 
+/* Only a packet that was sent after the election began can answer its request. */
+static void cite_replies(struct checks *k, const struct observation *o) {
+    const struct history_event *start = election_start(k, o);
+    const uint64_t term = o->after->term;
+    if (start == NULL || start->cause_step == 0 || !sees(k, SEES_DIRECT_REPLIES) ||
+        k->nodes[o->node].unseen.interrupted_term >= term)
+        return;
+    node_set replied = node_bit(o->node);
+    FOR_EACH_NODE (id, cluster_ids(o->cluster) & ~node_bit(o->node)) {
+        const struct history_packet *p = history_packet(k, o->node, id);
+        if (o->cluster->stamps.newest_step[o->node][id] >= start->cause_step)
+            replied |= node_bit(id);
+        const bool is_earlier = unseen_has_view(k, id) &&
+                                cluster_view(o->cluster, id)->term < term &&
+                                history_crash_since(k, id, start->cause_step) == NULL;
+        if (p != NULL && p->echo_step >= start->step && is_earlier &&
+            id == history_input(k, o)->source)
+            check_cite(&k->found, p->sent_step, id,
+                       "n%u sent a packet to n%u without entering term %" PRIu64, id, o->node,
+                       term);
+    }
+    check_clue(&k->found, CLUE_FEW_REPLIES,
+               !o->cluster->has_changed && history_missing_members(k, o->node) == NULL &&
+                   !election_would_have_votes(k, o, replied));
+}
+
+/* The winner may still count a vote that it has got in an earlier election. */
+static void cite_earlier_votes(struct checks *k, const struct observation *o) {
+    if (k->found.latest == NULL || !clue_is_in(k->found.latest, CLUE_FEW_REPLIES)) return;
+    FOR_EACH_NODE (id, cluster_ids(o->cluster) & ~node_bit(o->node)) {
+        const struct history_event *vote = history_last_vote(k, id, o->node, o->after->term);
+        if (vote != NULL && vote->term < o->after->term) history_cite(k, id, vote);
+    }
+}
+
 static void cite_election(struct checks *k, const struct observation *o) {
     history_cite(k, o->node, election_start(k, o));
     history_cite_packet(k, o);
     history_cite_members(k, o->node);
+    cite_replies(k, o);
 }
 
 static enum variant_id classify_votes(const struct checks *k, node_id leader, node_set votes,
@@ -144,6 +181,7 @@ void election_report_too_few(struct checks *k, const struct observation *o, node
     if (voter != 0) cite_voter(k, o, voter, false);
     cite_election(k, o);
     cite_voters(k, o, ~node_bit(voter), votes);
+    cite_earlier_votes(k, o);
     consequence_of_victory(k, o->node, o->after->term);
 }
 
@@ -161,6 +199,7 @@ static void report_early_victory(struct checks *k, const struct observation *o, 
     FOR_EACH_NODE (id, possible & ~arrived & members_voting(m))
         check_cite(&k->found, 0, id, "no packet that could hold a vote of n%u has reached n%u", id,
                    o->node);
+    cite_earlier_votes(k, o);
     consequence_of_victory(k, o->node, o->after->term);
 }
 
@@ -183,6 +222,10 @@ static void report_volatile(struct checks *k, const struct observation *o, node_
     check_fail(&k->found, MESSAGE_VOTES_NOT_DURABLE, .node = o->node, .term = term,
                .count = lacking.count, .size = lacking.size, .group = lacking.kind, .voter = voter,
                .reason = voter != 0 ? durable_gap_text(gaps[voter], what).text : NULL);
+    check_clue(&k->found, CLUE_UNWRITTEN, voter != 0 && gaps[voter] == GAP_UNWRITTEN);
+    check_clue(&k->found, CLUE_UNSYNCED,
+               others != 0 && gaps[voter] == GAP_UNSYNCED &&
+                   history_vote(k, voter, term, o->node) != NULL);
     history_cite(k, o->node, history_role(k, o->node, term, NODE_CANDIDATE));
     history_cite_packet(k, o);
     FOR_EACH_NODE (id, lost) {
@@ -253,6 +296,7 @@ void election_report_two_leaders(struct checks *k, const struct observation *o, 
     history_cite_victory(k, o->node, term);
     if (voter == 0) {
         cite_both_elections(k, o, first);
+        if (lacks_quorum) cite_replies(k, o);
         return;
     }
     const struct history_event *a = history_vote(k, voter, term, first);

@@ -18,6 +18,28 @@ void failure_report_breach(struct checks *k, const struct observation *o) {
                                                : "a node that breaks the contract of host.h";
 }
 
+/* The runtimes and the driver of the lab report what they observe through panic(), too. The kind of a node's
+ * own panic in C is its message. */
+static bool is_verdict_of_runtime(const char *kind, const char *reason) {
+    static const char *const prefixes[] = {"busy loop",
+                                           "call blocks",
+                                           "deadlock",
+                                           "livelock",
+                                           "message storm",
+                                           "start blocks",
+                                           "status blocks",
+                                           "unelected leader",
+                                           "service.apply: applyCh",
+                                           "service.apply: Start returned",
+                                           "service.install: applyCh",
+                                           "service.start: the persister"};
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        const size_t length = strlen(prefixes[i]);
+        if (strncmp(kind, prefixes[i], length) == 0) return strncmp(reason, kind, length) != 0;
+    }
+    return false;
+}
+
 void failure_report_panic(struct checks *k, const struct observation *o) {
     const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
     if (limit != NULL) {
@@ -27,7 +49,8 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
-               .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason);
+               .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason,
+               .is_observed = is_verdict_of_runtime(o->fact->u.panic.kind, reason));
     history_cite_cause(k, o);
     const struct history_event *crash = history_last_crash(k, o->node);
     bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
@@ -68,7 +91,8 @@ void failure_report_probe(struct checks *k, node_id id, const struct probe *p) {
     struct text t = text_begin(losses, sizeof losses);
     probe_add_losses(&t, k->cluster, id);
     if (t.length > 0) check_cite(&k->found, 0, id, "a power loss of n%u would lose %s", id, losses);
-    else check_cite(&k->found, 0, id, "n%u has synced all that it has written", id);
+    else if (!node_requires(k->cluster->impl, HOST_NO_POWER_LOSS))
+        check_cite(&k->found, 0, id, "n%u has synced all that it has written", id);
     const struct history_event *crash = history_last_crash(k, id);
     if (crash != NULL && crash->lost_count > 0) history_cite(k, id, crash);
 }

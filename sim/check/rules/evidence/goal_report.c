@@ -7,6 +7,7 @@
 #include "cluster/liveness/goal.h"
 #include "cluster/liveness/liveness.h"
 #include "history_cite.h"
+#include "provenance.h"
 #include "stall_variant.h"
 
 /* ---- stability ---- */
@@ -224,6 +225,14 @@ static void report_removal(struct checks *k, const struct cluster *c) {
                    g->leader, (unsigned long long)change_term);
 }
 
+/* The state that keeps a cluster stuck often dates from an election or a snapshot. */
+static void cite_origins_of_stall(struct checks *k, const struct cluster *c, node_id lagging) {
+    const node_id leader = sees(k, SEES_ROLE) ? cluster_leader(c, c->live_quorum) : 0;
+    if (leader != 0) history_cite_reelection(k, leader, cluster_view(c, leader)->term);
+    if (lagging != 0)
+        cite_restore(k, lagging, 2, INDEX_NONE); /* Index 1 holds only the first configuration. */
+}
+
 void goal_report_stall(struct checks *k, const struct cluster *c,
                        const struct stall_report *stall) {
     const struct goal *g = &c->goal;
@@ -245,6 +254,7 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
         report_not_converged(k, c, stall);
     }
     stall_variant_add(k, stall);
+    cite_origins_of_stall(k, c, stall->lagging);
     if (g->reelections.count >= GOAL_STORM_ELECTIONS)
         check_cite(&k->found, 0, 0,
                    "the leader of term %" PRIu64

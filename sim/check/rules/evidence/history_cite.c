@@ -3,6 +3,7 @@
 
 #include "base/common/text.h"
 #include "check/describe/describe.h"
+#include "check/rules/hosted/unseen.h"
 #include "check/rules/leaders.h"
 #include "check/rules/shadow_members.h"
 
@@ -80,6 +81,26 @@ const struct history_event *history_crash_since(const struct checks *k, node_id 
     return NULL;
 }
 
+static bool may_have_stood(const struct checks *k, node_id id, uint64_t term) {
+    const struct node_view *v = cluster_view(k->cluster, id);
+    if (first(k, id) > 0 || k->nodes[id].unseen.interrupted_term >= term) return true;
+    if (!unseen_has_view(k, id) || (v->term > term && history_term(k, id, term) == NULL))
+        return true;
+    return history_vote(k, id, term, id) != NULL ||
+           history_role(k, id, term, NODE_CANDIDATE) != NULL ||
+           history_role(k, id, term, NODE_LEADER) != NULL;
+}
+
+uint64_t history_carried_term(const struct checks *k, node_id id,
+                              const struct history_event *event) {
+    if (event == NULL || !event->is_new_term || event->vote == 0 || event->vote > k->node_count)
+        return 0;
+    const uint64_t number = number_in_run(k, id, event);
+    if (number == first(k, id) || may_have_stood(k, event->vote, event->term)) return 0;
+    const struct history_event *previous = event_at(k, id, number - 1);
+    return previous->vote == event->vote && previous->term < event->term ? previous->term : 0;
+}
+
 enum variant_id history_revote_variant(const struct checks *k, node_id voter, uint64_t term,
                                        node_id candidate) {
     const struct history_event *vote = history_vote(k, voter, term, candidate);
@@ -123,6 +144,10 @@ static void cite_change(struct checks *k, node_id id, const struct history_event
         check_cite(f, e->step, id, "n%u became leader in term %" PRIu64, id, e->term);
     else if (is_new && e->role == NODE_CANDIDATE)
         check_cite(f, e->step, id, "n%u started an election in term %" PRIu64, id, e->term);
+    else if (history_carried_term(k, id, e) != 0)
+        check_cite(f, e->step, id,
+                   "n%u entered term %" PRIu64 ", and still had its vote for n%u of term %" PRIu64,
+                   id, e->term, e->vote, history_carried_term(k, id, e));
     else if (e->has_cast_vote)
         check_cite(f, e->step, id, "n%u voted for n%u in term %" PRIu64, id, e->vote, e->term);
     else if (e->is_new_role)
@@ -215,6 +240,19 @@ void history_cite_victory(struct checks *k, node_id leader, uint64_t term) {
     else history_cite(k, leader, history_role(k, leader, term, NODE_LEADER));
 }
 
+bool history_cite_reelection(struct checks *k, node_id leader, uint64_t term) {
+    if (k->found.latest == NULL || !k->has_history || !leaders_has(k, term, leader)) return false;
+    for (uint64_t age = 1; age < term && age < CHECK_TERMS_MAX; age++) {
+        if (!leaders_has(k, term - age, leader)) continue;
+        if (history_crash_since(k, leader, leader_of(k, term - age)->step) != NULL) return false;
+        check_cite(&k->found, leader_of(k, term)->step, leader,
+                   "n%u became leader in term %" PRIu64 ", after it had already led term %" PRIu64,
+                   leader, term, term - age);
+        return true;
+    }
+    return false;
+}
+
 void history_cite_voters(struct checks *k, node_id leader, uint64_t term) {
     for (node_id id = 1; id <= k->node_count; id++)
         if (id != leader) history_cite(k, id, history_vote(k, id, term, leader));
@@ -298,16 +336,17 @@ void history_cite_members(struct checks *k, node_id id) {
 
 void history_cite_state(struct checks *k, node_id id) {
     const struct node_view *v = cluster_view(k->cluster, id);
+    const char *verb = unseen_is_behind(k, id) ? "was last seen as" : "is";
     bool is_learner =
         v->role == NODE_FOLLOWER && sees(k, SEES_LOG) && describe_is_learner(k->cluster, id);
     if (!k->cluster->processes[id].is_alive) check_cite(&k->found, 0, id, "n%u is down", id);
     else if (!sees(k, SEES_LOG))
-        check_cite(&k->found, 0, id, "n%u is %s in term %" PRIu64 ", with %s", id,
+        check_cite(&k->found, 0, id, "n%u %s %s in term %" PRIu64 ", with %s", id, verb,
                    role_text(v->role), v->term, vote_text(v->vote).text);
     else
         check_cite(&k->found, 0, id,
-                   "n%u is %s in term %" PRIu64 ", with %s and last entry %" PRIu64
+                   "n%u %s %s in term %" PRIu64 ", with %s and last entry %" PRIu64
                    " of term %" PRIu64,
-                   id, is_learner ? "learner" : role_text(v->role), v->term,
+                   id, verb, is_learner ? "learner" : role_text(v->role), v->term,
                    vote_text(v->vote).text, cluster_own_index(k->cluster, v->last), v->last_term);
 }

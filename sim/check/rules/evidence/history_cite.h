@@ -19,6 +19,10 @@ const struct history_event *history_vote(const struct checks *k, node_id voter, 
 /* The last such event of a term up to `term`. */
 const struct history_event *history_last_vote(const struct checks *k, node_id voter,
                                               node_id candidate, uint64_t term);
+/* If the event shows a new term with the node's previous vote, although that candidate has not stood in the
+ * new term, returns the term of that vote. Otherwise, or for NULL, returns 0. */
+uint64_t history_carried_term(const struct checks *k, node_id id,
+                              const struct history_event *event);
 /* The first view of the node with that role in that term. */
 const struct history_event *history_role(const struct checks *k, node_id id, uint64_t term,
                                          enum node_role role);
@@ -63,6 +67,8 @@ void history_cite_restart(struct checks *k, node_id id, uint64_t since_step);
 void history_cite_candidacy(struct checks *k, node_id id, uint64_t term, struct log_key log);
 /* Cites the step in which the node became the leader of that term. */
 void history_cite_victory(struct checks *k, node_id leader, uint64_t term);
+/* Cites that step only if the node has led an earlier term since its last crash, and returns whether it has. */
+bool history_cite_reelection(struct checks *k, node_id leader, uint64_t term);
 /* Cites the votes of the other nodes for it. */
 void history_cite_voters(struct checks *k, node_id leader, uint64_t term);
 /* Cites history_input(), at the step that delivered it. */

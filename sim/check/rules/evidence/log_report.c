@@ -1,6 +1,7 @@
 /* log_report.c - finds the other side of each contradiction between logs. */
 #include "log_report.h"
 
+#include "base/common/clue.h"
 #include "base/common/text.h"
 #include "history_cite.h"
 #include "provenance.h"
@@ -145,6 +146,11 @@ static void cite_snapshot(struct checks *k, const struct observation *o) {
                 (ull)cluster_own_index(k->cluster, snapshot->index), (ull)snapshot->term);
 }
 
+static bool has_other_term(const struct checks *k, const struct node_snapshot *snapshot) {
+    return snapshot->index >= k->tree.base && snapshot->index <= k->chain.last &&
+           record_of(k, chain_at(&k->chain, snapshot->index)->record)->term != snapshot->term;
+}
+
 /* Says how a snapshot differs from what is committed or applied at its index. */
 static void add_snapshot_fault(const struct checks *k, const struct observation *o,
                                struct text *t) {
@@ -154,7 +160,7 @@ static void add_snapshot_fault(const struct checks *k, const struct observation 
     if (snapshot->index > k->chain.last)
         text_add(t, "no leader has committed beyond index %llu",
                  (ull)cluster_own_index(k->cluster, k->chain.last));
-    else if (snapshot->index >= k->tree.base && record_of(k, e->record)->term != snapshot->term)
+    else if (has_other_term(k, snapshot))
         text_add(t, "the committed entry there is %s", record_text(k, e->record).text);
     else if (snapshot->index < base)
         text_add(t, "it already had a later one, at index %llu",
@@ -172,6 +178,7 @@ void log_report_wrong_snapshot(struct checks *k, const struct observation *o) {
     add_snapshot_fault(k, o, &t);
     check_fail(&k->found, MESSAGE_SNAPSHOT_UNCOMMITTED, .node = o->node, .index = snapshot->index,
                .entry_term = snapshot->term, .reason = reason);
+    check_clue(&k->found, CLUE_SNAPSHOT_TERM, has_other_term(k, snapshot));
     cite_committed(k, snapshot->index);
     if (sees(k, SEES_APPLIED_ENTRIES)) cite_first_applied(k, snapshot->index);
     if (o->is_first_of_incarnation) history_cite_crash(k, o->node, 0);

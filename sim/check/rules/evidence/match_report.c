@@ -1,6 +1,8 @@
 /* match_report.c - builds the findings of match indexes and next indexes, with their evidence. */
 #include "match_report.h"
 
+#include "base/common/clue.h"
+#include "history_cite.h"
 #include "provenance.h"
 
 typedef unsigned long long ull; /* For printf. */
@@ -37,6 +39,10 @@ void match_report_untrue(struct checks *k, node_id id, node_id peer) {
                    "n%u sent its highest acknowledgement so far: index %llu, in term %llu", peer,
                    (ull)cluster_own_index(k->cluster, ack->index), (ull)ack->term);
     cite_match(k, id, peer);
+    if (history_cite_reelection(k, id, term))
+        check_clue(&k->found, CLUE_KEPT_MATCH,
+                   leader_of(k, term)->step == k->found.step && match != leader_of(k, term)->last &&
+                       match != k->nodes[id].memory.last);
 }
 
 void match_report_lowered(struct checks *k, const struct observation *o, node_id peer,

@@ -1,6 +1,7 @@
 /* promise_report.c - builds the findings of promises in packets, with their evidence. */
 #include "promise_report.h"
 
+#include "base/common/clue.h"
 #include "check/rules/durable.h"
 #include "consequence.h"
 #include "durable_gap.h"
@@ -18,6 +19,8 @@ void promise_report_second_vote(struct checks *k, node_id id, const struct promi
 
 static void add_gap_variant(struct checks *k, enum durable_gap gap) {
     if (gap == GAP_UNKNOWN) return;
+    check_clue(&k->found, CLUE_UNSYNCED, gap == GAP_UNSYNCED);
+    check_clue(&k->found, CLUE_UNWRITTEN, gap == GAP_UNWRITTEN);
     check_variant(&k->found, gap == GAP_UNSYNCED ? VARIANT_GAP_UNSYNCED : VARIANT_GAP_MISSING);
 }
 

@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <string.h>
 
+#include "base/common/clue.h"
 #include "base/common/text.h"
 #include "cluster/world/command.h"
 #include "durable_gap.h"
@@ -345,6 +346,22 @@ static void cite_loss(struct checks *k, node_id id, const struct log_loss *loss,
     }
 }
 
+/* A leader has the entries of its own term, and those that were committed up to that term. */
+static void note_needless_loss(struct checks *k, const struct log_loss *loss, tree_id record) {
+    const struct tree_record *r = record_of(k, record);
+    const struct chain_entry *e = chain_at(&k->chain, r->index);
+    const struct origin at = loss->origin;
+    const bool is_committed = r->index <= k->chain.last && e->record == record &&
+                              e->term <= at.term && e->committed.step < at.step;
+    if (at.is_start || !leaders_has(k, at.term, at.source) || (r->term != at.term && !is_committed))
+        return;
+    const bool has_snapshot = loss->base > loss->before.base;
+    const bool has_restored = k->nodes[at.node].provenance.restore.to != 0 &&
+                              k->nodes[at.node].provenance.restore.origin.step >= at.delivery_step;
+    check_clue(&k->found, CLUE_DELETED, !has_snapshot && !has_restored);
+    check_clue(&k->found, CLUE_DISCARDED, has_snapshot && loss->base < r->index);
+}
+
 void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
     if (k->found.latest == NULL || id > k->node_count) return;
     const struct node_shadow *n = &k->nodes[id];
@@ -355,6 +372,7 @@ void cite_copy(struct checks *k, node_id id, uint64_t index, tree_id record) {
         bool is_replaced = n->memory.records[index % NODE_LOG_MAX] != record;
         if (index > loss->before.base && !is_replaced) cite_appended(k, id, index, record);
         cite_loss(k, id, loss, index);
+        note_needless_loss(k, loss, record);
     }
     if (index <= log->base)
         check_cite(&k->found, 0, id, "n%u has a snapshot up to index %llu", id,

@@ -1,6 +1,7 @@
 /* vote_report.c - builds the findings of vote-once and monotonic in views, with their evidence. */
 #include "vote_report.h"
 
+#include "base/common/clue.h"
 #include "consequence.h"
 #include "history_cite.h"
 
@@ -37,18 +38,24 @@ void vote_report_lost_term(struct checks *k, const struct observation *o, uint64
     history_cite_restart(k, o->node, 0);
 }
 
+static uint64_t carried_term(const struct checks *k, const struct observation *o) {
+    return history_carried_term(k, o->node,
+                                history_vote(k, o->node, o->before->term, o->before->vote));
+}
+
 /* The node has the vote since it cast it, or since it restarted with it. */
 static void cite_previous_vote(struct checks *k, const struct observation *o) {
     const struct history_event *vote = history_vote(k, o->node, o->before->term, o->before->vote);
     history_cite_from(k, o->node, vote != NULL ? vote : history_term(k, o->node, o->before->term));
     history_cite_cause(k, o);
+    check_clue(&k->found, CLUE_CARRIED_VOTE, carried_term(k, o) != 0);
     consequence_of_lost_vote(k, o->node, o->before->vote, o->before->term);
 }
 
 void vote_report_changed(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     check_fail(&k->found, MESSAGE_VOTE_CHANGED, .node = o->node, .term = after->term,
-               .previous_vote = before->vote, .vote = after->vote);
+               .previous_vote = before->vote, .vote = after->vote, .last_term = carried_term(k, o));
     check_variant(&k->found, history_revote_variant(k, o->node, after->term, before->vote));
     cite_previous_vote(k, o);
     check_cite(&k->found, k->found.step, o->node, "n%u voted for n%u in term %" PRIu64, o->node,
@@ -58,7 +65,7 @@ void vote_report_changed(struct checks *k, const struct observation *o) {
 void vote_report_forgotten(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = o->node, .previous_vote = before->vote,
-               .term = after->term,
+               .term = after->term, .last_term = carried_term(k, o),
                .role = after->role != before->role ? role_text(after->role) : NULL);
     cite_previous_vote(k, o);
 }

@@ -399,8 +399,8 @@ static const struct evidence_case cases[] = {
      "n3 is follower in term 0, with no vote\n"},
     {candidate_does_not_wait,
      "promise-durable/elected-by-volatile-votes@votes-missing\n"
-     "n1 became leader in term 1 without a quorum: only the votes of n1 can have reached it, "
-     "and only 1 of 3 voters have a durable vote for it\n"
+     "n1 became leader in term 1 without a quorum: of 3 voters, only the votes of n1 can "
+     "have reached it\n"
      "step $s: n1 started an election in term 1\n"
      "n3 is follower in term 0, with no vote\n"
      "no packet that could hold a vote of n2 has reached n1\n"},
@@ -558,7 +558,7 @@ static const struct evidence_case cases[] = {
     {packet_causes_a_panic,
      "panic/panicked/Key-Error\n"
      "n2 panicked with Key Error: no such key\n"
-     "step $k: n2 crashed, and lost the directory entry \"state\"; state bytes 0..1760\n"
+     "step $k: n2 crashed, and lost 2 unsynced writes\n"
      "step $d: n2 received a packet that n1 had sent in step $p, and was handling it in step "
      "$z\n"},
     {command_is_cut, "contract/host-invalid-command\n"
