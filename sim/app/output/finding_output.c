@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "backtrace_places.h"
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "last_line.h"
@@ -80,15 +81,16 @@ char *finding_actions(const char *scenario) {
     return abridged;
 }
 
-static void print_actions(const char *scenario) {
+static void print_actions(enum wording wording, const char *scenario) {
     char *actions = finding_actions(scenario);
-    output_lines(stdout, "shrunk scenario", actions);
+    if (wording == WORDING_LAB) advice_print_lines(wording, "shrunk scenario", actions);
+    else output_lines(stdout, "shrunk scenario", actions);
     free(actions);
 }
 
 /* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. So is
  * each cause of a Java exception, with the call that has thrown it. */
-void finding_print_backtrace(const char *backtrace, bool is_verbose) {
+static void print_frames(const char *backtrace, bool is_verbose) {
     enum { END = 6, CAUSE_LINES = 2 };
     static const char cause[] = "Caused by: ";
     size_t lines = 0;
@@ -114,6 +116,12 @@ void finding_print_backtrace(const char *backtrace, bool is_verbose) {
     }
     output_lines(stdout, "backtrace", exit_if_null(fclose(out) == 0 ? abridged : NULL));
     free(abridged);
+}
+
+void finding_print_backtrace(const char *backtrace, bool is_verbose) {
+    char *located = backtrace_with_places(backtrace);
+    print_frames(located, is_verbose);
+    free(located);
 }
 
 /* A seed reproduces the run without any file, so its command comes first. */
@@ -183,9 +191,10 @@ static void print_shrunk_run(const struct finding_context *context,
     if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
         finding_print_backtrace(d->backtrace, context->is_verbose);
     advice_print_cause(advice, v);
-    advice_print_creation_crash(advice->wording, &shrunk->circumstances);
+    if (context->shrink_again == NULL)
+        advice_print_creation_crash(advice->wording, &shrunk->circumstances);
     advice_print_peer_names(advice->wording);
-    print_actions(context->scenario_text);
+    print_actions(advice->wording, context->scenario_text);
     if (context->is_verbose) advice_print_logs(advice->wording, d->logs);
 }
 
@@ -194,7 +203,6 @@ static void print_violation(const struct finding *f, const struct finding_contex
     advice_print_line(advice->wording, "  ", finding_describe(f).message);
     advice_print_evidence(advice->wording, &f->result.violation);
     advice_print_cause(advice, &f->result.violation);
-    advice_print_creation_crash(advice->wording, &f->result.circumstances);
     advice_print_peer_names(advice->wording);
     if (context->description != NULL)
         advice_print_logs(advice->wording, context->description->logs);
@@ -224,7 +232,8 @@ static void print_original_run(FILE *out, const struct finding *f,
         advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
-    if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
+    if (!is_shrunk && context->scenario_text != NULL)
+        print_actions(wording, context->scenario_text);
 }
 
 /* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */

@@ -21,6 +21,7 @@ static const struct field finding_rows[] = {
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"early", "always `false`"},
+    {"cause", "a short name of the cause that the facts of this run select, or null"},
     {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
                 "which the last item of `evidence` then names"},
     {"waits_for, state",
