@@ -172,7 +172,27 @@ static void note_stall(struct commenter *n, const struct performed *p) {
         text_add_printable(&t, place);
         extend_comment(n, n->stalls[f->node] - 1, words);
         n->stalls[f->node] = 0;
+        n->delayed |= node_bit(f->node);
     }
+}
+
+/* `timeout` fires whichever timers are next, and those need not include that of an election. */
+static void note_timer(struct commenter *n, const struct cluster *c, const struct performed *p,
+                       node_set was_delayed) {
+    const node_id id = p->action->node;
+    const enum action_type type = p->action->type;
+    if (id == 0 || p->fact_count == 0) return;
+    const bool is_alive = c->processes[id].is_alive;
+    if (is_alive && cluster_may_have_delayed_task(c, id)) return;
+    n->delayed &= ~node_bit(id);
+    const bool is_timer =
+        type == ACTION_TIMEOUT || type == ACTION_HEARTBEAT || type == ACTION_TIMER;
+    if (is_timer && is_alive && node_set_has(was_delayed, id))
+        note_text(n, "the delayed task of n%u continues", id);
+    else if (type == ACTION_TIMEOUT && is_alive && c->level >= LEVEL_ROLE &&
+             !c->processes[id].is_behind && cluster_view(c, id)->role == NODE_FOLLOWER &&
+             c->record.before->role == NODE_FOLLOWER)
+        note_text(n, "n%u stays a follower", id);
 }
 
 static void extend_span(struct commenter *n, const struct cluster *c, const struct performed *p) {
@@ -194,8 +214,10 @@ static void observe(struct observer *self, const struct cluster *c, const struct
     n->has_action = true;
     n->steps = c->steps;
     if (n->spans != NULL) extend_span(n, c, p);
+    const node_set was_delayed = n->delayed;
     note_stall(n, p);
     if (c->is_liveness_phase) return; /* The statement `liveness` says it all. */
+    note_timer(n, c, p, was_delayed);
     note_size(n, c, p->action);
     const char *lost = performed_text_start_loss(c, p->action);
     if (lost[0] != '\0') note_text(n, "n%u loses %s", p->action->node, lost);
