@@ -35,7 +35,7 @@ class Header:
             if verdict in CAMPAIGNS and (match := re.fullmatch(CAMPAIGNS[verdict], value)):
                 parts = match.groupdict("")
                 self.campaigns.append(Campaign(number, verdict, verdict != key, int(parts.pop("seeds")), **parts))
-            elif key in ("base", "cflags", "verdict") and key not in self.fields:
+            elif key in ("base", "cause", "cflags", "verdict") and key not in self.fields:
                 self.fields[key] = value
             elif key:
                 raise ValueError(f"{path}:{number + 1}: not a line of a header (tests/README.md): {lines[number]}")
