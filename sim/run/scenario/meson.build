@@ -12,6 +12,7 @@ module_sources = files(
   'grammar.c',
   'client_history.c',
   'commenter.c',
+  'name_set.c',
   'node_table.c',
   'packet_origin.c',
   'packet_type.c',

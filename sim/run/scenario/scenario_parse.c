@@ -8,6 +8,7 @@
 #include "argument.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
+#include "name_set.h"
 
 /* ---- patterns ---- */
 
@@ -152,44 +153,32 @@ struct parser {
     struct scenario *scenario;
     struct settings settings; /* Those so far. */
     node_set started;         /* Nodes with a line `start`. */
+    struct name_set commands, sessions, reads;
     bool has_cluster, has_action, has_liveness;
     enum form end; /* The expectation that ends the scenario. */
 };
 
-static bool is_named(const struct parser *p, enum form form, text_id name, bool is_value) {
-    const struct scenario *s = p->scenario;
-    for (size_t i = 0; i < s->statement_count; i++) {
-        const struct statement *other = &s->statements[i];
-        text_id id = is_value ? other->value : other->name;
-        if (other->form == form && strcmp(scenario_text(s, id), scenario_text(s, name)) == 0)
-            return true;
-    }
-    return false;
-}
-
-/* A command may be in a log from the start. */
-static bool is_in_start(const struct parser *p, text_id name) {
-    const struct scenario *s = p->scenario;
-    for (size_t i = 0; i < s->statement_count && p->started != 0; i++) {
-        const struct statement *start = &s->statements[i];
-        const struct scenario_item *items = scenario_items(s, start);
-        for (uint32_t j = 0; j < start->item_count && start->form == FORM_START; j++)
-            if (strcmp(scenario_text(s, items[j].name), scenario_text(s, name)) == 0) return true;
-    }
-    return false;
+/* A command may also be in a log from the start. Only there does a recorded one count as named. */
+static void note_names(struct parser *p, const struct statement *s) {
+    struct scenario *scenario = p->scenario;
+    if (s->form == FORM_OPEN) name_set_add(&p->sessions, scenario, s->value);
+    if (s->form == FORM_READ) name_set_add(&p->reads, scenario, s->value);
+    if (s->form == FORM_PROPOSE && scenario_text(scenario, s->name)[0] == '"')
+        name_set_add(&p->commands, scenario, s->name);
+    for (uint32_t i = 0; i < s->item_count && s->form == FORM_START; i++)
+        name_set_add(&p->commands, scenario, scenario_items(scenario, s)[i].name);
 }
 
 static bool check_command(struct parser *p, text_id name, const char *at) {
     const char *text = scenario_text(p->scenario, name);
-    if (text[0] == '"' && is_named(p, FORM_PROPOSE, name, false)) return true;
-    if (is_in_start(p, name)) return true;
+    if (name_set_has(&p->commands, p->scenario, name)) return true;
     return reader_complain(&p->reader, at, "no line above proposes a command named %.80s", text);
 }
 
 static bool check_session(struct parser *p, const struct statement *s) {
     const char *text = scenario_text(p->scenario, s->value);
     bool is_index = isdigit((unsigned char)text[0]) || strchr(text, '.') != NULL;
-    if (s->value == 0 || is_index || is_named(p, FORM_OPEN, s->value, true)) return true;
+    if (s->value == 0 || is_index || name_set_has(&p->sessions, p->scenario, s->value)) return true;
     return reader_complain(&p->reader, p->reader.value_at, "no line above opens the session %s",
                            text);
 }
@@ -197,14 +186,14 @@ static bool check_session(struct parser *p, const struct statement *s) {
 /* A recorded operation, such as c1.3, may be asked for again. */
 static bool check_new_name(struct parser *p, const struct statement *s) {
     if (strchr(scenario_text(p->scenario, s->value), '.') != NULL ||
-        !is_named(p, s->form, s->value, true))
+        !name_set_has(s->form == FORM_OPEN ? &p->sessions : &p->reads, p->scenario, s->value))
         return true;
     return reader_complain(&p->reader, p->reader.value_at, "the name %s is taken by a line above",
                            scenario_text(p->scenario, s->value));
 }
 
 static bool check_read(struct parser *p, const struct statement *s) {
-    if (is_named(p, FORM_READ, s->value, true)) return true;
+    if (name_set_has(&p->reads, p->scenario, s->value)) return true;
     return reader_complain(&p->reader, p->reader.value_at, "no line above begins the read %s",
                            scenario_text(p->scenario, s->value));
 }
@@ -419,8 +408,12 @@ static void parse_line(struct parser *p, const char *line, uint32_t number,
     reader_begin(&p->reader, p->scenario, line);
     bool is_read = read_statement(&p->reader, &s);
     if (is_read) rewrite_node_counts(p, &s);
-    if (is_read && check_line(p, &s)) scenario_add(p->scenario, &s);
-    else add_error(errors, number, &p->reader);
+    if (!is_read || !check_line(p, &s)) {
+        add_error(errors, number, &p->reader);
+        return;
+    }
+    scenario_add(p->scenario, &s);
+    note_names(p, &s);
 }
 
 size_t scenario_line_length(const char *text, const char *end, const char **next) {
@@ -491,6 +484,9 @@ bool scenario_parse(const char *text, size_t size, struct scenario *out,
     errors->count = 0;
     scenario_begin(out);
     parse_lines(&p, text, size, errors);
+    name_set_free(&p.commands);
+    name_set_free(&p.sessions);
+    name_set_free(&p.reads);
     check_config(&p, errors);
     if (out->has_failed && errors->count < SCENARIO_ERRORS_MAX)
         errors->items[errors->count++] = (struct scenario_error){1, 1, "out of memory"};
