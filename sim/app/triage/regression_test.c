@@ -86,29 +86,19 @@ static enum exit_code read_finding(const struct common_options *o, const char *s
 
 /* ---- the regression test ---- */
 
-static void remove_lines(struct scenario *s, enum form form) {
-    size_t count = 0;
-    for (size_t i = 0; i < s->statement_count; i++)
-        if (s->statements[i].form != form) s->statements[count++] = s->statements[i];
-    s->statement_count = count;
-}
-
 /* Such a test must name its node, or get it from --node (node_choice.c). */
 static void name_default_node(struct scenario *s) {
     const char *name = setup_node(s);
     const struct statement line = {.form = FORM_NODE,
                                    .value = scenario_add_text(s, name, strlen(name))};
-    scenario_add(s, &line);
-    if (s->has_failed) return;
-    memmove(s->statements + 1, s->statements, (s->statement_count - 1) * sizeof line);
-    s->statements[0] = line;
+    scenario_insert(s, 0, &line);
 }
 
 static void expect_no_violation(const struct common_options *o, struct scenario *s) {
     if (!scenario_is_reproducer(s) || scenario_is_regression_test(s)) return;
     if (!o->has_node && scenario_find(s, FORM_NODE) == NULL) name_default_node(s);
-    remove_lines(s, FORM_VIOLATION);
-    remove_lines(s, FORM_DEATH);
+    scenario_remove(s, FORM_VIOLATION);
+    scenario_remove(s, FORM_DEATH);
     scenario_add(s, &(struct statement){.form = FORM_NO_VIOLATION, .clause = CLAUSE_EXPECT});
 }
 
@@ -213,7 +203,7 @@ static enum exit_code keep(const struct common_options *o, const char *source, s
     if (!node_name_parse(setup_node(s), &name)) name.node[0] = 0;
     bool has_more = name.upgrade[0] != 0 || name.machine[0] != 0;
     expect_no_violation(o, s);
-    if (shared_is_meant(name.node) && !has_more) remove_lines(s, FORM_NODE);
+    if (shared_is_meant(name.node) && !has_more) scenario_remove(s, FORM_NODE);
     enum exit_code code = save(s, path);
     if (code != EXIT_PASSED) return code;
     output_line(stdout, "kept ", path);

@@ -42,9 +42,6 @@ bool check_list_ignore(struct scenario *s, const struct violation *v) {
     violation_add_signature(&t, v);
     const struct statement line = {.form = FORM_IGNORE,
                                    .value = scenario_add_text(s, signature, t.length)};
-    scenario_add(s, &line);
-    if (s->has_failed) return false;
-    memmove(s->statements + 1, s->statements, (s->statement_count - 1) * sizeof line);
-    s->statements[0] = line;
-    return true;
+    scenario_insert(s, 0, &line);
+    return !s->has_failed;
 }

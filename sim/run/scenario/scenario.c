@@ -60,6 +60,21 @@ text_id scenario_add_text(struct scenario *s, const char *text, size_t length) {
     return id;
 }
 
+void scenario_insert(struct scenario *s, size_t position, const struct statement *statement) {
+    scenario_add(s, statement);
+    if (s->has_failed) return;
+    memmove(s->statements + position + 1, s->statements + position,
+            (s->statement_count - 1 - position) * sizeof *statement);
+    s->statements[position] = *statement;
+}
+
+void scenario_remove(struct scenario *s, enum form form) {
+    size_t count = 0;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].form != form) s->statements[count++] = s->statements[i];
+    s->statement_count = count;
+}
+
 const struct statement *scenario_find(const struct scenario *s, enum form form) {
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form == form) return &s->statements[i];

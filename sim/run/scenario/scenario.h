@@ -97,8 +97,11 @@ void scenario_free(struct scenario *s);
 
 /* The addition is copied. */
 void scenario_add(struct scenario *s, const struct statement *statement);
+void scenario_insert(struct scenario *s, size_t position, const struct statement *statement);
 uint32_t scenario_add_item(struct scenario *s, const struct scenario_item *item);
 text_id scenario_add_text(struct scenario *s, const char *text, size_t length);
+/* Removes all statements of that form. */
+void scenario_remove(struct scenario *s, enum form form);
 
 /* Borrowed until the next text is added. */
 static inline const char *scenario_text(const struct scenario *s, text_id id) {

@@ -211,17 +211,9 @@ static void add_head(struct scenario *s, const char *title, const char *section)
     memcpy(s->statements, lines, count * sizeof lines[0]);
 }
 
-static void insert(struct scenario *s, size_t position, const struct statement *statement) {
-    scenario_add(s, statement);
-    if (s->has_failed) return;
-    memmove(s->statements + position + 1, s->statements + position,
-            (s->statement_count - 1 - position) * sizeof *statement);
-    s->statements[position] = *statement;
-}
-
 /* Blank lines separate the head, the actions and the final expectation. */
 static void add_blank(struct scenario *s, size_t position) {
-    insert(s, position, &(struct statement){.form = FORM_NONE});
+    scenario_insert(s, position, &(struct statement){.form = FORM_NONE});
 }
 
 /* Comments of one line each, with as many words as fit. */
@@ -233,7 +225,7 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
             for (length = WIDTH; words[length] != ' ';) length--;
         struct statement line = {.has_comment = true};
         line.comment = scenario_add_text(s, words, length);
-        insert(s, position++, &line);
+        scenario_insert(s, position++, &line);
         words += length;
         words += *words == ' ';
     }

@@ -124,11 +124,8 @@ static bool find_seed(struct simulator *s, struct recording *recording, uint64_t
     uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
     struct statement seed = {.form = FORM_SEED, .count = setup_seed(scenario)};
-    scenario_add(scenario, &seed);
+    scenario_insert(scenario, 0, &seed);
     if (scenario->has_failed) return false;
-    memmove(scenario->statements + 1, scenario->statements,
-            (scenario->statement_count - 1) * sizeof seed);
-    scenario->statements[0] = seed;
     while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
         struct play_result played;
         scenario->statements[0].count++;
