@@ -1,11 +1,12 @@
 #!/bin/sh
-# build_id.sh OUTPUT SUFFIX FILE... - a hash of the sources as a C string, wherever they lie.
+# build_id.sh OUTPUT SUFFIX VERSION FILE... - the version, and a hash of the sources wherever they lie, as C strings.
 set -eu
-output=$1 suffix=$2
-shift 2
+output=$1 suffix=$2 version=$3
+shift 3
 hash=$(cat "$@" | sha256sum | cut -c1-12)
 cat >"$output" <<END
 #include "node/catalog/build_id.h"
 
 const char build_id[] = "$hash-$suffix";
+const char build_version[] = "$version";
 END

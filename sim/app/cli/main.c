@@ -18,7 +18,7 @@
 static enum exit_code run_command(const struct options *o) {
     if (o->is_brief) help_print_brief(stdout, o->command);
     else if (o->is_help) help_print(stdout, o->command);
-    else if (o->is_version) printf("raftsim %s (build %s)\n", RAFTSIM_VERSION, build_id);
+    else if (o->is_version) printf("raftsim %s (build %s)\n", build_version, build_id);
     else return o->command->run(o);
     return EXIT_PASSED;
 }

@@ -2,6 +2,7 @@
 #include "scenario_report.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/common/json_writer.h"
 #include "finding_advice.h"
@@ -104,6 +105,17 @@ static void print_expected(const struct scenario_job *job) {
         printf("reproduced the expected crash; ");
 }
 
+/* True if the run has ended without the failure that the file expects. A fix may also make one of
+ * the actions impossible. */
+static bool is_no_longer_reproduced(const struct scenario_report *report) {
+    const struct scenario_job_result *r = report->result->failure;
+    if (r == NULL || r->has_died || report->job->verdict != JOB_AS_WRITTEN) return false;
+    if (!scenario_expects_failure(report->job->scenario)) return false;
+    const enum form form = statement_of(report)->form;
+    if (r->play.outcome == PLAY_IMPOSSIBLE) return grammar_table[form].kind == KIND_ACTION;
+    return r->play.outcome == PLAY_UNMET && (form == FORM_VIOLATION || form == FORM_DEATH);
+}
+
 static void print_line(const struct scenario_report *report) {
     const struct batch_result *r = report->result;
     printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
@@ -111,6 +123,7 @@ static void print_line(const struct scenario_report *report) {
     output_printable(stdout, report->path);
     printf(": ");
     if (r->failure == NULL) print_expected(report->job);
+    if (is_no_longer_reproduced(report)) printf("the finding no longer reproduces; ");
     if (report->job->first != report->job->last)
         printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
     if (r->failure == NULL && r->skipped > 0)
@@ -137,6 +150,14 @@ static void print_commands(const struct scenario_report *report, const char *top
     advice_print_explain(report->program, topic);
 }
 
+/* Another signature may be that of another bug. */
+static void print_kept_signature(const struct scenario *s, const char *topic) {
+    const struct statement *kept = scenario_find(s, FORM_KEPT);
+    const char *signature = kept != NULL ? scenario_text(s, kept->name) : "";
+    if (strchr(signature, '/') != NULL && strcmp(signature, topic) != 0)
+        output_line(stdout, "  the test was kept for another signature: ", signature);
+}
+
 static void print_failure(const struct scenario_report *report) {
     const struct scenario_job_result *r = report->result->failure;
     const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
@@ -153,6 +174,7 @@ static void print_failure(const struct scenario_report *report) {
     const struct advice_context advice = {
         .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
     if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);
+    print_kept_signature(report->job->scenario, topic);
     advice_print_creation_crash(wording, &r->place.circumstances);
     advice_print_peer_names(wording);
     advice_print_logs(wording, report->logs);

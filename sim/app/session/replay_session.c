@@ -92,7 +92,9 @@ static bool is_same(const struct replay *r, const char *outcome) {
 static void print_advice(const struct replay *r) {
     char scenario[PATH_MAX];
     path_beside(r->path, ".scn", scenario, sizeof scenario);
-    fputs("this build does not reproduce the run; ", stderr);
+    if (r->run->scenario != NULL && !r->has_finding)
+        fputs("the finding no longer reproduces; unless you have fixed it, ", stderr);
+    else fputs("this build does not reproduce the run; ", stderr);
     if (access(scenario, R_OK) == 0) fprintf(stderr, "try its scenario: %s\n", scenario);
     else fputs("use the build that saved it, or search again with 'raftsim run'\n", stderr);
 }
@@ -140,6 +142,9 @@ static void show(const struct replay *r) {
                                     .trace = tracing_of_finding(&r->tracing, o)};
     if (r->has_finding) {
         finding_print(o->format, &r->finding, &about);
+        if (o->format == OUTPUT_TEXT && !o->is_quiet &&
+            strcmp(finding_describe(&r->finding).outcome, r->saved_run->outcome) == 0)
+            puts("reproduced the finding of the saved run");
     } else if (o->format == OUTPUT_TEXT) {
         printf("no violation: %" PRIu64 " steps, digest %016" PRIx64 "\n", result->steps,
                result->digest);

@@ -24,6 +24,7 @@ struct session {
     struct scenario *scenarios;
     struct scenario_job *jobs; /* One for each file. */
     struct scenario_totals totals;
+    bool has_skipped_test; /* A regression test was skipped. */
     enum exit_code code;
     struct tracing tracing;
     struct junit junit;
@@ -31,9 +32,10 @@ struct session {
 
 /* ---- before ---- */
 
-/* Seeds matter only where the file leaves something open. */
+/* Seeds matter only where the file leaves something open. A trace shows one run. */
 static void set_seeds(const struct common_options *o, struct scenario_job *job) {
     job->first = job->last = setup_seed(job->scenario);
+    if (!o->has_trace) job->last = setup_last_seed(job->scenario);
     if (!o->has_seeds) return;
     job->first = o->campaign.first;
     job->last = setup_is_open(job->scenario) ? o->campaign.last : job->first;
@@ -82,6 +84,7 @@ static void report_skip(struct session *s, const char *path, const struct scenar
         scenario_skip_print(s->options->format, path, job->impl->name, missing);
     if (s->options->junit != NULL) junit_add_skipped(&s->junit, path, missing);
     s->totals.skipped++;
+    if (scenario_is_regression_test(job->scenario)) s->has_skipped_test = true;
 }
 
 static struct subject subject_of(const struct scenario_job *job) {
@@ -126,15 +129,16 @@ static enum exit_code code_of(const struct scenario_job_result *failure) {
     return is_undecided || scenario_job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
 }
 
-/* Returns the assumption of the scenario that explains its failure, or NULL. The core, its mutants
- * and a node that the file itself names must meet all assumptions. */
+/* Returns the assumption of the scenario that explains its failure or makes its pass meaningless, or
+ * NULL. The core, its mutants and a node that the file itself names must meet all assumptions. */
 static const char *unmet_assumption(const struct common_options *o, const struct scenario_job *job,
                                     const struct scenario_job_result *failure) {
     const char *name = job->impl->name;
     bool is_core = strcmp(name, "raft") == 0 || strncmp(name, "mutant:", strlen("mutant:")) == 0;
-    if (!o->has_node || is_core || job->verdict != JOB_AS_WRITTEN) return NULL;
-    if (failure == NULL) return NULL;
     const struct subject node = subject_of(job);
+    if (job->verdict != JOB_AS_WRITTEN) return NULL;
+    if (failure == NULL) return requirement_of_kept(job->scenario, &node, job->enabled);
+    if (!o->has_node || is_core) return NULL;
     const char *broken = requirement_broken(job->scenario, &node, &failure->play);
     if (broken != NULL || failure->has_died) return broken;
     return requirement_unmet(job->scenario, &node, &failure->play);
@@ -189,6 +193,18 @@ static bool save_junit(struct session *s) {
            output_fail("--junit: %s", error.text);
 }
 
+/* The projects of `new-node` replay a directory whose sample needs level 1, and their tests must keep
+ * passing at level 0. */
+static void report_nothing_tested(struct session *s) {
+    bool is_inconclusive = s->has_skipped_test;
+    for (size_t i = 0; i < s->own->path_count; i++)
+        if (!path_is_directory(s->own->paths[i])) is_inconclusive = true;
+    fflush(stdout);
+    output_remark("%s: every scenario was skipped, so nothing was tested",
+                  is_inconclusive ? "inconclusive" : "warning");
+    if (is_inconclusive) s->code = EXIT_UNREACHED;
+}
+
 static enum exit_code run_files(struct session *s) {
     const struct common_options *o = s->options;
     struct scenario_batch batch = {.jobs = s->jobs,
@@ -212,8 +228,10 @@ static enum exit_code run_files(struct session *s) {
     s->totals.is_interrupted = interrupt_signal;
     bool is_saved = save_junit(s);
     size_t files = s->totals.files + s->totals.unreadable + s->totals.skipped;
+    if (files > 0 && files == s->totals.skipped && is_done && !interrupt_signal)
+        report_nothing_tested(s);
     /* Programs expect the JSON of a single scenario to be one record. */
-    bool has_totals = files > 1 || (o->format == OUTPUT_TEXT && s->totals.files > 0);
+    bool has_totals = files > 1 || (o->format == OUTPUT_TEXT && files > s->totals.unreadable);
     if ((has_totals && !o->is_quiet) || interrupt_signal)
         scenario_totals_print(o->format, &s->totals);
     if (interrupt_signal) return EXIT_INTERRUPTED;

@@ -4,6 +4,7 @@ module_sources = files(
   'node_choice.c',
   'recheck.c',
   'regression_test.c',
+  'reliability.c',
   'repetition.c',
   'repro_command.c',
   'run_file.c',

@@ -1,4 +1,4 @@
-/* regression_test.c - rewrites the scenario of a finding, saves it, and tries it. */
+/* regression_test.c - rewrites the scenario of a finding, tries it, and saves it. */
 #include "regression_test.h"
 
 #include <errno.h>
@@ -13,9 +13,11 @@
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "node/catalog/build_id.h"
 #include "node/catalog/node_name.h"
 #include "node/catalog/programs.h"
 #include "node_choice.h"
+#include "reliability.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
@@ -94,39 +96,45 @@ static void name_default_node(struct scenario *s) {
     scenario_insert(s, 0, &line);
 }
 
+/* The line follows the title and the reference. A text of a scenario has no quotes in it. */
+static void set_kept(struct scenario *s, const char *signature, uint32_t seeds) {
+    char plain[FINDING_SIGNATURE_MAX];
+    struct text t = text_begin(plain, sizeof plain);
+    for (; *signature != 0; signature++) text_add(&t, "%c", *signature == '"' ? '\'' : *signature);
+    struct statement line = {.form = FORM_KEPT, .nth = seeds > 1 ? seeds : 0};
+    line.name = scenario_add_text(s, plain, t.length);
+    line.value = scenario_add_text(s, build_version, strlen(build_version));
+    scenario_remove(s, FORM_KEPT);
+    size_t position = 0;
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].form == FORM_TITLE || s->statements[i].form == FORM_REFERENCE)
+            position = i + 1;
+    scenario_insert(s, position, &line);
+}
+
+/* Until the test has failed, only the check of the finding is known, and not what the test depends on. */
 static void expect_no_violation(const struct common_options *o, struct scenario *s) {
+    enum { UNMEASURED_SEEDS = 16 };
     if (!scenario_is_reproducer(s) || scenario_is_regression_test(s)) return;
+    const struct statement *violation = scenario_find(s, FORM_VIOLATION);
+    const char *crash = scenario_expects_failure(s) ? "aborted" : "unknown";
+    set_kept(s, violation != NULL ? check_table[violation->word - 1].name : crash,
+             UNMEASURED_SEEDS);
     if (!o->has_node && scenario_find(s, FORM_NODE) == NULL) name_default_node(s);
     scenario_remove(s, FORM_VIOLATION);
     scenario_remove(s, FORM_DEATH);
     scenario_add(s, &(struct statement){.form = FORM_NO_VIOLATION, .clause = CLAUSE_EXPECT});
 }
 
-/* Keeping the same finding twice is no error. */
-static enum exit_code save(const struct scenario *s, const char *path) {
-    char directory[PATH_MAX];
-    struct stat status;
-    struct store_error error;
-    char *text = exit_if_null(s->has_failed ? NULL : scenario_to_text(s));
-    enum exit_code code = EXIT_PASSED;
-    snprintf(directory, sizeof directory, "%s", path);
-    if (lstat(path, &status) == 0) {
-        if (!S_ISREG(status.st_mode) || !scenario_file_is(path, text, strlen(text))) {
-            output_remark("%s exists, and differs; choose another name with -o FILE", path);
-            code = EXIT_USAGE;
-        }
-    } else if (!store_make_directories(directory)) {
-        output_remark("cannot create %s: %s", directory, strerror(errno));
-        code = EXIT_INTERNAL;
-    } else if (!store_file(path, text, strlen(text), &error)) {
-        output_remark("%s", error.text);
-        code = EXIT_INTERNAL;
-    }
-    free(text);
-    return code;
-}
-
 /* ---- trying it ---- */
+
+struct test_trial {
+    const struct node_impl *impl; /* NULL: the test was not tried. */
+    struct scenario_job_result result;
+    const char *need;                      /* Why a replay will skip the test; NULL: it will not. */
+    char signature[FINDING_SIGNATURE_MAX]; /* Empty unless a check has failed, or a node crashed. */
+    struct reliability reliability;        /* It has no trials if it was not measured. */
+};
 
 /* Returns NULL if the node cannot be opened. That is usual for a program, which only --node starts. */
 static const struct node_impl *open_node(const struct common_options *o, const char *source,
@@ -138,44 +146,119 @@ static const struct node_impl *open_node(const struct common_options *o, const c
                : scenario_impl(s, &error);
 }
 
-static void print_outcome(const struct scenario *s, const struct node_impl *impl,
-                          const struct scenario_job_result *result) {
-    char signature[FINDING_SIGNATURE_MAX];
-    struct finding finding;
-    const struct subject node = {.impl = impl, .observe = OBSERVE_ALL};
+static const char *find_need(const struct scenario *s, const struct test_trial *t) {
+    const struct subject node = {.impl = t->impl, .observe = OBSERVE_ALL};
     const char *need = requirement_missing(s, &node);
-    if (need == NULL) need = requirement_broken(s, &node, &result->play);
-    if (need == NULL && !result->has_died && shared_is_meant(impl->name))
-        need = requirement_unmet(s, &node, &result->play);
-    if (need != NULL) {
-        output_remark("warning: the test will be skipped, because it needs %s", need);
-    } else if (!scenario_job_has_failed(result)) {
-        output_remark("warning: the test passes on %s, which is right only if the bug is fixed",
-                      impl->name);
-    } else if (scenario_finding(result, &finding)) {
-        finding_signature(&finding, signature);
-        output_line(stdout, "  it fails until the bug is fixed, with ", signature);
-    } else {
-        output_line(stdout, "  it fails until the bug is fixed: ", result->play.text);
-    }
+    if (need == NULL) need = requirement_broken(s, &node, &t->result.play);
+    if (need == NULL && !t->result.has_died && shared_is_meant(t->impl->name))
+        need = requirement_unmet(s, &node, &t->result.play);
+    return need;
 }
 
-static enum exit_code try_test(const struct scenario *s, const struct node_impl *impl) {
-    static struct scenario_job_result result;
+/* A regression test that fails gets its signature and its seeds. Returns false after Ctrl-C, or with
+ * os_error set. */
+static bool try_test(struct scenario *s, struct test_trial *t) {
+    struct finding finding;
     const struct scenario_job job = {.scenario = s,
-                                     .impl = impl,
+                                     .impl = t->impl,
                                      .first = setup_seed(s),
-                                     .last = setup_seed(s),
+                                     .last = setup_last_seed(s),
                                      .hang_seconds = CAMPAIGN_HANG_SECONDS,
                                      .is_quiet = true};
     fflush(stdout);
-    if (scenario_job_run(&job, &result)) {
-        print_outcome(s, impl, &result);
-        return EXIT_PASSED;
+    if (!scenario_job_run(&job, &t->result)) return false;
+    t->need = find_need(s, t);
+    if (t->need != NULL || !scenario_finding(&t->result, &finding)) return true;
+    finding_signature(&finding, t->signature);
+    if (!scenario_is_regression_test(s)) return true;
+    set_kept(s, t->signature, 1); /* Without the line, other seeds would not vary the test. */
+    if (!reliability_measure(job, &t->result, &t->reliability)) return false;
+    set_kept(s, t->signature, t->reliability.seeds);
+    return true;
+}
+
+/* ---- the file ---- */
+
+static char *text_without_kept(const struct scenario *s) {
+    struct scenario copy = *s;
+    copy.statements = exit_if_null(calloc(s->statement_count + 1, sizeof s->statements[0]));
+    for (size_t i = 0; i < s->statement_count; i++) copy.statements[i] = s->statements[i];
+    scenario_remove(&copy, FORM_KEPT);
+    char *text = exit_if_null(scenario_to_text(&copy));
+    free(copy.statements);
+    return text;
+}
+
+/* Keeping the same finding twice is no error, even with another version or after the fix. */
+static bool holds_test(const char *path, const struct scenario *s) {
+    struct scenario old;
+    if (!scenario_load(path, &old, stderr)) return false;
+    char *old_text = text_without_kept(&old), *new_text = text_without_kept(s);
+    const bool is_same = strcmp(old_text, new_text) == 0;
+    free(old_text);
+    free(new_text);
+    scenario_free(&old);
+    return is_same;
+}
+
+static bool save(const struct scenario *s, const char *path) {
+    char directory[PATH_MAX];
+    struct store_error error;
+    snprintf(directory, sizeof directory, "%s", path);
+    if (!store_make_directories(directory))
+        return output_fail("cannot create %s: %s", directory, strerror(errno));
+    char *text = exit_if_null(s->has_failed ? NULL : scenario_to_text(s));
+    const bool is_saved = store_file(path, text, strlen(text), &error);
+    free(text);
+    return is_saved || output_fail("%s", error.text);
+}
+
+/* Only a new measurement changes a file that exists, and only its line `kept`. */
+static enum exit_code try_and_save(struct scenario *s, const char *path, struct test_trial *t) {
+    struct stat status;
+    const bool exists = lstat(path, &status) == 0;
+    if (exists && (!S_ISREG(status.st_mode) || !holds_test(path, s))) {
+        output_remark("%s exists, and differs; choose another name with -o FILE", path);
+        return EXIT_USAGE;
     }
-    if (interrupt_signal) return EXIT_INTERRUPTED;
-    os_error_print("run the test");
-    return EXIT_INTERNAL;
+    if (t->impl != NULL && !try_test(s, t)) {
+        if (interrupt_signal) return EXIT_INTERRUPTED;
+        os_error_print("run the test");
+        return EXIT_INTERNAL;
+    }
+    return (exists && t->reliability.trials == 0) || save(s, path) ? EXIT_PASSED : EXIT_INTERNAL;
+}
+
+/* ---- the output ---- */
+
+static void print_failure(const struct test_trial *t) {
+    const struct reliability *r = &t->reliability;
+    if (r->trials > 0 && !r->is_reliable) {
+        output_line(stdout, "  it fails now, with ", t->signature);
+        fflush(stdout);
+        output_remark("warning: the test is not reliable: it fails with %u of %u other seeds, so a "
+                      "harmless change may make it pass; keep another finding of this bug too",
+                      r->failures, r->trials);
+        return;
+    }
+    output_line(stdout, "  it fails until the bug is fixed, with ", t->signature);
+    if (r->seeds > 1)
+        printf("  it fails with %u of %u other seeds, so a replay runs %u\n", r->failures,
+               r->trials, r->seeds);
+}
+
+static void print_outcome(const struct test_trial *t) {
+    fflush(stdout);
+    if (t->impl == NULL) puts("  it was not tried; add --node to check that it fails reliably");
+    else if (t->need != NULL)
+        output_remark("warning: the test will be skipped, because it needs %s", t->need);
+    else if (!scenario_job_has_failed(&t->result))
+        output_remark("warning: the test passes on %s, which is right only if the bug is fixed",
+                      t->impl->name);
+    else if (t->signature[0] != 0) print_failure(t);
+    else if (t->result.play.outcome == PLAY_UNDECIDED)
+        output_remark("warning: the test is undecided: %s", t->result.play.text);
+    else output_line(stdout, "  it fails until the bug is fixed: ", t->result.play.text);
 }
 
 /* --node would replace both builds of an upgrade. */
@@ -198,19 +281,19 @@ static void print_command(const struct common_options *o, const char *path,
 static enum exit_code keep(const struct common_options *o, const char *source, struct scenario *s,
                            const char *path) {
     static struct node_name name;
-    const struct node_impl *impl = open_node(o, source, s);
-    if (o->has_node && impl == NULL) return EXIT_USAGE;
+    static struct test_trial trial;
+    trial = (struct test_trial){.impl = open_node(o, source, s)};
+    if (o->has_node && trial.impl == NULL) return EXIT_USAGE;
     if (!node_name_parse(setup_node(s), &name)) name.node[0] = 0;
     bool has_more = name.upgrade[0] != 0 || name.machine[0] != 0;
     expect_no_violation(o, s);
     if (shared_is_meant(name.node) && !has_more) scenario_remove(s, FORM_NODE);
-    enum exit_code code = save(s, path);
+    enum exit_code code = try_and_save(s, path, &trial);
     if (code != EXIT_PASSED) return code;
     output_line(stdout, "kept ", path);
     if (has_more && shared_is_meant(setup_node(s)))
         output_line(stdout, "  these paths in its line 'node' must stay valid: ", setup_node(s));
-    if (impl != NULL) code = try_test(s, impl);
-    else puts("  it fails until the bug is fixed; add --node to try that now");
+    print_outcome(&trial);
     print_command(o, path, &name);
     return code;
 }

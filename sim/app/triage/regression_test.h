@@ -4,7 +4,8 @@
  * with `expect no violation` instead. A scenario with other expectations already describes a correct
  * node, and keeps them. A saved run is shrunk first.
  *
- * The file is saved before it is tried, and even if it passes, because the bug may be fixed already. */
+ * The line `kept` records the signature, the version, and the seeds that make the test reliable
+ * (reliability.h). The file is saved even if it passes, because the bug may be fixed already. */
 #ifndef REGRESSION_TEST_H
 #define REGRESSION_TEST_H
 

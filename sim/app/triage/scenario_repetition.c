@@ -27,7 +27,8 @@ static void add_scenario(const struct failed_scenario *failed, struct text *out)
         add_option(out, "machine", o->machine);
         add_option(out, "model", o->model);
     }
-    if (o->has_seeds) text_add(out, " --seed %" PRIu64, failed->report->result->failure->seed);
+    if (o->has_seeds || job->first != job->last)
+        text_add(out, " --seed %" PRIu64, failed->report->result->failure->seed);
 }
 
 static void add_command(const void *context, const char *program, const struct seed_list *after,

@@ -25,6 +25,9 @@ enum form_kind {
     FORM(FOUND, HEAD, "found QUOTED COUNT ANSWER",                                                 \
          "found \"a server\" 2014 \"https://example.org/1\"",                                      \
          "a system that had the bug, and the year and URL of the report")                          \
+    FORM(KEPT, HEAD, "kept QUOTED by VALUE [seeds NTH]",                                           \
+         "kept \"progress/no-leader/election\" by 0.7.0 seeds 12",                                 \
+         "the signature and the version that `keep` has saved, and how many seeds a replay runs")  \
     FORM(COVERS, HEAD, "covers NAMES", "covers stale-term-is-rejected",                            \
          "the rules of raft/ that the scenario tests")                                             \
     FORM(ASSUMES, HEAD, "assumes QUOTED", "assumes \"log compaction on request\"",                 \

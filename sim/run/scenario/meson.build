@@ -29,4 +29,5 @@ module_sources = files(
   'scenario_play.c',
   'scenario_print.c',
   'setup.c',
+  'variation.c',
 )

@@ -10,6 +10,7 @@
 #include "cluster/engine/engine.h"
 #include "node/catalog/needs.h"
 #include "node/machine/request.h"
+#include "variation.h"
 
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
                   const struct play_options *options, struct play_result *out) {
@@ -30,6 +31,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->is_regression_test = scenario_is_regression_test(scenario);
     p->is_portable =
         scenario_find(scenario, FORM_SETUP) != NULL || scenario_find(scenario, FORM_FOUND) != NULL;
+    p->is_varied = options->is_varied || variation_is_wanted(scenario, options->seed);
+    if (p->is_varied) variation_reseed(simulator->cluster->impl, options->seed, config);
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     memset(p->held, 0, sizeof p->held);

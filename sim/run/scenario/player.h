@@ -40,6 +40,7 @@ struct play_options {
     uint32_t observe;       /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
     bool checks_requests;   /* GUARANTEES_OF_REQUESTS can be broken, too. */
+    bool is_varied; /* The seed varies the scenario as if it were a kept test (variation.h). */
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 
@@ -72,6 +73,7 @@ struct player {
     size_t next;         /* The statement that comes next. */
     uint64_t loaded;     /* The commands that `load` has proposed. */
     guarantee_set enforced;
+    bool is_varied; /* See variation.h. */
     bool is_reproducer, is_regression_test;
     bool is_portable; /* It has a set-up or describes a known bug, so it is meant for any node. */
     bool has_ended;   /* By a check, or by the number of events. */

@@ -7,6 +7,7 @@
 #include "base/common/node_set.h"
 #include "condition.h"
 #include "packet_origin.h"
+#include "variation.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),
 const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};
@@ -193,16 +194,26 @@ static bool is_held(const struct player *p, const struct packet *packet) {
     return c->network.packets[packet_find(c, &link)].order <= held;
 }
 
-/* The oldest packet to one of the nodes that no line holds back; 0: there is none. */
+static bool is_of_same_step(const struct packet *a, const struct packet *b) {
+    return a->source == b->source && a->sent_step == b->sent_step;
+}
+
+/* The oldest packet to one of the nodes that no line holds back, or in a variation another packet of
+ * the same step; 0: there is none. */
 static uint32_t find_packet_to(const struct player *p, node_set targets) {
     const struct network *n = &p->simulator->cluster->network;
-    uint32_t slot;
+    uint32_t slot, first = 0;
     for (uint64_t order = 0; (slot = network_after(n, order)) != 0;
          order = n->packets[slot].order) {
         const struct packet *packet = &n->packets[slot];
-        if ((targets >> packet->target & 1) && !is_held(p, packet)) return slot;
+        if (first != 0 && !is_of_same_step(packet, &n->packets[first])) break;
+        if (!(targets >> packet->target & 1) || is_held(p, packet)) continue;
+        if (!p->is_varied) return slot;
+        if (first == 0 ||
+            variation_prefers(p->setup.seed, packet->target, n->packets[first].target))
+            first = slot;
     }
-    return 0;
+    return first;
 }
 
 static const char *hold_back(struct player *p, const struct statement *s) {

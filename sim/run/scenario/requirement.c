@@ -5,6 +5,7 @@
 
 #include "base/common/node_set.h"
 #include "check/rules/observables.h"
+#include "check_list.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
 
@@ -104,6 +105,11 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
 
 /* ---- levels ---- */
 
+static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
+                                     [LEVEL_LOG] = "level 2",
+                                     [LEVEL_REPLICATION] = "level 3",
+                                     [LEVEL_NODE_H] = "state that no level reveals"};
+
 static enum level level_of_statement(const struct statement *s) {
     switch (s->form) {
     case FORM_VIOLATION: return check_level(s->word - 1);
@@ -185,10 +191,6 @@ static bool has_mixed_pre_vote(const struct scenario *s) {
 /* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
  * options that the node ignores. A regression test is such a recording without the name. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node) {
-    static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
-                                         [LEVEL_LOG] = "level 2",
-                                         [LEVEL_REPLICATION] = "level 3",
-                                         [LEVEL_NODE_H] = "state that no level reveals"};
     const struct node_impl *impl = node->impl;
     bool is_named = is_written_for(s, node) || scenario_is_regression_test(s);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
@@ -248,4 +250,13 @@ const char *requirement_broken(const struct scenario *s, const struct subject *n
                                const struct play_result *result) {
     if (result->broken == 0 || is_written_for(s, node)) return NULL;
     return guarantees_rule_out(result->broken);
+}
+
+const char *requirement_of_kept(const struct scenario *s, const struct subject *node,
+                                check_set enabled) {
+    enum check_id check;
+    if (!check_list_find_kept(s, &check)) return NULL;
+    if (check_level(check) > level_of_run(s, node)) return levels[check_level(check)];
+    return enabled & check_list_read(s) & check_bit(check) ? NULL
+                                                           : "the check that it was kept for";
 }

@@ -30,5 +30,8 @@ const char *requirement_of_setup(const struct scenario *s, const struct play_res
  * for it. */
 const char *requirement_broken(const struct scenario *s, const struct subject *node,
                                const struct play_result *result);
+/* For a kept test that has passed: what the run lacked for the check of its signature; NULL: nothing. */
+const char *requirement_of_kept(const struct scenario *s, const struct subject *node,
+                                check_set enabled);
 
 #endif

@@ -143,7 +143,8 @@ static void end_reproducer(struct player *p, const struct statement *s) {
     struct checks *checks = p->simulator->checks;
     if (s->form == FORM_VIOLATION && s->word == CHECK_COMMIT_QUORUM + 1) show_early_commits(p);
     await_handover(p);
-    if (!p->has_ended) checks_end_reproducer(checks);
+    if (!p->has_ended && scenario_find(p->scenario, FORM_KEPT) == NULL)
+        checks_end_reproducer(checks);
     if (checks_violation(checks) != NULL || checks_undecided(checks) != NULL) p->has_ended = true;
 }
 

@@ -96,10 +96,16 @@ uint64_t setup_seed(const struct scenario *s) {
     return seed != NULL ? seed->count : 1;
 }
 
+uint64_t setup_last_seed(const struct scenario *s) {
+    const struct statement *kept = scenario_find(s, FORM_KEPT);
+    return setup_seed(s) + (kept != NULL && kept->nth > 0 ? kept->nth - 1 : 0);
+}
+
 bool setup_is_open(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     bool has_range = cluster != NULL && cluster->count != cluster->count_max;
-    return has_range || scenario_find(s, FORM_MANUAL) == NULL;
+    return has_range || scenario_find(s, FORM_MANUAL) == NULL ||
+           scenario_find(s, FORM_KEPT) != NULL;
 }
 
 const char *setup_node(const struct scenario *s) {

@@ -18,7 +18,9 @@ struct setup {
 struct setup setup_read(const struct scenario *s, uint64_t seed);
 /* The seed that the file names, or 1. */
 uint64_t setup_seed(const struct scenario *s);
-/* Whether the seed matters: in mode manual it draws nothing but the size of the cluster. */
+/* The last of the seeds that a replay runs. Only the line `kept` asks for more than one. */
+uint64_t setup_last_seed(const struct scenario *s);
+/* Whether the seed matters. In mode manual it draws the size of the cluster, and varies a kept test. */
 bool setup_is_open(const struct scenario *s);
 /* The capability that the statement asks of a node, of enum node_support; 0: none. */
 uint32_t setup_capability(const struct scenario *s, const struct statement *statement);
