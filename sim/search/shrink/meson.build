@@ -2,6 +2,7 @@ module_sources = files(
   'annotate.c',
   'drawn_texts.c',
   'drop.c',
+  'expansion.c',
   'fault_summary.c',
   'outline.c',
   'recording.c',

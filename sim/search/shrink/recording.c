@@ -7,6 +7,7 @@
 #include "node/catalog/needs.h"
 #include "node/machine/request.h"
 #include "run/scenario/check_list.h"
+#include "run/scenario/variation.h"
 #include "search/campaign/crash_trap.h"
 
 enum { SECONDS_MAX = 60 };
@@ -85,15 +86,27 @@ static void record_once(struct recorded *r, const char *title, const struct clus
         restore_texts(r->simulator, r->scenario, &out->scenario);
 }
 
-static bool reproduces(struct simulator *s, const struct recording *recording,
-                       struct play_result *out) {
-    struct recorded r = {.simulator = s,
-                         .scenario = &recording->scenario,
-                         .options = {.seed = setup_seed(&recording->scenario), .is_lenient = true}};
+static struct signature play(struct simulator *s, const struct scenario *scenario, uint64_t seed,
+                             struct play_result *out) {
+    struct recorded r = {
+        .simulator = s,
+        .scenario = scenario,
+        .options = {.seed = seed, .is_lenient = true, .is_varied = seed != setup_seed(scenario)}};
     struct crash crash;
     int signal_number = crash_trap_play(s, run, &r, SECONDS_MAX, &crash);
-    struct signature f = signature_of(s, &r.played.violation, signal_number, &crash);
     *out = r.played;
+    return signature_of(s, &r.played.violation, signal_number, &crash);
+}
+
+struct signature recording_try_seed(struct simulator *s, const struct scenario *scenario,
+                                    uint64_t seed) {
+    struct play_result unused;
+    return play(s, scenario, seed, &unused);
+}
+
+static bool reproduces(struct simulator *s, const struct recording *recording,
+                       struct play_result *out) {
+    const struct signature f = play(s, &recording->scenario, setup_seed(&recording->scenario), out);
     return signature_matches(&f, &recording->failure);
 }
 
@@ -191,11 +204,27 @@ static check_set earlier_checks(struct recorded probe) {
     return v->is_found && v->check + 1 == last->word ? probe.played.postponed : 0;
 }
 
+/* The recorded times are the real ones, and a variation is recorded with its own random numbers. */
+static struct cluster_config config_of(const struct simulator *s, const struct scenario *scenario,
+                                       uint64_t seed) {
+    struct cluster_config config = setup_read(scenario, seed).settings.config;
+    needs_scale(s->cluster->impl, &config);
+    if (variation_is_wanted(scenario, seed)) variation_reseed(s->cluster->impl, seed, &config);
+    return config;
+}
+
+void recording_with_liveness_actions(struct simulator *s, const struct scenario *scenario,
+                                     struct recording *out) {
+    struct recorded r = {.simulator = s,
+                         .scenario = scenario,
+                         .options = {.seed = setup_seed(scenario), .is_lenient = true}};
+    const struct cluster_config config = config_of(s, scenario, r.options.seed);
+    record_once(&r, "A recorded scenario", &config, ENDING_WITH_LIVENESS_ACTIONS, out);
+}
+
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out) {
-    struct setup setup = setup_read(scenario, seed);
-    needs_scale(s->cluster->impl,
-                &setup.settings.config); /* The recorded times are the real ones. */
+    const struct cluster_config config = config_of(s, scenario, seed);
     const struct statement *title = scenario_find(scenario, FORM_TITLE);
     struct recorded r = {.simulator = s, .scenario = scenario, .options = {.seed = seed}};
     /* The statements of a reproducer are skipped when they are not enabled, as in the shrinker. */
@@ -203,6 +232,6 @@ void recording_of_scenario(struct simulator *s, const struct scenario *scenario,
     check_set enabled = s->enabled;
     s->enabled &= ~earlier_checks(r);
     record(&r, title != NULL ? scenario_text(scenario, title->name) : "A recorded scenario",
-           &setup.settings.config, out);
+           &config, out);
     s->enabled = enabled;
 }

@@ -26,5 +26,11 @@ void recording_of_saved_run(struct simulator *s, const struct cluster_config *co
 /* Records a scenario of either mode, including its `start` statements. */
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,
                            struct recording *out);
+/* Records a shrunk scenario with the actions of its liveness phase, which another such phase follows. */
+void recording_with_liveness_actions(struct simulator *s, const struct scenario *scenario,
+                                     struct recording *out);
+/* Returns the failure, if any, of that variation of a shrunk scenario (variation.h). */
+struct signature recording_try_seed(struct simulator *s, const struct scenario *scenario,
+                                    uint64_t seed);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include "annotate.h"
 #include "base/os/clock.h"
+#include "expansion.h"
 #include "node/catalog/node_cost.h"
 #include "node/catalog/wording.h"
 #include "recording.h"
@@ -137,7 +138,7 @@ static void report_progress(void *context) {
     if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
     a->published_at = clock_seconds();
     if (shrink_length(s) < state->length) state->length = shrink_length(s);
-    if (a->simulator.screens_stalls && may_stall(s)) return;
+    if ((a->simulator.screens_stalls && may_stall(s)) || a->shrinker.shows_elections) return;
     if (state->version == 0 || cost_of(s) < state->cost) publish(a, s, NULL);
 }
 
@@ -283,6 +284,41 @@ static bool finish(struct session *a) {
     return is_valid;
 }
 
+/* The expansion replaces the published scenario unless it stays so long that it would depend on exact
+ * times instead. It gets a share of the budget even if that is used up. */
+static void shrink_expansion(struct session *a, struct recording *expanded) {
+    enum { BUDGET_SHARES = 3, ADDED_STATEMENTS_MAX = 40 };
+    struct shrinker *k = &a->shrinker;
+    struct trials *t = &k->trials;
+    const size_t length = a->state->length;
+    const uint64_t work = t->work, work_max = t->work_max;
+    const bool was_minimal = a->is_minimal;
+    t->work = 0;
+    t->work_max /= BUDGET_SHARES;
+    k->shows_elections = true;
+    k->counts_packets = k->starts_forward = false;
+    k->voters_min = USUAL_VOTERS;
+    shrink(a, expanded);
+    if (shrink_length(&a->best) <= length + ADDED_STATEMENTS_MAX && finish(a)) return;
+    scenario_free(&a->best);
+    a->state->length = length;
+    a->is_minimal = was_minimal;
+    t->work = work;
+    t->work_max = work_max;
+}
+
+/* Like finish(), and then tries to show what the liveness phase hides (expansion.h). A caller that is
+ * impatient only needs some scenario. */
+static bool finish_and_expand(struct session *a) {
+    struct recording expanded;
+    const bool expands = !a->input->is_impatient && !a->state->stops &&
+                         expansion_record(&a->shrinker.trials, &a->best, &a->failure, &expanded);
+    const bool is_valid = finish(a);
+    if (expands && is_valid) shrink_expansion(a, &expanded);
+    else if (expands) scenario_free(&expanded.scenario);
+    return is_valid;
+}
+
 /* Replaces the input by a later seed whose finding has a more convincing witness, if there is one. */
 static void prefer_witness(struct session *a, struct recording *recorded) {
     const struct shrink_input *input = a->input;
@@ -335,7 +371,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     search(a, recorded);
     if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
     a->may_give_up = false;
-    if (!finish(a) && is_stall) {
+    if (!finish_and_expand(a) && is_stall) {
         a->source = (struct source){0};
         a->simulator.screens_stalls = false;
         record(a, recorded);

@@ -19,6 +19,7 @@ struct attempt {
     struct play_result result;
     bool is_candidate;
     uint64_t liveness_events;
+    bool hides_election;
 };
 
 /* `played` receives the record of each statement; without it, the scenario is played as a user would
@@ -30,6 +31,15 @@ static struct play_options options_of(const struct shrinker *k, const struct sce
                                  .checks_requests = true,
                                  .played = played,
                                  .enforced = played != NULL ? ~k->broken : 0};
+}
+
+static void play_liveness(struct attempt *a, size_t statement) {
+    const struct cluster *c = a->simulator->cluster;
+    const uint64_t events = c->events, term = c->term_max;
+    const node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    scenario_play_to(a->player, statement + 1);
+    a->liveness_events = c->events - events;
+    a->hides_election = c->term_max != term || cluster_presumed_leader(c, cluster_ids(c)) != leader;
 }
 
 /* The candidates of a stall may take many events, but a `settle` that needs them is a storm. */
@@ -48,8 +58,8 @@ static void play_attempt(void *context) {
         const uint64_t before = c->events;
         a->options.events_max =
             limits_settle && form == FORM_SETTLE ? before + SETTLE_EVENTS_MAX : EVENTS_MAX;
-        scenario_play_to(a->player, i + 1);
-        if (form == FORM_LIVENESS) a->liveness_events = c->events - before;
+        if (form == FORM_LIVENESS) play_liveness(a, i);
+        else scenario_play_to(a->player, i + 1);
     }
 }
 
@@ -66,6 +76,7 @@ static struct signature play(struct shrinker *k, struct simulator *simulator,
         signature_trap(&k->failure, simulator, play_attempt, &a, SECONDS_MAX, &crash);
     *out = a.result;
     if (played != NULL) k->liveness_events = a.liveness_events;
+    if (played != NULL) k->hides_election = a.hides_election;
     return signature_of(simulator, &a.result.violation, signal_number, &crash);
 }
 
@@ -261,6 +272,7 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     const struct play_result *result = &c->attempt.result;
     const struct played *played = c->attempt.options.played;
     if ((result->broken & ~k->broken) != 0 || (k->in_force & ~result->in_force) != 0) return false;
+    if (k->shows_elections && c->attempt.hides_election && !k->hides_election) return false;
     name_packets(k, &c->scenario, played);
     if (fails_on_reference(k, &c->scenario)) return false;
     /* No action after the failure matters. A node may fail as it starts, before any statement. */
@@ -276,6 +288,7 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     k->broken = result->broken;
     k->events = trial->events;
     k->liveness_events = c->attempt.liveness_events;
+    k->hides_election = c->attempt.hides_election;
     return true;
 }
 
@@ -338,7 +351,8 @@ static void drop_annotations(struct scenario *s) {
         bool is_expectation =
             statement.clause == CLAUSE_EXPECT || statement.clause == CLAUSE_REFUTE;
         bool is_title = statement.form == FORM_TITLE || statement.form == FORM_REFERENCE ||
-                        statement.form == FORM_COVERS || statement.form == FORM_ASSUMES;
+                        statement.form == FORM_COVERS || statement.form == FORM_ASSUMES ||
+                        statement.form == FORM_KEPT;
         statement.line = 0;
         statement.has_comment = false;
         statement.comment = 0;

@@ -29,12 +29,14 @@ struct shrinker {
     struct played *played;       /* By statement of the scenario. */
     uint64_t events;             /* Those of a replay of the scenario. */
     uint64_t liveness_events;    /* The part of them in its liveness phase. */
+    bool hides_election; /* That phase ends with another leader or term than it began with. */
 
     /* The caller chooses the strategy. Different strategies reach different local minima. */
     bool counts_packets;   /* Identify a packet by its position in flight, not by its origin. */
     bool starts_forward;   /* Remove spans from the front first, and then from the back. */
     uint32_t voters_min;   /* A cluster of this many voters loses none. */
     bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
+    bool shows_elections;  /* No candidate may newly leave an election to the liveness phase. */
 
     uint32_t line_last;   /* The last line number given to a statement. */
     struct trials trials; /* The caller may set its workers and limits, and then closes it. */
