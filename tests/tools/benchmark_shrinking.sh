@@ -20,44 +20,48 @@ benchmark() {
     command_exits "$code" "$root/tools/benchmarks/benchmark_shrinking.py" --raftsim "$raftsim" --data findings.tsv --built built "$@"
 }
 
-rows "dies,$seed,$signature" "missing,1,$signature"
+rows "dies,$signature" "missing,$signature"
 benchmark 0 dies
 matches out '^\| dies \| '"$seed"' \| .aborted/SIGABRT/.* \| [0-9,]+ \| [1-9] \| [0-9]+\.[0-9] \| [0-9]+\.[0-9] \| no \|$'
 prints "At most 40 statements: 1 of 1. Cut short: 0."
 
 # ---- errors, which leave no summary ----
 
-rows "dies,$seed,vote-once/vote-changed" "missing,1,$signature"
-benchmark 1
-prints "dies, seed $seed: the seed gives $signature instead of vote-once/vote-changed" "missing, seed 1: the node does not build"
+rows "dies,vote-once/vote-changed" "missing,$signature"
+benchmark 1 --seeds 2
+prints "dies, vote-once/vote-changed: no seed up to 2 gives it" "missing, $signature: the node does not build"
 lacks out "At most"
 benchmark 2 other
 prints "has no findings of 'other'"
 rows "dies,first,$signature"
 benchmark 2
-prints "findings.tsv:3: expected a node, a seed and a signature"
+prints "findings.tsv:3: expected a node and a signature"
 
 # ---- a stand-in for raftsim, whose results are known ----
 
 cat >stand-in <<'SCRIPT'
 #!/bin/sh
-# The seed is the length of the shrunk scenario, and 0 gives none. Only the replay of the node `flaky` passes.
+# The seed is the length of the shrunk scenario, and 42 gives none. Only the replay of the node `flaky` passes.
 if [ "$1" = replay ]; then
     case $4 in *flaky) echo '{"type":"scenario"}' ;; *) echo '{"type":"scenario","signature":"a/b"}' ;; esac
+    exit 1
+fi
+if [ "$4" = --seeds ]; then
+    for seed in 40 41 42; do [ "$seed" -lt "${5%..*}" ] || echo "{\"type\":\"finding\",\"signature\":\"a/b\",\"seed\":$seed}"; done
     exit 1
 fi
 scenario() { printf 'title "#"\ncluster 3\nmode manual\n\n# A comment.\n' && yes 'settle  # A comment.' | head -n "$1"; }
 scenario 1500 >"$7"
 mkdir "$9" && : >"$9/a.run"
 file=null again=null
-[ "$5" -eq 0 ] || { scenario "$5" >"$9/a.scn" && file=\"$9/a.scn\"; }
+[ "$5" -eq 42 ] || { scenario "$5" >"$9/a.scn" && file=\"$9/a.scn\"; }
 [ "$5" -le 40 ] || again='"raftsim shrink"'
 echo "{\"type\":\"finding\",\"signature\":\"a/b\",\"scenario\":$file,\"shrink_again\":$again}"
 exit 1
 SCRIPT
 chmod +x stand-in
 touch built/adapters/known built/adapters/flaky
-rows known,40,a/b known,41,a/b known,0,a/b flaky,1,a/b
+rows known,a/b known,a/b known,a/b flaky,a/b
 benchmark 0 --raftsim stand-in known
 prints "| 1,500 | 40 |" "| 1,500 | - | - | - | yes |" "At most 40 statements: 1 of 3. Cut short: 2. Medians: 41.0 statements"
 benchmark 1 --raftsim stand-in flaky

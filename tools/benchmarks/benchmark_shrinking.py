@@ -1,8 +1,8 @@
 #!/usr/bin/env python3
 """Measures the default shrinking of real findings (docs/evidence/benchmarks.md), and prints a table.
 
-Nodes are built below the current directory. The exit status is 0 even for long scenarios, 1 if a node does not build, a seed no longer
-gives its signature or a shrunk scenario does not reproduce it, and 2 for invalid arguments or rows.
+Nodes are built below the current directory. The exit status is 0 even for long scenarios, 1 if a node does not build, no seed
+gives a signature or a shrunk scenario does not reproduce it, and 2 for invalid arguments or rows.
 """
 
 import argparse
@@ -24,6 +24,7 @@ from benchmark_lib import Failure, adopt_orphans, build_adapter, tree_seconds
 ROOT = Path(__file__).resolve().parents[2]
 # A scenario of this length still fits on one screen.
 STATEMENTS_GOAL = 40
+SEEDS_MAX = 2000
 POLL_SECONDS = 0.01
 # These lines name and describe a scenario. Every other line counts as a statement, including settings and expectations.
 UNCOUNTED = {"title", "reference", "cluster", "spare", "node", "mode"}
@@ -35,18 +36,26 @@ def reject(message: str) -> NoReturn:
     sys.exit(2)
 
 
+def check_status(status: int) -> None:
+    if status in (2, 5) or status < 0:
+        raise Failure(f"raftsim fails with status {status}")
+
+
 # ---- the findings and their nodes ----
 
 
 @dataclass(frozen=True)
 class Finding:
     node: str
-    seed: str
     signature: str
 
     @property
     def is_lab(self) -> bool:
         return self.node.startswith("lab/")
+
+    @property
+    def options(self) -> list[str]:
+        return ["--format", "json"] + (["--nodes", "3..5"] if self.is_lab else [])  # Those are the clusters of `raftsim lab`.
 
 
 def read_findings(path: Path) -> list[Finding]:
@@ -58,8 +67,8 @@ def read_findings(path: Path) -> list[Finding]:
     for number, line in enumerate(lines, 1):
         if not line.strip() or line.startswith("#"):
             continue
-        if not (row := re.fullmatch(r"((?:lab/)?[\w-]+(?:@[\w.+-]+)?)\t([0-9]+)\t([^\t]+)", line)):
-            reject(f"{path}:{number}: expected a node, a seed and a signature, separated by tabs")
+        if not (row := re.fullmatch(r"((?:lab/)?[\w-]+(?:@[\w.+-]+)?)\t([^\t]+)", line)):
+            reject(f"{path}:{number}: expected a node and a signature, separated by a tab")
         findings.append(Finding(*row.groups()))
     return findings
 
@@ -84,6 +93,20 @@ def get_node(raftsim: Path, finding: Finding, built: Path | None) -> str:
             if path.is_file():
                 return str(path)
     return build_lab(raftsim, finding.node.removeprefix("lab/")) if finding.is_lab else build_adapter(ROOT / "adapters", finding.node)
+
+
+def find_seed(raftsim: Path, finding: Finding, node: str, seeds: range, work: Path) -> int:
+    """Returns the first of the seeds that has the signature. Small batches end the search soon after it."""
+    batch = 20
+    for first in seeds[::batch]:
+        command = [str(raftsim), "run", "--node", node, "--seeds", f"{first}..{min(first + batch - 1, seeds[-1])}", "--keep-going",
+                   "--no-shrink", "--out", str(work / "search"), *finding.options]
+        done = subprocess.run(command, stdout=subprocess.PIPE, check=False)
+        check_status(done.returncode)
+        for record in map(json.loads, done.stdout.splitlines()):
+            if record["type"] == "finding" and record.get("signature") == finding.signature:
+                return int(record["seed"])
+    raise Failure(f"no seed up to {seeds.stop - 1} gives it")
 
 
 # ---- one measurement ----
@@ -135,14 +158,12 @@ class Result:
     is_cut_short: bool = True
 
 
-def measure(raftsim: Path, finding: Finding, node: str, work: Path) -> Result:
+def measure(raftsim: Path, finding: Finding, node: str, seed: int, work: Path) -> Result:
     out, exported = work / "out", work / "exported.scn"
-    command = [str(raftsim), "run", "--node", node, "--seed", finding.seed, "--export", str(exported), "--out", str(out)]
-    command += ["--format", "json"] + (["--nodes", "3..5"] if finding.is_lab else [])  # Those are the clusters of `raftsim lab`.
+    command = [str(raftsim), "run", "--node", node, "--seed", str(seed), "--export", str(exported), "--out", str(out), *finding.options]
     with open(work / "output", "wb") as output, subprocess.Popen(command, stdout=output) as process:
         moments = watch(process, out)
-    if process.returncode in (2, 5) or process.returncode < 0:
-        raise Failure(f"raftsim fails with status {process.returncode}")
+    check_status(process.returncode)
     record = first_record((work / "output").read_bytes(), "finding")
     if record.get("signature") != finding.signature:
         raise Failure(f"the seed gives {record.get('signature', 'no finding')} instead of {finding.signature}")
@@ -165,8 +186,8 @@ def format_number(value: float, digits: int = 0) -> str:
     return "-" if math.isinf(value) else f"{value:,.{digits}f}"
 
 
-def format_row(finding: Finding, result: Result) -> str:
-    cells = [finding.node, finding.seed, f"`{finding.signature}`", format_number(result.statements), format_number(result.shrunk),
+def format_row(finding: Finding, seed: int, result: Result) -> str:
+    cells = [finding.node, str(seed), f"`{finding.signature}`", format_number(result.statements), format_number(result.shrunk),
              format_number(result.wall, 1), format_number(result.cpu, 1), "yes" if result.is_cut_short else "no"]
     return "| " + " | ".join(cell.replace("|", r"\|") for cell in cells) + " |"
 
@@ -187,6 +208,7 @@ def main() -> int:
     parser.add_argument("--data", type=Path, default=ROOT / "tools/benchmarks/shrinking_findings.tsv", metavar="FILE",
                         help="read the findings from FILE")
     parser.add_argument("--built", type=Path, metavar="DIR", help="use the nodes that DIR/adapters and DIR/lab already contain")
+    parser.add_argument("--seeds", type=int, default=SEEDS_MAX, metavar="N", help="search this many seeds for each finding")
     arguments = parser.parse_intermixed_args()
     raftsim = arguments.raftsim.resolve()
     if not raftsim.is_file() or not os.access(raftsim, os.X_OK):
@@ -201,6 +223,7 @@ def main() -> int:
     adopt_orphans()
     print(*HEAD, sep="\n", flush=True)
     nodes: dict[str, str] = {}
+    last_seeds: dict[Finding, int] = {}
     results = []
     for finding in findings:
         try:
@@ -209,10 +232,12 @@ def main() -> int:
             if not nodes[finding.node]:
                 raise Failure("the node does not build")
             with tempfile.TemporaryDirectory() as work:
-                results.append(measure(raftsim, finding, nodes[finding.node], Path(work)))
-            print(format_row(finding, results[-1]), flush=True)
+                seeds = range(last_seeds.get(finding, 0) + 1, arguments.seeds + 1)
+                seed = last_seeds[finding] = find_seed(raftsim, finding, nodes[finding.node], seeds, Path(work))
+                results.append(measure(raftsim, finding, nodes[finding.node], seed, Path(work)))
+            print(format_row(finding, seed, results[-1]), flush=True)
         except Failure as failure:
-            print(f"benchmark_shrinking: {finding.node}, seed {finding.seed}: {failure}", file=sys.stderr)
+            print(f"benchmark_shrinking: {finding.node}, {finding.signature}: {failure}", file=sys.stderr)
     if len(results) < len(findings):
         return 1  # A summary of the remaining findings would look like a result of the benchmark.
     print(f"\n{format_summary(results)}")
