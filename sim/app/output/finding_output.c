@@ -59,7 +59,6 @@ static bool is_omitted(const char *line) {
                                          "reference ",
                                          "node ",
                                          "expect violation ",
-                                         "# Shrunk from ",
                                          "# The original run "};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
@@ -144,6 +143,18 @@ static void print_node_options(FILE *out, const struct option_values *options) {
     struct text t = text_begin(line, sizeof line);
     option_values_print(options, " ", &t);
     fprintf(out, "    options:%s\n", line);
+}
+
+/* The finding cites the steps of its scenario, which the run of its seed does not have. */
+static void print_trace(const struct finding_context *context) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    if (context->scenario == NULL) return;
+    text_add_quoted(&t, context->program);
+    text_add(&t, " replay ");
+    text_add_quoted(&t, context->scenario);
+    program_add_option(&t);
+    if (!t.is_cut) printf("  trace:     %s --trace\n", command);
 }
 
 /* A hang and a run that differs each time have no actions that could be kept. */
@@ -261,11 +272,12 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     if (shows_original) output_line(out, "  saved run: ", context->saved_run);
     if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
     print_reproduction(out, context);
+    print_trace(context);
     advice_print_explain(context->program, signature);
     /* Only `lab` builds a solution again, and it keeps its failures by itself. */
     if (wording == WORDING_LAB)
         puts("  after a fix: raftsim lab, which replays this finding first");
-    else if (context->is_verbose) print_keep(f, context);
+    else print_keep(f, context);
 }
 
 void finding_print(enum output_format format, const struct finding *finding,

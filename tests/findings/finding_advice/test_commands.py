@@ -17,18 +17,22 @@ def command(label, text):
     return re.search(rf"(?m)^  {label}: +(.+)", text)[1]
 
 
-def test_a_finding_has_its_cause_and_ends_with_two_commands(sim, failing_run):
+def test_a_finding_has_its_cause_and_ends_with_its_commands(sim, failing_run):
     out = sim.run(failing_run, 1).out
     assert "  consequence: " in out
     assert "  usual cause: The leader commits by counting copies" in out
     assert "--known" not in out
     assert re.search(r"(?m)^not checked: some optional rules, \d+ kinds? of disk fault.* \(see -v\)$", out)
-    assert re.search(r"\n  reproduce: .+\n  explain: .+\n\n", out)
+    assert re.search(r"\n  reproduce: .+\n  trace: .+\n  explain: .+\n  keep: .+\n\n", out)
     assert SIGNATURE in sim.shell(command("explain", out)).out
 
 
-def test_a_verbose_finding_offers_to_keep_its_scenario(sim, failing_run):
-    keep = command("keep", sim.run(f"{failing_run} -v", 1).out)
+def test_a_finding_names_the_source_of_its_scenario_and_offers_to_trace_and_keep_it(sim, failing_run):
+    out = sim.run(failing_run, 1).out
+    source = re.compile("# Shrunk from .*")
+    assert source.findall(out) == source.findall((sim.work / command("scenario", out)).read_text())
+    assert "reproduced the expected violation" in sim.shell(command("trace", out)).out
+    keep = command("keep", out)
     assert re.search(r" keep raftsim-out/.*\.scn$", keep)
     sim.shell(keep)
 
