@@ -51,7 +51,7 @@ cp tree/b/good.scn optional
 expect_json 0 'summary | .files == 3 and .skipped == 0' replay optional
 expect 0 "skip  optional/pre-vote.scn: needs pre-vote" replay optional --node naive
 prints naive "2 skipped"
-expect_json 0 '.[0] | [.outcome, .needs, .node] == ["skipped", "leadership transfers", "naive"]' replay optional/transfer.scn --node naive
+expect_json 3 '.[0] | [.outcome, .needs, .node] == ["skipped", "leadership transfers", "naive"]' replay optional/transfer.scn --node naive
 
 # Options.
 expect_json 0 '.[0].seeds == 20' replay tree/a/open.scn --seeds 1..20

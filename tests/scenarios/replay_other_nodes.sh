@@ -12,13 +12,13 @@ for node in ./template.so naive; do
     exits 0 replay "$root/scenarios" --node "$node" --format json
     holds 'summary | .failures == 0 and .files >= 70 and .skipped > 0' out
 done
-expect 0 "needs log compaction on request" replay "$root/scenarios/conformance/compaction.scn" --node ./template.so
+expect 3 "needs log compaction on request" replay "$root/scenarios/conformance/compaction.scn" --node ./template.so
 
 # The template ignores pre-vote. Its own recording is replayed, but a scenario that is about pre-vote is skipped.
 exits 0 run --node ./template.so --seed 1 --set pre-vote=on --export recorded.scn
 expect_json 0 '.[0].outcome == "held"' replay recorded.scn
 printf 'set pre-vote on\nrun 1s\n' >pre-vote.scn
-expect 0 "needs pre-vote" replay pre-vote.scn --node ./template.so
+expect 3 "needs pre-vote" replay pre-vote.scn --node ./template.so
 
 cat >unmet.scn <<'END'
 assumes "<two> terms"
@@ -26,8 +26,8 @@ mode manual
 timeout n1
 expect term n1 2
 END
-expect_json 0 '.[0] | [.outcome, .needs] == ["skipped", "<two> terms"]' replay unmet.scn --node naive
-exits 0 replay unmet.scn --node naive --junit unmet.xml
+expect_json 3 '.[0] | [.outcome, .needs] == ["skipped", "<two> terms"]' replay unmet.scn --node naive
+exits 3 replay unmet.scn --node naive --junit unmet.xml
 has unmet.xml '<skipped message="needs &#60;two&#62; terms"/>'
 exits 1 replay unmet.scn
 exits 1 replay unmet.scn --node raft

@@ -54,12 +54,8 @@ void finding_print_scenario(const char *scenario) {
 }
 
 static bool is_omitted(const char *line) {
-    static const char *const starts[] = {"\n",
-                                         "title ",
-                                         "reference ",
-                                         "node ",
-                                         "expect violation ",
-                                         "# The original run "};
+    static const char *const starts[] = {
+        "\n", "title ", "reference ", "node ", "expect violation ", "# The original run "};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
     return false;

@@ -18,3 +18,8 @@ def test_its_regression_test_says_why_it_is_undecided(sim):
 def test_a_later_command_shows_the_loss(sim):
     text = replay(sim, 'isolate n1\ndrop all\ntimeout n2\nsettle\npropose n2 "x=2"\nsettle\n', 1)
     assert "which no node has executed" in text and "after that acknowledgement" in text
+
+
+def test_a_newly_kept_test_may_end_there(sim):
+    sim.run("keep early_acknowledgement.scn -o kept.scn --node ./replies_at_once.so")
+    sim.run("replay kept.scn --node ./replies_at_once.so --level 0")

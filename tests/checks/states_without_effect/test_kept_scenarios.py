@@ -12,3 +12,8 @@ def test_a_regression_test_that_ends_at_the_commit_waits_for_the_deadline(sim):
 def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
     sim.shell(f"echo expect {end} >>no_op.scn")
     assert text in sim.run("replay no_op.scn --node hosted:C15", status).text
+
+
+def test_a_newly_kept_test_may_end_at_an_early_commit(sim):
+    sim.run("keep no_op.scn -o kept.scn --node hosted:C15")
+    sim.run("replay kept.scn --node hosted:C15")

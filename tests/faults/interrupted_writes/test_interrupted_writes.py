@@ -18,7 +18,7 @@ def test_the_finding_and_its_short_scenario_name_the_requirement(sim):
     assert sum(not line.startswith("#") for line in scenario.read_text().splitlines()) <= 20
     assert "reproduced the expected violation" in sim.run(f"replay {scenario}").text
     assert "HOST_NO_CREATION_CRASH" in sim.run(f"replay {scenario} --expect pass", 1).text
-    assert "needs a crash during a first start" in sim.run(f"replay {scenario} --node ./spared.so").text
+    assert "needs a crash during a first start" in sim.run(f"replay {scenario} --node ./spared.so", 3).text
 
 
 def test_the_requirement_turns_the_fault_off(sim):

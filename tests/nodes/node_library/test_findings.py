@@ -28,7 +28,7 @@ def test_a_saved_run_finds_a_moved_library_with_the_option(sim, failing_run):
 def test_another_library_at_the_same_path_is_another_build(sim, failing_run):
     sim.run(f"{failing_run} --no-shrink", 1)
     sim.build("naive", "votes_twice.so")
-    assert "this build does not reproduce the run" in sim.run("replay found/*.run", 3).text
+    assert "the finding no longer reproduces" in sim.run("replay found/*.run", 3).text
 
 
 def test_a_failed_assertion_is_quoted(sim):
