@@ -14,6 +14,7 @@ module_sources = files(
   'commenter.c',
   'name_set.c',
   'node_table.c',
+  'outdated_test.c',
   'packet_origin.c',
   'packet_type.c',
   'played.c', 'player.c',

@@ -139,13 +139,20 @@ static void show_early_commits(struct player *p) {
     }
 }
 
+/* A test with the line `kept` was not kept for such a state, so it may end at one. */
 static void end_reproducer(struct player *p, const struct statement *s) {
     struct checks *checks = p->simulator->checks;
     if (s->form == FORM_VIOLATION && s->word == CHECK_COMMIT_QUORUM + 1) show_early_commits(p);
     await_handover(p);
-    if (!p->has_ended && scenario_find(p->scenario, FORM_KEPT) == NULL)
-        checks_end_reproducer(checks);
-    if (checks_violation(checks) != NULL || checks_undecided(checks) != NULL) p->has_ended = true;
+    if (!p->has_ended) checks_end_reproducer(checks);
+    const bool is_undecided =
+        checks_undecided(checks) != NULL && scenario_find(p->scenario, FORM_KEPT) == NULL;
+    if (checks_violation(checks) != NULL || is_undecided) p->has_ended = true;
+    if (p->has_ended || p->outdated.reason == NULL) return;
+    p->result->outcome = PLAY_UNDECIDED;
+    snprintf(p->result->text, sizeof p->result->text,
+             "%s; run a campaign, and replace this test by its finding, if it has one",
+             p->outdated.reason);
 }
 
 static void expect(struct player *p, const struct statement *s) {

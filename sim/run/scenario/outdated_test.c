@@ -1,0 +1,83 @@
+/* outdated_test.c - the corrections, each with the case that it has made legal. */
+#include "outdated_test.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* True if the title blames the node of this step, as the leader of its present term. */
+static bool is_blamed_leader(const struct cluster *c, const char *title) {
+    char words[64];
+    const node_id id = c->record.node;
+    if (c->record.effects == NULL || !c->processes[id].is_alive || c->level < LEVEL_LOG)
+        return false;
+    snprintf(words, sizeof words, "leader n%u of term %llu ", id,
+             (unsigned long long)cluster_view(c, id)->term);
+    return strstr(title, words) != NULL;
+}
+
+static bool commits_old_entry(const struct simulator *s, const char *title) {
+    const struct cluster *c = s->cluster;
+    if (!is_blamed_leader(c, title) || c->processes[c->record.node].is_behind) return false;
+    const struct node_view *before = c->record.before, *v = cluster_view(c, c->record.node);
+    if (before->role != NODE_LEADER || v->role != NODE_LEADER || v->commit <= before->commit)
+        return false;
+    if (v->commit <= v->snapshot.index) return v->snapshot.term < v->term;
+    return v->commit <= v->last &&
+           c->impl->entry(cluster_node(c, c->record.node), v->commit).term < v->term;
+}
+
+static bool commits_early(const struct simulator *s, const char *title) {
+    const struct cluster *c = s->cluster;
+    return is_blamed_leader(c, title) && c->processes[c->record.node].has_early_commit;
+}
+
+static bool counts_unmarked_pre_votes(const struct simulator *s, const char *title) {
+    (void)title;
+    return exemption_uses(checks_exemptions(s->checks), EXEMPTION_PREVOTES_WITHOUT_PROMISES) > 0;
+}
+
+static bool follows_blamed_node(const struct simulator *s, const char *title) {
+    char words[80];
+    const node_id id = s->cluster->record.node;
+    const struct node_view *v = cluster_view(s->cluster, id);
+    snprintf(words, sizeof words, "n%u accepted n%u as the leader of term %llu,", id, v->leader,
+             (unsigned long long)v->term);
+    return strstr(title, words) != NULL && cluster_view(s->cluster, v->leader)->role != NODE_LEADER;
+}
+
+static const struct correction {
+    const char *words; /* A part of the message, as the earlier versions have printed it. */
+    bool (*applies)(const struct simulator *s, const char *title);
+    const char *reason;
+} corrections[] = {
+    {", which is from term ", commits_old_entry,
+     "the leader still commits an entry of an earlier term, but since 0.6.0 that is accepted if "
+     "the "
+     "entry is committed already"},
+    {" it is durable on only ", commits_early,
+     "the leader still commits before its own sync, but since 0.7.0 that is accepted until the "
+     "commit "
+     "has an effect"},
+    {" with valid pre-votes from only ", counts_unmarked_pre_votes,
+     "the node still starts an election, but since 0.6.0 any packet counts as a pre-vote until one "
+     "is "
+     "marked"},
+    {" has not won", follows_blamed_node,
+     "the node still names that leader, but 0.6.0 has removed the rule against it"},
+};
+
+struct outdated_test outdated_test_begin(const struct scenario *s) {
+    if (!scenario_is_regression_test(s) || scenario_find(s, FORM_KEPT) != NULL)
+        return (struct outdated_test){0};
+    const struct statement *title = scenario_find(s, FORM_TITLE);
+    for (size_t i = 0; title != NULL && i < sizeof corrections / sizeof corrections[0]; i++)
+        if (strstr(scenario_text(s, title->name), corrections[i].words) != NULL)
+            return (struct outdated_test){.correction = &corrections[i], .title = title->name};
+    return (struct outdated_test){0};
+}
+
+void outdated_test_observe(struct outdated_test *t, const struct scenario *s,
+                           const struct simulator *simulator) {
+    const struct correction *c = t->correction;
+    if (c != NULL && c->applies(simulator, scenario_text(s, t->title))) t->reason = c->reason;
+}
