@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "argument.h"
 #include "base/common/node_set.h"
 #include "check/describe/action_text.h"
 #include "check/describe/log_text.h"
@@ -13,6 +12,7 @@
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "packet_type.h"
+#include "run/scenario/syntax/argument.h"
 
 typedef unsigned long long ull; /* For printf. */
 

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "argument.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "base/common/violation.h"
@@ -16,6 +15,7 @@
 #include "cluster/world/perform.h"
 #include "node/catalog/node_pair.h"
 #include "packet_type.h"
+#include "run/scenario/syntax/argument.h"
 #include "scenario_parse.h"
 
 typedef unsigned long long ull; /* For printf. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "argument.h"
+#include "run/scenario/syntax/argument.h"
 
 uint8_t packet_type(const struct cluster *c, const struct packet *p) {
     char text[256];

@@ -5,10 +5,10 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "argument.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
-#include "name_set.h"
+#include "run/scenario/syntax/argument.h"
+#include "run/scenario/syntax/name_set.h"
 
 /* ---- patterns ---- */
 

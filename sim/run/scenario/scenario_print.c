@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "argument.h"
 #include "base/common/setting.h"
+#include "run/scenario/syntax/argument.h"
 #include "scenario_parse.h"
 
 /* ---- a statement ---- */

@@ -8,11 +8,11 @@
 
 #include "base/common/text.h"
 #include "check/describe/action_text.h"
-#include "run/scenario/argument.h"
 #include "run/scenario/packet_type.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"
+#include "run/scenario/syntax/argument.h"
 
 struct finding counterexample_finding(const struct explorer *x, const struct cluster_place *place,
                                       const struct crash *crash) {

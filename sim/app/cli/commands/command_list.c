@@ -18,11 +18,11 @@
 #include "node/catalog/node_traits.h"
 #include "node/catalog/nodes.h"
 #include "node/host/host_flags.h"
-#include "run/scenario/argument.h"
 #include "run/scenario/client_history.h"
 #include "run/scenario/fault_table.h"
 #include "run/scenario/grammar.h"
 #include "run/scenario/scenario_file.h"
+#include "run/scenario/syntax/argument.h"
 
 static void list_checks(void) {
     static const char *const levels[] = {"level 0", "level 1", "level 2", "level 3", "node.h"};

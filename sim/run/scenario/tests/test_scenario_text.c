@@ -8,9 +8,9 @@
 #include "base/common/choice.h"
 #include "base/common/setting.h"
 #include "base/common/violation.h"
-#include "run/scenario/argument.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
+#include "run/scenario/syntax/argument.h"
 
 /* ---- helpers ---- */
 

@@ -6,7 +6,7 @@
 #define READER_H
 
 #include "base/common/text.h"
-#include "scenario.h"
+#include "run/scenario/scenario.h"
 
 enum { READER_WORDS_MAX = 160 };
 

@@ -2,7 +2,7 @@
 #ifndef NAME_SET_H
 #define NAME_SET_H
 
-#include "scenario.h"
+#include "run/scenario/scenario.h"
 
 /* It begins as all zeros. */
 struct name_set {
