@@ -298,6 +298,8 @@ static void shrink_expansion(struct session *a, struct recording *expanded) {
     k->shows_elections = true;
     k->counts_packets = k->starts_forward = false;
     k->voters_min = USUAL_VOTERS;
+    /* It continues the same stall, but the new requests of its clients change what it waits for. */
+    a->failure.waits = UINT32_MAX;
     shrink(a, expanded);
     if (shrink_length(&a->best) <= length + ADDED_STATEMENTS_MAX && finish(a)) return;
     scenario_free(&a->best);
