@@ -2,7 +2,8 @@
  *
  * That code gets only an errno. It may panic at once, or fail much later and in any way, also at
  * another node. So every later finding of the run names the limit. It stays a finding, because it is
- * how a leak of files shows. */
+ * how a leak of files shows. The exception is the size of the disk, which a correct node exceeds if it
+ * preallocates its files. */
 #ifndef LIMIT_H
 #define LIMIT_H
 
@@ -10,6 +11,8 @@
 
 /* It precedes the limit in the message of a finding. */
 #define LIMIT_WORDS "a call has failed at raftsim's limit of "
+
+#define LIMIT_DISK_SIZE "256 MiB in files and unsynced writes"
 
 enum { LIMIT_TEXT_SIZE = 48 };
 

@@ -130,6 +130,10 @@ static void forget_steps(struct violation *v) {
 
 void checks_observe(struct checks *k, const struct cluster *c, const struct step_record *record) {
     attach(k, c);
+    if (limit_noted()[0] != 0 && strcmp(limit_noted(), LIMIT_DISK_SIZE) == 0) {
+        findings_reach_limit(&k->found, "a node needs more than " LIMIT_DISK_SIZE);
+        return;
+    }
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);

@@ -11,3 +11,9 @@ def test_a_panic_over_the_failed_call_names_the_limit(sim):
 def test_a_later_finding_names_the_limit(sim, node, status):
     finding = sim.json(f"run --node ./{node}.so --seed 1 --steps 50 --no-shrink", status).finding
     assert finding["text"].endswith("limit of 256 MiB in one file)")
+
+
+def test_a_run_that_needs_a_larger_disk_is_undecided(sim):
+    text = sim.run("run --node ./preallocates.so --seed 1", 3).text
+    assert "a node needs more than 256 MiB" in text
+    assert "violation" not in text
