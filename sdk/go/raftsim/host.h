@@ -91,7 +91,8 @@ struct host_stat {
     bool is_directory;
 };
 
-/* With HOST_TASKS: how to run the node's tasks, such as goroutines, during one event. */
+/* With HOST_TASKS: how to run the node's tasks, such as goroutines, during one event. A
+ * stall_point from 2^30 on is the hash of a place in the code, which the node may ignore. */
 struct host_schedule {
     uint32_t seed;        /* Selects among runnable tasks. 0: first in, first out. */
     uint32_t stall_point; /* The nth preemption point (a lock) of the event, from 1; 0: none. */
@@ -268,7 +269,9 @@ enum host_requirement {
     HOST_ALWAYS_PRE_VOTE = 128, /* config.pre_vote is always true: the node cannot disable it. */
     /* No crash interrupts the file calls of a start() on an empty disk. That call must still make what
      * it creates durable, by syncs that block. */
-    HOST_NO_CREATION_CRASH = 256
+    HOST_NO_CREATION_CRASH = 256,
+    /* Faults and the operator wait until a command is acknowledged, and every voter has applied one. */
+    HOST_SETUP_PHASE = 512
 };
 enum host_variation {
     HOST_MEMBERS_ON_APPLY = 1, /* A configuration takes effect when applied, not when appended. */

@@ -9,7 +9,7 @@ Capability = Literal["snapshots", "membership", "reads", "transfers", "sessions"
                      "recovery", "hung_disks", "ends_commands", "ends_reads", "ends_transfers", "ends_changes", "wipes", "disconnects",
                      "shutdowns", "lasting_errors", "slow_reads", "read_indexes", "at_most_once"]
 Requirement = Literal["ordered_links", "fresh_ids", "two_voters", "equal_options", "no_power_loss", "no_crashes",
-                      "equal_pre_vote", "always_pre_vote", "no_creation_crash"]
+                      "equal_pre_vote", "always_pre_vote", "no_creation_crash", "setup_phase"]
 Variation = Literal["members_on_apply", "forwards", "relays", "tasks", "unknown_commit"]
 OpenFlag = Literal["create", "exclusive", "truncate", "append"]
 

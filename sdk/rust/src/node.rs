@@ -166,7 +166,8 @@ pub(crate) const REQUIREMENT_SHIFT: u32 = 24;
 /// The bits that those requirements take. All others are capabilities.
 pub(crate) const REQUIREMENT_BITS: u32 = Extension::EqualPreVote as u32
     | Extension::AlwaysPreVote as u32
-    | Extension::NoCreationCrash as u32;
+    | Extension::NoCreationCrash as u32
+    | Extension::SetupPhase as u32;
 
 /// A capability or a requirement that a node declares in [`Node::EXTENSIONS`]. [`Capability`] and
 /// [`Requirement`] cannot grow, because their users may match them exhaustively.
@@ -229,6 +230,8 @@ pub enum Extension {
     AlwaysPreVote = 128 << REQUIREMENT_SHIFT,
     /// No crash interrupts the file calls of a start on an empty disk.
     NoCreationCrash = 256u32.rotate_left(REQUIREMENT_SHIFT),
+    /// Faults wait until a command is acknowledged, and every voter has applied one.
+    SetupPhase = 512u32.rotate_left(REQUIREMENT_SHIFT),
 }
 
 /// A limit on the faults and requests that a node gets.

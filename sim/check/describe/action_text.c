@@ -125,7 +125,8 @@ static void add_operand(struct text *t, const struct action *a, const char *name
     case OPERAND_JUMP: text_add(t, " %lluus", (ull)a->u.jump_us); return;
     case OPERAND_STALL:
         text_add(t, " %lluus", (ull)a->u.stall_us);
-        add_nth(t, a);
+        if (a->u.place != NULL) text_add(t, " in \"%s\"", a->u.place);
+        else add_nth(t, a);
         return;
     case OPERAND_WALL:
         text_add(t, " %s %lldus", a->u.wall_us < 0 ? "back" : "forward", llabs(a->u.wall_us));

@@ -114,8 +114,8 @@ static void add_network_fault(struct text *t, const struct fault_history *h,
     case ACTION_JOIN:
         if (h->has_cut) text_add(t, "the link between n%u and n%u was healed", a->source, a->node);
         return;
-    case ACTION_DISCONNECT:
-        if (p->fact_count > 0)
+    case ACTION_DISCONNECT: /* Outside mode manual, each crash and start of the peer causes one. */
+        if (p->fact_count > 0 && (c->is_manual || h->crashes[a->source].number == 0))
             text_add(t, "the connection of n%u to n%u was reset", a->node, a->source);
         return;
     default: return;
@@ -191,7 +191,9 @@ static void note_interrupted_task(struct fault_history *h, const struct cluster 
         if (delay->number != h->delays[id].fault) continue;
         const size_t length = strlen(delay->text);
         struct text t = text_begin(delay->text + length, sizeof delay->text - length);
-        if (h->delays[id].count == 1) text_add(&t, ", until its process ended");
+        const uint64_t placed_us = h->delays[id].placed_us;
+        const bool is_over = placed_us != 0 && c->clock_us >= delay->at_us + placed_us;
+        if (h->delays[id].count == 1 && !is_over) text_add(&t, ", until its process ended");
         h->kinds[PAST_INTERRUPTED_TASK].count++;
         *newest(h, PAST_INTERRUPTED_TASK) = *delay;
         delay->number = 0;
@@ -223,7 +225,11 @@ static void follow_state(struct fault_history *h, const struct cluster *c,
 
 void fault_history_add(struct fault_history *h, const struct cluster *c,
                        const struct performed *p) {
-    if (p->action->type == ACTION_STALL) h->delays[p->action->node].count++;
+    const struct action *a = p->action;
+    if (a->type == ACTION_STALL) {
+        h->delays[a->node].count++;
+        h->delays[a->node].placed_us = a->u.place != NULL ? a->u.stall_us : 0;
+    }
     if (!extend_loss(h, c, p->action)) note_action(h, c, p);
     note_late_packet(h, c, p);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {

@@ -46,6 +46,8 @@ struct fault_history {
     /* The stalls since the node last had no delayed task, and the last fault that one of them has caused. */
     struct delays {
         uint64_t count, fault;
+        uint64_t
+            placed_us; /* The length of the last stall if it names a place, and so begins later. */
     } delays[NODE_MAX + 1];
     struct past_faults {
         uint64_t count;

@@ -419,6 +419,12 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
         struct text t = cite(out, 0, 0);
         text_add(&t, "the run ends before the limit of a stall: %s", full);
     }
+    if (c->setup_awaits != 0) {
+        struct text t = cite(out, 0, 0);
+        text_add(&t, "the setup phase has not ended: %s",
+                 c->setup_awaits & 1 ? "no write was acknowledged"
+                                     : "a voter has applied no command");
+    }
     write_stuck(&s);
     write_cycle(&s);
     cite_configurations(&s);

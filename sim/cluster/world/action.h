@@ -164,7 +164,7 @@ enum action_operand {
     OPERAND_POINT,      /* `u.crash` and `nth` */
     OPERAND_RATE,       /* `u.slow` */
     OPERAND_JUMP,       /* `u.jump_us` */
-    OPERAND_STALL,      /* `u.stall_us` and `nth` */
+    OPERAND_STALL,      /* `u.stall_us`, and `nth` or `u.place` */
     OPERAND_WALL,       /* `u.wall_us` */
     OPERAND_STORE,      /* `u.store` */
     OPERAND_LINKS,      /* `u.links` */
@@ -216,7 +216,11 @@ struct action {
         uint32_t count;
         uint64_t index;
         int32_t slow; /* At least ACTION_FASTEST; negative: the clock is fast. */
-        uint64_t jump_us, stall_us;
+        uint64_t jump_us;
+        struct {
+            uint64_t stall_us;
+            const char *place; /* Borrowed (stall_place.h); NULL: `nth` selects the point. */
+        };
         int64_t wall_us;   /* Negative: back. */
         uint64_t until_us; /* UINT64_MAX: for ever. */
         enum node_option option;

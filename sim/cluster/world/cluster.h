@@ -147,6 +147,10 @@ struct cluster {
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
 
+    /* What the setup phase of HOST_SETUP_PHASE still waits for: the first apply of these voters, and with
+     * bit 0 an acknowledgement. */
+    node_set setup_awaits;
+
     /* The liveness phase (sim/cluster/liveness). */
     bool is_liveness_phase;
     node_set live_quorum; /* The nodes that must make progress. */

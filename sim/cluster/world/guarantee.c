@@ -19,6 +19,7 @@ guarantee_set guarantees_in_force(const struct cluster *c) {
            bit_if(required & HOST_EQUAL_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |
            bit_if(required & HOST_ALWAYS_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE) |
            bit_if(required & HOST_NO_CREATION_CRASH, GUARANTEE_NO_CREATION_CRASH) |
+           bit_if(required & HOST_SETUP_PHASE, GUARANTEE_SETUP_PHASE) |
            bit_if(wipe_is_declared(c) && c->config.wipe_same_id == 0, GUARANTEE_SAFE_WIPES);
 }
 
@@ -39,6 +40,7 @@ guarantee_set guarantees_broken_by_config(const struct cluster *c) {
         bit_if(nodes_with(c, c->config.check_quorum) != all, GUARANTEE_CHECK_QUORUM) |
         bit_if(pre_vote != all && pre_vote != 0, GUARANTEE_EQUAL_PRE_VOTE) |
         bit_if(nodes_with(c, c->config.creation_crash) != 0, GUARANTEE_NO_CREATION_CRASH) |
+        bit_if(nodes_with(c, c->config.creation_crash) != 0, GUARANTEE_SETUP_PHASE) |
         bit_if(pre_vote != all, GUARANTEE_ALWAYS_PRE_VOTE);
     return broken & guarantees_in_force(c);
 }
@@ -92,9 +94,30 @@ static guarantee_set broken_by_upgrade(enum node_option option) {
            bit_if(option == OPTION_PRE_VOTE, GUARANTEE_ALWAYS_PRE_VOTE);
 }
 
+/* A run sets the clocks before the nodes start, and a start resets connections. */
+static bool disturbs_setup(enum action_type type) {
+    switch (type) {
+    case ACTION_CRASH:
+    case ACTION_CRASH_BEFORE:
+    case ACTION_STOP:
+    case ACTION_SHUTDOWN:
+    case ACTION_FAIL:
+    case ACTION_FULL:
+    case ACTION_HANG:
+    case ACTION_PAUSE:
+    case ACTION_PARTITION:
+    case ACTION_CUT:
+    case ACTION_RECONFIGURE:
+    case ACTION_TRANSFER: return true;
+    default: return false;
+    }
+}
+
 guarantee_set guarantees_broken_by(const struct cluster *c, const struct action *a) {
     guarantee_set in_force = guarantees_in_force(c);
     if (in_force == 0) return 0;
+    if (c->setup_awaits != 0 && disturbs_setup(a->type))
+        return guarantee_bit(GUARANTEE_SETUP_PHASE);
     switch (a->type) {
     case ACTION_DELIVER: return in_force & bit_if(overtakes(c, a), GUARANTEE_ORDERED_LINKS);
     case ACTION_DUPLICATE: return in_force & guarantee_bit(GUARANTEE_ORDERED_LINKS);
@@ -138,6 +161,7 @@ const char *guarantees_rule_out(guarantee_set set) {
         [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote",
         [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe",
         [GUARANTEE_NO_CREATION_CRASH] = "a crash during a first start",
+        [GUARANTEE_SETUP_PHASE] = "a fault before the first write",
         [GUARANTEE_SOME_VOTER] = "a configuration without voters",
         [GUARANTEE_WORKING_VOTERS] = "a configuration that can elect no leader",
         [GUARANTEE_PENDING_READS] = "a repetition of a read that has ended"};

@@ -19,6 +19,7 @@ enum guarantee {
     GUARANTEE_ALWAYS_PRE_VOTE,
     GUARANTEE_SAFE_WIPES,
     GUARANTEE_NO_CREATION_CRASH,
+    GUARANTEE_SETUP_PHASE,
     /* Campaigns give the following ones to every node. A written scenario may test how a node refuses
      * such a request, so they bind the shrinker, but excuse no failure. */
     GUARANTEE_SOME_VOTER,

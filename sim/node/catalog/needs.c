@@ -59,7 +59,7 @@ void needs_draw_faults(const struct node_impl *impl, uint64_t seed, bool corrupt
     /* A node with HOST_WIPES may take an empty disk at a later time for a wiped one (wipe.h). Crashes
      * interrupt its start after a wipe instead. */
     if (impl->host == NULL || (impl->host->capabilities & HOST_WIPES) ||
-        node_requires(impl, HOST_NO_CREATION_CRASH | HOST_NO_CRASHES))
+        node_requires(impl, HOST_NO_CREATION_CRASH | HOST_NO_CRASHES | HOST_SETUP_PHASE))
         config->creation_crash = 0;
     draw_for_runtimes(impl, seed, config);
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {

@@ -134,6 +134,9 @@ const struct host_flag host_flags[] = {
                            "off. It implies HOST_PRE_VOTE."),
     REQUIREMENT(NO_CREATION_CRASH, "no_creation_crash",
                 .meaning = "No crash interrupts the file calls of a start on an empty disk."),
+    REQUIREMENT(SETUP_PHASE, "setup_phase",
+                .meaning = "Faults and the operator wait until a command is acknowledged, and "
+                           "every voter has applied one."),
 
     VARIATION(MEMBERS_ON_APPLY, "members_on_apply", .supports = NODE_APPLIES_MEMBERS,
               .meaning =

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/stall_place.h"
 #include "check/describe/action_text.h"
 #include "check/describe/performed_text.h"
 #include "node/catalog/node_hosted.h"
@@ -158,19 +159,32 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
     if (performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
 }
 
+/* Several stalls with places may wait at once. Returns 1 + the position of the statement; 0: there is none. */
+static size_t find_stall(const struct commenter *n, const struct fact *f) {
+    const char *reached = stall_place_in(f->u.text);
+    for (size_t i = n->statement + 1; reached != NULL && i > 0; i--) {
+        const struct statement *s = &n->scenario->statements[i - 1];
+        if (s->form != FORM_STALL || s->node != f->node || s->name == 0) continue;
+        const char *place = scenario_text(n->scenario, s->name);
+        if (strncmp(place, reached, strcspn(reached, " ")) == 0) return i;
+    }
+    return n->stalls[f->node];
+}
+
 /* A stall takes effect in the node's next event, and so in a later statement. The duration in its line
  * may be scaled, so only the place is quoted if there is one. */
 static void note_stall(struct commenter *n, const struct performed *p) {
     if (p->action->type == ACTION_STALL) n->stalls[p->action->node] = n->statement + 1;
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        if (f->type != FACT_LOG || n->stalls[f->node] == 0) continue;
+        const size_t stall = f->type == FACT_LOG ? find_stall(n, f) : 0;
+        if (stall == 0) continue;
         const char *place = performed_text_delay(f->u.text);
         if (place == NULL) continue;
         char words[2 * COMMENTER_NOTE_SIZE];
         struct text t = text_begin(words, sizeof words);
         if (place != f->u.text) text_add(&t, "delays a task");
         text_add_printable(&t, place);
-        extend_comment(n, n->stalls[f->node] - 1, words);
+        extend_comment(n, stall - 1, words);
         n->stalls[f->node] = 0;
         n->delayed |= node_bit(f->node);
     }
@@ -204,11 +218,19 @@ static void extend_span(struct commenter *n, const struct cluster *c, const stru
             span->interrupted |= node_bit(fact->node);
 }
 
+/* What happens while a statement waits for its time follows from the one before it. */
+static size_t statement_of(const struct commenter *n, const struct cluster *c) {
+    const size_t position = n->player->result->statement;
+    const struct statement *s = &n->scenario->statements[position];
+    const bool waits = s->clause == CLAUSE_AT && c->clock_us < player_us(n->player, s->clause_us);
+    return waits && n->has_action ? n->statement : position;
+}
+
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct commenter *n = (struct commenter *)self;
-    if (!n->has_action || n->player->result->statement != n->statement) {
+    if (!n->has_action || statement_of(n, c) != n->statement) {
         write_notes(n);
-        n->statement = n->player->result->statement;
+        n->statement = statement_of(n, c);
         if (n->spans != NULL) n->spans[n->statement].before = n->steps;
     }
     n->has_action = true;

@@ -72,8 +72,9 @@ enum form_kind {
          "fire the next timer, even if it does nothing")                                           \
     FORM(SHUFFLE, DOES(SHUFFLE), "shuffle NODE COUNT", "shuffle n1 42",                            \
          "run the tasks of the node's next event in the order that this seed selects")             \
-    FORM(STALL, DOES(STALL), "stall NODE TIME [nth NTH]", "stall n1 5ms nth 3",                    \
-         "in the node's next event, put a task to sleep before the first lock, or the nth")        \
+    FORM(STALL, DOES(STALL), "stall NODE TIME [nth NTH] [in QUOTED]", "stall n1 5ms nth 3",        \
+         "in the node's next event, put a task to sleep before the first lock, or the nth; with "  \
+         "`in`, the next goroutine that locks in this function")                                   \
     FORM(DELIVER, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] [nth NTH]",                        \
          "deliver n1 -> n2 append", "deliver the oldest packet on the link, or the nth")           \
     FORM(DELIVER_LINK, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] all", "deliver n1 -> n2 all", \

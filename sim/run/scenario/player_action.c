@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/node_set.h"
+#include "base/common/stall_place.h"
 #include "condition.h"
 #include "packet_origin.h"
 #include "variation.h"
@@ -102,6 +103,9 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
     case OPERAND_STALL:
         a->u.stall_us = player_us(p, s->time_us);
+        a->u.place = s->name != 0 ? scenario_text(p->scenario, s->name) : NULL;
+        if (a->u.place != NULL && strlen(a->u.place) >= STALL_PLACE_SIZE)
+            return "the place is too long";
         a->nth = s->nth == 0 ? 1 : s->nth;
         return NULL;
     case OPERAND_WALL:

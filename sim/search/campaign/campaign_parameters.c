@@ -12,8 +12,9 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.log_max = impl->log_max;
     c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
-    c->request.may_lack_clients =
-        node_traits(impl)->has_own_timers && node_level(impl) >= LEVEL_ROLE;
+    c->request.may_lack_clients = node_traits(impl)->has_own_timers &&
+                                  node_level(impl) >= LEVEL_ROLE &&
+                                  !node_requires(impl, HOST_SETUP_PHASE);
     const uint32_t declared = node_declarations(impl)->capabilities;
     c->request.has_slow_installs =
         node_traits(impl)->has_own_snapshots && (declared & HOST_SNAPSHOTS) != 0;

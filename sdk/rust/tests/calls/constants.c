@@ -15,6 +15,7 @@ int main(void) {
     printf(" requirements %d %d %d %d %d %d", HOST_ORDERED_LINKS, HOST_FRESH_IDS, HOST_TWO_VOTERS,
            HOST_EQUAL_OPTIONS, HOST_NO_POWER_LOSS, HOST_NO_CRASHES);
     printf(" %d %d %d", HOST_EQUAL_PRE_VOTE, HOST_ALWAYS_PRE_VOTE, HOST_NO_CREATION_CRASH);
+    printf(" %d", HOST_SETUP_PHASE);
     printf(" variations %d %d %d %d", HOST_MEMBERS_ON_APPLY, HOST_FORWARDS, HOST_RELAYS,
            HOST_TASKS);
     printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);

@@ -41,7 +41,7 @@ impl Node for Calls {
                 SlowReads, ReadIndexes, AtMostOnce;
             "requirements": OrderedLinks, FreshIds, TwoVoters, EqualOptions, NoPowerLoss, NoCrashes,
                 EqualPreVote as u32 >> 24, AlwaysPreVote as u32 >> 24,
-                (NoCreationCrash as u32).rotate_right(24);
+                (NoCreationCrash as u32).rotate_right(24), (SetupPhase as u32).rotate_right(24);
             "variations": MembersOnApply, Forwards, Relays, Tasks;
             "roles": Follower, PreCandidate, Candidate, Leader;
             "limits": NODE_MAX, BYTES_MAX;

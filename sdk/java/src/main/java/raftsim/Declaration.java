@@ -102,7 +102,9 @@ public final class Declaration {
         /** {@link Config#preVote} is always true, because the node cannot disable it. */
         ALWAYS_PRE_VOTE,
         /** No crash interrupts the file calls of a start on an empty disk. */
-        NO_CREATION_CRASH
+        NO_CREATION_CRASH,
+        /** Faults wait until a command is acknowledged, and every voter has applied one. */
+        SETUP_PHASE
     }
 
     /** A design that the checks must allow for. */
