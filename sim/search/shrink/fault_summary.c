@@ -43,7 +43,8 @@ static enum fault_kind kind_of(const struct fault_summary *summary, const struct
     if (a->type == ACTION_DELIVER && fact_count == 0 && c->processes[a->node].is_alive &&
         network_is_cut(&c->network, a->source, a->node))
         return FAULT_PARTITION;
-    if (a->type == ACTION_DELIVER && a->nth > 1 && fact_count > 0) return FAULT_REORDER;
+    if (a->type == ACTION_DELIVER && a->nth > 1 && fact_count > 0 && c->is_manual)
+        return FAULT_REORDER;
     return action_table[a->type].fault;
 }
 

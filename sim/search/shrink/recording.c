@@ -78,6 +78,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     c->observer = NULL;
     const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
     out->failure = signature_of(r->simulator, v, signal_number, &crash);
+    out->config = *config;
     out->events = c->events;
     out->has_ended_faults = recorder.liveness_from > 0;
     if (signal_number != 0) recorder_end_by_death(&recorder, c);

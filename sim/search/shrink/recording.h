@@ -10,6 +10,7 @@
 
 /* The outcome of a recorded run. */
 struct recording {
+    struct cluster_config config;
     struct scenario scenario; /* Owned by the caller. */
     struct signature failure;
     uint64_t events;

@@ -19,9 +19,11 @@
 #include "search/campaign/crash_trap.h"
 #include "short_runs.h"
 #include "shrink.h"
+#include "shrink_timed.h"
+#include "timed_scenario.h"
 #include "witness_seeds.h"
 
-enum { USUAL_VOTERS = 3 };
+enum { USUAL_VOTERS = 3, TIMED_BUDGETS = 2 };
 
 /* The run that a scenario comes from. */
 struct source {
@@ -37,6 +39,7 @@ struct session {
     struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
     struct shrinker shrinker;
     bool is_shrinking;        /* The shrinker has a scenario. */
+    bool is_timed;            /* It is in search_timed(). */
     struct signature failure; /* That of the input. */
     struct source source;     /* Of the shrinker's scenario. */
     struct scenario best;     /* Owned; it has no statements at first. */
@@ -131,7 +134,8 @@ static void report_progress(void *context) {
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    if (!state->is_searching) state->work = a->shrinker.trials.work;
+    if (!state->is_searching)
+        state->work = a->shrinker.trials.work / (a->is_timed ? TIMED_BUDGETS : 1);
     state->progress.heartbeat++;
     if (a->is_shrinking) give_up_if_stuck(a);
     if (a->is_shrinking) give_up_if_impatient(a);
@@ -265,6 +269,62 @@ static void search_other_runs(struct session *a) {
     shrink(a, &recorded);
 }
 
+/* Shrinks the requests and faults of the input in mode timed. That has twice the budget for itself,
+ * because its replays hardly become shorter. A quarter of it may go to the first variant that fails. */
+static void search_timed(struct session *a) {
+    struct shrinker *k = &a->shrinker;
+    struct trials *t = &k->trials;
+    struct recording recorded;
+    if (a->failure.signal_number != 0 || a->input->is_impatient || *t->stops) return;
+    const uint64_t work = t->work, work_max = t->work_max;
+    a->source = (struct source){0};
+    record(a, &recorded);
+    if (!timed_scenario_convert(&a->simulator, &recorded.config, &recorded.scenario)) {
+        scenario_free(&recorded.scenario);
+        return;
+    }
+    begin(a, &recorded.scenario);
+    k->failure = a->failure;
+    k->broken = 0;
+    a->is_timed = true;
+    k->voters_min = USUAL_VOTERS;
+    t->work = 0;
+    t->work_max = work_max / 2;
+    const bool fails = a->is_shrinking =
+        k->candidate != NULL && k->played != NULL && shrink_timed_reproduce(k);
+    t->work_max = TIMED_BUDGETS * work_max;
+    if (fails) shrink_timed_run(k);
+    a->is_shrinking = a->is_timed = false;
+    struct scenario s = shrink_end(k), replaced = s;
+    if (fails && cost_of(&s) < cost_of(&a->best)) {
+        replaced = a->best;
+        a->best = s;
+        a->best_source = a->source;
+        a->is_minimal = !shrink_is_over(k);
+    }
+    scenario_free(&replaced);
+    a->source = a->best_source;
+    t->work = work;
+    t->work_max = work_max;
+}
+
+/* A scenario in mode manual shows every event, so it is preferred. That of a whole server stays long,
+ * because its setup phase alone takes hundreds of statements. Takes the recording's scenario. */
+static void search_all(struct session *a, struct recording *recorded, bool has_other_runs) {
+    const struct node_impl *impl = a->input->impl;
+    const bool is_timed_first = node_has_tasks(impl) && node_requires(impl, HOST_SETUP_PHASE);
+    if (is_timed_first) search_timed(a);
+    if (a->best.statement_count > 0) {
+        scenario_free(&recorded->scenario);
+        return;
+    }
+    a->may_give_up = has_other_runs;
+    search(a, recorded);
+    if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
+    a->may_give_up = false;
+    if (!is_timed_first && node_has_tasks(impl) && !has_short_result(a)) search_timed(a);
+}
+
 /* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
  * in the same way without screening. */
 static bool finish(struct session *a) {
@@ -314,6 +374,7 @@ static void shrink_expansion(struct session *a, struct recording *expanded) {
 static bool finish_and_expand(struct session *a) {
     struct recording expanded;
     const bool expands = !a->input->is_impatient && !a->state->stops &&
+                         !shrink_is_timed(&a->best) &&
                          expansion_record(&a->shrinker.trials, &a->best, &a->failure, &expanded);
     const bool is_valid = finish(a);
     if (expands && is_valid) shrink_expansion(a, &expanded);
@@ -368,11 +429,8 @@ static void shrink_input(struct session *a, struct recording *recorded) {
                                   .events = recorded->events,
                                   .has_ended_faults = recorded->has_ended_faults,
                                   .work_max = t->work_max / 4};
-    a->may_give_up = has_other_runs;
     a->simulator.screens_stalls = true;
-    search(a, recorded);
-    if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
-    a->may_give_up = false;
+    search_all(a, recorded, has_other_runs);
     if (!finish_and_expand(a) && is_stall) {
         a->source = (struct source){0};
         a->simulator.screens_stalls = false;

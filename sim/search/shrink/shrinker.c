@@ -275,10 +275,12 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     if (k->shows_elections && c->attempt.hides_election && !k->hides_election) return false;
     name_packets(k, &c->scenario, played);
     if (fails_on_reference(k, &c->scenario)) return false;
-    /* No action after the failure matters. A node may fail as it starts, before any statement. */
+    /* No action after the failure matters. A node may fail as it starts, before any statement. In mode
+     * timed, the next candidate may fail later, and then needs them. */
+    const size_t last = shrink_is_timed(&c->scenario) ? SIZE_MAX : result->statement;
     size_t kept = 0;
     for (size_t i = 0; i < c->scenario.statement_count; i++) {
-        if (i > result->statement && grammar_table[c->statements[i].form].kind != KIND_HEAD) break;
+        if (i > last && grammar_table[c->statements[i].form].kind != KIND_HEAD) break;
         if (played[i].is_skipped) continue;
         k->played[kept] = played[i];
         k->scenario.statements[kept++] = c->statements[i];

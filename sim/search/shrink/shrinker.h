@@ -75,6 +75,10 @@ static inline bool shrink_is_long(const struct shrinker *k) {
 static inline bool shrink_has_own_timers(const struct shrinker *k) {
     return node_traits(k->simulator->cluster->impl)->has_own_timers;
 }
+/* Only the scenarios of timed_scenario.h are. */
+static inline bool shrink_is_timed(const struct scenario *s) {
+    return scenario_find(s, FORM_MANUAL) == NULL;
+}
 /* True for the head and the liveness phase, which no long span takes with it. */
 bool shrink_is_frame(const struct statement *s);
 /* True if the statement is `set NAME ...`. */

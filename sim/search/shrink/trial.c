@@ -11,9 +11,12 @@
 /* ---- work ---- */
 
 void trials_count(struct trials *t, uint64_t steps) {
-    enum { START_STEPS = 40 }; /* Starting and stopping a cluster takes about as long. */
+    /* Starting and stopping a cluster takes about as long as so many steps. */
+    enum { START_STEPS = 40, SERVER_START_STEPS = 600 };
+    const struct node_impl *impl = t->simulator->cluster->impl;
+    steps += node_requires(impl, HOST_SETUP_PHASE) ? SERVER_START_STEPS : START_STEPS;
     t->replays++;
-    t->work += (START_STEPS + steps) * node_event_cost_us(t->simulator->cluster->impl);
+    t->work += steps * node_event_cost_us(impl);
     if (t->progress != NULL) t->progress(t->context);
 }
 
