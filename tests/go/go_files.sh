@@ -77,7 +77,7 @@ for secret in 'the co' neighbour 'malformed time zone'; do lacks err "$secret"; 
 
 export REAL="$work/real/file"
 for case in listen=net.Listen socket=unix.Socket command=exec.Cmd.Run process=os.StartProcess exec=syscall.Exec symlink=os.Symlink \
-    resolve=net.LookupHost lookup=net.ResolveTCPAddr 'raw=syscall.Syscall 444'; do
+    'raw=syscall.Syscall 444'; do
     probe 1 "${case%=*}" one.scn
     prints "unsupported call: ${case#*=}; it is not simulated"
 done

@@ -1,5 +1,5 @@
 #!/bin/sh
-# go_streams.sh RAFTSIM - the connections of Host.Listen and Host.Dial give the results of TCP on Linux, and keep their bytes intact under
+# go_streams.sh RAFTSIM - the connections of Host.Dial and of package net give the results of TCP on Linux, and keep their bytes intact under
 # all faults. The node is in sdk/go/tests/streams. sdk/go/tests/goroutines/connections.txt shows their packets.
 # suite: all
 # shellcheck source=tests/lib.sh
@@ -18,6 +18,27 @@ command_exits 0 env CASES=1 "$raftsim" replay one.scn --node ./node.so
 grep '^= ' err | diff linux - >&2 || fail "the results differ from those of Linux"
 prints 'address n2:7: the host is not a node of the cluster, such as n1 or 192.0.2.1' 'address 1:7: the host is not' \
     'address n0:7: the host is not' 'address n1: missing port' 'address n1:echo: invalid port'
+
+# probe CODE NAME TEXT...
+probe() {
+    command_exits "$1" env PROBE="$2" "$raftsim" replay two.scn --node ./node.so
+    shift 2
+    prints "$@"
+}
+printf 'cluster 2\nrun 1s\nisolate n2\nrun 30s\n' >two.scn
+probe 1 nettest '--- PASS: nettest (' 'os.Exit'
+equal "$(grep -c -e '--- PASS: nettest/' err)" 11 "the tests of nettest that pass"
+probe 0 addresses '192.0.2.2:1: connect: connection refused' '192.0.2.1 reaches 192.0.2.2:2' 'reaches 192.0.2.2:80' \
+    '127.0.0.1:80: connect: connection refused' 'address family not supported' 'cannot assign requested address' \
+    '[127.0.0.1/8 192.0.2.1/24]' 'lookup n2: no such host'
+probe 0 pool 'node 2 gets a new object' 'node 2 then gets its own'
+probe 0 private 'node 1 has 11' 'node 2 has 12'
+probe 0 weak 'the target lives: true'
+probe 0 keep-alive 'read: connection timed out'
+probe 1 udp 'unsupported call: net.ListenPacket; it is not simulated'
+probe 1 name 'unsupported call: net.Dial; example.invalid is not a node'
+probe 1 address 'unsupported call: net.Dial; 192.0.2.3 is not a node'
+for shared in socket channel; do probe 1 $shared 'all nodes share the package variables'; done
 
 # Without crashes, each of the four echoes completes in both directions.
 printf 'cluster 2\nset split-writes on\nfaults loss 10%% duplicate 10%% delay 5%%\nrun 120s\n' >lossy.scn

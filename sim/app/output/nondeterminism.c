@@ -68,7 +68,8 @@ static const struct {
     [LANGUAGE_GO] =
         {"the iteration order of a map, addresses, os.Getpid, a random seed that is not "
          "config.seed, goroutines or select outside the goroutine mode",
-         "package variables, sync.Pool, sync.Once and other lazy initialisation, such as a "
+         "package variables, which all nodes and runs share; sync.Pool outside the goroutine mode; "
+         "sync.Once and other lazy initialisation, such as a "
          "logger that takes a lock on first use (exclude it from Options.Subject) or opens its "
          "file then (set Options.FilesAreLogs)"},
     [LANGUAGE_PYTHON] =

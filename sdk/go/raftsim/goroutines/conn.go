@@ -70,19 +70,16 @@ func (c *conn) await(deadline *time.Time, condition func() bool) error {
 		switch {
 		case c.isClosed:
 			return net.ErrClosed
-		case !deadline.IsZero() && time.Until(*deadline) <= 0:
+		case hasPassed(*deadline):
 			return os.ErrDeadlineExceeded
 		case condition():
 			return nil
-		case deadline.IsZero():
-			<-c.changed.next()
-		default:
-			timer := time.AfterFunc(time.Until(*deadline), c.changed.broadcast)
-			<-c.changed.next()
-			timer.Stop()
 		}
+		c.changed.wait(*deadline)
 	}
 }
+
+func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && time.Until(deadline) <= 0 }
 
 // Close still delivers what was written. Like Linux, it resets the connection instead if bytes are unread.
 func (c *conn) Close() error {
@@ -122,7 +119,7 @@ func (c *conn) setDeadlines(read, write time.Time) error {
 	return nil
 }
 
-func (c *conn) LocalAddr() net.Addr  { return tcpAddress(c.host.process.config.ID, c.port) }
+func (c *conn) LocalAddr() net.Addr  { return tcpAddress(c.host.addressFor(c.peer), c.port) }
 func (c *conn) RemoteAddr() net.Addr { return tcpAddress(c.peer, c.peerPort) }
 
 func (c *conn) wrap(operation string, err error) error {

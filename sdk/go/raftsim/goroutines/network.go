@@ -9,12 +9,17 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
+	"time"
 
 	"raftsim"
 )
 
 const (
-	subnet = "192.0.2." // RFC 5737 reserves it, so an address that leaves the simulation reaches nothing.
+	subnet   = "192.0.2." // RFC 5737 reserves it, so an address that leaves the simulation reaches nothing.
+	notANode = "not a node of the cluster, such as n1 or " + subnet + "1"
+
+	// These take the place of a node's id for 127.0.0.1 and 0.0.0.0.
+	loopbackAddress, anyAddress = 0, raftsim.NodeMax + 1
 
 	firstFreePort, freePorts = 32768, 28232 // Linux assigns these.
 )
@@ -26,6 +31,9 @@ type network struct {
 	ends        uint64 // The number of connections so far.
 	assigned    int    // The number of ports that were assigned.
 	loopback    loopback
+
+	sockets     map[int64]*socket // By their descriptors.
+	socketCount uint64            // So far.
 }
 
 // Listen accepts the connections of [Host.Dial] at an address such as ":7000". Its host may also be this
@@ -38,15 +46,19 @@ func (h *Host) Listen(address string) (net.Listener, error) {
 		err = os.NewSyscallError("bind", syscall.EADDRNOTAVAIL)
 	case port == 0:
 		port = h.assignPort()
-	case h.findListener(port) != nil:
+	case h.findListener(anyAddress, port) != nil:
 		err = os.NewSyscallError("bind", syscall.EADDRINUSE)
 	}
 	if err != nil {
 		return nil, &net.OpError{Op: "listen", Net: "tcp", Err: err}
 	}
-	l := &listener{host: h, port: port}
+	return h.addListener(anyAddress, port), nil
+}
+
+func (h *Host) addListener(address raftsim.ID, port int) *listener {
+	l := &listener{host: h, address: address, port: port}
 	h.network.listeners = append(h.network.listeners, l)
-	return l, nil
+	return l
 }
 
 // Dial connects to a listener of any node. Port 7000 of node 2 is "n2:7000" or "192.0.2.2:7000". Dial fails
@@ -102,31 +114,56 @@ func (h *Host) resolve(address string) (node raftsim.ID, port int, err error) {
 	case "", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1":
 		return h.process.config.ID, int(number), nil
 	}
+	if node, exists := h.findNode(name); exists {
+		return node, int(number), nil
+	}
+	return 0, 0, &net.AddrError{Err: "the host is " + notANode, Addr: address}
+}
+
+func (h *Host) findNode(name string) (node raftsim.ID, exists bool) {
 	for _, prefix := range [...]string{"n", subnet} {
-		node, err = strconv.ParseUint(strings.TrimPrefix(name, prefix), 10, 64)
+		node, err := strconv.ParseUint(strings.TrimPrefix(name, prefix), 10, 64)
 		if strings.HasPrefix(name, prefix) && err == nil && node >= 1 && node <= uint64(h.process.config.NodeCount) {
-			return node, int(number), nil
+			return node, true
 		}
 	}
-	return 0, 0, &net.AddrError{Err: "the host is not a node of the cluster, such as n1 or " + subnet + "1", Addr: address}
+	return 0, false
+}
+
+func (h *Host) isSelf(node raftsim.ID) bool {
+	return node == loopbackAddress || node == h.process.config.ID
+}
+
+// addressFor returns the local address of a connection with that peer.
+func (h *Host) addressFor(peer raftsim.ID) raftsim.ID {
+	if peer == loopbackAddress {
+		return loopbackAddress
+	}
+	return h.process.config.ID
 }
 
 func tcpAddress(node raftsim.ID, port int) *net.TCPAddr {
+	switch node {
+	case loopbackAddress:
+		return &net.TCPAddr{IP: net.IPv4(127, 0, 0, 1), Port: port}
+	case anyAddress:
+		return &net.TCPAddr{IP: net.IPv4zero, Port: port}
+	}
 	return &net.TCPAddr{IP: net.ParseIP(subnet + strconv.FormatUint(node, 10)), Port: port}
 }
 
 func (h *Host) assignPort() int {
 	for {
 		port := firstFreePort + h.network.assigned%freePorts
-		if h.network.assigned++; h.findListener(port) == nil {
+		if h.network.assigned++; h.findListener(anyAddress, port) == nil {
 			return port
 		}
 	}
 }
 
-func (h *Host) findListener(port int) *listener {
+func (h *Host) findListener(address raftsim.ID, port int) *listener {
 	for _, l := range h.network.listeners {
-		if l.port == port {
+		if l.port == port && (l.address == address || l.address == anyAddress || address == anyAddress) {
 			return l
 		}
 	}
@@ -154,6 +191,7 @@ func without[T comparable](list []T, element T) []T {
 
 type listener struct {
 	host     *Host
+	address  raftsim.ID
 	port     int
 	backlog  []*conn
 	isClosed bool
@@ -167,9 +205,13 @@ func (l *listener) Accept() (net.Conn, error) {
 		}
 		<-l.changed.next()
 	}
+	return l.take(), nil
+}
+
+func (l *listener) take() *conn {
 	c := l.backlog[0]
 	l.backlog = l.backlog[1:]
-	return c, nil
+	return c
 }
 
 func (l *listener) Close() error {
@@ -199,6 +241,14 @@ func (s *signal) next() <-chan struct{} {
 		s.channel = make(chan struct{})
 	}
 	return s.channel
+}
+
+// wait returns at the next change, or at the deadline unless that is zero.
+func (s *signal) wait(deadline time.Time) {
+	if !deadline.IsZero() {
+		defer time.AfterFunc(time.Until(deadline), s.broadcast).Stop()
+	}
+	<-s.next()
 }
 
 func (s *signal) broadcast() {

@@ -19,7 +19,7 @@ func (c *conn) split(s segment) segment {
 	random := mix(c.own + s.position)
 	head := 1 + mix(random)%(2<<(random%uint64(bits.Len64(size))))%(size-1)
 	c.splitAt = s.position + head
-	if seed := c.host.Schedule().Seed; seed != 0 && seed%lateRestOdds == 0 && c.peer != c.host.process.config.ID {
+	if seed := c.host.Schedule().Seed; seed != 0 && seed%lateRestOdds == 0 && !c.host.isSelf(c.peer) {
 		c.host.Logf("split-writes: only %d of these %d bytes arrive", head, size)
 		s.payload = s.payload[:head]
 	}

@@ -88,6 +88,8 @@ func (p *process) describeTask(state string, stack []uintptr, held []runtime.Fra
 			return ""
 		case frame.Function == "runtime.simPoint" && state != "runnable":
 			state = "stalled"
+		case strings.HasPrefix(frame.Function, "net."):
+			state = "network"
 		case state != "stalled" && backtrace.IsSDK(backtrace.Package(frame.Function)):
 			state = backtrace.ShortName(frame.Function)
 		}

@@ -18,14 +18,7 @@ import (
 var serve = systemCall
 
 func systemCall(call *kernel.Call) (result int64, isServed bool) {
-	var node *kernel.Process
-	if call.IsInside {
-		if p := current.process; current.kernel == nil {
-			current.kernel = kernel.NewProcess(current.Host, p.config.Seed, !p.options.FilesAreLogs)
-		}
-		node = current.kernel
-	}
-	result, err := kernel.Serve(node, call)
+	result, err := dispatch(call)
 	switch err := err.(type) {
 	case nil:
 		return result, true
@@ -39,6 +32,20 @@ func systemCall(call *kernel.Call) (result int64, isServed bool) {
 		return -int64(syscall.ENOSYS), true
 	}
 	return 0, false
+}
+
+func dispatch(call *kernel.Call) (int64, error) {
+	switch {
+	case !call.IsInside:
+		return kernel.Serve(nil, call)
+	case isSocketCall(call) && !call.IsInSharedOnce:
+		return current.serveSocketCall(call)
+	case current.kernel == nil:
+		p := current.process
+		current.kernel = kernel.NewProcess(current.Host, p.config.Seed, !p.options.FilesAreLogs)
+		current.kernel.OutputIsLog = p.options.OutputIsLog || p.options.FilesAreLogs
+	}
+	return kernel.Serve(current.kernel, call)
 }
 
 // failOnCall names the finding after the function that the node has called, such as net.Listen, because the

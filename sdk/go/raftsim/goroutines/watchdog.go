@@ -110,7 +110,15 @@ func (h *hooks) Fail(value any) {
 	for len(frames) > 1 && !h.sites.isUser(frames[0].Function) {
 		frames = frames[1:] // The culprit is the caller of log.Fatal or Unlock.
 	}
-	(*process)(h).fail(backtrace.DescribePanic(value, frames))
+	kind, text := backtrace.DescribePanic(value, frames)
+	if message, rest, _ := strings.Cut(text, "\n"); strings.HasSuffix(message, "os.Exit") && h.options.OutputIsLog {
+		if k := h.host.kernel; k != nil && len(k.LastLog) > 0 {
+			text = message + "; its last output was: " + strings.Join(strings.Fields(string(k.LastLog)), " ") + "\n" + rest
+		}
+	} else if strings.Contains(message, "synctest") {
+		text = message + "; two nodes use this object, because all nodes share the package variables (see goroutines.Private)\n" + rest
+	}
+	(*process)(h).fail(kind, text)
 }
 
 func (p *process) fail(kind, text string) {

@@ -4,4 +4,6 @@ go 1.25
 
 require raftsim v0.0.0
 
+require golang.org/x/net v0.41.0
+
 replace raftsim => ../raftsim

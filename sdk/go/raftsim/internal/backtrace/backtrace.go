@@ -20,7 +20,7 @@ func DescribePanic(value any, frames []runtime.Frame) (kind, text string) {
 	hasCulprit := false
 	for _, frame := range frames {
 		text += "\n" + Line(frame)
-		if function := ShortName(frame.Function); !hasCulprit && !isPanicHelper(function) {
+		if function := ShortName(frame.Function); !hasCulprit && !isPanicHelper(function) && !isLogger(frame.Function) {
 			// All nil dereferences have the same message, so only the function distinguishes them.
 			kind, hasCulprit = function+": "+kind, true
 		}
@@ -66,13 +66,25 @@ func Package(function string) string {
 
 // IsSDK reports whether an import path is that of a package of this module.
 func IsSDK(name string) bool {
-	return name == "raftsim" || name == "raftsim/goroutines" || strings.HasPrefix(name, "raftsim/internal/")
+	return name == "raftsim" || name == "raftsim/goroutines" || name == "raftsim/server" || strings.HasPrefix(name, "raftsim/internal/")
 }
 
 // ShortName turns "example.com/raft/v3.(*log).append" into "log.append".
 func ShortName(function string) string {
 	_, function, _ = strings.Cut(path.Base(function), ".")
 	return strings.NewReplacer("(*", "", ")", "", "[...]", "").Replace(function)
+}
+
+// isLogger recognises the functions of the logging libraries that can panic or exit.
+func isLogger(function string) bool {
+	for _, root := range [...]string{
+		"go.uber.org/zap", "github.com/sirupsen/logrus", "github.com/rs/zerolog", "github.com/golang/glog", "k8s.io/klog",
+	} {
+		if strings.HasPrefix(Package(function)+"/", root+"/") {
+			return true
+		}
+	}
+	return false
 }
 
 // isPanicHelper recognises a function that panics for its caller, such as Panicf or must.

@@ -35,27 +35,31 @@ type name struct {
 	text      string
 }
 
-func (c *Call) int(i int) int     { return int(int32(c.values[i])) }
-func (c *Call) int64(i int) int64 { return int64(c.values[i]) }
+// Int returns an argument of 32 bits.
+func (c *Call) Int(i int) int { return int(int32(c.values[i])) }
 
-func (c *Call) pointer(i int) unsafe.Pointer {
+// Int64 returns an argument of 64 bits.
+func (c *Call) Int64(i int) int64 { return int64(c.values[i]) }
+
+// Pointer returns an argument that is an address.
+func (c *Call) Pointer(i int) unsafe.Pointer {
 	if c.onStack[i] != nil {
 		return c.onStack[i]
 	}
 	return unsafe.Add(nil, c.values[i])
 }
 
-// bytes returns the buffer whose size is the next argument.
-func (c *Call) bytes(i int) []byte {
+// Bytes returns the buffer whose size is the next argument.
+func (c *Call) Bytes(i int) []byte {
 	if c.values[i] == 0 {
 		return nil
 	}
-	return unsafe.Slice((*byte)(c.pointer(i)), c.values[i+1])
+	return unsafe.Slice((*byte)(c.Pointer(i)), c.values[i+1])
 }
 
 // name returns a path that is relative to the working directory.
 func (c *Call) name(i int) name {
-	start, length := c.pointer(i), 0
+	start, length := c.Pointer(i), 0
 	for start != nil && *(*byte)(unsafe.Add(start, length)) != 0 {
 		length++
 	}
@@ -63,4 +67,4 @@ func (c *Call) name(i int) name {
 }
 
 // at returns the path that follows the descriptor of its directory.
-func (c *Call) at(i int) name { return name{c.int(i), c.name(i + 1).text} }
+func (c *Call) at(i int) name { return name{c.Int(i), c.name(i + 1).text} }

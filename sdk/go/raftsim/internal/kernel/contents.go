@@ -12,7 +12,7 @@ func (p caller) transfer(c *Call) (int64, error) {
 	isWrite := n == syscall.SYS_WRITE || n == syscall.SYS_PWRITE64 || n == syscall.SYS_WRITEV || n == syscall.SYS_PWRITEV
 	isVector := n == syscall.SYS_READV || n == syscall.SYS_PREADV || n == syscall.SYS_WRITEV || n == syscall.SYS_PWRITEV
 	hasOffset := n == syscall.SYS_PREAD64 || n == syscall.SYS_PREADV || n == syscall.SYS_PWRITE64 || n == syscall.SYS_PWRITEV
-	d, err := p.description(c.int(0))
+	d, err := p.description(c.Int(0))
 	switch {
 	case err != nil || isWrite && !d.isWritable() || !isWrite && !d.isReadable():
 		return 0, syscall.EBADF
@@ -20,31 +20,32 @@ func (p caller) transfer(c *Call) (int64, error) {
 		return 0, syscall.ESPIPE
 	case d.kind == output:
 		return 0, forward{}
-	case hasOffset && c.int64(3) < 0:
+	case hasOffset && c.Int64(3) < 0:
 		return 0, syscall.EINVAL
 	}
 	offset := &d.offset
 	if hasOffset {
-		given := c.int64(3)
+		given := c.Int64(3)
 		offset = &given
 	}
 	switch {
 	case isWrite && isVector:
-		return p.write(d, gather(c.vector()), offset)
+		return p.write(d, c.Gather(), offset)
 	case isWrite:
-		return p.write(d, c.bytes(1), offset)
+		return p.write(d, c.Bytes(1), offset)
 	case isVector:
 		return p.scatter(d, c.vector(), offset)
 	}
-	return p.read(d, c.bytes(1), offset)
+	return p.read(d, c.Bytes(1), offset)
 }
 
 func (c *Call) vector() []syscall.Iovec {
-	return unsafe.Slice((*syscall.Iovec)(c.pointer(1)), c.int(2))
+	return unsafe.Slice((*syscall.Iovec)(c.Pointer(1)), c.Int(2))
 }
 
-func gather(vector []syscall.Iovec) (data []byte) {
-	for _, part := range vector {
+// Gather returns the bytes of a writev.
+func (c *Call) Gather() (data []byte) {
+	for _, part := range c.vector() {
 		data = append(data, unsafe.Slice(part.Base, part.Len)...)
 	}
 	return data

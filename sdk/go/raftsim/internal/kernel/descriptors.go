@@ -78,7 +78,7 @@ func (p caller) description(descriptor int) (*description, error) {
 	case isOwn:
 	case descriptor == 0:
 		return &stateless[null], nil
-	case (descriptor == 1 || descriptor == 2) && p.host != nil && !p.usesDisk:
+	case (descriptor == 1 || descriptor == 2) && p.OutputIsLog:
 		return &stateless[log], nil
 	case descriptor == 1 || descriptor == 2:
 		return &stateless[output], nil
@@ -243,13 +243,13 @@ func (p caller) releaseInode(n *inode) {
 
 // control is fcntl.
 func (p caller) control(c *Call) (int64, error) {
-	d, err := p.description(c.int(0))
+	d, err := p.description(c.Int(0))
 	if err != nil {
 		return 0, err
 	}
-	switch command := c.int(1); command {
+	switch command := c.Int(1); command {
 	case syscall.F_DUPFD, syscall.F_DUPFD_CLOEXEC:
-		return p.duplicate(c.int(0))
+		return p.duplicate(c.Int(0))
 	case syscall.F_GETFD:
 		return syscall.FD_CLOEXEC, nil
 	case syscall.F_SETFD:
@@ -259,11 +259,11 @@ func (p caller) control(c *Call) (int64, error) {
 	case syscall.F_SETFL:
 		const changeable = syscall.O_APPEND | syscall.O_NONBLOCK | syscall.O_DIRECT
 		if d.kind.hasState() {
-			d.flags = d.flags&^changeable | c.int(2)&changeable
+			d.flags = d.flags&^changeable | c.Int(2)&changeable
 		}
 		return 0, nil
 	case syscall.F_GETLK, syscall.F_SETLK, syscall.F_SETLKW, getOwnLock, setOwnLock, awaitOwnLock:
-		return 0, p.lockRange(d, command, (*syscall.Flock_t)(c.pointer(2)))
+		return 0, p.lockRange(d, command, (*syscall.Flock_t)(c.Pointer(2)))
 	}
 	return 0, syscall.EINVAL
 }

@@ -58,7 +58,11 @@ func fillWithZeros(data []byte) {
 }
 
 func (p caller) writeLog(data []byte) {
+	const keptMax = 300
 	if p.host != nil {
+		if p.LastLog = append(p.LastLog[:0], data...); len(data) > keptMax {
+			p.LastLog = p.LastLog[:keptMax]
+		}
 		p.host.Logf("%s", strings.TrimSuffix(string(data), "\n"))
 	}
 }

@@ -22,6 +22,11 @@ type Process struct {
 	seed     uint64
 	usesDisk bool
 
+	// OutputIsLog sends standard output and error to traces.
+	OutputIsLog bool
+	// LastLog is the beginning of the last write to a log.
+	LastLog []byte
+
 	descriptors map[int]*description // A descriptor that was closed stays, with nil.
 	openCount   uint64
 	inodes      map[uint64]*inode // The files that are open or mapped, by their ids.
@@ -33,8 +38,7 @@ type Process struct {
 	isWritingBack bool
 }
 
-// NewProcess returns a process without open files. Unless it uses its disk, all its files are logs,
-// and so are its standard output and error.
+// NewProcess returns a process without open files. Unless it uses its disk, all its files are logs.
 func NewProcess(host *raftsim.Host, seed uint64, usesDisk bool) *Process {
 	return &Process{
 		host: host, seed: seed, usesDisk: usesDisk, directory: description{kind: directory, path: root},
@@ -87,37 +91,37 @@ func Serve(p *Process, call *Call) (int64, error) {
 func (p caller) serve(c *Call) (int64, error) {
 	switch c.Number {
 	case syscall.SYS_OPENAT:
-		return p.open(c.at(0), c.int(2))
+		return p.open(c.at(0), c.Int(2))
 	case syscall.SYS_CLOSE:
-		return 0, p.close(c.int(0))
+		return 0, p.close(c.Int(0))
 	case syscall.SYS_DUP:
-		return p.duplicate(c.int(0))
+		return p.duplicate(c.Int(0))
 	case syscall.SYS_DUP3:
-		return p.duplicateTo(c.int(0), c.int(1))
+		return p.duplicateTo(c.Int(0), c.Int(1))
 	case syscall.SYS_FCNTL:
 		return p.control(c)
 	case syscall.SYS_FLOCK:
-		return 0, p.lockFile(c.int(0), c.int(1))
+		return 0, p.lockFile(c.Int(0), c.Int(1))
 
 	case syscall.SYS_READ, syscall.SYS_PREAD64, syscall.SYS_READV, syscall.SYS_PREADV,
 		syscall.SYS_WRITE, syscall.SYS_PWRITE64, syscall.SYS_WRITEV, syscall.SYS_PWRITEV:
 		return p.transfer(c)
 	case syscall.SYS_LSEEK:
-		return p.seek(c.int(0), c.int64(1), c.int(2))
+		return p.seek(c.Int(0), c.Int64(1), c.Int(2))
 	case syscall.SYS_FSYNC, syscall.SYS_FDATASYNC:
-		return 0, p.sync(c.int(0))
+		return 0, p.sync(c.Int(0))
 	case syscall.SYS_FTRUNCATE:
-		return 0, p.truncate(c.int(0), c.int64(1))
+		return 0, p.truncate(c.Int(0), c.Int64(1))
 	case syscall.SYS_TRUNCATE:
-		return 0, p.truncateName(c.name(0), c.int64(1))
+		return 0, p.truncateName(c.name(0), c.Int64(1))
 	case syscall.SYS_FALLOCATE:
-		return 0, p.allocate(c.int(0), c.int(1), c.int64(2), c.int64(3))
+		return 0, p.allocate(c.Int(0), c.Int(1), c.Int64(2), c.Int64(3))
 	case syscall.SYS_FADVISE64, syscall.SYS_READAHEAD, syscall.SYS_SYNC_FILE_RANGE, syscall.SYS_FCHMOD, syscall.SYS_FCHOWN:
-		_, err := p.description(c.int(0))
+		_, err := p.description(c.Int(0))
 		return 0, err
 
 	case syscall.SYS_MMAP:
-		return p.mmap(c.int64(1), c.int(2), c.int(3), c.int(4), c.int64(5))
+		return p.mmap(c.Int64(1), c.Int(2), c.Int(3), c.Int(4), c.Int64(5))
 	case syscall.SYS_MUNMAP, syscall.SYS_MREMAP, syscall.SYS_MSYNC, syscall.SYS_MADVISE, syscall.SYS_MPROTECT,
 		syscall.SYS_MLOCK, syscall.SYS_MUNLOCK:
 		return p.changeMapping(c)
@@ -125,36 +129,36 @@ func (p caller) serve(c *Call) (int64, error) {
 	case syscall.SYS_MKDIRAT:
 		return 0, p.mkdir(c.at(0))
 	case syscall.SYS_UNLINKAT:
-		return 0, p.remove(c.at(0), c.int(2)&atRemoveDirectory != 0)
+		return 0, p.remove(c.at(0), c.Int(2)&atRemoveDirectory != 0)
 	case syscall.SYS_RENAMEAT:
 		return 0, p.rename(c.at(0), c.at(2), 0)
 	case sysRenameat2:
-		return 0, p.rename(c.at(0), c.at(2), c.int(4))
+		return 0, p.rename(c.at(0), c.at(2), c.Int(4))
 	case syscall.SYS_LINKAT:
 		return 0, p.link(c.at(0), c.at(2))
 	case syscall.SYS_SYMLINKAT:
 		return 0, p.symlink()
 	case syscall.SYS_READLINKAT:
-		return p.readLink(c.at(0), c.bytes(2))
+		return p.readLink(c.at(0), c.Bytes(2))
 	case syscall.SYS_GETDENTS64:
-		return p.list(c.int(0), c.bytes(1))
+		return p.list(c.Int(0), c.Bytes(1))
 	case syscall.SYS_GETCWD:
-		return p.getcwd(c.bytes(0))
+		return p.getcwd(c.Bytes(0))
 	case syscall.SYS_CHDIR:
 		return 0, p.chdir(c.name(0))
 	case syscall.SYS_FCHDIR:
-		return 0, p.chdir(name{c.int(0), "."})
+		return 0, p.chdir(name{c.Int(0), "."})
 
 	case syscall.SYS_FSTAT:
-		return 0, p.stat(name{c.int(0), ""}, atEmptyPath, (*syscall.Stat_t)(c.pointer(1)))
+		return 0, p.stat(name{c.Int(0), ""}, atEmptyPath, (*syscall.Stat_t)(c.Pointer(1)))
 	case sysFstatat:
-		return 0, p.stat(c.at(0), c.int(3), (*syscall.Stat_t)(c.pointer(2)))
+		return 0, p.stat(c.at(0), c.Int(3), (*syscall.Stat_t)(c.Pointer(2)))
 	case syscall.SYS_FSTATFS:
-		return 0, p.statfs(name{c.int(0), ""}, atEmptyPath, (*syscall.Statfs_t)(c.pointer(1)))
+		return 0, p.statfs(name{c.Int(0), ""}, atEmptyPath, (*syscall.Statfs_t)(c.Pointer(1)))
 	case syscall.SYS_STATFS:
-		return 0, p.statfs(c.name(0), 0, (*syscall.Statfs_t)(c.pointer(1)))
+		return 0, p.statfs(c.name(0), 0, (*syscall.Statfs_t)(c.Pointer(1)))
 	case syscall.SYS_FACCESSAT, sysFaccessat2:
-		return 0, p.access(c.at(0), c.int(2))
+		return 0, p.access(c.at(0), c.Int(2))
 	case syscall.SYS_FCHMODAT, sysFchmodat2, syscall.SYS_FCHOWNAT, syscall.SYS_UTIMENSAT:
 		return 0, p.setAttributes(c.at(0))
 	}
@@ -165,22 +169,22 @@ func (p caller) serve(c *Call) (int64, error) {
 func (p caller) serveOther(c *Call) (int64, error) {
 	switch c.Number {
 	case sysGetrandom:
-		return readRandom(c.bytes(0)), nil
+		return readRandom(c.Bytes(0)), nil
 	case syscall.SYS_CLOCK_GETTIME:
-		return 0, getTime(c.int(0), (*syscall.Timespec)(c.pointer(1)))
+		return 0, getTime(c.Int(0), (*syscall.Timespec)(c.Pointer(1)))
 	case syscall.SYS_CLOCK_GETRES:
-		return 0, getResolution(c.int(0), (*syscall.Timespec)(c.pointer(1)))
+		return 0, getResolution(c.Int(0), (*syscall.Timespec)(c.Pointer(1)))
 	case syscall.SYS_GETTIMEOFDAY:
-		getTimeOfDay((*syscall.Timeval)(c.pointer(0)))
+		getTimeOfDay((*syscall.Timeval)(c.Pointer(0)))
 		return 0, nil
 	case syscall.SYS_NANOSLEEP:
-		return 0, sleep(clockMonotonic, 0, (*syscall.Timespec)(c.pointer(0)))
+		return 0, sleep(clockMonotonic, 0, (*syscall.Timespec)(c.Pointer(0)))
 	case syscall.SYS_CLOCK_NANOSLEEP:
-		return 0, sleep(c.int(0), c.int(1), (*syscall.Timespec)(c.pointer(2)))
+		return 0, sleep(c.Int(0), c.Int(1), (*syscall.Timespec)(c.Pointer(2)))
 	case syscall.SYS_KILL:
 		// Lock files use the signal 0 to ask whether their owner is alive.
-		if c.int(1) == 0 {
-			return 0, findProcess(c.int(0))
+		if c.Int(1) == 0 {
+			return 0, findProcess(c.Int(0))
 		}
 
 	// Programs expect systems that lack these, and then take another way.

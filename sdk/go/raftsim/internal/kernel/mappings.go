@@ -78,29 +78,29 @@ func (p caller) changeMapping(c *Call) (int64, error) {
 		}
 		return 0, forward{}
 	}
-	m, size := p.mappings[index], wholePages(c.int64(1))
+	m, size := p.mappings[index], wholePages(c.Int64(1))
 	if size > m.end-start {
 		size = m.end - start
 	}
 	var err error
 	switch {
-	case wholePages(int64(start)) != start || c.Number == syscall.SYS_MSYNC && !areSyncFlags(c.int(2)):
+	case wholePages(int64(start)) != start || c.Number == syscall.SYS_MSYNC && !areSyncFlags(c.Int(2)):
 		err = syscall.EINVAL
-	case c.Number == syscall.SYS_MSYNC && c.int(2)&syscall.MS_SYNC != 0 && m.isShared && !p.isObserving:
+	case c.Number == syscall.SYS_MSYNC && c.Int(2)&syscall.MS_SYNC != 0 && m.isShared && !p.isObserving:
 		err = m.inode.syncRange(m.offsetOf(start), m.offsetOf(start+size))
-	case c.Number == syscall.SYS_MPROTECT && c.int(2)&syscall.PROT_WRITE != 0 && !m.mayWrite:
+	case c.Number == syscall.SYS_MPROTECT && c.Int(2)&syscall.PROT_WRITE != 0 && !m.mayWrite:
 		err = syscall.EACCES
 	case c.Number == syscall.SYS_MPROTECT:
-		m.noteProtection(c.int(2))
-		_, err = realCall(c.Number, start, size, uintptr(c.int(2)&readAndWrite), 0, 0, 0)
-	case c.Number == syscall.SYS_MADVISE && c.int(2) == syscall.MADV_DONTNEED && !m.isShared:
+		m.noteProtection(c.Int(2))
+		_, err = realCall(c.Number, start, size, uintptr(c.Int(2)&readAndWrite), 0, 0, 0)
+	case c.Number == syscall.SYS_MADVISE && c.Int(2) == syscall.MADV_DONTNEED && !m.isShared:
 		_, err = realCall(c.Number, start, size, syscall.MADV_DONTNEED, 0, 0, 0)
 	case c.Number == syscall.SYS_MUNMAP:
 		if _, err = realCall(c.Number, start, size, 0, 0, 0, 0); err == nil {
 			p.removeRange(index, start, start+size)
 		}
 	case c.Number == syscall.SYS_MREMAP:
-		return p.remap(index, start, size, wholePages(c.int64(2)), c.int(3))
+		return p.remap(index, start, size, wholePages(c.Int64(2)), c.Int(3))
 	}
 	return 0, err
 }

@@ -177,6 +177,7 @@ func (s *Sim) Kill() {
 		mp.curg, mp.lockedg = caller, locked
 	})
 	s.releaseLocks()
+	s.hooks = nil
 }
 
 // ---- the scheduler ----
@@ -312,10 +313,11 @@ func simTick() {
 	}
 }
 
-// simPoint precedes a lock or a channel operation.
+// simPoint precedes a lock or a channel operation. Code that runs once for all nodes has no preemption points,
+// because they would count only in the first run.
 func simPoint(pc uintptr) {
 	simTick()
-	if s := simCurrent(); s != nil && s.wantsPoints && !s.isObserving {
+	if s := simCurrent(); s != nil && s.wantsPoints && !s.isObserving && getg().sim.sharedOnces == 0 {
 		s.hooks.Point(pc)
 	}
 }

@@ -94,9 +94,7 @@ func SimUseKernel() (end func()) {
 
 // SimBeginOnce reports whether a sync.Once is part of a package variable. If so, SimEndOnce must follow.
 func SimBeginOnce(address uintptr) bool {
-	d := &firstmoduledata
-	if d.noptrbss <= address && address < d.enoptrbss || d.bss <= address && address < d.ebss ||
-		d.noptrdata <= address && address < d.enoptrdata || d.data <= address && address < d.edata {
+	if SimIsStatic(address) {
 		getg().sim.sharedOnces++
 		return true
 	}

@@ -1,0 +1,94 @@
+package main
+
+import (
+	"fmt"
+	"net"
+	"runtime"
+	"sync"
+	"time"
+	"weak"
+
+	"raftsim"
+	"raftsim/goroutines"
+	"streams/cases"
+)
+
+var (
+	pool         = sync.Pool{New: func() any { return "a new object" }}
+	sharedSocket net.Listener
+	sharedQueue  chan int
+)
+
+var private int
+
+func init() { goroutines.Private(&private, func() int { return 10 }) }
+
+// socketProbes run at the start of each of two nodes, in a goroutine.
+var socketProbes = map[string]func(id raftsim.ID){
+	"nettest": func(id raftsim.ID) {
+		if id == 1 {
+			cases.RunNettest()
+		}
+	},
+	"addresses": addresses,
+	"pool": func(id raftsim.ID) {
+		fmt.Println("node", id, "gets", pool.Get())
+		pool.Put("its own")
+		fmt.Println("node", id, "then gets", pool.Get())
+		pool.Put("that of another node")
+	},
+	"private": func(id raftsim.ID) {
+		private += int(id)
+		time.Sleep(time.Millisecond)
+		fmt.Println("node", id, "has", private)
+	},
+	"weak": func(raftsim.ID) {
+		pointer := weak.Make(new([64]byte))
+		for range 20 { // So much garbage causes collections.
+			runtime.KeepAlive(make([]byte, 16<<20))
+			time.Sleep(time.Millisecond)
+		}
+		fmt.Println("the target lives:", pointer.Value() != nil)
+	},
+	"keep-alive": func(id raftsim.ID) {
+		if raftsim.Get(net.Listen("tcp", ":1")); id == 1 {
+			fmt.Println(raftsim.Get(net.Dial("tcp", "n2:1")).Read(make([]byte, 1)))
+		}
+	},
+	"udp":     func(raftsim.ID) { net.ListenPacket("udp", ":53") },
+	"name":    func(raftsim.ID) { net.Dial("tcp", "example.invalid:80") },
+	"address": func(raftsim.ID) { net.Dial("tcp", "192.0.2.3:80") },
+	"socket": func(id raftsim.ID) {
+		if id == 1 {
+			sharedSocket = raftsim.Get(net.Listen("tcp", ":1"))
+		} else {
+			sharedSocket.Accept()
+		}
+	},
+	"channel": func(id raftsim.ID) {
+		if id == 1 {
+			sharedQueue = make(chan int, 2)
+		}
+		sharedQueue <- 1
+	},
+}
+
+func addresses(id raftsim.ID) {
+	if id == 2 {
+		for _, address := range []string{"localhost:1", "localhost:2", "n2:2", ":http"} {
+			raftsim.Get(net.Listen("tcp", address))
+		}
+		return
+	}
+	time.Sleep(time.Millisecond)
+	for _, address := range []string{"n2:1", "n2:2", "192.0.2.2:80", "localhost:80", "[::1]:80"} {
+		if c, err := net.Dial("tcp", address); err != nil {
+			fmt.Println(err)
+		} else {
+			fmt.Println(c.LocalAddr().(*net.TCPAddr).IP, "reaches", c.RemoteAddr())
+		}
+	}
+	fmt.Println(net.Listen("tcp", "n2:3"))
+	fmt.Println(net.InterfaceAddrs())
+	fmt.Println(net.LookupTXT("n2"))
+}
