@@ -8,7 +8,8 @@ is_empty out
 
 generate
 cp -R "$sdk/tests/probe" .
-cp -R "$sdk/example" "$sdk/tests/goroutines" "$sdk/tests/files" "$sdk/tests/streams" "$work"
+cp -R "$sdk/example" "$sdk/tests/goroutines" "$sdk/tests/files" "$sdk/tests/streams" "$sdk/tests/server" "$work"
+cp "$sdk/example/raft.go" "$work/server"
 cp -R raftsim "$work"
 succeeds go vet ./... raftsim/...
 
@@ -17,7 +18,7 @@ case $(go env GOVERSION) in
 go1.2[56].*)
     succeeds env GOBIN="$work" go install honnef.co/go/tools/cmd/staticcheck@v0.7.0
     succeeds "$work/staticcheck" -checks all ./... raftsim/...
-    for module in example goroutines files streams; do
+    for module in example goroutines files streams server; do
         cd "$work/$module" || exit 1
         succeeds go vet ./...
         succeeds "$work/staticcheck" -checks all ./...
