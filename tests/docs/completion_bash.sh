@@ -34,5 +34,5 @@ completes 'c cpp' new-node c
 completes --threads new-node --t
 completes vote-once/vote-forgotten explain vote-once/vote-f
 completes build adapters ''
-completes etcd-raft adapters build e
+completes etcd-raft adapters build etcd-r
 finish

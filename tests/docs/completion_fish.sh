@@ -18,5 +18,5 @@ completes --profile 'run --pro'
 completes crashy 'run --profile cr'
 completes mermaid 'report --format m'
 completes 'c cpp' 'new-node c'
-completes etcd-raft 'adapters build et'
+completes etcd-raft 'adapters build etcd-r'
 finish

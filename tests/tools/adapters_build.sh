@@ -66,7 +66,7 @@ ln -s missing.py real/pysyncobj/journal.py
 ! "$share/adapters/pysyncobj/build.sh" incomplete --path real 2>err || fail "the build ignores a missing file"
 has err journal.py
 
-rejects "unknown adapter 'none': expected dragonboat, etcd-raft, exotic, " adapters build none
+rejects "unknown adapter 'none': expected dragonboat, etcd-raft, etcd-server, exotic, " adapters build none
 rejects "unknown adapter '../adapters/library'" adapters build ../adapters/library
 rejects "exotic needs no-such-compiler, /no/such/header.h (Debian: apt install exotic-cc libexotic-dev)" adapters build exotic
 rejects "invalid version ''" adapters build library@
