@@ -156,7 +156,8 @@ static void note_fact(struct commenter *n, const struct cluster *c, const struct
     /* Below level 2, an apply is the only sign of a commit. */
     if (fact->type == FACT_APPLY && c->level < LEVEL_LOG)
         note_progress(n, NOTE_APPLY, fact->node, cluster_own_index(c, fact->u.applied.index));
-    if (performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
+    /* A whole server has many unsynced files, of which the finding names those that matter. */
+    if (c->is_manual && performed_text_loss(c, fact, &loss)) note_text(n, "%s", words);
 }
 
 /* Several stalls with places may wait at once. Returns 1 + the position of the statement; 0: there is none. */
