@@ -31,7 +31,7 @@ printf '%s\n' 'set nodes 4' 'set spares 1' 'set client 5000' 'set clients 2' 'se
 exits 0 replay clients.scn
 edit clients.scn idle.scn '/^set client /d'
 exits 1 replay idle.scn
-expect 0 "pre-vote" replay clients.scn --node naive
+expect 3 "pre-vote" replay clients.scn --node naive
 prints "skip"
 
 exits 0 list config

@@ -16,8 +16,7 @@ def test_the_first_scenario_is_among_them():
 def test_a_scenario_runs_on_a_hosted_node(sim, name, node):
     (sim.work / name).write_text(SCENARIOS[name])
     machine = "".join(re.findall(r"(?m)^node raft(\+.*)", SCENARIOS[name]))
-    is_wrong = name.startswith("wrong-")
-    expected = "1 failed" if is_wrong else "1 passed"
+    status, expected = (1, "1 failed") if name.startswith("wrong-") else (0, "1 passed")
     if node == "./template.so" and "set check-quorum on" in SCENARIOS[name]:
-        expected = "needs check-quorum"  # The template lacks that feature.
-    assert expected in sim.run(f"replay {name} --node {node}{machine}", int(is_wrong)).text
+        status, expected = 3, "needs check-quorum"  # The template lacks that feature.
+    assert expected in sim.run(f"replay {name} --node {node}{machine}", status).text

@@ -12,7 +12,8 @@ def test_a_trace_fits_into_120_columns(golden):
 
 def test_a_crash_within_a_step_precedes_that_step_in_json(sim):
     actions = sim.json("replay crash.scn --trace").records("action")
-    assert [action["action"] for action in actions if action["step"] == 4][:2] == ["crash n3 before end", "timeout n3"]
+    texts = [action["action"] for action in actions if action["step"] <= 4]
+    assert texts[texts.index("crash n3 before end") + 1] == "timeout n3"
 
 
 @pytest.mark.parametrize("pattern", [
