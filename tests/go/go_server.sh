@@ -39,6 +39,8 @@ command_exits 0 go test -vet=off raftsim/internal/backtrace
 command_exits 0 env DRIVER=operator "$raftsim" replay replacement.scn "$@" --trace
 prints 'Transfer fails: not to n3' 'n1 has left the cluster' 'joins with 0 files'
 equal "$(grep -c 'joins with' out)" 1 "the replacements"
+echo 'expect down n1' >unmet.scn
+command_exits 1 env DRIVER=operator "$raftsim" replay unmet.scn "$@"
 
 # The scenario hides its race among further requests and faults.
 exits 0 replay race.scn "$@"
