@@ -37,7 +37,7 @@ cp "$root/sdk/go/tests/backtrace_test.go" ../raftsim/internal/backtrace
 command_exits 0 go test -vet=off raftsim/internal/backtrace
 
 command_exits 0 env DRIVER=operator "$raftsim" replay replacement.scn "$@" --trace
-prints 'Transfer fails: not to n3' 'n1 has left the cluster' 'joins with 0 files'
+prints 'transfers to n3' 'n1 has left the cluster' 'joins with 0 files'
 equal "$(grep -c 'joins with' out)" 1 "the replacements"
 echo 'expect down n1' >unmet.scn
 command_exits 1 env DRIVER=operator "$raftsim" replay unmet.scn "$@"

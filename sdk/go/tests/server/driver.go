@@ -28,7 +28,10 @@ func init() {
 		driver.Write = nil
 	case "operator": // The server has neither feature, so this is safe only without faults.
 		driver.Leave = func(context.Context, *server.Node) error { return nil }
-		driver.Transfer = func(_ context.Context, _ *Server, target string) error { return errors.New("not to " + target) }
+		driver.Transfer = func(_ context.Context, _ *Server, target string) error {
+			fmt.Println("transfers to", target)
+			return nil
+		}
 	}
 	server.Register(driver)
 }
