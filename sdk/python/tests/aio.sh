@@ -35,7 +35,7 @@ awaits 'lost job' 1 'IndexError-in-fail' 'run 10ms'
 awaits 'lost stored' 1 'LookupError-in-explode: boom' 'run 10s'
 awaits retrieved 0 'done' 'run 10s'
 prints 'has ended with TimeoutError: n2 has not answered the call hang'
-awaits spin 1 'livelock: the event loop is still busy' 'run 10ms'
+awaits spin 1 '(livelock): the event loop is still busy' 'run 10ms'
 prints 'spin ('
 echo intact >victim
 for way in socket thread subprocess time.sleep open os.remove os.link thread-wait add_reader; do
