@@ -147,12 +147,13 @@ static void note_action(struct fault_history *h, const struct cluster *c,
         append(h, c, kind, kind == PAST_NETWORK ? 0 : a->node, line)->action = a->type;
 }
 
-/* The random latencies of the liveness phase are no faults. */
+/* The random latencies of the liveness phase, and those of a scenario in mode timed, are no faults. */
 static void note_late_packet(struct fault_history *h, const struct cluster *c,
                              const struct performed *p) {
     if (p->action->type != ACTION_DELIVER || p->fact_count == 0 || c->is_liveness_phase) return;
     const struct packet *packet = p->packet;
     const bool is_overtaken =
+        (c->is_manual || !c->is_scripted) &&
         packet->sent_step < c->stamps.newest_step[packet->target][packet->source];
     const bool is_old_reply = packet->answered_term != 0 &&
                               packet->answered_term < c->record.before->term &&

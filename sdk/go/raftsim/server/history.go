@@ -67,7 +67,10 @@ func (h *history) failOnChange(old, now Record) {
 	}
 }
 
+// kindPrefix tells raftsim that this package has stopped the node, which has not panicked.
+const kindPrefix = "server: "
+
 // fail reports a contradiction between the reads of one incarnation, which no call of the host can express.
 func (h *history) fail(kind, format string, args ...any) {
-	h.host.Panic(kind, kind+": "+fmt.Sprintf(format, args...))
+	h.host.Panic(kindPrefix+kind, fmt.Sprintf(format, args...))
 }

@@ -44,9 +44,9 @@ func (l *leaders) receive(packet []byte) {
 }
 
 func (l *leaders) record(leader raftsim.ID, term uint64) {
-	const kind = "two leaders in one term"
+	const kind = kindPrefix + "two leaders in one term"
 	if other := l.byTerm[term]; other != 0 && other != leader {
-		l.host.Panic(kind, fmt.Sprintf("%s: the servers have named n%d and n%d for term %d", kind, other, leader, term))
+		l.host.Panic(kind, fmt.Sprintf("the servers have named n%d and n%d for term %d", other, leader, term))
 	}
 	if l.byTerm == nil {
 		l.byTerm = map[uint64]raftsim.ID{}

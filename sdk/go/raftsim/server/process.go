@@ -51,7 +51,8 @@ func (p *process[C]) start() {
 		p.host.Exit()
 		return
 	} else if err != nil {
-		p.host.Panic(backtrace.DescribePanic("cannot start: "+err.Error(), nil))
+		kind, text := backtrace.DescribePanic(err, nil)
+		p.host.Panic(kindPrefix+"cannot start: "+kind, text)
 		return
 	}
 	p.client, p.isReady = client, true

@@ -18,7 +18,7 @@ void failure_report_breach(struct checks *k, const struct observation *o) {
                                                : "a node that breaks the contract of host.h";
 }
 
-/* The runtimes and the driver of the lab report what they observe through panic(), too. The kind of a node's
+/* The runtimes and the drivers of the lab and of servers report what they observe through panic(), too. The kind of a node's
  * own panic in C is its message. */
 static bool is_verdict_of_runtime(const char *kind, const char *reason) {
     static const char *const prefixes[] = {"busy loop",
@@ -32,7 +32,8 @@ static bool is_verdict_of_runtime(const char *kind, const char *reason) {
                                            "service.apply: applyCh",
                                            "service.apply: Start returned",
                                            "service.install: applyCh",
-                                           "service.start: the persister"};
+                                           "service.start: the persister",
+                                           "server: "};
     for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
         const size_t length = strlen(prefixes[i]);
         if (strncmp(kind, prefixes[i], length) == 0) return strncmp(reason, kind, length) != 0;
