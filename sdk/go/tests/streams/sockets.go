@@ -1,6 +1,7 @@
 package main
 
 import (
+	"errors"
 	"fmt"
 	"net"
 	"runtime"
@@ -33,9 +34,9 @@ var socketProbes = map[string]func(id raftsim.ID){
 	"addresses": addresses,
 	"pool": func(id raftsim.ID) {
 		fmt.Println("node", id, "gets", pool.Get())
-		pool.Put("its own")
+		pool.Put(errors.New("its own"))
 		fmt.Println("node", id, "then gets", pool.Get())
-		pool.Put("that of another node")
+		pool.Put(errors.New("that of another node"))
 	},
 	"private": func(id raftsim.ID) {
 		private += int(id)
