@@ -131,6 +131,15 @@ static bool verify(struct simulator *s, struct recording *recording) {
     return true;
 }
 
+/* The jumps of wall clocks under a steady leader follow from the time, and not from the seed. */
+static void vary_wall_jumps(struct recording *recording) {
+    struct scenario *s = &recording->scenario;
+    struct statement *liveness = &s->statements[scenario_find(s, FORM_LIVENESS) - s->statements];
+    if (recording->config.wall_jump_us == 0 || !liveness->has_option) return;
+    liveness->clause = CLAUSE_AFTER;
+    liveness->clause_us++;
+}
+
 /* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
  * may take seconds for each, so its events are limited, too. Returns true if a seed has the failure. */
 static bool find_seed(struct simulator *s, struct recording *recording, uint64_t seeds_max) {
@@ -143,6 +152,7 @@ static bool find_seed(struct simulator *s, struct recording *recording, uint64_t
     while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
         struct play_result played;
         scenario->statements[0].count++;
+        vary_wall_jumps(recording);
         if (reproduces(s, recording, &played)) return true;
         if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
     }

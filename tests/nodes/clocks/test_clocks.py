@@ -21,3 +21,11 @@ def test_a_jump_breaks_a_lease_on_either_wall_clock(sim):
 @pytest.mark.parametrize("node, status", [("plain", 0), ("wall", 1)])
 def test_a_scenario_distinguishes_the_clocks(sim, node, status):
     sim.run(f'replay "$ROOT/scenarios/read/lease-wall-clock.scn" --node ./{node}.so', status)
+
+
+def test_a_scenario_reproduces_the_jumps_under_a_steady_leader(sim):
+    findings = list(sim.findings("--node ./polls.so", "stability/*", 600))
+    assert findings
+    for finding in findings:
+        sim.run(f"run --node ./polls.so --seed {finding['seed']} --no-shrink --export run.scn", 1)
+        assert "reproduced the expected violation" in sim.run("replay run.scn").text
