@@ -15,3 +15,9 @@ def test_a_scenario_with_an_early_crash_is_skipped(sim):
 
 def test_a_stall_says_that_the_phase_has_not_ended(sim):
     assert "the setup phase has not ended: no write was acknowledged" in sim.run("run --node ./never_ready.so --no-shrink", 3).text
+
+
+def test_a_run_without_faults_does_not_pass(sim):
+    result = sim.run("run --node ./spared.so --set client=0 --seeds 1..5", 3)
+    assert "the run had no faults" in result.text
+    assert "\n0 passed" in result.text
