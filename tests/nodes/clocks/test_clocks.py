@@ -24,8 +24,9 @@ def test_a_scenario_distinguishes_the_clocks(sim, node, status):
 
 
 def test_a_scenario_reproduces_the_jumps_under_a_steady_leader(sim):
-    findings = list(sim.findings("--node ./polls.so", "stability/*", 600))
+    options = "--node ./polls.so --profile crashy --nodes 3 --steps 300 --set wall-jump=500ms"
+    findings = list(sim.findings(options, "stability/*", 220))
     assert findings
     for finding in findings:
-        sim.run(f"run --node ./polls.so --seed {finding['seed']} --no-shrink --export run.scn", 1)
+        sim.run(f"run {options} --seed {finding['seed']} --no-shrink --export run.scn", 1)
         assert "reproduced the expected violation" in sim.run("replay run.scn").text
