@@ -32,7 +32,7 @@ change() { jq -c "$2" "$1" >other || fail "jq $2 $1"; }
 campaign() { "$raftsim" run --seeds 5..104 --nodes 3..5 --steps 300 --set spares=0 "$@"; }
 for i in 1 2 3; do campaign --sequences --shard $i/3 --format json >$i.json; done
 campaign --sequences -v >one
-merge 0 "seeds 5..104" 3.json 1.json 2.json
+merge 0 "seeds 5..104" -v 3.json 1.json 2.json
 same one out
 is_empty err
 [ ! -e raftsim-out ] || fail "a merge without findings created its directory"
@@ -96,7 +96,7 @@ mkdir job-1 job-2
 (cd job-2 && buggy --shard 2/2 --format json >part.json)
 count=$(cat job-?/part.json | query 'findings | length' /dev/stdin)
 [ "$count" -gt 2 ] || fail "only $count findings"
-merge 1 "report:    job-" job-1/part.json job-2/part.json
+merge 1 "report:    job-" -v job-1/part.json job-2/part.json
 buggy --no-shrink -v | sed -n '/^seeds 1..22,/,$p' >one.sum
 sed -n '/^seeds 1..22,/,$p' out >all.sum
 has all.sum digest
@@ -154,11 +154,11 @@ expect 5 "--junit" merge job-1/part.json job-2/part.json --junit nowhere/all.xml
 # ---- unedited shards of a release ----
 
 released=$root/tests/compat/released/2ea235f/shards
-merge 0 "seeds 1..40" "$released"/held-*.json
+merge 0 "seeds 1..40" -v "$released"/held-*.json
 has out "$(cat "$released/held.digest")"
 merge 3 "shard 1 of 2 is missing" "$released/held-2.json"
 merge 1 "promise-durable in " "$released"/failed-*.json
 is_empty err
 released=$root/tests/compat/released/f0943179/shards
-merge 0 "$(cat "$released/held.digest")" "$released"/held-*.json
+merge 0 "$(cat "$released/held.digest")" -v "$released"/held-*.json
 finish

@@ -510,6 +510,8 @@ const struct option_row option_table[] = {
     OPTION(DEBUGGING, "verbose", "run replay explore fuzz",
            "print the last actions and node states of a failure, and what is off",
            FLAG(common.is_verbose), .letter = 'v'),
+    OPTION(OUTPUT, "verbose", "merge", "print the digest, and the checks and faults that are off",
+           FLAG(common.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "verbose", "explain", "add the exemptions, and the causes in the MIT 6.5840 lab",
            FLAG(common.is_verbose), .letter = 'v'),
     OPTION(OUTPUT, "sequences", "run", "also count coverage of event sequences (slower)",

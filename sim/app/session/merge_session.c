@@ -181,7 +181,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
                               .options = has_totals ? repro_options(&m.campaign) : NULL,
                               .seconds = m.seconds,
                               .has_counts = o->has_coverage,
-                              .is_verbose = true};
+                              .is_verbose = o->is_verbose};
     if (is_merged) save_page(o, &m, has_totals ? &summary : NULL, &groups);
     save_junit(o, &m, has_totals, differential);
     summary_print(

@@ -43,6 +43,7 @@ def test_merge_keeps_the_level_and_what_is_off(sim):
     assert shard["level"] == 1
     assert shard["checks_off"][0] == "leader-append-only"
     assert "monotonic/commit-decreased" in shard["signatures_off"]
-    assert "level 1; checks that are off: leader-append-only" in sim.run("merge shard.json").out
+    assert "level 1; checks that are off: leader-append-only" in sim.run("merge -v shard.json").out
+    assert "\nnot checked: " in sim.run("merge shard.json").out
     merged = sim.json("merge shard.json").summary
     assert (merged["checks_off"], merged["signatures_off"]) == (shard["checks_off"], shard["signatures_off"])

@@ -17,14 +17,14 @@ def test_the_built_in_core_has_no_such_list(sim):
     result = sim.json("run --seed 1 --level 2")
     assert "faults_off" not in result.summary
     Path("core.json").write_text(result.out)
-    assert "faults that are off" not in sim.run("merge core.json").out
+    assert "faults that are off" not in sim.run("merge -v core.json").out
 
 
 def test_a_merge_keeps_the_list(sim):
     for shard in (1, 2):
         sim.run(f"run --node ./template.so --seeds 1..4 --shard {shard}/2 --set garbage=off --keep-going --format json >{shard}.json")
     assert sim.json("merge 1.json 2.json").summary["faults_off"] == ["garbage", "file-corruption"]
-    assert "faults that are off: garbage, file-corruption (" in sim.run("merge 1.json 2.json").text
+    assert "faults that are off: garbage, file-corruption (" in sim.run("merge -v 1.json 2.json").text
 
 
 def test_all_runs_have_strict_names_and_some_have_file_errors(sim):
