@@ -43,6 +43,14 @@ static void cut(struct text *t) {
     t->out[t->length] = 0;
 }
 
+void text_mark_cut(struct text *t, const char *mark) {
+    const size_t length = strlen(mark);
+    if (!t->is_cut || t->length < length) return;
+    const size_t kept = (size_t)(sequence_start(t->out, t->out + t->length - length) - t->out);
+    memcpy(t->out + kept, mark, length + 1);
+    t->length = kept + length;
+}
+
 void text_add_list(struct text *t, const char *format, va_list args) {
     if (t->is_cut) return;
     size_t room = t->size - t->length;

@@ -22,6 +22,10 @@ __attribute__((format(printf, 2, 0))) void text_add_list(struct text *t, const c
 /* REQUIRES: none of the bytes is 0. */
 void text_add_bytes(struct text *t, const char *bytes, size_t count);
 
+/* If the text is cut, this replaces its end with `mark`, so that nobody takes half a name or number for a
+ * whole one. */
+void text_mark_cut(struct text *t, const char *mark);
+
 /* Adds a virtual time in seconds without trailing zeros, such as "109.95 s". */
 void text_add_seconds(struct text *t, unsigned long long time_us);
 

@@ -202,11 +202,13 @@ struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint
     va_start(arguments, format);
     text_add_list(&t, format, arguments);
     va_end(arguments);
+    text_mark_cut(&t, "...");
     struct evidence *e = &v->evidence[v->evidence_count++];
     for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
     *e = (struct evidence){.step = step, .node = node};
     t = text_begin(e->text, sizeof e->text);
     text_add_printable(&t, line);
+    text_mark_cut(&t, "...");
     return e;
 }
 

@@ -12,10 +12,7 @@
 
 typedef unsigned long long ull;
 
-static void end_lines(struct text *t) {
-    static const char mark[] = "...\n";
-    if (t->is_cut) memcpy(t->out + t->size - sizeof mark, mark, sizeof mark);
-}
+static void end_lines(struct text *t) { text_mark_cut(t, "...\n"); }
 
 void describe_lines(const char *text, struct text *out) {
     char line[sizeof(struct description){0}.backtrace];

@@ -80,10 +80,12 @@ static struct loss_report begin_report(const struct files *f, struct text words)
 /* Adds what the list of the lost writes does not show about their cause. */
 static void end_report(struct loss_report *r) {
     if (r->has_inherited) text_add(&r->words, " (unsynced since before an earlier crash)");
-    if (r->hollowed == INODE_NONE) return;
-    text_add(&r->words, " (but the truncation of ");
-    inodes_add_file(r->files, r->hollowed, &r->words);
-    text_add(&r->words, " has survived)");
+    if (r->hollowed != INODE_NONE) {
+        text_add(&r->words, " (but the truncation of ");
+        inodes_add_file(r->files, r->hollowed, &r->words);
+        text_add(&r->words, " has survived)");
+    }
+    text_mark_cut(&r->words, "...");
 }
 
 static void count_lost(struct loss_report *r) {

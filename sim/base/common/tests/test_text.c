@@ -29,6 +29,19 @@ Test(text, is_cut_at_its_size) {
 
 /* Goal: a shell reads the quoted word as the word. Method: words with all characters that have a
  * meaning to a shell, through sh and back. */
+Test(text, a_cut_is_marked_after_whole_characters) {
+    static const char *const cases[][2] = {
+        {"1234567", "1234567"}, {"12345678", "1234..."}, {"123\xc3\xa4xyz", "123..."}};
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        char out[8];
+        struct text t = text_begin(out, sizeof out);
+        text_add(&t, "%s", cases[i][0]);
+        text_mark_cut(&t, "...");
+        cr_expect_str_eq(out, cases[i][1]);
+        cr_expect_eq(t.length, strlen(out));
+    }
+}
+
 Test(text, a_shell_reads_what_was_quoted) {
     static const char *const words[] = {
         "",          "plain",    "a b",   "it's",          "''",

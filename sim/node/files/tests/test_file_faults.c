@@ -176,6 +176,14 @@ Test(file_faults, a_loss_names_a_range_sync_only_if_that_followed_the_write) {
 }
 
 /* The sectors from 8 on are in the second block, which the truncation has freed. */
+Test(file_faults, a_description_without_room_says_that_it_is_cut) {
+    char words[sizeof "d/a bytes 512..10"];
+    struct text t = text_begin(words, sizeof words);
+    put("b", 1);
+    files_describe_unsynced(f, 1, &t);
+    cr_expect_str_eq(words, "d/a bytes 512....");
+}
+
 Test(file_faults, a_write_survives_a_lost_truncation_in_the_blocks_that_remain) {
     put("aaaaaaaa", 2);
     sync_file();
