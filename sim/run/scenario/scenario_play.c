@@ -158,7 +158,10 @@ static void end_reproducer(struct player *p, const struct statement *s) {
 static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
-    if (p->options->is_lenient) return;
+    if (p->options->is_lenient) {
+        if (s->form == FORM_VIOLATION && s->word == CHECK_CONFIGURATION + 1) await_handover(p);
+        return;
+    }
     if (s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION) end_reproducer(p, s);
     bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
     bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);

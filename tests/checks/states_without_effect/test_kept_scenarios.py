@@ -8,6 +8,14 @@ def test_a_regression_test_that_ends_at_the_commit_waits_for_the_deadline(sim):
     sim.run("replay removal.scn --node ./hand_over.so")
 
 
+def test_the_scenario_of_a_known_finding_waits_for_the_deadline_too(sim):
+    sim.shell("sed -i 's/no violation/violation configuration/' removal.scn && echo 'configuration/* | A bug | removal.scn' >known")
+    assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so --expect pass", 1).text
+    campaign = "run --known known --profile calm --steps 10 --seeds 1..1 --node"
+    assert "stale entry" not in sim.run(f"{campaign} ./never_hands_over.so").text
+    assert "stale entry" in sim.run(f"{campaign} ./hand_over.so").text
+
+
 @pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 0, "reproduced"), ("no violation", 3, "has had no effect yet")])
 def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
     sim.shell(f"echo expect {end} >>no_op.scn")
