@@ -69,7 +69,7 @@ static void note_cell(struct timeline *t, node_id id, const int64_t now[]) {
     ADD(t, cell_fields, changed);
     for (unsigned i = 0; i < TIMELINE_FIELD_COUNT; i++) {
         if (now[i] == known[i]) continue;
-        int64_t step = now[i] - known[i];
+        int64_t step = (int64_t)((uint64_t)now[i] - (uint64_t)known[i]); /* Sets use all bits. */
         ADD(t, cell_values, (uint64_t)step << 1 ^ (uint64_t)(step >> 63));
         known[i] = now[i];
     }

@@ -44,6 +44,29 @@ class Columns {
     return values;
   }
 
+  /**
+   * Like numbers(), with all 64 bits. A set of nodes needs them, and a number has only 53.
+   * @param {string} name
+   * @returns {BigUint64Array}
+   */
+  words(name) {
+    const { start, count } = this.places[name];
+    const words = new BigUint64Array(count);
+    for (let i = 0, at = start; i < count; i++) {
+      for (let shift = 0n, byte = 128; byte > 127; shift += 7n) {
+        byte = this.bytes[at++];
+        words[i] |= BigInt(byte & 127) << shift;
+      }
+    }
+    return words;
+  }
+
+  /** @param {string} name @returns {BigUint64Array} Like changes(), with all 64 bits. */
+  wordChanges(name) {
+    let last = 0n;
+    return this.words(name).map(change => last = changedWord(last, change));
+  }
+
   lines(name) {
     const { start, size } = this.places[name];
     const text = new TextDecoder().decode(this.bytes.subarray(start, start + size));
@@ -58,6 +81,11 @@ class Columns {
 // 0, 1, 2, 3 ... are 0, -1, 1, -2 ...
 function signed(value) {
   return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
+}
+
+/** @param {bigint} word @param {bigint} change As for signed(). @returns {bigint} */
+function changedWord(word, change) {
+  return BigInt.asUintN(64, word + (change >> 1n ^ -(change & 1n)));
 }
 
 // Texts that are phrases with numbers in them.

@@ -33,7 +33,7 @@ class Diagram {
     this.marks = marksOf(run, citations);
     this.cited = new Set(citations.flatMap(citation => highlightedMessages(run, citation)));
     this.focus = focus;
-    this.groups = run.cuts.map(cut => groupsOf(run, cut.sets));
+    this.groups = []; // Of each cut that has been drawn. A long run has too many cuts to group them all.
     this.repeats = foldsOf(run, turns);
     this.folds = [];
     this.findLong();
@@ -255,6 +255,7 @@ class Diagram {
       const from = Math.max(cut.from, first), to = Math.min(cut.to, last + 1, run.count);
       const top = this.middle(from), bottom = to < run.count ? this.middle(to) : this.total;
       pen.fillStyle = ink.cut;
+      this.groups[i] ??= groupsOf(run, cut.sets);
       for (const node of this.groups[i].apart) {
         pen.fillRect(this.x(node) - this.lane / 2 + 2, top, this.lane - 4, bottom - top);
       }
@@ -652,7 +653,8 @@ function wrap(pen, text, width) {
 
 // The nodes that reach each other both ways, as groups; `apart` are those outside the largest one.
 function groupsOf(run, sets) {
-  const reaches = (a, b) => !idsOf(sets[a]).includes(b) && !idsOf(sets[b]).includes(a);
+  const unreached = Array.from(sets, set => new Set(idsOf(set)));
+  const reaches = (a, b) => !unreached[a].has(b) && !unreached[b].has(a);
   const groups = [];
   for (const node of run.nodes) {
     const group = groups.find(members => members.every(other => reaches(node, other)));
@@ -661,7 +663,7 @@ function groupsOf(run, sets) {
   }
   groups.sort((a, b) => b.length - a.length);
   // Whether no link leads from one group to another.
-  const isCut = (a, b) => idsOf(sets[a]).includes(b) && idsOf(sets[b]).includes(a);
+  const isCut = (a, b) => unreached[a].has(b) && unreached[b].has(a);
   const isClean = groups.every(group => run.nodes.every(node => group.includes(node) || group.every(other => isCut(node, other))));
   return { groups, apart: groups.slice(1).flat(), isClean };
 }

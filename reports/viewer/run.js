@@ -24,10 +24,10 @@ function lastUpTo(values, value) {
 }
 
 // The ids in a set of nodes, whose bit i stands for node i.
-/** @param {number} set @returns {number[]} */
+/** @param {bigint} set @returns {number[]} */
 function idsOf(set) {
   const ids = [];
-  for (let id = 0; set >= 1; id++, set = Math.floor(set / 2)) if (set % 2 === 1) ids.push(id);
+  for (let id = 0; set > 0n; id++, set >>= 1n) if (set & 1n) ids.push(id);
   return ids;
 }
 
@@ -105,15 +105,18 @@ class Run {
 
   readCells(columns) {
     const rows = columns.changes('cell_row'), nodes = columns.numbers('cell_node');
-    const sets = columns.numbers('cell_fields'), values = columns.numbers('cell_values');
-    const fields = this.about.fields;
+    const sets = columns.numbers('cell_fields'), values = columns.words('cell_values');
+    const fields = this.about.fields, zeros = fields.map(field => ['voters', 'outgoing', 'learners'].includes(field) ? 0n : 0);
     this.cells = Array.from({ length: this.about.nodes + 1 }, () => ({ rows: [], values: [] }));
-    const now = this.cells.map(() => new Float64Array(fields.length));
+    const now = this.cells.map(() => zeros.slice());
     let at = 0;
     for (let i = 0; i < rows.length; i++) {
       const cell = now[nodes[i]];
-      for (let field = 0; field < fields.length; field++)
-        if ((sets[i] >> field) & 1) cell[field] += signed(values[at++]);
+      for (let field = 0; field < fields.length; field++) {
+        if (!((sets[i] >> field) & 1)) continue;
+        const change = values[at++];
+        cell[field] = zeros[field] === 0n ? changedWord(cell[field], change) : cell[field] + signed(Number(change));
+      }
       this.cells[nodes[i]].rows.push(rows[i]);
       this.cells[nodes[i]].values.push(cell.slice());
     }
@@ -121,7 +124,7 @@ class Run {
     for (const { rows, values } of this.cells) {
       if (rows[0] === 0) continue;
       rows.unshift(0);
-      values.unshift(new Float64Array(fields.length));
+      values.unshift(zeros);
     }
   }
 
@@ -129,7 +132,7 @@ class Run {
     const rows = columns.changes('log_row'), nodes = columns.numbers('log_node');
     const from = columns.changes('log_from'), counts = columns.numbers('log_count');
     const types = columns.numbers('entry_type'), terms = columns.changes('entry_term');
-    const a = columns.changes('entry_a'), b = columns.changes('entry_b');
+    const a = columns.wordChanges('entry_a'), b = columns.wordChanges('entry_b');
     this.logs = Array.from({ length: this.about.nodes + 1 }, () => []);
     let entry = 0, extra = 0;
     for (let i = 0; i < rows.length; i++) {
@@ -170,15 +173,15 @@ class Run {
   // The links that are cut, from one row to another.
   readCuts(columns) {
     const rows = columns.changes('cut_row'), sources = columns.numbers('cut_source');
-    const targets = columns.numbers('cut_targets');
-    const now = new Array(this.about.nodes + 1).fill(0);
+    const targets = columns.words('cut_targets');
+    const now = new BigUint64Array(this.about.nodes + 1);
     this.cuts = [];
     for (let i = 0; i < rows.length; i++) {
       now[sources[i]] = targets[i];
       if (rows[i + 1] === rows[i]) continue;
       const last = this.cuts[this.cuts.length - 1];
       if (last && last.to === Infinity) last.to = rows[i];
-      if (now.some(set => set !== 0)) this.cuts.push({ from: rows[i], to: Infinity, sets: now.slice() });
+      if (now.some(set => set !== 0n)) this.cuts.push({ from: rows[i], to: Infinity, sets: now.slice() });
     }
   }
 

@@ -464,6 +464,17 @@ async function readCampaign() {
   await close(page, 'campaign');
 }
 
+// A set with n63 does not fit into a number of JavaScript.
+async function readLargestIds() {
+  const file = join(work, 'ids.scn'), spares = Array.from({ length: 60 }, (_, i) => `spare n${i + 4}\n`).join('');
+  writeFileSync(file, `cluster 3\n${spares}mode manual\ntimeout n1\nsettle\nreconfigure {n1 n2 n3 n63} via n1\nsettle\nisolate n2\nheartbeat n1\n`);
+  const page = await open(report(file));
+  await page.keyboard.press('End');
+  const text = await textOf(page, '#nodes');
+  check(/voters n1 n2 n3 n63/.test(text) && /Partitioned: n1 n3 .* n63 \| n2/.test(text), 'sets with the largest id are exact');
+  await close(page, 'ids');
+}
+
 async function openLong(run, steps) {
   const file = report(run, '--no-shrink'), start = Date.now();
   const page = await open(file), opened = Date.now() - start;
@@ -520,6 +531,7 @@ if (process.env.FULL) {
   await fitSmallWindow([page, twice, lostWrite, library, ...machines, report(failingRun('T03', '--nodes', '7', '--check', 'progress')), report(figure),
     crashReport(), ...reportOfEachCheck()]);
 }
+await readLargestIds();
 await readCampaign();
 await compareRuns(page);
 await markFaults(report(figure));
