@@ -51,7 +51,7 @@ EXEMPTION(LATE_VOTE_REQUEST, "late-vote-request", SAFE, "hosted:raft+repeats-vot
     "A candidate may build a request after its log has grown. That happens only once the term has another leader, so the vote elects nobody.", \
     MESSAGE_VOTE_FOR_STALE_LOG) \
 EXEMPTION(VOTE_BEFORE_APPEND, "vote-before-append", POSTPONED, "hosted:raft+blocking-syncs+tasks", \
-    "One status may show a vote and then an append, so the candidate may be behind the voter's new log. It is compared with the old one, and its log is checked if it wins.", \
+    "A voter may compare the logs, and append the winner's entries before a status shows its vote. The candidate's log is checked if it wins.", \
     MESSAGE_VOTE_FOR_STALE_LOG) \
 EXEMPTION(RESTORED_ENTRIES, "restored-entries", POSTPONED, "hosted:raft+separate-vote", \
     "A power loss may keep a vote, and undo an earlier deletion of entries. The vote was right for the log before that crash, and may be granted again. The candidate's log is checked if it wins.", \

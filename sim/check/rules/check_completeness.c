@@ -31,6 +31,14 @@ static bool is_behind_durable_log(const struct checks *k, node_id voter, struct 
     return durable == NULL || is_behind_view(log, durable);
 }
 
+/* A voter may compare the logs, and cast its vote in a later event. Only the winner of that term can have
+ * changed its log in between. */
+static bool is_late_vote_for_loser(struct checks *k, const struct observation *o) {
+    const struct leader_record *winner = leader_of(k, o->after->term);
+    return sees(k, SEES_REPORTS) && o->step->cause.source != o->after->vote && winner != NULL &&
+           winner->leader != o->after->vote;
+}
+
 /* "The voter denies its vote if its own log is more up-to-date than that of the candidate" (5.4.1).
  * Only the log of a candidate's latest election is known. A vote in an earlier one is skipped, since
  * the candidate has left that term and cannot win it. */
@@ -46,7 +54,7 @@ void check_completeness_vote(struct checks *k, const struct observation *o) {
         unseen_excuses_vote(k, MESSAGE_VOTE_FOR_STALE_LOG, o->node, candidate, c->term))
         return;
     if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, MESSAGE_VOTE_FOR_STALE_LOG,
-                  !is_behind_view(log, o->before)))
+                  !is_behind_view(log, o->before) || is_late_vote_for_loser(k, o)))
         return;
     if (!sees(k, SEES_EVERY_STEP)) log = c->best;
     bool has_caught_up = is_below(c->first, log) &&
