@@ -55,6 +55,12 @@ export POISON VICTIM
 expect_json 4 'finding | .seed == 37 and .nondeterminism.after == "11"' "$@" -j 1
 reproduces 1 'the pool is exhausted'
 
+# A bad access ends only a fresh process, so static variables are not to blame.
+FLAKY=memory
+expect 4 'diagnosis: the node accesses invalid memory' "$@" -j 1
+prints 'fix that crash first'
+lacks out 'global variables'
+
 FLAKY=crash
 expect_json 4 'finding | .original.signal == "SIGABRT" and (.text | contains("runs <= 2")) and .nondeterminism.after == "1..2"' "$@" -j 1
 reproduces 1 'runs <= 2'

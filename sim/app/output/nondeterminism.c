@@ -115,9 +115,25 @@ static void add_earlier_seeds(struct text *t, const struct seed_list *seeds) {
     text_add(t, " in the same process");
 }
 
+/* In a used heap, the access that ends a fresh process may succeed, and lead to any other failure. */
+static bool has_memory_error(const struct diagnosis *d) {
+    static const char crash[] = "aborted/SIGSEGV";
+    return d->cause == CAUSE_EARLIER_RUNS &&
+           strncmp(d->fresh.signature, crash, sizeof crash - 1) == 0;
+}
+
+static void add_advice(struct text *t, const struct nondeterminism *n) {
+    if (has_memory_error(&n->diagnosis))
+        text_add(t, "fix that crash first: the seed alone shows it, and AddressSanitizer may find "
+                    "its origin");
+    else nondeterminism_add_causes(t, n->diagnosis.cause, n->language);
+}
+
 static void add_leak(struct text *t, const struct nondeterminism *n) {
     const struct diagnosis *d = &n->diagnosis;
-    text_add(t, "state leaks from one run into the next: ");
+    text_add(t, has_memory_error(d)
+                    ? "the node accesses invalid memory, and earlier runs change the outcome: "
+                    : "state leaks from one run into the next: ");
     add_equal_fresh_runs(t, d);
     if (d->after.range_count == 0) {
         text_add(t, "; a second run in the same process differs from it");
@@ -182,7 +198,7 @@ void nondeterminism_add_lines(struct text *t, const struct nondeterminism *n, co
     text_add_printable(t, sentence);
     if (d->fresh_runs > 0 || d->is_cut_short) {
         text_add(t, "%s", before);
-        nondeterminism_add_causes(t, d->cause, n->language);
+        add_advice(t, n);
     }
     if (d->is_reliable || n->command[0] == 0) return;
     if (d->trials == 0) text_add(t, "%stry (not tested): ", before);
@@ -231,7 +247,7 @@ void nondeterminism_put(struct json_writer *w, const struct nondeterminism *n) {
     json_put_string(w, "diagnosis", words);
     json_put_string(w, "language", node_language_name(n->language));
     t = text_begin(words, sizeof words);
-    nondeterminism_add_causes(&t, d->cause, n->language);
+    add_advice(&t, n);
     json_put_string(w, "advice", words);
     json_put_uint(w, "fresh_runs", d->fresh_runs);
     json_put_uint(w, "fresh_reproductions", d->fresh_matches);

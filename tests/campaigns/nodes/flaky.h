@@ -4,6 +4,7 @@
 
 #include <assert.h>
 #include <inttypes.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -46,6 +47,8 @@ static void misbehave(struct host *host, const struct host_config *config) {
     if (is_flaky("twice")) fails = key == last_key;
     if (is_flaky("crash")) assert(runs <= 2);
     if (is_flaky("crash-twice")) assert(key != last_key);
+    if (is_flaky("memory") && runs == 1 && is_run("VICTIM", key)) raise(SIGSEGV);
+    if (is_flaky("memory")) fails = is_run("VICTIM", key);
     if (is_flaky("timer")) host->set_timer(host, 0, (uint64_t)runs);
     if (is_flaky("other") && runs == 1) host->panic(host, "first", "the first run");
     if (is_flaky("other")) fails = runs > 1;
