@@ -43,6 +43,7 @@ set -- "$@" --seeds 1..100 --known known
 echo "commit-quorum/* | rare | | rate 10/1000 $options" >known
 excess="commit-quorum/* accepted $runs of $seeds runs, but its rate 10/1000 predicts 0.6"
 expect 1 "known:1: $excess" run "$@" --no-shrink --junit excess.xml
+prints "which rates leave out, it accepted "
 valid_junit excess.xml
 has excess.xml '<failure type="rate"'
 command_exits 1 sh -c "$(sed -n 's/.*shrink one with: //p' err) --no-shrink"

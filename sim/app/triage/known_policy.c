@@ -233,6 +233,10 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
 
 void known_policy_advise(const char *program, const struct campaign *c,
                          const struct known_entry *entry, struct text *advice) {
+    if (entry->unrated > 0)
+        text_add(advice,
+                 "With the adversary's seeds, which rates leave out, it accepted %" PRIu64 ". ",
+                 entry->count);
     text_add(advice, entry->count == 1 ? "Its seed is" : "Its first seeds are");
     for (uint32_t i = 0; i < entry->seed_count; i++)
         text_add(advice, "%s %" PRIu64, i > 0 ? "," : "", entry->seeds[i]);
