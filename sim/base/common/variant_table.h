@@ -36,7 +36,7 @@ VARIANT(STALL, NO_VOTES, "votes-missing", "the best candidate does not get the v
 VARIANT(STALL, DOWN, "node-down", "the lagging node is down") \
 VARIANT(STALL, NO_PACKETS, "no-packets", "the leader sends nothing to the lagging node") \
 VARIANT(STALL, NO_REPLIES, "no-replies", "the lagging node sends nothing to the leader") \
-VARIANT(STALL, SNAPSHOTS, "snapshots-repeat", "the lagging node keeps installing snapshots beyond its log") \
+VARIANT(STALL, SNAPSHOTS, "snapshots-repeat", "the lagging node keeps installing snapshots") \
 VARIANT(STALL, SNAPSHOTS_OVER_LOG, "snapshots-repeat-over-log", \
     "the lagging node keeps installing a snapshot, and has or had entries at that index or later") \
 VARIANT(STALL, CONFLICT, "conflicting-log", "the lagging node keeps an entry that the leader does not have") \

@@ -387,8 +387,8 @@ CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-inde
     IS_IGNORABLE, \
     "a read reflects every write that a client observed before the read began") \
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", OUTCOME, 0, \
-    WHEN(entry, "{node} served client {client} a stale read ({request}) at index {index}~{observed}: it lacks {entry}, which had been acknowledged" BY_OTHER ", before the read began[ in step {node_step}]") \
-    "{node} served client {client} a stale read ({request}) at index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
+    WHEN(entry, "{node} served client {client} a stale read ({request}) with the commands up to index {index}~{observed}: it lacks {entry}, which had been acknowledged" BY_OTHER ", before the read began[ in step {node_step}]") \
+    "{node} served client {client} a stale read ({request}) with the commands up to index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
 MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", EARLY_WARNING, SEES_REPORTS | SEES_READ_INDEXES, \
     "{node} served a read of client {client} with the read index {index}, although a client had been shown index {observed} before the read began") \
 \

@@ -291,7 +291,7 @@ static void wait_for_node(struct wait_context *s, node_id id, struct text *t) {
                  (ull)cluster_own_index(s->c, last), id, (ull)v->last_term, (ull)leader->last_term);
         return;
     case LAG_COMMIT:
-        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu of %llu\n", id,
+        ADD_WAIT(s, t, WAIT_COMMIT, "n%u has committed %llu, and must reach %llu\n", id,
                  (ull)cluster_own_index(s->c, v->commit), (ull)cluster_own_index(s->c, commit));
         return;
     case LAG_APPLY:

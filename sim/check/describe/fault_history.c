@@ -48,6 +48,11 @@ static void add_clock_fault(struct text *t, const struct action *a) {
         text_add(t, "the clock of n%u began to run %s", a->node, a->u.slow < 0 ? "fast" : "slow");
 }
 
+/* The liveness phase stops the nodes that it has removed, which a reader must not take for a crash. */
+static bool is_retirement(const struct cluster *c, const struct action *a) {
+    return a->type == ACTION_STOP && c->is_liveness_phase;
+}
+
 static void add_node_fault(struct text *t, const struct cluster *c, const struct performed *p) {
     const struct action *a = p->action;
     switch (a->type) {
@@ -62,6 +67,9 @@ static void add_node_fault(struct text *t, const struct cluster *c, const struct
         return;
     case ACTION_INTERRUPT:
         if (!c->processes[a->node].is_alive) text_add(t, "a start of n%u was interrupted", a->node);
+        return;
+    case ACTION_STOP:
+        if (is_retirement(c, a)) text_add(t, "n%u was shut down for good", a->node);
         return;
     case ACTION_WIPE: text_add(t, "n%u lost its whole disk", a->node); return;
     case ACTION_FAIL: text_add(t, "a write of n%u failed", a->node); return;
@@ -235,7 +243,7 @@ void fault_history_add(struct fault_history *h, const struct cluster *c,
     note_late_packet(h, c, p);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->type == FACT_LOG) note_log_line(h, c, f);
-        if (f->type == FACT_CRASH) note_crash(h, c, f);
+        if (f->type == FACT_CRASH && !is_retirement(c, a)) note_crash(h, c, f);
     }
     follow_state(h, c, p);
 }

@@ -276,7 +276,8 @@ static void write_cycle(const struct stall *s) {
         add_silence(&t, s);
         return;
     }
-    text_add(&t, "%llu packets since step %llu repeat:", (ull)cycle.packets, (ull)cycle.step);
+    text_add(&t, "at least %llu packets repeat, counted from step %llu:", (ull)cycle.packets,
+             (ull)cycle.step);
     for (const struct packet_type *type = cycle.types; type < cycle.types + cycle.type_count;
          type++) {
         text_add(&t, "%s", type == cycle.types ? " " : ", ");

@@ -268,6 +268,23 @@ static void explain_recorded_names(struct scenario *s, size_t position) {
     }
 }
 
+/* The times of the finding and of its trace differ from the written ones if the player scales them. */
+static void explain_scaled_times(struct shrinker *k, size_t position) {
+    enum { SECOND_US = 1000 * 1000 };
+    struct scenario *s = &k->scenario;
+    const uint64_t second_us = player_us(&k->player, SECOND_US);
+    bool has_time = false;
+    for (size_t i = position; i < s->statement_count; i++)
+        has_time |= s->statements[i].clause_us != 0 || s->statements[i].time_us != 0;
+    if (!has_time || second_us == SECOND_US) return;
+    char words[200];
+    struct text t = text_begin(words, sizeof words);
+    text_add(&t, "Times are scaled to the node's election timeout, so 1s lasts ");
+    text_add_seconds(&t, second_us);
+    text_add(&t, ".");
+    add_comment(s, position, words);
+}
+
 static size_t head_length(const struct scenario *s) {
     size_t i = 0;
     while (i < s->statement_count && grammar_table[s->statements[i].form].kind == KIND_HEAD) i++;
@@ -332,6 +349,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     size_t head = head_length(s);
     add_blank(s, head);
     explain_recorded_names(s, head + 1);
+    explain_scaled_times(k, head + 1);
     add_fault_summary(k, faults.seen, is_minimal, head + 1);
     add_blank(s, s->statement_count);
     struct statement end = {.form = FORM_DEATH, .clause = CLAUSE_EXPECT};

@@ -29,7 +29,7 @@ def has_evidence(finding, pattern):
 def test_a_loop_shows_one_turn_in_which_each_packet_answers_the_one_before_it(sim):
     finding = stall(sim, "--node ./retries.so --set compact-after=1", "message-storm/replication@missing-entries",
                     r"n3 has not advanced beyond log index \d+ since step \d+, while leader n[12] has entries up to \d+; "
-                    r"\d+ packets since step \d+ repeat: .*n[12] -> n3 snapshot")
+                    r"at least \d+ packets repeat, counted from step \d+: .*n[12] -> n3 snapshot")
     turn = [item for item in finding["evidence"] if "more like it" in item["text"]]
     assert [item["node"] == 3 for item in turn] in ([True, False, True, False], [False, True, False, True])
     assert has_evidence(finding, r"^n3 -> n[12] append-reply refused .*\(\d{3,} more like it\)$")

@@ -81,7 +81,7 @@ static void cite_floor(struct checks *k, const struct observation *o,
         history_cite_victory(k, leader_of(k, term)->leader, term);
     if (floor->kind == OPERATION_READ) {
         cite_first_applied(k, floor->position);
-        cite_origin(k, floor->origin, "served the read %s at index %llu",
+        cite_origin(k, floor->origin, "served the read %s with the commands up to index %llu",
                     operation_text(k, floor->operation).text,
                     (ull)cluster_own_index(k->cluster, floor->position));
     } else if (floor->position == 0) {
@@ -117,7 +117,7 @@ void client_report_stale_read(struct checks *k, const struct observation *o, uin
     if (request.step != 0)
         check_cite(&k->found, request.step, request.node, "client %u began the read %s at n%u",
                    client_of(handle), operation_text(k, handle).text, request.node);
-    cite_origin(k, origin_now(k, o), "served the read %s%s at index %llu",
+    cite_origin(k, origin_now(k, o), "served the read %s%s with the commands up to index %llu",
                 operation_text(k, handle).text, o->fact->u.read.is_lease ? " under its lease" : "",
                 (ull)cluster_own_index(k->cluster, index));
 }

@@ -197,7 +197,8 @@ static void report_early_victory(struct checks *k, const struct observation *o, 
     cite_election(k, o);
     cite_voters(k, o, arrived | ~possible, possible);
     FOR_EACH_NODE (id, possible & ~arrived & members_voting(m))
-        check_cite(&k->found, 0, id, "no packet that could hold a vote of n%u has reached n%u", id,
+        check_cite(&k->found, 0, id,
+                   "no packet that could hold a vote of n%u in this term has reached n%u", id,
                    o->node);
     cite_earlier_votes(k, o);
     consequence_of_victory(k, o->node, o->after->term);

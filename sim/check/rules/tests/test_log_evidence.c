@@ -494,14 +494,14 @@ static const struct evidence_case cases[] = {
      "step $f: n1 deleted entry 1 (as follower in term 2)\n"
      "step $f: n1 appended c0.3 of term 2 at index 1 (as follower in term 2)\n"
      "step $z: n1 acknowledged c0.1 to its client (as follower in term 2)\n"},
-    {serves_a_stale_read,
-     "linearizable-reads/stale-read\n"
-     "n3 served client 1 a stale read (c1.7) at index 1: a client had been shown index 2 by n1"
-     " in step $b, before the read began in step $r\n"
-     "step $a: n3 applied c0.1 at index 1\n"
-     "step $b: n1 acknowledged c0.2, at index 2, to its client\n"
-     "step $r: client 1 began the read c1.7 at n3\n"
-     "step $z: n3 served the read c1.7 at index 1\n"},
+    {serves_a_stale_read, "linearizable-reads/stale-read\n"
+                          "n3 served client 1 a stale read (c1.7) with the commands up to index 1: "
+                          "a client had been shown index 2 by n1"
+                          " in step $b, before the read began in step $r\n"
+                          "step $a: n3 applied c0.1 at index 1\n"
+                          "step $b: n1 acknowledged c0.2, at index 2, to its client\n"
+                          "step $r: client 1 began the read c1.7 at n3\n"
+                          "step $z: n3 served the read c1.7 with the commands up to index 1\n"},
     {leader_truncates,
      "leader-append-only/log-truncated\n"
      "leader n2 of term 2 truncated its log from index 1 to 0, and so deleted c0.3 of term 2, "

@@ -403,7 +403,7 @@ static const struct evidence_case cases[] = {
      "have reached it\n"
      "step $s: n1 started an election in term 1\n"
      "n3 is follower in term 0, with no vote\n"
-     "no packet that could hold a vote of n2 has reached n1\n"},
+     "no packet that could hold a vote of n2 in this term has reached n1\n"},
     {refusal_is_counted, "election-safety/too-few-votes@votes-missing\n"
                          "n1 became leader in term 1 with votes from only 1 of 3 voters\n"
                          "step $o: n2 started an election in term 1\n"

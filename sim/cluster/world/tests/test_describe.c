@@ -98,10 +98,10 @@ Test(cluster, leader_has_not_finished) {
         view(id)->last_term = 4;
         view(id)->commit = 43;
     }
-    cr_assert_str_eq(goal(),
-                     "the last entry is of term 4, and nobody has proposed since in term 5\n"
-                     "n1 has committed 43 of 44\nn2 has committed 43 of 44\n"
-                     "n3 has committed 43 of 44\n");
+    cr_assert_str_eq(
+        goal(), "the last entry is of term 4, and nobody has proposed since in term 5\n"
+                "n1 has committed 43, and must reach 44\nn2 has committed 43, and must reach 44\n"
+                "n3 has committed 43, and must reach 44\n");
 }
 
 /* Goal: a node that lags behind the leader is named with the difference. Method: each kind of
@@ -113,7 +113,7 @@ Test(cluster, node_lags_behind) {
     world->processes[3].applied = 41;
     cr_assert_str_eq(goal(), "n3 has applied 41 of 44\n");
     view(3)->commit = 40;
-    cr_assert_str_eq(goal(), "n3 has committed 40 of 44\n");
+    cr_assert_str_eq(goal(), "n3 has committed 40, and must reach 44\n");
     view(3)->last_term = 3;
     cr_assert_str_eq(goal(), "entry 44 of n3 is of term 3, not 5\n");
     view(3)->last = 50;
