@@ -275,7 +275,7 @@ static void explain_scaled_times(struct shrinker *k, size_t position) {
     const uint64_t second_us = player_us(&k->player, SECOND_US);
     bool has_time = false;
     for (size_t i = position; i < s->statement_count; i++)
-        has_time |= s->statements[i].clause_us != 0 || s->statements[i].time_us != 0;
+        has_time |= s->statements[i].clause != CLAUSE_PLAIN || s->statements[i].time_us != 0;
     if (!has_time || second_us == SECOND_US) return;
     char words[200];
     struct text t = text_begin(words, sizeof words);
