@@ -273,6 +273,7 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
 static int sync_pages(const struct mapping *m, const char *start, size_t size) {
     const uint64_t offset = m->offset + (size_t)(start - m->start);
     scheduler_current->sync_range = sync_range(offset, offset + size);
+    /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a shared mapping of a file has one. */
     const int error = runtime_host->sync(runtime_host, m->file->file);
     scheduler_current->sync_range = 0;
     return error;
