@@ -140,6 +140,14 @@ static void report_stale(const struct known_list *list, const struct known_entry
             play->skipped == 1 ? "is" : "are");
 }
 
+/* Up to 0.6.0, the scenario of a leader that stays after its removal ended at the commit. It may now meet
+ * another known bug before that leader's deadline. */
+static bool ends_before_handover(const struct known_list *list, const struct known_entry *entry,
+                                 const char *signature, const struct circumstances *run) {
+    return strstr(entry->pattern, "/leader-not-voter") != NULL &&
+           known_find_signature(list, signature, run) != NULL;
+}
+
 static enum exit_code check_entry(const struct common_options *o, const struct known_list *list,
                                   const struct known_entry *entry, const struct node_impl *impl,
                                   struct verdict *v) {
@@ -170,7 +178,8 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
         return EXIT_PASSED;
     }
     finding_signature(&stored.finding, signature);
-    if (!known_accepts(entry, signature, &stored.finding.result.circumstances))
+    const struct circumstances *run = &stored.finding.result.circumstances;
+    if (!known_accepts(entry, signature, run) && !ends_before_handover(list, entry, signature, run))
         report_other_failure(o, list, entry, impl, &stored.finding, v);
     return EXIT_PASSED;
 }

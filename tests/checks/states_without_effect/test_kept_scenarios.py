@@ -16,6 +16,14 @@ def test_the_scenario_of_a_known_finding_waits_for_the_deadline_too(sim):
     assert "stale entry" in sim.run(f"{campaign} ./hand_over.so").text
 
 
+def test_that_scenario_may_end_at_another_known_finding_before_the_deadline(sim):
+    campaign = "run --known known --profile calm --steps 10 --seeds 1..1 --node mutant:P01"
+    sim.shell('cp "$ROOT/fuzz/mutants/scenarios/P01.scn" . && echo "configuration/leader-not-voter | A bug | P01.scn" >known')
+    assert "new finding" in sim.run(campaign, 1).text
+    sim.shell("echo 'promise-durable/* | Another bug' >>known")
+    assert "new finding" not in sim.run(campaign).text
+
+
 @pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 0, "reproduced"), ("no violation", 3, "has had no effect yet")])
 def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
     sim.shell(f"echo expect {end} >>no_op.scn")
