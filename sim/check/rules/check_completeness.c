@@ -35,8 +35,11 @@ static bool is_behind_durable_log(const struct checks *k, node_id voter, struct 
  * changed its log in between. */
 static bool is_late_vote_for_loser(struct checks *k, const struct observation *o) {
     const struct leader_record *winner = leader_of(k, o->after->term);
-    return sees(k, SEES_REPORTS) && o->step->cause.source != o->after->vote && winner != NULL &&
-           winner->leader != o->after->vote;
+    const node_id candidate = o->after->vote;
+    const bool was_asked_earlier = o->step->cause.source != candidate &&
+                                   o->cluster->stamps.newest_step[o->node][candidate] != 0;
+    return sees(k, SEES_REPORTS) && was_asked_earlier && winner != NULL &&
+           winner->leader != candidate;
 }
 
 /* "The voter denies its vote if its own log is more up-to-date than that of the candidate" (5.4.1).
