@@ -13,7 +13,7 @@ for file in "$released"/*/continue; do
 done
 
 for release in ab5d47ce dabf38cc 2429cd91; do
-    expect 0 "$(cat "$released/$release/shards/held.digest")" merge "$released/$release"/shards/*.json
+    expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
     set -- --seeds 1..50 --check vote-once --no-shrink --known "$released/$release/known.txt"
