@@ -45,7 +45,7 @@ expect_json 3 'records("error")[0].kind == "missing-shard"' merge 1.json
 merge 3 "::error title=missing-shard::shard 3 of 3" 1.json --github
 change 1.json '.shards = 4294967295'
 merge 3 "shards 2..4294967295 of 4294967295" other
-merge 0 "twice, in 2.json and 2.json" 1.json 2.json 3.json 2.json
+merge 0 "twice, in 2.json and 2.json" -v 1.json 2.json 3.json 2.json
 same one out
 
 # ---- corrupt and foreign shards ----
@@ -58,10 +58,10 @@ head -c 700 2.json >truncated
 merge 3 "truncated:1: ignoring a truncated" 1.json truncated 3.json
 has err "shard 2 of 3 is missing"
 # The shard was run again, into another file or into the same one.
-merge 0 "truncated:1: ignoring a truncated" 1.json truncated 2.json 3.json
+merge 0 "truncated:1: ignoring a truncated" -v 1.json truncated 2.json 3.json
 same one out
 { cat truncated; echo; cat 2.json; } >again
-merge 0 "seeds 5..104" 1.json again 3.json
+merge 0 "seeds 5..104" -v 1.json again 3.json
 same one out
 change 2.json '.digest |= "x" + .[1:]'
 merge 4 "different digests" 1.json 2.json other 3.json
