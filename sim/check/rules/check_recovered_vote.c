@@ -62,7 +62,7 @@ void check_recovered_vote_crash(struct checks *k, const struct observation *o) {
 
 /* True if the voter must refuse. Until it has an entry of the term, its log is the one that it has
  * compared, or a prefix of the leader's. A vote that was seen being cast is left to
- * check_completeness_vote(), which makes the same comparison. One that a crash has hidden was cast
+ * check_vote_up_to_date(), which makes the same comparison. One that a crash has hidden was cast
  * with the log of that time, and the power loss may have brought deleted entries back since. */
 static bool must_refuse(const struct checks *k, node_id voter, node_id candidate, uint64_t term) {
     const struct node_view *v = cluster_view(k->cluster, voter);

@@ -59,12 +59,12 @@ static bool has_started_election(const struct checks *k, const struct observatio
 }
 
 static void observe_election(struct checks *k, const struct observation *o) {
-    if (sees(k, SEES_LOG)) check_completeness_candidacy(k, o);
+    if (sees(k, SEES_LOG)) check_vote_candidacy(k, o);
     if (o->is_first_of_incarnation) history_record_start(k, o);
     if (sees(k, SEES_REPORTS)) check_recovered_vote_step(k, o);
     bool has_voted = check_vote_step(k, o);
     if (!o->is_first_of_incarnation) history_record_change(k, o, has_voted);
-    if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_completeness_vote(k, o);
+    if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_vote_up_to_date(k, o);
     if (sees(k, SEES_LOG) && has_started_election(k, o)) check_change_election(k, o);
     if (o->after->role == NODE_LEADER && !observed_same_leader(o)) observe_victory(k, o);
 }
@@ -84,7 +84,7 @@ static void observe_commit(struct checks *k, const struct observation *o) {
 static void observe_log(struct checks *k, const struct observation *o) {
     bool has_new_snapshot = o->after->snapshot.index != o->before->snapshot.index;
     if (sees(k, SEES_REPORTS)) {
-        check_completeness_log(k, o);
+        check_vote_candidate_log(k, o);
         check_promise_replicated(k, o);
     }
     if (!is_undecided(k)) observe_commit(k, o);
@@ -93,6 +93,7 @@ static void observe_log(struct checks *k, const struct observation *o) {
     if (!sees(k, SEES_APPLIED_ENTRIES)) check_apply_committed(k);
     if (o->changed_from != 0 || has_new_snapshot) check_change_step(k, o);
     check_config_step(k, o);
+    check_step_down_removed(k, o);
     bool has_recovered = o->before->is_recovering && !o->after->is_recovering;
     if (o->is_first_of_incarnation || has_recovered) check_durability_all(k);
     if (has_new_snapshot && !sees(k, SEES_DISK)) shadow_forget_compacted(k);
@@ -124,7 +125,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
     if (k->nodes[o->node].rollback.from != 0) check_rollback_step(k, o);
     if (sees(k, SEES_REPORTS)) check_leak_step(k, o);
     if (!sees(k, SEES_ROLE)) return;
-    if (k->nodes[o->node].handover.term != 0) check_config_handover(k, o);
+    if (k->nodes[o->node].handover.term != 0) check_step_down_handover(k, o);
     if (sees(k, SEES_REPORTS)) check_exit_step(k, o);
     if (k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
     if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);

@@ -66,10 +66,16 @@ void check_grant_note(struct checks *k, const struct observation *o);
 /* Any step of a node that has a grant. */
 void check_grant_step(struct checks *k, const struct observation *o);
 
-/* ---- check_vote.c: terms and votes in views (vote-once, monotonic) ---- */
+/* ---- check_vote.c: terms and votes in views (vote-once, monotonic, leader-completeness) ---- */
 
 /* The term, the vote or the role has changed. Returns true if the node has cast a vote. */
 bool check_vote_step(struct checks *k, const struct observation *o);
+/* These two record the logs with which the node may ask for votes: when the term, the vote or the role
+ * has changed, and after any step that is not quiet. */
+void check_vote_candidacy(struct checks *k, const struct observation *o);
+void check_vote_candidate_log(struct checks *k, const struct observation *o);
+/* The node has cast a vote for another one. */
+void check_vote_up_to_date(struct checks *k, const struct observation *o);
 
 /* ---- check_recovered_vote.c: the same after the restart of a node that reports ---- */
 
@@ -92,12 +98,6 @@ void check_election_durable_votes(struct checks *k, const struct observation *o)
 
 /* ---- check_completeness.c: leader-completeness (5.4) ---- */
 
-/* These two record the logs with which the node may ask for votes: when the term, the vote or the role
- * has changed, and after any step that is not quiet. */
-void check_completeness_candidacy(struct checks *k, const struct observation *o);
-void check_completeness_log(struct checks *k, const struct observation *o);
-/* The node has cast a vote for another one. */
-void check_completeness_vote(struct checks *k, const struct observation *o);
 /* The step has made the node a leader. */
 void check_completeness_leader(struct checks *k, const struct observation *o);
 /* The step has advanced the commit index of a leader. */
@@ -143,8 +143,6 @@ void check_change_step(struct checks *k, const struct observation *o);
 void check_change_election(struct checks *k, const struct observation *o);
 /* A step that is not quiet. */
 void check_config_step(struct checks *k, const struct observation *o);
-/* Any step of a node that has a handover. */
-void check_config_handover(struct checks *k, const struct observation *o);
 /* The node acts on the configuration that its log says. */
 void check_config_compare(struct checks *k, const struct observation *o);
 
@@ -259,10 +257,14 @@ static inline bool check_completion_is_due(const struct checks *k, const struct 
 /* A step that ends an event. */
 void check_contact_step(struct checks *k, const struct observation *o);
 
-/* ---- check_step_down.c: check-quorum (D 6.2) ---- */
+/* ---- check_step_down.c: check-quorum (D 6.2), and a removed leader (configuration, 6) ---- */
 
 /* Any step of a leader, in a cluster in which some node has check-quorum. */
 void check_step_down(struct checks *k, const struct observation *o);
+/* A step that is not quiet. */
+void check_step_down_removed(struct checks *k, const struct observation *o);
+/* Any step of a node that has a handover. */
+void check_step_down_handover(struct checks *k, const struct observation *o);
 
 /* ---- check_catch_up.c, check_growth.c: the speed of replication (progress) ---- */
 

@@ -211,7 +211,7 @@ struct rollback {
     struct idle_time idle;
 };
 
-/* A leader that is no voter has committed that configuration (check_config.c). */
+/* A leader that is no voter has committed that configuration (check_step_down.c). */
 struct handover {
     uint64_t term;         /* 0: the other fields are unused. */
     uint64_t index, last;  /* The configuration, and the end of the leader's log at that time. */
