@@ -141,7 +141,7 @@ static void redirect_library(const struct runtime_object *object) {
 
 enum { SLOTS_MAX = 4096 };
 
-/* The code adds the word `at` to the thread pointer. The list belongs to no process. */
+/* The code adds the word `at` to the thread pointer. All simulated processes share this list. */
 static struct slot {
     uintptr_t *at;
     size_t module, offset;

@@ -78,14 +78,16 @@ Test(play, takes_another_way) {
     play_close(&play);
 }
 
-/* Goal: a run that moves by itself is taken over as well. Method: a scenario in mode timed, and the
- * first seed of the golden file, become lists of actions, which end in the same state. */
-Test(play, records_what_moves_by_itself) {
+Test(play, a_timed_scenario_becomes_actions_that_reach_its_state) {
     open_text("cluster 3\n# nobody leads yet\nrun until leader any within 5s\nrun 1s\n");
     expect_answer(play_lines, "[\"none\",\"\",\"nobody leads yet\"]");
     play_go(&play, play.scenario.statement_count);
     cr_assert(play.result.outcome == PLAY_PASSED, "%s", play.result.text);
     expect_answer(play_state, "\"role\":\"leader\"");
+    play_close(&play);
+}
+
+Test(play, a_seed_becomes_actions_and_keeps_its_digest) {
     cr_assert(play_open_seed(&play, "1 calm 3..7 raft"));
     char answer[100];
     snprintf(answer, sizeof answer, "%s", play.answer);
@@ -93,6 +95,10 @@ Test(play, records_what_moves_by_itself) {
     cr_assert(play.result.outcome == PLAY_PASSED, "%s", play.result.text);
     cr_assert(play_digest(&play, "1 calm 3..7 raft"));
     cr_assert_str_eq(play.answer, answer);
+    play_close(&play);
+}
+
+Test(play, a_malformed_description_of_a_seed_is_refused) {
     static const char *const wrong[] = {"",
                                         "1",
                                         "x calm 3..7 raft",

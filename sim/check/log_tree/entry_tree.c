@@ -44,8 +44,8 @@ static struct tree_record make_record(const struct entry_tree *t, tree_id parent
     };
 }
 
-/* tree_reach() has guessed where the configuration changes, and a log now shows a change in that record.
- * The records after it have that configuration up to the next change. */
+/* Entries seen only through a snapshot are placeholders (tree_reach()). This one is now known to be a
+ * membership change, so the records after it have its configuration up to the next change. */
 static void reveal_members(struct entry_tree *t, tree_id changed,
                            const struct node_members *members) {
     uint64_t index = t->records[changed].index;

@@ -511,7 +511,7 @@ static struct files_tear choose_tear(const struct files *f, uint32_t kept, struc
 }
 
 /* Most bugs need one or two tears, so each further one is half as likely. The order and the bounds of
- * these choices must not change, because released scenarios name their seeds (directory.h). */
+ * these choices must not change, because saved scenarios replay them from a seed (directory.h). */
 struct files_loss files_choose_loss(const struct files *f, uint64_t issued, struct choices *choices,
                                     uint16_t node) {
     enum { PREFIX, PROCESS_CRASH, TORN, TORN_PREFIX, KIND_COUNT };

@@ -1,4 +1,5 @@
-/* inbox.c - sorted lists of packets, with memoised insertion and removal. */
+/* inbox.c - sorted lists of packets, with memoised insertion and removal. Word 0 of a list is the node's
+ * id, so the packet at `position` is word 1 + position. Events number the distinct packets from 1. */
 #include "inbox.h"
 
 #include <assert.h>

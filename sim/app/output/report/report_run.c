@@ -70,7 +70,7 @@ static void describe_scenario(const struct scenario_job *job, struct scenario_jo
     if (has_failed) scenario_explain(&report, &text);
 }
 
-/* A death that the scenario expects is what its report is about: nothing hides it. */
+/* If the scenario expects a crash, its expectations are skipped, so that the report shows the crash. */
 static bool checks_expectations(const struct report_run *r) {
     return !r->is_lenient && scenario_find(r->run.scenario, FORM_DEATH) == NULL;
 }

@@ -1,4 +1,4 @@
-/* half_done.c - remembers the views that were taken while a task waited. No rule decides by them. */
+/* half_done.c - marks a finding that cites a status read in the middle of an update. No rule uses it. */
 #include "half_done.h"
 
 void half_done_follow(struct checks *k, const struct observation *o) {

@@ -83,7 +83,7 @@ Test(requests, a_configuration_can_still_elect_a_leader, .fini = end) {
     cr_expect(can_remove(FORM_STOP));
 }
 
-Test(requests, a_repeated_read_stays_pending, .fini = end) {
+Test(requests, shrinking_keeps_the_isolation_that_a_retry_needs, .fini = end) {
     begin(HEAD "timeout n1\nsettle\nisolate n1\nread n1 c1.1\nsettle {n1 n2}\nread n1 c1.1\n");
     cr_expect_not(can_remove(FORM_ISOLATE));
     cr_expect(can_remove(FORM_SETTLE_SOME));
