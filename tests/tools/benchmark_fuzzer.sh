@@ -1,5 +1,6 @@
 #!/bin/sh
 # benchmark_fuzzer.sh RAFTSIM - every patch of fuzz/rare still compiles, and the benchmark counts findings and misses.
+# With --earlier, it lists the bugs that have become rarer.
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
@@ -18,6 +19,20 @@ equal "$(grep -c ' 0 of 0 |$' out)" "$(find "$root/fuzz/rare" -name '*.patch' | 
 { echo 'signature: leader-completeness/' && cat "$root/tests/tools/nodes/votes_for_stale_log.patch"; } >stale-vote.patch
 command_exits 0 "$@" --trials 1 --seconds 2 stale-vote.patch
 matches out '^\| stale-vote \| [0-9.]+ s, 1 of 1 \| over [0-9]+ s, 0 of 1 \|$'
+
+# The earlier commit is this one. The program `blind` has lost all checks but one.
+mkdir -p earlier/build
+ln -s "$raftsim" earlier/build/raftsim
+ln -s "$root/raft" "$root/sdk" "$root/include" earlier
+# shellcheck disable=SC2016 # The script expands its own arguments.
+printf '%s\n' '#!/bin/sh' '[ "$1" != run ] || set -- "$@" --check client-order' "exec '$raftsim'"' "$@"' >blind
+chmod +x blind
+command_exits 3 "$@" --earlier earlier --trials 1 --seconds 2 --raftsim ./blind hosted:P01
+matches out '^rarer: hosted:P01, from [0-9.]+ \([0-9]+\) to 0.0 \(0\)$'
+command_exits 0 "$@" --earlier earlier --trials 1 --seconds 1 stale-vote.patch hosted:raft
+prints "too few findings to judge: hosted:raft" "0 rarer"
+command_exits 1 "$@" --earlier earlier hosted:unknown
+prints "hosted:unknown was not compared"
 
 sed -i 1d stale-vote.patch
 command_exits 1 "$@" stale-vote.patch
