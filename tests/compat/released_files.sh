@@ -12,7 +12,7 @@ for file in "$released"/*/continue; do
     expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 done
 
-for release in ab5d47ce dabf38cc 2429cd91; do
+for release in ab5d47ce dabf38cc 2429cd91 5884eeef; do
     expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
@@ -23,10 +23,16 @@ done
 
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
-    expect 0 "signatures: 0 new, 0 undecided, 0 fixed, 1 old" merge "$base"/old-*.json
+    case $base in */5884eeef/*) old=4 ;; *) old=1 ;; esac
+    expect 0 "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"
 done
+
+# This campaign has found the bug of P03.
+mkdir campaign && cp "$released/5884eeef/campaign.summary" campaign
+exits 0 report campaign
+has campaign/index.html "promise-durable/"
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.
@@ -35,7 +41,7 @@ expect_json 1 '.[0] | .statement == "expect violation commit-quorum" and .steps 
 
 # Saved runs without actions and inputs of the fuzzer name their build. They may end differently now, which is exit code 3.
 for file in "$released"/*/*.run "$released"/*/input; do
-    case $file in */0.2.0/* | */2ea235f/* | */f0943179/*.run | */ab5d47ce/* | */dabf38cc/* | */2429cd91/*) continue ;; esac
+    case $file in */0.2.0/* | */2ea235f/* | */f0943179/*.run | */ab5d47ce/* | */dabf38cc/* | */2429cd91/* | */5884eeef/*) continue ;; esac
     "$raftsim" replay "$file" >out 2>err
     status=$?
     [ $status -eq 1 ] || [ $status -eq 3 ] || fail "replay $file: exit $status"
@@ -45,8 +51,8 @@ expect 3 "does not reproduce the run" report "$released/51d4a56/C01.run" -o page
 expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 
 # Saved runs with actions end as they did.
-for file in 0.2.0/P03.run 0.2.0/P01.run 2ea235f/P03.run f0943179/P03.run ab5d47ce/P03.run dabf38cc/P03.run 2429cd91/P03.run; do
-    expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$released/$file"
+for file in "$released/0.2.0/P01.run" "$released"/*/P03.run; do
+    expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$file"
 done
 expect 0 "expect violation promise-durable" shrink "$released/0.2.0/P03.run"
 finish

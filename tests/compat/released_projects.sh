@@ -28,7 +28,7 @@ project() {
     builds_and_passes
 }
 
-for release in f0943179 ab5d47ce dabf38cc 2429cd91; do
+for release in f0943179 ab5d47ce dabf38cc 2429cd91 5884eeef; do
     mkdir "$work/$release"
     tar -xzf "$root/tests/compat/released/$release/projects.tar.gz" -C "$work/$release"
     project c include ./libnode.so 'make -B'
@@ -40,12 +40,21 @@ for release in f0943179 ab5d47ce dabf38cc 2429cd91; do
     [ "$release" = f0943179 ] || project threads include ./libnode.so 'make -B'
 done
 
-release=2429cd91
-jdk=$("$root/sdk/java/threads/java.sh" --jdk 2>/dev/null) || skip "JDK 25 is not installed"
-project java-threads 'src/main/java/raftsim threads' ./node.sh \
-    "rm -rf target && threads/java.sh --prepare && '$jdk/bin/javac' -d target/classes src/main/java/*/*.java"
+# The driver of 0.7.0 also works with the SDK of that release. go_server.sh tests it with the current one.
+mkdir "$work/driver" && cd "$work/driver" || exit 1
+tar -xzf "$root/tests/compat/released/5884eeef/projects.tar.gz" go && cd go || exit 1
+tar -xzf "$root/tests/compat/released/5884eeef/server.tar.gz" && cd server || exit 1
+command_exits 0 go run raftsim/cmd/buildnode
+exits 0 run --node ./libnode.so --seeds 1..20
 
-# This node of that release uses Host.Listen and Host.Dial. It finds the current SDK beside it.
+jdk=$("$root/sdk/java/threads/java.sh" --jdk 2>/dev/null) || skip "JDK 25 is not installed"
+for release in 2429cd91 5884eeef; do
+    project java-threads 'src/main/java/raftsim threads' ./node.sh \
+        "rm -rf target && threads/java.sh --prepare && '$jdk/bin/javac' -d target/classes src/main/java/*/*.java"
+done
+
+# This node of 0.6.0 uses Host.Listen and Host.Dial. It finds the current SDK beside it.
+release=2429cd91
 cd "$work/$release/go" && tar -xzf "$root/tests/compat/released/$release/streams.tar.gz" && cd streams || exit 1
 command_exits 0 go run raftsim/cmd/buildnode -o node.so
 printf 'cluster 2\nrun 5s\n' >echo.scn
