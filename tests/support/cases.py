@@ -12,6 +12,9 @@ from . import ROOT
 from .header import Campaign, Header
 from .simulator import BUDGET_FACTOR, Simulator
 
+# A grep with the option -o among its arguments.
+FRAGMENT = re.compile(r"""\b[ef]?grep(?:'[^']*'|"[^"]*"|[^'"|;&])*? (?:-[a-zA-Z]*o|--only)""")
+
 
 def node_argument(path: Path) -> str:
     """A file without a patch may name a node of the program as its base, such as hosted:C01+tasks."""
@@ -56,8 +59,9 @@ def check_golden(path: Path, sim: Simulator, pytestconfig: pytest.Config) -> Non
     for block in blocks:
         if block.startswith("$ "):
             command = block[2:].partition("\n")[0]
+            assert not FRAGMENT.search(command), f"{path}: grep -o keeps only a fragment; use paragraph (tests/README.md): {command}"
             status = re.search(r"\n\[exit status (\d+)\]\n*\Z", block)
-            output = sim.shell(f"exec 2>&1; {command}", int(status[1]) if status else 0).out
+            output = sim.shell(f'. "$ROOT/tests/support/lib.sh"; exec 2>&1; {command}', int(status[1]) if status else 0).out
             lines = [f"$ {command}", without_circumstances(output, sim.work).rstrip("\n"), status[0].strip() if status else ""]
             block = "\n".join(filter(None, lines)) + block[len(block.rstrip("\n")):]
         actual += block

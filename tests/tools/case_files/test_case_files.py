@@ -6,6 +6,7 @@ import pytest
 
 from support import DATA, ROOT
 from support.header import SUFFIXES, Header
+from support.simulator import Simulator
 
 
 def run_topic(sim, files, status, options=""):
@@ -37,6 +38,13 @@ def test_rewriting_changes_output_and_rates_but_no_status(sim):
     assert rewritten == "A command.\n\n$ echo new; false\nnew\n[exit status 1]\n\n## A comment.\n$ pwd\n$PWD\n"
     assert Path("topic/status.golden").read_text() == fixed
     assert Header(Path("topic/wrong.case")).campaigns[0].seeds < 10
+
+
+def test_a_fragment_is_refused_and_so_is_a_missing_paragraph(sim: Simulator) -> None:
+    filters = ["grep -o a", "grep -Eo a", "grep -E -e 'a|b' -o", "grep --only-matching a", "paragraph b"]
+    files = {f"{number}.golden": f"A command.\n$ echo a | {text}\na\n" for number, text in enumerate(filters)}
+    files["whole.golden"] = "A command.\n$ echo a -o | grep 'a -o' | sort -o sorted\n"
+    assert re.search(r"(?m)^5 failed, 1 passed in ", run_topic(sim, files, 1, "--rewrite"))
 
 
 def test_a_skip_is_not_a_pass(sim):
