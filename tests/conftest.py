@@ -20,7 +20,7 @@ def pytest_addoption(parser):
 @pytest.fixture
 def sim(request, tmp_path, monkeypatch):
     """A Simulator for the program $RAFTSIM, in a temporary directory that is also the current one."""
-    program = Path(os.environ.get("RAFTSIM", ROOT / "build-test/raftsim")).resolve()
+    program = Path(os.environ.get("RAFTSIM", ROOT / "build/raftsim")).resolve()
     assert program.is_file(), f"{program} does not exist: run ./dev test, or set RAFTSIM"
     monkeypatch.setenv("PATH", str(program.parent), prepend=os.pathsep)
     monkeypatch.setenv("RAFTSIM", str(program))

@@ -5,9 +5,10 @@
 set -eu
 CDPATH='' cd -- "$1"
 mkdir -p coverage
-for counters in raft/libraftsim-raft.a.p/*.gcda; do
-    file=${counters##*/}
+for counters in sim/libnode_raft.a.p/.._raft_*.gcda; do
+    file=${counters##*/.._raft_}
     file=${file%.gcda}
+    [ "$file" != host_core.c ] || continue
     gcov --branch-probabilities --branch-counts --stdout "$counters" 2>/dev/null |
         awk -v file="$file" -F: '$2 + 0 == 0 && $3 == "Source" { is_own = $4 ~ "/" file "$" } is_own' >"coverage/$file.gcov"
 done

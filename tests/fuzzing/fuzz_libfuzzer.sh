@@ -14,8 +14,8 @@ if ! "$build/fuzz/fuzz_cluster" -help=1 2>/dev/null; then
     raftsim=$work/tree/bin/raftsim
     for target in fuzz_cluster fuzz_actions; do
         find "$build/fuzz/$target.p" -name '*.o' ! -name 'run_files*' -exec cp -t "$(mktemp -d "$target.XXX")" {} +
-        clang-19 -fsanitize=fuzzer -o "tree/bin/fuzz/$target" "$target".*/*.o -Wl,--start-group "$build"/sim/*.a "$build"/sim/*/*/*.a \
-            "$build/raft/libraft_marked.a" "$build/fuzz/mutants/libmutants.a" -Wl,--end-group -lz \
+        clang-19 -fsanitize=fuzzer -no-pie -o "tree/bin/fuzz/$target" "$target".*/*.o -Wl,--start-group "$build"/sim/*.a "$build"/sim/*/*/*.a \
+            "$build/fuzz/mutants/libmutants.a" -Wl,--end-group -lz \
             "-Wl,--dynamic-list=$root/sim/search/fuzzing/sancov.list" || exit 1
     done
 fi

@@ -11,12 +11,6 @@
 #include "base/os/cpu_count.h"
 #include "reports/play/play_page.h"
 
-/* The tests need no mutants and no WebAssembly engine. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-const unsigned char play_engine[1];
-const size_t play_engine_size = 0;
-
 enum { LINE_SIZE = 1024, WORDS_MAX = 64 };
 
 /* The options borrow from a buffer that the next call overwrites. */

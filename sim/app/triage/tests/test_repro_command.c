@@ -8,12 +8,6 @@
 #include "node/catalog/nodes.h"
 #include "reports/play/play_page.h"
 
-/* The tests need no mutants, and no page. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-const unsigned char play_engine[1];
-const size_t play_engine_size = 0;
-
 static struct campaign plain(const struct node_impl *impl) {
     return (struct campaign){
         .impl = impl,

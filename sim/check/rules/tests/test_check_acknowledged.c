@@ -18,7 +18,7 @@ static void acknowledge(uint32_t variations) {
     EVENT(1, REPLY(1, HOST_OK));
 }
 
-Test(acknowledged, a_hidden_commit_needs_a_quorum) {
+Test(hosted_acknowledged, a_hidden_commit_needs_a_quorum) {
     for (size_t i = 0; i < sizeof hiding / sizeof hiding[0]; i++)
         for (node_id copies = 0; copies <= 2; copies++) {
             begin_hiding(hiding[i]);
@@ -30,7 +30,7 @@ Test(acknowledged, a_hidden_commit_needs_a_quorum) {
         }
 }
 
-Test(acknowledged, probes_verify_an_entry_that_no_status_shows) {
+Test(hosted_acknowledged, probes_verify_an_entry_that_no_status_shows) {
     for (node_id copies = 1; copies <= 2; copies++) {
         begin_hiding(HOST_TASKS | HOST_DEFERRED_STATUS);
         for (node_id id = 1; id <= 3; id++) node(id)->status.is_deferred = true;
@@ -41,7 +41,7 @@ Test(acknowledged, probes_verify_an_entry_that_no_status_shows) {
 }
 
 /* Without crashes there are no probes, so nothing contradicts the acknowledgement until the run ends. */
-Test(acknowledged, one_that_cannot_be_verified_stays_open) {
+Test(hosted_acknowledged, one_that_cannot_be_verified_stays_open) {
     for (uint64_t committed = 1; committed <= 2; committed++) {
         struct host_impl *impl = declare(2);
         impl->variations = HOST_TASKS | HOST_DEFERRED_STATUS;
@@ -62,7 +62,7 @@ Test(acknowledged, one_that_cannot_be_verified_stays_open) {
     }
 }
 
-Test(acknowledged, a_later_read_must_see_the_command_once_it_is_committed) {
+Test(hosted_acknowledged, a_later_read_must_see_the_command_once_it_is_committed) {
     begin_hiding(HOST_TASKS | HOST_DEFERRED_STATUS);
     replicate(2, 1);
     acknowledge(HOST_DEFERRED_STATUS);
@@ -74,7 +74,7 @@ Test(acknowledged, a_later_read_must_see_the_command_once_it_is_committed) {
     cr_assert(strstr(finding(), "linearizable-reads/stale-read") != NULL, "%s", finding());
 }
 
-Test(acknowledged, a_command_that_was_acknowledged_at_its_commit_is_not_void) {
+Test(hosted_acknowledged, a_command_that_was_acknowledged_at_its_commit_is_not_void) {
     begin_hiding(0);
     replicate(2, 1);
     commit(1);

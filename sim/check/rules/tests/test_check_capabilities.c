@@ -44,7 +44,7 @@ Test(next, is_above_match) {
 
 /* ---- HOST_TIMER_RESETS ---- */
 
-Test(contact, a_reply_to_the_leader_resets_the_election_timer) {
+Test(hosted_contact, a_reply_to_the_leader_resets_the_election_timer) {
     enum { EARLY, AFTER_SYNC, FROM_INBOX, FIRST_TICK, NO_REPLY, NO_LEADER, UNDECLARED, VARIANTS };
     for (int variant = EARLY; variant < VARIANTS; variant++) {
         begin_with(variant == UNDECLARED ? 0 : HOST_TIMER_RESETS);
@@ -70,7 +70,7 @@ Test(contact, a_reply_to_the_leader_resets_the_election_timer) {
 }
 
 /* n2 reports its vote for itself at once, but its role only with its next timer. */
-Test(contact, an_election_begins_with_the_own_vote) {
+Test(hosted_contact, an_election_begins_with_the_own_vote) {
     for (int is_requested = 0; is_requested <= 1; is_requested++) {
         begin_with(HOST_TIMER_RESETS);
         EVENT(1, SEND(2), SEND(2));
@@ -83,7 +83,7 @@ Test(contact, an_election_begins_with_the_own_vote) {
     }
 }
 
-Test(contact, only_a_packet_that_leaves_alone_is_surely_a_reply) {
+Test(hosted_contact, only_a_packet_that_leaves_alone_is_surely_a_reply) {
     enum { ALONE, ONE_OF_TWO, BEFORE_SYNC, VARIANTS };
     for (int variant = ALONE; variant < VARIANTS; variant++) {
         begin_with(HOST_TIMER_RESETS);
@@ -97,7 +97,7 @@ Test(contact, only_a_packet_that_leaves_alone_is_surely_a_reply) {
     }
 }
 
-Test(contact, a_leader_that_hears_from_a_quorum_stays) {
+Test(hosted_contact, a_leader_that_hears_from_a_quorum_stays) {
     enum { HEARD, NO_REPLY, EARLIER, LONG_AGO, IN_INBOX, HUNG_DISK, UNDECLARED, VARIANTS };
     for (int variant = HEARD; variant < VARIANTS; variant++) {
         begin_with(variant == UNDECLARED ? 0 : HOST_TIMER_RESETS);
@@ -217,7 +217,7 @@ static void lose_entry(uint32_t capabilities) {
     restart(2);
 }
 
-Test(recovery, a_node_may_lose_entries_while_it_recovers) {
+Test(hosted_recovery, a_node_may_lose_entries_while_it_recovers) {
     enum { RECOVERS, ENDS_EARLY, VOTES, UNDECLARED, VARIANTS };
     for (int variant = RECOVERS; variant < VARIANTS; variant++) {
         lose_entry(variant == UNDECLARED ? 0 : HOST_RECOVERY);
@@ -234,7 +234,7 @@ Test(recovery, a_node_may_lose_entries_while_it_recovers) {
     }
 }
 
-Test(recovery, ends_when_that_is_durable) {
+Test(hosted_recovery, ends_when_that_is_durable) {
     lose_entry(HOST_RECOVERY);
     append(2, 1);
     node(2)->status.is_recovering = false;
@@ -245,7 +245,7 @@ Test(recovery, ends_when_that_is_durable) {
     EXPECT("");
 }
 
-Test(recovery, is_no_excuse_without_corruption) {
+Test(hosted_recovery, is_no_excuse_without_corruption) {
     begin_with(HOST_RECOVERY);
     replicate(2, 1);
     commit(1);

@@ -290,7 +290,7 @@ Test(match_truth, another_entry_below_the_snapshot) {
 
 /* ---- recovery ---- */
 
-TestSuite(recovery, .init = open_world, .fini = close_world);
+TestSuite(disk_recovery, .init = open_world, .fini = close_world);
 
 /* n2 gets four pending writes on top of its durable state: a term and entries; a rewrite; a
  * snapshot; and more entries. */
@@ -324,7 +324,7 @@ static void run_death(struct world *w, uint32_t kept) {
 
 /* A restart reads the durable state and a prefix of the pending writes. Before the restart it is
  * not known how long the prefix is. */
-Test(recovery, prefixes) {
+Test(disk_recovery, prefixes) {
     for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, run_kept, kept);
     for (uint32_t kept = 0; kept <= PENDING; kept++) silent(3, run_death, kept);
 }
@@ -351,7 +351,7 @@ static void run_changed_disk(struct world *w, uint32_t variant) {
 }
 
 /* The disk has changed during the crash, in one of its fields. */
-Test(recovery, changed_disk) {
+Test(disk_recovery, changed_disk) {
     silent(3, run_changed_disk, LEGAL);
     for (uint32_t variant = 1; variant <= 11; variant++)
         fires_alone(CHECK_RECOVERY, 3, run_changed_disk, variant);
@@ -381,7 +381,9 @@ static void run_second_write_only(struct world *w, uint32_t variant) {
 }
 
 /* The second of two pending writes has survived, the first has not. */
-Test(recovery, not_a_prefix) { expect_variants(CHECK_RECOVERY, 3, run_second_write_only, FORGED); }
+Test(disk_recovery, not_a_prefix) {
+    expect_variants(CHECK_RECOVERY, 3, run_second_write_only, FORGED);
+}
 
 /* ---- wiped disks ---- */
 
@@ -456,7 +458,7 @@ Test(wipe, committed_entry) {
 }
 
 /* The comparison finds a change of the disk of a live node. */
-Test(recovery, living_disk) {
+Test(disk_recovery, living_disk) {
     world_reset(&world, 3, CHECK_ALL);
     agree(&world, 1);
     expect_none(&world, LEGAL);

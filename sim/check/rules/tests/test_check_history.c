@@ -426,7 +426,7 @@ Test(late_commit, a_candidate_applies_the_configurations_that_it_knows_to_be_com
 
 /* ---- catching up ---- */
 
-Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
+Test(hosted_catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
     enum { WAITS, UNDECLARED, NO_REPLY, HAS_ALL, IN_FLIGHT, SYNCING, FAULT_PHASE, VARIANTS };
     for (int variant = WAITS; variant < VARIANTS; variant++) {
         declare(2)->capabilities |= variant == UNDECLARED ? 0 : HOST_PROMPT_REPLICATION;
@@ -450,7 +450,7 @@ Test(catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
 }
 
 /* The follower answers each packet, and the leader sends the next one from a timer. */
-Test(catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
+Test(hosted_catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
     for (int is_short = 0; is_short <= 1; is_short++) {
         const uint64_t wait_us = is_short ? MS : HEARTBEAT_US - MS;
         declare(2)->capabilities |= HOST_PROMPT_REPLICATION;
@@ -521,7 +521,7 @@ Test(apply, only_a_sole_voter_may_commit_an_unseen_entry_before_it_halts) {
 /* ---- leadership transfers ---- */
 
 /* n1 is blocked in the event in which it sends TimeoutNow, and n2 handles that packet after a sync. */
-Test(pre_vote, a_grant_counts_although_a_crash_has_hidden_the_request) {
+Test(hosted_pre_vote, a_grant_counts_although_a_crash_has_hidden_the_request) {
     for (uint64_t granted_term = 1; granted_term <= 2; granted_term++) {
         begin_at(3);
         node(1)->status.term = 2;
@@ -540,7 +540,7 @@ Test(pre_vote, a_grant_counts_although_a_crash_has_hidden_the_request) {
     }
 }
 
-Test(pre_vote, a_transfer_counts_before_the_view_of_the_leader_shows_it) {
+Test(hosted_pre_vote, a_transfer_counts_before_the_view_of_the_leader_shows_it) {
     for (node_id target = 2; target <= 3; target++) {
         declare(3)->capabilities |= HOST_PRE_VOTE;
         begin(3);

@@ -149,7 +149,7 @@ static void read_at(node_id id, const struct op *ops) {
         ops));
 }
 
-Test(read, half_of_the_voters_rule_out_another_leader) {
+Test(read_witness, half_of_the_voters_rule_out_another_leader) {
     for (uint32_t voters = 4; voters <= 5; voters++) {
         declare(2);
         begin(voters);
@@ -163,7 +163,7 @@ Test(read, half_of_the_voters_rule_out_another_leader) {
                                     "and the read would miss its writes");
 }
 
-Test(read, a_follower_and_its_leader_may_be_the_quorum) {
+Test(read_witness, a_follower_and_its_leader_may_be_the_quorum) {
     begin_at(2);
     elect(3);
     read_at(2, OPS(SEND(1)));
@@ -172,7 +172,7 @@ Test(read, a_follower_and_its_leader_may_be_the_quorum) {
     EXPECT("");
 }
 
-Test(read, replies_still_count_after_the_leader_has_stepped_down) {
+Test(read_witness, replies_still_count_after_the_leader_has_stepped_down) {
     for (node_id last = 3; last <= 4; last++) {
         begin_five(2);
         read_at(2, OPS(SEND(1)));
@@ -188,7 +188,7 @@ Test(read, replies_still_count_after_the_leader_has_stepped_down) {
 }
 
 /* The server learns of the later term from the answer of its former leader. */
-Test(read, replies_still_count_after_the_leader_has_entered_a_later_term) {
+Test(read_witness, replies_still_count_after_the_leader_has_entered_a_later_term) {
     for (node_id last = 3; last <= 4; last++) {
         begin_five(2);
         read_at(2, OPS(SEND(1)));

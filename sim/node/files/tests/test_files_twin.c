@@ -612,7 +612,7 @@ static void step(bool has_faults) {
     }
 }
 
-Test(files, agree_with_a_naive_twin) {
+Test(files_twin, agree_with_a_naive_twin) {
     static struct twin_image durable;
     f = files_new();
     copy = files_new();

@@ -12,10 +12,6 @@
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 
-/* The tests need no mutants. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 /* ---- a node of host.h that does nothing ---- */
 
 static void *start(struct host *host, const struct host_config *config) {

@@ -8,10 +8,6 @@
 #include "node/catalog/nodes.h"
 #include "run/scenario/scenario_parse.h"
 
-/* The tests need no mutants. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 static struct scenario scenario;
 
 /* Plays the lines in manual mode, and returns the number of steps. */

@@ -6,10 +6,6 @@
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 
-/* The tests need no mutants. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 /* n1 leads term 1 and has committed 1/1 and 1/2, which holds x=1. The others have committed 1/1. */
 static const char common[] =
     "cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 \"x=1\"\nsettle\n";

@@ -9,10 +9,6 @@
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 
-/* The tests need no mutants. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 /* ---- helpers ---- */
 
 static struct simulator simulator;

@@ -8,9 +8,6 @@
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_play.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 static void play_file(struct simulator *s, const char *path, struct sequence_watch *watch) {
     static struct player player;
     struct scenario scenario;

@@ -6,9 +6,6 @@
 
 #include "node/catalog/nodes.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 static void see_progress(void *context, uint32_t done, uint32_t trials) {
     uint32_t *most = context;
     cr_assert(done >= *most && done <= trials);

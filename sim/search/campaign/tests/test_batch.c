@@ -14,10 +14,6 @@
 #include "node/catalog/nodes.h"
 #include "run/scenario/scenario_parse.h"
 
-/* The tests need no mutants. */
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 /* ---- a node that commands lead astray ---- */
 
 enum { ABORTS = 1, EXITS, HANGS, IS_KILLED, IS_KILLED_ONCE };

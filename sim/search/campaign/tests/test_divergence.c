@@ -6,9 +6,6 @@
 
 #include "node/catalog/nodes.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 static const struct run_end passed = {"", 100, 1}, failed = {"vote-once/second-vote", 50, 2};
 
 static bool (*fails)(const struct trial_request *);

@@ -6,9 +6,6 @@
 
 #include "node/catalog/nodes.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 static double probability(uint64_t rate_runs, uint64_t rate_seeds, uint64_t runs, uint64_t seeds) {
     return known_rate_probability(&(struct known_rate){rate_runs, rate_seeds, NULL}, runs, seeds);
 }

@@ -7,9 +7,6 @@
 
 #include "node/catalog/nodes.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 enum { TASKS = 8, WORKERS = 3, ENDLESS = 5 };
 
 struct task {

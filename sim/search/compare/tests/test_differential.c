@@ -6,9 +6,6 @@
 
 #include "node/catalog/nodes.h"
 
-const struct mutant mutant_table[1];
-const size_t mutant_count = 0;
-
 /* The other findings of a campaign. */
 static const struct compared none = {0}, in_place = {.both = 200},
                              moved = {.both = 20, .only_node = 180, .only_base = 180};
