@@ -5,15 +5,6 @@
 
 #include "search/campaign/exit_code.h"
 
-struct build {
-    struct benchmark_timing timing;
-    struct benchmark benchmarks[BENCHMARK_COUNT];
-};
-
-struct builds {
-    struct build node, base;
-};
-
 /* ---- one figure ---- */
 
 static double larger(double a, double b) { return a > b ? a : b; }
@@ -27,14 +18,14 @@ static double timeout_factor(const struct benchmark_timing *a, const struct benc
 
 /* Returns the factor that other declared timeouts explain. Longer ones make a run take longer, and shorter
  * ones put more heartbeats into that time. */
-static double explained_factor(const struct builds *b, enum figure figure) {
+static double explained_factor(const struct benchmark_builds *b, enum figure figure) {
     const double longer = timeout_factor(&b->node.timing, &b->base.timing);
     return figure == FIGURE_TIME ? longer
                                  : longer * timeout_factor(&b->base.timing, &b->node.timing);
 }
 
 /* Returns the smallest increase that matters. One more election or a few heartbeats cost less. */
-static double increase_min(const struct builds *b, enum figure figure) {
+static double increase_min(const struct benchmark_builds *b, enum figure figure) {
     static const double counts[FIGURE_COUNT] = {
         [FIGURE_PACKETS] = 100, [FIGURE_BYTES] = 16000, [FIGURE_SYNCS] = 50, [FIGURE_DISK] = 8000};
     return figure == FIGURE_TIME ? (double)b->node.timing.election_us_max : counts[figure];
@@ -59,7 +50,8 @@ enum change { CHANGE_NONE, CHANGE_SUSPECTED, CHANGE_WORSE };
 
 /* Half of the increase is enough for a suspicion. Welch's test keeps a rare old stall, which dominates the mean
  * of whichever build meets it, from counting as a change. */
-static enum change compare_figure(const struct builds *b, size_t index, enum figure figure) {
+static enum change compare_figure(const struct benchmark_builds *b, size_t index,
+                                  enum figure figure) {
     const double deviations_min = 3.5;
     const struct estimate node = estimate(&b->node.benchmarks[index], figure, 1);
     const struct estimate base =
@@ -76,7 +68,7 @@ static enum change compare_figure(const struct builds *b, size_t index, enum fig
 
 static bool is_set_up(const struct benchmark *b) { return b->run_count > b->seeds / 4; }
 
-static bool is_suspicious(const struct builds *b, size_t index) {
+static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
     const bool has_node = is_set_up(&b->node.benchmarks[index]);
     if (has_node != is_set_up(&b->base.benchmarks[index])) return true;
     for (enum figure figure = 0; figure < FIGURE_COUNT && has_node; figure++)
@@ -85,7 +77,7 @@ static bool is_suspicious(const struct builds *b, size_t index) {
 }
 
 /* Returns false if the benchmark has had that many seeds, or all that it can have. */
-static bool want_seeds(struct builds *b, size_t index, uint64_t seeds) {
+static bool want_seeds(struct benchmark_builds *b, size_t index, uint64_t seeds) {
     struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
     if (node->is_impossible || base->is_impossible) return false;
     node->seeds_wanted = base->seeds_wanted =
@@ -100,7 +92,8 @@ static uint64_t worst_seed(const struct benchmark *b, enum figure figure) {
     return worst->seed;
 }
 
-static void conclude(const struct builds *b, size_t index, struct benchmark_pair *out) {
+void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
+                          struct benchmark_pair *out) {
     const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
     *out =
         (struct benchmark_pair){.node = benchmark_figures(node), .base = benchmark_figures(base)};
@@ -120,8 +113,8 @@ static void conclude(const struct builds *b, size_t index, struct benchmark_pair
 
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
                          struct benchmark_pair out[BENCHMARK_COUNT]) {
-    struct builds b = {.node.timing = benchmark_timing(node->impl),
-                       .base.timing = benchmark_timing(base->impl)};
+    struct benchmark_builds b = {.node.timing = benchmark_timing(node->impl),
+                                 .base.timing = benchmark_timing(base->impl)};
     const uint64_t of_all_shards =
         seeds == campaign_seeds(node) ? node->last - node->first + 1 : seeds * node->shards;
     bool has_more = false;
@@ -136,6 +129,6 @@ bool benchmark_pairs_run(const struct campaign *node, const struct campaign *bas
                 has_more |= want_seeds(&b, i, 2 * (uint64_t)b.node.benchmarks[i].seeds);
     }
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        if (b.node.benchmarks[i].seeds > 0) conclude(&b, i, &out[i]);
+        if (b.node.benchmarks[i].seeds > 0) benchmark_pair_judge(&b, i, &out[i]);
     return true;
 }

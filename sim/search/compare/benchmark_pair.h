@@ -10,6 +10,13 @@
 /* The benchmarks begin with one seed for so many of the campaign. A shorter campaign runs none. */
 enum { CAMPAIGN_SEEDS_PER_BENCHMARK_SEED = 200 };
 
+struct benchmark_builds {
+    struct {
+        struct benchmark_timing timing;
+        struct benchmark benchmarks[BENCHMARK_COUNT];
+    } node, base;
+};
+
 /* It is all zeros if the benchmark has not run. */
 struct benchmark_pair {
     struct benchmark_figures node, base;
@@ -24,6 +31,8 @@ static inline bool benchmark_pair_is_empty(const struct benchmark_pair *p) {
     return p->needs == NULL && p->node.runs == 0;
 }
 
+void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
+                          struct benchmark_pair *out);
 /* Runs the benchmarks of the campaign's shard, which has run that many seeds. Returns false after Ctrl-C, or
  * with os_error set. */
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,

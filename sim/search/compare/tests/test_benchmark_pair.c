@@ -1,0 +1,38 @@
+/* test_benchmark_pair.c - which times of the two builds make a benchmark worse. */
+#include "search/compare/benchmark_pair.h"
+
+#include <criterion/criterion.h>
+
+/* Of 32 runs, `stalls` take 30 seconds, and the others the usual time. */
+struct times {
+    uint64_t usual_ms;
+    uint32_t stalls;
+};
+
+static struct benchmark runs_of(struct times times) {
+    struct benchmark b = {.seeds = BENCHMARK_SEEDS_MAX, .run_count = BENCHMARK_SEEDS_MAX};
+    for (uint32_t i = 0; i < b.run_count; i++)
+        b.runs[i].figures[FIGURE_TIME] = 1000 * (i < times.stalls ? 30000 : times.usual_ms);
+    return b;
+}
+
+static bool is_worse(struct times node, struct times base) {
+    const struct benchmark_timing timing = {150000, 300000, 50000};
+    const struct benchmark_builds builds = {.node = {timing, {runs_of(node)}},
+                                            .base = {timing, {runs_of(base)}}};
+    struct benchmark_pair pair;
+    benchmark_pair_judge(&builds, 0, &pair);
+    return pair.is_worse;
+}
+
+Test(benchmark_pair, a_mean_that_every_run_has_tripled_is_worse) {
+    cr_expect(is_worse((struct times){.usual_ms = 900}, (struct times){.usual_ms = 300}));
+}
+
+Test(benchmark_pair, a_mean_that_a_few_more_stalls_have_tripled_may_be_chance) {
+    cr_expect_not(is_worse((struct times){300, .stalls = 4}, (struct times){300, .stalls = 1}));
+}
+
+Test(benchmark_pair, stalls_in_half_of_the_runs_are_not_chance) {
+    cr_expect(is_worse((struct times){300, .stalls = 16}, (struct times){300, .stalls = 1}));
+}
