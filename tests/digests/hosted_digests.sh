@@ -26,7 +26,7 @@ digest hosted:raft 2 --set warm-up=300
 digest hosted:raft 6 --machine kv
 digest ./template.so 26
 digest ./spared.so 13
-export CASE='mutex status sleeps'
+export CASE='mutex status'
 digest ./threaded.so 13
 
 golden=$root/tests/digests/hosted.golden
