@@ -60,7 +60,7 @@ struct item {
 };
 
 /* The packets of dialects, which the core ignores. What they carry follows their header. */
-enum { PACKET_PROPOSAL = 64, PACKET_READ, PACKET_RELAY, PACKET_COMMIT };
+enum { PACKET_PROPOSAL = 64, PACKET_READ, PACKET_RELAY, PACKET_COMMIT, PACKET_END };
 
 /* ---- the table ---- */
 

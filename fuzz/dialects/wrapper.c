@@ -13,7 +13,9 @@ static uint64_t origin_of(const struct wrapper *w) {
 
 /* Labels and promises are derived here, so that a layer need not keep them with a packet. */
 static void send_packet(struct wrapper *w, const struct item *item) {
-    static const char *const names[] = {"forward", "forward-read", "relay"};
+    static const char *const names[] = {"forward", "forward-read", "relay", "commit"};
+    static_assert(sizeof names / sizeof *names == PACKET_END - PACKET_PROPOSAL,
+                  "each packet has a name");
     const struct raft_message *m = item->bytes;
     char text[PACKET_LABEL_SIZE] = "";
     const char *label = m->type >= PACKET_PROPOSAL ? names[m->type - PACKET_PROPOSAL] : text;
