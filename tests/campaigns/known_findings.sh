@@ -1,5 +1,6 @@
 #!/bin/sh
 # known_findings.sh RAFTSIM - --known accepts the listed findings in run, merge and check-node, and nothing else.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"

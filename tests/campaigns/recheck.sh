@@ -1,5 +1,6 @@
 #!/bin/sh
 # recheck.sh RAFTSIM - with --recheck, a campaign replays the failures of earlier ones, and continues at the last seed that failed.
+# suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq

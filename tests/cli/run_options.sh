@@ -1,5 +1,6 @@
 #!/bin/sh
 # run_options.sh RAFTSIM - the options of `run` select the seeds and the settings of a campaign, and -j does not change its result.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"

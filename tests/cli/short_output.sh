@@ -1,5 +1,6 @@
 #!/bin/sh
 # short_output.sh RAFTSIM - the default output is short, details are opt-in, and the last line has one shape.
+# suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq

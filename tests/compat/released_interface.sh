@@ -1,5 +1,6 @@
 #!/bin/sh
 # released_interface.sh RAFTSIM - every command, option, JSON field and listed name of each release still exists.
+# suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 require jq

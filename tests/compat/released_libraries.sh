@@ -1,5 +1,6 @@
 #!/bin/sh
 # released_libraries.sh RAFTSIM - nodes and state machines that were compiled with the headers of a release still work.
+# suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 

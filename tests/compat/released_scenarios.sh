@@ -4,6 +4,7 @@
 #
 # released/COMMIT/scenarios.tar.gz is `git archive COMMIT` of the *.scn files that need no library. From ab5d47ce on, it has only
 # those that differ from the previous release. Never edit or regenerate it.
+# suite: all
 # also: sanitizers
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # inline_calls.sh RAFTSIM - a system call that a node with threads makes inline, or inside the C library, is served like syscall(). It
 # never reaches a real file, whatever the node has called before.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=tests/threads/nodes/printing.sh

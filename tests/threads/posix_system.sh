@@ -1,6 +1,7 @@
 #!/bin/sh
 # posix_system.sh RAFTSIM - the locks of streams, trees, invalid flags, mappings, locales, dates and system data give a node with
 # threads the same results as on Linux. Its stacks are as large, and its use of freed memory is noticed.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 # shellcheck source=tests/threads/nodes/printing.sh

@@ -1,6 +1,7 @@
 #!/bin/sh
 # threads_c.sh RAFTSIM - pthreads, C11 threads, clocks, globals and the heap behave as they should under all schedules and crashes,
 # and the same in every process.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 

@@ -1,6 +1,7 @@
 #!/bin/sh
 # torn_pages.sh RAFTSIM - a kill cuts the writes of the C library only between pages, a store can rule out torn pages and an interrupted
 # creation, and its findings name their cause.
+# suite: all
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
 store=$nodes/page_store.c

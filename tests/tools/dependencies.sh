@@ -1,6 +1,7 @@
 #!/bin/sh
 # dependencies.sh RAFTSIM - ./dev finds missing and outdated dependencies, announces an installation, and otherwise names the
 # packages. It runs in a copy, with a PATH in which every build tool and package manager is a mock.
+# suite: all
 # shellcheck source=tests/lib.sh disable=SC2016
 . "$(dirname "$0")/../lib.sh"
 
