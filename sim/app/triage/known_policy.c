@@ -13,6 +13,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "repro_command.h"
+#include "run/scenario/older_release.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/harmless.h"
 #include "search/campaign/known_rate.h"
@@ -140,14 +141,6 @@ static void report_stale(const struct known_list *list, const struct known_entry
             play->skipped == 1 ? "is" : "are");
 }
 
-/* Up to 0.6.0, the scenario of a leader that stays after its removal ended at the commit. It may now meet
- * another known bug before that leader's deadline. */
-static bool ends_before_handover(const struct known_list *list, const struct known_entry *entry,
-                                 const char *signature, const struct circumstances *run) {
-    return strstr(entry->pattern, "/leader-not-voter") != NULL &&
-           known_find_signature(list, signature, run) != NULL;
-}
-
 static enum exit_code check_entry(const struct common_options *o, const struct known_list *list,
                                   const struct known_entry *entry, const struct node_impl *impl,
                                   struct verdict *v) {
@@ -160,6 +153,7 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     char signature[FINDING_SIGNATURE_MAX];
     if (!load_scenario(list, entry, &scenario)) return EXIT_USAGE;
     bool is_done = stored_finding_replay(&stored, o);
+    const bool may_meet_other_bug = older_release_may_meet_other_bug(&scenario, entry->pattern);
     scenario_free(&scenario);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     if (!is_done) {
@@ -179,7 +173,9 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     }
     finding_signature(&stored.finding, signature);
     const struct circumstances *run = &stored.finding.result.circumstances;
-    if (!known_accepts(entry, signature, run) && !ends_before_handover(list, entry, signature, run))
+    if (may_meet_other_bug && known_find_signature(list, signature, run) != NULL)
+        return EXIT_PASSED;
+    if (!known_accepts(entry, signature, run))
         report_other_failure(o, list, entry, impl, &stored.finding, v);
     return EXIT_PASSED;
 }

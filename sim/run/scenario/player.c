@@ -39,7 +39,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->next = p->postponed_at = 0;
     p->loaded = 0;
     p->log = (struct played_log){0};
-    p->outdated = outdated_test_begin(scenario);
+    p->older = older_release_begin(scenario);
     client_history_begin(&p->history);
     liveness_script_begin(&p->liveness, simulator->cluster);
 }
@@ -102,7 +102,7 @@ void player_observe(struct player *p) {
     checks_observe(p->simulator->checks, c, &c->record);
     client_history_observe(&p->history, c);
     played_observe(&p->log, c);
-    outdated_test_observe(&p->outdated, p->scenario, p->simulator);
+    older_release_observe(&p->older, p->scenario, p->simulator);
     if (p->simulator->heartbeat != NULL)
         atomic_fetch_add_explicit(p->simulator->heartbeat, 1, memory_order_relaxed);
     uint64_t events_max = p->options->events_max == 0 ? PLAY_EVENTS_MAX : p->options->events_max;

@@ -14,7 +14,7 @@
 #include "client_history.h"
 #include "cluster/world/guarantee.h"
 #include "liveness_script.h"
-#include "outdated_test.h"
+#include "older_release.h"
 #include "played.h"
 #include "run/seed/run.h"
 #include "scenario.h"
@@ -70,7 +70,7 @@ struct player {
     struct play_result *result;
     struct liveness_script liveness;
     struct played_log log;
-    struct outdated_test outdated;
+    struct older_release older;
     size_t postponed_at; /* The last statement that began without a postponed violation. */
     size_t next;         /* The statement that comes next. */
     uint64_t loaded;     /* The commands that `load` has proposed. */

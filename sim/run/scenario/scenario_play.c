@@ -116,8 +116,7 @@ static void fail(struct player *p, enum play_outcome outcome, const char *why) {
     snprintf(p->result->text, sizeof p->result->text, "%s", why);
 }
 
-/* Up to 0.6.0, the scenario of a leader that stays after its removal ended at the commit. It now continues until
- * that leader's deadline. */
+/* Continues until the deadline of a leader that has committed its own removal. */
 static void await_handover(struct player *p) {
     enum { ELECTIONS_MAX = 8 };
     struct cluster *c = p->simulator->cluster;
@@ -128,7 +127,7 @@ static void await_handover(struct player *p) {
     while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
 }
 
-/* Up to 0.6.0, a finding could also end at a commit that had not taken effect. One more event shows it. */
+/* One more event shows a commit that has not taken effect. */
 static void show_early_commits(struct player *p) {
     struct cluster *c = p->simulator->cluster;
     FOR_EACH_NODE (id, cluster_ids(c)) {
@@ -139,30 +138,30 @@ static void show_early_commits(struct player *p) {
     }
 }
 
-/* A test with the line `kept` was not kept for such a state, so it may end at one. */
 static void end_reproducer(struct player *p, const struct statement *s) {
     struct checks *checks = p->simulator->checks;
+    if (p->options->is_lenient) {
+        if (s->form == FORM_VIOLATION && s->word == CHECK_CONFIGURATION + 1) await_handover(p);
+        return;
+    }
     if (s->form == FORM_VIOLATION && s->word == CHECK_COMMIT_QUORUM + 1) show_early_commits(p);
     await_handover(p);
     if (!p->has_ended) checks_end_reproducer(checks);
-    const bool is_undecided =
-        checks_undecided(checks) != NULL && scenario_find(p->scenario, FORM_KEPT) == NULL;
+    const bool is_undecided = checks_undecided(checks) != NULL && p->older.is_early_end_undecided;
     if (checks_violation(checks) != NULL || is_undecided) p->has_ended = true;
-    if (p->has_ended || p->outdated.reason == NULL) return;
+    if (p->has_ended || p->older.reason == NULL) return;
     p->result->outcome = PLAY_UNDECIDED;
     snprintf(p->result->text, sizeof p->result->text,
              "%s; run a campaign, and replace this test by its finding, if it has one",
-             p->outdated.reason);
+             p->older.reason);
 }
 
 static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
-    if (p->options->is_lenient) {
-        if (s->form == FORM_VIOLATION && s->word == CHECK_CONFIGURATION + 1) await_handover(p);
-        return;
-    }
-    if (s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION) end_reproducer(p, s);
+    const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
+    if (is_end && p->older.may_end_early) end_reproducer(p, s);
+    if (p->options->is_lenient) return;
     bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
     bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
     if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;

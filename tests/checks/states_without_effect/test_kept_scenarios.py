@@ -8,6 +8,14 @@ def test_a_regression_test_that_ends_at_the_commit_waits_for_the_deadline(sim):
     sim.run("replay removal.scn --node ./hand_over.so")
 
 
+@pytest.mark.parametrize("check, version, status", [
+    ("vote-once", "0.7.0", 1), ("vote-once", "0.8.0", 0), ("vote-once", "0.10.0", 0), ("vote-once", "1.0.0", 0),
+    ("configuration", "0.8.0", 1)])
+def test_a_newer_test_waits_only_if_it_was_kept_for_that_check(sim, check, version, status):
+    sim.shell(f"sed -i '1a kept \"{check}\" by {version}' removal.scn")
+    sim.run("replay removal.scn --node ./never_hands_over.so", status)
+
+
 def test_the_scenario_of_a_known_finding_waits_for_the_deadline_too(sim):
     sim.shell("sed -i 's/no violation/violation configuration/' removal.scn && echo 'configuration/* | A bug | removal.scn' >known")
     assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so --expect pass", 1).text

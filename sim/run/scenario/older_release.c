@@ -1,8 +1,13 @@
-/* outdated_test.c - the corrections, each with the case that it has made legal. */
-#include "outdated_test.h"
+/* older_release.c - the corrections, each with the case that it has made legal. */
+#include "older_release.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
+
+#include "check_list.h"
+
+enum release { RELEASE_0_6 = 6, RELEASE_0_7, RELEASE_0_8 };
 
 /* True if the title blames the node of this step, as the leader of its present term. */
 static bool is_blamed_leader(const struct cluster *c, const char *title) {
@@ -46,38 +51,59 @@ static bool follows_blamed_node(const struct simulator *s, const char *title) {
 }
 
 static const struct correction {
+    enum release version;
     const char *words; /* A part of the message, as the earlier versions have printed it. */
     bool (*applies)(const struct simulator *s, const char *title);
     const char *reason;
 } corrections[] = {
-    {", which is from term ", commits_old_entry,
+    {RELEASE_0_6, ", which is from term ", commits_old_entry,
      "the leader still commits an entry of an earlier term, but since 0.6.0 that is accepted if "
-     "the "
-     "entry is committed already"},
-    {" it is durable on only ", commits_early,
+     "the entry is committed already"},
+    {RELEASE_0_7, " it is durable on only ", commits_early,
      "the leader still commits before its own sync, but since 0.7.0 that is accepted until the "
-     "commit "
-     "has an effect"},
-    {" with valid pre-votes from only ", counts_unmarked_pre_votes,
+     "commit has an effect"},
+    {RELEASE_0_6, " with valid pre-votes from only ", counts_unmarked_pre_votes,
      "the node still starts an election, but since 0.6.0 any packet counts as a pre-vote until one "
-     "is "
-     "marked"},
-    {" has not won", follows_blamed_node,
+     "is marked"},
+    {RELEASE_0_6, " has not won", follows_blamed_node,
      "the node still names that leader, but 0.6.0 has removed the rule against it"},
 };
 
-struct outdated_test outdated_test_begin(const struct scenario *s) {
-    if (!scenario_is_regression_test(s) || scenario_find(s, FORM_KEPT) != NULL)
-        return (struct outdated_test){0};
-    const struct statement *title = scenario_find(s, FORM_TITLE);
-    for (size_t i = 0; title != NULL && i < sizeof corrections / sizeof corrections[0]; i++)
-        if (strstr(scenario_text(s, title->name), corrections[i].words) != NULL)
-            return (struct outdated_test){.correction = &corrections[i], .title = title->name};
-    return (struct outdated_test){0};
+static bool is_before(const struct scenario *s, enum release release) {
+    const struct statement *kept = scenario_find(s, FORM_KEPT);
+    const char *version = kept != NULL ? scenario_text(s, kept->value) : "0.1.0";
+    return strncmp(version, "0.", 2) == 0 &&
+           strtoul(version + 2, NULL, 10) < (unsigned long)release;
 }
 
-void outdated_test_observe(struct outdated_test *t, const struct scenario *s,
+/* Findings ended early up to 0.6.0. But 0.7.0 let each test run on when it tried it, and any version can
+ * keep such an old finding. */
+static bool may_end_early(const struct scenario *s) {
+    enum check_id kept;
+    if (is_before(s, RELEASE_0_8)) return true;
+    return check_list_find_kept(s, &kept) &&
+           (kept == CHECK_CONFIGURATION || kept == CHECK_ACKNOWLEDGED);
+}
+
+struct older_release older_release_begin(const struct scenario *s) {
+    struct older_release r = {.may_end_early = may_end_early(s),
+                              .is_early_end_undecided = is_before(s, RELEASE_0_7)};
+    const struct statement *title = scenario_find(s, FORM_TITLE);
+    if (title == NULL || !scenario_is_regression_test(s)) return r;
+    r.title = title->name;
+    for (size_t i = 0; r.correction == NULL && i < sizeof corrections / sizeof corrections[0]; i++)
+        if (is_before(s, corrections[i].version) &&
+            strstr(scenario_text(s, r.title), corrections[i].words) != NULL)
+            r.correction = &corrections[i];
+    return r;
+}
+
+void older_release_observe(struct older_release *t, const struct scenario *s,
                            const struct simulator *simulator) {
     const struct correction *c = t->correction;
     if (c != NULL && c->applies(simulator, scenario_text(s, t->title))) t->reason = c->reason;
+}
+
+bool older_release_may_meet_other_bug(const struct scenario *s, const char *pattern) {
+    return is_before(s, RELEASE_0_8) && strstr(pattern, "/leader-not-voter") != NULL;
 }
