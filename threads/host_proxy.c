@@ -67,6 +67,9 @@ FORWARD_RESULT(int, lock, (int file), (file))
 FORWARD_RESULT(int, stat, (const char *path, struct host_stat *out), (path, out))
 FORWARD_RESULT(int, fstat, (int file, struct host_stat *out), (file, out))
 FORWARD_RESULT(int, link, (const char *from, const char *to), (from, to))
+FORWARD_RESULT(int, msync, (int file, uint64_t start, uint64_t end), (file, start, end))
+FORWARD_RESULT(int, msync_async, (int file, uint64_t start, uint64_t end, uint64_t token),
+               (file, start, end, token))
 /* clang-format on */
 
 static void exit_node(struct host *host) {
@@ -74,6 +77,36 @@ static void exit_node(struct host *host) {
     scheduler_enter_host();
     real->exit(real);
     scheduler_leave_host();
+}
+
+static void begin_stores(struct host *host) {
+    (void)host;
+    scheduler_enter_host();
+    real->begin_stores(real);
+    scheduler_leave_host();
+}
+
+static void end_stores(struct host *host) {
+    (void)host;
+    scheduler_enter_host();
+    real->end_stores(real);
+    scheduler_leave_host();
+}
+
+static uint32_t directory_order(struct host *host) {
+    (void)host;
+    scheduler_enter_host();
+    const uint32_t result = real->directory_order(real);
+    scheduler_leave_host();
+    return result;
+}
+
+static bool splits_writes(struct host *host) {
+    (void)host;
+    scheduler_enter_host();
+    const bool result = real->splits_writes(real);
+    scheduler_leave_host();
+    return result;
 }
 
 static void panic(struct host *host, const char *kind, const char *text) {
@@ -144,8 +177,6 @@ static int track_sync(int result, uint64_t node_token) {
 }
 
 static int sync_file(struct host *host, int file) {
-    const uint64_t range = scheduler_current->sync_range;
-    if (range != 0) forward_pread(host, file, NULL, 0, range);
     if (is_starting) return note_result(forward_sync(host, file));
     return await_sync(forward_sync_async(host, file, ++last_token));
 }
@@ -161,6 +192,16 @@ static int sync_async(struct host *host, int file, uint64_t token) {
 
 static int sync_directory_async(struct host *host, const char *path, uint64_t token) {
     return track_sync(forward_sync_directory_async(host, path, ++last_token), token);
+}
+
+static int sync_pages(struct host *host, int file, uint64_t start, uint64_t end) {
+    if (is_starting) return note_result(forward_msync(host, file, start, end));
+    return await_sync(forward_msync_async(host, file, start, end, ++last_token));
+}
+
+static int sync_pages_async(struct host *host, int file, uint64_t start, uint64_t end,
+                            uint64_t token) {
+    return track_sync(forward_msync_async(host, file, start, end, ++last_token), token);
 }
 
 bool proxy_complete_syncs(uint64_t token, uint64_t *node_token) {
@@ -212,7 +253,13 @@ void proxy_start(struct host *host, bool has_synced) {
                           .lock = forward_lock,
                           .stat = forward_stat,
                           .fstat = forward_fstat,
-                          .link = forward_link};
+                          .link = forward_link,
+                          .begin_stores = begin_stores,
+                          .end_stores = end_stores,
+                          .msync = sync_pages,
+                          .msync_async = sync_pages_async,
+                          .directory_order = directory_order,
+                          .splits_writes = splits_writes};
     runtime_host = &proxy;
     node_has_synced = has_synced;
     is_starting = true;

@@ -11,6 +11,7 @@
 
 static struct host proxy;
 static struct machine_host *real;
+static const struct directory_calls *calls;
 static uint64_t random_state, last_monotonic_us, last_wall_us;
 static int caller_id;
 
@@ -89,14 +90,43 @@ static void wait_for_disk(void) {
 
 static int sync_file(struct host *host, int file) {
     wait_for_disk();
-    const uint64_t range = scheduler_current->sync_range;
-    if (range != 0) forward_pread(host, file, NULL, 0, range);
     return forward_sync(host, file);
 }
 
 static int sync_directory(struct host *host, const char *path) {
     wait_for_disk();
     return forward_sync_directory(host, path);
+}
+
+static int sync_pages(struct host *host, int file, uint64_t start, uint64_t end) {
+    (void)host;
+    wait_for_disk();
+    enter_host();
+    const int result = calls->msync(real, file, start, end);
+    scheduler_leave_host();
+    return result;
+}
+
+static void begin_stores(struct host *host) {
+    (void)host;
+    enter_host();
+    calls->begin_stores(real);
+    scheduler_leave_host();
+}
+
+static void end_stores(struct host *host) {
+    (void)host;
+    enter_host();
+    calls->end_stores(real);
+    scheduler_leave_host();
+}
+
+static uint32_t directory_order(struct host *host) {
+    (void)host;
+    enter_host();
+    const uint32_t result = calls->directory_order(real);
+    scheduler_leave_host();
+    return result;
 }
 
 /* ---- the rest ---- */
@@ -130,8 +160,13 @@ void machine_proxy_start(const struct machine_environment *environment,
                           .all_syncs_succeeded = true,
                           .stat = stat_path,
                           .fstat = stat_file,
-                          .link = forward_link};
+                          .link = forward_link,
+                          .begin_stores = begin_stores,
+                          .end_stores = end_stores,
+                          .msync = sync_pages,
+                          .directory_order = directory_order};
     real = files;
+    calls = environment->calls;
     random_state = environment->seed;
     last_monotonic_us = environment->monotonic_us;
     last_wall_us = environment->wall_us;

@@ -58,7 +58,6 @@ struct thread {
      * are 0 after a wait, so an event does not depend on the blocks of the one before. */
     uint32_t gap, blocks_left;
     bool ignores_blocks;
-    uint64_t sync_range; /* Within msync(), that of runtime_calls.h. Otherwise 0. */
     struct thread_storage storage;
     struct thread *older, *newer;
     char *stack; /* The lowest address. */

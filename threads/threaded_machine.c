@@ -104,7 +104,7 @@ static void start_process(struct machine *m, struct machine_host *files) {
 bool threaded_machine_note_range_sync(int file) {
     if (own_files == NULL) return false;
     scheduler_enter_host();
-    own_environment->note_range_sync(own_files, file);
+    own_environment->calls->note_range_sync(own_files, file);
     scheduler_leave_host();
     return true;
 }

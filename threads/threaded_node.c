@@ -231,7 +231,7 @@ static void copy_declaration(const struct host_impl *impl) {
 }
 
 const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
-    if (impl->version != HOST_VERSION) return impl;
+    if (impl->version != HOST_VERSION && impl->version != HOST_VERSION_RUNTIME) return impl;
     inner = impl;
     copy_declaration(impl);
     outer.variations |= HOST_TASKS | HOST_DEFERRED_STATUS;

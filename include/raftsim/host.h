@@ -19,6 +19,7 @@ extern "C" {
 #endif
 
 enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
+enum { HOST_VERSION_RUNTIME = 2 }; /* The version of a node that makes the calls for runtimes. */
 
 /* A part of the node's own configuration, such as a limit or a mode, that campaigns draw by seed. All
  * nodes of a run get the same value, also after restarts. Every combination must be valid. */
@@ -167,6 +168,22 @@ struct host {
     int (*fstat)(struct host *, int file, struct host_stat *out);
     int (*link)(struct host *, const char *from, const char *to);
     int (*sync_directory_async)(struct host *, const char *path, uint64_t token);
+
+    /* The calls for runtimes that simulate an operating system. Make them only with
+     * HOST_VERSION_RUNTIME: an older raftsim rejects that version, and lacks them.
+     *
+     * A runtime sees which pages of its mappings have changed, but not in which order, so it writes them
+     * between these two calls of one event. A kill keeps all or none of those writes, and they get no
+     * injected error. To a power loss they are ordinary writes. */
+    void (*begin_stores)(struct host *);
+    void (*end_stores)(struct host *);
+    /* These are sync() and sync_async() for the pages that hold the bytes from `start` to before `end`. */
+    int (*msync)(struct host *, int file, uint64_t start, uint64_t end);
+    int (*msync_async)(struct host *, int file, uint64_t start, uint64_t end, uint64_t token);
+    /* Returns the seed of the hash that orders the names of a directory, or 0 if they stay sorted. */
+    uint32_t (*directory_order)(struct host *);
+    /* Returns true if a write to a stream may arrive in parts. */
+    bool (*splits_writes)(struct host *);
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };

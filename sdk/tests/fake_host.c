@@ -230,6 +230,11 @@ static int on_sync_directory_async(struct host *h, const char *path, uint64_t to
 
 /* ---- the host ---- */
 
+static bool on_splits_writes(struct host *h) {
+    (void)h;
+    return false;
+}
+
 void fake_open(struct fake_host *f, FILE *transcript) {
     *f = (struct fake_host){.files = files_new(), .write_max = SIZE_MAX};
     f->transcript = transcript ? transcript : open_memstream(&f->text, &f->text_size);
@@ -264,7 +269,8 @@ void fake_open(struct fake_host *f, FILE *transcript) {
                             .stat = on_stat,
                             .fstat = on_fstat,
                             .link = on_link,
-                            .sync_directory_async = on_sync_directory_async};
+                            .sync_directory_async = on_sync_directory_async,
+                            .splits_writes = on_splits_writes};
 }
 
 void fake_close(struct fake_host *f) {

@@ -4,7 +4,6 @@
  * read. So the first read lists the whole directory, and later ones use that listing. */
 #include "libc_descriptors.h"
 #include "libc_result.h"
-#include "node/files/runtime_calls.h"
 #include "threads/process_random.h"
 
 #include <dirent.h>
@@ -54,9 +53,8 @@ static void shuffle(struct listing *listing, uint64_t seed) {
 }
 
 static void arrange(struct listing *listing) {
-    const int64_t seed =
-        runtime_host != NULL ? runtime_host->size(runtime_host, RUNTIME_DIRECTORY_ORDER) : 0;
-    if (seed > 0) shuffle(listing, (uint64_t)seed);
+    const uint32_t seed = runtime_host != NULL ? runtime_host->directory_order(runtime_host) : 0;
+    if (seed > 0) shuffle(listing, seed);
     for (size_t i = 0; i < listing->count; i++) listing->entries[i].d_off = (off_t)i + 1;
 }
 

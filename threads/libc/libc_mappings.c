@@ -2,10 +2,8 @@
 #include "libc_descriptors.h"
 #include "libc_page_cache.h"
 #include "libc_result.h"
-#include "node/files/runtime_calls.h"
 #include "threads/process_memory.h"
 #include "threads/runtime_services.h"
-#include "threads/thread_scheduler.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -272,11 +270,8 @@ REPLACES int mprotect(void *start, size_t size, int protection) {
 
 static int sync_pages(const struct mapping *m, const char *start, size_t size) {
     const uint64_t offset = m->offset + (size_t)(start - m->start);
-    scheduler_current->sync_range = sync_range(offset, offset + size);
     /* NOLINTNEXTLINE(clang-analyzer-core.NullDereference): a shared mapping of a file has one. */
-    const int error = runtime_host->sync(runtime_host, m->file->file);
-    scheduler_current->sync_range = 0;
-    return error;
+    return runtime_host->msync(runtime_host, m->file->file, offset, offset + size);
 }
 
 /* The size of a mapping together with those that continue it, as after mprotect(). */

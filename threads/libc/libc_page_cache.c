@@ -1,7 +1,6 @@
 #include "libc_page_cache.h"
 
 #include "libc_descriptors.h"
-#include "node/files/runtime_calls.h"
 #include "threads/process_failure.h"
 #include "threads/process_memory.h"
 #include "threads/runtime_services.h"
@@ -99,18 +98,15 @@ static void resize(struct cached_file *f, size_t size) {
 
 /* ---- from memory to the disk ---- */
 
-static int64_t write_disk(int file, const void *bytes, size_t size, uint64_t offset) {
-    return cache->host.pwrite(runtime_host, file, bytes, size, offset);
-}
-
-/* Returns false if the disk has refused a page. `group` is the file of the first one, or 0. */
-static bool write_changes(struct cached_file *f, int *group) {
+/* Returns false if the disk has refused a page. */
+static bool write_changes(struct cached_file *f, bool *has_begun) {
     for (size_t begin, end = 0; f->view != NULL && next_extent(f, &begin, &end);)
         for (size_t at = begin; at < end; at += PAGE) {
             const size_t size = min(PAGE, end - at);
             if (memcmp(f->view + at, f->clean + at, size) == 0) continue;
-            if (*group == 0) write_disk(*group = f->file, "", 0, MAPPED_STORES_BEGIN);
-            if (write_disk(f->file, f->view + at, size, at) < 0) return false;
+            if (!*has_begun) runtime_host->begin_stores(runtime_host);
+            *has_begun = true;
+            if (cache->host.pwrite(runtime_host, f->file, f->view + at, size, at) < 0) return false;
             memcpy(f->clean + at, f->view + at, size);
         }
     return true;
@@ -119,11 +115,10 @@ static bool write_changes(struct cached_file *f, int *group) {
 /* A status must not change the disk, so its stores wait for the next event. */
 void page_cache_write_back(void) {
     if (cache == NULL || scheduler_is_observing()) return;
-    int group = 0;
-    bool is_written = true;
+    bool has_begun = false, is_written = true;
     for (uint32_t i = 0; i < cache->count && is_written; i++)
-        is_written = write_changes(&cache->files[i], &group);
-    if (group != 0) write_disk(group, "", 0, MAPPED_STORES_END);
+        is_written = write_changes(&cache->files[i], &has_begun);
+    if (has_begun) runtime_host->end_stores(runtime_host);
     if (!is_written && !failure_has_occurred())
         failure_report(SITE_NONE, "mapping exceeds a limit",
                        "the disk cannot take the stores to a mapping");
@@ -176,6 +171,9 @@ RESULT_AFTER_STORES(rename, (const char *from, const char *to), (from, to))
 RESULT_AFTER_STORES(unlink, (const char *path), (path))
 RESULT_AFTER_STORES(mkdir, (const char *path), (path))
 RESULT_AFTER_STORES(link, (const char *from, const char *to), (from, to))
+RESULT_AFTER_STORES(msync, (int file, uint64_t start, uint64_t end), (file, start, end))
+RESULT_AFTER_STORES(msync_async, (int file, uint64_t start, uint64_t end, uint64_t token),
+                    (file, start, end, token))
 /* clang-format on */
 
 static int cached_open(struct host *host, const char *path, uint32_t flags) {
@@ -249,6 +247,8 @@ static void create_cache(void) {
     host->unlink = cached_unlink;
     host->mkdir = cached_mkdir;
     host->link = cached_link;
+    host->msync = cached_msync;
+    host->msync_async = cached_msync_async;
 }
 
 /* ---- the life of a cached file ---- */

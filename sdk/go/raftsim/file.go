@@ -10,8 +10,15 @@ import (
 )
 
 func init() {
-	scheduler.DescriptorSize = func(host any, descriptor int) int64 { return host.(*Host).c.size(descriptor) }
+	scheduler.CallsOf = func(host any) scheduler.Calls { return host.(*Host).c }
+	scheduler.Msync = func(file any, start, end int64) error {
+		part := *file.(*File)
+		part.mapped = &byteRange{start, end}
+		return part.Sync()
+	}
 }
+
+type byteRange struct{ start, end int64 }
 
 // OpenFlag is a set of options of [Host.Open].
 type OpenFlag uint32
@@ -33,7 +40,8 @@ type File struct {
 	path       string
 	offset     int64 // Of Read, Write and Seek.
 	isAppend   bool
-	isOpenDir  bool // It is a directory that [FS] has opened, and has no descriptor.
+	isOpenDir  bool       // It is a directory that [FS] has opened, and has no descriptor.
+	mapped     *byteRange // If it is not nil, a sync covers only these bytes.
 }
 
 // pathError converts a result of the host, which is a negated errno if it is below 0.
@@ -215,6 +223,9 @@ func (f *File) SyncNode() error {
 	if f.isOpenDir {
 		return f.host.SyncDir(f.path)
 	}
+	if f.mapped != nil {
+		return pathError("msync", f.path, f.c.msync(f.descriptor, f.mapped))
+	}
 	return pathError("sync", f.path, f.c.sync(f.descriptor))
 }
 
@@ -223,6 +234,9 @@ func (f *File) SyncNode() error {
 func (f *File) SyncAsync(token uint64) error {
 	if f.isOpenDir {
 		return f.host.SyncDirAsync(f.path, token)
+	}
+	if f.mapped != nil {
+		return pathError("msync", f.path, f.c.msyncAsync(f.descriptor, f.mapped, token))
 	}
 	return pathError("sync", f.path, f.c.syncAsync(f.descriptor, token))
 }

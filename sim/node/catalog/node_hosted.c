@@ -129,8 +129,8 @@ static const char *check_quorums(const struct host_impl *h) {
 }
 
 const char *node_hosted_make(const struct host_impl *host, struct node_impl *out) {
-    if (host->version != HOST_VERSION)
-        return "it was built for another version of raftsim/host.h; this raftsim has version 1";
+    if (host->version != HOST_VERSION && host->version != HOST_VERSION_RUNTIME)
+        return "it was built for another version of raftsim/host.h; this raftsim has 1 and 2";
     if (host->level > 3) return "it declares a level above 3";
     if (has_unknown_flag(host))
         return "it declares an unknown capability, requirement or variation";

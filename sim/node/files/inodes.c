@@ -76,6 +76,8 @@ void files_clear(struct files *f) {
 }
 
 bool files_is_storing(const struct files *f) { return f->is_storing; }
+void files_set_storing(struct files *f, bool is_storing) { f->is_storing = is_storing; }
+const struct files_model *files_model(const struct files *f) { return &f->model; }
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
 void files_fail(struct files *f, enum files_call call, uint32_t nth) { f->failing[call] = nth; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }

@@ -73,8 +73,6 @@ struct file_operation {
 struct open_file {
     uint32_t inode; /* INODE_NONE: closed. */
     bool is_append;
-    bool has_range; /* Its next sync covers only `range`. */
-    struct files_range range;
 };
 
 /* A sector of a failed sync. The durable image has its new bytes, but a power loss may bring these

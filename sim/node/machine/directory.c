@@ -153,6 +153,30 @@ static int file_link(struct machine_host *h, const char *from, const char *to) {
     return is_frozen(h) ? -EIO : (int)changed(h, files_link(files_of(h), from, to));
 }
 
+static void begin_stores(struct machine_host *h) {
+    if (!is_frozen(h)) files_set_storing(files_of(h), true);
+}
+
+static void end_stores(struct machine_host *h) {
+    files_set_storing(files_of(h), false);
+    if (!is_frozen(h)) changed(h, 0);
+}
+
+static int file_msync(struct machine_host *h, int file, uint64_t start, uint64_t end) {
+    struct files_sync sync = {0};
+    return is_frozen(h) ? -EIO
+                        : synced(h, files_msync(files_of(h), file, start, end, &sync), &sync);
+}
+
+static uint32_t order(struct machine_host *h) { return files_model(files_of(h))->directory_order; }
+
+static void note_range_sync(struct machine_host *h, int file) {
+    files_note_range_sync(files_of(h), file);
+}
+
+const struct directory_calls directory_calls = {begin_stores, end_stores, file_msync, order,
+                                                note_range_sync};
+
 /* ---- the directory ---- */
 
 struct directory *directory_new(uint32_t node, uint32_t supports) {
@@ -228,10 +252,6 @@ struct machine_host *directory_begin_open(struct directory *d) {
     d->is_creating = files_list(d->files, ".", 0, name, sizeof name) == 0;
     d->is_half_created = was_half_created && !d->is_creating;
     return &d->host;
-}
-
-void directory_note_range_sync(struct machine_host *h, int file) {
-    files_note_range_sync(files_of(h), file);
 }
 
 void directory_freeze(struct directory *d) { d->is_frozen = true; }

@@ -8,6 +8,7 @@
 #ifndef DIRECTORY_H
 #define DIRECTORY_H
 
+#include "machine_environment.h"
 #include "node/files/files.h"
 #include "raftsim/machine.h"
 
@@ -43,8 +44,7 @@ void directory_clear(struct directory *d);
 void directory_begin_call(struct directory *d, const char *function);
 /* The same for open(). Returns its argument. */
 struct machine_host *directory_begin_open(struct directory *d);
-/* files_note_range_sync() for the directory of that host. */
-void directory_note_range_sync(struct machine_host *h, int file);
+extern const struct directory_calls directory_calls;
 /* Makes all changes fail until the next call begins. */
 void directory_freeze(struct directory *d);
 /* Closes all files, leaves them as the crash does, and describes it. Returns true if the last call

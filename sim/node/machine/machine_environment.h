@@ -10,6 +10,16 @@
 
 struct machine_host;
 
+/* The first four are the calls for runtimes of host.h. */
+struct directory_calls {
+    void (*begin_stores)(struct machine_host *);
+    void (*end_stores)(struct machine_host *);
+    int (*msync)(struct machine_host *, int file, uint64_t start, uint64_t end);
+    uint32_t (*directory_order)(struct machine_host *);
+    /* The machine has called sync_file_range(), which only matters to the report of a loss. */
+    void (*note_range_sync)(struct machine_host *, int file);
+};
+
 struct machine_environment {
     uint32_t node; /* 0 for the machines of the checks. */
     uint64_t seed; /* It differs for each start. */
@@ -17,8 +27,7 @@ struct machine_environment {
     void *context;
     /* The machine has ended. `text` is the message, and from its second line the stacks. */
     void (*failed)(void *context, const char *kind, const char *text);
-    /* The machine has called sync_file_range(), which only matters to the report of a loss. */
-    void (*note_range_sync)(struct machine_host *, int file);
+    const struct directory_calls *calls;
 };
 
 #endif

@@ -48,12 +48,11 @@ const char *replica_start(struct replica *p) {
     memset(p->memory, 0, memory_size(p->impl));
     p->libc.called = NULL;
     if (p->environment != NULL)
-        *p->environment =
-            (struct machine_environment){.node = p->node,
-                                         .seed = p->libc.random,
-                                         .context = p,
-                                         .failed = p->failed,
-                                         .note_range_sync = directory_note_range_sync};
+        *p->environment = (struct machine_environment){.node = p->node,
+                                                       .seed = p->libc.random,
+                                                       .context = p,
+                                                       .failed = p->failed,
+                                                       .calls = &directory_calls};
     if (p->directory == NULL) p->impl->start(enter(p));
     else error = p->impl->open(enter(p), directory_begin_open(p->directory));
     leave(0);

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "node/files/files.h"
-#include "node/files/runtime_calls.h"
 
 enum { PAGES = 8, SIZE = PAGES * FILES_BLOCK };
 
@@ -36,8 +35,7 @@ static void store(char letter, size_t page) { put(letter, page * FILES_BLOCK, FI
 
 static struct files_sync request(uint64_t first, uint64_t end) {
     struct files_sync sync;
-    files_pread(f, file, NULL, 0, sync_range(first * FILES_BLOCK, end * FILES_BLOCK));
-    files_sync_file(f, file, &sync);
+    files_msync(f, file, first * FILES_BLOCK, end * FILES_BLOCK, &sync);
     return sync;
 }
 

@@ -2,7 +2,11 @@ package kernel
 
 // The mapping of a file is a real one, of its memory in the page cache.
 
-import "syscall"
+import (
+	"syscall"
+
+	"raftsim/internal/scheduler"
+)
 
 const readAndWrite = syscall.PROT_READ | syscall.PROT_WRITE
 
@@ -87,7 +91,7 @@ func (p caller) changeMapping(c *Call) (int64, error) {
 	case wholePages(int64(start)) != start || c.Number == syscall.SYS_MSYNC && !areSyncFlags(c.Int(2)):
 		err = syscall.EINVAL
 	case c.Number == syscall.SYS_MSYNC && c.Int(2)&syscall.MS_SYNC != 0 && m.isShared && !p.isObserving:
-		err = m.inode.syncRange(m.offsetOf(start), m.offsetOf(start+size))
+		err = scheduler.Msync(m.inode.File, m.offsetOf(start), m.offsetOf(start+size))
 	case c.Number == syscall.SYS_MPROTECT && c.Int(2)&syscall.PROT_WRITE != 0 && !m.mayWrite:
 		err = syscall.EACCES
 	case c.Number == syscall.SYS_MPROTECT:

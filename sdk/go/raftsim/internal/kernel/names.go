@@ -130,7 +130,7 @@ func (p caller) list(descriptor int, out []byte) (int64, error) {
 
 // arrange obeys the setting directory-order. As in ext4, a hash of the names decides.
 func (p caller) arrange(names []string) {
-	seed := scheduler.DescriptorSize(p.host, directoryOrder)
+	seed := scheduler.CallsOf(p.host).DirectoryOrder()
 	rank := func(name string) int64 {
 		hash := uint64(seed)
 		for _, b := range []byte(name) {

@@ -169,11 +169,11 @@ func (p *Process) WriteBack() error {
 	if p == nil || len(p.cached) == 0 || p.isWritingBack {
 		return nil
 	}
-	var first *inode
+	calls, hasBegun := scheduler.CallsOf(p.host), false
 	p.isWritingBack = true
 	defer func() {
-		if first != nil {
-			first.WriteAt(nil, storesEnd)
+		if hasBegun {
+			calls.EndStores()
 		}
 		p.isWritingBack = false
 	}()
@@ -191,9 +191,9 @@ func (p *Process) WriteBack() error {
 				if bytes.Equal(page, c.clean[start:][:len(page)]) {
 					continue
 				}
-				if first == nil {
-					first = n
-					first.WriteAt(nil, storesBegin)
+				if !hasBegun {
+					hasBegun = true
+					calls.BeginStores()
 				}
 				if _, err := n.WriteAt(page, int64(start)); err != nil {
 					return err

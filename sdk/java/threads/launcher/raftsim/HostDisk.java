@@ -22,14 +22,6 @@ final class HostDisk implements Disk {
     /** raftsim limits the length of a line. */
     private static final int CHUNK_MAX = 1 << 20;
 
-    // sim/node/files/runtime_calls.h explains these numbers.
-    private static final int STORES_BEGIN = 0xffffff1;
-    private static final int STORES_END = 0xffffff2;
-    private static final int DIRECTORY_ORDER = 0xffffff3;
-    private static final long RANGE_TAG = 0xa5a;
-    private static final int RANGE_BITS = 20;
-    private static final int PAGE = 4096;
-
     private final Host host; // It is null for the main method, which has no files.
     private final boolean isProbe;
     private final Map<String, List<String>> listings = new HashMap<>();
@@ -137,9 +129,9 @@ final class HostDisk implements Disk {
     @Override
     public void store(List<Store> stores) {
         host.noteWrite();
-        postStore(new Store(stores.getFirst().file(), STORES_BEGIN, new byte[0]));
+        host.call(JsonWriter.call("begin_stores"));
         stores.forEach(this::postStore);
-        postStore(new Store(stores.getFirst().file(), STORES_END, new byte[0]));
+        host.call(JsonWriter.call("end_stores"));
     }
 
     /** A store fails only at a limit of the disk, which raftsim then reports. */
@@ -161,10 +153,9 @@ final class HostDisk implements Disk {
 
     @Override
     public int syncRange(int file, long start, long end) {
-        long range = RANGE_TAG << 2 * RANGE_BITS | start / PAGE << RANGE_BITS
-                | Math.ceilDiv(end, PAGE);
-        host.call(onFile("pread", file).put("offset", range).put("size", 0).put("no_reply", true));
-        return sync(file);
+        JsonWriter call = onFile(syncsBlockNode ? "msync" : "msync_async", file)
+                .put("start", start).put("end", end);
+        return syncsBlockNode ? post(call, 0) : await(call);
     }
 
     @Override
@@ -224,7 +215,7 @@ final class HostDisk implements Disk {
     /** Obeys the setting directory-order. As in ext4, a hash of the names decides. */
     private List<String> arrange(List<?> sorted) {
         if (directoryOrder == null) {
-            directoryOrder = result(onFile("size", DIRECTORY_ORDER));
+            directoryOrder = result(JsonWriter.call("directory_order"));
         }
         List<String> names = new ArrayList<>();
         sorted.forEach(name -> names.add((String) name));

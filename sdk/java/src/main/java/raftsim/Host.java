@@ -30,7 +30,8 @@ public final class Host {
 
     /** These calls change no file, and nobody else can see them. */
     private static final Set<String> WITHOUT_EFFECT = Set.of("log", "set_timer", "cancel_timer",
-            "no_stall", "snapshot", "close", "pread", "size", "stat", "fstat", "list", "lock");
+            "no_stall", "snapshot", "close", "pread", "size", "stat", "fstat", "list", "lock",
+            "directory_order");
 
     /** In the threaded mode, all threads of a node may call the host of the latest event. */
     private static boolean isThreaded;
@@ -367,7 +368,7 @@ public final class Host {
     JsonObject ask(JsonWriter call) {
         call(call);
         JsonObject answer = isStopped ? IO_ERROR : pipe.read();
-        if (call.callName().startsWith("sync") && answer.number("result") < 0) {
+        if (call.callName().contains("sync") && answer.number("result") < 0) {
             allSyncsSucceeded = false;
         }
         return answer;
