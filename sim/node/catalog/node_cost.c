@@ -16,6 +16,10 @@ uint32_t node_event_cost_us(const struct node_impl *impl) {
     return node_has_tasks(impl) ? TASKS_US : LIBRARY_US;
 }
 
+bool node_starts_slowly(const struct node_impl *impl) {
+    return node_requires(impl, HOST_SETUP_PHASE);
+}
+
 bool node_is_external(const struct node_impl *impl) {
     return programs_are_open() || library_may_be_called(impl) ||
            machine_hash(node_machine(impl)) != 0;

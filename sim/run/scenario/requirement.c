@@ -243,8 +243,7 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     const struct host_impl *host = node_declarations(node->impl);
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
-    /* The driver of a server declares larger quorums only to keep its nodes up (sdk/go/raftsim/server). */
-    if (host->level == LEVEL_CALLS && node_requires(node->impl, HOST_SETUP_PHASE)) return setup;
+    if (node_hides_members(node->impl)) return setup;
     return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
 }
 
