@@ -5,57 +5,76 @@
 
 #include <stdint.h>
 
-enum observable {
-    SEES_ROLE = 1 << 0,        /* Its role, term and vote. */
-    SEES_LOG = 1 << 1,         /* Its log, commit index and configuration. */
-    SEES_REPLICATION = 1 << 2, /* Its match indexes and transfers, and the promises of packets. */
-    SEES_NEXT = 1 << 3,        /* Its next indexes, which it keeps above the match indexes. */
-    /* A step on a packet handles that packet, and no other. */
-    SEES_PROMPT_STEPS = 1 << 4,
-    /* It handles a packet in one event (cause.h), and a reply to its leader resets its election timer. */
-    SEES_TIMER = 1 << 5,
-    /* A leader sends what a follower lacks without waiting for a heartbeat. */
-    SEES_PROMPT_REPLICATION = 1 << 6,
-    SEES_DIRECT_REPLIES = 1 << 7, /* Followers reply to their leader, and not through a relay. */
-    SEES_CHECK_QUORUM = 1 << 8,   /* It has check-quorum. */
-    /* A pre-vote shows in the step that grants it, and implies that the node could still vote. */
-    SEES_PREVOTE_GROUNDS = 1 << 9,
-    SEES_EFFECTS = 1 << 10, /* Its effects and its storage code are checked against node.h. */
-    /* A packet of its leader that it acknowledges at once has reset its election timer. */
-    SEES_CONTACT = 1 << 11,
-    SEES_CLIENT_ORDER = 1 << 12, /* It appends commands in the order in which it gets them. */
+typedef uint64_t observable_set;
+#define OBSERVABLE(bit) ((observable_set)1 << (bit))
 
-    /* A stepped node offers the next three facts (stepped_observe.c). */
-    SEES_DISK = 1 << 13, /* The content of each write, and when it is durable. */
-    /* A view after each decision. Otherwise a view may cover several decisions, or be behind. */
-    SEES_EVERY_STEP = 1 << 14,
-    /* Each entry that it applies or acknowledges. Otherwise only commands show. */
-    SEES_APPLIED_ENTRIES = 1 << 15,
-    /* Any other node offers its status between events, and probes of its files (hosted_observe.c). Some
-     * rules infer from these what the three facts above show directly. */
-    SEES_REPORTS = 1 << 16,
+#define SEES_ROLE OBSERVABLE(0) /* Its role, term and vote. */
+#define SEES_LOG OBSERVABLE(1)  /* Its log, commit index and configuration. */
+/* Its match indexes and transfers, and the promises of packets. */
+#define SEES_REPLICATION OBSERVABLE(2)
+#define SEES_NEXT OBSERVABLE(3) /* Its next indexes, which it keeps above the match indexes. */
+/* A step on a packet handles that packet, and no other. */
+#define SEES_PROMPT_STEPS OBSERVABLE(4)
+/* It handles a packet in one event (cause.h), and a reply to its leader resets its election timer. */
+#define SEES_TIMER OBSERVABLE(5)
+/* A leader sends what a follower lacks without waiting for a heartbeat. */
+#define SEES_PROMPT_REPLICATION OBSERVABLE(6)
+/* Followers reply to their leader, and not through a relay. */
+#define SEES_DIRECT_REPLIES OBSERVABLE(7)
+#define SEES_CHECK_QUORUM OBSERVABLE(8) /* It has check-quorum. */
+/* A pre-vote shows in the step that grants it, and implies that the node could still vote. */
+#define SEES_PREVOTE_GROUNDS OBSERVABLE(9)
+/* Its effects and its storage code are checked against node.h. */
+#define SEES_EFFECTS OBSERVABLE(10)
+/* A packet of its leader that it acknowledges at once has reset its election timer. */
+#define SEES_CONTACT OBSERVABLE(11)
+/* It appends commands in the order in which it gets them. */
+#define SEES_CLIENT_ORDER OBSERVABLE(12)
 
-    /* Its commit index is exact. Otherwise it is a lower bound (inferred_commit.h). */
-    SEES_COMMIT = 1 << 17,
-    SEES_WHOLE_EVENTS =
-        1 << 18, /* It has no tasks, which could finish their work in a later event. */
-    SEES_LOCAL_PROPOSALS = 1 << 19, /* It forwards no proposals. */
-    /* A command that is executed twice can be distinguished from one that was forwarded twice. */
-    SEES_REPETITIONS = 1 << 20,
-    SEES_PREVOTE_OPTION = 1 << 21,   /* It obeys the setting `pre-vote`. */
-    SEES_VOLATILE_MACHINE = 1 << 22, /* Its state machine is never ahead of its commit index. */
-    SEES_PROMPT_MEMBERS = 1 << 23, /* As follower, it uses a configuration before it is durable. */
-    SEES_READ_INDEXES = 1 << 24,   /* The index at which it serves a read. */
-    /* It ends every request of that kind. */
-    SEES_COMMANDS_END = 1 << 25,
-    SEES_READS_END = 1 << 26,
-    SEES_TRANSFERS_END = 1 << 27,
-    SEES_CHANGES_END = 1 << 28,
-    SEES_RECONNECTS = 1 << 29, /* As leader, it never waits for a follower that has restarted. */
-    /* It executes a command at most once even without a session, whether or not it forwards it. */
-    SEES_SINGLE_EXECUTION = 1 << 30
-};
+/* These follow from the contract of node.h (stepped_observe.c). */
+#define SEES_DISK OBSERVABLE(13) /* The content of each write, and when it is durable. */
+/* A view after each decision. Otherwise a view may cover several decisions, or be behind. */
+#define SEES_EVERY_STEP OBSERVABLE(14)
+/* Each entry that it applies or acknowledges. Otherwise only commands show. */
+#define SEES_APPLIED_ENTRIES OBSERVABLE(15)
+/* It votes when it is asked, and as a candidate for itself. It never withdraws a candidacy, and never
+ * records the winner of a term as its vote. */
+#define SEES_PLAIN_VOTES OBSERVABLE(16)
+/* It asks for pre-votes only as a pre-candidate, and marks each one that it grants. */
+#define SEES_EVERY_PREVOTE OBSERVABLE(17)
+/* What it sends back for a packet is the reply to that packet. */
+#define SEES_PLAIN_REPLIES OBSERVABLE(18)
+/* It commits the end of a joint change before the next one. */
+#define SEES_SERIAL_CHANGES OBSERVABLE(19)
+#define SEES_FIRST_MEMBERS OBSERVABLE(20) /* It knows the first configuration from its start. */
 
-typedef uint32_t observable_set;
+/* From these, rules infer what the facts above show directly (hosted_observe.c). */
+#define SEES_CALLS OBSERVABLE(21) /* The calls by which it applies, restores, replies and exits. */
+/* Its state between events, which no declared effects explain. */
+#define SEES_STATUS OBSERVABLE(22)
+#define SEES_PROBES OBSERVABLE(23) /* The state in which it would restart after a power loss. */
+
+/* Its commit index is exact. Otherwise it is a lower bound (inferred_commit.h). */
+#define SEES_COMMIT OBSERVABLE(24)
+/* It has no tasks, which could finish their work in a later event. */
+#define SEES_WHOLE_EVENTS OBSERVABLE(25)
+#define SEES_LOCAL_PROPOSALS OBSERVABLE(26) /* It forwards no proposals. */
+/* A command that is executed twice can be distinguished from one that was forwarded twice. */
+#define SEES_REPETITIONS OBSERVABLE(27)
+#define SEES_PREVOTE_OPTION OBSERVABLE(28) /* It obeys the setting `pre-vote`. */
+/* Its state machine is never ahead of its commit index. */
+#define SEES_VOLATILE_MACHINE OBSERVABLE(29)
+/* As follower, it uses a configuration before it is durable. */
+#define SEES_PROMPT_MEMBERS OBSERVABLE(30)
+#define SEES_READ_INDEXES OBSERVABLE(31) /* The index at which it serves a read. */
+/* It ends every request of that kind. */
+#define SEES_COMMANDS_END OBSERVABLE(32)
+#define SEES_READS_END OBSERVABLE(33)
+#define SEES_TRANSFERS_END OBSERVABLE(34)
+#define SEES_CHANGES_END OBSERVABLE(35)
+/* As leader, it never waits for a follower that has restarted. */
+#define SEES_RECONNECTS OBSERVABLE(36)
+/* It executes a command at most once even without a session, whether or not it forwards it. */
+#define SEES_SINGLE_EXECUTION OBSERVABLE(37)
 
 #endif

@@ -235,21 +235,21 @@ MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_UNCOMMITTED, "snapshot-wrong-state", EARL
     "{node} has a snapshot at index {index} of term {entry_term}, but {reason}") \
 MESSAGE(STATE_MACHINE_SAFETY, SNAPSHOT_LOG_CONFLICT, "snapshot-conflicts-with-log", EARLY_WARNING, SEES_DISK, \
     "{node} has a snapshot at index {index} of term {entry_term}, but kept its log up to index {last}, which has {entry} there") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", EARLY_WARNING, SEES_REPORTS | SEES_LOG, \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_BEFORE_COMMIT, "applied-uncommitted-command", EARLY_WARNING, SEES_CALLS | SEES_LOG, \
     WHEN(other_entry, "{node} applied {entry} at index {index}[ in step {node_step}], but {other_entry} was committed there" BY_OTHER) \
     "{node} applied {entry} at index {index}, but no leader has committed beyond index {leader_commit}") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", OUTCOME, SEES_REPORTS, \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_DIFFERENT, "applied-different-command", OUTCOME, SEES_CALLS, \
     WHEN(commit, "{node} applied {entry} at index {index}, but {other_entry} is committed there, and {other} applied it[ in step {other_step}]") \
     WHEN(other_entry, "{other} applied {other_entry} at index {index}[ in step {other_step}], but {node} applied {entry} there") \
     "{node} applied {entry} at index {index}, but {other} executed no command there: it passed that index[ in step {other_step}]") \
-MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", OUTCOME, SEES_REPORTS, \
+MESSAGE(STATE_MACHINE_SAFETY, APPLY_SKIPPED, "skipped-command", OUTCOME, SEES_CALLS, \
     WHEN(observed, "{node} moved its state machine back from index {observed} to {snapshot} by restoring a snapshot[ in step {node_step}]; it then applied index {index} directly after {previous}, and skipped {entry} at index {last}") \
     WHEN(entry_term, "{node} skipped {entry} of term {entry_term} at index {last}, which {other} applied[ in step {other_step}]: it applied index {index} directly after {previous}") \
     "{other} applied {entry} at index {last}[ in step {other_step}], but {node} has no command there: it applied index {index} directly after {previous}") \
-MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", OUTCOME, SEES_REPORTS, \
+MESSAGE(STATE_MACHINE_SAFETY, RESTORE_WRONG, "restored-wrong-state", OUTCOME, SEES_CALLS, \
     WHEN(last, "the snapshot that {node} restored for index {index}[ on a packet from {peer}] {reason} {entry}, which {other} applied at index {last}[ in step {other_step}]") \
     "the snapshot that {node} restored for index {index}[ on a packet from {peer}] has a state that no node has reached by applying commands") \
-MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", EARLY_WARNING, SEES_REPORTS | SEES_LOG, \
+MESSAGE(STATE_MACHINE_SAFETY, COMMAND_NOT_APPLIED, "committed-command-not-applied", EARLY_WARNING, SEES_CALLS | SEES_LOG, \
     "{node} passed index {index}[ in step {node_step}] without applying {entry}, which was committed there" BY_OTHER VOID_ENTRY) \
 \
 CHECK(COMMIT_QUORUM, "commit-quorum", "5.4.2", INTERNAL, "commit/old-term-waits.scn", \
@@ -277,10 +277,10 @@ MESSAGE(VOTE_ONCE, SECOND_VOTE_SENT, "second-vote-sent", EARLY_WARNING, SEES_REP
 MESSAGE(VOTE_ONCE, VOTE_FORGOTTEN, "vote-forgotten", EARLY_WARNING, SEES_ROLE, \
     WHEN(last_term, "{node} carried its vote for {previous_vote} from term {last_term} into term {term}, and cleared it only later[, when it became {role}]") \
     "{node} forgot its vote for {previous_vote} in term {term}[ when it became {role}]") \
-MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", EARLY_WARNING, SEES_STATUS | SEES_ROLE, \
     WHEN(last_term, "{node} carried its vote for {previous_vote} from term {last_term} into term {term}, and then replaced it with one for {vote}") \
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
-MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
 \
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
@@ -294,10 +294,10 @@ MESSAGE(PROMISE_DURABLE, ENTRY_NOT_DURABLE, "entry-not-durable", EARLY_WARNING, 
     "{node} acknowledged entry {index} of term {entry_term} to the leader of term {term} before the entry was durable: {node} {reason}") \
 MESSAGE(PROMISE_DURABLE, ENTRY_NOT_OF_LEADER, "entry-not-from-leader", EARLY_WARNING, SEES_REPLICATION, \
     "{node} acknowledged entry {index} of term {entry_term}, which leader {leader} of term {term} does not have") \
-MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     WHEN(voters, "{node} became leader in term {term} without a quorum: of {size} {group}, only the votes of {voters} can have reached it~{count}") \
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash[: {voter} ][{reason}]") \
-MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", EARLY_WARNING, SEES_REPORTS | SEES_LOG, \
+MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", EARLY_WARNING, SEES_PROBES | SEES_LOG, \
     "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}: {node} {reason}, and so could lead that term again after a crash") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
@@ -311,7 +311,7 @@ MESSAGE(MONOTONIC, COMMIT_DECREASED, "commit-decreased", AVAILABILITY, SEES_LOG,
     "{node} lowered its commit index from {previous}[, which it had reached in step {node_step},] to {value}") \
 MESSAGE(MONOTONIC, MATCH_DECREASED, "match-decreased", AVAILABILITY, SEES_REPLICATION, \
     "{node} lowered its match index for {peer} from {previous}[, which it had set in step {node_step},] to {value}") \
-MESSAGE(MONOTONIC, DURABLE_TERM_LOST, "durable-term-lost", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(MONOTONIC, DURABLE_TERM_LOST, "durable-term-lost", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     "{node} restarted in term {term}, although its vote in term {previous} had been durable") \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", EARLY_WARNING, SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
@@ -362,7 +362,7 @@ CHECK(ACKNOWLEDGED, "acknowledged", "8", CLIENT, "replication/majority.scn", \
 MESSAGE(ACKNOWLEDGED, ACK_UNCOMMITTED, "not-committed", EARLY_WARNING, SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} acknowledged {entry} at index {index} of its log, but {other_entry} was committed there" BY_OTHER) \
     "{node} acknowledged {entry} at index {index} of its log, but no leader has committed beyond index {leader_commit}") \
-MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", OUTCOME, SEES_REPORTS, \
+MESSAGE(ACKNOWLEDGED, ACK_UNEXECUTED, "acknowledged-unexecuted", OUTCOME, SEES_CALLS, \
     WHEN(other_entry, "{node} acknowledged {entry}, which no node has executed: it was appended at index {index}, but {other_entry} is committed there") \
     WHEN(index, "{node} acknowledged {entry}, which no node has executed: it was appended at index {index}, but no leader has committed beyond index {leader_commit}") \
     "{node} acknowledged {entry}, which no node has executed") \
@@ -389,7 +389,7 @@ CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-inde
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", OUTCOME, 0, \
     WHEN(entry, "{node} served client {client} a stale read ({request}) with the commands up to index {index}~{observed}: it lacks {entry}, which had been acknowledged" BY_OTHER ", before the read began[ in step {node_step}]") \
     "{node} served client {client} a stale read ({request}) with the commands up to index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
-MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", EARLY_WARNING, SEES_REPORTS | SEES_READ_INDEXES, \
+MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", EARLY_WARNING, SEES_CALLS | SEES_READ_INDEXES, \
     "{node} served a read of client {client} with the read index {index}, although a client had been shown index {observed} before the read began") \
 \
 CHECK(PREVOTE, "pre-vote", "D 9.6", INTERNAL, "election/pre-vote.scn", \
@@ -510,9 +510,9 @@ MESSAGE(PROGRESS, STORM, "message-storm", AVAILABILITY, 0, \
     "message storm: the live quorum has not converged after {events} events per node, at {time_us} (waiting for {waiting_for})[; {stuck}][; {cycle}]") \
 MESSAGE(PROGRESS, NOT_APPLIED, "not-applied", AVAILABILITY, 0, \
     "at {time_us}, long after the last fault, the cluster is still waiting for {waiting_for}[; {stuck}][; {cycle}]") \
-MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", AVAILABILITY, SEES_REPORTS | SEES_LOG | SEES_PROMPT_REPLICATION, \
+MESSAGE(PROGRESS, SLOW_CATCH_UP, "catch-up-waits-for-heartbeats", AVAILABILITY, SEES_STATUS | SEES_LOG | SEES_PROMPT_REPLICATION, \
     "leader {node} of term {term} does not bring {target} up to date: after {count} heartbeats on an idle link it still lacks entry {index}, although the node declares that a leader sends missing entries at once") \
-MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", AVAILABILITY, SEES_REPORTS | SEES_LOG, \
+MESSAGE(PROGRESS, ENDLESS_ENTRIES, "endless-entries", AVAILABILITY, SEES_STATUS | SEES_LOG, \
     "leader {node} has appended {count} entries in term {term}, for only {value} requests and {events} timers") \
 MESSAGE(PROGRESS, REMOVAL_NOT_MADE, "voter-not-removed", AVAILABILITY, SEES_LOG, \
     "leader {node} of term {term} was asked {count} times to remove {target}, but has not done so at {time_us}[: {reason}]") \
@@ -560,12 +560,12 @@ MESSAGE(PANIC, PANICKED, "panicked", OUTCOME, 0, \
     WHEN(is_observed, "{node} was stopped by raftsim ({kind}): {reason}") \
     WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
     "{node} panicked with {kind}: {reason}") \
-MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     WHEN(repeats_kind, "{node} would panic after a power loss~{kind}: {reason}") \
     "{node} would panic after a power loss, with {kind}: {reason}") \
-MESSAGE(PANIC, LEAK, "leak", OUTCOME, SEES_REPORTS, \
+MESSAGE(PANIC, LEAK, "leak", OUTCOME, SEES_CALLS, \
     "{node} has grown to a limit while it applied {count} commands in a healthy cluster~{kind}: {reason}") \
-MESSAGE(PANIC, NEEDLESS_EXIT, "needless-exit", AVAILABILITY, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(PANIC, NEEDLESS_EXIT, "needless-exit", AVAILABILITY, SEES_CALLS | SEES_ROLE, \
     "{node} exited as {role} in term {term}, although it is a member, has a working disk, and was not asked to shut down") \
 \
 CHECK(CHECK_QUORUM, "check-quorum", "D 6.2", INTERNAL, NULL, \
@@ -577,21 +577,21 @@ MESSAGE(CHECK_QUORUM, LEADS_WITHOUT_QUORUM, "leads-without-quorum", AVAILABILITY
 CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.scn", \
     IS_IGNORABLE | SHOWS_LOGS, \
     "a node never deletes an entry that was committed in its term or an earlier one") \
-MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", EARLY_WARNING, SEES_REPORTS | SEES_LOG, \
+MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", EARLY_WARNING, SEES_STATUS | SEES_LOG, \
     "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}") \
 \
 CHECK(REQUEST_COMPLETION, "request-completion", "host.h", CLIENT, NULL, \
     IS_IGNORABLE | NEEDS_TIMING, \
     "liveness: a node that stays up replies to its requests") \
-MESSAGE(REQUEST_COMPLETION, APPLIED_UNANSWERED, "applied-command", AVAILABILITY, SEES_REPORTS | SEES_ROLE, \
+MESSAGE(REQUEST_COMPLETION, APPLIED_UNANSWERED, "applied-command", AVAILABILITY, SEES_CALLS | SEES_ROLE, \
     "{node} has applied a command that it got as the leader of term {term} and still leads that term, but has not replied to it after {time_us}") \
-MESSAGE(REQUEST_COMPLETION, COMMAND_UNANSWERED, "command", AVAILABILITY, SEES_REPORTS | SEES_COMMANDS_END, \
+MESSAGE(REQUEST_COMPLETION, COMMAND_UNANSWERED, "command", AVAILABILITY, SEES_CALLS | SEES_COMMANDS_END, \
     "{node} has not replied to a command after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", AVAILABILITY, SEES_REPORTS | SEES_READS_END, \
+MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", AVAILABILITY, SEES_CALLS | SEES_READS_END, \
     "{node} has not replied to a read after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", AVAILABILITY, SEES_REPORTS | SEES_TRANSFERS_END, \
+MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", AVAILABILITY, SEES_CALLS | SEES_TRANSFERS_END, \
     "{node} has not replied to a request for a leadership transfer after {time_us}, although it declares that it ends each one") \
-MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", AVAILABILITY, SEES_REPORTS | SEES_CHANGES_END, \
+MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", AVAILABILITY, SEES_CALLS | SEES_CHANGES_END, \
     "{node} has not replied to a request for a membership change after {time_us}, although it declares that it ends each one")
 /* clang-format on */
 

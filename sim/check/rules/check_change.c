@@ -77,7 +77,7 @@ static bool may_be_committed(struct checks *k, const struct observation *o, uint
 static bool chains_joint_changes(const struct checks *k, const struct observation *o,
                                  uint64_t index, uint64_t pending) {
     const struct node_shadow *n = &k->nodes[o->node];
-    if (!sees(k, SEES_REPORTS) || shadow_acts_on_apply(n) || pending <= n->memory.base)
+    if (sees(k, SEES_SERIAL_CHANGES) || shadow_acts_on_apply(n) || pending <= n->memory.base)
         return false;
     const struct node_members *first = &record_of(k, shadow_at(&n->memory, pending - 1))->members;
     const struct node_members *between = &record_of(k, shadow_at(&n->memory, pending))->members;

@@ -85,7 +85,7 @@ static void note_reply(struct checks *k, const struct observation *o) {
     struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;
     if (cause->answered_term != o->after->term) return;
-    if (!sees(k, SEES_REPORTS) || cause->sent_step > k->nodes[cause->source].ambiguous_step)
+    if (sees(k, SEES_PLAIN_REPLIES) || cause->sent_step > k->nodes[cause->source].ambiguous_step)
         last->certain |= node_bit(cause->source);
     if (node_set_has(last->answered, cause->source)) return;
     if (last->answered == 0) last->at_us = cause->now_us;
@@ -103,7 +103,7 @@ static bool has_ambiguous_reply(const struct checks *k, const struct observation
 }
 
 static bool may_be_vote_request(const struct checks *k, const struct cause *cause) {
-    if (!sees(k, SEES_REPORTS)) return false;
+    if (sees(k, SEES_PLAIN_REPLIES)) return false;
     const struct leader_record *r = leader_of(k, cause->led_term);
     return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
 }
@@ -125,7 +125,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
     const struct cause *cause = &o->step->cause;
     bool is_delayed = has_delayed_task(k, o), is_timer = cause->event == NODE_TIMEOUT;
     last->is_delayed = last->is_delayed || is_delayed;
-    if (sees(k, SEES_REPORTS) && has_ambiguous_reply(k, o))
+    if (!sees(k, SEES_PLAIN_REPLIES) && has_ambiguous_reply(k, o))
         k->nodes[o->node].ambiguous_step = k->found.step;
     /* The reset of a connection is newer evidence than the packets that came over it. */
     if (cause->event == HOSTED_DISCONNECTED) last->answered = last->leader = 0;

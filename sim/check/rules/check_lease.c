@@ -54,7 +54,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
                   unseen_may_have_transferred(k, l->term, 0)))
         return;
     if (is_exempt(k, EXEMPTION_VOTE_FOR_WINNER, message,
-                  sees(k, SEES_REPORTS) && leaders_has(k, term, candidate)))
+                  !sees(k, SEES_PLAIN_VOTES) && leaders_has(k, term, candidate)))
         return;
     read_report_support(k, o, message, candidate, term);
 }

@@ -24,12 +24,12 @@ static void note_request(struct prevote_shadow *p, uint64_t term, struct log_key
     p->term = term;
 }
 
-/* A node that reports may ask with any of its views, because its status need not show a pre-candidate.
+/* A node whose status need not show a pre-candidate may ask with any of its views.
  * Between deferred views, it may even have asked with a log that neither shows. */
 static void note_view(struct checks *k, const struct observation *o) {
     struct prevote_shadow *p = &k->nodes[o->node].prevote;
     const struct node_view *before = o->before, *after = o->after;
-    if (after->role != NODE_PRECANDIDATE && !sees(k, SEES_REPORTS)) return;
+    if (after->role != NODE_PRECANDIDATE && sees(k, SEES_EVERY_PREVOTE)) return;
     if (after->term > p->term && !unseen_spans_events(k, o->node) && !o->is_first_of_incarnation)
         p->first_step = o->step->cause.step;
     note_request(p, after->term, (struct log_key){after->last_term, after->last});
@@ -120,7 +120,7 @@ static bool needs_prevotes(const struct checks *k, const struct observation *o) 
 
 /* If pre-votes are not marked, any packet that is new enough may be one. */
 static bool may_have_unmarked_quorum(const struct checks *k, const struct observation *o) {
-    if (k->has_prevote || !sees(k, SEES_REPORTS)) return false;
+    if (k->has_prevote || sees(k, SEES_EVERY_PREVOTE)) return false;
     node_set heard = node_bit(o->node);
     for (node_id id = 1; id <= k->node_count; id++)
         if (o->cluster->stamps.newest_step[o->node][id] > k->nodes[o->node].prevote.first_step)

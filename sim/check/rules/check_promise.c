@@ -10,14 +10,14 @@
 /* A node without a view may have given up in the event that it is handling. */
 static bool may_have_withdrawn(const struct checks *k, const struct observation *o, uint64_t term) {
     const struct node_view *v = o->after;
-    if (!sees(k, SEES_REPORTS) || leaders_has(k, term, o->node)) return false;
+    if (sees(k, SEES_PLAIN_VOTES) || leaders_has(k, term, o->node)) return false;
     if (!unseen_has_view(k, o->node) || v->term > term) return true;
     return v->term == term && v->role < NODE_CANDIDATE && v->vote != o->node;
 }
 
 static bool is_for_winner(const struct checks *k, const struct observation *o,
                           enum message_id message, node_id candidate, uint64_t term) {
-    return sees(k, SEES_REPORTS) && candidate != o->node &&
+    return !sees(k, SEES_PLAIN_VOTES) && candidate != o->node &&
            unseen_excuses_vote(k, message, o->node, candidate, term);
 }
 
@@ -42,7 +42,7 @@ static void check_only_vote(struct checks *k, const struct observation *o,
 /* True if the node's durable vote is for a node that may have won the term without it. */
 static bool has_stored_winner(struct checks *k, const struct observation *o, uint64_t term) {
     const struct node_view *durable =
-        sees(k, SEES_REPORTS) ? durable_view(o->cluster, o->node) : NULL;
+        sees(k, SEES_PROBES) ? durable_view(o->cluster, o->node) : NULL;
     return durable != NULL && durable->term == term && durable->vote != 0 &&
            is_for_winner(k, o, MESSAGE_VOTE_NOT_DURABLE, durable->vote, term);
 }
@@ -66,7 +66,7 @@ static void check_durable_vote(struct checks *k, const struct observation *o,
 /* A node that is no voter may have to campaign (D 4.2.2). Its own vote would not count, so it need cast none. */
 static bool is_request_of_non_voter(const struct checks *k, const struct observation *o,
                                     const struct promise *p) {
-    return p->candidate == o->node && sees(k, SEES_REPORTS) && o->after->vote != o->node &&
+    return p->candidate == o->node && !sees(k, SEES_PLAIN_VOTES) && o->after->vote != o->node &&
            !node_set_has(members_voting(shadow_acting(k, o->node)), o->node);
 }
 

@@ -1,4 +1,4 @@
-/* check_recovered_vote.c - a node that reports restarts with the term and the vote that it had
+/* check_recovered_vote.c - a node restarts with the term and the vote that it had
  * (vote-once, monotonic).
  *
  * The term and the vote of figure 2 must change together. If a crash separates their writes, a node

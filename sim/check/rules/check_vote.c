@@ -12,7 +12,7 @@ static bool is_withdrawal(const struct checks *k, const struct observation *o,
     bool has_given_up = o->before->vote == o->node && o->after->role < NODE_CANDIDATE &&
                         !leaders_has(k, o->after->term, o->node);
     return is_exempt(k, EXEMPTION_WITHDRAWN_CANDIDACY, message,
-                     has_given_up && sees(k, SEES_REPORTS));
+                     has_given_up && !sees(k, SEES_PLAIN_VOTES));
 }
 
 bool check_vote_step(struct checks *k, const struct observation *o) {
@@ -22,7 +22,7 @@ bool check_vote_step(struct checks *k, const struct observation *o) {
     if (had_vote) count_case(k, MESSAGE_VOTE_FORGOTTEN);
     if (had_vote && after->vote == 0 && !is_withdrawal(k, o, MESSAGE_VOTE_FORGOTTEN))
         vote_report_forgotten(k, o);
-    if (!observed_new_vote(o) || !sees(k, SEES_REPORTS)) return observed_new_vote(o);
+    if (!observed_new_vote(o) || !sees(k, SEES_STATUS)) return observed_new_vote(o);
 
     /* A node whose term decreases shows its old vote again. That violates monotonic, not 5.4.1. */
     if (after->term < before->term) return false;
@@ -56,8 +56,7 @@ static bool is_behind_view(struct log_key log, const struct node_view *v) {
 /* The proof compares the candidate's log only with the entries that the voter has acknowledged. These
  * are durable, and it acknowledges no further ones of an earlier term. */
 static bool is_behind_durable_log(const struct checks *k, node_id voter, struct log_key log) {
-    const struct node_view *durable =
-        sees(k, SEES_REPORTS) ? durable_view(k->cluster, voter) : NULL;
+    const struct node_view *durable = sees(k, SEES_PROBES) ? durable_view(k->cluster, voter) : NULL;
     return durable == NULL || is_behind_view(log, durable);
 }
 
@@ -68,7 +67,7 @@ static bool is_late_vote_for_loser(struct checks *k, const struct observation *o
     const node_id candidate = o->after->vote;
     const bool was_asked_earlier = o->step->cause.source != candidate &&
                                    o->cluster->stamps.newest_step[o->node][candidate] != 0;
-    return sees(k, SEES_REPORTS) && was_asked_earlier && winner != NULL &&
+    return !sees(k, SEES_PLAIN_VOTES) && was_asked_earlier && winner != NULL &&
            winner->leader != candidate;
 }
 
@@ -83,7 +82,7 @@ void check_vote_up_to_date(struct checks *k, const struct observation *o) {
     if (c->term != o->after->term || o->is_first_of_incarnation) return;
     count_case(k, MESSAGE_VOTE_FOR_STALE_LOG);
     if (!is_behind_view(log, o->after)) return;
-    if (sees(k, SEES_REPORTS) &&
+    if (!sees(k, SEES_PLAIN_VOTES) &&
         unseen_excuses_vote(k, MESSAGE_VOTE_FOR_STALE_LOG, o->node, candidate, c->term))
         return;
     if (is_exempt(k, EXEMPTION_VOTE_BEFORE_APPEND, MESSAGE_VOTE_FOR_STALE_LOG,

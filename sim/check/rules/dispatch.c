@@ -39,11 +39,11 @@ static bool resumes_term(const struct checks *k, const struct observation *o) {
 
 static void observe_victory(struct checks *k, const struct observation *o) {
     check_election_unique(k, o);
-    if (sees(k, SEES_REPORTS)) count_case(k, MESSAGE_VOTES_NOT_DURABLE);
+    if (sees(k, SEES_PROBES)) count_case(k, MESSAGE_VOTES_NOT_DURABLE);
     if (!resumes_term(k, o)) {
         if (sees(k, SEES_REPLICATION)) check_election_sent_votes(k, o);
-        if (sees(k, SEES_REPORTS)) check_election_durable_votes(k, o);
-        if (sees(k, SEES_REPORTS | SEES_LOG)) check_recovered_vote_victory(k, o);
+        if (sees(k, SEES_PROBES)) check_election_durable_votes(k, o);
+        if (sees(k, SEES_PROBES | SEES_LOG)) check_recovered_vote_victory(k, o);
     }
     tentative_begin(k, o);
     leaders_add(k, o);
@@ -61,7 +61,7 @@ static bool has_started_election(const struct checks *k, const struct observatio
 static void observe_election(struct checks *k, const struct observation *o) {
     if (sees(k, SEES_LOG)) check_vote_candidacy(k, o);
     if (o->is_first_of_incarnation) history_record_start(k, o);
-    if (sees(k, SEES_REPORTS)) check_recovered_vote_step(k, o);
+    if (sees(k, SEES_PROBES)) check_recovered_vote_step(k, o);
     bool has_voted = check_vote_step(k, o);
     if (!o->is_first_of_incarnation) history_record_change(k, o, has_voted);
     if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_vote_up_to_date(k, o);
@@ -83,10 +83,8 @@ static void observe_commit(struct checks *k, const struct observation *o) {
 
 static void observe_log(struct checks *k, const struct observation *o) {
     bool has_new_snapshot = o->after->snapshot.index != o->before->snapshot.index;
-    if (sees(k, SEES_REPORTS)) {
-        check_vote_candidate_log(k, o);
-        check_promise_replicated(k, o);
-    }
+    if (!sees(k, SEES_EVERY_STEP)) check_vote_candidate_log(k, o);
+    if (sees(k, SEES_PROBES)) check_promise_replicated(k, o);
     if (!is_undecided(k)) observe_commit(k, o);
     if (is_undecided(k)) return;
     if (o->changed_from != 0 || has_new_snapshot) check_durability_memory(k, o);
@@ -108,8 +106,7 @@ static inline __attribute__((always_inline)) void observe_view(struct checks *k,
     if (sees(k, SEES_REPLICATION) && !check_prevote_is_routine(k, o)) check_prevote_step(k, o);
     if (!unseen_has_view(k, o->node)) return;
     if (!sees(k, SEES_WHOLE_EVENTS) && !o->is_quiet) half_done_follow(k, o);
-    if (sees(k, SEES_REPORTS | SEES_LOG) && check_retention_is_due(k, o))
-        check_retention_step(k, o);
+    if (sees(k, SEES_STATUS | SEES_LOG) && check_retention_is_due(k, o)) check_retention_step(k, o);
     if (!o->is_same_election) observe_election(k, o);
     if (check_goal_is_due(o)) check_goal_step(k, o);
     if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);
@@ -123,12 +120,12 @@ static void observe_event(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     if (is_undecided(k)) return;
     if (k->nodes[o->node].rollback.from != 0) check_rollback_step(k, o);
-    if (sees(k, SEES_REPORTS)) check_leak_step(k, o);
+    if (sees(k, SEES_CALLS)) check_leak_step(k, o);
     if (!sees(k, SEES_ROLE)) return;
     if (k->nodes[o->node].handover.term != 0) check_step_down_handover(k, o);
-    if (sees(k, SEES_REPORTS)) check_exit_step(k, o);
+    if (sees(k, SEES_CALLS)) check_exit_step(k, o);
     if (k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
-    if (sees(k, SEES_REPORTS | SEES_LOG)) check_growth_step(k, o, o->after->last);
+    if (sees(k, SEES_STATUS | SEES_LOG)) check_growth_step(k, o, o->after->last);
     if (o->step->command != 0 && !sees(k, SEES_LOCAL_PROPOSALS)) check_client_proposal(k, o);
     if (o->after->role == NODE_LEADER) {
         if (c->config.check_quorum != 0 && sees(k, SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES))
@@ -149,9 +146,9 @@ static void observe_step(struct checks *k, struct observation *o) {
     o->before = o->step->before;
     if (o->step->command != 0 && !sees(k, SEES_APPLIED_ENTRIES)) check_outcomes_proposal(k, o);
     history_record_step(k, o);
-    if (sees(k, SEES_REPORTS)) hosted_observe_step(k, o);
+    if (sees(k, SEES_STATUS)) hosted_observe_step(k, o);
     else stepped_observe_step(k, o);
-    if (sees(k, SEES_REPORTS | SEES_REPLICATION)) check_match_note_doubt(k, o);
+    if (sees(k, SEES_REPLICATION) && !sees(k, SEES_PLAIN_REPLIES)) check_match_note_doubt(k, o);
     observe_view(k, o);
     observe_event(k, o);
     if (k->has_machine && check_machine_is_due(k, o)) check_machine_fact(k, o);
@@ -202,7 +199,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
     provenance_start(k, &o);
     check_prevote_start(k, o.node);
     check_catch_up_start(k, o.node);
-    if (sees(k, SEES_REPORTS)) {
+    if (sees(k, SEES_STATUS)) {
         hosted_observe_start(k, &o);
         observe_view(k, &o);
     } else {
@@ -227,7 +224,7 @@ static void observe_crash(struct checks *k, const struct observation *o) {
 
 static void observe_promise(struct checks *k, const struct observation *o) {
     if (o->fact->u.promise.type == PROMISE_VOTE) history_record_vote(k, o);
-    if (sees(k, SEES_REPORTS)) check_recovered_vote_grant(k, o);
+    if (sees(k, SEES_PROBES)) check_recovered_vote_grant(k, o);
     provenance_promise(k, o);
     check_promise_leave(k, o);
     if (!sees(k, SEES_EFFECTS) && has_leases(k)) check_lease_promise(k, o);
@@ -272,7 +269,7 @@ static void observe_apply(struct checks *k, const struct observation *o) {
         k->nodes[o->node].applied = o->fact->u.applied.index;
         provenance_apply(k, o);
         if (is_first && !sees_entries) check_outcomes_apply(k, o);
-        if (sees(k, SEES_REPORTS)) check_leak_apply(k, o);
+        if (sees(k, SEES_CALLS)) check_leak_apply(k, o);
         if (is_first) check_client_apply(k, o);
     }
     observe_machine(k, o);
@@ -302,7 +299,7 @@ static const char *describe_full_log(const struct checks *k, const struct observ
 static void observe_breach(struct checks *k, const struct observation *o) {
     const struct contract_breach *b = &o->fact->u.breach;
     if (b->is_full && (o->cluster->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0) {
-        if (sees(k, SEES_REPORTS | SEES_LOG) && o->step->effects != NULL)
+        if (sees(k, SEES_STATUS | SEES_LOG) && o->step->effects != NULL)
             check_growth_step(k, o, b->value);
         findings_reach_limit(&k->found, describe_full_log(k, o));
         return;

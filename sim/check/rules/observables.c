@@ -8,8 +8,9 @@ static observable_set of_level(enum level level) {
     if (level >= LEVEL_ROLE) set |= SEES_ROLE | SEES_REPETITIONS;
     if (level >= LEVEL_LOG) set |= SEES_LOG;
     if (level >= LEVEL_REPLICATION) set |= SEES_REPLICATION;
-    if (level == LEVEL_NODE_H) return set | SEES_DISK | SEES_EVERY_STEP | SEES_APPLIED_ENTRIES;
-    return set | SEES_REPORTS;
+    if (level < LEVEL_NODE_H) return set | SEES_CALLS | SEES_STATUS | SEES_PROBES;
+    return set | SEES_DISK | SEES_EVERY_STEP | SEES_APPLIED_ENTRIES | SEES_PLAIN_VOTES |
+           SEES_EVERY_PREVOTE | SEES_PLAIN_REPLIES | SEES_SERIAL_CHANGES | SEES_FIRST_MEMBERS;
 }
 
 static observable_set of_replies(uint32_t capabilities) {

@@ -13,7 +13,7 @@
 static inline void history_record_step(struct checks *k, const struct observation *o) {
     struct node_history *h = &k->nodes[o->node].history;
     const struct step_record *s = o->step;
-    if (sees(k, SEES_REPORTS) && s->cause.step != 0 && s->cause.event != NODE_SAVED)
+    if (!sees(k, SEES_EVERY_STEP) && s->cause.step != 0 && s->cause.event != NODE_SAVED)
         h->input = s->cause;
     if (s->source != 0) {
         h->heard |= node_bit(s->source);
@@ -54,7 +54,7 @@ static inline bool check_prevote_is_routine(const struct checks *k, const struct
     if (received != NULL && received->type == PROMISE_PREVOTE) return false;
     if (!o->is_same_election || !unseen_has_view(k, o->node)) return false;
     if (o->after->role == NODE_LEADER) return o->after->transfer == 0;
-    return o->is_quiet || (o->after->role == NODE_FOLLOWER && !sees(k, SEES_REPORTS));
+    return o->is_quiet || (o->after->role == NODE_FOLLOWER && sees(k, SEES_EVERY_PREVOTE));
 }
 /* FACT_PREVOTE */
 void check_prevote_grant(struct checks *k, const struct observation *o);

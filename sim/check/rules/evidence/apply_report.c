@@ -242,7 +242,7 @@ void apply_report_incomplete(struct checks *k, const struct observation *o) {
     uint64_t index = o->fact->u.restore.snapshot.index;
     char reason[sizeof(struct node_text)];
     struct text t = text_begin(reason, sizeof reason);
-    if (sees(k, SEES_REPORTS)) text_add(&t, "its bytes are not those that snapshot() has returned");
+    if (sees(k, SEES_CALLS)) text_add(&t, "its bytes are not those that snapshot() has returned");
     else if (p->staging.size == 0 || p->staging.state != o->fact->u.restore.snapshot.state)
         text_add(&t, "the chunks that it has stored are not those of that snapshot");
     else

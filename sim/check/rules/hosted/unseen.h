@@ -103,7 +103,7 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
  * from the leader's refusal may ask for pre-votes again at once. */
 static inline bool unseen_reply_may_be_request(const struct checks *k,
                                                const struct observation *o) {
-    return sees(k, SEES_REPORTS) && o->after->term != o->before->term;
+    return !sees(k, SEES_PLAIN_REPLIES) && o->after->term != o->before->term;
 }
 
 /* ---- commits ---- */

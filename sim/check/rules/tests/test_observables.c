@@ -40,7 +40,8 @@ Test(observables, a_node_that_declares_everything_gets_each_message_from_its_lev
 Test(observables, the_built_in_node_lacks_only_the_rules_about_reports) {
     struct rules_off off = rules_off_for(&node_raft, LEVEL_NODE_H);
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
-        cr_assert_eq(off.is_off[m], (message_table[m].needs & SEES_REPORTS) != 0);
+        cr_assert_eq(off.is_off[m],
+                     (message_table[m].needs & (SEES_CALLS | SEES_STATUS | SEES_PROBES)) != 0);
 }
 
 Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
