@@ -4,7 +4,7 @@
 #ifndef PROFILE_DRAW_H
 #define PROFILE_DRAW_H
 
-#include "profile.h"
+#include "profile_table.h"
 
 enum { MS = 1000 };
 
@@ -25,9 +25,6 @@ void draw_adversary(struct draw *d);
 void draw_swarm_times(struct draw *d);
 /* Adds to a seed of the profile `swarm` what only some nodes get. */
 void draw_swarm_for_node(struct draw *d);
-
-/* Draws the probability of a label from the range in its row. */
-void draw_rate(struct draw *d, enum choice_label label);
 
 /* A number in [low, high]. */
 static inline uint32_t between(struct draw *d, uint32_t low, uint32_t high) {
@@ -53,6 +50,13 @@ static inline void limit(uint32_t *value, uint32_t most) {
 
 static inline void set_percent(struct draw *d, enum choice_label label, uint32_t percent) {
     d->probabilities->by_label[label] = choice_percent(percent);
+}
+
+/* Draws the probability of a label from the range in its row. */
+static inline void draw_rate(struct draw *d, enum choice_label label) {
+    const struct choice_range *range = &choice_table[label].range;
+    bool is_on = between(d, 1, range->one_in) == 1;
+    set_percent(d, label, is_on ? range->levels[between(d, 0, CHOICE_LEVELS - 1)] : 0);
 }
 
 static inline bool has_default_steps(const struct profile_request *request) {

@@ -1,5 +1,6 @@
 /* test_profile.c - seeds give valid configurations and all kinds of faults; and the table of
  * configuration fields. */
+#include "run/seed/profile.h"
 #include "run/seed/profile_draw.h"
 
 #include <criterion/criterion.h>
