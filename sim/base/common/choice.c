@@ -66,8 +66,7 @@ void choices_random(struct choices *c, uint64_t seed,
     if (c->phases_left != 0) c->phase_step = probabilities->phases[0].step;
 }
 
-void choices_resume(struct choices *c, const struct choices *before, uint32_t steps) {
-    *c = *before;
+void choices_postpone(struct choices *c, uint32_t steps) {
     c->step_origin = steps;
     c->phase_step += steps;
 }

@@ -105,8 +105,8 @@ static inline void choice_ask_all(struct choices *c) {
     c->defaults[0] = c->defaults[1] = c->defaults[2] = 0;
 }
 
-/* Undoes choice_end_faults() for a source that was `before` then. Its phases count from `steps`. */
-void choices_resume(struct choices *c, const struct choices *before, uint32_t steps);
+/* Lets the remaining phases count from `steps`, because the source was not asked until then. */
+void choices_postpone(struct choices *c, uint32_t steps);
 
 void choices_enter_phase(struct choices *c);
 

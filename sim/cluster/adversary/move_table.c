@@ -85,9 +85,7 @@ static void plan_request(struct cluster *c, struct move *m) {
 }
 
 static void ask(struct cluster *c, enum action_type type, node_id id) {
-    struct action a = {.type = type, .node = id};
-    a.u.request.command = command_of(0, ++c->clients[0].number);
-    if (may_ask(c, id)) action_perform(c, &a);
+    client_send(c, type, may_ask(c, id) ? id : 0);
 }
 
 static bool write_suits(const struct cluster *c, node_id id) {

@@ -22,6 +22,10 @@ const struct step_record *cluster_step(struct cluster *c);
 /* fault_keep_follower_away() between two events. The checks must observe the record. */
 const struct step_record *cluster_remove_follower(struct cluster *c);
 
+/* Calls one of these two while every choice has its default: there is no fault, and clients only write. */
+typedef const struct step_record *cluster_act(struct cluster *c);
+const struct step_record *cluster_without_faults(struct cluster *c, cluster_act *act);
+
 /* Ends the faults: links heal, and nodes resume and restart. Some choices about the liveness phase are
  * taken; every later choice has its default answer. Chosen nodes stay outside; the others, the
  * live quorum, hold a quorum of every configuration that is still in any log. A node outside is cut off

@@ -118,9 +118,7 @@ static void note_calm(struct cluster *c) {
 }
 
 static void request(struct cluster *c, enum action_type type, node_id id) {
-    struct action a = {.type = type, .node = id};
-    a.u.request.command = command_of(0, ++c->clients[0].number);
-    if (cluster_listens(c, id)) action_perform(c, &a);
+    client_send(c, type, cluster_listens(c, id) ? id : 0);
 }
 
 static void read_at_leader(struct cluster *c) { request(c, ACTION_READ, c->episode.leader); }

@@ -10,7 +10,7 @@
 #include "cluster/world/cluster.h"
 
 /* Chooses an episode that suits the node and the cluster, and begins it. False: there is none. The caller
- * then ends all other choices until the episode is over. */
+ * then suspends all other faults until the episode is over. */
 bool episode_begin(struct cluster *c);
 static inline bool episode_is_running(const struct cluster *c) { return c->episode.step != NULL; }
 /* Handles EVENT_FAULT. REQUIRES: episode_is_running(). */

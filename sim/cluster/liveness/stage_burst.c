@@ -2,7 +2,7 @@
  * burst arrive at the same instant, one with each tick. */
 #include "stage.h"
 
-#include "cluster/world/command.h"
+#include "cluster/world/client.h"
 #include "cluster/world/guarantee.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
@@ -56,19 +56,19 @@ static bool make_transfer(const struct cluster *c, struct action *a) {
     return (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
 }
 
-/* Returns false if the node does not get this request. A transfer or a membership change may depose
- * the leader at any later time. Only the rounds therefore send them, because no later stage
- * requires a leader to stay in office. */
-static bool make_request(struct cluster *c, struct action *a) {
-    bool is_operator = c->goal.stage == GOAL_ROUND && c->goal.agenda.has_bursts;
-    if (!c->processes[a->node].is_alive || c->processes[a->node].resume_us > c->clock_us)
-        return false;
-    if (a->type == ACTION_TRANSFER) return is_operator && make_transfer(c, a);
-    if (a->type != ACTION_READ && !has_room(c, a->node)) return false;
-    if (a->type == ACTION_RECONFIGURE) return is_operator && make_change(c, a);
-    if (a->type == ACTION_READ ? !stage_has_reads(c) : !cluster_has_clients(c)) return false;
-    a->u.request.command = command_of(0, ++c->clients[0].number);
-    return true;
+/* A transfer or a membership change may depose the leader at any later time. Only the rounds therefore
+ * send them, because no later stage requires a leader to stay in office. */
+static void send_request(struct cluster *c, enum action_type type, node_id id) {
+    if (!c->processes[id].is_alive || c->processes[id].resume_us > c->clock_us) return;
+    if ((type == ACTION_PROPOSE || type == ACTION_RECONFIGURE) && !has_room(c, id)) return;
+    if (type == ACTION_PROPOSE || type == ACTION_READ) {
+        if (type == ACTION_READ ? stage_has_reads(c) : cluster_has_clients(c))
+            client_send(c, type, id);
+    } else if (c->goal.stage == GOAL_ROUND && c->goal.agenda.has_bursts) {
+        struct action a = {.type = type, .node = id};
+        if (type == ACTION_TRANSFER ? make_transfer(c, &a) : make_change(c, &a))
+            action_perform(c, &a);
+    }
 }
 
 bool burst_tick(struct cluster *c) {
@@ -79,8 +79,7 @@ bool burst_tick(struct cluster *c) {
         b->node = node_set_first(b->targets);
         b->left = cluster_view(c, b->node)->role == NODE_LEADER ? GOAL_BURST_REQUESTS : KIND_COUNT;
     }
-    struct action request = {.type = requests[GOAL_BURST_REQUESTS - b->left], .node = b->node};
-    if (make_request(c, &request)) action_perform(c, &request);
+    send_request(c, requests[GOAL_BURST_REQUESTS - b->left], b->node);
     if (--b->left == 0) b->targets &= ~node_bit(b->node);
     return true;
 }

@@ -4,8 +4,7 @@
 
 #include <assert.h>
 
-#include "cluster/world/command.h"
-#include "cluster/world/perform.h"
+#include "cluster/world/client.h"
 #include "cluster/world/schedule.h"
 
 bool stage_has_reads(const struct cluster *c) {
@@ -16,12 +15,11 @@ bool stage_has_reads(const struct cluster *c) {
 void stage_send_read(struct cluster *c) {
     struct goal *g = &c->goal;
     assert(g->unread != 0);
-    struct action read = {.type = ACTION_READ, .node = node_set_first(g->unread)};
-    read.u.request.command = command_of(0, ++c->clients[0].number);
-    g->unread &= ~node_bit(read.node);
-    if (g->stage != GOAL_STAY) g->read = read.u.request.command;
+    const node_id id = node_set_first(g->unread);
+    g->unread &= ~node_bit(id);
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
-    action_perform(c, &read);
+    client_send(c, ACTION_READ, id);
+    if (g->stage != GOAL_STAY) g->read = command_of(0, c->clients[0].number);
 }
 
 void stage_allow_read(struct cluster *c) {

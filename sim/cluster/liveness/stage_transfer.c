@@ -1,7 +1,7 @@
 /* stage_transfer.c - the three stages of a leadership transfer (D 3.10). */
 #include "stage.h"
 
-#include "cluster/world/command.h"
+#include "cluster/world/client.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
 #include "liveness.h"
@@ -75,10 +75,8 @@ void transfer_begin(struct cluster *c) {
 void transfer_tick(struct cluster *c) {
     struct goal *g = &c->goal;
     if (g->transfer.proposals_left == 0 || cluster_view(c, g->leader)->role != NODE_LEADER) return;
-    struct action proposal = {.type = ACTION_PROPOSE, .node = g->leader};
-    proposal.u.request.command = command_of(0, ++c->clients[0].number);
     if (--g->transfer.proposals_left > 0) schedule_proposal(c);
-    action_perform(c, &proposal);
+    client_send(c, ACTION_PROPOSE, g->leader);
 }
 
 bool transfer_is_done(const struct cluster *c) {

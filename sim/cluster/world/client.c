@@ -113,6 +113,16 @@ static uint64_t patience_us(const struct cluster *c) {
 
 /* ---- client 0 ---- */
 
+static struct action new_request(struct cluster *c, enum action_type type, node_id id) {
+    return (struct action){
+        .type = type, .node = id, .u.request.command = command_of(0, ++c->clients[0].number)};
+}
+
+void client_send(struct cluster *c, enum action_type type, node_id id) {
+    const struct action request = new_request(c, type, id);
+    if (id != 0) action_perform(c, &request);
+}
+
 /* Client 0 reads, too, if no other client does. It does not wait for the answer, but its last
  * read counts as pending until it ends, so that it can be repeated (fault.c). */
 static bool reads_alone(struct cluster *c) {
@@ -126,8 +136,7 @@ static void propose_next(struct cluster *c) {
         follow(c, client, 0);
         client->retry_us = c->clock_us + patience_us(c);
     }
-    struct action request = {.type = reads_alone(c) ? ACTION_READ : ACTION_PROPOSE};
-    request.u.request.command = command_of(0, ++client->number);
+    struct action request = new_request(c, reads_alone(c) ? ACTION_READ : ACTION_PROPOSE, 0);
     client->wait = CLIENT_IDLE;
     if (!find_target(c, 0, &request.node)) return;
     if (request.type == ACTION_READ) client->wait = CLIENT_READ;

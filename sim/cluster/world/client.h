@@ -15,6 +15,8 @@
 void client_begin(struct cluster *c);
 /* Lets the client send a request or repeat one, and schedules its next event. */
 void client_occasion(struct cluster *c, uint32_t number);
+/* Sends a new command or read of client 0 to the node. If that is 0, the request only uses up its number. */
+void client_send(struct cluster *c, enum action_type type, node_id id);
 /* False: the node has too many pending requests or uncommitted entries for another command. */
 bool client_may_ask(const struct cluster *c, node_id id);
 /* Delays the next event of each client, except one that is being handled. */
