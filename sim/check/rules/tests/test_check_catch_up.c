@@ -5,19 +5,18 @@
 
 TestSuite(catch_up, .init = open_world, .fini = close_world);
 
-/* In a test of what is legal: the reason why n1 sends nothing to n2. */
-enum reason {
+/* The reason why n1 sends nothing to n2. */
+enum {
+    NO_REASON,
     LACKS_NOTHING,
     NO_ANSWER,
     IN_FLIGHT,
-    UNHEARD,
+    ACKNOWLEDGEMENT_LOST,
     LOG_IS_FULL,
-    OUTSIDE,
+    OUTSIDE_LIVE_QUORUM,
     REMOVED,
-    NOT_LIVENESS,
-    REASON_COUNT
+    DURING_FAULTS
 };
-static enum reason reason;
 
 /* The heartbeat for n2 is lost, so it does not stay in flight. */
 static void beat(struct world *w) {
@@ -31,23 +30,21 @@ static void beat(struct world *w) {
 }
 
 /* n1 leads term 1 with two entries, and n2 has acknowledged the first one. */
-static void run_heartbeats(struct world *w, uint32_t variant) {
+static void run_heartbeats(struct world *w, uint32_t reason) {
     enum { HEARTBEATS = 5 }; /* The first makes the entry due, and the next three may be late. */
-    bool is_legal = variant == LEGAL;
-    share(w, is_legal && (reason == LACKS_NOTHING || reason == UNHEARD) ? 2 : 1);
+    share(w, reason == LACKS_NOTHING || reason == ACKNOWLEDGEMENT_LOST ? 2 : 1);
     if (scripts[1].view.last == 1) replicates(w, nodes(1, 1), 2, 1);
-    learns(w, 1, 2, is_legal && reason == LACKS_NOTHING ? 2 : 1);
-    if (is_legal && reason == REMOVED) commits(w, 1, 1);
-    w->cluster->is_liveness_phase = !is_legal || reason != NOT_LIVENESS;
-    if (is_legal && reason == OUTSIDE) w->cluster->live_quorum &= ~node_bit(2);
-    w->cluster->log_max[2] = is_legal && reason == LOG_IS_FULL ? 1 : NODE_LOG_MAX;
+    learns(w, 1, 2, reason == LACKS_NOTHING ? 2 : 1);
+    if (reason == REMOVED) commits(w, 1, 1);
+    w->cluster->is_liveness_phase = reason != DURING_FAULTS;
+    if (reason == OUTSIDE_LIVE_QUORUM) w->cluster->live_quorum &= ~node_bit(2);
+    w->cluster->log_max[2] = reason == LOG_IS_FULL ? 1 : NODE_LOG_MAX;
     struct network *n = &w->cluster->network;
     network_drop_all(n); /* The votes. */
-    if (is_legal && reason == IN_FLIGHT) network_fly(n, network_put(n, 2, 1, &(uint64_t){0}, 8));
+    if (reason == IN_FLIGHT) network_fly(n, network_put(n, 2, 1, &(uint64_t){0}, 8));
     for (int i = 1; i <= HEARTBEATS; i++) {
-        if (!is_legal || reason != NO_ANSWER) hears_answer(w, 1, 2, 1);
-        if (is_legal && reason == REMOVED && i == HEARTBEATS)
-            reconfigures(w, 1, 3, 1, voters(nodes(1, 3)));
+        if (reason != NO_ANSWER) hears_answer(w, 1, 2, 1);
+        if (reason == REMOVED && i == HEARTBEATS) reconfigures(w, 1, 3, 1, voters(nodes(1, 3)));
         beat(w);
     }
     checks_conclude(w->checks, w->cluster);
@@ -56,8 +53,13 @@ static void run_heartbeats(struct world *w, uint32_t variant) {
 /* Goal: in the liveness phase a leader does not wait for its next heartbeat (5.3). Method: n2 has
  * answered and lacks an entry; or there is a reason why nothing is in flight. */
 Test(catch_up, leader_sends_what_is_lacking) {
-    for (int i = 0; i < REASON_COUNT; i++) {
-        reason = (enum reason)i;
-        expect_variants(CHECK_PROGRESS, 3, run_heartbeats, FORGED);
-    }
+    FAILS(3, run_heartbeats, NO_REASON, "progress/replication-waits-for-heartbeat");
+    PASSES(3, run_heartbeats, LACKS_NOTHING);
+    PASSES(3, run_heartbeats, NO_ANSWER);
+    PASSES(3, run_heartbeats, IN_FLIGHT);
+    PASSES(3, run_heartbeats, ACKNOWLEDGEMENT_LOST);
+    PASSES(3, run_heartbeats, LOG_IS_FULL);
+    PASSES(3, run_heartbeats, OUTSIDE_LIVE_QUORUM);
+    PASSES(3, run_heartbeats, REMOVED);
+    PASSES(3, run_heartbeats, DURING_FAULTS);
 }

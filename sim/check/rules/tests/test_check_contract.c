@@ -6,6 +6,19 @@
 
 TestSuite(contract, .init = open_world, .fini = close_world);
 
+enum { LEGAL, FORGED, FORGED_2, FORGED_3 };
+
+static void expect_variants(enum check_id check, uint32_t count, scenario *run, uint32_t last) {
+    PASSES(count, run, LEGAL);
+    for (uint32_t variant = FORGED; variant <= last; variant++)
+        for (int is_alone = 1; is_alone >= 0; is_alone--) {
+            run(begin_run(count, is_alone ? check_bit(check) : CHECK_ALL), variant);
+            const struct violation *v = checks_violation(world.checks);
+            cr_assert(v != NULL && v->check == check && world.ignored == 0, "variant %u: %s",
+                      variant, verdict_text(&world));
+        }
+}
+
 /* As many reads end as the batch holds, or more. */
 static void tell_reads(struct world *w, uint32_t variant) {
     agree(w, 1);

@@ -41,16 +41,17 @@ Test(deferred, a_change_that_is_half_done_is_hidden_only_if_that_is_declared) {
 
 /* n1 shows a new term with its old role. Only a task that waits can explain that. */
 Test(deferred, a_finding_notes_a_status_that_may_be_half_done) {
-    for (int variant = 0; variant < 4; variant++) {
-        bool has_tasks = variant & 1, has_sync = variant & 2;
-        begin_with(has_tasks ? HOST_TASKS : 0);
-        elect(2);
-        node(1)->status.term = 2;
-        if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
-        else EVENT(1, NOTHING);
-        cr_assert(finds("election-safety/"), "%s", finding());
-        cr_assert_eq(checks_violation(scripted_checks())->half_done_node, has_tasks && has_sync);
-    }
+    for (int has_tasks = 0; has_tasks <= 1; has_tasks++)
+        for (int has_sync = 0; has_sync <= 1; has_sync++) {
+            begin_with(has_tasks ? HOST_TASKS : 0);
+            elect(2);
+            node(1)->status.term = 2;
+            if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
+            else EVENT(1, NOTHING);
+            cr_assert(finds("election-safety/"), "%s", finding());
+            cr_assert_eq(checks_violation(scripted_checks())->half_done_node,
+                         has_tasks && has_sync);
+        }
 }
 
 /* n1 shows the base of a new snapshot with the end of its old log. */

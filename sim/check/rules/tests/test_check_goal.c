@@ -23,16 +23,24 @@ static void reach(struct world *w) {
 
 /* ---- stability ---- */
 
+enum {
+    STAYS_QUIET,
+    ASKS_FOR_PRE_VOTES,
+    STARTS_ELECTION,
+    FOLLOWS_NEXT_TERM,
+    LEADS_NEXT_TERM,
+    CHANGES_ROLE_IN_TERM
+};
 static void disturb(struct world *w, uint32_t variant) {
     struct script *p = &scripts[subject];
-    if (variant == FORGED) p->view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_2) saves_vote(w, subject, 2, subject);
-    if (variant == FORGED_2) p->view.role = NODE_CANDIDATE;
-    if (variant == FORGED_3) becomes_follower(w, subject, 2);
-    if (variant == FORGED_4) p->view.role = NODE_LEADER;
-    if (variant == FORGED_4) saves_vote(w, subject, 2, subject);
-    if (variant == FORGED_5 && subject == 1) becomes_follower(w, subject, 1);
-    if (variant == FORGED_5 && subject != 1) p->view.role = NODE_CANDIDATE;
+    if (variant == ASKS_FOR_PRE_VOTES) p->view.role = NODE_PRECANDIDATE;
+    if (variant == STARTS_ELECTION) saves_vote(w, subject, 2, subject);
+    if (variant == STARTS_ELECTION) p->view.role = NODE_CANDIDATE;
+    if (variant == FOLLOWS_NEXT_TERM) becomes_follower(w, subject, 2);
+    if (variant == LEADS_NEXT_TERM) p->view.role = NODE_LEADER;
+    if (variant == LEADS_NEXT_TERM) saves_vote(w, subject, 2, subject);
+    if (variant == CHANGES_ROLE_IN_TERM && subject == 1) becomes_follower(w, subject, 1);
+    if (variant == CHANGES_ROLE_IN_TERM && subject != 1) p->view.role = NODE_CANDIDATE;
     steps(w, subject);
 }
 
@@ -51,7 +59,12 @@ Test(goal, live_quorum_is_quiet) {
     for (uint32_t i = 0; i < 2; i++)
         for (subject = 1; subject <= 5; subject++) {
             stage = stages[i];
-            expect_variants(CHECK_STABILITY, 5, run_disturbance, FORGED_5);
+            PASSES(5, run_disturbance, STAYS_QUIET);
+            FAILS(5, run_disturbance, ASKS_FOR_PRE_VOTES, "stability/leader-disrupted");
+            FAILS(5, run_disturbance, STARTS_ELECTION, "stability/leader-disrupted");
+            FAILS(5, run_disturbance, FOLLOWS_NEXT_TERM, "stability/leader-disrupted");
+            FAILS(5, run_disturbance, LEADS_NEXT_TERM, "stability/leader-disrupted");
+            FAILS(5, run_disturbance, CHANGES_ROLE_IN_TERM, "stability/leader-disrupted");
         }
 }
 
@@ -67,11 +80,10 @@ static void run_restarted(struct world *w, uint32_t variant) {
 Test(goal, restarted_follower_starts_no_election) {
     stage = GOAL_STAY;
     subject = 2;
-    silent_with(check_bit(CHECK_STABILITY), 5, run_restarted, FORGED);
-    fires_alone(CHECK_STABILITY, 5, run_restarted, FORGED_2);
-    cr_assert_eq(checks_violation(world.checks)->variant, VARIANT_RESTARTED_LATER);
-    fires_alone(CHECK_STABILITY, 5, run_restarted, FORGED_5);
-    cr_assert_eq(checks_violation(world.checks)->variant, VARIANT_RESTARTED_OLD);
+    PASSES_WITH(check_bit(CHECK_STABILITY), 5, run_restarted, ASKS_FOR_PRE_VOTES);
+    FAILS_ALONE(5, run_restarted, STARTS_ELECTION, "stability/election-after-restart@later-term");
+    FAILS_ALONE(5, run_restarted, CHANGES_ROLE_IN_TERM,
+                "stability/election-after-restart@old-term");
 }
 
 /* Goal: before the live quorum has settled, and when all goals are reached, any node may campaign.
@@ -80,10 +92,10 @@ Test(goal, other_stages_are_not_quiet) {
     const enum goal_stage stages[] = {GOAL_LOAD,       GOAL_SETTLE,  GOAL_QUIET,
                                       GOAL_NEW_LEADER, GOAL_REMOVAL, GOAL_REACHED};
     for (size_t i = 0; i < sizeof stages / sizeof stages[0]; i++)
-        for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
+        for (uint32_t variant = ASKS_FOR_PRE_VOTES; variant <= CHANGES_ROLE_IN_TERM; variant++) {
             stage = stages[i];
             subject = 2;
-            silent_with(check_bit(CHECK_STABILITY), 5, run_disturbance, variant);
+            PASSES_WITH(check_bit(CHECK_STABILITY), 5, run_disturbance, variant);
         }
 }
 
@@ -95,69 +107,99 @@ static void run_outsider(struct world *w, uint32_t variant) {
 
 /* Goal: a node outside the live quorum is not checked. Method: as before, for n5, which is not in the
  * live quorum; for n4, which is in the live quorum, the check fires. */
-Test(goal, outsiders_do_as_they_like) {
+Test(goal, only_the_live_quorum_is_checked) {
     const check_set checks = check_bit(CHECK_STABILITY) | check_bit(CHECK_TRANSFER);
     const enum goal_stage stages[] = {GOAL_STAY, GOAL_TRANSFER};
     for (uint32_t i = 0; i < 2; i++)
-        for (uint32_t variant = FORGED; variant <= FORGED_5; variant++) {
+        for (uint32_t variant = ASKS_FOR_PRE_VOTES; variant <= CHANGES_ROLE_IN_TERM; variant++) {
             stage = stages[i];
             subject = 5;
-            silent_with(checks, 5, run_outsider, variant);
-            subject = 4;
-            bool may = stage == GOAL_TRANSFER && variant == FORGED_3; /* A vote for the target. */
-            if (may) silent_with(checks, 5, run_outsider, variant);
-            else fires_with(checks, CHECK_STABILITY, 5, run_outsider, variant);
+            PASSES_WITH(checks, 5, run_outsider, variant);
         }
+    subject = 4;
+    stage = GOAL_STAY;
+    FAILS_ALONE(5, run_outsider, ASKS_FOR_PRE_VOTES, "stability/leader-disrupted");
+    FAILS_ALONE(5, run_outsider, STARTS_ELECTION, "stability/leader-disrupted");
+    FAILS_ALONE(5, run_outsider, FOLLOWS_NEXT_TERM, "stability/leader-disrupted");
+    FAILS_ALONE(5, run_outsider, LEADS_NEXT_TERM, "stability/leader-disrupted");
+    FAILS_ALONE(5, run_outsider, CHANGES_ROLE_IN_TERM, "stability/leader-disrupted");
+    stage = GOAL_TRANSFER;
+    PASSES_WITH(checks, 5, run_outsider, FOLLOWS_NEXT_TERM); /* It may vote for the target. */
+    FAILS_ALONE(5, run_outsider, ASKS_FOR_PRE_VOTES,
+                "transfer/unexpected-election@before-target-election");
+    FAILS_ALONE(5, run_outsider, STARTS_ELECTION,
+                "transfer/unexpected-election@before-target-election");
+    FAILS_ALONE(5, run_outsider, LEADS_NEXT_TERM,
+                "transfer/unexpected-election@before-target-election");
+    FAILS_ALONE(5, run_outsider, CHANGES_ROLE_IN_TERM,
+                "transfer/unexpected-election@before-target-election");
 }
 
 /* ---- transfer ---- */
 
+enum { LEADER_TRANSFERS, FOLLOWER_TRANSFERS, PRE_CANDIDATE_TRANSFERS, CANDIDATE_TRANSFERS };
 static void run_deposed_transfer(struct world *w, uint32_t variant) {
     reach(w);
     scripts[1].view.transfer = 2;
     steps(w, 1);
-    if (variant != LEGAL) scripts[subject].view.transfer = 2;
-    if (variant == FORGED_2) scripts[subject].view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_3) scripts[subject].view.role = NODE_CANDIDATE;
-    if (variant == FORGED_3) saves_vote(w, subject, 2, subject);
+    if (variant != LEADER_TRANSFERS) scripts[subject].view.transfer = 2;
+    if (variant == PRE_CANDIDATE_TRANSFERS) scripts[subject].view.role = NODE_PRECANDIDATE;
+    if (variant == CANDIDATE_TRANSFERS) scripts[subject].view.role = NODE_CANDIDATE;
+    if (variant == CANDIDATE_TRANSFERS) saves_vote(w, subject, 2, subject);
     steps(w, subject);
 }
 
 /* Goal: only a leader transfers leadership, in any stage (D 3.10). Method: the leader shows a
  * transfer, or a node of any other role does. */
-Test(goal, only_leaders_hand_over) {
+Test(goal, only_a_leader_transfers_leadership) {
     for (subject = 2; subject <= 3; subject++)
         for (int i = GOAL_SETTLE; i <= GOAL_REACHED; i++) {
             stage = (enum goal_stage)i;
             if (stage == GOAL_TRANSFER) continue; /* Its own rule forbids these roles, too. */
-            expect_variants(CHECK_TRANSFER, 5, run_deposed_transfer, FORGED_3);
+            PASSES(5, run_deposed_transfer, LEADER_TRANSFERS);
+            FAILS(5, run_deposed_transfer, FOLLOWER_TRANSFERS, "transfer/not-leader");
+            FAILS(5, run_deposed_transfer, PRE_CANDIDATE_TRANSFERS, "transfer/not-leader");
+            FAILS(5, run_deposed_transfer, CANDIDATE_TRANSFERS, "transfer/not-leader");
         }
 }
 
+enum { TARGET_IS_VOTER, TARGET_IS_LEARNER };
 static void run_target(struct world *w, uint32_t variant) {
     begin_change(w, (struct node_members){.voters = nodes(1, 2), .learners = node_bit(3)});
-    scripts[1].view.transfer = variant == LEGAL ? 2 : 3;
+    scripts[1].view.transfer = variant == TARGET_IS_VOTER ? 2 : 3;
     steps(w, 1);
 }
 
 /* Goal: a leader transfers leadership to voters only. Method: the target is a voter or a learner. */
-Test(goal, successor_has_a_vote) { expect_variants(CHECK_TRANSFER, 3, run_target, FORGED); }
+Test(goal, the_target_of_a_transfer_is_a_voter) {
+    PASSES(3, run_target, TARGET_IS_VOTER);
+    FAILS(3, run_target, TARGET_IS_LEARNER, "transfer/target-not-voter");
+}
 
+enum {
+    TARGET_WINS,
+    ELECTION_OF_THIRD_NODE,
+    TARGET_SKIPS_TERM,
+    ELECTION_OF_OLD_LEADER,
+    FOLLOWER_SKIPS_TERM,
+    TARGET_ASKS_FOR_PRE_VOTES,
+    LEADER_REFUSES
+};
 /* The target wins an election in the next term, and all others follow it. */
 static void run_transfer(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
     reach(w);
     steps(w, 1);
-    w->cluster->goal.transfer.is_refused = variant == FORGED_6;
-    node_id id = variant == FORGED ? 3 : variant == FORGED_3 ? 1 : 2;
-    uint64_t term = variant == FORGED_2 ? 3 : 2;
-    if (variant == FORGED_4) becomes_follower(w, 3, 3);
-    if (variant == FORGED_5) scripts[2].view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_4) steps(w, 3);
-    else if (variant == FORGED_5) steps(w, 2);
-    else if (variant == FORGED_6) steps(w, 1);
+    w->cluster->goal.transfer.is_refused = variant == LEADER_REFUSES;
+    node_id id = variant == ELECTION_OF_THIRD_NODE ? 3 : variant == ELECTION_OF_OLD_LEADER ? 1 : 2;
+    uint64_t term = variant == TARGET_SKIPS_TERM ? 3 : 2;
+    if (variant == FOLLOWER_SKIPS_TERM) becomes_follower(w, 3, 3);
+    if (variant == TARGET_ASKS_FOR_PRE_VOTES) scripts[2].view.role = NODE_PRECANDIDATE;
+    if (variant == FOLLOWER_SKIPS_TERM) steps(w, 3);
+    else if (variant == TARGET_ASKS_FOR_PRE_VOTES) steps(w, 2);
+    else if (variant == LEADER_REFUSES) steps(w, 1);
     else votes(w, id, id, term);
-    if (variant != LEGAL) return;
+    if (variant != TARGET_WINS) return;
     syncs(w, 2);
     votes(w, 3, 2, 2);
     votes(w, 4, 2, 2);
@@ -169,28 +211,49 @@ static void run_transfer(struct world *w, uint32_t variant) {
     follows(w, 5, 2);
 }
 
-/* Goal: an undisturbed transfer makes the target the leader of exactly the next term (D 3.10).
- * Method: the whole transfer is silent; in the forged variants another node campaigns, or the
- * target in a later term, or the old leader; a follower is in a later term; the target asks for
- * pre-votes; the leader refuses. */
-Test(goal, final_transfer) { expect_variants(CHECK_TRANSFER, 5, run_transfer, FORGED_6); }
+/* Goal: an undisturbed transfer makes the target the leader of exactly the next term (D 3.10). */
+Test(goal, the_target_wins_the_next_term) {
+    PASSES(5, run_transfer, TARGET_WINS);
+    FAILS(5, run_transfer, ELECTION_OF_THIRD_NODE,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_transfer, TARGET_SKIPS_TERM,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_transfer, ELECTION_OF_OLD_LEADER,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_transfer, FOLLOWER_SKIPS_TERM,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_transfer, TARGET_ASKS_FOR_PRE_VOTES,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_transfer, LEADER_REFUSES, "transfer/refused@not-blocked");
+}
 
+enum {
+    OLD_LEADER_STAYS,
+    OLD_LEADER_TAKES_NEXT_TERM,
+    OLD_LEADER_ASKS_FOR_PRE_VOTES,
+    THIRD_NODE_LEADS_OLD_TERM
+};
 static void run_old_leader(struct world *w, uint32_t variant) {
     stage = GOAL_TRANSFER;
     reach(w);
     steps(w, 1);
-    node_id id = variant == FORGED_3 ? 3 : 1;
-    if (variant == FORGED) saves_vote(w, 1, 2, 1); /* The old leader leads the next term itself. */
-    if (variant == FORGED_2) scripts[1].view.role = NODE_PRECANDIDATE;
-    if (variant == FORGED_3) scripts[3].view.role = NODE_LEADER;
+    node_id id = variant == THIRD_NODE_LEADS_OLD_TERM ? 3 : 1;
+    if (variant == OLD_LEADER_TAKES_NEXT_TERM)
+        saves_vote(w, 1, 2, 1); /* The old leader leads the next term itself. */
+    if (variant == OLD_LEADER_ASKS_FOR_PRE_VOTES) scripts[1].view.role = NODE_PRECANDIDATE;
+    if (variant == THIRD_NODE_LEADS_OLD_TERM) scripts[3].view.role = NODE_LEADER;
     steps(w, id);
 }
 
-/* Goal: the old leader leads its own term until it hears of the next one, and no other node
- * does. Method: it goes on leading; in the forged variants it leads the next term, it asks for
- * pre-votes, or another node leads its term. */
+/* Goal: the old leader leads its own term until it hears of the next one, and no other node does. */
 Test(goal, old_leader_leads_its_own_term) {
-    expect_variants(CHECK_TRANSFER, 5, run_old_leader, FORGED_3);
+    PASSES(5, run_old_leader, OLD_LEADER_STAYS);
+    FAILS(5, run_old_leader, OLD_LEADER_TAKES_NEXT_TERM,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_old_leader, OLD_LEADER_ASKS_FOR_PRE_VOTES,
+          "transfer/unexpected-election@before-target-election");
+    FAILS(5, run_old_leader, THIRD_NODE_LEADS_OLD_TERM,
+          "transfer/unexpected-election@before-target-election");
 }
 
 /* ---- too late ---- */

@@ -228,27 +228,27 @@ Test(log, a_leader_may_restore_its_snapshot_and_commit_as_it_starts) {
 /* n1 asks n2 to confirm a read. Before the reply, it steps down, or appends a configuration without
  * n2. */
 Test(log, a_read_may_be_confirmed_by_the_quorum_with_which_it_began) {
-    for (int variant = 0; variant < 4; variant++) {
-        bool steps_down = variant & 1, is_answered = variant & 2;
-        begin_change(0, 0, 0);
-        transport_begin_stamps(cluster);
-        struct action read = {.type = ACTION_READ, .node = 1};
-        read.u.request.command = command_of(1, 1);
-        perform_with(read, OPS(SEND(2)));
-        struct action request = {.type = ACTION_DELIVER, .source = 1, .node = 2, .nth = 1};
-        perform_with(request, OPS(SEND(1)));
-        if (steps_down) {
-            vote(1, 2, 0);
-        } else {
-            append(1, 0);
-            node(1)->log[2].members.voters = node(1)->status.members.voters = 0xa;
+    for (int steps_down = 0; steps_down <= 1; steps_down++)
+        for (int is_answered = 0; is_answered <= 1; is_answered++) {
+            begin_change(0, 0, 0);
+            transport_begin_stamps(cluster);
+            struct action read = {.type = ACTION_READ, .node = 1};
+            read.u.request.command = command_of(1, 1);
+            perform_with(read, OPS(SEND(2)));
+            struct action request = {.type = ACTION_DELIVER, .source = 1, .node = 2, .nth = 1};
+            perform_with(request, OPS(SEND(1)));
+            if (steps_down) {
+                vote(1, 2, 0);
+            } else {
+                append(1, 0);
+                node(1)->log[2].members.voters = node(1)->status.members.voters = 0xa;
+            }
+            store(1);
+            EVENT(1, NOTHING);
+            if (is_answered) deliver(2, 1);
+            EVENT(1, SERVE);
+            cr_assert_eq(strstr(finding(), "read-quorum/") == NULL, is_answered, "%s", finding());
         }
-        store(1);
-        EVENT(1, NOTHING);
-        if (is_answered) deliver(2, 1);
-        EVENT(1, SERVE);
-        cr_assert_eq(strstr(finding(), "read-quorum/") == NULL, is_answered, "%s", finding());
-    }
 }
 
 Test(log, only_the_committed_command_is_applied) {

@@ -6,18 +6,19 @@
 
 TestSuite(recovery, .init = open_world, .fini = close_world);
 
+enum { RECOVERS_ENTRY, STARTS_WITHOUT_RECOVERY, ENDS_RECOVERY_EARLY };
 /* n1 and n2 have committed entry 2, which n3 lacks, and n2 has lost it. */
 static void run_lost_entry(struct world *w, uint32_t variant) {
     agree(w, 2);
     loses(w, 2, 1);
-    scripts[2].forgets = variant == FORGED;
+    scripts[2].forgets = variant == STARTS_WITHOUT_RECOVERY;
     restarts(w, 2);
-    if (variant == FORGED) return;
+    if (variant == STARTS_WITHOUT_RECOVERY) return;
     script_write(&scripts[2]);
-    scripts[2].view.is_recovering = variant != FORGED_2;
+    scripts[2].view.is_recovering = variant != ENDS_RECOVERY_EARLY;
     steps(w, 2);
     syncs(w, 2);
-    if (variant == FORGED_2) return;
+    if (variant == ENDS_RECOVERY_EARLY) return;
     copies(w, 2, 1, 2);
     script_write(&scripts[2]);
     scripts[2].view.is_recovering = false;
@@ -28,15 +29,20 @@ static void run_lost_entry(struct world *w, uint32_t variant) {
 /* A node that has lost a committed entry may not vote before it has the entry again: neither when
  * it starts, nor when it says later that it has recovered. */
 Test(recovery, ends_with_the_lost_entries) {
-    expect_variants(CHECK_COMMITTED_DURABILITY, 3, run_lost_entry, FORGED_2);
+    PASSES(3, run_lost_entry, RECOVERS_ENTRY);
+    FAILS(3, run_lost_entry, STARTS_WITHOUT_RECOVERY,
+          "committed-durability/electable-without-entry@lost-in-crash");
+    FAILS(3, run_lost_entry, ENDS_RECOVERY_EARLY,
+          "committed-durability/electable-without-entry@lost-in-crash");
 }
 
+enum { COPY_WAS_LOST, COPY_NEVER_EXISTED };
 /* n2 has acknowledged entry 2 and lost it, or never had it, when n1 commits the entry. */
 static void run_lost_copy(struct world *w, uint32_t variant) {
     agree(w, 1);
     appends(w, 1, 2, 1);
     syncs(w, 1);
-    if (variant == LEGAL) {
+    if (variant == COPY_WAS_LOST) {
         appends(w, 2, 2, 1);
         loses(w, 2, 1);
         restarts(w, 2);
@@ -46,14 +52,16 @@ static void run_lost_copy(struct world *w, uint32_t variant) {
 
 /* An acknowledgement counts although the entry is lost: it was true when it was sent. */
 Test(recovery, lost_copies_may_count) {
-    expect_variants(CHECK_COMMIT_QUORUM, 3, run_lost_copy, FORGED);
+    PASSES(3, run_lost_copy, COPY_WAS_LOST);
+    FAILS(3, run_lost_copy, COPY_NEVER_EXISTED, "commit-quorum/too-few-copies@never-stored");
 }
 
+enum { MATCH_WAS_TRUE, MATCH_WAS_NEVER_TRUE };
 /* n1 learns that n2 has entry 2, after n2 has lost it, or although n2 never had it. */
 static void run_lost_match(struct world *w, uint32_t variant) {
     agree(w, 1);
     appends(w, 1, 2, 1);
-    if (variant == LEGAL) {
+    if (variant == MATCH_WAS_TRUE) {
         appends(w, 2, 2, 1);
         loses(w, 2, 1);
         restarts(w, 2);
@@ -62,20 +70,22 @@ static void run_lost_match(struct world *w, uint32_t variant) {
 }
 
 Test(recovery, late_acknowledgement_is_true) {
-    expect_variants(CHECK_MATCH_TRUTH, 3, run_lost_match, FORGED);
+    PASSES(3, run_lost_match, MATCH_WAS_TRUE);
+    FAILS(3, run_lost_match, MATCH_WAS_NEVER_TRUE, "match-truth/match-not-durable@never-stored");
 }
 
+enum { LOST_IN_THIS_TERM, LOST_IN_EARLIER_TERM, NEVER_LOST };
 /* n1 takes back that n2 has entry 2, which n2 has lost in this term, in an earlier one, or never. */
 static void run_lower_match(struct world *w, uint32_t variant) {
     agree(w, 2);
-    if (variant == FORGED) {
+    if (variant == LOST_IN_EARLIER_TERM) {
         loses(w, 2, 1);
         restarts(w, 2);
         elects(w, 1, 2, nodes(1, 3));
         copies(w, 2, 1, 2);
     }
     learns(w, 1, 2, 2);
-    if (variant == LEGAL) {
+    if (variant == LOST_IN_THIS_TERM) {
         loses(w, 2, 1);
         restarts(w, 2);
     }
@@ -83,12 +93,17 @@ static void run_lower_match(struct world *w, uint32_t variant) {
 }
 
 /* Match falls only when the peer has lost entries in the leader's term. */
-Test(recovery, match_may_fall) { expect_variants(CHECK_MONOTONIC, 3, run_lower_match, FORGED_2); }
+Test(recovery, match_may_fall) {
+    PASSES(3, run_lower_match, LOST_IN_THIS_TERM);
+    FAILS(3, run_lower_match, LOST_IN_EARLIER_TERM, "monotonic/match-decreased");
+    FAILS(3, run_lower_match, NEVER_LOST, "monotonic/match-decreased");
+}
 
-/* All have compacted up to 2 when n2 loses everything, and gets a snapshot up to 1 that n1 had sent
+/* The snapshot is known although no log holds it any more.
+ * All have compacted up to 2 when n2 loses everything, and gets a snapshot up to 1 that n1 had sent
  * long before. */
-static void run_old_snapshot(struct world *w, uint32_t variant) {
-    (void)variant;
+Test(recovery, old_snapshot_may_arrive) {
+    struct world *w = begin_run(3, CHECK_ALL);
     agree(w, 1);
     compacts(w, 1);
     struct script *sender = &scripts[1], before = *sender;
@@ -105,7 +120,5 @@ static void run_old_snapshot(struct world *w, uint32_t variant) {
     *sender = before;
     installs(w, 2, 1);
     *sender = now;
+    EXPECT_PASS();
 }
-
-/* The snapshot is known although no log holds it any more. */
-Test(recovery, old_snapshot_may_arrive) { silent(3, run_old_snapshot, LEGAL); }

@@ -3,7 +3,6 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
-#include "base/common/text.h"
 #include "check/describe/stall_report.h"
 #include "check/rules/shadow.h"
 #include "variants.h"
@@ -12,41 +11,32 @@
 
 TestSuite(progress, .init = open_world, .fini = close_world);
 
-static void stall(check_set enabled, node_set core) {
+static void stall(check_set enabled, node_set live_quorum) {
     world_reset(&world, 3, enabled);
     elects(&world, 1, 1, nodes(1, 2));
-    world.cluster->live_quorum = core;
+    world.cluster->live_quorum = live_quorum;
     checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
 }
 
-static void expect_signature(const char *expected) {
-    char signature[128];
-    struct text t = text_begin(signature, sizeof signature);
-    violation_add_signature(&t, checks_violation(world.checks));
-    cr_assert_str_eq(signature, expected);
-}
-
-/* The liveness phase has not reached its goal, with a leader in the core or without; only the check
+/* The liveness phase has not reached its goal, with a leader in the live quorum or without; only the check
  * of progress fires (5.2). */
 Test(progress, stalled) {
     stall(CHECK_ALL & ~check_bit(CHECK_PROGRESS), nodes(1, 2));
-    expect_none(&world, LEGAL);
+    EXPECT_PASS();
     stall(check_bit(CHECK_PROGRESS), nodes(1, 2));
-    expect_violation(&world, CHECK_PROGRESS, FORGED);
-    expect_signature("progress/not-converged/clients");
+    EXPECT_FINDING("progress/not-converged/clients");
     stall(check_bit(CHECK_PROGRESS), nodes(2, 3));
-    expect_violation(&world, CHECK_PROGRESS, FORGED_2);
-    expect_signature("progress/no-leader/election");
+    EXPECT_FINDING("progress/no-leader/election");
 }
 
-/* A leader outside the core, whose disk hangs, may be the reason. */
+/* A leader outside the live quorum, whose disk hangs, may be the reason. */
 Test(progress, stalled_by_a_disk_that_hangs) {
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     elects(&world, 1, 1, nodes(1, 2));
     world.cluster->live_quorum = nodes(2, 3);
     world.cluster->processes[1].hung_us = UINT64_MAX;
     checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-    expect_signature("progress/leader-disk-hung/election");
+    EXPECT_FINDING("progress/leader-disk-hung/election");
 }
 
 /* The signature names the task of the leader. */
@@ -54,31 +44,33 @@ Test(progress, stalled_in_a_change) {
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     begin_change(&world, joint(three(1, 2, 3), three(1, 2, 3)));
     checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-    expect_signature("progress/not-converged/membership-change");
+    EXPECT_FINDING("progress/not-converged/membership-change");
     world_reset(&world, 3, check_bit(CHECK_PROGRESS));
     agree(&world, 1);
     scripts[1].view.transfer = 2;
     steps(&world, 1);
     checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-    expect_signature("progress/not-converged/transfer");
+    EXPECT_FINDING("progress/not-converged/transfer");
 }
 
 /* A full log is an excuse only while its entries are uncommitted (7): committed entries can be
  * compacted, if the implementation can do that at all. */
 Test(progress, full_of_committed) {
-    for (uint32_t variant = LEGAL; variant <= FORGED_2; variant++) {
+    enum { UNCOMMITTED, COMPACTABLE, NEVER_COMPACTS };
+    for (uint32_t variant = UNCOMMITTED; variant <= NEVER_COMPACTS; variant++) {
         world_reset(&world, 3, CHECK_ALL);
         elects(&world, 1, 1, nodes(1, 2));
         for (uint64_t i = 1; i < NODE_LOG_MAX; i += NODE_WRITE_MAX)
             for (node_id id = 1; id <= 2; id++) write_batch(&world, id, i, 1);
         learns(&world, 1, 2, NODE_LOG_MAX);
-        for (node_id id = 1; id <= 2 && variant != LEGAL; id++) commits(&world, id, NODE_LOG_MAX);
+        for (node_id id = 1; id <= 2 && variant != UNCOMMITTED; id++)
+            commits(&world, id, NODE_LOG_MAX);
         world.cluster->live_quorum = nodes(1, 2);
-        world.cluster->processes[3].view.snapshot.index = variant == FORGED;
+        world.cluster->processes[3].view.snapshot.index = variant == COMPACTABLE;
         checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-        if (variant == FORGED) expect_violation(&world, CHECK_PROGRESS, variant);
+        if (variant == COMPACTABLE) EXPECT_FINDING("progress/not-converged/clients");
         else cr_assert_null(checks_violation(world.checks), "%s", verdict_text(&world));
-        cr_assert_eq(checks_undecided(world.checks) != NULL, variant != FORGED);
+        cr_assert_eq(checks_undecided(world.checks) != NULL, variant != COMPACTABLE);
     }
 }
 
@@ -87,8 +79,7 @@ Test(progress, full_of_committed) {
 TestSuite(table, .init = open_world, .fini = close_world);
 
 /* One step that breaks many checks at once. */
-static void run_havoc(struct world *w, uint32_t variant) {
-    (void)variant;
+static void run_havoc(struct world *w) {
     agree(w, 2);
     commits(w, 2, 2);
     struct script *p = &scripts[2];
@@ -103,7 +94,7 @@ static void run_havoc(struct world *w, uint32_t variant) {
 
 static const struct violation *check_havoc(check_set enabled) {
     world_reset(&world, 3, enabled);
-    run_havoc(&world, FORGED);
+    run_havoc(&world);
     return checks_violation(world.checks);
 }
 
@@ -138,13 +129,12 @@ static void expect_undecided(uint32_t node_count, scenario *run, uint32_t varian
     cr_assert_str_eq(checks_undecided(world.checks), reason);
 }
 
-/* n1 and n2 fill their logs and compact them, again and again; n3 does so in the first variant
- * only, and stays empty in the second. */
-enum { COMPACTS, STAYS_EMPTY, GROWS_OLD };
+/* n1 and n2 fill their logs and compact them, again and again; the variant says what n3 does. */
+enum { COMPACTS, STAYS_EMPTY, KEEPS_ONE_ENTRY };
 static void run_long_history(struct world *w, uint32_t variant) {
     node_id count = variant == COMPACTS ? 3 : 2;
     elects(w, 1, 1, nodes(1, 2));
-    if (variant == GROWS_OLD) replicates(w, node_bit(3), 1, 1);
+    if (variant == KEEPS_ONE_ENTRY) replicates(w, node_bit(3), 1, 1);
     for (uint64_t i = 1; i <= TREE_RECORDS_MAX + NODE_WRITE_MAX; i += NODE_WRITE_MAX) {
         uint64_t last = i + NODE_WRITE_MAX - 1;
         for (node_id id = 1; id <= count && !w->is_over; id++) write_batch(w, id, i, 1);
@@ -161,11 +151,12 @@ static void run_long_history(struct world *w, uint32_t variant) {
 /* A disk that never compacts keeps all records alive: in the end the entry tree is full, and the
  * run undecided. If all nodes compact, the tree slides; an empty node has nothing to compact. */
 Test(undecided, tree_of_indexes) {
-    silent(3, run_long_history, COMPACTS);
-    silent(3, run_long_history, STAYS_EMPTY);
-    expect_undecided(3, run_long_history, GROWS_OLD, "the entry tree is full");
+    PASSES(3, run_long_history, COMPACTS);
+    PASSES(3, run_long_history, STAYS_EMPTY);
+    expect_undecided(3, run_long_history, KEEPS_ONE_ENTRY, "the entry tree is full");
 }
 
+enum { GETS_SNAPSHOT, ACKNOWLEDGES_MISSING_ENTRY, GETS_FORGOTTEN_ENTRY };
 /* n3, which has been empty all the time, gets the snapshot, or entries that the tree has
  * forgotten. */
 static void run_late_joiner(struct world *w, uint32_t variant) {
@@ -173,13 +164,13 @@ static void run_late_joiner(struct world *w, uint32_t variant) {
     crashes(w, 3, 0);
     restarts(w, 3);
     becomes_follower(w, 3, 1);
-    if (variant == LEGAL) {
+    if (variant == GETS_SNAPSHOT) {
         promises_append(w, 3, 0, 0, 1);
         installs(w, 3, 1);
         syncs(w, 3);
         replicates(w, three(1, 2, 3), scripts[1].view.last + 1, 1);
         learns(w, 1, 3, scripts[1].view.last);
-    } else if (variant == FORGED) {
+    } else if (variant == ACKNOWLEDGES_MISSING_ENTRY) {
         promises_append(w, 3, 1, 1, 1);
         steps(w, 3);
         syncs(w, 3);
@@ -188,22 +179,24 @@ static void run_late_joiner(struct world *w, uint32_t variant) {
     }
 }
 
-static void run_late_match(struct world *w, uint32_t variant) {
-    (void)variant;
+static void run_late_match(struct world *w) {
     run_long_history(w, STAYS_EMPTY);
     learns(w, 1, 3, 1);
 }
 
 /* Entries older than the tree cannot be checked; an acknowledgement of them by an empty node can. */
 Test(undecided, late_joiner) {
-    silent(3, run_late_joiner, LEGAL);
-    fires_alone(CHECK_PROMISE_DURABLE, 3, run_late_joiner, FORGED);
-    expect_undecided(3, run_late_joiner, FORGED_2, "the entry tree is full");
-    fires_alone(CHECK_MATCH_TRUTH, 3, run_late_match, FORGED);
+    PASSES(3, run_late_joiner, GETS_SNAPSHOT);
+    FAILS_ALONE(3, run_late_joiner, ACKNOWLEDGES_MISSING_ENTRY,
+                "promise-durable/entry-not-durable@not-stored");
+    expect_undecided(3, run_late_joiner, GETS_FORGOTTEN_ENTRY, "the entry tree is full");
+    run_late_match(begin_run(3, check_bit(CHECK_MATCH_TRUTH)));
+    EXPECT_FINDING("match-truth/match-not-durable@never-stored");
 }
 
+enum { FITS_IN_TREE, ENDLESS_REWRITES };
 static void run_many_branches(struct world *w, uint32_t variant) {
-    uint64_t last = variant == LEGAL ? TREE_RECORDS_MAX / NODE_LOG_MAX - 1 : UINT64_MAX;
+    uint64_t last = variant == FITS_IN_TREE ? TREE_RECORDS_MAX / NODE_LOG_MAX - 1 : UINT64_MAX;
     for (uint64_t term = 1; term <= last && !w->is_over; term++) {
         becomes_follower(w, 3, term);
         for (uint64_t i = 1; i < NODE_LOG_MAX && !w->is_over; i += NODE_WRITE_MAX)
@@ -213,27 +206,28 @@ static void run_many_branches(struct world *w, uint32_t variant) {
 
 /* A log that is rewritten in term after term has too many entries for the tree. */
 Test(undecided, tree_of_records) {
-    silent(3, run_many_branches, LEGAL);
-    expect_undecided(3, run_many_branches, FORGED, "the entry tree is full");
+    PASSES(3, run_many_branches, FITS_IN_TREE);
+    expect_undecided(3, run_many_branches, ENDLESS_REWRITES, "the entry tree is full");
 }
 
+enum { ALL_IN_LATE_TERM, ONE_IN_OLD_TERM };
 static void run_many_terms(struct world *w, uint32_t variant) {
     uint64_t term = 1 + CHECK_TERMS_MAX;
     elects(w, 1, 1, nodes(1, 2));
     follows(w, 1, term);
-    if (variant == LEGAL) follows(w, 3, term);
+    if (variant == ALL_IN_LATE_TERM) follows(w, 3, term);
     elects(w, 2, term, nodes(1, 2));
-    if (variant == LEGAL) elects(w, 1, term + 1, nodes(1, 2));
+    if (variant == ALL_IN_LATE_TERM) elects(w, 1, term + 1, nodes(1, 2));
 }
 
 /* The term of a leader is so late that its record would replace that of an old term, in which n3
  * could still be elected. */
 Test(undecided, leaders) {
-    silent(3, run_many_terms, LEGAL);
+    PASSES(3, run_many_terms, ALL_IN_LATE_TERM);
     world.spares = 1; /* The spare has no configuration: it cannot be elected. */
-    silent(3, run_many_terms, LEGAL);
+    PASSES(3, run_many_terms, ALL_IN_LATE_TERM);
     world.spares = 0;
-    expect_undecided(3, run_many_terms, FORGED, "the table of leaders is full");
+    expect_undecided(3, run_many_terms, ONE_IN_OLD_TERM, "the table of leaders is full");
 }
 
 /* A whole log of commands, and then of no-ops. */
@@ -248,19 +242,23 @@ static void fill_log(struct world *w, node_id id, uint64_t commands) {
     }
 }
 
-/* A log in the core ends with a quarter of no-ops that no leader could commit: the run is
- * undecided, not stalled. A full log outside the core is no excuse, nor is one that clients have
+/* A log in the live quorum ends with a quarter of no-ops that no leader could commit: the run is
+ * undecided, not stalled. A full log outside the live quorum is no excuse, nor is one that clients have
  * filled. */
 Test(undecided, full_log) {
+    enum { FULL_OF_NOOPS, OUTSIDE_LIVE_QUORUM, FULL_OF_COMMANDS };
     enum { CLIENTS_MAX = NODE_LOG_MAX - NODE_LOG_MAX / 4 };
-    for (uint32_t variant = LEGAL; variant <= FORGED_2; variant++) {
+    for (uint32_t variant = FULL_OF_NOOPS; variant <= FULL_OF_COMMANDS; variant++) {
         world_reset(&world, 3, CHECK_ALL);
-        fill_log(&world, variant == FORGED ? 3 : 1, CLIENTS_MAX + (variant == FORGED_2));
+        fill_log(&world, variant == OUTSIDE_LIVE_QUORUM ? 3 : 1,
+                 CLIENTS_MAX + (variant == FULL_OF_COMMANDS));
         world.cluster->live_quorum = nodes(1, 2);
         world.cluster->processes[3].view.snapshot.index = 1; /* Logs can be compacted. */
         checks_stalled(world.checks, world.cluster, &(struct stall_report){0});
-        cr_assert_eq(checks_undecided(world.checks) != NULL, variant == LEGAL, "%u", variant);
-        cr_assert_eq(checks_violation(world.checks) != NULL, variant != LEGAL, "%u", variant);
+        cr_assert_eq(checks_undecided(world.checks) != NULL, variant == FULL_OF_NOOPS, "%u",
+                     variant);
+        if (variant == FULL_OF_NOOPS) cr_assert_null(checks_violation(world.checks));
+        else EXPECT_FINDING("progress/no-leader/election");
     }
 }
 
@@ -268,8 +266,10 @@ Test(undecided, full_log) {
 
 TestSuite(legal, .init = open_world, .fini = close_world);
 
-static void run_stale_leader(struct world *w, uint32_t variant) {
-    (void)variant;
+/* An entry of term 1 is committed in term 3, while a leader of term 2 without it goes on (5.4.2).
+ */
+Test(legal, stale_leader_between) {
+    struct world *w = begin_run(5, CHECK_ALL);
     elects(w, 1, 1, three(1, 2, 3));
     replicates(w, nodes(1, 2), 1, 1);
     elects(w, 3, 2, three(3, 4, 5));
@@ -285,24 +285,22 @@ static void run_stale_leader(struct world *w, uint32_t variant) {
     replicates(w, node_bit(3), 2, 2);
     crashes(w, 3, 0);
     restarts(w, 3);
+    EXPECT_PASS();
 }
 
-/* An entry of term 1 is committed in term 3, while a leader of term 2 without it goes on (5.4.2).
- */
-Test(legal, stale_leader_between) { silent(5, run_stale_leader, LEGAL); }
-
+enum { OLD_LEADER_FIRST, OLD_LEADER_LAST };
 static void run_two_commits(struct world *w, uint32_t variant) {
     elects(w, 1, 1, nodes(1, 2));
     replicates(w, nodes(1, 2), 1, 1);
-    if (variant == 0) learns(w, 1, 2, 1);
-    if (variant == 0) commits(w, 1, 1);
+    if (variant == OLD_LEADER_FIRST) learns(w, 1, 2, 1);
+    if (variant == OLD_LEADER_FIRST) commits(w, 1, 1);
     elects(w, 2, 2, nodes(2, 3));
     appends(w, 3, 1, 1);
     replicates(w, nodes(2, 3), 2, 2);
     learns(w, 2, 3, 2);
     commits(w, 2, 2);
-    if (variant == 1) learns(w, 1, 2, 1);
-    if (variant == 1) commits(w, 1, 1);
+    if (variant == OLD_LEADER_LAST) learns(w, 1, 2, 1);
+    if (variant == OLD_LEADER_LAST) commits(w, 1, 1);
     elects(w, 3, 3, nodes(2, 3));
     replicates(w, nodes(2, 3), 3, 3);
     learns(w, 3, 2, 3);
@@ -311,21 +309,21 @@ static void run_two_commits(struct world *w, uint32_t variant) {
 
 /* Leaders of two terms commit the same entry, the earlier one first or last (5.4). */
 Test(legal, committed_twice) {
-    for (uint32_t variant = 0; variant < 2; variant++) silent(3, run_two_commits, variant);
+    PASSES(3, run_two_commits, OLD_LEADER_FIRST);
+    PASSES(3, run_two_commits, OLD_LEADER_LAST);
 }
 
-static void run_vanished_vote(struct world *w, uint32_t variant) {
-    (void)variant;
+/* A vote that was only in memory vanishes in a crash; the node votes for another candidate in
+ * the same term: its first promise has never left (5.2). */
+Test(legal, vanished_vote) {
+    struct world *w = begin_run(3, CHECK_ALL);
     votes(w, 2, 1, 1);
     crashes(w, 2, 0);
     restarts(w, 2);
     cr_assert_eq(scripts[2].view.vote, 0);
     elects(w, 3, 1, nodes(2, 3));
+    EXPECT_PASS();
 }
-
-/* A vote that was only in memory vanishes in a crash; the node votes for another candidate in
- * the same term: its first promise has never left (5.2). */
-Test(legal, vanished_vote) { silent(3, run_vanished_vote, LEGAL); }
 
 /* n2 gets 1/2, then 1/4 over it, then 1/2 again: three writes. */
 static void write_aba(struct world *w) {
@@ -343,8 +341,7 @@ static void write_aba(struct world *w) {
     appends(w, 2, 1, 2);
 }
 
-static void run_aba(struct world *w, uint32_t variant) {
-    (void)variant;
+static void run_aba(struct world *w) {
     write_aba(w);
     syncs_but(w, 2, 2);
     syncs_but(w, 2, 1);
@@ -372,8 +369,9 @@ static void run_aba_crash(struct world *w, uint32_t kept) {
 /* An entry is written, overwritten and written again: the three writes become durable one by one,
  * or in part by a crash (log.c explains why that matters). */
 Test(legal, append_aba) {
-    silent(5, run_aba, LEGAL);
-    for (uint32_t kept = 0; kept <= 3; kept++) silent(5, run_aba_crash, kept);
+    run_aba(begin_run(5, CHECK_ALL));
+    EXPECT_PASS();
+    for (uint32_t kept = 0; kept <= 3; kept++) PASSES(5, run_aba_crash, kept);
 }
 
 static void run_crash_with_commit(struct world *w, uint32_t effect) {
@@ -398,7 +396,7 @@ static void run_crash_with_commit(struct world *w, uint32_t effect) {
 /* A leader crashes in the step in which it advances its commit index, before any of its effects
  * or after all of them; a follower may have learned of the commit from a packet that had left. */
 Test(legal, crash_in_the_step_of_the_commit) {
-    for (uint32_t effect = 1; effect <= 5; effect++) silent(3, run_crash_with_commit, effect);
+    for (uint32_t effect = 1; effect <= 5; effect++) PASSES(3, run_crash_with_commit, effect);
 }
 
 static void run_deposed(struct world *w, uint32_t commit) {
@@ -417,7 +415,7 @@ static void run_deposed(struct world *w, uint32_t commit) {
 /* A leader hears of a later leader and its commit index in one step: that is not a commit of its
  * own (5.1). */
 Test(legal, deposed_by_a_commit) {
-    for (uint32_t commit = 1; commit <= 2; commit++) silent(3, run_deposed, commit);
+    for (uint32_t commit = 1; commit <= 2; commit++) PASSES(3, run_deposed, commit);
 }
 
 static void run_install_on_a_short_log(struct world *w, uint32_t last) {
@@ -441,7 +439,7 @@ static void run_install_on_a_short_log(struct world *w, uint32_t last) {
 
 /* A snapshot is installed on a log that ends before it, so that nothing has to be truncated (7). */
 Test(legal, install_on_a_short_log) {
-    for (uint32_t last = 0; last <= 2; last++) silent(3, run_install_on_a_short_log, last);
+    for (uint32_t last = 0; last <= 2; last++) PASSES(3, run_install_on_a_short_log, last);
 }
 
 static void run_install(struct world *w, uint32_t kept) {
@@ -468,7 +466,7 @@ static void run_install(struct world *w, uint32_t kept) {
 
 /* A snapshot replaces a longer log that conflicts with it, even across a crash (7). */
 Test(legal, install_over_a_conflict) {
-    for (uint32_t kept = 0; kept <= 1; kept++) silent(3, run_install, kept);
+    for (uint32_t kept = 0; kept <= 1; kept++) PASSES(3, run_install, kept);
 }
 
 /* Returns the last index. */
@@ -487,8 +485,10 @@ static uint64_t slide(struct world *w) {
     return last;
 }
 
-static void run_slide(struct world *w, uint32_t variant) {
-    (void)variant;
+/* All nodes compact, the entry tree slides, and the entries that are left are checked as before
+ * (7). */
+Test(legal, compaction_everywhere) {
+    struct world *w = begin_run(3, CHECK_ALL);
     uint64_t last = slide(w);
     for (uint64_t term = 2; term <= 5; term++) {
         node_id leader = (node_id)(term % 3 + 1), next = (node_id)((term + 1) % 3 + 1);
@@ -505,13 +505,10 @@ static void run_slide(struct world *w, uint32_t variant) {
         steps(w, leader);
     }
     elects(w, 1, 9, nodes(1, 2));
+    EXPECT_PASS();
 }
 
-/* All nodes compact, the entry tree slides, and the entries that are left are checked as before
- * (7). */
-Test(legal, compaction_everywhere) { silent(3, run_slide, LEGAL); }
-
-static void run_slow_disk(struct world *w, uint32_t variant) {
+static void run_slow_disk(struct world *w, uint32_t kept) {
     share(w, 1);
     for (uint64_t i = 2; i <= DISK_WRITES_MAX + 8; i++) {
         appends(w, 1, i, 1);
@@ -521,13 +518,13 @@ static void run_slow_disk(struct world *w, uint32_t variant) {
     cr_assert_eq(disk_last(&w->cluster->disks[2]), 8);
     learns(w, 1, 2, 8);
     commits(w, 1, 8);
-    crashes(w, 2, variant);
+    crashes(w, 2, kept);
     restarts(w, 2);
-    cr_assert_eq(scripts[2].view.last, 8 + variant);
+    cr_assert_eq(scripts[2].view.last, 8 + kept);
 }
 
 /* A disk with more pending writes than it has room for: the writer waits for the oldest. */
 Test(legal, slow_disk) {
     for (uint32_t kept = 0; kept <= DISK_WRITES_MAX; kept += DISK_WRITES_MAX / 2)
-        silent(3, run_slow_disk, kept);
+        PASSES(3, run_slow_disk, kept);
 }

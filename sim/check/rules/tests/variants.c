@@ -2,6 +2,10 @@
 #include "variants.h"
 
 #include <criterion/criterion.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/text.h"
 
 struct world world;
 void open_world(void) { world_open(&world); }
@@ -20,50 +24,52 @@ const char *verdict_text(const struct world *w) {
 
 /* ---- how a scenario is checked ---- */
 
-void expect_violation(const struct world *w, enum check_id check, uint32_t variant) {
-    const struct violation *violation = checks_violation(w->checks);
-    cr_assert_not_null(violation, "%s, variant %u: no violation; the checks say: %s",
-                       check_table[check].name, variant, verdict_text(w));
-    cr_assert_leq(violation->check, check, "%s, variant %u: %s instead: %s",
-                  check_table[check].name, variant, check_table[violation->check].name,
-                  violation->text);
-    cr_assert_eq(w->ignored, 0, "%s, variant %u: fired %u events early: %s",
-                 check_table[check].name, variant, w->ignored, violation->text);
-}
-
-void expect_none(struct world *w, uint32_t variant) {
-    if (!w->is_over) checks_compare(w->checks, w->cluster);
-    cr_assert_null(checks_violation(w->checks), "variant %u: %s", variant, verdict_text(w));
-    cr_assert_null(checks_undecided(w->checks), "variant %u: %s", variant, verdict_text(w));
-}
-
-void silent_with(check_set enabled, uint32_t node_count, scenario *run, uint32_t variant) {
+struct world *begin_run(uint32_t node_count, check_set enabled) {
     world_reset(&world, node_count, enabled);
-    run(&world, variant);
-    expect_none(&world, variant);
+    return &world;
 }
 
-void silent(uint32_t node_count, scenario *run, uint32_t variant) {
-    silent_with(CHECK_ALL, node_count, run, variant);
+void expect_pass(int line) {
+    if (!world.is_over) checks_compare(world.checks, world.cluster);
+    cr_assert_null(checks_violation(world.checks), "line %d: %s", line, verdict_text(&world));
+    cr_assert_null(checks_undecided(world.checks), "line %d: %s", line, verdict_text(&world));
 }
 
-void fires_with(check_set enabled, enum check_id check, uint32_t node_count, scenario *run,
-                uint32_t variant) {
-    world_reset(&world, node_count, enabled);
-    run(&world, variant);
-    expect_violation(&world, check, variant);
+static const struct violation *violation_of_last_event(int line) {
+    const struct violation *v = checks_violation(world.checks);
+    cr_assert_not_null(v, "line %d: no violation; the checks say: %s", line, verdict_text(&world));
+    cr_assert_eq(world.ignored, 0, "line %d: %u events early: %s", line, world.ignored, v->text);
+    return v;
 }
 
-void fires_alone(enum check_id check, uint32_t node_count, scenario *run, uint32_t variant) {
-    fires_with(check_bit(check), check, node_count, run, variant);
+void expect_finding(int line, const char *signature) {
+    char found[128];
+    struct text t = text_begin(found, sizeof found);
+    violation_add_signature(&t, violation_of_last_event(line));
+    cr_expect_str_eq(found, signature, "line %d: found %s: %s", line, found, verdict_text(&world));
 }
 
-void expect_variants(enum check_id check, uint32_t node_count, scenario *run, uint32_t last) {
-    silent(node_count, run, LEGAL);
-    for (uint32_t variant = FORGED; variant <= last; variant++) {
-        fires_alone(check, node_count, run, variant);
-        fires_with(CHECK_ALL, check, node_count, run, variant);
-    }
+static enum check_id check_of(const char *signature) {
+    char name[64];
+    enum check_id check = CHECK_COUNT;
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(signature, "/"), signature);
+    cr_assert(check_find(name, &check), "there is no check %s", name);
+    return check;
+}
+
+void expect_failure_alone(int line, uint32_t node_count, scenario *run, uint32_t variant,
+                          const char *signature) {
+    run(begin_run(node_count, check_bit(check_of(signature))), variant);
+    expect_finding(line, signature);
+}
+
+void expect_failure(int line, uint32_t node_count, scenario *run, uint32_t variant,
+                    const char *signature) {
+    expect_failure_alone(line, node_count, run, variant, signature);
+    run(begin_run(node_count, CHECK_ALL), variant);
+    /* Of several violations in one event, the first in the table of checks is reported. */
+    const struct violation *v = violation_of_last_event(line);
+    cr_assert_leq(v->check, check_of(signature), "line %d: with all checks: %s", line, v->text);
 }
 
 /* ---- how scenarios begin ---- */

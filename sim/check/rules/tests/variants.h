@@ -1,15 +1,18 @@
 /* variants.h - how the checks are tested: every check of check.h fires on a forged wrong state, and is
  * silent on the nearest legal one.
  *
- * A test runs a scenario in two or more variants, which differ in as little as possible. LEGAL is
- * watched by all checks, and none may fire. In each of the others the check under test runs alone
- * and must fire at the very last event; then all run, and none may fire earlier. */
+ * A scenario has named variants, which differ in as little as possible. A test states the verdict of
+ * each, after the number of nodes:
+ *
+ *     PASSES(3, run_figure_8, COMMITS_OWN_TERM);
+ *     FAILS(3, run_figure_8, COMMITS_OLD_TERM, "commit-quorum/old-term-entry");
+ *
+ * Comments write an entry as INDEX/TERM. */
 #ifndef VARIANTS_H
 #define VARIANTS_H
 
 #include "check_fixture.h"
 
-enum { LEGAL, FORGED, FORGED_2, FORGED_3, FORGED_4, FORGED_5, FORGED_6 };
 typedef void scenario(struct world *w, uint32_t variant);
 
 /* All scenarios of a test happen in one world, one after the other: the state that a run leaves in
@@ -34,19 +37,30 @@ const char *verdict_text(const struct world *w);
 
 /* ---- How a scenario is checked. ---- */
 
-/* The check, or one before it in the table, has fired, and not before the last event. */
-void expect_violation(const struct world *w, enum check_id check, uint32_t variant);
-/* No check fires, not even in the comparison at the end of a run. */
-void expect_none(struct world *w, uint32_t variant);
-/* Runs the scenario; none of the enabled checks fires, or no check at all. */
-void silent_with(check_set enabled, uint32_t node_count, scenario *run, uint32_t variant);
-void silent(uint32_t node_count, scenario *run, uint32_t variant);
-/* Runs the scenario; the check fires among the enabled ones, or alone. */
-void fires_with(check_set enabled, enum check_id check, uint32_t node_count, scenario *run,
-                uint32_t variant);
-void fires_alone(enum check_id check, uint32_t node_count, scenario *run, uint32_t variant);
-/* The check fires in the forged variants up to `last`, and not in the legal one. */
-void expect_variants(enum check_id check, uint32_t node_count, scenario *run, uint32_t last);
+/* Resets the world, and returns it. */
+struct world *begin_run(uint32_t node_count, check_set enabled);
+
+/* No check has fired, not even in the comparison at the end of a run. */
+#define EXPECT_PASS() expect_pass(__LINE__)
+/* The finding has that signature, and has not come before the last event. */
+#define EXPECT_FINDING(signature) expect_finding(__LINE__, signature)
+
+#define PASSES(node_count, run, variant) PASSES_WITH(CHECK_ALL, node_count, run, variant)
+#define PASSES_WITH(enabled, node_count, run, variant)                                             \
+    ((run)(begin_run(node_count, enabled), variant), EXPECT_PASS())
+/* Only the check of the signature is on, and it reports that signature at the last event. */
+#define FAILS_ALONE(node_count, run, variant, signature)                                           \
+    expect_failure_alone(__LINE__, node_count, run, variant, signature)
+/* As FAILS_ALONE(). Then the scenario runs with all checks, and none fires at an earlier event. */
+#define FAILS(node_count, run, variant, signature)                                                 \
+    expect_failure(__LINE__, node_count, run, variant, signature)
+
+void expect_pass(int line);
+void expect_finding(int line, const char *signature);
+void expect_failure_alone(int line, uint32_t node_count, scenario *run, uint32_t variant,
+                          const char *signature);
+void expect_failure(int line, uint32_t node_count, scenario *run, uint32_t variant,
+                    const char *signature);
 
 /* ---- How scenarios begin, and continue. ---- */
 
