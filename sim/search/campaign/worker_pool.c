@@ -5,6 +5,7 @@
 #include "worker_pool.h"
 
 #include <assert.h>
+#include <errno.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -27,15 +28,17 @@ struct worker_memory {
 struct worker {
     const struct worker_pool *pool;
     struct worker_memory *shared;
+    size_t shared_size;
     struct subprocess process;
     bool is_started;          /* The socket is open. */
     int socket, child_socket; /* End of file means that the other process is gone. */
-    struct pool_task *task;   /* NULL: the worker is idle. */
+    bool is_busy;             /* Its reply is due. */
+    struct pool_task *task;   /* NULL: the worker is idle, or its task is cancelled. */
 };
 
 struct dispatcher {
     const struct worker_pool *pool;
-    struct worker workers[CAMPAIGN_WORKERS_MAX];
+    struct worker *workers;
     struct pool_task *oldest, *newest;
     uint32_t task_count;
     bool has_failed; /* During a merge, with this cause. */
@@ -47,7 +50,7 @@ struct dispatcher {
 static void serve(void *context) {
     const struct worker *w = context;
     close(w->socket);
-    for (char byte; read(w->child_socket, &byte, 1) == 1;) {
+    for (char byte; TEMP_FAILURE_RETRY(read(w->child_socket, &byte, 1)) == 1;) {
         w->pool->run(w->pool->context, w->shared->state);
         gcov_flush(); /* The parent may kill this process as soon as it has the reply. */
         if (write(w->child_socket, &byte, 1) != 1) break;
@@ -72,12 +75,25 @@ static bool start_worker(struct worker *w) {
 static void stop_worker(struct worker *w) {
     subprocess_kill(&w->process);
     if (w->is_started) close(w->socket);
-    w->is_started = false;
+    w->is_started = w->is_busy = false;
+}
+
+/* A process sees only the memory that was mapped before it started, so a kept one has room to spare. */
+static bool reserve_memory(struct worker *w) {
+    enum { SPARE_BYTES = 1 << 20 };
+    const size_t size = sizeof *w->shared + w->pool->state_size;
+    if (w->shared != NULL && w->shared_size >= size) return true;
+    stop_worker(w);
+    shared_memory_free(w->shared, w->shared_size);
+    w->shared_size = w->pool->kept != NULL ? 2 * size + SPARE_BYTES : size;
+    w->shared = shared_memory_new(w->shared_size);
+    return w->shared != NULL;
 }
 
 /* Makes the worker run the state in its shared memory. */
 static bool wake_worker(struct worker *w) {
     if (!w->is_started && !start_worker(w)) return false;
+    w->is_busy = true;
     w->shared->progress.heartbeat++;      /* Idle time does not count toward a hang. */
     send(w->socket, "", 1, MSG_NOSIGNAL); /* If the worker is gone, the next read detects it. */
     return true;
@@ -112,8 +128,9 @@ static bool handle_death(struct worker *w) {
 
 static bool read_reply(struct worker *w) {
     char byte;
-    if (read(w->socket, &byte, 1) == 1 && w->task != NULL) {
-        end_task(w);
+    if (read(w->socket, &byte, 1) == 1 && w->is_busy) {
+        w->is_busy = false;
+        if (w->task != NULL) end_task(w);
         return true;
     }
     subprocess_supervise(&w->process);
@@ -124,7 +141,7 @@ static bool read_reply(struct worker *w) {
 
 static uint32_t count_busy(const struct dispatcher *d) {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < d->pool->workers; i++) count += d->workers[i].task != NULL;
+    for (uint32_t i = 0; i < d->pool->workers; i++) count += d->workers[i].is_busy;
     return count;
 }
 
@@ -133,10 +150,9 @@ static bool dispatch(struct dispatcher *d, uint32_t busy_max, uint32_t extra_tas
     const struct worker_pool *pool = d->pool;
     uint32_t busy = count_busy(d);
     for (struct worker *w = d->workers; w < d->workers + pool->workers && busy < busy_max; w++) {
-        if (w->task != NULL) continue;
+        if (w->is_busy) continue;
         if (pool->tasks_max != 0 && d->task_count >= pool->tasks_max + extra_tasks) break;
-        if (w->shared == NULL) w->shared = shared_memory_new(sizeof *w->shared + pool->state_size);
-        if (w->shared == NULL) return false;
+        if (!reserve_memory(w)) return false;
         struct pool_task *task = calloc(1, sizeof *task + pool->state_size);
         if (task == NULL) return os_fail_allocation();
         if (!pool->next(pool->context, task->copy)) {
@@ -147,7 +163,6 @@ static bool dispatch(struct dispatcher *d, uint32_t busy_max, uint32_t extra_tas
         else d->newest->next = task;
         d->newest = w->task = task;
         task->worker = w;
-        w->pool = pool;
         busy++;
         if (!begin_task(w)) return false;
     }
@@ -159,11 +174,12 @@ static bool wait_for_workers(struct dispatcher *d, int timeout_ms) {
     for (uint32_t i = 0; i < d->pool->workers; i++)
         fds[i] = (struct pollfd){d->workers[i].is_started ? d->workers[i].socket : -1, POLLIN, 0};
     poll(fds, d->pool->workers, timeout_ms);
+    subprocess_beat(); /* A worker that hangs has a watchdog of its own. */
     for (uint32_t i = 0; i < d->pool->workers; i++) {
         struct worker *w = &d->workers[i];
         if (fds[i].revents != 0) {
             if (!read_reply(w)) return false;
-        } else if (w->task != NULL && subprocess_poll(&w->process) != SUBPROCESS_RUNNING) {
+        } else if (w->is_busy && subprocess_poll(&w->process) != SUBPROCESS_RUNNING) {
             if (!handle_death(w)) return false;
         }
     }
@@ -173,7 +189,8 @@ static bool wait_for_workers(struct dispatcher *d, int timeout_ms) {
 static void remove_oldest(struct dispatcher *d) {
     struct pool_task *task = d->oldest;
     if (task->worker != NULL) {
-        stop_worker(task->worker);
+        if (d->pool->cancel != NULL) d->pool->cancel(task->state);
+        else stop_worker(task->worker);
         task->worker->task = NULL;
     }
     d->oldest = task->next;
@@ -182,6 +199,7 @@ static void remove_oldest(struct dispatcher *d) {
 }
 
 static bool may_continue(const struct worker_pool *pool) {
+    if (pool->is_over != NULL && pool->is_over(pool->context)) return false;
     return !interrupt_signal && (pool->deadline == 0 || clock_seconds() < pool->deadline);
 }
 
@@ -262,7 +280,8 @@ static bool run_tasks(struct dispatcher *d) {
     const struct worker_pool *pool = d->pool;
     while (may_continue(pool)) {
         if (!dispatch(d, pool->workers, 0)) return false;
-        if (d->oldest == NULL) return true;
+        /* While every worker has a cancelled task, `next` has not been asked. */
+        if (d->oldest == NULL && count_busy(d) < pool->workers) return true;
         if (!wait_for_workers(d, POLL_MS)) return false;
         if (!merge(d, false)) return !d->has_failed;
         if (pool->progress != NULL) pool->progress(pool->context, d->oldest);
@@ -270,15 +289,38 @@ static bool run_tasks(struct dispatcher *d) {
     return pool->cut == NULL || cut_tasks(d);
 }
 
+static void free_workers(struct worker_set *set) {
+    for (uint32_t i = 0; i < set->count; i++) {
+        stop_worker(&set->items[i]);
+        shared_memory_free(set->items[i].shared, set->items[i].shared_size);
+    }
+    free(set->items);
+    *set = (struct worker_set){0};
+}
+
 bool worker_pool_run(const struct worker_pool *pool) {
+    struct worker_set own = {0}, *set = pool->kept != NULL ? pool->kept : &own;
     assert(pool->workers >= 1 && pool->workers <= CAMPAIGN_WORKERS_MAX);
-    struct dispatcher d = {.pool = pool};
+    assert(set->count == 0 || set->count == pool->workers);
+    if (set->items == NULL) set->items = calloc(pool->workers, sizeof set->items[0]);
+    if (set->items == NULL) return os_fail_allocation();
+    set->count = pool->workers;
+    for (uint32_t i = 0; i < set->count; i++) set->items[i].pool = pool;
+    struct dispatcher d = {.pool = pool, .workers = set->items};
     bool is_good = run_tasks(&d);
     if (d.has_failed) os_error = d.error;
     while (d.oldest != NULL) remove_oldest(&d);
-    for (struct worker *w = d.workers; w < d.workers + pool->workers; w++) {
-        stop_worker(w);
-        shared_memory_free(w->shared, sizeof *w->shared + pool->state_size);
-    }
+    free_workers(&own);
     return is_good;
+}
+
+/* A task that returns has stopped every node and state machine that it started. */
+void worker_set_close(struct worker_set *set) {
+    const double until = clock_seconds() + 1;
+    for (uint32_t i = 0; i < set->count; i++) {
+        struct pollfd reply = {set->items[i].socket, POLLIN, 0};
+        while (set->items[i].is_busy && clock_seconds() < until)
+            if (poll(&reply, 1, POLL_MS) > 0) break;
+    }
+    free_workers(set);
 }

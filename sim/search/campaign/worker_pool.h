@@ -13,7 +13,10 @@
  * death, a hang, or more than CAMPAIGN_KILLS_MAX kills are blamed on the task.
  *
  * An interrupt stops all workers at once. So does the deadline, but it waits for a worker that
- * seems to hang, or for which `must_finish` returns true. */
+ * seems to hang, or for which `must_finish` returns true.
+ *
+ * Starting a runtime or a program may take much longer than a task. A caller with many short series
+ * therefore keeps the workers from one to the next, and cancels the tasks that it no longer needs. */
 #ifndef WORKER_POOL_H
 #define WORKER_POOL_H
 
@@ -29,6 +32,12 @@ struct pool_task {
     max_align_t copy[]; /* The state before and after the task runs. */
 };
 
+/* The processes of a pool. All zeros: there are none yet. */
+struct worker_set {
+    struct worker *items;
+    uint32_t count;
+};
+
 /* Each function gets `context`, and the state of a task. */
 struct worker_pool {
     uint32_t workers;      /* 1..CAMPAIGN_WORKERS_MAX */
@@ -39,6 +48,9 @@ struct worker_pool {
     double deadline;       /* By clock_seconds(); 0: none. */
     size_t state_size;
     void *context;
+    /* Keeps the workers for a later pool with as many; may be NULL. A worker continues with the `run`
+     * and the copy of `context` that it has started with. */
+    struct worker_set *kept;
 
     /* Fills in the next task, whose state is zeroed. Returns false if there is none. */
     bool (*next)(void *context, void *state);
@@ -52,6 +64,10 @@ struct worker_pool {
     bool (*is_obsolete)(void *context, const void *state);
     /* Returns false to end all other tasks. */
     bool (*merge)(void *context, const void *state);
+    /* Returns true if the pool must stop as at its deadline; may be NULL. */
+    bool (*is_over)(void *context);
+    /* Makes `run` return soon, because its task is dropped. If it is NULL, the worker is killed. */
+    void (*cancel)(void *state);
     /* Returns true while the deadline must not stop the worker; may be NULL. */
     bool (*must_finish)(const void *state);
     /* Completes the state of a task whose worker was stopped by an interrupt or the deadline. All
@@ -63,5 +79,7 @@ struct worker_pool {
 
 /* Returns false, with os_error set, on failure. */
 bool worker_pool_run(const struct worker_pool *pool);
+/* Gives kept workers a second to finish their cancelled tasks, and ends them. */
+void worker_set_close(struct worker_set *set);
 
 #endif

@@ -11,7 +11,7 @@
 
 /* Returns true if the scenario has rounds, or if other seeds lose its failure. `out` is then its recording
  * with the actions of the liveness phase, followed by a phase without rounds. That need not fail. */
-bool expansion_record(struct trials *t, const struct scenario *s, const struct signature *failure,
-                      struct recording *out);
+bool expansion_record(struct trials *t, struct budget *budget, const struct scenario *s,
+                      const struct signature *failure, struct recording *out);
 
 #endif

@@ -24,7 +24,7 @@ struct search {
 
 static uint64_t prepare_seed(void *context, size_t seed, struct trial *trial) {
     const struct search *search = context;
-    struct seed_trial *c = trial->data;
+    struct seed_trial *c = (struct seed_trial *)trial->data;
     short_runs_draw(search->runs, (struct short_run){seed, search->steps}, &c->config, &c->choices);
     if (config_problem(&c->config) != NULL) return 0;
     trial->skips_liveness = !search->runs->has_ended_faults;
@@ -38,28 +38,25 @@ const struct violation *seed_trial_run(struct simulator *s, void *data) {
     return &c->result.violation;
 }
 
-static bool accept_seed(void *context, const struct trial *trial) {
-    (void)context;
-    (void)trial;
-    return true;
-}
-
 /* ---- the search ---- */
 
-/* Tries seeds until the trials are over. Each length has seeds of its own, because a longer run of the
+/* Tries seeds until the work reaches `limit`. Each length has seeds of its own, because a longer run of the
  * same seed would begin with the same steps. */
-static struct short_run search_seeds(struct short_runs *runs, struct trials *t, uint32_t steps) {
+static struct short_run search_seeds(struct short_runs *runs, struct trials *t, uint32_t steps,
+                                     uint64_t limit) {
     enum { SEED_END = 100000 }; /* A seed whose settings are invalid takes no work. */
     struct search search = {runs, steps};
+    struct budget budget = {runs->budget.spent, limit};
     const struct trial_series series = {.wanted = runs->failure,
+                                        .budget = &budget,
                                         .data_size = sizeof(struct seed_trial),
                                         .events = runs->events,
                                         .context = &search,
                                         .prepare = prepare_seed,
-                                        .run = seed_trial_run,
-                                        .accept = accept_seed};
+                                        .run = seed_trial_run};
     const uint64_t replays = t->replays;
     const size_t seed = trials_search(t, &series, runs->tried + 1, SEED_END);
+    runs->budget.spent = budget.spent;
     runs->tried = seed < SEED_END ? seed : runs->tried + t->replays - replays;
     return (struct short_run){seed, seed < SEED_END ? steps : 0};
 }
@@ -68,15 +65,10 @@ struct short_run short_runs_next(struct short_runs *runs, struct trials *t) {
     static const uint32_t lengths[] = {250, 500, 1000};
     enum { LENGTH_COUNT = sizeof lengths / sizeof lengths[0] };
     const uint32_t steps_max = runs->config->steps;
-    const uint64_t work = t->work, work_max = t->work_max;
     struct short_run found = {0};
-    t->work = runs->work;
     for (uint32_t i = 0; i < LENGTH_COUNT && found.steps == 0; i++) {
-        t->work_max = 1 + runs->work_max * (i + 1) / LENGTH_COUNT; /* 0 would be no limit. */
-        found = search_seeds(runs, t, lengths[i] < steps_max ? lengths[i] : steps_max);
+        const uint64_t limit = 1 + runs->budget.limit * (i + 1) / LENGTH_COUNT; /* Never 0. */
+        found = search_seeds(runs, t, lengths[i] < steps_max ? lengths[i] : steps_max, limit);
     }
-    runs->work = t->work;
-    t->work = work;
-    t->work_max = work_max;
     return found;
 }

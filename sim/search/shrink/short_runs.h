@@ -21,13 +21,12 @@ struct short_runs {
     const struct signature *failure;
     uint64_t events;
     bool has_ended_faults; /* It has failed in the liveness phase. */
-    uint64_t work_max;     /* For all searches together. */
+    struct budget budget;  /* For all searches together. */
 
-    uint64_t tried, work;
+    uint64_t tried;
 };
 
-/* Returns the next run with that failure, or none once the work is used up or the trials are stopped.
- * That work does not count for the trials. */
+/* Returns the next run with that failure, or none once the budget is used up or the trials are stopped. */
 struct short_run short_runs_next(struct short_runs *runs, struct trials *t);
 
 void short_runs_draw(const struct short_runs *runs, struct short_run run,

@@ -17,6 +17,7 @@ struct shrink_driver {
 
 static void run_in_child(void *context) {
     struct shrink_driver *r = context;
+    interrupt_signal = 0; /* Only `stops` ends the session, so that its final trials still run. */
     shrink_session_run(&r->input, r->state);
 }
 

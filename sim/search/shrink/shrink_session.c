@@ -38,6 +38,7 @@ struct session {
     struct simulator simulator, *reference;
     struct cluster_place place; /* Of that simulator, for the node that a crash involves. */
     struct shrinker shrinker;
+    struct budget budget;     /* That of all searches without their own. */
     bool is_shrinking;        /* The shrinker has a scenario. */
     bool is_timed;            /* It is in search_timed(). */
     struct signature failure; /* That of the input. */
@@ -104,18 +105,17 @@ static bool has_short_result(const struct session *a) {
 
 /* A long scenario that will shrink at all usually halves every few dozen replays. The liveness phase
  * of a stall makes those costly, but would do so for any other run too. */
-static void give_up_if_stuck(struct session *a) {
+static void give_up_if_stuck(struct session *a, struct budget b) {
     enum { BUDGET_SHARES = 10, STALL_REPLAYS = 16 };
     struct shrinker *k = &a->shrinker;
-    struct trials *t = &k->trials;
     if (k->scenario.statement_count <= a->halved.statements / 2) {
         a->halved.statements = k->scenario.statement_count;
-        a->halved.work = t->work;
+        a->halved.work = b.spent;
     }
     if (!a->may_give_up || !shrink_is_long(k) || has_short_result(a)) return;
     const uint64_t stall_work = k->liveness_events * node_event_cost_us(a->input->impl);
-    if (t->work - a->halved.work > t->work_max / BUDGET_SHARES + STALL_REPLAYS * stall_work)
-        t->has_given_up = true;
+    if (b.spent - a->halved.work > b.limit / BUDGET_SHARES + STALL_REPLAYS * stall_work)
+        k->trials.has_given_up = true;
 }
 
 static void give_up_if_impatient(struct session *a) {
@@ -128,16 +128,15 @@ static void give_up_if_impatient(struct session *a) {
 
 /* These texts are for a process that is killed. finish() replaces them, so the clock decides nothing
  * about the result. */
-static void report_progress(void *context) {
+static void report_progress(void *context, struct budget budget) {
     const double pause = 0.2;
     struct session *a = context;
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    if (!state->is_searching)
-        state->work = a->shrinker.trials.work / (a->is_timed ? TIMED_BUDGETS : 1);
+    if (!state->is_searching) state->work = budget.spent / (a->is_timed ? TIMED_BUDGETS : 1);
     state->progress.heartbeat++;
-    if (a->is_shrinking) give_up_if_stuck(a);
+    if (a->is_shrinking) give_up_if_stuck(a, budget);
     if (a->is_shrinking) give_up_if_impatient(a);
     if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
     a->published_at = clock_seconds();
@@ -148,7 +147,7 @@ static void report_progress(void *context) {
 
 /* ---- recordings ---- */
 
-static void record(struct session *a, struct recording *out) {
+static void record(struct session *a, struct budget *budget, struct recording *out) {
     const struct shrink_input *input = a->input;
     struct cluster_config config = input->config;
     struct choices choices = input->choices; /* The run consumes them. */
@@ -158,17 +157,17 @@ static void record(struct session *a, struct recording *out) {
     else if (input->has_released_spelling)
         recording_of_saved_run(&a->simulator, &config, &choices, input->title, out);
     else recording_of_run(&a->simulator, &config, &choices, input->title, out);
-    trials_count(&a->shrinker.trials, a->simulator.cluster->steps);
+    trials_count(&a->shrinker.trials, budget, a->simulator.cluster->steps);
 }
 
 /* A stall that screening shows is the failure of the input only if the caller already knows that. */
 static void record_input(struct session *a, struct recording *out) {
     a->simulator.screens_stalls = a->input->signature[0] != 0;
-    record(a, out);
+    record(a, &a->budget, out);
     if (!a->simulator.screens_stalls || strcmp(out->failure.name, a->input->signature) == 0) return;
     a->simulator.screens_stalls = false;
     scenario_free(&out->scenario);
-    record(a, out);
+    record(a, &a->budget, out);
 }
 
 static void explain(struct simulator *simulator, struct scenario *s) {
@@ -186,33 +185,32 @@ static void explain(struct simulator *simulator, struct scenario *s) {
 /* ---- searches ---- */
 
 /* Gives the scenario to the shrinker. Returns false if it does not have the failure of the input. */
-static bool begin(struct session *a, struct scenario *s) {
+static bool begin(struct session *a, struct budget *budget, struct scenario *s) {
     struct shrinker *k = &a->shrinker;
-    bool fails = shrink_begin(k, &a->simulator, a->reference, s, &a->failure);
+    bool fails = shrink_begin(k, &a->simulator, a->reference, s, &a->failure, budget);
     a->source.faults = k->original_faults |= a->source.faults;
     a->halved.statements = k->scenario.statement_count;
-    a->halved.work = k->trials.work;
+    a->halved.work = budget->spent;
     return fails;
 }
 
 /* True while a better result is worth another search. It always is without a budget. Otherwise the
  * user of a slow node is waiting, and a readable scenario is good enough. */
-static bool may_improve(const struct session *a) {
+static bool may_improve(const struct session *a, struct budget b) {
     enum { READABLE_STATEMENTS = 30, QUICK_WORK = 500 * 1000 };
-    const struct trials *t = &a->shrinker.trials;
-    if (trials_are_over(t)) return false;
-    if (t->work_max == 0 || t->work < QUICK_WORK || a->best.statement_count == 0) return true;
+    if (trials_are_over(&a->shrinker.trials, b)) return false;
+    if (b.limit == 0 || b.spent < QUICK_WORK || a->best.statement_count == 0) return true;
     bool is_readable = shrink_length(&a->best) <= READABLE_STATEMENTS;
-    return t->work < t->work_max / 3 && !(is_readable && node_is_external(a->input->impl));
+    return b.spent < b.limit / 3 && !(is_readable && node_is_external(a->input->impl));
 }
 
 /* Shrinks the recording, and takes its scenario. The result is recorded and shrunk again, as long as it
  * becomes shorter, because recording expands one statement into several actions, some of which may
  * be unnecessary. */
-static void shrink(struct session *a, struct recording *recorded) {
+static void shrink(struct session *a, struct budget *budget, struct recording *recorded) {
     struct shrinker *k = &a->shrinker;
     for (size_t cost = SIZE_MAX;;) {
-        bool fails = a->is_shrinking = begin(a, &recorded->scenario);
+        bool fails = a->is_shrinking = begin(a, budget, &recorded->scenario);
         if (fails) shrink_run(k);
         a->is_shrinking = false;
         struct scenario s = shrink_end(k), replaced = s;
@@ -224,7 +222,7 @@ static void shrink(struct session *a, struct recording *recorded) {
             a->best = s;
             a->best_source = a->source;
         }
-        bool repeats = is_shorter && may_improve(a);
+        bool repeats = is_shorter && may_improve(a, *budget);
         if (repeats) recording_of_scenario(&a->simulator, &s, setup_seed(&s), recorded);
         scenario_free(&replaced);
         if (!repeats) return;
@@ -237,12 +235,13 @@ static void search(struct session *a, struct recording *recorded) {
     enum { STRATEGIES = 5 };
     struct shrinker *k = &a->shrinker;
     k->keeps_odd_voters = wording_of(a->input->impl->name) == WORDING_LAB;
-    for (int strategy = 0; strategy == 0 || (strategy < STRATEGIES && may_improve(a)); strategy++) {
+    for (int strategy = 0; strategy == 0 || (strategy < STRATEGIES && may_improve(a, a->budget));
+         strategy++) {
         k->counts_packets = strategy & 1;
         k->starts_forward = strategy & 2;
         k->voters_min = strategy == STRATEGIES - 1 && !k->keeps_odd_voters ? 1 : USUAL_VOTERS;
-        if (strategy > 0) record(a, recorded);
-        shrink(a, recorded);
+        if (strategy > 0) record(a, &a->budget, recorded);
+        shrink(a, &a->budget, recorded);
     }
 }
 
@@ -254,45 +253,43 @@ static void search_other_runs(struct session *a) {
     struct recording recorded;
     for (int i = 0; i < RUNS_MAX && !has_short_result(a); i++) {
         t->has_given_up = false;
-        if (trials_are_over(t)) break;
+        if (trials_are_over(t, a->budget)) break;
         a->state->is_searching = true;
         a->source = (struct source){.run = short_runs_next(&a->runs, t)};
         a->state->is_searching = false;
         if (a->source.run.steps == 0) break;
-        record(a, &recorded);
+        record(a, &a->budget, &recorded);
         search(a, &recorded);
     }
     a->may_give_up = t->has_given_up = false;
     a->source = a->best_source;
-    if (a->is_minimal || trials_are_over(t)) return;
+    if (a->is_minimal || trials_are_over(t, a->budget)) return;
     recording_of_scenario(&a->simulator, &a->best, setup_seed(&a->best), &recorded);
-    shrink(a, &recorded);
+    shrink(a, &a->budget, &recorded);
 }
 
 /* Shrinks the requests and faults of the input in mode timed. That has twice the budget for itself,
  * because its replays hardly become shorter. A quarter of it may go to the first variant that fails. */
 static void search_timed(struct session *a) {
     struct shrinker *k = &a->shrinker;
-    struct trials *t = &k->trials;
     struct recording recorded;
-    if (a->failure.signal_number != 0 || a->input->is_impatient || *t->stops) return;
-    const uint64_t work = t->work, work_max = t->work_max;
+    if (a->failure.signal_number != 0 || a->input->is_impatient || a->state->stops) return;
+    struct budget budget = a->budget;
     a->source = (struct source){0};
-    record(a, &recorded);
+    record(a, &budget, &recorded);
     if (!timed_scenario_convert(&a->simulator, &recorded.config, &recorded.scenario)) {
         scenario_free(&recorded.scenario);
         return;
     }
-    begin(a, &recorded.scenario);
+    begin(a, &budget, &recorded.scenario);
     k->failure = a->failure;
     k->broken = 0;
     a->is_timed = true;
     k->voters_min = USUAL_VOTERS;
-    t->work = 0;
-    t->work_max = work_max / 2;
+    budget = (struct budget){.limit = a->budget.limit / 2};
     const bool fails = a->is_shrinking =
         k->candidate != NULL && k->played != NULL && shrink_timed_reproduce(k);
-    t->work_max = TIMED_BUDGETS * work_max;
+    budget.limit = TIMED_BUDGETS * a->budget.limit;
     if (fails) shrink_timed_run(k);
     a->is_shrinking = a->is_timed = false;
     struct scenario s = shrink_end(k), replaced = s;
@@ -304,8 +301,6 @@ static void search_timed(struct session *a) {
     }
     scenario_free(&replaced);
     a->source = a->best_source;
-    t->work = work;
-    t->work_max = work_max;
 }
 
 /* A scenario in mode manual shows every event, so it is preferred. That of a whole server stays long,
@@ -327,12 +322,12 @@ static void search_all(struct session *a, struct recording *recorded, bool has_o
 
 /* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
  * in the same way without screening. */
-static bool finish(struct session *a) {
+static bool finish(struct session *a, struct budget *budget) {
     struct shrinker *k = &a->shrinker;
     if (a->best.statement_count == 0) return false;
     a->state->length = shrink_length(&a->best);
     a->state->is_confirming = may_stall(&a->best);
-    begin(a, &a->best);
+    begin(a, budget, &a->best);
     bool is_valid = annotate_scenario(k, a->is_minimal);
     if (a->state->is_confirming && strcmp(k->final.name, a->failure.name) != 0) is_valid = false;
     if (a->state->is_confirming && signature_is_known(&k->final, k->failure.known))
@@ -349,34 +344,32 @@ static bool finish(struct session *a) {
 static void shrink_expansion(struct session *a, struct recording *expanded) {
     enum { BUDGET_SHARES = 3, ADDED_STATEMENTS_MAX = 40 };
     struct shrinker *k = &a->shrinker;
-    struct trials *t = &k->trials;
     const size_t length = a->state->length;
-    const uint64_t work = t->work, work_max = t->work_max;
     const bool was_minimal = a->is_minimal;
-    t->work = 0;
-    t->work_max /= BUDGET_SHARES;
+    struct budget share = {.limit = a->budget.limit / BUDGET_SHARES};
     k->shows_elections = true;
     k->counts_packets = k->starts_forward = false;
     k->voters_min = USUAL_VOTERS;
     /* It continues the same stall, but the new requests of its clients change what it waits for. */
     a->failure.waits = UINT32_MAX;
-    shrink(a, expanded);
-    if (shrink_length(&a->best) <= length + ADDED_STATEMENTS_MAX && finish(a)) return;
+    shrink(a, &share, expanded);
+    if (shrink_length(&a->best) <= length + ADDED_STATEMENTS_MAX && finish(a, &share)) {
+        a->budget = share; /* It decides whether the result is complete. */
+        return;
+    }
     scenario_free(&a->best);
     a->state->length = length;
     a->is_minimal = was_minimal;
-    t->work = work;
-    t->work_max = work_max;
 }
 
 /* Like finish(), and then tries to show what the liveness phase hides (expansion.h). A caller that is
  * impatient only needs some scenario. */
 static bool finish_and_expand(struct session *a) {
     struct recording expanded;
-    const bool expands = !a->input->is_impatient && !a->state->stops &&
-                         !shrink_is_timed(&a->best) &&
-                         expansion_record(&a->shrinker.trials, &a->best, &a->failure, &expanded);
-    const bool is_valid = finish(a);
+    const bool expands =
+        !a->input->is_impatient && !a->state->stops && !shrink_is_timed(&a->best) &&
+        expansion_record(&a->shrinker.trials, &a->budget, &a->best, &a->failure, &expanded);
+    const bool is_valid = finish(a, &a->budget);
     if (expands && is_valid) shrink_expansion(a, &expanded);
     else if (expands) scenario_free(&expanded.scenario);
     return is_valid;
@@ -395,7 +388,7 @@ static void prefer_witness(struct session *a, struct recording *recorded) {
     a->later_input.seed = seed;
     campaign_draw(input->campaign, seed, NULL, &a->later_input.config, &a->later_input.choices);
     a->input = &a->later_input;
-    record(a, &later);
+    record(a, &a->budget, &later);
     const bool is_same = signature_matches(&later.failure, &a->failure);
     scenario_free(is_same ? &recorded->scenario : &later.scenario);
     if (is_same) *recorded = later;
@@ -415,9 +408,9 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     a->failure = recorded->failure;
     a->failure.known = input->known;
     t->worker_count = node_is_external(input->impl) ? input->workers : 0;
-    t->work = 0;
     enum { EVENT_BYTES = 32 << 10 }; /* So much of a snapshot costs about as much as an event. */
-    t->work_max = input->budget / (1 + input->config.snapshot / EVENT_BYTES);
+    a->budget =
+        (struct budget){.limit = input->budget / (1 + input->config.snapshot / EVENT_BYTES)};
     t->until = input->seconds > 0 ? clock_seconds() + input->seconds : 0;
     t->stops = &a->state->stops;
     const bool has_other_runs = input->campaign != NULL && input->budget > 0;
@@ -428,20 +421,20 @@ static void shrink_input(struct session *a, struct recording *recorded) {
                                   .failure = &a->failure,
                                   .events = recorded->events,
                                   .has_ended_faults = recorded->has_ended_faults,
-                                  .work_max = t->work_max / 4};
+                                  .budget.limit = a->budget.limit / 4};
     a->simulator.screens_stalls = true;
     search_all(a, recorded, has_other_runs);
     if (!finish_and_expand(a) && is_stall) {
         a->source = (struct source){0};
         a->simulator.screens_stalls = false;
-        record(a, recorded);
+        record(a, &a->budget, recorded);
         /* A cluster that keeps losing its leader waits for other things at the limit than before. */
         a->failure.waits = recorded->failure.waits;
         search(a, recorded);
-        finish(a);
+        finish(a, &a->budget);
     }
     bool is_stopped = *t->stops || (t->until > 0 && clock_seconds() > t->until);
-    a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t));
+    a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t, a->budget));
     trials_close(t);
 }
 

@@ -87,7 +87,7 @@ struct signature shrink_replay(struct shrinker *k, guarantee_set *broken) {
     k->simulator->screens_stalls = false;
     struct signature failure = play(k, k->simulator, &k->scenario, NULL, &result);
     k->simulator->screens_stalls = screens_stalls;
-    trials_count(&k->trials, k->events);
+    trials_count(&k->trials, k->budget, k->events);
     *broken = result.broken;
     return failure;
 }
@@ -95,7 +95,7 @@ struct signature shrink_replay(struct shrinker *k, guarantee_set *broken) {
 void shrink_observe(struct shrinker *k) {
     struct play_result result;
     play(k, k->simulator, &k->scenario, k->played, &result);
-    trials_count(&k->trials, k->events);
+    trials_count(&k->trials, k->budget, k->events);
 }
 
 /* ---- which candidates are allowed ---- */
@@ -174,6 +174,7 @@ struct candidate {
     struct attempt attempt;
     struct scenario scenario;
     uint32_t line_last;
+    size_t capacity; /* Of the statements, and of their records after them. */
     struct statement statements[];
 };
 
@@ -186,6 +187,16 @@ struct search {
 static size_t candidate_size(const struct scenario *s) {
     return sizeof(struct candidate) + s->item_count * sizeof s->items[0] + s->text_size +
            s->statement_count * (sizeof s->statements[0] + sizeof(struct played));
+}
+
+/* Points the candidate to the arrays that follow it, wherever it has been copied. */
+static void link_candidate(struct candidate *c) {
+    struct scenario *s = &c->scenario;
+    c->attempt.scenario = s;
+    s->statements = c->statements;
+    c->attempt.options.played = (struct played *)(s->statements + c->capacity);
+    s->items = (struct scenario_item *)(c->attempt.options.played + c->capacity);
+    s->text = (char *)(s->items + s->item_count);
 }
 
 /* Each statement needs a unique line number, because packets are identified by the line that sent
@@ -226,14 +237,12 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     if (count == 0 || !is_ordered(k->candidate, count)) return 0;
     if (count_fixed(k->candidate, count) < count_fixed(best->statements, best->statement_count))
         return 0;
-    struct candidate *c = trial->data;
-    struct played *played = (struct played *)(c->statements + count);
+    struct candidate *c = (struct candidate *)trial->data;
     struct scenario *s = &c->scenario;
     *s = *best;
-    s->statements = memcpy(c->statements, k->candidate, count * sizeof c->statements[0]);
-    s->statement_count = count;
-    s->items = (struct scenario_item *)(played + count);
-    s->text = (char *)(s->items + s->item_count);
+    c->capacity = s->statement_count = count;
+    link_candidate(c);
+    memcpy(c->statements, k->candidate, count * sizeof c->statements[0]);
     if (s->item_count > 0) memcpy(s->items, best->items, s->item_count * sizeof s->items[0]);
     if (s->text_size > 0) memcpy(s->text, best->text, s->text_size);
     const struct setup setup = setup_read(s, setup_seed(s));
@@ -243,14 +252,14 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     drop_missing_nodes(s, (node_id)(setup.settings.config.nodes + setup.settings.config.spares));
     c->line_last = number_lines(s, k->line_last);
     c->attempt = (struct attempt){.player = &k->player,
-                                  .scenario = s,
-                                  .options = options_of(k, s, played),
+                                  .options = options_of(k, s, c->attempt.options.played),
                                   .is_candidate = true};
     return hash_statements(k->candidate, count);
 }
 
 static const struct violation *run_candidate(struct simulator *s, void *data) {
     struct candidate *c = data;
+    link_candidate(c);
     c->attempt.simulator = s;
     play_attempt(&c->attempt);
     return &c->attempt.result.violation;
@@ -268,22 +277,25 @@ static void name_packets(const struct shrinker *k, struct scenario *s,
 
 static bool accept_candidate(void *context, const struct trial *trial) {
     struct shrinker *k = ((const struct search *)context)->shrinker;
-    struct candidate *c = trial->data;
+    const struct candidate *c = (const struct candidate *)trial->data;
     const struct play_result *result = &c->attempt.result;
-    const struct played *played = c->attempt.options.played;
+    const struct played *played = (const struct played *)(c->statements + c->capacity);
     if ((result->broken & ~k->broken) != 0 || (k->in_force & ~result->in_force) != 0) return false;
     if (k->shows_elections && c->attempt.hides_election && !k->hides_election) return false;
-    name_packets(k, &c->scenario, played);
-    if (fails_on_reference(k, &c->scenario)) return false;
+    struct scenario s = k->scenario;
+    s.statement_count = c->scenario.statement_count;
+    s.statements = memcpy(k->candidate, c->statements, s.statement_count * sizeof s.statements[0]);
+    name_packets(k, &s, played);
+    if (fails_on_reference(k, &s)) return false;
     /* No action after the failure matters. A node may fail as it starts, before any statement. In mode
      * timed, the next candidate may fail later, and then needs them. */
-    const size_t last = shrink_is_timed(&c->scenario) ? SIZE_MAX : result->statement;
+    const size_t last = shrink_is_timed(&s) ? SIZE_MAX : result->statement;
     size_t kept = 0;
-    for (size_t i = 0; i < c->scenario.statement_count; i++) {
-        if (i > last && grammar_table[c->statements[i].form].kind != KIND_HEAD) break;
+    for (size_t i = 0; i < s.statement_count; i++) {
+        if (i > last && grammar_table[s.statements[i].form].kind != KIND_HEAD) break;
         if (played[i].is_skipped) continue;
         k->played[kept] = played[i];
-        k->scenario.statements[kept++] = c->statements[i];
+        k->scenario.statements[kept++] = s.statements[i];
     }
     k->scenario.statement_count = kept;
     k->line_last = c->line_last;
@@ -298,6 +310,7 @@ size_t shrink_search(struct shrinker *k, shrink_edit *edit, const void *context,
                      size_t end) {
     struct search search = {k, edit, context};
     const struct trial_series series = {.wanted = &k->failure,
+                                        .budget = k->budget,
                                         .data_size = candidate_size(&k->scenario),
                                         .events = k->events,
                                         .context = &search,
@@ -365,10 +378,12 @@ static void drop_annotations(struct scenario *s) {
 }
 
 bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simulator *reference,
-                  struct scenario *scenario, const struct signature *wanted) {
+                  struct scenario *scenario, const struct signature *wanted,
+                  struct budget *budget) {
     struct play_result result;
     k->simulator = simulator;
     k->reference = reference;
+    k->budget = budget;
     k->scenario = *scenario;
     k->failure = (struct signature){0};
     k->trials.simulator = simulator;
@@ -389,7 +404,7 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     k->in_force = result.in_force;
     k->broken = result.broken;
     k->events = simulator->cluster->events;
-    trials_count(&k->trials, k->events);
+    trials_count(&k->trials, k->budget, k->events);
     name_packets(k, &k->scenario, k->played);
     if (wanted == NULL) return k->failure.is_found;
     /* A scenario that is known from the start may stay so. Even the recording of a new finding can be,

@@ -38,19 +38,20 @@ struct shrinker {
     bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
     bool shows_elections;  /* No candidate may newly leave an election to the liveness phase. */
 
-    uint32_t line_last;   /* The last line number given to a statement. */
-    struct trials trials; /* The caller may set its workers and limits, and then closes it. */
+    uint32_t line_last;    /* The last line number given to a statement. */
+    struct budget *budget; /* Borrowed from the caller of shrink_begin(). */
+    struct trials trials;  /* The caller may set its workers and limits, and then closes it. */
 };
 
 /* Takes ownership of the scenario. `reference` may be NULL. Returns false if the scenario does not
  * fail with the signature `wanted` (if that is NULL: does not fail at all), or if memory runs out. */
 bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simulator *reference,
-                  struct scenario *scenario, const struct signature *wanted);
+                  struct scenario *scenario, const struct signature *wanted, struct budget *budget);
 /* Returns the scenario, and its ownership, to the caller. */
 struct scenario shrink_end(struct shrinker *k);
 
 /* Replays the first `count` statements of the candidate. If they fail with the same signature, they
- * become the scenario, and the result is true. */
+ * become the scenario, and the result is true. The candidate may be overwritten. */
 bool shrink_try(struct shrinker *k, size_t count);
 /* Writes the candidate with that index, and returns its number of statements, or 0 to skip it. It
  * is called ahead of time, so it must change nothing else. */
@@ -92,6 +93,8 @@ void shrink_observe(struct shrinker *k);
 static inline bool shrink_has_machine(const struct shrinker *k) {
     return signature_involves_machine(&k->failure, k->simulator->cluster->impl);
 }
-static inline bool shrink_is_over(const struct shrinker *k) { return trials_are_over(&k->trials); }
+static inline bool shrink_is_over(const struct shrinker *k) {
+    return trials_are_over(&k->trials, *k->budget);
+}
 
 #endif

@@ -1,38 +1,51 @@
-/* trial.c - keeps the workers busy, and decides on their results in order. */
+/* trial.c - runs candidates as the tasks of a pool, and decides on their results in order.
+ *
+ * A worker does not trap crashes: its death or hang is the outcome of its trial. */
 #include "trial.h"
 
 #include <signal.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "base/common/limit.h"
+#include "base/common/shortage.h"
 #include "base/os/clock.h"
 #include "node/catalog/node_cost.h"
+#include "search/campaign/crash_trap.h"
+
+enum { HANG_SECONDS = 5 };
+
+struct search {
+    struct trials *trials;
+    const struct trial_series *series;
+    size_t next, end, accepted; /* Indexes of candidates. */
+};
 
 /* ---- work ---- */
 
-void trials_count(struct trials *t, uint64_t steps) {
+void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     enum { START_STEPS = 40, SERVER_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
     steps += node_requires(impl, HOST_SETUP_PHASE) ? SERVER_START_STEPS : START_STEPS;
     t->replays++;
-    t->work += steps * node_event_cost_us(impl);
-    if (t->progress != NULL) t->progress(t->context);
+    budget->spent += steps * node_event_cost_us(impl);
+    if (t->progress != NULL) t->progress(t->context, *budget);
 }
 
 /* A worker that has died must be replaced. */
-static void count_trial(struct trials *t, const struct trial *trial) {
+static void count_trial(struct trials *t, struct budget *budget, const struct trial *trial) {
     enum { DEATH_US = 3000, HANG_US = 3000000 };
     int signal_number = trial->failure.signal_number;
-    if (signal_number == SIGVTALRM) t->work += HANG_US;
-    else if (signal_number != 0 && t->worker_count > 0) t->work += DEATH_US;
-    trials_count(t, trial->steps);
+    if (signal_number == SIGVTALRM) budget->spent += HANG_US;
+    else if (signal_number != 0 && t->worker_count > 0) budget->spent += DEATH_US;
+    trials_count(t, budget, trial->steps);
 }
 
-bool trials_are_over(const struct trials *t) {
+bool trials_are_over(const struct trials *t, struct budget budget) {
     if (t->is_ending) return false;
     if (t->has_given_up) return true;
-    return (t->work_max > 0 && t->work >= t->work_max) || (t->stops != NULL && *t->stops) ||
+    return (budget.limit > 0 && budget.spent >= budget.limit) || (t->stops != NULL && *t->stops) ||
            (t->until > 0 && clock_seconds() > t->until);
 }
 
@@ -56,17 +69,88 @@ void trials_forget(struct trials *t) {
     t->rejected_count = 0;
 }
 
+/* ---- one trial ---- */
+
+struct execution {
+    struct trial *trial;
+    struct simulator *simulator;
+};
+
+static void execute(void *context) {
+    const struct execution *e = context;
+    struct simulator *s = e->simulator;
+    struct trial *t = e->trial;
+    s->screens_stalls = t->screens_stalls;
+    s->events_max = &t->events_max;
+    t->place = (struct cluster_place){0};
+    s->place = s->cluster->place = &t->place;
+    s->skips_liveness = t->skips_liveness;
+    t->has_begun = true;
+    t->failure = signature_of(s, t->run(s, t->data), 0, NULL);
+    t->events = s->cluster->events;
+    t->steps = s->cluster->steps;
+    t->has_ended = true;
+}
+
+static void record_death(struct trial *t, int signal_number, const struct crash *crash) {
+    t->failure = signature_of_death(signal_number, crash, &t->place);
+    t->events = t->steps = t->place.step;
+}
+
+static void run_here(struct simulator *s, struct trial *t, const struct signature *wanted) {
+    struct crash crash;
+    struct execution e = {t, s};
+    struct cluster_place *place = s->place;
+    int signal_number = signature_trap(wanted, s, execute, &e, HANG_SECONDS, &crash);
+    s->events_max = NULL;
+    s->skips_liveness = false;
+    s->place = s->cluster->place = place;
+    if (signal_number != 0) record_death(t, signal_number, &crash);
+}
+
+/* The nodes stop after their own trial, so that a crash there cannot be blamed on the next one. */
+static void run_in_worker(void *context, void *state) {
+    static struct simulator s;
+    const struct simulator *model = ((const struct search *)context)->trials->simulator;
+    struct trial *t = state;
+    if (s.cluster == NULL) {
+        t->has_new_worker = true;
+        subprocess_set_quiet(true);
+        supervisor_simulator_new(&s, model->cluster->impl, model->enabled, NULL);
+    }
+    execute(&(struct execution){t, &s});
+    cluster_stop(s.cluster);
+    checks_stop_machines(s.checks);
+}
+
+/* An unexpected crash may come from what earlier trials have left in the worker, which depends on the
+ * number of workers. A new worker then repeats the trial. */
+static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    const struct signature *wanted = ((const struct search *)context)->series->wanted;
+    struct trial *t = state;
+    if (t->has_ended) return false;
+    if (worker->state == SUBPROCESS_HUNG) {
+        record_death(t, SIGVTALRM, &(struct crash){0});
+        return false;
+    }
+    struct crash crash = worker->progress->crash;
+    crash.exit_status = worker->exit_status;
+    /* The node may have overwritten the terminators. */
+    crash.site[sizeof crash.site - 1] = crash.assertion[sizeof crash.assertion - 1] = 0;
+    record_death(t, worker->signal != 0 ? worker->signal : CRASH_TRAP_EXITED, &crash);
+    if (t->has_new_worker || (t->has_begun && signature_matches(&t->failure, wanted))) return false;
+    t->has_new_worker = true;
+    return true;
+}
+
+static void cancel(void *state) { ((struct trial *)state)->events_max = 0; }
+
 /* ---- the search ---- */
 
-/* The candidates that have started, and are not decided yet. */
-struct window {
-    struct started {
-        struct trial *trial;
-        size_t index;
-        uint64_t hash;
-    } items[TRIAL_SLOTS_MAX];
-    size_t count;
-};
+static bool is_over(void *context) {
+    const struct search *s = context;
+    return trials_are_over(s->trials, *s->series->budget);
+}
 
 /* A candidate that runs much longer than the best one has usually fallen into a storm of messages.
  * The slack lets a short scenario trade its statements for an election or a `settle`. */
@@ -75,16 +159,19 @@ static uint64_t events_max_of(const struct trial_series *s) {
     return s->events == 0 ? UINT64_MAX : FACTOR * s->events + SLACK;
 }
 
-static void start(struct trials *t, const struct trial_series *s, size_t index, struct trial *trial,
-                  struct window *w) {
-    trial->events_max = events_max_of(s);
-    trial->skips_liveness = false;
-    uint64_t hash = s->prepare(s->context, index, trial);
-    if (hash == 0 || *place_of(t, hash) != 0) return;
-    trial->run = s->run;
-    trial->screens_stalls = t->simulator->screens_stalls;
-    w->items[w->count++] = (struct started){trial, index, hash};
-    trial_workers_start(t->workers, trial, s->wanted);
+static bool prepare_next(void *context, void *state) {
+    struct search *s = context;
+    struct trial *t = state;
+    t->run = s->series->run;
+    t->screens_stalls = s->trials->simulator->screens_stalls;
+    while (s->next < s->end && !is_over(s)) {
+        t->index = s->next++;
+        t->events_max = events_max_of(s->series);
+        t->skips_liveness = false;
+        t->hash = s->series->prepare(s->series->context, t->index, t);
+        if (t->hash != 0 && *place_of(s->trials, t->hash) == 0) return true;
+    }
+    return false;
 }
 
 /* A node fails over a limit of its files as over any other error. All other limits of raftsim leave
@@ -93,38 +180,61 @@ static bool is_at_file_limit(const struct signature *f) {
     return strstr(f->sentence, LIMIT_WORDS) != NULL;
 }
 
-static bool is_accepted(struct trials *t, const struct trial_series *s, const struct started *c) {
-    if (*place_of(t, c->hash) != 0) return false; /* An equal candidate was in the window. */
-    bool is_wanted = signature_matches(&c->trial->failure, s->wanted) &&
-                     (!is_at_file_limit(&c->trial->failure) || is_at_file_limit(s->wanted));
-    bool is_best = is_wanted && s->accept(s->context, c->trial);
-    if (!is_best) reject(t, c->hash);
-    count_trial(t, c->trial);
-    return is_best;
+/* Returns true if the search continues. */
+static bool decide(void *context, const void *state) {
+    struct search *s = context;
+    const struct trial_series *series = s->series;
+    const struct trial *t = state;
+    if (*place_of(s->trials, t->hash) != 0) return true; /* An equal candidate ran beside it. */
+    bool is_wanted = signature_matches(&t->failure, series->wanted) &&
+                     (!is_at_file_limit(&t->failure) || is_at_file_limit(series->wanted));
+    bool is_best = is_wanted && (series->accept == NULL || series->accept(series->context, t));
+    if (is_best) s->accepted = t->index;
+    else reject(s->trials, t->hash);
+    count_trial(s->trials, series->budget, t);
+    return !is_best && !is_over(s);
 }
 
-size_t trials_search(struct trials *t, const struct trial_series *s, size_t first, size_t end) {
-    struct window w = {0};
-    size_t next = first, accepted = end;
-    if (trials_are_over(t)) return end;
-    trial_workers_reserve(&t->workers, t->simulator, t->worker_count, s->data_size);
-    while (accepted == end && (next < end || w.count > 0) && !trials_are_over(t)) {
-        struct started oldest = w.items[0];
-        if (w.count > 0 && trial_workers_is_done(t->workers, oldest.trial)) {
-            if (is_accepted(t, s, &oldest)) accepted = oldest.index;
-            trial_workers_release(t->workers, oldest.trial);
-            memmove(w.items, w.items + 1, --w.count * sizeof w.items[0]);
-            continue;
-        }
-        struct trial *trial = next < end ? trial_workers_vacancy(t->workers) : NULL;
-        if (trial != NULL) start(t, s, next++, trial, &w);
-        else trial_workers_wait(t->workers);
+static void search_here(struct search *s, size_t trial_size) {
+    struct trial *t = malloc(trial_size);
+    if (t == NULL) shortage_exit("try a candidate");
+    while (prepare_next(s, t)) {
+        run_here(s->trials->simulator, t, s->series->wanted);
+        if (!decide(s, t)) break;
     }
-    for (size_t i = 0; i < w.count; i++) trial_workers_release(t->workers, w.items[i].trial);
-    return accepted;
+    free(t);
 }
 
-void trials_close(struct trials *t) {
-    trial_workers_free(t->workers);
-    t->workers = NULL;
+static void search_in_workers(struct search *s, size_t trial_size) {
+    /* A search rarely rejects more candidates in a row. */
+    enum { WORKERS_MAX = 16, TRIALS_PER_WORKER = 3 };
+    /* The heartbeat of a run comes every 1,024 events, and a loaded machine is many times slower. */
+    enum { US_PER_SECOND = 1000000, SILENT_EVENTS = 100 * 1024 };
+    struct trials *t = s->trials;
+    const uint32_t workers = t->worker_count < WORKERS_MAX ? t->worker_count : WORKERS_MAX;
+    const uint32_t silent_us = SILENT_EVENTS * node_event_cost_us(t->simulator->cluster->impl);
+    const struct worker_pool pool = {.workers = workers,
+                                     .tasks_max = workers * TRIALS_PER_WORKER,
+                                     .hang_seconds = HANG_SECONDS + silent_us / US_PER_SECOND,
+                                     .state_size = trial_size,
+                                     .context = s,
+                                     .kept = &t->workers,
+                                     .next = prepare_next,
+                                     .run = run_in_worker,
+                                     .crashed = record_crash,
+                                     .merge = decide,
+                                     .is_over = is_over,
+                                     .cancel = cancel};
+    if (!worker_pool_run(&pool)) subprocess_fail();
 }
+
+size_t trials_search(struct trials *t, const struct trial_series *series, size_t first,
+                     size_t end) {
+    struct search s = {.trials = t, .series = series, .next = first, .end = end, .accepted = end};
+    const size_t trial_size = sizeof(struct trial) + series->data_size;
+    if (t->worker_count == 0) search_here(&s, trial_size);
+    else search_in_workers(&s, trial_size);
+    return s.accepted;
+}
+
+void trials_close(struct trials *t) { worker_set_close(&t->workers); }

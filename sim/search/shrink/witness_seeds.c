@@ -14,7 +14,7 @@ struct search {
 /* A warm-up costs as much as hundreds of other seeds, and the liveness phase has no faults. */
 static uint64_t prepare_seed(void *context, size_t index, struct trial *trial) {
     const struct search *search = context;
-    struct seed_trial *run = trial->data;
+    struct seed_trial *run = (struct seed_trial *)trial->data;
     const uint64_t seed = search->first + index;
     campaign_draw(search->campaign, seed, NULL, &run->config, &run->choices);
     if (config_problem(&run->config) != NULL || run->config.warm_up != 0) return 0;
@@ -43,23 +43,20 @@ uint64_t witness_seeds_find(const struct campaign *campaign, uint64_t seed,
     wanted = *failure;
     wanted.violation.witness++;
     struct search search = {campaign, seed, &wanted};
+    struct budget budget = {.limit = choose_work(campaign->impl)};
     const struct trial_series series = {.wanted = &wanted,
+                                        .budget = &budget,
                                         .data_size = sizeof(struct seed_trial),
                                         .context = &search,
                                         .prepare = prepare_seed,
                                         .run = seed_trial_run,
                                         .accept = accept_seed};
-    const uint64_t work = t->work, work_max = t->work_max;
     size_t best = 0;
-    t->work = 0;
-    t->work_max = choose_work(campaign->impl);
     while (wanted.violation.witness <= WITNESS_OF_HARM) {
         const size_t index = trials_search(t, &series, best + 1, SEEDS_MAX);
         if (index == SEEDS_MAX) break;
         best = index;
     }
-    t->work = work;
-    t->work_max = work_max;
     trials_forget(t);
     return seed + best;
 }

@@ -8,7 +8,7 @@
 #include "search/campaign/campaign_parameters.h"
 #include "trial.h"
 
-/* Tries the seeds after `seed`, for a few seconds of work that do not count for the trials. Returns the
+/* Tries the seeds after `seed`, with a budget of its own of a few seconds. Returns the
  * first one with that failure and the best witness of them all, or `seed` if none has a better witness
  * than the failure. */
 uint64_t witness_seeds_find(const struct campaign *campaign, uint64_t seed,

@@ -11,6 +11,7 @@ enum { TASKS = 8, WORKERS = 3, ENDLESS = 5 };
 
 struct task {
     uint32_t number, earlier; /* `earlier` counts the tasks that its process has run before it. */
+    _Atomic bool is_cancelled;
 };
 
 struct record {
@@ -33,7 +34,9 @@ static void run(void *context, void *state) {
     struct task *task = state;
     task->earlier = count++;
     if (task->number == 0) usleep(50000);
-    while (task->number == ENDLESS && ((struct record *)context)->has_endless) pause();
+    while (task->number == ENDLESS && ((struct record *)context)->has_endless &&
+           !task->is_cancelled)
+        usleep(1000);
 }
 
 static bool is_obsolete(void *context, const void *state) {
@@ -88,4 +91,28 @@ Test(worker_pool, does_not_wait_for_an_obsolete_task, .timeout = 60) {
     cr_assert(worker_pool_run(&pool));
     cr_assert_eq(r.merged, TASKS - 1);
     cr_expect_eq(r.order[ENDLESS], ENDLESS + 1);
+}
+
+static void cancel(void *state) { ((struct task *)state)->is_cancelled = true; }
+
+/* Returns the number of merged tasks whose process had run another one. */
+static uint32_t run_on_kept_worker(struct worker_set *kept, size_t state_size) {
+    struct record r = {.has_endless = true};
+    struct worker_pool pool = pool_of(&r);
+    pool.workers = 1;
+    pool.state_size = state_size;
+    pool.kept = kept;
+    pool.cancel = cancel;
+    cr_assert(worker_pool_run(&pool));
+    cr_assert_eq(r.merged, TASKS - 1);
+    return r.reused;
+}
+
+Test(worker_pool, a_kept_worker_survives_cancellations_until_its_memory_is_too_small,
+     .timeout = 60) {
+    struct worker_set kept = {0};
+    cr_expect_eq(run_on_kept_worker(&kept, sizeof(struct task)), TASKS - 2);
+    cr_expect_eq(run_on_kept_worker(&kept, 1 << 10), TASKS - 1);
+    cr_expect_eq(run_on_kept_worker(&kept, 2 << 20), TASKS - 2);
+    worker_set_close(&kept);
 }

@@ -33,6 +33,7 @@ static void read_once(void *node, uint64_t request) {
     last_read = request;
 }
 
+static struct budget unlimited;
 static struct simulator simulator;
 static struct shrinker k;
 
@@ -50,7 +51,7 @@ static void begin(const char *text) {
     impl.name = "touchy";
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
-    cr_assert(shrink_begin(&k, &simulator, NULL, &s, NULL));
+    cr_assert(shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited));
 }
 
 static void end(void) {

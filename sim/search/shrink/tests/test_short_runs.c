@@ -41,12 +41,12 @@ static struct short_runs begin_runs(uint64_t work_max) {
         choices_random(&choices, seed, &probabilities, NULL);
         failure = execute(&config, choices);
     }
-    trials = (struct trials){.simulator = &simulator, .work = 7, .work_max = 8};
+    trials = (struct trials){.simulator = &simulator};
     return (struct short_runs){.config = &config,
                                .choices = &choices,
                                .failure = &failure,
                                .events = simulator.cluster->events,
-                               .work_max = work_max};
+                               .budget.limit = work_max};
 }
 
 Test(short_runs, each_is_another_run_with_the_failure, .fini = end) {
@@ -69,6 +69,5 @@ Test(short_runs, the_search_has_a_budget_of_its_own, .fini = end) {
     struct short_runs runs = begin_runs(WORK);
     strcpy(failure.name, "none/of-these");
     cr_expect_eq(short_runs_next(&runs, &trials).steps, 0);
-    cr_expect(runs.work >= WORK && runs.work < WORK + RUN_WORK_MAX);
-    cr_expect(trials.work == 7 && trials.work_max == 8);
+    cr_expect(runs.budget.spent >= WORK && runs.budget.spent < WORK + RUN_WORK_MAX);
 }

@@ -20,7 +20,7 @@
 /* The most statements, and replays, that each recorded failure may take when the shrinker goes its
  * first way; then the most statements that the best way may leave, and the most replays that any
  * may take. Smaller is better: then the number here follows. */
-static const struct budget {
+static const struct allowance {
     const char *mutant;
     size_t length;
     uint64_t replays;
@@ -34,6 +34,7 @@ static const struct budget {
     {"T03", 5, 200, 5, 390},
 };
 
+static struct budget unlimited;
 static struct simulator faulty, correct;
 
 static void load(const char *mutant, struct scenario *out) {
@@ -80,14 +81,15 @@ static void shrink_and_annotate(struct shrinker *k) {
 
 /* Shrinks the failure in one way. After it was printed and read again, it fails as it says, and a
  * correct core does not. Returns its length. */
-static size_t shrink_with_strategy(const struct budget *b, int strategy) {
+static size_t shrink_with_strategy(const struct allowance *b, int strategy) {
     static struct shrinker k;
     struct scenario s;
     load(b->mutant, &s);
     k.trials.replays = 0;
     k.counts_packets = strategy & 1;
     k.starts_forward = strategy & 2;
-    cr_assert(shrink_begin(&k, &faulty, &correct, &s, NULL), "%s does not fail", b->mutant);
+    cr_assert(shrink_begin(&k, &faulty, &correct, &s, NULL, &unlimited), "%s does not fail",
+              b->mutant);
     shrink_and_annotate(&k);
     s = shrink_end(&k);
     size_t length = shrink_length(&s);
@@ -111,7 +113,7 @@ static size_t shrink_with_strategy(const struct budget *b, int strategy) {
 Test(shrink, budgets) {
     enum { STRATEGIES = 4 };
     for (size_t i = 0; i < sizeof budgets / sizeof budgets[0]; i++) {
-        const struct budget *b = &budgets[i];
+        const struct allowance *b = &budgets[i];
         size_t least = SIZE_MAX;
         for (int strategy = 0; strategy < STRATEGIES; strategy++) {
             size_t length = shrink_with_strategy(b, strategy);
@@ -132,7 +134,7 @@ Test(shrink, needs_a_failure) {
     cr_assert(scenario_parse_line(&s, "cluster 3", &error));
     cr_assert(scenario_parse_line(&s, "mode manual", &error));
     cr_assert(scenario_parse_line(&s, "timeout n1", &error));
-    cr_assert(!shrink_begin(&k, &correct, NULL, &s, NULL));
+    cr_assert(!shrink_begin(&k, &correct, NULL, &s, NULL, &unlimited));
     s = shrink_end(&k);
     scenario_free(&s);
     simulator_free(&correct);
@@ -212,7 +214,7 @@ Test(shrink, stall_keeps_its_reason) {
     read_lines("cluster 3\nmode manual\ntimeout n1\nsettle\npropose n1 \"x=1\"\n"
                "propose n1 \"x=2\"\nsettle\nheartbeat n1\nsettle\ncrash n1\ncalm\n",
                &s);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL));
+    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL, &unlimited));
     shrink_and_annotate(&k);
     s = shrink_end(&k);
     struct play_result result = play(&faulty, &s, true);
@@ -271,7 +273,7 @@ Test(shrink, stall_that_needs_its_timers) {
         recording_of_run(&faulty, &config, &choices, "A run", &r);
         if (r.failure.is_found && r.failure.check == CHECK_PROGRESS) {
             stalls++;
-            cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
+            cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
             r.scenario = shrink_end(&k);
         }
         scenario_free(&r.scenario);
@@ -291,7 +293,7 @@ Test(shrink, plain_numbers_and_a_plain_liveness_phase) {
         "cluster 3\nmode manual\nset check-quorum on\nset compact-after 37\n"
         "workload rate 185/s clients 3\ntimeout n1\nsettle\noutside n1 hung\ncalm handover n2\n",
         &s);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL));
+    cr_assert(shrink_begin(&k, &faulty, NULL, &s, NULL, &unlimited));
     shrink_and_annotate(&k);
     s = shrink_end(&k);
     FILE *file = open_memstream(&text, &size);
@@ -408,7 +410,7 @@ Test(shrink, keeps_the_time_that_matters) {
     cr_assert(simulator_new(&faulty, &late, CHECK_ALL));
     record_seed(1, &r);
     cr_assert(r.failure.is_found && r.failure.check == CHECK_CONTRACT);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
+    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
     shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     for (size_t i = 0; i < s.statement_count; i++) times += s.statements[i].clause == CLAUSE_AT;
@@ -436,7 +438,7 @@ Test(shrink, death_of_a_node) {
     record_seed(1, &r);
     cr_assert(r.failure.is_found && r.failure.signal_number == SIGSEGV);
     cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
-    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
+    cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
     shrink_and_annotate(&k);
     struct scenario s = shrink_end(&k);
     reread(&s);
@@ -475,7 +477,7 @@ Test(shrink, death_that_ends_the_process) {
         record_seed(1, &r);
         cr_assert(r.failure.is_found && r.failure.signal_number != 0);
         cr_assert(scenario_find(&r.scenario, FORM_DEATH) != NULL);
-        cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure));
+        cr_assert(shrink_begin(&k, &faulty, NULL, &r.scenario, &r.failure, &unlimited));
         shrink_and_annotate(&k);
         struct scenario s = shrink_end(&k);
         cr_assert(scenario_find(&s, FORM_DEATH) != NULL);
@@ -491,7 +493,7 @@ Test(shrink, needs_the_same_failure) {
     struct scenario s;
     struct signature other = {.is_found = true, .check = CHECK_ELECTION_SAFETY};
     load("C01", &s);
-    cr_assert(!shrink_begin(&k, &faulty, NULL, &s, &other) && k.failure.is_found);
+    cr_assert(!shrink_begin(&k, &faulty, NULL, &s, &other, &unlimited) && k.failure.is_found);
     s = shrink_end(&k);
     scenario_free(&s);
     simulator_free(&faulty);

@@ -42,6 +42,7 @@ static void receive(void *node, uint32_t source, const void *bytes, size_t size)
     if (after.base > before.last) abort();
 }
 
+static struct budget unlimited;
 static struct simulator simulator;
 static struct shrinker k;
 
@@ -61,7 +62,7 @@ static bool begin(const char *text) {
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
     k.voters_min = 3;
-    return shrink_begin(&k, &simulator, NULL, &s, NULL);
+    return shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited);
 }
 
 static void end(void) {

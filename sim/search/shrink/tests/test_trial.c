@@ -16,6 +16,7 @@
 
 static struct simulator simulator;
 static struct trials trials;
+static struct budget budget;
 static struct violation passed, failed = {.is_found = true, .check = CHECK_ELECTION_SAFETY};
 static struct violation at_limit = {.is_found = true,
                                     .check = CHECK_ELECTION_SAFETY,
@@ -60,6 +61,7 @@ static void begin(uint32_t workers) {
     if (shared == NULL) shared = shared_memory_new(sizeof *shared);
     memset(shared, 0, sizeof *shared);
     memset(&trials, 0, sizeof trials);
+    budget = (struct budget){0};
     trials.simulator = &simulator;
     trials.worker_count = workers;
     wanted = signature_of(&simulator, &failed, 0, NULL);
@@ -69,6 +71,7 @@ static size_t search(const char *letters) {
     char copy[32];
     snprintf(copy, sizeof copy, "%s", letters);
     const struct trial_series series = {.wanted = &wanted,
+                                        .budget = &budget,
                                         .data_size = 1,
                                         .context = copy,
                                         .prepare = prepare,
@@ -84,7 +87,7 @@ Test(trial, the_first_success_in_order_counts) {
         begin(workers);
         cr_expect_eq(search("b-cbRSTUx"), 5, "%u workers", workers);
         cr_expect_eq(trials.replays, 4, "%u workers", workers); /* b, c, R and S. */
-        cr_expect_eq(trials.work, 4 * 140, "%u workers", workers);
+        cr_expect_eq(budget.spent, 4 * 140, "%u workers", workers);
         if (workers < 2) cr_expect_eq(shared->runs, 4);
         else cr_expect_gt(shared->runs, 4, "%u workers run nothing ahead", workers);
     }
@@ -93,9 +96,9 @@ Test(trial, the_first_success_in_order_counts) {
 Test(trial, the_budget_ends_at_the_same_candidate) {
     for (uint32_t workers = 0; workers <= 4; workers++) {
         begin(workers);
-        trials.work_max = 300;
+        budget.limit = 300;
         cr_expect_eq(search("bcdT"), 4);
-        cr_expect(trials_are_over(&trials) && trials.replays == 3, "%u workers", workers);
+        cr_expect(trials_are_over(&trials, budget) && trials.replays == 3, "%u workers", workers);
     }
 }
 
@@ -143,6 +146,7 @@ static const struct violation *run_long(struct simulator *s, void *data) {
 Test(trial, a_run_much_longer_than_the_best_is_abandoned) {
     char letters[] = "b";
     const struct trial_series series = {.wanted = &wanted,
+                                        .budget = &budget,
                                         .data_size = 1,
                                         .events = 500,
                                         .context = letters,
