@@ -3,7 +3,7 @@
 #define OPTIONS_H
 
 #include "app/triage/common_options.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 #include "search/explore/explore.h"
 
 enum { OPTIONS_GIVEN_MAX = 100 };
@@ -40,11 +40,11 @@ struct options {
     struct node_problem node_problem; /* Why --node cannot be had; or empty. */
     char problem[512];                /* Why the value of another option is wrong; or empty. */
     const char *malformed_option; /* NAME=VALUE of --set, for no setting and no number; or NULL. */
-    const struct node_impl *upgrade;   /* --upgrade; NULL: nodes have one build. */
-    const char *base_name;             /* run: --base; NULL: none. */
-    const struct node_impl *base;      /* That node, with the state machine of the campaign. */
-    enum scenario_job_verdict verdict; /* replay: --expect */
-    enum check_id verdict_check;       /* replay: --expect CHECK */
+    const struct node_impl *upgrade; /* --upgrade; NULL: nodes have one build. */
+    const char *base_name;           /* run: --base; NULL: none. */
+    const struct node_impl *base;    /* That node, with the state machine of the campaign. */
+    enum job_verdict verdict;        /* replay: --expect */
+    enum check_id verdict_check;     /* replay: --expect CHECK */
     const char *output; /* shrink: where the scenario goes; NULL: to stdout. report: the
                          * file; NULL: beside the run. */
     const struct report_format *report;   /* report: --format; NULL: a page. */

@@ -148,7 +148,7 @@ void github_show_finding(enum output_format format, uint64_t nth, const struct f
 void github_show_scenario(enum output_format format, uint64_t nth,
                           const struct scenario_report *report) {
     if (nth > GITHUB_ANNOTATIONS_MAX) return;
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     const struct scenario *s = report->job->scenario;
     const struct statement *statement = &s->statements[r->play.statement];
     char text[1024], place[8400];

@@ -79,12 +79,12 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
 
 /* ---- scenarios ---- */
 
-static bool is_error(const struct scenario_job_result *r) {
+static bool is_error(const struct job_result *r) {
     return r->has_died || r->play.outcome == PLAY_UNDECIDED;
 }
 
 static void add_scenario_failure(struct junit *j, const struct scenario_report *report) {
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     bool is_of_check = !is_error(r) && r->play.outcome == PLAY_VIOLATED;
     char message[4 * OUTPUT_TEXT_MAX], place[8400];
     struct text t = text_begin(message, sizeof message);

@@ -15,7 +15,7 @@ enum { STATEMENT_MAX = 8300 };
 
 /* ---- the outcome ---- */
 
-const char *scenario_outcome(const struct scenario_job_result *r) {
+const char *scenario_outcome(const struct job_result *r) {
     static const char *const names[] = {[PLAY_PASSED] = "held",
                                         [PLAY_UNMET] = "unmet",
                                         [PLAY_IMPOSSIBLE] = "impossible",
@@ -67,7 +67,7 @@ static void explain_unmet(const struct scenario_report *report, struct text *out
 }
 
 static void explain_run(const struct scenario_report *report, struct text *out) {
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     if (r->has_died) {
         struct finding_text text = finding_describe(&r->finding);
         text_add(out, "%s", text.message);
@@ -95,7 +95,7 @@ static void print_seconds(uint64_t time_us) {
 }
 
 /* A bare "pass" would suggest that the node is correct. */
-static void print_expected(const struct scenario_job *job) {
+static void print_expected(const struct job *job) {
     const struct statement *violation = scenario_find(job->scenario, FORM_VIOLATION);
     if (job->verdict == JOB_PASSED) return;
     if (job->verdict == JOB_VIOLATED || violation != NULL)
@@ -108,7 +108,7 @@ static void print_expected(const struct scenario_job *job) {
 /* True if the run has ended without the failure that the file expects. A fix may also make one of
  * the actions impossible. */
 static bool is_no_longer_reproduced(const struct scenario_report *report) {
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     if (r == NULL || r->has_died || report->job->verdict != JOB_AS_WRITTEN) return false;
     if (!scenario_expects_failure(report->job->scenario)) return false;
     const enum form form = statement_of(report)->form;
@@ -134,10 +134,8 @@ static void print_line(const struct scenario_report *report) {
 }
 
 /* A failure without a violation or a crash is explained by its outcome. */
-static void write_topic(const struct scenario_job_result *r, char topic[FINDING_SIGNATURE_MAX]) {
-    struct finding finding;
-    if ((r->has_died || r->play.outcome == PLAY_VIOLATED) && scenario_finding(r, &finding))
-        finding_signature(&finding, topic);
+static void write_topic(const struct job_result *r, char topic[FINDING_SIGNATURE_MAX]) {
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED) finding_signature(&r->finding, topic);
     else snprintf(topic, FINDING_SIGNATURE_MAX, "%s", scenario_outcome(r));
 }
 
@@ -159,7 +157,7 @@ static void print_kept_signature(const struct scenario *s, const char *topic) {
 }
 
 static void print_failure(const struct scenario_report *report) {
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
     enum wording wording = wording_of(report->job->impl->name);
     char line[STATEMENT_MAX], topic[FINDING_SIGNATURE_MAX];
@@ -186,31 +184,21 @@ static void print_failure(const struct scenario_report *report) {
         printf("  last actions (--trace prints all of them):\n");
         trace_ring_print(report->trace, stdout);
     }
-    if (scenario_job_has_stalled(r))
-        advice_print_lines(wording, "waits for", r->description.waits_for);
+    if (job_has_stalled(r)) advice_print_lines(wording, "waits for", r->description.waits_for);
     /* An unmet expectation has no evidence, so the states of the nodes must show what went wrong. */
     if (report->is_verbose || r->play.outcome == PLAY_UNMET)
         output_lines(stdout, "nodes", r->table);
     print_commands(report, topic);
 }
 
-bool scenario_finding(const struct scenario_job_result *r, struct finding *out) {
-    enum finding_kind kind = scenario_job_has_stalled(r) ? FINDING_STALLED : FINDING_VIOLATED;
-    *out = (struct finding){.kind = kind, .result.violation = r->play.violation};
-    out->result.circumstances = circumstances_of(&r->place.circumstances, &r->play.violation);
-    if (r->has_died) *out = r->finding;
-    return r->has_died || r->play.violation.is_found;
-}
-
 /* ---- JSON ---- */
 
-void scenario_put_signature(struct json_writer *w, const struct scenario_job_result *r) {
-    struct finding finding;
-    finding_put_signature(w, r != NULL && scenario_finding(r, &finding) ? &finding : NULL);
+void scenario_put_signature(struct json_writer *w, const struct job_result *r) {
+    finding_put_signature(w, r != NULL && r->has_finding ? &r->finding : NULL);
 }
 
 static void put_failure(struct json_writer *w, const struct scenario_report *report) {
-    const struct scenario_job_result *r = report->result->failure;
+    const struct job_result *r = report->result->failure;
     const struct violation *v = &r->play.violation;
     char line[STATEMENT_MAX];
     struct text t = text_begin(line, sizeof line);
@@ -228,7 +216,7 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     json_put_lines(w, "state", r->description.state);
     if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
     if (r->description.backtrace[0] != 0) json_put_lines(w, "backtrace", r->description.backtrace);
-    if (scenario_job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
+    if (job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
     if (report->trace != NULL) trace_ring_put(report->trace, w, "trace");
 }
 

@@ -10,7 +10,7 @@
 /* The result of one scenario. All pointers are borrowed. */
 struct scenario_report {
     const char *path;
-    const struct scenario_job *job;
+    const struct job *job;
     const struct batch_result *result;
     const char *again; /* The command that reproduces a failure; NULL: none does. */
     const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
@@ -24,16 +24,14 @@ struct scenario_report {
 };
 
 /* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */
-const char *scenario_outcome(const struct scenario_job_result *failure);
+const char *scenario_outcome(const struct job_result *failure);
 /* Adds one sentence that explains the failure. */
 void scenario_explain(const struct scenario_report *report, struct text *out);
 /* Adds the location of the failure, as "FILE:LINE:COLUMN: STATEMENT". */
 void scenario_place(const struct scenario_report *report, struct text *out);
-/* Returns true, and the finding, if the run ended in a violation, a crash or a hang. */
-bool scenario_finding(const struct scenario_job_result *result, struct finding *out);
 /* Writes the JSON members "signature" and "fields" for the violation, crash or hang that ended the
  * run. They are null if there was none, or if `result` is NULL. */
-void scenario_put_signature(struct json_writer *w, const struct scenario_job_result *result);
+void scenario_put_signature(struct json_writer *w, const struct job_result *result);
 
 void scenario_report_print(enum output_format format, const struct scenario_report *report);
 

@@ -61,9 +61,11 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 /* Runs the one seed of the campaign with a trace. The campaign runs it again for the verdict. */
 static bool trace_seed(struct run_session *s) {
     const struct campaign *c = &s->options->campaign;
-    struct shrink_input run = repetition_input(c, c->first);
-    if (config_problem(&run.config) != NULL) return true; /* The campaign reports it. */
-    bool is_done = repetition_trace(&s->repetition, &(struct run_end){0});
+    static struct job_result unused;
+    struct job job = job_of_seed(c, c->first, NULL);
+    if (config_problem(&job.config) != NULL) return true; /* The campaign reports it. */
+    job.trace = &s->tracing.trace;
+    bool is_done = job_run(&job, &unused);
     tracing_end(&s->tracing, s->options);
     s->tracing.trace.ring = s->tracing.ring = NULL; /* It was printed. */
     if (!is_done) os_error_print("trace the run");

@@ -38,7 +38,7 @@ struct test_failure {
 
 static void explain_failure(const struct common_options *o, const struct node_test *test,
                             struct test_failure *out) {
-    const struct scenario_job_result *r = &test->result;
+    const struct job_result *r = &test->result;
     struct text reason = text_begin(out->reason, sizeof out->reason);
     struct text place = text_begin(out->place, sizeof out->place);
     struct text command = text_begin(out->command, sizeof out->command);
@@ -46,7 +46,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
         text_add(&reason, "nondeterminism: %s", test->difference);
         return;
     }
-    if (!scenario_job_has_failed(r)) {
+    if (!r->has_failed) {
         text_add(&reason,
                  "each run leaves %llu bytes allocated; stop() must free all memory of the node",
                  (unsigned long long)r->leaked_bytes);
@@ -67,11 +67,10 @@ static void explain_failure(const struct common_options *o, const struct node_te
     text_add(&command, " --trace");
 }
 
-static void print_known_line(const struct common_options *o, const struct scenario_job_result *r) {
-    struct finding finding;
+static void print_known_line(const struct common_options *o, const struct job_result *r) {
     struct finding_known known;
-    if (!finding_has_known_file(o->campaign.known) || !scenario_finding(r, &finding)) return;
-    finding_relate_in(&finding, &(struct finding_context){.known = o->campaign.known}, &known);
+    if (!finding_has_known_file(o->campaign.known) || !r->has_finding) return;
+    finding_relate_in(&r->finding, &(struct finding_context){.known = o->campaign.known}, &known);
     finding_print_known("      ", &known);
 }
 

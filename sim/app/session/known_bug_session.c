@@ -117,7 +117,7 @@ struct bug_totals {
     bool has_run, has_printed;
 };
 
-static bool report_bug(void *context, size_t index, const struct scenario_job_result *played,
+static bool report_bug(void *context, size_t index, const struct job_result *played,
                        const struct activity *activity) {
     struct bug_totals *totals = context;
     const struct common_options *o = totals->options;
@@ -144,7 +144,7 @@ static bool report_bug(void *context, size_t index, const struct scenario_job_re
 
 static enum exit_code play_bugs(struct bug_totals *totals, const struct file_list *files) {
     struct known_bug *bugs = totals->bugs = exit_if_null(calloc(files->count + 1, sizeof *bugs));
-    struct scenario_job *jobs = exit_if_null(calloc(files->count + 1, sizeof *jobs));
+    struct job *jobs = exit_if_null(calloc(files->count + 1, sizeof *jobs));
     size_t count = 0;
     for (; count < files->count; count++) {
         struct known_bug *bug = &bugs[count];

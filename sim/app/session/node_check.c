@@ -9,10 +9,9 @@ struct subject node_check_subject(const struct common_options *o, const struct n
 }
 
 const struct known_entry *node_check_accept_known(const struct common_options *o,
-                                                  const struct scenario_job_result *r) {
-    struct finding finding;
-    if (!scenario_finding(r, &finding)) return NULL;
-    struct known_entry *entry = known_find(o->campaign.known, &finding);
+                                                  const struct job_result *r) {
+    if (!r->has_finding) return NULL;
+    struct known_entry *entry = known_find(o->campaign.known, &r->finding);
     if (entry != NULL) entry->count++;
     return entry;
 }

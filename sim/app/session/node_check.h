@@ -6,15 +6,15 @@
 #include "app/output/progress_line.h"
 #include "app/triage/common_options.h"
 #include "run/scenario/requirement.h"
+#include "search/campaign/job.h"
 #include "search/campaign/known.h"
-#include "search/campaign/scenario_job.h"
 
 enum { NODE_CHECK_TEXT_MAX = 4000 + NODE_NAME_SIZE };
 
 struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl);
 /* Counts the failure if it is a known finding, and returns its entry; otherwise NULL. */
 const struct known_entry *node_check_accept_known(const struct common_options *o,
-                                                  const struct scenario_job_result *r);
+                                                  const struct job_result *r);
 /* Prints the text as an error, counts that in `line`, and returns the exit code. */
 enum exit_code node_check_report_untested(const struct common_options *o, struct last_line *line,
                                           const char *text);

@@ -15,7 +15,7 @@
 #include "base/os/os_error.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/saved_run_source.h"
-#include "search/campaign/single_run.h"
+#include "search/campaign/job.h"
 
 /* The replay of a saved run. */
 struct replay {
@@ -24,67 +24,20 @@ struct replay {
     const struct saved_run *saved_run;
     const struct shrink_input *run; /* It has a scenario if the actions are replayed. */
     struct tracing tracing;
-    struct description description;
-    struct finding finding; /* The end of the run. */
-    bool has_finding;
+    struct job_result end;
 };
-
-/* Returns false after Ctrl-C, or with os_error set. */
-static bool replay_choices(struct replay *r) {
-    struct single_run run = shrink_input_run(r->run);
-    run.is_quiet = false;
-    run.description = &r->description;
-    run.trace = &r->tracing.trace;
-    return r->options->no_fork ? single_run_execute_unforked(&run, &r->finding, &r->has_finding)
-                               : single_run_execute(&run, &r->finding, &r->has_finding);
-}
-
-/* Converts the result of a scenario to that of a run. */
-static struct finding finding_of(const struct scenario_job_result *ended) {
-    const struct play_result *play = &ended->play;
-    struct finding f = {.kind = scenario_job_has_stalled(ended)  ? FINDING_STALLED
-                                : play->outcome == PLAY_VIOLATED ? FINDING_VIOLATED
-                                                                 : FINDING_UNDECIDED};
-    if (ended->has_died) return ended->finding;
-    f.result.violation = play->violation;
-    f.result.steps = play->steps;
-    f.result.digest = play->digest;
-    struct text reason = text_begin(f.result.reason, sizeof f.result.reason);
-    text_add(&reason, "%s", play->text);
-    return f;
-}
-
-/* Impossible actions are skipped, and the checks observe the rest. */
-static bool replay_actions(struct replay *r) {
-    static struct scenario_job_result ended;
-    struct scenario_job job = {.scenario = r->run->scenario,
-                               .impl = r->run->impl,
-                               .verdict = JOB_PASSED,
-                               .enabled = r->run->enabled,
-                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .trace = &r->tracing.trace};
-    job.first = job.last = r->run->seed;
-    bool is_done = r->options->no_fork ? scenario_job_run_unforked(&job, &ended)
-                                       : scenario_job_run(&job, &ended);
-    r->finding = finding_of(&ended);
-    r->finding.nodes = r->saved_run->config.nodes;
-    r->has_finding = scenario_job_has_failed(&ended);
-    r->description = ended.description;
-    return is_done;
-}
 
 /* True if the run has ended as saved. A process that has died leaves neither its step nor its
  * digest. Actions lead to the same failure, on a clock of their own. With other checks than those
  * of the run it may end anywhere. */
 static bool is_same(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
-    const struct finding *f = &r->finding;
+    const struct finding *f = &r->end.finding;
     if (r->options->has_checks) return true;
     if (a->is_bytes)
-        return r->has_finding || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
+        return r->end.has_failed || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     if (strcmp(outcome, a->outcome) != 0) return false;
-    if (r->run->scenario != NULL || f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG)
-        return true;
+    if (r->run->scenario != NULL || r->end.has_died) return true;
     return f->result.steps == a->at_step && f->result.digest == a->digest;
 }
 
@@ -92,7 +45,7 @@ static bool is_same(const struct replay *r, const char *outcome) {
 static void print_advice(const struct replay *r) {
     char scenario[PATH_MAX];
     path_beside(r->path, ".scn", scenario, sizeof scenario);
-    if (r->run->scenario != NULL && !r->has_finding)
+    if (r->run->scenario != NULL && !r->end.has_failed)
         fputs("the finding no longer reproduces; unless you have fixed it, ", stderr);
     else fputs("this build does not reproduce the run; ", stderr);
     if (access(scenario, R_OK) == 0) fprintf(stderr, "try its scenario: %s\n", scenario);
@@ -111,13 +64,13 @@ static void print_nondeterminism(const struct replay *r) {
 
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
-    const struct run_result *now = &r->finding.result;
+    const struct run_result *now = &r->end.finding.result;
     bool is_same_build = strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     fprintf(stderr, "raftsim: %s: ", r->path);
     if (!a->is_bytes)
         fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
                 a->at_step, a->digest);
-    if (r->has_finding && r->finding.kind == FINDING_NONDETERMINISTIC)
+    if (r->end.has_failed && r->end.finding.kind == FINDING_NONDETERMINISTIC)
         fprintf(stderr, "in the replay, %s at step %" PRIu64, now->reason, now->steps);
     else
         fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
@@ -130,7 +83,7 @@ static enum exit_code report_mismatch(const struct replay *r, const char *outcom
 
 static void show(const struct replay *r) {
     const struct common_options *o = r->options;
-    const struct run_result *result = &r->finding.result;
+    const struct run_result *result = &r->end.finding.result;
     struct finding_context about = {.node = r->run->impl->name,
                                     .is_verbose = o->is_verbose,
                                     .build = node_build_id(r->run->impl),
@@ -138,12 +91,12 @@ static void show(const struct replay *r) {
                                     .node_options = &r->run->config.options,
                                     .program = o->program,
                                     .saved_run = r->path,
-                                    .description = &r->description,
+                                    .description = &r->end.description,
                                     .trace = tracing_of_finding(&r->tracing, o)};
-    if (r->has_finding) {
-        finding_print(o->format, &r->finding, &about);
+    if (r->end.has_failed) {
+        finding_print(o->format, &r->end.finding, &about);
         if (o->format == OUTPUT_TEXT && !o->is_quiet &&
-            strcmp(finding_describe(&r->finding).outcome, r->saved_run->outcome) == 0)
+            strcmp(finding_describe(&r->end.finding).outcome, r->saved_run->outcome) == 0)
             puts("reproduced the finding of the saved run");
     } else if (o->format == OUTPUT_TEXT) {
         printf("no violation: %" PRIu64 " steps, digest %016" PRIx64 "\n", result->steps,
@@ -162,25 +115,25 @@ static bool save_junit(const struct replay *r, double seconds) {
     struct store_error error;
     if (o->junit == NULL) return true;
     junit_begin(&junit, "runs");
-    junit_add_replay(&junit, r->path, r->has_finding ? &r->finding : NULL, seconds);
+    junit_add_replay(&junit, r->path, r->end.has_failed ? &r->end.finding : NULL, seconds);
     return junit_end(&junit, o->junit, &error) || output_fail("--junit: %s", error.text);
 }
 
 static enum exit_code report_outcome(const struct replay *r, double seconds) {
-    struct finding_text text = finding_describe(r->has_finding ? &r->finding : NULL);
-    if (r->finding.kills > 0)
+    struct finding_text text = finding_describe(r->end.has_failed ? &r->end.finding : NULL);
+    if (r->end.finding.kills > 0)
         fprintf(stderr, "raftsim: the run was killed externally, and restarted\n");
     if (!is_same(r, text.outcome)) return report_mismatch(r, text.outcome);
     show(r);
     bool is_saved = save_junit(r, seconds);
     if (r->options->format == OUTPUT_TEXT && !r->options->is_quiet)
-        last_line_print(&(struct last_line){.passed = !r->has_finding,
-                                            .failed = r->has_finding,
+        last_line_print(&(struct last_line){.passed = !r->end.has_failed,
+                                            .failed = r->end.has_failed,
                                             .errors = !is_saved,
-                                            .steps = r->finding.result.steps,
+                                            .steps = r->end.finding.result.steps,
                                             .seconds = seconds});
     if (!is_saved) return EXIT_INTERNAL;
-    return r->has_finding ? exit_code_of(r->finding.kind) : EXIT_PASSED;
+    return r->end.has_failed ? exit_code_of(r->end.finding.kind) : EXIT_PASSED;
 }
 
 static enum exit_code replay(const struct common_options *o, const char *path,
@@ -192,7 +145,12 @@ static enum exit_code replay(const struct common_options *o, const char *path,
     r.run = &file->run;
     tracing_begin(&r.tracing, o);
     double start = clock_seconds();
-    bool is_done = r.run->scenario != NULL ? replay_actions(&r) : replay_choices(&r);
+    struct job job = shrink_input_job(r.run);
+    job.is_quiet = false;
+    job.is_unforked = o->no_fork;
+    job.trace = &r.tracing.trace;
+    bool is_done = job_run(&job, &r.end);
+    if (job.scenario != NULL) r.end.finding.nodes = r.saved_run->config.nodes;
     tracing_end(&r.tracing, o);
     if (!is_done) os_error_print("replay the run");
     return is_done ? report_outcome(&r, clock_seconds() - start) : EXIT_INTERNAL;

@@ -1,5 +1,5 @@
 /* scenario_session.c - reads all files, runs them in a job pool, and repeats each failure
- * (scenario_repetition.h). */
+ * (repetition.h). */
 #include "scenario_session.h"
 
 #include <stdlib.h>
@@ -8,7 +8,7 @@
 #include "app/output/github.h"
 #include "app/output/junit.h"
 #include "app/triage/node_choice.h"
-#include "app/triage/scenario_repetition.h"
+#include "app/triage/repetition.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
@@ -22,7 +22,7 @@ struct session {
     const struct scenario_options *own;
     struct file_list files;
     struct scenario *scenarios;
-    struct scenario_job *jobs; /* One for each file. */
+    struct job *jobs; /* One for each file. */
     struct scenario_totals totals;
     bool has_skipped_test; /* A regression test was skipped. */
     enum exit_code code;
@@ -33,7 +33,7 @@ struct session {
 /* ---- before ---- */
 
 /* Seeds matter only where the file leaves something open. A trace shows one run. */
-static void set_seeds(const struct common_options *o, struct scenario_job *job) {
+static void set_seeds(const struct common_options *o, struct job *job) {
     job->first = job->last = setup_seed(job->scenario);
     if (!o->has_trace) job->last = setup_last_seed(job->scenario);
     if (!o->has_seeds) return;
@@ -43,23 +43,24 @@ static void set_seeds(const struct common_options *o, struct scenario_job *job) 
 
 /* Returns the implementation for the scenario, or NULL after printing why there is none. */
 static const struct node_impl *make_job(const struct session *session, const char *path,
-                                        const struct scenario *s, struct scenario_job *job) {
+                                        const struct scenario *s, struct job *job) {
     const struct common_options *o = session->options;
-    *job = (struct scenario_job){.scenario = s,
-                                 .impl = node_of_scenario(o, path, s),
-                                 .verdict = session->own->verdict,
-                                 .check = session->own->check,
-                                 .enabled = o->campaign.enabled,
-                                 .observe = o->observe,
-                                 .after = &o->campaign.after,
-                                 .hang_seconds = CAMPAIGN_HANG_SECONDS};
+    *job = (struct job){.scenario = s,
+                        .impl = node_of_scenario(o, path, s),
+                        .verdict = session->own->verdict,
+                        .check = session->own->check,
+                        .enabled = o->campaign.enabled,
+                        .observe = o->observe,
+                        .is_unforked = o->no_fork,
+                        .after = &o->campaign.after,
+                        .hang_seconds = CAMPAIGN_HANG_SECONDS};
     set_seeds(o, job);
     return job->impl;
 }
 
 /* Reads the scenario. The errors go to stderr, and into the results for JUnit. */
 static bool read_scenario(struct session *s, const char *path, struct scenario *scenario,
-                          struct scenario_job *job) {
+                          struct job *job) {
     char *errors = NULL;
     size_t size;
     FILE *out = open_memstream(&errors, &size);
@@ -78,7 +79,7 @@ static bool read_scenario(struct session *s, const char *path, struct scenario *
     return is_good;
 }
 
-static void report_skip(struct session *s, const char *path, const struct scenario_job *job,
+static void report_skip(struct session *s, const char *path, const struct job *job,
                         const char *missing) {
     if (!s->options->is_quiet || s->options->format == OUTPUT_JSON)
         scenario_skip_print(s->options->format, path, job->impl->name, missing);
@@ -87,11 +88,11 @@ static void report_skip(struct session *s, const char *path, const struct scenar
     if (scenario_is_regression_test(job->scenario)) s->has_skipped_test = true;
 }
 
-static struct subject subject_of(const struct scenario_job *job) {
+static struct subject subject_of(const struct job *job) {
     return (struct subject){.impl = job->impl, .observe = job->observe};
 }
 
-static bool is_skipped(struct session *s, const char *path, const struct scenario_job *job) {
+static bool is_skipped(struct session *s, const char *path, const struct job *job) {
     const struct subject node = subject_of(job);
     const char *missing = requirement_missing(job->scenario, &node);
     if (missing == NULL || job->verdict != JOB_AS_WRITTEN) return false;
@@ -122,17 +123,17 @@ static bool read_files(struct session *s) {
 
 /* ---- results ---- */
 
-static enum exit_code code_of(const struct scenario_job_result *failure) {
+static enum exit_code code_of(const struct job_result *failure) {
     if (failure == NULL) return EXIT_PASSED;
     if (failure->has_died) return EXIT_VIOLATED;
     bool is_undecided = failure->play.outcome == PLAY_UNDECIDED;
-    return is_undecided || scenario_job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
+    return is_undecided || job_has_stalled(failure) ? EXIT_UNREACHED : EXIT_VIOLATED;
 }
 
 /* Returns the assumption of the scenario that explains its failure or makes its pass meaningless, or
  * NULL. The core, its mutants and a node that the file itself names must meet all assumptions. */
-static const char *unmet_assumption(const struct common_options *o, const struct scenario_job *job,
-                                    const struct scenario_job_result *failure) {
+static const char *unmet_assumption(const struct common_options *o, const struct job *job,
+                                    const struct job_result *failure) {
     const char *name = job->impl->name;
     bool is_core = strcmp(name, "raft") == 0 || strncmp(name, "mutant:", strlen("mutant:")) == 0;
     const struct subject node = subject_of(job);
@@ -168,7 +169,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
         report_skip(s, report.path, report.job, assumption);
         return;
     }
-    if (result->failure != NULL) scenario_repetition_run(o, &s->tracing, &report);
+    if (result->failure != NULL) repetition_of_scenario(o, &s->tracing, &report);
     if (report.nondeterminism != NULL) {
         output_remark("nondeterminism: the same scenario and seed gave two results");
         s->code = exit_code_worse(s->code, EXIT_NONDETERMINISTIC);
@@ -216,7 +217,7 @@ static enum exit_code run_files(struct session *s) {
     if (o->has_trace && batch.count > 0) s->jobs[0].trace = &s->tracing.trace;
     struct trial_memory *trial = trial_process_memory();
     if (trial != NULL) {
-        if (batch.count > 0) scenario_repetition_serve_trial(&s->jobs[0], trial);
+        if (batch.count > 0) repetition_serve_job(&s->jobs[0], trial);
         return EXIT_PASSED;
     }
     double start = clock_seconds();

@@ -3,13 +3,13 @@
 #define SCENARIO_SESSION_H
 
 #include "app/triage/common_options.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 struct scenario_options {
     char **paths; /* Files and directories. */
     size_t path_count;
-    enum scenario_job_verdict verdict; /* --expect */
-    enum check_id check;               /* --expect CHECK */
+    enum job_verdict verdict; /* --expect */
+    enum check_id check;      /* --expect CHECK */
 };
 
 enum exit_code scenario_session_run(const struct common_options *o,

@@ -28,13 +28,15 @@ struct plan_replay {
 static const struct finding *replay_plan_once(void *context) {
     struct plan_replay *r = context;
     struct fuzz_finding *f = r->found;
-    struct single_run run = shrink_input_run(&f->file.run);
+    static struct job_result result;
+    struct job run = shrink_input_job(&f->file.run);
     run_file_draw_input(&f->file, f->record, &run.config, &run.choices);
     run.config.ignored = f->file.run.config.ignored;
-    run.description = &f->description;
     run.trace = &f->tracing.trace;
-    if (f->tracing.ring != NULL) f->tracing.ring->count = 0;
-    r->is_done = single_run_execute(&run, &f->finding, &r->has_finding);
+    r->is_done = job_run(&run, &result);
+    r->has_finding = result.has_finding;
+    f->finding = result.finding;
+    f->description = result.description;
     return r->is_done && r->has_finding ? &f->finding : NULL;
 }
 
@@ -63,8 +65,6 @@ static bool replay_actions(struct fuzz_finding *f, const struct common_options *
     *has_finding = stored.has_failed;
     f->finding = stored.finding;
     f->finding.nodes = setup_read(run->scenario, run->seed).settings.config.nodes;
-    if (!stored.result->has_died) f->finding.result.steps = stored.result->play.steps;
-    if (!stored.result->has_died) f->finding.result.digest = stored.result->play.digest;
     f->description = stored.result->description;
     return true;
 }

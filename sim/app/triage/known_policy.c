@@ -16,9 +16,9 @@
 #include "run/scenario/older_release.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/harmless.h"
+#include "search/campaign/job.h"
 #include "search/campaign/known_rate.h"
 #include "search/campaign/pattern.h"
-#include "search/campaign/single_run.h"
 #include "stored_finding.h"
 
 /* ---- loading ---- */
@@ -55,10 +55,10 @@ bool known_policy_load(const struct common_options *o, struct known_list *out) {
 /* ---- harmless findings ---- */
 
 struct seed_run {
-    struct single_run run;
+    struct job run;
     const struct known_list *known;
     const struct known_entry *until;
-    struct finding finding;
+    struct job_result result;
 };
 
 static bool has_harmless(const struct known_list *list) {
@@ -69,15 +69,13 @@ static bool has_harmless(const struct known_list *list) {
 
 static const struct finding *run_seed(void *context) {
     struct seed_run *s = context;
-    bool has_failed;
-    if (!single_run_execute(&s->run, &s->finding, &has_failed) || !has_failed) return NULL;
-    return known_find(s->known, &s->finding) != s->until ? &s->finding : NULL;
+    if (!job_run(&s->run, &s->result) || !s->result.has_failed) return NULL;
+    return known_find(s->known, &s->result.finding) != s->until ? &s->result.finding : NULL;
 }
 
 struct ignored known_policy_ignored(const struct campaign *c, uint64_t seed,
                                     const struct known_entry *until) {
-    struct seed_run s = {
-        .run = single_run_of_seed(c, seed, NULL), .known = c->known, .until = until};
+    struct seed_run s = {.run = job_of_seed(c, seed, NULL), .known = c->known, .until = until};
     if (config_problem(&s.run.config) != NULL || !has_harmless(c->known)) return c->ignored;
     harmless_loop_run(&(struct harmless_loop){
         .known = c->known, .ignored = &s.run.config.ignored, .run = run_seed, .context = &s});

@@ -130,7 +130,7 @@ static void expect_no_violation(const struct common_options *o, struct scenario 
 
 struct test_trial {
     const struct node_impl *impl; /* NULL: the test was not tried. */
-    struct scenario_job_result result;
+    struct job_result result;
     const char *need;                      /* Why a replay will skip the test; NULL: it will not. */
     char signature[FINDING_SIGNATURE_MAX]; /* Empty unless a check has failed, or a node crashed. */
     struct reliability reliability;        /* It has no trials if it was not measured. */
@@ -158,18 +158,13 @@ static const char *find_need(const struct scenario *s, const struct test_trial *
 /* A regression test that fails gets its signature and its seeds. Returns false after Ctrl-C, or with
  * os_error set. */
 static bool try_test(struct scenario *s, struct test_trial *t) {
-    struct finding finding;
-    const struct scenario_job job = {.scenario = s,
-                                     .impl = t->impl,
-                                     .first = setup_seed(s),
-                                     .last = setup_last_seed(s),
-                                     .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                                     .is_quiet = true};
+    struct job job = job_of_scenario(s, t->impl);
+    job.last = setup_last_seed(s);
     fflush(stdout);
-    if (!scenario_job_run(&job, &t->result)) return false;
+    if (!job_run(&job, &t->result)) return false;
     t->need = find_need(s, t);
-    if (t->need != NULL || !scenario_finding(&t->result, &finding)) return true;
-    finding_signature(&finding, t->signature);
+    if (t->need != NULL || !t->result.has_finding) return true;
+    finding_signature(&t->result.finding, t->signature);
     if (!scenario_is_regression_test(s)) return true;
     set_kept(s, t->signature, 1); /* Without the line, other seeds would not vary the test. */
     if (!reliability_measure(job, &t->result, &t->reliability)) return false;
@@ -252,7 +247,7 @@ static void print_outcome(const struct test_trial *t) {
     if (t->impl == NULL) puts("  it was not tried; add --node to check that it fails reliably");
     else if (t->need != NULL)
         output_remark("warning: the test will be skipped, because it needs %s", t->need);
-    else if (!scenario_job_has_failed(&t->result))
+    else if (!t->result.has_failed)
         output_remark("warning: the test passes on %s, which is right only if the bug is fixed",
                       t->impl->name);
     else if (t->signature[0] != 0) print_failure(t);

@@ -3,7 +3,7 @@
 #ifndef RELIABILITY_H
 #define RELIABILITY_H
 
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 struct reliability {
     uint32_t trials, failures; /* Among the other seeds. */
@@ -13,7 +13,6 @@ struct reliability {
 
 /* `failure` is the result of the job; the test gets at least the seeds up to that one. Returns false after Ctrl-C, or with os_error
  * set. */
-bool reliability_measure(struct scenario_job job, const struct scenario_job_result *failure,
-                         struct reliability *out);
+bool reliability_measure(struct job job, const struct job_result *failure, struct reliability *out);
 
 #endif

@@ -1,4 +1,4 @@
-/* repetition.c - repeats, compares, saves and diagnoses the findings of a campaign. */
+/* repetition.c - repeats, compares, saves and diagnoses failed runs. */
 #include "repetition.h"
 
 #include <errno.h>
@@ -12,7 +12,7 @@
 #include "base/os/interrupt.h"
 #include "repro_command.h"
 #include "run/seed/saved_run.h"
-#include "search/campaign/single_run.h"
+#include "search/campaign/job.h"
 
 void repetition_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
     snprintf(text, size, "seed %" PRIu64 ", profile %s", seed,
@@ -75,23 +75,6 @@ static void drop_records(struct repetition *r) {
 
 /* ---- executing ---- */
 
-static struct single_run traced_run(struct repetition *r, uint64_t seed, uint64_t from) {
-    struct single_run run = single_run_of_seed(&r->options->campaign, seed, r->choices);
-    r->tracing->trace.from = from;
-    run.trace = &r->tracing->trace;
-    run.description = &r->description;
-    return run;
-}
-
-bool repetition_trace(struct repetition *r, struct run_end *out) {
-    const struct single_run run = traced_run(r, r->options->campaign.first, 0);
-    struct finding ended;
-    bool has_failed;
-    if (!single_run_execute(&run, &ended, &has_failed)) return false;
-    *out = finding_run_end(&ended, has_failed);
-    return true;
-}
-
 static bool is_of_machine(const struct finding *f) {
     return f->kind == FINDING_VIOLATED && (CHECK_OF_MACHINES >> f->result.violation.check & 1) != 0;
 }
@@ -106,7 +89,7 @@ static uint64_t first_traced_step(const struct repetition *r, const struct findi
 
 /* A saved run is replayed in a fresh process, so nothing is recorded after the seeds of --after. */
 static bool execute(struct repetition *r, const struct finding *earlier, bool may_record,
-                    struct finding *out, bool *has_failed) {
+                    struct job_result *out) {
     const uint64_t seed = earlier->seed;
     const struct campaign *c = &r->options->campaign;
     if (interrupt_signal) return false;
@@ -114,15 +97,16 @@ static bool execute(struct repetition *r, const struct finding *earlier, bool ma
         r->choices = new_record(c);
         if (r->choices == NULL) return false;
     }
-    if (r->tracing->ring != NULL) r->tracing->ring->count = 0;
-    struct single_run run = traced_run(r, seed, first_traced_step(r, earlier));
+    struct job run = job_of_seed(c, seed, r->choices);
+    r->tracing->trace.from = first_traced_step(r, earlier);
+    run.trace = &r->tracing->trace;
     /* The recorder of the actions would die with a crash. */
     if (r->choices != NULL && earlier->result.violation.is_found)
         scenario_record_attach(&r->actions, repetition_input(c, seed).title, &run);
-    if (!single_run_execute(&run, out, has_failed)) return false;
-    out->seed = seed;
-    out->ignored = c->ignored;
-    if (out->kills > 0)
+    if (!job_run(&run, out)) return false;
+    out->finding.seed = seed;
+    out->finding.ignored = c->ignored;
+    if (out->finding.kills > 0)
         output_remark("seed %" PRIu64 ": the run was killed externally, and restarted", seed);
     return true;
 }
@@ -161,21 +145,22 @@ static bool explain_unrepeated(const struct repetition *r) {
 }
 
 static bool repeat(struct repetition *r, const struct finding_origin *origin, bool may_save) {
-    struct finding again, *finding = &r->finding;
-    bool has_failed;
-    if (!execute(r, finding, may_save, &again, &has_failed)) {
+    static struct job_result again;
+    struct finding *finding = &r->finding;
+    if (!execute(r, finding, may_save, &again)) {
         show_worker_run(r, origin);
         return explain_unrepeated(r);
     }
-    if (has_failed && is_same_failure(finding, &again)) {
-        mention_other_signature(finding, &again);
-        *finding = again;
+    if (again.has_failed && is_same_failure(finding, &again.finding)) {
+        mention_other_signature(finding, &again.finding);
+        *finding = again.finding;
+        r->description = again.description;
         return r->choices == NULL || save_run(r);
     }
     show_worker_run(r, origin);
     finding->is_unrepeated =
         finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal);
-    if (!finding->is_unrepeated) finding_diverge(finding, true, &again, has_failed);
+    if (!finding->is_unrepeated) finding_diverge(finding, true, &again.finding, again.has_failed);
     return true;
 }
 
@@ -221,7 +206,92 @@ bool repetition_run(struct repetition *r, const struct finding *finding,
 
 void repetition_free(struct repetition *r) { finding_table_free(&r->diagnosed); }
 
+/* ---- scenarios ---- */
+
+/* A scenario may fail without a signature. Its statement then stands for one. */
+static struct run_end end_of(const struct job *job, const struct job_result *r) {
+    struct run_end end = finding_run_end(&r->finding, r->has_failed);
+    if (job->scenario != NULL && r->has_failed && !r->has_died && r->play.outcome != PLAY_VIOLATED)
+        snprintf(end.signature, sizeof end.signature, "%s/line-%u", scenario_outcome(r),
+                 job->scenario->statements[r->play.statement].line);
+    return end;
+}
+
+struct failed_scenario {
+    const struct common_options *options;
+    const struct scenario_report *report;
+};
+
+static void add_scenario_command(const void *context, const char *program,
+                                 const struct seed_list *after, struct text *out) {
+    const struct failed_scenario *failed = context;
+    repro_scenario(failed->options, failed->report, program, after, out);
+}
+
+static void diagnose_scenario(const struct common_options *o, const struct divergence *divergence,
+                              struct scenario_report *report) {
+    static struct nondeterminism nondeterminism;
+    static uint32_t diagnoses;
+    const struct job_result *failure = report->result->failure;
+    /* The seeds of a failed job have had a process of their own. */
+    struct seed_list earlier = o->campaign.after;
+    for (uint64_t before = failure->runs; before > 1; before--)
+        seed_list_add(&earlier, failure->seed - (before - 1));
+    const struct trial_subject subject = {.impl = report->job->impl,
+                                          .program = o->program,
+                                          .divergence = divergence,
+                                          .earlier = &earlier,
+                                          .seconds_so_far = report->result->seconds,
+                                          .has_trials = diagnoses++ < TRIAL_DIAGNOSES_MAX,
+                                          .add_command = add_scenario_command,
+                                          .context = &(struct failed_scenario){o, report}};
+    trial_process_diagnose(&subject, &nondeterminism);
+    report->nondeterminism = &nondeterminism;
+    report->report_command = NULL;
+    report->again = nondeterminism_again(&nondeterminism);
+}
+
+void repetition_of_scenario(const struct common_options *o, struct tracing *tracing,
+                            struct scenario_report *report) {
+    static char command[OUTPUT_COMMAND_MAX];
+    static struct job_result again;
+    const struct job_result *failure = report->result->failure;
+    struct text t = text_begin(command, sizeof command);
+    repro_scenario(o, report, o->program, &o->campaign.after, &t);
+    report->again = command;
+    report->report_command = repro_scenario_report(o, report);
+    report->logs = failure->description.logs;
+    if (o->has_trace || tracing->ring == NULL) return;
+
+    struct job one = *report->job;
+    one.first = one.last = failure->seed;
+    one.trace = &tracing->trace;
+    one.is_quiet = true;
+    if (!job_run(&one, &again)) return;
+    const struct divergence d = {.is_found = true,
+                                 .first = end_of(&one, failure),
+                                 .second = end_of(&one, &again),
+                                 .failure_kind =
+                                     job_has_stalled(failure) ? FINDING_STALLED : FINDING_VIOLATED};
+    if (!(failure->has_died && again.has_died) && !run_end_equals(&d.first, &d.second)) {
+        diagnose_scenario(o, &d, report);
+        return;
+    }
+    report->logs = again.description.logs;
+    report->traced = &again.play.violation;
+    report->trace = tracing->ring;
+}
+
 /* ---- a trial ---- */
+
+void repetition_serve_job(const struct job *job, struct trial_memory *memory) {
+    static struct job_result result;
+    if (!job_run(job, &result)) return;
+    const struct run_end end = end_of(job, &result);
+    memory->result =
+        (struct trial_result){.has_run = result.seed == job->first, .first = end, .second = end};
+    memory->is_done = true;
+}
 
 static void take_finding(void *context, const struct campaign *c, const struct finding *finding,
                          const struct finding_origin *origin) {
@@ -248,14 +318,13 @@ static bool run_campaign(const struct common_options *o, struct trial_memory *me
 }
 
 void repetition_serve_trial(const struct common_options *o, struct trial_memory *memory) {
-    static struct repetition r;
     static struct tracing tracing;
     if (!o->has_trace) {
         memory->is_done = run_campaign(o, memory);
         return;
     }
     tracing_begin(&tracing, o);
-    r = (struct repetition){.options = o, .tracing = &tracing};
-    memory->result.has_run = true;
-    memory->is_done = repetition_trace(&r, &memory->result.first);
+    struct job job = job_of_seed(&o->campaign, o->campaign.first, NULL);
+    job.trace = &tracing.trace;
+    repetition_serve_job(&job, memory);
 }

@@ -1,12 +1,13 @@
-/* repetition.h - runs the seed of a campaign's finding again, with a trace and a record.
+/* repetition.h - runs a failed seed of a campaign or a scenario again, with a trace.
  *
- * Workers record nothing. If the repetition ends as the worker's run did, it is saved. Otherwise the
+ * Workers record nothing. If the repetition ends as the worker's run did, that of a campaign is saved. Otherwise the
  * finding becomes one of nondeterminism, which keeps the worker's failure and is diagnosed. */
 #ifndef REPETITION_H
 #define REPETITION_H
 
 #include <limits.h>
 
+#include "app/output/scenario_report.h"
 #include "common_options.h"
 #include "run_record.h"
 #include "search/campaign/finding_table.h"
@@ -39,10 +40,13 @@ bool repetition_run(struct repetition *r, const struct finding *finding,
                     const struct finding_origin *origin, bool may_save);
 void repetition_free(struct repetition *r);
 
-/* Runs the first seed of the campaign with the trace. Returns as single_run_execute() does. */
-bool repetition_trace(struct repetition *r, struct run_end *out);
+/* Completes the report of a failed scenario with its command and, unless it has been traced, with the
+ * results of the repetition. They are valid until the next call. */
+void repetition_of_scenario(const struct common_options *o, struct tracing *tracing,
+                            struct scenario_report *report);
 
-/* Runs the one seed of the campaign in a process that is a trial. */
+/* In a process that is a trial, these run the one seed of the job or of the campaign. */
+void repetition_serve_job(const struct job *job, struct trial_memory *memory);
 void repetition_serve_trial(const struct common_options *o, struct trial_memory *memory);
 
 /* Writes "seed 42, profile swarm". */

@@ -158,3 +158,53 @@ void repro_file_stem(const struct campaign *campaign, const struct finding *find
         text_add(out, "-%s", profile_table[campaign->request.profile].name);
     text_add(out, "-seed-%" PRIu64 "-%s", finding->seed, finding_name(finding));
 }
+
+/* ---- scenarios ---- */
+
+static void add_option(struct text *out, const char *name, const char *value) {
+    if (value == NULL) return;
+    text_add(out, " --%s ", name);
+    text_add_quoted(out, value);
+}
+
+/* Adds the file, and the options that `replay` and `report` have in common. */
+static void add_scenario(const struct common_options *o, const struct scenario_report *report,
+                         struct text *out) {
+    const struct job *job = report->job;
+    text_add_quoted(out, report->path);
+    if (o->has_node) {
+        add_option(out, "node", job->impl->name);
+    } else {
+        add_option(out, "machine", o->machine);
+        add_option(out, "model", o->model);
+    }
+    if (o->has_seeds || job->first != job->last)
+        text_add(out, " --seed %" PRIu64, report->result->failure->seed);
+}
+
+void repro_scenario(const struct common_options *o, const struct scenario_report *report,
+                    const char *program, const struct seed_list *after, struct text *out) {
+    const struct job *job = report->job;
+    text_add_quoted(out, program);
+    text_add(out, " replay ");
+    add_scenario(o, report, out);
+    if (after->range_count > 0) text_add(out, " --after ");
+    seed_list_print(after, out);
+    repro_add_checks(&o->campaign, out);
+    repro_add_level(o, out);
+    if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
+    if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
+}
+
+const char *repro_scenario_report(const struct common_options *o,
+                                  const struct scenario_report *report) {
+    static char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    repro_add_level(o, &t);
+    if (t.length > 0 || o->campaign.after.range_count > 0) return NULL;
+    text_add_quoted(&t, o->program);
+    text_add(&t, " report ");
+    add_scenario(o, report, &t);
+    repro_add_checks(&o->campaign, &t);
+    return t.is_cut ? NULL : command;
+}

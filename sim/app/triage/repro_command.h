@@ -2,6 +2,7 @@
 #ifndef REPRO_COMMAND_H
 #define REPRO_COMMAND_H
 
+#include "app/output/scenario_report.h"
 #include "base/common/text.h"
 #include "common_options.h"
 
@@ -35,5 +36,13 @@ void repro_file_stem(const struct campaign *campaign, const struct finding *find
 /* Returns the options on which the rate of a known finding depends, to be freed. The text is empty
  * for the default campaign. */
 char *repro_sampling(const struct campaign *campaign);
+
+/* Adds the command that replays the failed seed of a scenario after those seeds. */
+void repro_scenario(const struct common_options *o, const struct scenario_report *report,
+                    const char *program, const struct seed_list *after, struct text *out);
+/* Returns the command that writes its HTML report, which is valid until the next call, or NULL if the
+ * run depends on an option that `report` does not have. */
+const char *repro_scenario_report(const struct common_options *o,
+                                  const struct scenario_report *report);
 
 #endif

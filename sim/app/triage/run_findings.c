@@ -12,7 +12,7 @@
 #include "known_policy.h"
 #include "node/catalog/nodes.h"
 #include "repro_command.h"
-#include "search/campaign/single_run.h"
+#include "search/campaign/job.h"
 
 /* A node's panic messages could make every signature distinct. */
 enum { SHRUNK_SIGNATURES_MAX = 100 };
@@ -177,17 +177,16 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
                           struct shrink_effort effort, struct shown_finding *out) {
     static const struct finding_origin unknown;
     struct repetition *r = &s->repetition;
-    struct finding finding;
-    bool has_failed;
+    static struct job_result result;
     s->of_seed.campaign.ignored = *ignored;
     const double start = clock_seconds();
-    const struct single_run run = single_run_of_seed(&s->of_seed.campaign, seed, NULL);
-    const bool has_run = single_run_execute(&run, &finding, &has_failed);
+    const struct job run = job_of_seed(&s->of_seed.campaign, seed, NULL);
+    const bool has_run = job_run(&run, &result);
     count_time(s, TIME_REPETITIONS, start);
-    if (!has_run || !has_failed) return false;
-    finding.seed = seed;
-    finding.ignored = *ignored;
-    repeat_finding(s, &finding, &unknown, true);
+    if (!has_run || !result.has_failed) return false;
+    result.finding.seed = seed;
+    result.finding.ignored = *ignored;
+    repeat_finding(s, &result.finding, &unknown, true);
     describe_finding(s, out);
     if (r->path[0] == 0 || interrupt_signal || !can_shrink(&r->finding)) return true;
     struct shrink_input input = input_of(s);

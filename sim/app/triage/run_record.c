@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "app/output/finding_output.h"
-#include "app/output/scenario_report.h"
 #include "app/output/shrink_output.h"
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
@@ -71,7 +70,7 @@ static void write_actions(struct observer *observer, const struct cluster *c,
     a->shared->is_complete = fclose(out) == 0 && is_written;
 }
 
-void scenario_record_attach(struct scenario_record *a, const char *title, struct single_run *run) {
+void scenario_record_attach(struct scenario_record *a, const char *title, struct job *run) {
     a->shared = shared_memory_new(sizeof *a->shared);
     if (a->shared == NULL) return;
     recorder_begin(&a->recorder, &a->scenario, title, run->impl->name, &run->config);
@@ -84,22 +83,17 @@ void scenario_record_attach(struct scenario_record *a, const char *title, struct
 /* The run has already reached the limit of its stall, so screening is enough here. */
 static bool reproduces(const char *text, const struct campaign *c, const struct finding *finding) {
     static struct scenario_errors errors;
-    static struct scenario_job_result result;
+    static struct job_result result;
     struct scenario scenario;
-    struct finding replayed;
     if (!scenario_parse(text, strlen(text), &scenario, &errors)) return false;
-    const struct scenario_job job = {.scenario = &scenario,
-                                     .impl = c->impl,
-                                     .first = setup_seed(&scenario),
-                                     .last = setup_seed(&scenario),
-                                     .verdict = JOB_PASSED,
-                                     .enabled = c->enabled,
-                                     .hang_seconds = c->hang_seconds,
-                                     .is_quiet = true,
-                                     .screens_stalls = true};
-    bool has_failed = scenario_job_run(&job, &result) && scenario_finding(&result, &replayed);
+    struct job job = job_of_scenario(&scenario, c->impl);
+    job.verdict = JOB_PASSED;
+    job.enabled = c->enabled;
+    job.hang_seconds = c->hang_seconds;
+    job.screens_stalls = true;
+    bool has_failed = job_run(&job, &result) && result.has_finding;
     scenario_free(&scenario);
-    return has_failed && strcmp(finding_run_end(&replayed, true).signature,
+    return has_failed && strcmp(finding_run_end(&result.finding, true).signature,
                                 finding_run_end(finding, true).signature) == 0;
 }
 

@@ -21,7 +21,7 @@ struct scenario_record {
     struct recorded_text *shared; /* NULL: the record is empty. */
 };
 /* Makes the record an observer of the run. It stays empty if there is no memory. */
-void scenario_record_attach(struct scenario_record *a, const char *title, struct single_run *run);
+void scenario_record_attach(struct scenario_record *a, const char *title, struct job *run);
 /* Returns the scenario of that run, which has ended in the finding, or NULL if it takes a search to
  * find one (recording.c). It may replay the scenario once. */
 const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,

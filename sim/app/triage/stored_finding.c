@@ -1,11 +1,9 @@
 /* stored_finding.c - repeats a scenario until it passes, or ends at a finding that is not harmless. */
 #include "stored_finding.h"
 
-#include "app/output/scenario_report.h"
 #include "node/catalog/programs.h"
 #include "repro_command.h"
 #include "run/scenario/check_list.h"
-#include "run/scenario/setup.h"
 #include "search/campaign/harmless.h"
 
 static bool is_of_entry(const struct stored_finding *f) {
@@ -14,18 +12,18 @@ static bool is_of_entry(const struct stored_finding *f) {
     return f->entry != NULL && known_accepts(f->entry, signature, &f->finding.result.circumstances);
 }
 
-static bool play(struct stored_finding *f, const struct scenario_job *job) {
-    static struct scenario_job_result result;
-    if (f->tracing != NULL && f->tracing->ring != NULL) f->tracing->ring->count = 0;
-    if (!scenario_job_run(job, &result)) return false;
+static bool play(struct stored_finding *f, const struct job *job) {
+    static struct job_result result;
+    if (!job_run(job, &result)) return false;
     f->result = &result;
     f->is_ruled_out = result.play.broken != 0;
-    f->has_failed = scenario_finding(&result, &f->finding);
+    f->has_failed = result.has_finding;
+    f->finding = result.finding;
     return true;
 }
 
 /* Any other failure that screening shows is a new finding only at the full limit. */
-static bool play_to_verdict(struct stored_finding *f, struct scenario_job job) {
+static bool play_to_verdict(struct stored_finding *f, struct job job) {
     job.screens_stalls = f->trusts_entry && scenario_find(f->scenario, FORM_LIVENESS) != NULL;
     if (!play(f, &job)) return false;
     if (!job.screens_stalls || !f->has_failed || f->result->has_died || is_of_entry(f)) return true;
@@ -35,7 +33,7 @@ static bool play_to_verdict(struct stored_finding *f, struct scenario_job job) {
 
 struct replay {
     struct stored_finding *stored;
-    const struct scenario_job *job;
+    const struct job *job;
     bool is_done;
 };
 
@@ -53,17 +51,12 @@ static bool ignore_in_scenario(void *context, const struct known_entry *entry) {
 }
 
 bool stored_finding_replay(struct stored_finding *f, const struct common_options *o) {
-    uint32_t hang_seconds = o->campaign.hang_seconds; /* 0: the command has no --hang-after. */
-    const struct scenario_job job = {.scenario = f->scenario,
-                                     .impl = f->impl,
-                                     .first = setup_seed(f->scenario),
-                                     .last = setup_seed(f->scenario),
-                                     .verdict = JOB_PASSED,
-                                     .enabled = o->campaign.enabled,
-                                     .hang_seconds =
-                                         hang_seconds != 0 ? hang_seconds : CAMPAIGN_HANG_SECONDS,
-                                     .is_quiet = true,
-                                     .trace = f->tracing != NULL ? &f->tracing->trace : NULL};
+    struct job job = job_of_scenario(f->scenario, f->impl);
+    job.verdict = JOB_PASSED;
+    job.enabled = o->campaign.enabled;
+    /* Not every command has --hang-after. */
+    if (o->campaign.hang_seconds != 0) job.hang_seconds = o->campaign.hang_seconds;
+    if (f->tracing != NULL) job.trace = &f->tracing->trace;
     struct replay replay = {.stored = f, .job = &job};
     harmless_loop_run(
         &(struct harmless_loop){.known = f->known,

@@ -5,8 +5,8 @@
 #ifndef STORED_FINDING_H
 #define STORED_FINDING_H
 
+#include "search/campaign/job.h"
 #include "search/campaign/known.h"
-#include "search/campaign/scenario_job.h"
 #include "tracing.h"
 
 struct stored_finding {
@@ -23,7 +23,7 @@ struct stored_finding {
     bool has_failed;
     bool is_ruled_out; /* The node now rules out one of its faults, so the outcome means nothing. */
     struct finding finding;
-    const struct scenario_job_result *result; /* Borrowed until the next replay. */
+    const struct job_result *result; /* Borrowed until the next replay. */
 };
 
 /* Obeys --check and --hang-after. Returns false after Ctrl-C, or with os_error set. */

@@ -112,8 +112,7 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
 /* ---- in the child ---- */
 
 _Atomic uint64_t *subprocess_heartbeat(void) {
-    assert(own_progress != NULL);
-    return &own_progress->heartbeat;
+    return own_progress != NULL ? &own_progress->heartbeat : NULL;
 }
 
 void subprocess_beat(void) {

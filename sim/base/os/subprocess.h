@@ -105,7 +105,7 @@ static inline double subprocess_silent_seconds(const struct subprocess *p) {
 
 /* ---- in the child ---- */
 
-/* Returns the heartbeat of this child. */
+/* Returns the heartbeat of this child, or NULL in a process that is not a child. */
 _Atomic uint64_t *subprocess_heartbeat(void);
 /* Increments that heartbeat. It does nothing in a process that is not a child. */
 void subprocess_beat(void);

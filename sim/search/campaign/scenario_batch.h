@@ -5,20 +5,20 @@
 #ifndef SCENARIO_BATCH_H
 #define SCENARIO_BATCH_H
 
-#include "scenario_job.h"
+#include "job.h"
 
 /* The result of a job. */
 struct batch_result {
-    uint64_t runs, steps, clock_us; /* Sums over the seeds up to the one that failed, if any. */
-    double seconds;                 /* Wall-clock time, summed over the processes. */
-    const struct scenario_job_result *failure; /* NULL: every seed passed. */
-    guarantee_set broken;                      /* As in the play_result of the last seed. */
+    uint64_t runs, steps, clock_us;   /* Sums over the seeds up to the one that failed, if any. */
+    double seconds;                   /* Wall-clock time, summed over the processes. */
+    const struct job_result *failure; /* NULL: every seed passed. */
+    guarantee_set broken;             /* As in the play_result of the last seed. */
     size_t broken_at;
     uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
 };
 
 struct scenario_batch {
-    const struct scenario_job *jobs; /* None is quiet, and all have the same hang_seconds. */
+    const struct job *jobs; /* None is quiet, and all have the same hang_seconds. */
     size_t count;
     uint32_t workers; /* 1..CAMPAIGN_WORKERS_MAX; 0: the jobs run in this process. */
     /* Called for each job, in their order. */

@@ -4,7 +4,6 @@
 #include <stdio.h>
 
 #include "base/os/process_group.h"
-#include "campaign_parameters.h"
 #include "node/catalog/library.h"
 
 /* A child must start its own processes for nodes that are programs, and reload the libraries that
@@ -17,14 +16,6 @@ static void renew(void) {
 bool supervisor_start(struct subprocess *p) {
     p->prepare = renew;
     return subprocess_start(p);
-}
-
-uint32_t supervisor_run(struct subprocess *p, void (*reset)(void *context)) {
-    for (uint32_t kills = 0;; kills++) {
-        reset(p->context);
-        if (supervisor_start(p)) subprocess_supervise(p);
-        if (!supervisor_was_killed_externally(p) || kills == CAMPAIGN_KILLS_MAX) return kills;
-    }
 }
 
 void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl, check_set enabled,

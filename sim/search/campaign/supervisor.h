@@ -9,9 +9,6 @@
 /* Like subprocess_start(), for a child that calls nodes or state machines: libraries that do not
  * survive a fork are reloaded first. */
 bool supervisor_start(struct subprocess *p);
-/* Runs such a child to its end, and again if it was killed from outside, up to CAMPAIGN_KILLS_MAX
- * times. reset(p->context) precedes each start. Returns the number of repetitions. */
-uint32_t supervisor_run(struct subprocess *p, void (*reset)(void *context));
 
 /* In the child: creates a simulator that drives the heartbeat and records each call of a node in
  * `place`, which is zeroed shared memory or NULL. Calls subprocess_fail() if memory is exhausted. */

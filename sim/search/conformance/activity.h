@@ -4,7 +4,7 @@
 #define ACTIVITY_H
 
 #include "cluster/world/cluster.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 /* Each flag is about any node, at any time of one run. */
 struct activity {
@@ -28,17 +28,15 @@ struct activity {
 };
 
 /* Runs the job with this observer. Returns false after Ctrl-C, or with os_error set. */
-bool activity_of_job(struct scenario_job job, struct scenario_job_result *result,
-                     struct activity *out);
+bool activity_of_job(struct job job, struct job_result *result, struct activity *out);
 
 /* Jobs that each get a process of their own, several at a time. */
 struct job_series {
-    const struct scenario_job
-        *jobs; /* One without a scenario is not run, and has an empty result. */
+    const struct job *jobs; /* One without a scenario is not run, and has an empty result. */
     size_t count;
     uint32_t workers;
     /* Called for each job, in their order. Returns false after Ctrl-C, or with os_error set. */
-    bool (*finished)(void *context, size_t index, const struct scenario_job_result *result,
+    bool (*finished)(void *context, size_t index, const struct job_result *result,
                      const struct activity *activity);
     void *context;
 };

@@ -102,8 +102,7 @@ static const char *find_mistake(const struct node_test *test, const struct activ
 /* A crash, a panic and a breach of the interface explain themselves. */
 static bool needs_hint(const struct node_test *test) {
     const struct violation *v = &test->result.play.violation;
-    if (test->hint != NULL || !scenario_job_has_failed(&test->result) || test->result.has_died)
-        return false;
+    if (test->hint != NULL || !test->result.has_failed || test->result.has_died) return false;
     if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return false;
     return node_traits(test->job.impl)->has_declarations;
 }
@@ -112,26 +111,25 @@ static bool needs_hint(const struct node_test *test) {
 bool diagnosis_add_hint(struct node_test *test) {
 #define CALM "cluster 3\nworkload rate 2/s clients 1\nrun 60s\n"
 #define RESTART "crash n1\ncrash n2\ncrash n3\nrestart n1\nrestart n2\nrestart n3\nrun 10s\n"
-    static struct scenario_job_result result;
+    static struct job_result result;
     struct scenario scenario;
     struct scenario_errors errors;
     struct activity trial;
     if (!needs_hint(test)) return true;
     const char *text = node_may_crash(test->job.impl) ? CALM RESTART : CALM;
     if (!scenario_parse(text, strlen(text), &scenario, &errors)) return os_fail_allocation();
-    const struct scenario_job job = {.scenario = &scenario,
-                                     .impl = test->job.impl,
-                                     .first = 1,
-                                     .last = 1,
-                                     .enabled = check_bit(CHECK_PANIC),
-                                     .observe = test->job.observe,
-                                     .hang_seconds = test->job.hang_seconds,
-                                     .is_quiet = true};
+    const struct job job = {.scenario = &scenario,
+                            .impl = test->job.impl,
+                            .first = 1,
+                            .last = 1,
+                            .enabled = check_bit(CHECK_PANIC),
+                            .observe = test->job.observe,
+                            .hang_seconds = test->job.hang_seconds,
+                            .is_quiet = true};
     bool is_done = activity_of_job(job, &result, &trial);
     /* Only a whole minute shows that something never happens. A restart may well end the run. */
     const struct statement *calm = scenario_find(&scenario, FORM_RUN);
-    bool is_whole =
-        !scenario_job_has_failed(&result) || &scenario.statements[result.play.statement] > calm;
+    bool is_whole = !result.has_failed || &scenario.statements[result.play.statement] > calm;
     if (is_done && is_whole) test->hint = find_mistake(test, &trial);
     scenario_free(&scenario);
     return is_done;

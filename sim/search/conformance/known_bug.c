@@ -52,19 +52,14 @@ void known_bug_prepare(const char *path, const struct scenario *scenario,
     *out = (struct known_bug_result){
         .verdict = BUG_INCONCLUSIVE, .path = path, .missing = requirement_missing(scenario, node)};
     if (out->missing != NULL) return;
-    out->job = (struct scenario_job){.scenario = scenario,
-                                     .impl = node->impl,
-                                     .observe = node->observe,
-                                     .first = setup_seed(scenario),
-                                     .last = setup_seed(scenario),
-                                     .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                                     .is_quiet = true};
+    out->job = job_of_scenario(scenario, node->impl);
+    out->job.observe = node->observe;
 }
 
-void known_bug_decide(const struct scenario_job_result *played, const struct subject *node,
+void known_bug_decide(const struct job_result *played, const struct subject *node,
                       struct known_bug_result *out) {
     if (out->missing != NULL) return;
     out->played = *played;
-    if (scenario_job_has_failed(played)) classify_failure(out->job.scenario, node, out);
+    if (played->has_failed) classify_failure(out->job.scenario, node, out);
     else out->verdict = BUG_NOT_REPRODUCED;
 }

@@ -19,7 +19,7 @@
 #define KNOWN_BUG_H
 
 #include "run/scenario/requirement.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 enum known_bug_verdict { BUG_NOT_REPRODUCED, BUG_REPRODUCED, BUG_INCONCLUSIVE, BUG_VERDICT_COUNT };
 
@@ -32,15 +32,15 @@ struct known_bug_result {
     /* BUG_INCONCLUSIVE: the node has died or panicked, or has broken another rule after the precondition. */
     bool has_other_bug;
     const char *path; /* Of the scenario; borrowed. */
-    struct scenario_job job;
-    struct scenario_job_result played;
+    struct job job;
+    struct job_result played;
 };
 
 /* Sets up the job, which has no scenario if the node cannot run it. `out` borrows the scenario. */
 void known_bug_prepare(const char *path, const struct scenario *scenario,
                        const struct subject *node, struct known_bug_result *out);
 /* Derives the verdict from the result of that job. */
-void known_bug_decide(const struct scenario_job_result *played, const struct subject *node,
+void known_bug_decide(const struct job_result *played, const struct subject *node,
                       struct known_bug_result *out);
 
 #endif

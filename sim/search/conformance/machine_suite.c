@@ -171,7 +171,7 @@ static void run_round(struct test_context *s, uint32_t seed) {
     else fail(s, signature, "%s; %s", finding->text, finding->evidence[0].text);
 }
 
-/* The leak is the smallest growth over many identical rounds; scenario_job.c explains why. */
+/* The leak is the smallest growth over many identical rounds; job.c explains why. */
 static void find_leaks(struct test_context *s) {
     uint64_t before = 0, leaked = UINT64_MAX;
     for (uint32_t i = 0; i < ROUNDS && !s->result.has_failed; i++) {

@@ -60,7 +60,7 @@ static const char *missing_subject(const struct node_test *test, const struct ac
 
 static const char *reason_to_skip(const struct node_test *test, const struct subject *node) {
     if (test->result.has_died) return NULL;
-    if (!scenario_job_has_failed(&test->result)) return missing_subject(test, &test->activity);
+    if (!test->result.has_failed) return missing_subject(test, &test->activity);
     return requirement_unmet(&test->scenario, node, &test->result.play);
 }
 
@@ -75,7 +75,7 @@ static enum node_test_setup outcome_of_setup(const struct node_test *test) {
 
 /* The job has run its seed twice. A third run gets a process of its own. */
 static bool compare_runs(struct node_test *test) {
-    static struct scenario_job_result other;
+    static struct job_result other;
     if (test->result.has_died) return true;
     if (test->result.first_digest != test->result.play.digest) {
         test->difference = "two runs of one seed in the same process differ";
@@ -86,10 +86,10 @@ static bool compare_runs(struct node_test *test) {
                      "randomly seeded hash table, such as Rust's HashMap or a map of Go";
         return true;
     }
-    struct scenario_job job = test->job;
+    struct job job = test->job;
     job.is_repeated = false;
     job.is_quiet = true;
-    if (!scenario_job_run(&job, &other)) return false;
+    if (!job_run(&job, &other)) return false;
     if (!other.has_died && other.play.digest == test->result.first_digest) return true;
     test->difference = "runs of one seed in two processes differ";
     test->hint =
@@ -100,10 +100,8 @@ static bool compare_runs(struct node_test *test) {
 
 /* The signature is empty if the test has no violation, crash or hang. */
 static void write_signature(const struct node_test *test, char signature[FINDING_SIGNATURE_MAX]) {
-    struct text t = text_begin(signature, FINDING_SIGNATURE_MAX);
-    const struct scenario_job_result *r = &test->result;
-    if (r->has_died) finding_signature(&r->finding, signature);
-    else if (r->play.violation.is_found) violation_add_signature(&t, &r->play.violation);
+    signature[0] = 0;
+    if (test->result.has_finding) finding_signature(&test->result.finding, signature);
 }
 
 /* A bug that cuts the runs short is no nondeterminism. The test is skipped then, unless that would hide
@@ -132,14 +130,14 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
     if (is_test(out, "memory") && program_build(node->impl) != NULL)
         out->missing = "a node in a shared library"; /* Its heap is in another process. */
     if (out->missing != NULL) return true;
-    out->job = (struct scenario_job){.scenario = &out->scenario,
-                                     .impl = node->impl,
-                                     .observe = node->observe,
-                                     .first = 1,
-                                     .last = 1,
-                                     .finds_leaks = is_test(out, "memory"),
-                                     .is_repeated = is_test(out, "determinism"),
-                                     .hang_seconds = CAMPAIGN_HANG_SECONDS};
+    out->job = (struct job){.scenario = &out->scenario,
+                            .impl = node->impl,
+                            .observe = node->observe,
+                            .first = 1,
+                            .last = 1,
+                            .finds_leaks = is_test(out, "memory"),
+                            .is_repeated = is_test(out, "determinism"),
+                            .hang_seconds = CAMPAIGN_HANG_SECONDS};
     return true;
 }
 
@@ -148,7 +146,7 @@ static bool decide_test(const struct subject *node, struct node_test *out) {
     out->setup = outcome_of_setup(out);
     out->missing = reason_to_skip(out, node);
     if (out->missing != NULL) return true;
-    bool has_failed = scenario_job_has_failed(&out->result);
+    bool has_failed = out->result.has_failed;
     bool is_good = !has_failed && out->result.leaked_bytes == 0 && out->difference == NULL;
     out->verdict = is_good ? NODE_TEST_PASSED : NODE_TEST_FAILED;
     return true;
@@ -190,7 +188,7 @@ static bool try_other_setups(struct suite_run *r, struct node_test *test, const 
     return count == 0 || run_text(r, test, original);
 }
 
-static bool finish_test(void *context, size_t index, const struct scenario_job_result *result,
+static bool finish_test(void *context, size_t index, const struct job_result *result,
                         const struct activity *activity) {
     struct suite_run *r = context;
     struct node_test *test = &r->tests[index];
@@ -207,7 +205,7 @@ bool node_tests_run(const struct embedded_text *sources, const struct subject *n
     size_t count = 0;
     while (sources[count].name != NULL) count++;
     struct node_test *tests = exit_if_null(calloc(count + 1, sizeof *tests));
-    struct scenario_job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
+    struct job *jobs = exit_if_null(calloc(count + 1, sizeof *jobs));
     struct suite_run run = {sources, tests, node, handler, context, 0};
     bool is_done = true;
     for (size_t i = 0; i < count && is_done; i++) {

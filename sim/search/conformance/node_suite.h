@@ -23,7 +23,7 @@
 #include "base/common/embedded_text.h"
 #include "node/catalog/nodes.h"
 #include "run/scenario/requirement.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 /* The tests, in the order of sim/search/conformance/meson.build. */
 extern const struct embedded_text node_suite[];
@@ -49,8 +49,8 @@ struct node_test {
     const char *description;       /* The title without "A node that "; borrowed from `scenario`. */
     char text[NODE_TEST_TEXT_MAX]; /* The scenario, with a line that names the implementation. */
     struct scenario scenario;
-    struct scenario_job job;
-    struct scenario_job_result result;
+    struct job job;
+    struct job_result result;
     struct activity activity;
     enum node_test_verdict verdict;
     enum node_test_setup setup;

@@ -128,11 +128,15 @@ const struct node_impl *shrink_reference_for(const struct node_impl *impl) {
     return impl != raft ? raft : NULL;
 }
 
-struct single_run shrink_input_run(const struct shrink_input *input) {
-    return (struct single_run){.impl = input->impl,
-                               .config = input->config,
-                               .choices = input->choices,
-                               .enabled = input->enabled,
-                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .is_quiet = true};
+struct job shrink_input_job(const struct shrink_input *input) {
+    return (struct job){.impl = input->impl,
+                        .config = input->config,
+                        .choices = input->choices,
+                        .scenario = input->scenario,
+                        .verdict = JOB_PASSED,
+                        .first = input->seed,
+                        .last = input->seed,
+                        .enabled = input->enabled,
+                        .hang_seconds = CAMPAIGN_HANG_SECONDS,
+                        .is_quiet = true};
 }

@@ -7,7 +7,7 @@
 #ifndef SHRINK_DRIVER_H
 #define SHRINK_DRIVER_H
 
-#include "search/campaign/single_run.h"
+#include "search/campaign/job.h"
 #include "search/campaign/supervisor.h"
 #include "shrink_session.h"
 
@@ -38,7 +38,7 @@ void shrink_result_free(struct shrink_result *r);
 void shrink_input_expect(struct shrink_input *input, const struct finding *finding);
 /* Returns the built-in Raft as a reference, or NULL if `impl` is that Raft. */
 const struct node_impl *shrink_reference_for(const struct node_impl *impl);
-/* Returns a quiet run of the input. REQUIRES: the input has choices, not a scenario. */
-struct single_run shrink_input_run(const struct shrink_input *input);
+/* Returns a quiet job for the input, which ignores the expectations of a scenario. */
+struct job shrink_input_job(const struct shrink_input *input);
 
 #endif

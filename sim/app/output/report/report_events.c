@@ -48,7 +48,7 @@ static bool write_events(const struct event_format *format, struct event_report 
     char verdict[sizeof about.outcome + sizeof about.text + 2];
     event_source_begin(&r->source, format->emit, &r->writer);
     if (run->run.scenario != NULL)
-        r->source.names = (struct operation_names){scenario_job_name_of, run->run.scenario};
+        r->source.names = (struct operation_names){job_name_of, run->run.scenario};
     format->begin(r, out);
     if (fflush(out) != 0) return output_fail("cannot write the report: %s", strerror(errno));
     if (!report_run_replay(run, &r->source.observer, &about)) return false;

@@ -80,7 +80,7 @@ static bool record_view(struct report_run *r, struct picture *picture, struct vi
     if (about->violation.is_found) view->timeline->end_step = about->step = about->violation.step;
     leave_gap(view->timeline, about->step, &about->violation);
     if (r->run.scenario != NULL) {
-        view->timeline->names = (struct operation_names){scenario_job_name_of, r->run.scenario};
+        view->timeline->names = (struct operation_names){job_name_of, r->run.scenario};
         view->timeline->line_of = line_of;
         view->timeline->line_context = r;
         about->scenario = view->scenario = scenario_to_text(r->run.scenario);
@@ -146,9 +146,7 @@ static bool record_scenario(const struct html_report *r, const struct scenario *
     run.run.scenario = scenario;
     run.run.seed = setup_seed(scenario);
     run.run.impl = impl;
-    bool is_recorded = record_view(&run, NULL, view);
-    shared_memory_free(run.result, sizeof *run.result);
-    return is_recorded;
+    return record_view(&run, NULL, view);
 }
 
 /* The example scenarios of the checks, named as in check_table. */

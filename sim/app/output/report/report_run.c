@@ -9,7 +9,6 @@
 #include "app/output/scenario_report.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
-#include "search/campaign/single_run.h"
 
 /* A cluster in its liveness phase always waits for something, but that explains only a stall. */
 static void take_violation(const struct violation *v, const struct description *description,
@@ -24,41 +23,17 @@ static void take_violation(const struct violation *v, const struct description *
     if (cause != NULL) snprintf(about->cause, sizeof about->cause, CAUSE_LABEL "%s", cause);
 }
 
-/* ---- a recorded run ---- */
-
-static bool replay_choices(const struct shrink_input *run, struct observer *observer,
-                           struct report_about *about) {
-    struct single_run single = shrink_input_run(run);
-    struct finding finding;
-    static struct description description;
-    single.description = &description;
-    single.observer = observer;
-    single.machines = about->machines;
-    if (!single_run_execute(&single, &finding, &about->has_failed)) return false;
-    struct finding_text text = finding_describe(about->has_failed ? &finding : NULL);
+static void describe_choices(const struct job_result *result, struct report_about *about) {
+    struct finding_text text = finding_describe(result->has_failed ? &result->finding : NULL);
     snprintf(about->outcome, sizeof about->outcome, "%s", text.outcome);
     snprintf(about->text, sizeof about->text, "%s", text.message);
-    take_violation(&finding.result.violation, &description, about);
-    bool has_died = finding.kind == FINDING_ABORTED || finding.kind == FINDING_HUNG;
-    if (about->has_failed && has_died) about->crashed_node = finding.place.node;
-    about->step = finding.result.steps;
-    about->digest = finding.result.digest;
-    return true;
 }
 
-/* ---- a scenario ---- */
-
-static void describe_scenario(const struct scenario_job *job, struct scenario_job_result *result,
+static void describe_scenario(const struct job *job, const struct job_result *result,
                               struct report_about *about) {
-    bool has_failed = scenario_job_has_failed(result);
-    struct batch_result batch = {.failure = has_failed ? result : NULL};
+    struct batch_result batch = {.failure = result->has_failed ? result : NULL};
     struct scenario_report report = {.path = "", .job = job, .result = &batch};
     struct text text = text_begin(about->text, sizeof about->text);
-    about->has_failed = has_failed;
-    about->step = result->play.steps;
-    about->digest = result->play.digest;
-    take_violation(&result->play.violation, &result->description, about);
-    if (result->has_died) about->crashed_node = result->finding.place.node;
     struct text outcome = text_begin(about->outcome, sizeof about->outcome);
     /* A violation may be what the scenario expects; it is what the report is about all the same. */
     if (about->check != NULL) {
@@ -67,37 +42,33 @@ static void describe_scenario(const struct scenario_job *job, struct scenario_jo
         return;
     }
     text_add(&outcome, "%s", scenario_outcome(batch.failure));
-    if (has_failed) scenario_explain(&report, &text);
+    if (result->has_failed) scenario_explain(&report, &text);
 }
 
-/* If the scenario expects a crash, its expectations are skipped, so that the report shows the crash. */
-static bool checks_expectations(const struct report_run *r) {
-    return !r->is_lenient && scenario_find(r->run.scenario, FORM_DEATH) == NULL;
-}
-
-static bool replay_scenario(struct report_run *r, struct observer *observer,
-                            struct report_about *about) {
-    struct scenario_job job = {.scenario = r->run.scenario,
-                               .impl = r->run.impl,
-                               .enabled = r->run.enabled,
-                               .verdict = checks_expectations(r) ? JOB_AS_WRITTEN : JOB_PASSED,
-                               .first = r->run.seed,
-                               .last = r->run.seed,
-                               .hang_seconds = CAMPAIGN_HANG_SECONDS,
-                               .is_quiet = true,
-                               .observer = observer,
-                               .machines = about->machines};
-    if (!scenario_job_run_shared(&job, r->result)) return false;
-    describe_scenario(&job, r->result, about);
-    return true;
+static void describe_end(const struct job *job, const struct job_result *result,
+                         struct report_about *about) {
+    const struct finding *end = &result->finding;
+    about->has_failed = result->has_failed;
+    about->step = end->result.steps;
+    about->digest = end->result.digest;
+    if (result->has_died) about->crashed_node = end->place.node;
+    take_violation(&end->result.violation, &result->description, about);
+    if (job->scenario != NULL) describe_scenario(job, result, about);
+    else describe_choices(result, about);
 }
 
 bool report_run_replay(struct report_run *r, struct observer *observer,
                        struct report_about *about) {
-    bool is_scenario = r->run.scenario != NULL;
-    if (is_scenario && r->result == NULL) r->result = shared_memory_new(sizeof *r->result);
-    bool is_played = is_scenario ? r->result != NULL && replay_scenario(r, observer, about)
-                                 : replay_choices(&r->run, observer, about);
-    if (!is_played) os_error_print("replay the run");
+    struct job job = shrink_input_job(&r->run);
+    job.observer = observer;
+    job.machines = about->machines;
+    /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
+    if (job.scenario != NULL && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == NULL)
+        job.verdict = JOB_AS_WRITTEN;
+    r->result = shared_memory_new(sizeof *r->result);
+    const bool is_played = r->result != NULL && job_run_shared(&job, r->result);
+    if (is_played) describe_end(&job, r->result, about);
+    else os_error_print("replay the run");
+    shared_memory_free(r->result, sizeof *r->result);
     return is_played;
 }

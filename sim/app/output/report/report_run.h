@@ -5,7 +5,7 @@
 
 #include "app/output/shrink_output.h"
 #include "reports/about.h"
-#include "search/campaign/scenario_job.h"
+#include "search/campaign/job.h"
 
 struct report_run {
     struct shrink_input run;    /* The choices or the scenario. */
@@ -13,9 +13,9 @@ struct report_run {
     bool has_node, has_seed;    /* The node or the seed replaces that of a scenario. */
     bool is_lenient; /* Statements that are impossible in the current state are skipped. */
     bool may_shrink; /* An HTML report also shows the shrunk failure. */
-    /* Shared with the child that replays a scenario, in which an observer finds the current
-     * statement in `play.statement`. report_run_replay() allocates it. */
-    struct scenario_job_result *result;
+    /* Shared with the child that replays the run. An observer finds a scenario's current
+     * statement in `play.statement`. It is valid only within report_run_replay(). */
+    struct job_result *result;
 };
 
 /* Replays the run in a child process, and sets the outcome in `about`. The observer is called in the

@@ -48,7 +48,7 @@ enum { TRIALS_MAX = 8 };
 static struct seen {
     size_t count;
     struct batch_result results[TRIALS_MAX];
-    struct scenario_job_result failures[TRIALS_MAX];
+    struct job_result failures[TRIALS_MAX];
 } seen;
 
 static void see(void *context, size_t trial, const struct batch_result *result) {
@@ -64,7 +64,7 @@ static void parse(const char *text, struct scenario *out) {
     cr_assert(scenario_parse(text, strlen(text), out, &errors), "%s", errors.items[0].text);
 }
 
-static void run(const struct scenario_job *trials, size_t count, uint32_t workers) {
+static void run(const struct job *trials, size_t count, uint32_t workers) {
     struct scenario_batch batch = {
         .jobs = trials, .count = count, .workers = workers, .finished = see};
     memset(&seen, 0, sizeof seen);
@@ -91,17 +91,17 @@ enum { DEATH_COUNT = sizeof deaths / sizeof deaths[0] };
 Test(batch, a_death_is_a_finding_with_its_statement) {
     struct node_impl impl = astray();
     struct scenario scenarios[DEATH_COUNT + 1];
-    struct scenario_job trials[DEATH_COUNT + 1];
+    struct job trials[DEATH_COUNT + 1];
     kills = shared_memory_new(sizeof *kills);
     for (int i = 0; i <= DEATH_COUNT; i++) {
         parse(i < DEATH_COUNT ? deaths[i].text : "mode manual\ntimeout n1\npropose n1 c1.5\n",
               &scenarios[i]);
-        trials[i] = (struct scenario_job){
+        trials[i] = (struct job){
             .scenario = &scenarios[i], .impl = &impl, .first = 1, .last = 1, .hang_seconds = 1};
     }
     run(trials, DEATH_COUNT + 1, 2);
     for (int i = 0; i < DEATH_COUNT; i++) {
-        const struct scenario_job_result *r = &seen.failures[i];
+        const struct job_result *r = &seen.failures[i];
         cr_assert(seen.results[i].failure != NULL && r->has_died);
         cr_expect_eq(r->play.statement, 2);
         cr_expect_eq(r->finding.kind, deaths[i].kind);
@@ -122,10 +122,10 @@ Test(batch, expects_a_death) {
                                         "mode manual\ntimeout n1\npropose n1 c2.1\nexpect death\n"};
     struct node_impl impl = astray();
     struct scenario scenarios[2];
-    struct scenario_job trials[2];
+    struct job trials[2];
     for (int i = 0; i < 2; i++) {
         parse(texts[i], &scenarios[i]);
-        trials[i] = (struct scenario_job){
+        trials[i] = (struct job){
             .scenario = &scenarios[i], .impl = &impl, .first = 1, .last = 3, .hang_seconds = 30};
     }
     run(trials, 2, 1);
@@ -143,14 +143,14 @@ Test(batch, is_the_same_for_any_number_of_processes) {
                                         "mode manual\ntimeout n1\n"};
     enum { COUNT = sizeof texts / sizeof texts[0], SEEDS = 40 };
     struct scenario scenarios[COUNT];
-    struct scenario_job trials[COUNT];
+    struct job trials[COUNT];
     for (int i = 0; i < COUNT; i++) {
         parse(texts[i], &scenarios[i]);
-        trials[i] = (struct scenario_job){.scenario = &scenarios[i],
-                                          .impl = &node_raft,
-                                          .first = 1,
-                                          .last = SEEDS,
-                                          .hang_seconds = 30};
+        trials[i] = (struct job){.scenario = &scenarios[i],
+                                 .impl = &node_raft,
+                                 .first = 1,
+                                 .last = SEEDS,
+                                 .hang_seconds = 30};
     }
     run(trials, COUNT, 0);
     struct seen expected = seen;
@@ -177,7 +177,7 @@ Test(batch, judges_by_the_checks_alone) {
                                "expect leader n3\ntimeout n1\nexpect violation log-matching\n";
     struct scenario s;
     parse(text, &s);
-    struct scenario_job trials[] = {
+    struct job trials[] = {
         {.verdict = JOB_AS_WRITTEN},
         {.verdict = JOB_PASSED},
         {.verdict = JOB_VIOLATED, .check = CHECK_LOG_MATCHING},

@@ -11,7 +11,7 @@
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/campaign.h"
-#include "search/campaign/single_run.h"
+#include "search/campaign/job.h"
 
 /* ---- wrappers of node_raft that go wrong at command 20 ---- */
 
@@ -321,13 +321,13 @@ Test(campaign, what_a_node_prints_goes_to_stderr_once) {
     fflush(NULL);
     dup2(fileno(file), STDERR_FILENO);
     run(&c, &seen);
-    struct single_run guarded = {
+    struct job guarded = {
         .impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30, .is_quiet = true};
     campaign_draw(&c, seen.findings[0].seed, NULL, &guarded.config, &guarded.choices);
-    struct finding finding;
-    bool has_finding, is_done = single_run_execute(&guarded, &finding, &has_finding);
+    static struct job_result r;
+    bool is_done = job_run(&guarded, &r);
     dup2(kept, STDERR_FILENO);
-    cr_assert(is_done && has_finding);
+    cr_assert(is_done && r.has_finding);
     char text[256] = {0};
     rewind(file);
     fread(text, 1, sizeof text - 1, file);
@@ -339,21 +339,20 @@ Test(campaign, what_a_node_prints_goes_to_stderr_once) {
 Test(campaign, a_guarded_run_that_is_killed_is_run_again) {
     struct node_impl impl = wrap("accident", step_accident);
     struct campaign c = plain(&impl);
-    struct single_run guarded = {.impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30};
-    struct finding finding, good;
-    bool has_finding;
+    struct job guarded = {.impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30};
+    static struct job_result r, good;
     plan_accident(0, 0);
     for (uint64_t seed = c.first; atomic_load(&accident->left) == 0; seed++) {
         cr_assert_leq(seed, c.last, "no run reaches the command");
         campaign_draw(&c, seed, NULL, &guarded.config, &guarded.choices);
-        cr_assert(single_run_execute(&guarded, &good, &has_finding));
-        cr_expect(!has_finding);
+        cr_assert(job_run(&guarded, &good));
+        cr_expect(!good.has_finding);
     }
     plan_accident(SIGKILL, 1);
-    cr_assert(single_run_execute(&guarded, &finding, &has_finding));
-    cr_expect(!has_finding);
-    cr_expect_eq(finding.kills, 1);
-    cr_expect_eq(finding.result.digest, good.result.digest);
+    cr_assert(job_run(&guarded, &r));
+    cr_expect(!r.has_finding);
+    cr_expect_eq(r.finding.kills, 1);
+    cr_expect_eq(r.finding.result.digest, good.finding.result.digest);
 }
 
 /* Goal: the time for which a worker is stopped does not count as hanging. */
@@ -473,15 +472,14 @@ Test(campaign, the_record_of_a_guarded_run_survives_it) {
     record->capacity = CHOICES_MAX;
     static struct seen seen;
     run(&c, &seen);
-    struct single_run guarded = {.impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30};
+    struct job guarded = {.impl = &impl, .enabled = CHECK_ALL, .hang_seconds = 30};
     campaign_draw(&c, seen.findings[0].seed, record, &guarded.config, &guarded.choices);
-    struct finding finding;
-    bool has_finding;
-    cr_assert(single_run_execute(&guarded, &finding, &has_finding));
-    cr_expect(has_finding);
-    cr_expect_eq(finding.kind, FINDING_ABORTED);
+    static struct job_result r;
+    cr_assert(job_run(&guarded, &r));
+    cr_expect(r.has_finding);
+    cr_expect_eq(r.finding.kind, FINDING_ABORTED);
     cr_assert_gt(record->count, 20);
     choices_replay(&guarded.choices, record->items, record->count);
-    cr_assert(single_run_execute(&guarded, &finding, &has_finding));
-    cr_expect_eq(finding.kind, FINDING_ABORTED);
+    cr_assert(job_run(&guarded, &r));
+    cr_expect_eq(r.finding.kind, FINDING_ABORTED);
 }

@@ -1,0 +1,274 @@
+/* job.c - executes a job, and turns its end into a finding. */
+#include "job.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/os/interrupt.h"
+#include "base/os/leak_check.h"
+#include "base/os/shared_memory.h"
+#include "crash_trap.h"
+#include "run/scenario/node_table.h"
+#include "slice.h"
+
+struct job job_of_seed(const struct campaign *c, uint64_t seed, struct choice_list *record) {
+    struct job job = {.impl = c->impl,
+                      .enabled = c->enabled,
+                      .first = seed,
+                      .last = seed,
+                      .hang_seconds = c->hang_seconds,
+                      .is_quiet = true,
+                      .campaign = c};
+    campaign_draw(c, seed, record, &job.config, &job.choices);
+    return job;
+}
+
+struct job job_of_scenario(const struct scenario *s, const struct node_impl *impl) {
+    return (struct job){.impl = impl,
+                        .first = setup_seed(s),
+                        .last = setup_seed(s),
+                        .hang_seconds = CAMPAIGN_HANG_SECONDS,
+                        .is_quiet = true,
+                        .scenario = s};
+}
+
+/* ---- choices ---- */
+
+static void run_choices(const struct job *job, struct simulator *s, struct observer *observer,
+                        struct job_result *out) {
+    struct choices choices = job->choices;
+    s->description = &out->description;
+    if (job->campaign != NULL) slice_run_after(job->campaign, s, &(uint64_t){0});
+    s->cluster->observer = observer;
+    run_execute(s, &job->config, &choices, &out->finding.result);
+    out->has_failed = out->has_finding = finding_classify(&out->finding);
+}
+
+/* ---- a scenario ---- */
+
+/* The run passes only if the expected check fires. */
+static void expect_violation(const struct job *job, struct play_result *play) {
+    const struct violation *v = &play->violation;
+    if (play->outcome == PLAY_VIOLATED && v->check == job->check) {
+        play->outcome = PLAY_PASSED;
+    } else if (play->outcome == PLAY_PASSED) {
+        play->outcome = PLAY_UNMET;
+        snprintf(play->text, sizeof play->text, "every check held");
+    }
+}
+
+static struct player player;
+
+const char *job_name_of(const void *scenario, uint64_t operation) {
+    text_id name = client_history_name(&player.history, operation);
+    return name == 0 ? NULL : scenario_text(scenario, name);
+}
+
+struct play_call {
+    const struct job *job;
+    struct simulator *simulator;
+    struct play_options options;
+    struct play_result *result;
+};
+
+static void call_player(void *context) {
+    struct play_call *a = context;
+    scenario_play(&player, a->simulator, a->job->scenario, &a->options, a->result);
+}
+
+/* A crash that the scenario expects ends the run, but not the process. */
+static void play_expecting_crash(struct play_call *a) {
+    struct crash crash;
+    const struct cluster *c = a->simulator->cluster;
+    int signal_number = (a->job->is_unforked ? crash_trap_play_unforked : crash_trap_play)(
+        a->simulator, call_player, a, a->job->hang_seconds, &crash);
+    if (signal_number == 0) return;
+    a->result->steps = c->steps;
+    a->result->clock_us = c->clock_us;
+    a->result->digest = c->digest;
+    if (signal_number != SIGVTALRM) return;
+    a->result->outcome = PLAY_UNMET;
+    snprintf(a->result->text, sizeof a->result->text, "a node hangs");
+}
+
+static void play_seed(const struct job *job, struct simulator *s, struct job_result *out) {
+    struct play_call a = {.job = job, .simulator = s, .result = &out->play};
+    a.options.seed = out->seed;
+    a.options.observe = job->observe;
+    a.options.is_lenient = job->verdict != JOB_AS_WRITTEN;
+    if (job->verdict == JOB_VIOLATED) a.options.awaited = 1 + job->check;
+    if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != NULL)
+        play_expecting_crash(&a);
+    else call_player(&a);
+    if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
+    out->runs++;
+    out->steps += out->play.steps;
+    out->clock_us += out->play.clock_us;
+}
+
+/* Runs of the same seed allocate the same memory. A leak grows with every run, but at first so does
+ * the cache of freed blocks, which glibc counts as allocated. The leak is therefore the smallest
+ * growth over many runs, and one run without growth settles it. */
+static void find_leaks(const struct job *job, struct simulator *s, struct job_result *out) {
+    enum { PLAYS = 50 };
+    uint64_t before = 0;
+    out->leaked_bytes = UINT64_MAX;
+    while (out->runs < PLAYS && out->leaked_bytes > 0 && out->play.outcome == PLAY_PASSED) {
+        play_seed(job, s, out);
+        cluster_stop(s->cluster);
+        uint64_t bytes = leak_check_allocated_bytes(), growth = bytes > before ? bytes - before : 0;
+        if (out->runs > 1 && growth < out->leaked_bytes) out->leaked_bytes = growth;
+        before = bytes;
+    }
+}
+
+/* The allocator would give the second run the same addresses as the first, which would hide a node
+ * that depends on them. Other blocks therefore occupy those addresses first. */
+static void play_twice(const struct job *job, struct simulator *s, struct job_result *out) {
+    enum { BLOCKS = 512, SIZE_STEP = 16 };
+    void *volatile blocks[BLOCKS];
+    play_seed(job, s, out);
+    out->first_digest = out->play.digest;
+    cluster_stop(s->cluster);
+    for (size_t i = 0; i < BLOCKS; i++) blocks[i] = malloc((i + 1) * SIZE_STEP);
+    play_seed(job, s, out);
+    for (size_t i = 0; i < BLOCKS; i++) free(blocks[i]);
+}
+
+/* `out` shows the seed and the statement in progress, in case the process dies. */
+static void play_earlier_seeds(const struct job *job, struct simulator *s, struct job_result *out) {
+    uint64_t count = job->after != NULL ? seed_list_count(job->after) : 0;
+    for (uint64_t i = 0; i < count; i++) {
+        out->seed = seed_list_at(job->after, i);
+        play_seed(job, s, out);
+        out->runs = out->steps = out->clock_us = 0;
+    }
+}
+
+static void describe_play(const struct simulator *s, struct job_result *out) {
+    const struct violation *v = &out->play.violation;
+    struct run_result *r = &out->finding.result;
+    out->has_failed = out->play.outcome != PLAY_PASSED;
+    out->has_finding = v->is_found;
+    out->finding.kind = job_has_stalled(out) ? FINDING_STALLED
+                        : v->is_found        ? FINDING_VIOLATED
+                                             : FINDING_UNDECIDED;
+    *r = (struct run_result){.violation = *v,
+                             .steps = out->play.steps,
+                             .digest = out->play.digest,
+                             .circumstances = circumstances_of(&out->place.circumstances, v)};
+    if (!out->has_failed && !v->is_found) return;
+    struct text reason = text_begin(r->reason, sizeof r->reason);
+    text_add(&reason, "%s", out->play.text);
+    /* The report of a shrunk scenario describes a stall that the scenario expects. */
+    if (v->is_found && v->check == CHECK_PROGRESS) describe_stall(s->cluster, &out->description);
+    else describe_cluster(s->cluster, &out->description);
+    struct text table = text_begin(out->table, sizeof out->table);
+    node_table(s->cluster, &table);
+}
+
+static void play_seeds(const struct job *job, struct simulator *s, struct observer *observer,
+                       struct job_result *out) {
+    s->cluster->place = s->place;
+    s->screens_stalls = job->screens_stalls;
+    play_earlier_seeds(job, s, out);
+    s->cluster->observer = observer;
+    out->seed = job->first;
+    if (job->finds_leaks) find_leaks(job, s, out);
+    else if (job->is_repeated) play_twice(job, s, out);
+    else play_seed(job, s, out);
+    while (out->play.outcome == PLAY_PASSED && out->seed < job->last) {
+        out->seed++;
+        play_seed(job, s, out);
+    }
+    describe_play(s, out);
+}
+
+/* ---- processes ---- */
+
+void job_run_in_child(const struct job *job, struct job_result *out) {
+    const bool is_scenario = job->scenario != NULL;
+    struct simulator s;
+    struct trace trace;
+    struct observer *observer = job->observer;
+    supervisor_simulator_new(
+        &s, job->impl, is_scenario && job->enabled == 0 ? CHECK_ALL : job->enabled, &out->place);
+    if (job->trace != NULL) {
+        trace = *job->trace;
+        if (is_scenario) trace.names = (struct operation_names){job_name_of, job->scenario};
+        trace.observer.next = observer;
+        observer = &trace.observer;
+    }
+    if (is_scenario) play_seeds(job, &s, observer, out);
+    else run_choices(job, &s, observer, out);
+    struct run_result *result = &out->finding.result;
+    if (job->trace != NULL) trace_explain(&trace, s.cluster, &result->violation, &out->description);
+    if (is_scenario) out->play.violation = result->violation; /* The trace has added evidence. */
+    if (job->conclude != NULL) job->conclude(job->observer, s.cluster, result);
+    if (job->machines != NULL) checks_describe_machines(s.checks, job->machines);
+    simulator_free(&s);
+}
+
+/* The child has not counted the seed during which it died. */
+void job_record_crash(const struct subprocess *child, struct job_result *r) {
+    r->has_failed = r->has_died = r->has_finding = true;
+    /* A death after the end of a scenario replaces its finding. */
+    if (r->runs > 0) r->finding = (struct finding){0};
+    r->finding.seed = r->seed;
+    supervisor_report(child, &r->place, &r->finding);
+    r->runs++;
+    r->play.steps = r->place.step;
+    r->steps += r->play.steps;
+}
+
+struct shared_job {
+    const struct job *job;
+    struct job_result *result;
+};
+
+static void run_shared_job(void *context) {
+    const struct shared_job *s = context;
+    job_run_in_child(s->job, s->result);
+}
+
+static void clear_results(const struct job *job, struct job_result *r) {
+    memset(r, 0, sizeof *r);
+    r->seed = job->first;
+    r->finding.nodes = job->config.nodes;
+    if (job->choices.record != NULL) job->choices.record->count = 0;
+    if (job->trace != NULL && job->trace->ring != NULL) job->trace->ring->count = 0;
+}
+
+bool job_run_shared(const struct job *job, struct job_result *shared) {
+    struct subprocess child = {.work = run_shared_job,
+                               .context = &(struct shared_job){job, shared},
+                               .progress = &shared->progress,
+                               .hang_seconds = job->hang_seconds,
+                               .is_quiet = job->is_quiet};
+    uint32_t kills = 0;
+    for (;; kills++) {
+        clear_results(job, shared);
+        if (supervisor_start(&child)) subprocess_supervise(&child);
+        if (!supervisor_was_killed_externally(&child) || kills == CAMPAIGN_KILLS_MAX) break;
+    }
+    if (child.state == SUBPROCESS_DIED || child.state == SUBPROCESS_HUNG)
+        job_record_crash(&child, shared);
+    shared->finding.kills = kills;
+    return child.state != SUBPROCESS_FAILED && !interrupt_signal;
+}
+
+bool job_run(const struct job *job, struct job_result *out) {
+    if (job->is_unforked) {
+        clear_results(job, out);
+        job_run_in_child(job, out);
+        return true;
+    }
+    struct job_result *shared = shared_memory_new(sizeof *shared);
+    if (shared == NULL) return false;
+    bool is_good = job_run_shared(job, shared);
+    *out = *shared;
+    shared_memory_free(shared, sizeof *shared);
+    return is_good;
+}

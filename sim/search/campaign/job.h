@@ -1,0 +1,95 @@
+/* job.h - runs a source of choices once, or a scenario with consecutive seeds until one fails. The
+ * job runs in a child process, so a node that aborts, exits or hangs yields a finding. */
+#ifndef JOB_H
+#define JOB_H
+
+#include "campaign.h"
+#include "run/scenario/scenario_play.h"
+#include "supervisor.h"
+
+/* The condition under which a scenario passes. */
+enum job_verdict {
+    JOB_AS_WRITTEN, /* The expectations of the file. */
+    JOB_PASSED,     /* No check fires; expectations are ignored. */
+    JOB_VIOLATED    /* The check `check` fires; expectations are ignored. */
+};
+
+/* The observers are called in the child, so their results must reach the caller through shared memory
+ * or a file. All pointers but `impl` may be NULL. */
+struct job {
+    const struct node_impl *impl;
+    check_set enabled;    /* Checks. For a scenario, 0 means all. */
+    uint64_t first, last; /* Seeds, both included. */
+    uint32_t hang_seconds;
+    bool is_quiet;    /* Discards the output of nodes, because an earlier job has printed it. */
+    bool is_unforked; /* For a debugger: it runs in this process, which a crash then ends. */
+    const struct trace *trace; /* Observes the runs. Its ring is emptied first. */
+    struct observer *observer;
+    struct replica_states *machines; /* Receives their final states; in shared memory. */
+
+    /* These apply without a scenario. A record of the choices must be in shared memory. */
+    struct cluster_config config;
+    struct choices choices;
+    const struct campaign *campaign; /* Its seeds `after` run first. */
+    /* Called in the child when the run has ended without a crash. */
+    void (*conclude)(struct observer *observer, const struct cluster *c,
+                     const struct run_result *result);
+
+    /* These apply with one. */
+    const struct scenario *scenario;
+    const struct seed_list *after; /* These run first, and their results are ignored. */
+    enum job_verdict verdict;
+    enum check_id check;
+    uint32_t observe;    /* As in struct play_options. */
+    bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
+    bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
+    bool screens_stalls; /* As in struct simulator. */
+};
+
+/* Returns a quiet job for the campaign's seed. `record` may be NULL. */
+struct job job_of_seed(const struct campaign *c, uint64_t seed, struct choice_list *record);
+/* Returns a quiet job for the scenario as it is written, with its own first seed. */
+struct job job_of_scenario(const struct scenario *s, const struct node_impl *impl);
+
+/* For observers of a job: returns the name that the scenario gave a client operation, or NULL. */
+const char *job_name_of(const void *scenario, uint64_t operation);
+
+/* Written by the child, in shared memory. */
+struct job_result {
+    struct subprocess_progress progress;
+    struct cluster_place place;
+    uint64_t seed; /* The last seed that was run. */
+    bool has_failed;
+    bool has_died; /* The process crashed or hung. */
+    /* This differs from `has_failed` only for a scenario. There it means a death or a violation, even
+     * an expected one. */
+    bool has_finding;
+    struct finding finding;         /* The end of the last run, even if that has passed. */
+    struct description description; /* The nodes after a failure, or an expected violation. */
+
+    /* These describe a scenario. */
+    uint64_t runs;            /* The number of seeds that were run. */
+    uint64_t steps, clock_us; /* Sums over them. */
+    uint64_t leaked_bytes;    /* `finds_leaks`: the bytes that each run leaks. */
+    uint64_t first_digest;    /* `is_repeated`: that of the first of the two runs. */
+    struct play_result play;  /* The result of the last seed. */
+    char table[8192];         /* The description as a table (node_table.h). */
+};
+
+/* For a caller with its own child: runs the job there, into zeroed shared memory, */
+void job_run_in_child(const struct job *job, struct job_result *out);
+/* and completes that result in the parent if the child has crashed or hung. */
+void job_record_crash(const struct subprocess *child, struct job_result *r);
+
+/* Runs a job to its end, and again if it is killed from outside. Returns false after Ctrl-C, or with os_error set. */
+bool job_run(const struct job *job, struct job_result *out);
+/* The same with a result in shared memory, which an observer may read while the job runs. */
+bool job_run_shared(const struct job *job, struct job_result *shared);
+
+/* Returns true if the liveness phase did not reach its goal. */
+static inline bool job_has_stalled(const struct job_result *r) {
+    const struct violation *v = &r->play.violation;
+    return r->play.outcome == PLAY_VIOLATED && v->is_found && v->check == CHECK_PROGRESS;
+}
+
+#endif
