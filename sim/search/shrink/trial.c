@@ -25,9 +25,9 @@ struct search {
 
 void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
-    enum { START_STEPS = 40, SERVER_START_STEPS = 600 };
+    enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
-    steps += node_requires(impl, HOST_SETUP_PHASE) ? SERVER_START_STEPS : START_STEPS;
+    steps += node_starts_slowly(impl) ? SLOW_START_STEPS : START_STEPS;
     t->replays++;
     budget->spent += steps * node_event_cost_us(impl);
     if (t->progress != NULL) t->progress(t->context, *budget);
