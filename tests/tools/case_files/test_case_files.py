@@ -69,8 +69,9 @@ def test_each_scenario_and_each_node_without_a_campaign_is_named_by_another_file
     unused = []
     for topic in ROOT.glob("tests/*/*/TOPIC"):
         texts = {path: path.read_text(errors="replace") for path in topic.parent.iterdir() if path.is_file()}
+        runs_all_scenarios = any('.parent.glob("*.scn")' in text for text in texts.values())
         for path in texts:
-            is_passive = path.suffix == ".scn" or (path.suffix in SUFFIXES and not Header(path).campaigns)
+            is_passive = (path.suffix == ".scn" and not runs_all_scenarios) or (path.suffix in SUFFIXES and not Header(path).campaigns)
             if is_passive and not any(path.stem in text for other, text in texts.items() if other != path):
                 unused.append(path)
     assert unused == []
