@@ -70,17 +70,19 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 /* ---- the verdict ---- */
 
 void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
-    size_t count = 0, worse = 0, skipped = 0;
+    size_t count = 0, worse = 0, failed = 0, skipped = 0;
     for (const struct benchmark_pair *p = pairs; p < pairs + BENCHMARK_COUNT; p++) {
         count += !benchmark_pair_is_empty(p);
         worse += p->is_worse;
-        skipped += p->needs != NULL;
+        failed += p->crash != NULL;
+        skipped += p->needs != NULL && p->crash == NULL;
     }
     fputs("recovery benchmarks: ", out);
     if (count == 0)
         fprintf(out, "not run; they follow a complete campaign of at least %d seeds",
                 CAMPAIGN_SEEDS_PER_BENCHMARK_SEED);
     else fprintf(out, "%zu compared, %zu worse", count - skipped, worse);
+    if (failed > 0) fprintf(out, ", %zu failed", failed);
     if (skipped > 0) fprintf(out, ", %zu skipped", skipped);
     fputc('\n', out);
 }
@@ -89,6 +91,12 @@ void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COU
                                  enum exit_code code, struct verdict *v) {
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_pair *p = &pairs[i];
+        if (p->crash != NULL)
+            verdict_add(
+                v, EXIT_VIOLATED, "new-finding",
+                "new finding: the recovery benchmark %s fails with %s, which the base lacks%s%s",
+                benchmark_texts[i].name, p->crash, p->again != NULL ? "; reproduce: " : "",
+                p->again != NULL ? p->again : "");
         if (!p->is_worse) continue;
         char details[OUTPUT_COMMAND_MAX];
         struct text t = text_begin(details, sizeof details);

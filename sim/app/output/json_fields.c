@@ -72,8 +72,9 @@ static const struct field benchmark_rows[] = {
     {"node, base", "the `runs` of each build, those that stayed `unrecovered`, and their means: "
                    "`time_us`, `packets`, `bytes`, `syncs` and `disk_bytes`"},
     {"needs", "why the benchmark was skipped, or `null`"},
-    {"worse, again",
-     "the first mean that has become worse, and the command of its worst run; or `null`"},
+    {"crash", "the signature of a crash or hang that the base lacks, or `null`"},
+    {"worse, again", "the first mean that has become worse, and the command of its worst run or "
+                     "the crash; or `null`"},
     {0},
 };
 
@@ -123,9 +124,9 @@ static const struct field kinds_rows[] = {
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
     {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), or "
              "--update-rates had no fair sample (3) or could not write the file (5)"},
-    {"new-finding, undecided-finding",
-     "with --base: a signature is new by the counts of all shards (exit 1 or 3), or may be new or "
-     "old (0, or 3 with --warnings-as-errors)"},
+    {"new-finding, undecided-finding", "with --base: a signature is new by the counts of all "
+                                       "shards or in a benchmark (exit 1 or 3), or may be new or "
+                                       "old (0, or 3 with --warnings-as-errors)"},
     {"slow-recovery",
      "exit 0, or 3 with --warnings-as-errors: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},

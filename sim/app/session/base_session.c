@@ -233,13 +233,17 @@ static void run_benchmarks(struct run_session *s, struct paired_campaign *paired
     struct benchmark_pair *pairs = paired->differential.benchmarks;
     if (!s->options->is_quiet && progress_line_is_due(&s->line))
         progress_line_show(&s->line, "running the recovery benchmarks");
-    if (!benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, pairs) &&
-        !interrupt_signal) {
+    const char **old = differential_base_signatures(&paired->differential);
+    const bool is_done =
+        benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, old, pairs);
+    free((void *)old);
+    if (!is_done && !interrupt_signal) {
         os_error_print("run the recovery benchmarks");
         s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
     }
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        if (pairs[i].is_worse) pairs[i].again = save_benchmark(s->options, i, pairs[i].seed);
+        if (pairs[i].is_worse || pairs[i].crash != NULL)
+            pairs[i].again = save_benchmark(s->options, i, pairs[i].seed);
 }
 
 /* ---- batches ---- */

@@ -2,6 +2,7 @@
 #include "benchmark.h"
 
 #include <stdio.h>
+#include <string.h>
 
 #include "base/common/setting.h"
 #include "base/os/interrupt.h"
@@ -27,7 +28,8 @@ struct task {
     struct observer observer; /* It is the first member, so that count_action() finds the task. */
     size_t index;
     struct benchmark_run run;
-    char needs[BENCHMARK_NEEDS_SIZE]; /* If it is not empty, the run does not count. */
+    char crash[FINDING_SIGNATURE_MAX]; /* Its signature, or empty. */
+    char needs[BENCHMARK_NEEDS_SIZE];  /* If it is not empty, the run does not count. */
     bool is_impossible;
 };
 
@@ -74,6 +76,9 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
     s->cluster->observer = &t->observer;
     scenario_play_to(&player, scenario->statement_count);
     s->cluster->observer = NULL;
+    struct text crash = text_begin(t->crash, sizeof t->crash);
+    if (played.violation.is_found && played.violation.check == CHECK_PANIC)
+        violation_add_signature(&crash, &played.violation);
     t->run.figures[FIGURE_DISK] = disk_bytes(s->cluster);
     t->run.has_recovered = played.outcome == PLAY_PASSED;
     if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played.clock_us - from_us;
@@ -117,8 +122,12 @@ static bool next_task(void *context, void *state) {
 
 /* A run that crashes has not recovered. Hangs take too long to be repeated with each seed. */
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
+    struct task *t = state;
+    struct finding crash = {0};
     (void)context;
-    if (worker->state == SUBPROCESS_HUNG) rule_out(state, "a node that does not hang");
+    supervisor_report(worker, &(struct cluster_place){0}, &crash);
+    finding_signature(&crash, t->crash);
+    if (worker->state == SUBPROCESS_HUNG) rule_out(t, "a node that does not hang");
     return false;
 }
 
@@ -126,6 +135,11 @@ static bool merge_task(void *context, const void *state) {
     const struct task *t = state;
     struct benchmark *b = &((const struct series *)context)->benchmarks[t->index];
     if (b->is_impossible) return true;
+    if (t->crash[0] != 0) {
+        struct benchmark_crash *crash = &b->crashes[b->crash_count++];
+        crash->seed = t->run.seed;
+        memcpy(crash->signature, t->crash, sizeof t->crash - 1);
+    }
     if (t->needs[0] == 0) b->runs[b->run_count++] = t->run;
     else snprintf(b->needs, sizeof b->needs, "%.*s", BENCHMARK_NEEDS_SIZE - 1, t->needs);
     b->is_impossible = t->is_impossible;

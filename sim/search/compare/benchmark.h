@@ -4,6 +4,7 @@
 #define BENCHMARK_H
 
 #include "benchmark_scenario.h"
+#include "search/campaign/finding.h"
 
 enum figure {
     FIGURE_TIME,    /* In microseconds. A run that never recovers counts at its limit. */
@@ -21,12 +22,20 @@ struct benchmark_run {
     bool has_recovered;
 };
 
+/* A run in which a node has panicked, died or hung, even during the set-up. */
+struct benchmark_crash {
+    uint64_t seed;
+    char signature[FINDING_SIGNATURE_MAX];
+};
+
 /* The runs of one benchmark. It is all zeros at first. */
 struct benchmark {
     uint32_t seeds_wanted; /* The caller raises it, up to BENCHMARK_SEEDS_MAX. */
     uint32_t seeds;        /* The seeds from 1 up to this one have run. */
     uint32_t run_count;    /* Those of them that got through the set-up. */
     struct benchmark_run runs[BENCHMARK_SEEDS_MAX];
+    uint32_t crash_count;
+    struct benchmark_crash crashes[BENCHMARK_SEEDS_MAX];
     char needs[BENCHMARK_NEEDS_SIZE]; /* Why a seed has no run. It completes "needs ...". */
     bool is_impossible;               /* No further seed will run. */
 };

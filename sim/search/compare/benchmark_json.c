@@ -31,6 +31,7 @@ void benchmark_pairs_put(struct json_writer *w,
         put_figures(w, "node", &p->node);
         put_figures(w, "base", &p->base);
         json_put_string(w, "needs", p->needs);
+        json_put_string(w, "crash", p->crash);
         json_put_string(w, "worse", p->is_worse ? figure_names[p->figure] : NULL);
         json_put_string(w, "again", p->again);
         json_close(w);
@@ -50,8 +51,9 @@ static bool read_figures(const char *object, struct benchmark_figures *out) {
 
 static bool read_pair(const char *object, struct benchmark_pair *out) {
     char *worse = json_member_string(object, "worse");
-    free(out->needs), free(out->again);
+    free(out->needs), free(out->crash), free(out->again);
     *out = (struct benchmark_pair){.needs = json_member_string(object, "needs"),
+                                   .crash = json_member_string(object, "crash"),
                                    .is_worse = worse != NULL,
                                    .again = json_member_string(object, "again")};
     while (worse != NULL && out->figure < FIGURE_COUNT &&

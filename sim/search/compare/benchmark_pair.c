@@ -64,11 +64,34 @@ static enum change compare_figure(const struct benchmark_builds *b, size_t index
     return increase > needed && is_significant ? CHANGE_WORSE : CHANGE_SUSPECTED;
 }
 
+/* ---- crashes ---- */
+
+/* Another timing moves an old crash to other seeds and benchmarks, so any run of the base counts. */
+static bool base_has_crash(const struct benchmark_builds *b, const char *signature) {
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
+        const struct benchmark *base = &b->base.benchmarks[i];
+        for (uint32_t j = 0; j < base->crash_count; j++)
+            if (strcmp(base->crashes[j].signature, signature) == 0) return true;
+    }
+    for (const char *const *old = b->old_signatures; *old != NULL; old++)
+        if (strcmp(*old, signature) == 0) return true;
+    return false;
+}
+
+static const struct benchmark_crash *find_new_crash(const struct benchmark_builds *b,
+                                                    size_t index) {
+    const struct benchmark *node = &b->node.benchmarks[index];
+    for (uint32_t i = 0; i < node->crash_count; i++)
+        if (!base_has_crash(b, node->crashes[i].signature)) return &node->crashes[i];
+    return NULL;
+}
+
 /* ---- one benchmark ---- */
 
 static bool is_set_up(const struct benchmark *b) { return b->run_count > b->seeds / 4; }
 
 static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
+    if (find_new_crash(b, index) != NULL) return true;
     const bool has_node = is_set_up(&b->node.benchmarks[index]);
     if (has_node != is_set_up(&b->base.benchmarks[index])) return true;
     for (enum figure figure = 0; figure < FIGURE_COUNT && has_node; figure++)
@@ -76,13 +99,14 @@ static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
     return false;
 }
 
-/* Returns false if the benchmark has had that many seeds, or all that it can have. */
+/* Returns false if the benchmark has had that many seeds, or all that it can have. After a hang of the
+ * node the base continues, because it may hang in another seed. */
 static bool want_seeds(struct benchmark_builds *b, size_t index, uint64_t seeds) {
     struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
-    if (node->is_impossible || base->is_impossible) return false;
+    if ((node->is_impossible && node->crash_count == 0) || base->is_impossible) return false;
     node->seeds_wanted = base->seeds_wanted =
         seeds < BENCHMARK_SEEDS_MAX ? (uint32_t)seeds : BENCHMARK_SEEDS_MAX;
-    return node->seeds_wanted > node->seeds;
+    return base->seeds_wanted > base->seeds;
 }
 
 static uint64_t worst_seed(const struct benchmark *b, enum figure figure) {
@@ -97,10 +121,14 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
     const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
     *out =
         (struct benchmark_pair){.node = benchmark_figures(node), .base = benchmark_figures(base)};
-    if (!is_set_up(node) || !is_set_up(base)) {
+    if (!is_set_up(node) || !is_set_up(base))
         out->needs = exit_if_null(strdup(is_set_up(node) ? base->needs : node->needs));
-        return;
+    const struct benchmark_crash *crash = find_new_crash(b, index);
+    if (crash != NULL) {
+        out->crash = exit_if_null(strdup(crash->signature));
+        out->seed = crash->seed;
     }
+    if (out->needs != NULL || crash != NULL) return;
     for (enum figure figure = 0; figure < FIGURE_COUNT && !out->is_worse; figure++) {
         if (compare_figure(b, index, figure) != CHANGE_WORSE) continue;
         out->is_worse = true;
@@ -112,9 +140,11 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
 /* ---- all of them ---- */
 
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                         const char *const *old_signatures,
                          struct benchmark_pair out[BENCHMARK_COUNT]) {
     struct benchmark_builds b = {.node.timing = benchmark_timing(node->impl),
-                                 .base.timing = benchmark_timing(base->impl)};
+                                 .base.timing = benchmark_timing(base->impl),
+                                 .old_signatures = old_signatures};
     const uint64_t of_all_shards =
         seeds == campaign_seeds(node) ? node->last - node->first + 1 : seeds * node->shards;
     bool has_more = false;
@@ -126,7 +156,7 @@ bool benchmark_pairs_run(const struct campaign *node, const struct campaign *bas
         has_more = false;
         for (size_t i = 0; i < BENCHMARK_COUNT; i++)
             if (is_suspicious(&b, i))
-                has_more |= want_seeds(&b, i, 2 * (uint64_t)b.node.benchmarks[i].seeds);
+                has_more |= want_seeds(&b, i, 2 * (uint64_t)b.base.benchmarks[i].seeds);
     }
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
         if (b.node.benchmarks[i].seeds > 0) benchmark_pair_judge(&b, i, &out[i]);

@@ -15,15 +15,17 @@ struct benchmark_builds {
         struct benchmark_timing timing;
         struct benchmark benchmarks[BENCHMARK_COUNT];
     } node, base;
+    const char *const *old_signatures; /* Those of the base's campaign, followed by NULL. */
 };
 
 /* It is all zeros if the benchmark has not run. */
 struct benchmark_pair {
     struct benchmark_figures node, base;
     char *needs; /* Why it was skipped; owned, or NULL. */
+    char *crash; /* The signature of a crash that only the node has; owned, or NULL. */
     bool is_worse;
     enum figure figure; /* The first one that is worse. */
-    uint64_t seed;      /* The node's worst seed by that figure. */
+    uint64_t seed;      /* That of the crash, or the node's worst seed by that figure. */
     char *again;        /* The command that replays it; owned, or NULL. */
 };
 
@@ -36,6 +38,7 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
 /* Runs the benchmarks of the campaign's shard, which has run that many seeds. Returns false after Ctrl-C, or
  * with os_error set. */
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
+                         const char *const *old_signatures,
                          struct benchmark_pair out[BENCHMARK_COUNT]);
 
 #endif

@@ -33,7 +33,7 @@ void differential_free(struct differential *d) {
     for (size_t i = 0; i < d->count; i++) free(d->rows[i].again), free(d->rows[i].scenario);
     free(d->rows), free(d->base), free(d->build);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
-        free(d->benchmarks[i].needs), free(d->benchmarks[i].again);
+        free(d->benchmarks[i].needs), free(d->benchmarks[i].crash), free(d->benchmarks[i].again);
 }
 
 const char *diff_status_name(enum diff_status status) {
@@ -194,6 +194,14 @@ bool differential_is_about_safety(const struct compared *row) {
             return false;
     }
     return true;
+}
+
+const char **differential_base_signatures(const struct differential *d) {
+    const char **list = (const char **)exit_if_null(calloc(d->count + 1, sizeof list[0]));
+    size_t count = 0;
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
+        if (!base_lacks(row)) list[count++] = row->signature;
+    return list;
 }
 
 bool differential_is_empty(const struct compared *row) {

@@ -88,6 +88,8 @@ bool differential_is_examined(const struct compared *row);
 /* True for a crash, and for the violation of a rule that is not about progress or availability. */
 bool differential_is_about_safety(const struct compared *row);
 
+/* Returns the signatures that the base has, followed by NULL. The caller frees only the array. */
+const char **differential_base_signatures(const struct differential *d);
 /* True if neither build has the signature any more, because its findings did not repeat. */
 bool differential_is_empty(const struct compared *row);
 

@@ -40,10 +40,28 @@ def test_the_warning_can_be_an_error(sim):
 
 
 def test_a_run_that_never_recovers_counts_at_its_limit(sim):
-    snapshot = benchmarks(sim.json(job("dies_of_snapshot", "template")))["snapshot"]
+    snapshot = benchmarks(sim.json(job("refuses_snapshot", "template")))["snapshot"]
     assert snapshot["node"]["unrecovered"] == snapshot["node"]["runs"]
     assert snapshot["node"]["time_us"] == 30_000_000
     sim.shell(snapshot["again"], 1)
+
+
+@pytest.mark.parametrize("node, signature, options", [
+    ("dies_of_snapshot", "aborted/SIGABRT", ""), ("panics_at_snapshot", "panic/", ""), ("hangs_at_snapshot", "hung", "--hang-after 3s")])
+def test_a_crash_of_only_the_node_is_a_finding(sim, node, signature, options):
+    sim.run(f"{job(node, 'template')} {options} --format json >job.json", 1)
+    text = sim.run("merge job.json", 1).text
+    assert "0 worse, 1 failed" in text
+    error = re.search(rf"new finding: the recovery benchmark snapshot fails with {signature}.*; reproduce: (.*)", text)
+    assert error
+    if signature != "hung":  # A replay waits half a minute for a hang.
+        sim.shell(error[1], 1)
+
+
+@pytest.mark.parametrize("node", ["dies_of_snapshot", "template"])
+def test_a_crash_of_the_base_is_no_finding(sim, node):
+    sim.build("dies_of_snapshot", "old.so")
+    assert benchmarks(sim.json(job(node, "old")))["snapshot"]["crash"] is None
 
 
 def test_shards_divide_the_benchmarks(sim):

@@ -1,7 +1,8 @@
-/* test_benchmark_pair.c - which times of the two builds make a benchmark worse. */
+/* test_benchmark_pair.c - which runs of the two builds make a benchmark worse, or a finding. */
 #include "search/compare/benchmark_pair.h"
 
 #include <criterion/criterion.h>
+#include <stdlib.h>
 
 /* Of 32 runs, `stalls` take 30 seconds, and the others the usual time. */
 struct times {
@@ -35,4 +36,27 @@ Test(benchmark_pair, a_mean_that_a_few_more_stalls_have_tripled_may_be_chance) {
 
 Test(benchmark_pair, stalls_in_half_of_the_runs_are_not_chance) {
     cr_expect(is_worse((struct times){300, .stalls = 16}, (struct times){300, .stalls = 1}));
+}
+
+/* One of the node's runs panics. */
+static bool is_finding(struct benchmark of_base, const char *of_campaign) {
+    const char *const old[] = {of_campaign, NULL};
+    struct benchmark_builds builds = {.base.benchmarks[1] = of_base, .old_signatures = old};
+    builds.node.benchmarks[0] = (struct benchmark){.crash_count = 1, .crashes = {{7, "panic/a"}}};
+    struct benchmark_pair pair;
+    benchmark_pair_judge(&builds, 0, &pair);
+    const bool has_crash = pair.crash != NULL;
+    free(pair.crash), free(pair.needs);
+    return has_crash;
+}
+
+Test(benchmark_pair, one_crash_is_a_finding_although_the_base_has_others) {
+    cr_expect(
+        is_finding((struct benchmark){.crash_count = 1, .crashes = {{7, "panic/b"}}}, "panic/c"));
+}
+
+Test(benchmark_pair, a_crash_of_the_base_in_another_benchmark_or_the_campaign_is_old) {
+    cr_expect_not(
+        is_finding((struct benchmark){.crash_count = 1, .crashes = {{2, "panic/a"}}}, NULL));
+    cr_expect_not(is_finding((struct benchmark){0}, "panic/a"));
 }
