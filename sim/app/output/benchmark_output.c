@@ -8,8 +8,8 @@
 enum { NAME_WIDTH = 18, FIGURE_WIDTH = 10 };
 
 static const struct {
-    const char *heading, *unit;
-} figure_words[] = {[FIGURE_TIME] = {"time (ms)", "ms of virtual time"},
+    const char *name, *unit;
+} figure_words[] = {[FIGURE_TIME] = {"time", "ms of virtual time"},
                     [FIGURE_PACKETS] = {"packets", "packets"},
                     [FIGURE_BYTES] = {"bytes", "bytes of packets"},
                     [FIGURE_SYNCS] = {"syncs", "syncs"},
@@ -24,7 +24,7 @@ static uint64_t shown_mean(const struct benchmark_figures *f, enum figure figure
 static void print_heading(FILE *out) {
     fprintf(out, "%-*s  runs", NAME_WIDTH, "recovery benchmark");
     for (int i = 0; i < FIGURE_COUNT; i++)
-        fprintf(out, " %*s", FIGURE_WIDTH, figure_words[i].heading);
+        fprintf(out, " %*s", FIGURE_WIDTH, i == FIGURE_TIME ? "time (ms)" : figure_words[i].name);
     fputc('\n', out);
 }
 
@@ -69,6 +69,24 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 
 /* ---- the verdict ---- */
 
+static void print_largest_ratio(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
+    double largest = 0;
+    const char *benchmark = NULL, *figure = NULL;
+    for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
+        const struct benchmark_pair *p = &pairs[i];
+        for (enum figure f = 0; f < FIGURE_COUNT && p->needs == NULL && p->crash == NULL; f++) {
+            const double ratio =
+                p->base.means[f] > 0 ? (double)p->node.means[f] / (double)p->base.means[f] : 0;
+            if (ratio <= largest) continue;
+            largest = ratio;
+            benchmark = benchmark_texts[i].name;
+            figure = figure_words[f].name;
+        }
+    }
+    if (benchmark != NULL)
+        fprintf(out, "; largest ratio %.2f (%s of %s)", largest, figure, benchmark);
+}
+
 void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
     size_t count = 0, worse = 0, failed = 0, skipped = 0;
     for (const struct benchmark_pair *p = pairs; p < pairs + BENCHMARK_COUNT; p++) {
@@ -84,6 +102,7 @@ void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[B
     else fprintf(out, "%zu compared, %zu worse", count - skipped, worse);
     if (failed > 0) fprintf(out, ", %zu failed", failed);
     if (skipped > 0) fprintf(out, ", %zu skipped", skipped);
+    print_largest_ratio(out, pairs);
     fputc('\n', out);
 }
 

@@ -11,7 +11,8 @@
 void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]);
 void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
 
-/* Prints a line that says how many are worse, and how many were not compared. */
+/* Prints a line that says how many are worse, and how many were not compared, with the largest
+ * ratio of any figure to that of the base. */
 void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
 /* Adds a notice with that code for each benchmark that has become worse, and an error for each
  * new crash. */

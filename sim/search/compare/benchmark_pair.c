@@ -1,4 +1,4 @@
-/* benchmark_pair.c - a figure is worse if its mean has doubled, by an amount that matters, and not by chance. */
+/* benchmark_pair.c - a figure is worse if its mean has grown by 30 %, by an amount that matters, and not by chance. */
 #include "benchmark_pair.h"
 
 #include <string.h>
@@ -24,11 +24,11 @@ static double explained_factor(const struct benchmark_builds *b, enum figure fig
                                  : longer * timeout_factor(&b->base.timing, &b->node.timing);
 }
 
-/* Returns the smallest increase that matters. One more election or a few heartbeats cost less. */
+/* Returns the smallest increase that matters. A wait for the next heartbeat costs less. */
 static double increase_min(const struct benchmark_builds *b, enum figure figure) {
     static const double counts[FIGURE_COUNT] = {
         [FIGURE_PACKETS] = 100, [FIGURE_BYTES] = 16000, [FIGURE_SYNCS] = 50, [FIGURE_DISK] = 8000};
-    return figure == FIGURE_TIME ? (double)b->node.timing.election_us_max : counts[figure];
+    return figure == FIGURE_TIME ? (double)b->node.timing.heartbeat_us : counts[figure];
 }
 
 struct estimate {
@@ -46,22 +46,41 @@ static struct estimate estimate(const struct benchmark *b, enum figure figure, d
     return e;
 }
 
+/* A job compares about a hundred figures, and chance exceeds 3.5 standard deviations once in 4,000. */
+static bool is_significant(double excess, double variance) {
+    return excess > 0 && excess * excess > 3.5 * 3.5 * variance;
+}
+
+/* The Mann-Whitney test: true if a run of the node usually exceeds one of the base by that factor. */
+static bool usually_exceeds(const struct benchmark *node, const struct benchmark *base,
+                            enum figure figure, double factor) {
+    const double pairs = (double)node->run_count * base->run_count;
+    uint32_t exceeding = 0;
+    for (uint32_t i = 0; i < node->run_count; i++)
+        for (uint32_t j = 0; j < base->run_count; j++)
+            exceeding += (double)node->runs[i].figures[figure] >
+                         factor * (double)base->runs[j].figures[figure];
+    return is_significant(exceeding - pairs / 2,
+                          pairs * (node->run_count + base->run_count + 1) / 12);
+}
+
 enum change { CHANGE_NONE, CHANGE_SUSPECTED, CHANGE_WORSE };
 
 /* Half of the increase is enough for a suspicion. Welch's test keeps a rare old stall, which dominates the mean
- * of whichever build meets it, from counting as a change. */
+ * of whichever build meets it, from counting as a change. Such a stall would also hide that all other runs
+ * have become slower, which their ranks show. */
 static enum change compare_figure(const struct benchmark_builds *b, size_t index,
                                   enum figure figure) {
-    const double deviations_min = 3.5;
-    const struct estimate node = estimate(&b->node.benchmarks[index], figure, 1);
-    const struct estimate base =
-        estimate(&b->base.benchmarks[index], figure, explained_factor(b, figure));
-    const double increase = node.mean - base.mean,
-                 needed = larger(base.mean, increase_min(b, figure));
+    const double growth_min = 0.3, explained = explained_factor(b, figure);
+    const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
+    const struct estimate of_node = estimate(node, figure, 1),
+                          of_base = estimate(base, figure, explained);
+    const double increase = of_node.mean - of_base.mean,
+                 needed = larger(growth_min * of_base.mean, increase_min(b, figure));
     if (2 * increase < needed) return CHANGE_NONE;
-    const bool is_significant =
-        increase * increase > deviations_min * deviations_min * (node.variance + base.variance);
-    return increase > needed && is_significant ? CHANGE_WORSE : CHANGE_SUSPECTED;
+    const bool is_real = is_significant(increase, of_node.variance + of_base.variance) ||
+                         usually_exceeds(node, base, figure, explained * (1 + growth_min / 2));
+    return increase > needed && is_real ? CHANGE_WORSE : CHANGE_SUSPECTED;
 }
 
 /* ---- crashes ---- */

@@ -35,6 +35,13 @@ def test_the_warning_has_both_figures_and_a_command(sim):
     assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
 
 
+def test_less_than_a_doubling_is_noticed(sim):
+    sim.build("late_elections", "old.so", "-UTIMEOUTS -DTIMEOUTS=1")
+    out = sim.run(job("late_elections", "old")).out
+    assert "warning: the recovery benchmark failover takes" in out
+    assert re.search(r" worse.*; largest ratio 1\.[3-9]\d \(time of failover\)", out)
+
+
 def test_the_warning_can_be_an_error(sim):
     assert "slow-recovery" in [error["kind"] for error in sim.json(f"{SLOWER} --warnings-as-errors", 3).records("error")]
 
@@ -77,7 +84,7 @@ def test_shards_divide_the_benchmarks(sim):
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
     *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    assert "recovery benchmarks: 7 compared, 0 worse\n" in sim.run(job(node, base)).out
+    assert "recovery benchmarks: 7 compared, 0 worse; largest ratio " in sim.run(job(node, base)).out
 
 
 def test_the_cost_follows_that_of_the_campaign(sim):

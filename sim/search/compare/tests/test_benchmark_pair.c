@@ -26,12 +26,21 @@ static bool is_worse(struct times node, struct times base) {
     return pair.is_worse;
 }
 
-Test(benchmark_pair, a_mean_that_every_run_has_tripled_is_worse) {
-    cr_expect(is_worse((struct times){.usual_ms = 900}, (struct times){.usual_ms = 300}));
+Test(benchmark_pair, a_third_more_is_worse_and_a_quarter_more_is_not) {
+    cr_expect(is_worse((struct times){.usual_ms = 400}, (struct times){.usual_ms = 300}));
+    cr_expect_not(is_worse((struct times){.usual_ms = 375}, (struct times){.usual_ms = 300}));
+}
+
+Test(benchmark_pair, less_than_one_more_heartbeat_does_not_matter) {
+    cr_expect_not(is_worse((struct times){.usual_ms = 60}, (struct times){.usual_ms = 20}));
+}
+
+Test(benchmark_pair, an_old_stall_does_not_hide_that_the_other_runs_are_slower) {
+    cr_expect(is_worse((struct times){1700, .stalls = 1}, (struct times){1000, .stalls = 1}));
 }
 
 Test(benchmark_pair, a_mean_that_a_few_more_stalls_have_tripled_may_be_chance) {
-    cr_expect_not(is_worse((struct times){300, .stalls = 4}, (struct times){300, .stalls = 1}));
+    cr_expect_not(is_worse((struct times){310, .stalls = 4}, (struct times){300, .stalls = 1}));
 }
 
 Test(benchmark_pair, stalls_in_half_of_the_runs_are_not_chance) {
