@@ -13,7 +13,8 @@ static const struct {
                     [FIGURE_PACKETS] = {"packets", "packets"},
                     [FIGURE_BYTES] = {"bytes", "bytes of packets"},
                     [FIGURE_SYNCS] = {"syncs", "syncs"},
-                    [FIGURE_DISK] = {"disk bytes", "bytes of disk space"}};
+                    [FIGURE_DISK] = {"disk bytes", "bytes of disk space"},
+                    [FIGURE_DISK_MAX] = {"disk peak", "bytes on its fullest disk"}};
 
 static uint64_t shown_mean(const struct benchmark_figures *f, enum figure figure) {
     return figure == FIGURE_TIME ? (f->means[figure] + 500) / 1000 : f->means[figure];

@@ -70,7 +70,7 @@ static const struct field diagnosis_rows[] = {
 
 static const struct field benchmark_rows[] = {
     {"node, base", "the `runs` of each build, those that stayed `unrecovered`, and their means: "
-                   "`time_us`, `packets`, `bytes`, `syncs` and `disk_bytes`"},
+                   "`time_us`, `packets`, `bytes`, `syncs`, `disk_bytes` and `disk_bytes_max`"},
     {"needs", "why the benchmark was skipped, or `null`"},
     {"crash", "the signature of a crash or hang that the base lacks, or `null`"},
     {"worse, again", "the first mean that has become worse, and the command of its worst run or "

@@ -38,24 +38,25 @@ static void rule_out(struct task *t, const char *needs) {
     t->is_impossible = true;
 }
 
+/* Returns the bytes on the node's disk, and updates their maximum. */
+static uint64_t measure_disk(const struct cluster *c, node_id id, uint64_t figures[FIGURE_COUNT]) {
+    const struct files *files = c->disk_driver->files(c, id);
+    const uint64_t bytes = files != NULL ? (uint64_t)FILES_SECTOR * files_sector_count(files, NULL)
+                                         : c->disks[id].entry_count * sizeof(struct node_entry);
+    if (bytes > figures[FIGURE_DISK_MAX]) figures[FIGURE_DISK_MAX] = bytes;
+    return bytes;
+}
+
 static void count_action(struct observer *self, const struct cluster *c,
                          const struct performed *p) {
     uint64_t *figures = ((struct task *)self)->run.figures;
-    (void)c;
-    figures[FIGURE_SYNCS] += p->action->type == ACTION_SYNC;
+    if (p->action->type == ACTION_SYNC) {
+        figures[FIGURE_SYNCS]++;
+        measure_disk(c, p->action->node, figures);
+    }
     if (p->packet == NULL) return;
     figures[FIGURE_PACKETS]++;
     figures[FIGURE_BYTES] += p->packet->whole_size;
-}
-
-static uint64_t disk_bytes(const struct cluster *c) {
-    uint64_t bytes = 0;
-    FOR_EACH_NODE (id, cluster_ids(c)) {
-        const struct files *files = c->disk_driver->files(c, id);
-        bytes += files != NULL ? (uint64_t)FILES_SECTOR * files_sector_count(files, NULL)
-                               : c->disks[id].entry_count * sizeof(struct node_entry);
-    }
-    return bytes;
 }
 
 static void measure(struct task *t, struct simulator *s, const struct scenario *scenario) {
@@ -79,7 +80,8 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
     struct text crash = text_begin(t->crash, sizeof t->crash);
     if (played.violation.is_found && played.violation.check == CHECK_PANIC)
         violation_add_signature(&crash, &played.violation);
-    t->run.figures[FIGURE_DISK] = disk_bytes(s->cluster);
+    FOR_EACH_NODE (id, cluster_ids(s->cluster))
+        t->run.figures[FIGURE_DISK] += measure_disk(s->cluster, id, t->run.figures);
     t->run.has_recovered = played.outcome == PLAY_PASSED;
     if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played.clock_us - from_us;
 }

@@ -26,8 +26,11 @@ static double explained_factor(const struct benchmark_builds *b, enum figure fig
 
 /* Returns the smallest increase that matters. A wait for the next heartbeat costs less. */
 static double increase_min(const struct benchmark_builds *b, enum figure figure) {
-    static const double counts[FIGURE_COUNT] = {
-        [FIGURE_PACKETS] = 100, [FIGURE_BYTES] = 16000, [FIGURE_SYNCS] = 50, [FIGURE_DISK] = 8000};
+    static const double counts[FIGURE_COUNT] = {[FIGURE_PACKETS] = 100,
+                                                [FIGURE_BYTES] = 16000,
+                                                [FIGURE_SYNCS] = 50,
+                                                [FIGURE_DISK] = 8000,
+                                                [FIGURE_DISK_MAX] = 4000};
     return figure == FIGURE_TIME ? (double)b->node.timing.heartbeat_us : counts[figure];
 }
 

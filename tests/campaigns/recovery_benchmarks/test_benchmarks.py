@@ -23,9 +23,20 @@ SLOWER = job("slow_repair", "template")
     ("repeats_appends", "pipelines", "many-entries", "packets"),
     ("slow_repair", "template", "conflicting-tail", "time_us"),
     ("slow_leader", "template", "rolling-restart", "time_us"),
-    ("never_compacts", "template", "lossy-writes", "disk_bytes")])
+    ("never_compacts", "template", "lossy-writes", "disk_bytes"),
+    ("forgets_count", "template", "frequent-restarts", "disk_bytes"),
+    ("early_transfer", "core", "lagging-transfer", "time_us"),
+    ("resends_in_flight", "pipelines", "steady-load", "packets")])
 def test_a_worse_build_is_noticed(sim, node, base, name, figure):
     assert benchmarks(sim.json(job(node, base)))[name]["worse"] == figure
+
+
+@pytest.mark.parametrize("node, names", [
+    ("waits_for_heartbeat", {"serial-writes", "serial-reads", "recovered-writes", "recovered-reads"}),
+    ("remembers_failures", {"recovered-writes", "recovered-reads"})])
+def test_slower_requests_are_noticed(sim, node, names):
+    assert {name for name, figures in benchmarks(sim.json(job(node, "late_apply"))).items()
+            if name.startswith(("serial-", "recovered-")) and figures["worse"] == "time_us"} == names
 
 
 def test_the_warning_has_both_figures_and_a_command(sim):
@@ -84,19 +95,19 @@ def test_shards_divide_the_benchmarks(sim):
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
     *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    assert "recovery benchmarks: 7 compared, 0 worse; largest ratio " in sim.run(job(node, base)).out
+    assert "recovery benchmarks: 11 compared, 0 worse, 3 skipped; largest ratio " in sim.run(job(node, base)).out
 
 
 def test_the_cost_follows_that_of_the_campaign(sim):
-    assert {b["node"]["runs"] for b in benchmarks(sim.json(job("template", "template", 600))).values()} <= {1, 2, 3}
+    assert {b["node"]["runs"] for b in benchmarks(sim.json(job("template", "template", 600))).values()} <= {0, 1, 2, 3}
     assert "recovery benchmarks: not run" in sim.run(job("template", "template", 199)).out
 
 
 def test_skipped_benchmarks_are_reported(sim):
     out = sim.run(f"{job('template', 'template')} --level 0 -v").out
-    assert "4 compared, 0 worse, 3 skipped" in out
+    assert "7 compared, 0 worse, 7 skipped" in out
     assert re.search(r"failover +needs level 1", out)
 
 
 def test_check_node_prints_the_figures_of_one_build(sim):
-    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){6}$", sim.run("check-node ./template.so -v").out)) == 7
+    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}$", sim.run("check-node ./template.so -v").out)) == 11
