@@ -16,7 +16,8 @@ exits 0 run "$@" --seeds 1..100 --known known --update-rates --format json
 runs=$(query 'summary.known_entries["commit-quorum/*"] | .runs - .unrated_runs')
 seeds=$(query 'summary | .runs - .sometimes["run of the adversary"]')
 holds "$runs < summary.known and $seeds < 100"
-write " | rate $runs/$seeds $options" "rate 0/$seeds $options" " | rate 0/$seeds $options" >expected
+rest="100 with-adversary $options"
+write " | rate $(query summary.known)/$rest" "rate 0/$rest" " | rate 0/$rest" >expected
 cmp known expected || fail "the rewritten file differs: $(cat known)"
 equal "$(stat -c %a known)" 640 "the permissions"
 expect_json 0 'records("warning") == [] and summary.known > 0' run "$@" --seeds 101..200 --known known
@@ -43,7 +44,7 @@ set -- "$@" --seeds 1..100 --known known
 echo "commit-quorum/* | rare | | rate 10/1000 $options" >known
 excess="commit-quorum/* accepted $runs of $seeds runs, but its rate 10/1000 predicts 0.6"
 expect 1 "known:1: $excess" run "$@" --no-shrink --junit excess.xml
-prints "which rates leave out, it accepted "
+prints "which its rate leaves out, it accepted "
 valid_junit excess.xml
 has excess.xml '<failure type="rate"'
 command_exits 1 sh -c "$(sed -n 's/.*shrink one with: //p' err) --no-shrink"
@@ -79,7 +80,7 @@ echo "promise-durable/* | rare | | rate 0/1000 --nodes 5" >known
 expect 1 "Compare these shrunk runs with the known bug: same/" run "$@" --out same
 equal "$(find same -name '*.scn' | wc -l)" 8 "the scenarios"
 
-for rate in 1 2/1 0/0 -1/2 1/2x '1/2 of them' 1/99999999999999999999; do
+for rate in 1 2/1 0/0 -1/2 1/2x '1/2 of them' '1/2 with-adversaryx' 1/99999999999999999999; do
     echo "hung | a | | rate $rate" >bad
     rejects "bad:1: invalid rate" run --known bad
 done

@@ -122,7 +122,9 @@ static const struct field kinds_rows[] = {
     {"untested", "exit 3: in check-node, most set-ups have failed, every known bug is "
                  "inconclusive, or most seeds of --propose fail"},
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
-    {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), or "
+    {"rate", "a known finding exceeds its rate (exit 1 or 3) or occurs despite the rate 0 (0), "
+             "exceeds a rate that lacks the adversary's seeds (0, or for the rate 0 with "
+             "--warnings-as-errors 1 or 3), or "
              "--update-rates had no fair sample (3) or could not write the file (5)"},
     {"new-finding, undecided-finding", "with --base: a signature is new by the counts of all "
                                        "shards or in a benchmark (exit 1 or 3), or may be new or "
@@ -154,10 +156,10 @@ static const struct field summary_rows[] = {
                                "of the `slow-seed` warnings"},
     {"steps, events", "the totals of all runs"},
     {"findings, failures, steps_per_failure", "findings that were reported; runs that failed"},
-    {"known, known_entries",
-     "runs that ended in a known finding, which are not failures; for each "
-     "pattern and its conditions, the `reason`, the `runs`, their first "
-     "`seeds`, the `unrated_runs`, and any `rate` with its `runs`, `seeds` and `options`"},
+    {"known, known_entries", "runs that ended in a known finding, which are not failures; for each "
+                             "pattern and its conditions, the `reason`, the `runs`, their first "
+                             "`seeds`, the adversary's runs as `unrated_runs`, and any `rate` with "
+                             "its `runs`, `seeds`, `options` and `with_adversary`"},
     {"continued", "runs that continued past a harmless finding; `known_entries` counts them too"},
     {"undecided, first_undecided", "runs that ended at a limit of raftsim, and are no failures; "
                                    "the `seed` and `reason` of the first, or `null`"},

@@ -85,6 +85,7 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
         json_put_uint(w, "runs", e->rate.runs);
         json_put_uint(w, "seeds", e->rate.seeds);
         json_put_string(w, "options", e->rate.options);
+        json_put_bool(w, "with_adversary", e->rate.has_adversary);
         json_close(w);
     }
     json_close(w);

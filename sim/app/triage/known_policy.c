@@ -221,24 +221,25 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
         known_rates_update(c, r, v);
         return;
     }
-    const uint64_t seeds = known_rate_seeds(c, &r->tally);
+    const struct known_sample sample = known_rate_sample(c, &r->tally);
     const bool is_testable = known_rates_are_testable(c, r, v);
     for (size_t i = 0; i < list->count; i++) {
         struct known_entry *entry = &list->entries[i];
         char advice[2 * OUTPUT_COMMAND_MAX];
         struct text t = text_begin(advice, sizeof advice);
-        entry->is_excessive = is_testable && known_rate_is_exceeded(list, entry, seeds);
+        entry->is_excessive = is_testable && known_rate_is_exceeded(list, entry, sample);
         if (!entry->is_excessive && !known_rate_is_surprising(entry)) continue;
         investigate(context, entry, &t);
-        known_rate_report(list, entry, seeds, advice, v);
+        known_rate_report(list, entry, sample, advice, v);
     }
+    if (is_testable) known_rates_check_adversary(list, sample, o->warnings_are_errors, v);
 }
 
 void known_policy_advise(const char *program, const struct campaign *c,
                          const struct known_entry *entry, struct text *advice) {
-    if (entry->unrated > 0)
+    if (entry->is_excessive && entry->unrated > 0 && !entry->rate.has_adversary)
         text_add(advice,
-                 "With the adversary's seeds, which rates leave out, it accepted %" PRIu64 ". ",
+                 "With the adversary's seeds, which its rate leaves out, it accepted %" PRIu64 ". ",
                  entry->count);
     text_add(advice, entry->count == 1 ? "Its seed is" : "Its first seeds are");
     for (uint32_t i = 0; i < entry->seed_count; i++)

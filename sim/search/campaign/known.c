@@ -61,6 +61,8 @@ static char *parse_count(char *text, uint64_t *out) {
 static bool parse_rate(char *text, struct known_rate *rate, struct text *error) {
     text = parse_count(text, &rate->runs);
     text = text != NULL && *text == '/' ? parse_count(text + 1, &rate->seeds) : NULL;
+    rate->has_adversary = text != NULL && strstr(text, KNOWN_WITH_ADVERSARY) == text;
+    if (rate->has_adversary) text += strlen(KNOWN_WITH_ADVERSARY);
     rate->options = trim(text);
     bool is_whole = text != NULL && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
     return (is_whole && rate->seeds > 0 && rate->runs <= rate->seeds) ||

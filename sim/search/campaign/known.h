@@ -16,10 +16,14 @@
 
 enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
 
+#define KNOWN_WITH_ADVERSARY " with-adversary"
+
 /* A campaign with those options had `runs` accepted findings in that many seeds. */
 struct known_rate {
     uint64_t runs, seeds; /* 0 seeds: there is no rate. */
     char *options;        /* Owned; empty for the default campaign. */
+    bool
+        has_adversary; /* The seeds include those that the default profile gives to the adversary. */
 };
 
 /* The strings are owned. */
@@ -37,8 +41,8 @@ struct known_entry {
     unsigned rate_field;
     unsigned line;     /* In the file; 0: the entry comes from the result of a shard. */
     uint64_t count;    /* The runs in which it has accepted a finding. */
-    uint64_t unrated;  /* Those of them that its rate leaves out (known_rate.h). */
-    bool is_excessive; /* The others have failed the test of its rate. */
+    uint64_t unrated;  /* Those of them that a rate without `has_adversary` leaves out. */
+    bool is_excessive; /* It has failed the test of its rate. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };

@@ -11,14 +11,22 @@
 /* ---- the sample ---- */
 
 /* A run whose process has died has no counters, and so only makes the sample larger. */
-uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t) {
-    const uint64_t unrated =
+struct known_sample known_rate_sample(const struct campaign *c, const struct tally *t) {
+    const uint64_t of_adversary =
         c->request.profile == PROFILE_MIXED ? t->counts[COVERAGE_ADVERSARY] : 0;
-    return unrated < t->runs ? t->runs - unrated : t->runs;
+    return (struct known_sample){t->runs, of_adversary < t->runs ? of_adversary : 0};
 }
 
-static uint64_t rated_count(const struct known_entry *entry) {
-    return entry->unrated < entry->count ? entry->count - entry->unrated : 0;
+/* Returns the entry's rate in this campaign. The counts of shards are not trusted. */
+static struct known_rate observed_rate(const struct known_entry *entry, struct known_sample sample,
+                                       bool has_adversary) {
+    struct known_rate rate = {.runs = entry->count, .seeds = sample.seeds};
+    if (!has_adversary) {
+        rate.runs -= entry->unrated < rate.runs ? entry->unrated : rate.runs;
+        rate.seeds -= sample.of_adversary;
+    }
+    if (rate.runs > rate.seeds) rate.runs = rate.seeds;
+    return rate;
 }
 
 /* ---- the test ---- */
@@ -82,19 +90,22 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
     return true;
 }
 
-bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
-                            uint64_t seeds) {
+static bool exceeds(const struct known_list *list, const struct known_entry *entry,
+                    struct known_rate observed) {
     size_t tests = 0;
     if (!applies(list, entry)) return false;
     for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
-    uint64_t runs =
-        rated_count(entry) < seeds ? rated_count(entry) : seeds; /* Shards are not trusted. */
-    double probability = known_rate_probability(&entry->rate, runs, seeds);
+    double probability = known_rate_probability(&entry->rate, observed.runs, observed.seeds);
     return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
 }
 
+bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
+                            struct known_sample sample) {
+    return exceeds(list, entry, observed_rate(entry, sample, entry->rate.has_adversary));
+}
+
 bool known_rate_is_surprising(const struct known_entry *entry) {
-    return entry->rate.seeds > 0 && entry->rate.runs == 0 && rated_count(entry) > 0;
+    return entry->rate.seeds > 0 && entry->rate.runs == 0 && entry->count > 0;
 }
 
 static enum exit_code exit_code_of_pattern(const char *pattern) {
@@ -106,22 +117,43 @@ static enum exit_code exit_code_of_pattern(const char *pattern) {
 }
 
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
-                       uint64_t seeds, const char *advice, struct verdict *v) {
+                       struct known_sample sample, const char *advice, struct verdict *v) {
     char place[PATH_MAX + 16] = "";
     if (entry->line != 0) snprintf(place, sizeof place, "%s:%u: ", list->path, entry->line);
     if (!entry->is_excessive) {
         verdict_add(v, EXIT_PASSED, "rate",
                     "%s%s accepted %" PRIu64 " run%s, although its rate is 0/%" PRIu64
                     "; a new bug may hide behind it. %s",
-                    place, entry->name, rated_count(entry), rated_count(entry) == 1 ? "" : "s",
+                    place, entry->name, entry->count, entry->count == 1 ? "" : "s",
                     entry->rate.seeds, advice);
         return;
     }
-    verdict_add(v, exit_code_of_pattern(entry->name), "rate",
-                "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
-                " predicts %.1f; a new bug may hide behind it. %s",
-                place, entry->name, rated_count(entry), seeds, entry->rate.runs, entry->rate.seeds,
-                (double)entry->rate.runs * (double)seeds / (double)entry->rate.seeds, advice);
+    const struct known_rate observed = observed_rate(entry, sample, entry->rate.has_adversary);
+    verdict_add(
+        v, exit_code_of_pattern(entry->name), "rate",
+        "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
+        " predicts %.1f; a new bug may hide behind it. %s",
+        place, entry->name, observed.runs, observed.seeds, entry->rate.runs, entry->rate.seeds,
+        (double)entry->rate.runs * (double)observed.seeds / (double)entry->rate.seeds, advice);
+}
+
+void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
+                                 bool warnings_are_errors, struct verdict *v) {
+    char names[KNOWN_LINE_MAX];
+    struct text t = text_begin(names, sizeof names);
+    enum exit_code code = EXIT_PASSED;
+    for (size_t i = 0; i < list->count; i++) {
+        const struct known_entry *e = &list->entries[i];
+        if (e->is_excessive || !exceeds(list, e, observed_rate(e, sample, true))) continue;
+        text_add(&t, "%s%s (%" PRIu64 " runs)", t.length > 0 ? ", " : "", e->name, e->count);
+        if (warnings_are_errors && e->rate.runs == 0)
+            code = exit_code_worse(code, exit_code_of_pattern(e->name));
+    }
+    if (t.length == 0) return;
+    verdict_add(v, code, "rate",
+                "these entries exceed rates that were measured without the adversary's seeds: %s. "
+                "If those runs show the known bugs, measure again with --update-rates",
+                names);
 }
 
 /* ---- rewriting ---- */
@@ -149,11 +181,12 @@ static void add_rated_line(const char *line, unsigned rate_field, const char *ra
 
 /* Returns false, with errno set, if the line becomes too long. */
 static bool write_entry(const char *line, unsigned rate_field, const struct known_list *list,
-                        const struct known_entry *entry, uint64_t seeds, FILE *out) {
+                        const struct known_entry *entry, struct known_sample sample, FILE *out) {
     char rate[KNOWN_LINE_MAX], rated[KNOWN_LINE_MAX + 1];
     struct text t = text_begin(rated, sizeof rated);
-    snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s", rated_count(entry), seeds,
-             list->options[0] != 0 ? " " : "", list->options);
+    snprintf(rate, sizeof rate, "rate %" PRIu64 "/%" PRIu64 "%s%s%s", entry->count, sample.seeds,
+             sample.of_adversary > 0 ? KNOWN_WITH_ADVERSARY : "", list->options[0] != 0 ? " " : "",
+             list->options);
     add_rated_line(line, rate_field, rate, &t);
     fputs(rated, out);
     errno = EOVERFLOW;
@@ -161,8 +194,8 @@ static bool write_entry(const char *line, unsigned rate_field, const struct know
 }
 
 /* `now` has the entries of the file as it is, in the same order as `list`. */
-static bool copy_file(const struct known_list *list, const struct known_list *now, uint64_t seeds,
-                      FILE *out) {
+static bool copy_file(const struct known_list *list, const struct known_list *now,
+                      struct known_sample sample, FILE *out) {
     char line[KNOWN_LINE_MAX + 2];
     size_t next = 0;
     FILE *in = fopen(list->path, "r");
@@ -173,7 +206,7 @@ static bool copy_file(const struct known_list *list, const struct known_list *no
             continue;
         }
         is_good = write_entry(line, now->entries[next].rate_field, list, &list->entries[next],
-                              seeds, out);
+                              sample, out);
         next++;
     }
     is_good = is_good && !ferror(in);
@@ -192,7 +225,7 @@ static bool has_same_entries(const struct known_list *list, const struct known_l
     return true;
 }
 
-static void rewrite(const struct known_list *list, uint64_t seeds, struct text *error) {
+static void rewrite(const struct known_list *list, struct known_sample sample, struct text *error) {
     struct known_list now;
     struct store store;
     struct store_error store_error;
@@ -202,7 +235,7 @@ static void rewrite(const struct known_list *list, uint64_t seeds, struct text *
     } else if (is_loaded) {
         FILE *out = store_open(&store, list->path, &store_error);
         if (out == NULL ||
-            !store_close(&store, out, copy_file(list, &now, seeds, out), &store_error))
+            !store_close(&store, out, copy_file(list, &now, sample, out), &store_error))
             text_add(error, "%s", store_error.text);
     }
     known_free(&now);
@@ -215,7 +248,7 @@ void known_rates_update(const struct campaign *c, const struct campaign_result *
     const char *obstacle = find_obstacle(c, r);
     if (c->known->options == NULL) obstacle = "the results are from an earlier version";
     if (obstacle != NULL) text_add(&error, "%s", obstacle);
-    else rewrite(c->known, known_rate_seeds(c, &r->tally), &error);
+    else rewrite(c->known, known_rate_sample(c, &r->tally), &error);
     if (error.length == 0) return;
     verdict_add(v, obstacle != NULL ? EXIT_UNREACHED : EXIT_INTERNAL, "rate",
                 "--update-rates: the file was not changed: %s", cause);

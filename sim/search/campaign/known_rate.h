@@ -5,8 +5,8 @@
  * them. It allows for the sampling error of both, however few seeds they have. The accepted
  * probability of a false alarm is divided among the entries (Bonferroni correction).
  *
- * A rate leaves out the seeds that the default profile gives to the adversary. They meet some bugs many
- * times as often, so the rates in the files of releases up to 0.6.0 would otherwise fail a campaign. */
+ * The rates of releases up to 0.7.0 leave out the seeds that the default profile gives to the adversary.
+ * Those seeds meet some bugs many times as often, so with such a rate they can only cause a warning. */
 #ifndef KNOWN_RATE_H
 #define KNOWN_RATE_H
 
@@ -21,23 +21,30 @@ enum { KNOWN_RATE_CAMPAIGNS = 1000 };
  * campaign's rate is not the higher one. */
 double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint64_t seeds);
 
-/* The number of runs that rates count. */
-uint64_t known_rate_seeds(const struct campaign *c, const struct tally *t);
+/* The runs of a campaign, and those of them that the default profile has given to the adversary. */
+struct known_sample {
+    uint64_t seeds, of_adversary;
+};
+struct known_sample known_rate_sample(const struct campaign *c, const struct tally *t);
 
 /* Returns false if the campaign is not a fair sample, for example because it is a shard, is very
  * short or stopped early. Otherwise it adds a warning if some rate cannot be tested, because it was
  * measured with other options. */
 bool known_rates_are_testable(const struct campaign *c, const struct campaign_result *r,
                               struct verdict *v);
-/* True if the entry has accepted significantly more of that many runs than its rate. */
+/* True if the entry has accepted significantly more runs than its rate predicts. */
 bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
-                            uint64_t seeds);
+                            struct known_sample sample);
 /* True if the entry has accepted a run, although it had none when its rate was measured. */
 bool known_rate_is_surprising(const struct known_entry *entry);
 /* Adds the error of an entry that is_excessive, or else the warning of one that is surprising. The
  * text ends with `advice`. */
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
-                       uint64_t seeds, const char *advice, struct verdict *v);
+                       struct known_sample sample, const char *advice, struct verdict *v);
+/* Adds a warning if rates are exceeded only with the adversary's seeds, which they leave out. If such a
+ * rate is 0, the warning can be an error. */
+void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
+                                 bool warnings_are_errors, struct verdict *v);
 
 /* Replaces the rates in the file by the counts of the campaign, and keeps all other bytes. If that is
  * impossible, the file stays as it is, and the verdict gets an error. */

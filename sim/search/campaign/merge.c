@@ -299,8 +299,10 @@ static void add_entry(struct known_entry *entry, const char *value) {
          at = json_next_element(at))
         known_keep_seed(entry, seed);
     if (rate == NULL || entry->line != 0 || entry->rate.seeds > 0) return;
+    const char *adversary = json_member(rate, "with_adversary");
     struct known_rate read = {number_member(rate, "runs"), number_member(rate, "seeds"),
-                              json_member_string(rate, "options")};
+                              json_member_string(rate, "options"),
+                              adversary != NULL && json_is_true(adversary)};
     if (read.options != NULL && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
     else free(read.options);
 }

@@ -7,7 +7,8 @@
 #include "node/catalog/nodes.h"
 
 static double probability(uint64_t rate_runs, uint64_t rate_seeds, uint64_t runs, uint64_t seeds) {
-    return known_rate_probability(&(struct known_rate){rate_runs, rate_seeds, NULL}, runs, seeds);
+    return known_rate_probability(&(struct known_rate){.runs = rate_runs, .seeds = rate_seeds},
+                                  runs, seeds);
 }
 
 /* The first two are the tea-tasting tables of four cups each: 1/70 and 17/70. */
@@ -38,13 +39,14 @@ static double risk_of_failing(double measured_share, double share) {
     double measured[RATE_SEEDS + 1], counted[SEEDS + 1], risk = 0;
     fill_binomial(measured, RATE_SEEDS, measured_share);
     fill_binomial(counted, SEEDS, share);
-    for (int i = 0; i < ENTRIES; i++) entries[i].rate = (struct known_rate){0, RATE_SEEDS, options};
+    for (int i = 0; i < ENTRIES; i++)
+        entries[i].rate = (struct known_rate){.seeds = RATE_SEEDS, .options = options};
     for (int before = 0; before <= RATE_SEEDS; before++) {
         for (int now = 0; now <= SEEDS; now++) {
             entries[0].rate.runs = (uint64_t)before;
             entries[0].count = (uint64_t)now;
             if (measured[before] * counted[now] < 1e-15) continue;
-            if (known_rate_is_exceeded(&list, entries, SEEDS))
+            if (known_rate_is_exceeded(&list, entries, (struct known_sample){.seeds = SEEDS}))
                 risk += measured[before] * counted[now];
         }
     }
