@@ -115,6 +115,8 @@ static const struct field kinds_rows[] = {
      "exit 0: every run ended in a known finding, or the rates were measured with other options"},
     {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
                        "a fault that the node rules out (0)"},
+    {"known-conditions", "an accepted run lacks the conditions of its entry once it is shrunk "
+                         "(exit 1), or --no-shrink has prevented that test (0)"},
     {"stale-entry",
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",

@@ -4,7 +4,6 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "app/triage/repro_command.h"
 #include "base/common/store.h"
@@ -92,13 +91,6 @@ static void keep_example(struct compared *row, uint64_t seed, const struct findi
     row->scenario = copy(about->scenario);
 }
 
-/* Users would take the files of an old finding for those of a new one. */
-static void remove_files(const struct finding_context *about) {
-    const char *const paths[] = {about->saved_run, about->scenario};
-    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
-        if (paths[i] != NULL) unlink(paths[i]);
-}
-
 /* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
 static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
     struct compared *row = &c->paired->differential.rows[o->row];
@@ -123,7 +115,7 @@ static void decide(struct comparer *c, struct occurrence *o, struct shown_findin
     if (c->has_failed) return;
     const enum diff_status status = differential_status(d, row);
     if (status == DIFF_OLD || (base_fails && row->again != NULL)) {
-        remove_files(&shown->about);
+        run_findings_remove_files(shown);
         return;
     }
     keep_example(row, o->seed, &shown->about);

@@ -186,6 +186,7 @@ static void report_result(struct run_session *s, const struct campaign_result *r
                           const struct differential *differential, double seconds) {
     const struct common_options *o = s->options;
     known_policy_apply_rates(o, &o->campaign, result, &s->verdict, run_findings_investigate, s);
+    run_findings_test_conditions(s);
     check_result(s, result);
     /* A campaign that has stopped early leaves signatures unexamined, which deserve no warning. */
     bool is_stopped = result->findings > 0 && !o->campaign.keep_going;

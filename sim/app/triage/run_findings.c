@@ -3,6 +3,7 @@
 
 #include <inttypes.h>
 #include <signal.h>
+#include <unistd.h>
 
 #include "app/output/finding_advice.h"
 #include "app/output/github.h"
@@ -13,6 +14,7 @@
 #include "node/catalog/nodes.h"
 #include "repro_command.h"
 #include "search/campaign/job.h"
+#include "search/campaign/known_rate.h"
 
 /* A node's panic messages could make every signature distinct. */
 enum { SHRUNK_SIGNATURES_MAX = 100 };
@@ -196,43 +198,102 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     return true;
 }
 
+void run_findings_remove_files(const struct shown_finding *shown) {
+    const char *const paths[] = {shown->about.saved_run, shown->about.scenario};
+    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
+        if (paths[i] != NULL) unlink(paths[i]);
+}
+
 /* ---- the runs of a known finding ---- */
 
 /* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
- * result, it has another cause, and is shown as a finding with the circumstances of its scenario. */
-static bool show_if_other_cause(struct run_session *s, const struct shown_finding *shown) {
-    const struct signature *shrunk = shown->about.scenario_failure;
+ * result, it has another cause. A scenario leaves out the settings of random faults even if it needs those
+ * faults, so the settings of the original run count too. */
+static bool has_other_cause(const struct run_session *s, const struct known_entry *entry,
+                            const struct signature *shrunk) {
+    if (!entry->is_excessive && !known_needs_shrinking(entry)) return false;
     if (shrunk == NULL || signature_is_known(shrunk, s->options->campaign.known)) return false;
-    s->repetition.finding.result.circumstances = shrunk->circumstances;
+    struct circumstances run = shrunk->circumstances;
+    run.config = s->repetition.finding.result.circumstances.config;
+    run.config.options = shrunk->circumstances.config.options;
+    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != NULL;
+}
+
+/* The finding gets the circumstances of its scenario. The campaign has counted its run as known, so an
+ * error must explain the failure, as that of an exceeded rate does. */
+static void show_other_cause(struct run_session *s, const struct known_entry *entry,
+                             const struct shown_finding *shown) {
+    struct finding *finding = &s->repetition.finding;
+    finding->result.circumstances = shown->about.scenario_failure->circumstances;
     run_findings_show(s, &shown->about);
-    return true;
+    if (entry->is_excessive) return;
+    verdict_add(&s->verdict, exit_code_of(finding->kind), "known-conditions",
+                "%s:%u: new finding: seed %" PRIu64
+                " meets the conditions of %s, but its shrunk run does not: see %s",
+                s->options->campaign.known->path, entry->line, finding->seed, entry->name,
+                shown->files.scenario);
+}
+
+/* Returns true at the first run that has another cause. Without `scenarios`, the other runs leave no files. Otherwise it
+ * gets the path of that run, or else of all. */
+static bool shrink_known_runs(struct run_session *s, const struct known_entry *entry,
+                              uint64_t work_max, struct text *scenarios) {
+    uint64_t work = 0;
+    bool is_other = false;
+    for (uint32_t i = 0; i < entry->seed_count && work < work_max && !is_other; i++) {
+        struct shown_finding shown;
+        if (s->options->no_shrink || interrupt_signal) break;
+        const struct ignored ignored =
+            known_policy_ignored(&s->options->campaign, entry->seeds[i], entry);
+        const struct shrink_effort effort = {.budget = work_max < SHRINK_BUDGET ? work_max - work
+                                                                                : SHRINK_BUDGET};
+        if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &shown)) continue;
+        if (shown.files.result.state != NULL) work += shown.files.result.state->work;
+        is_other = has_other_cause(s, entry, shown.about.scenario_failure);
+        if (is_other || scenarios != NULL) run_findings_write_report(s, &shown);
+        else run_findings_remove_files(&shown);
+        if (is_other) show_other_cause(s, entry, &shown);
+        if (scenarios != NULL && shown.about.scenario != NULL) {
+            if (is_other) *scenarios = text_begin(scenarios->out, scenarios->size);
+            text_add(scenarios, " %s", shown.about.scenario);
+        }
+        failure_files_free(&shown.files);
+    }
+    return is_other;
 }
 
 void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice) {
-    const uint64_t work_max = 4 * (uint64_t)SHRINK_BUDGET;
     struct run_session *s = context;
-    const struct campaign *c = &s->options->campaign;
     char paths[OUTPUT_COMMAND_MAX];
     struct text scenarios = text_begin(paths, sizeof paths);
-    uint64_t work = 0;
-    for (uint32_t i = 0; i < entry->seed_count && work < work_max; i++) {
-        struct shown_finding shown;
-        if (s->options->no_shrink || interrupt_signal) break;
-        const struct ignored ignored = known_policy_ignored(c, entry->seeds[i], entry);
-        const struct shrink_effort effort = {.budget = SHRINK_BUDGET};
-        if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &shown)) continue;
-        run_findings_write_report(s, &shown);
-        if (shown.files.result.state != NULL) work += shown.files.result.state->work;
-        bool is_other = entry->is_excessive && show_if_other_cause(s, &shown);
-        if (shown.about.scenario != NULL) text_add(&scenarios, " %s", shown.about.scenario);
-        failure_files_free(&shown.files);
-        if (!is_other) continue;
-        text_add(advice, "Seed %" PRIu64 " has another cause: see %s", entry->seeds[i],
-                 shown.files.scenario);
-        return;
+    if (shrink_known_runs(s, entry, 4 * (uint64_t)SHRINK_BUDGET, &scenarios))
+        text_add(advice, "Seed %" PRIu64 " has another cause: see%s", s->repetition.finding.seed,
+                 paths);
+    else if (scenarios.length > 0)
+        text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
+    else known_policy_advise(s->options->program, &s->options->campaign, entry, advice);
+}
+
+/* Passing campaigns pay for this test too, so an entry gets only a few seconds. A run that is not fully
+ * shrunk keeps more of its conditions. */
+void run_findings_test_conditions(struct run_session *s) {
+    const struct common_options *o = s->options;
+    const struct known_list *list = o->campaign.known;
+    char seeds[OUTPUT_COMMAND_MAX];
+    struct text untested = text_begin(seeds, sizeof seeds);
+    for (size_t i = 0; i < list->count && (s->findings == 0 || o->campaign.keep_going); i++) {
+        const struct known_entry *entry = &list->entries[i];
+        if (!known_needs_shrinking(entry) || entry->is_excessive || known_rate_is_surprising(entry))
+            continue;
+        if (!o->no_shrink) shrink_known_runs(s, entry, SHRINK_BUDGET / 10, NULL);
+        else
+            text_add(&untested, "%s line %u (seed %" PRIu64 ")", untested.length > 0 ? "," : "",
+                     entry->line, entry->seeds[0]);
     }
-    if (scenarios.length == 0) known_policy_advise(s->options->program, c, entry, advice);
-    else text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
+    if (untested.length > 0)
+        verdict_add(&s->verdict, EXIT_PASSED, "known-conditions",
+                    "%s: with --no-shrink, a new bug may have met the conditions of%s by accident",
+                    list->path, seeds);
 }
 
 /* ---- the end ---- */

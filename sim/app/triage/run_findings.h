@@ -53,12 +53,16 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
                           struct shrink_effort effort, struct shown_finding *out);
 /* Adds the HTML report of that finding, unless it could not be shrunk. */
 void run_findings_write_report(struct run_session *s, struct shown_finding *shown);
+/* Removes the files of an old finding, which users would take for those of a new one. */
+void run_findings_remove_files(const struct shown_finding *shown);
 /* Shows the finding of the repetition, and adds it to the verdict. */
 void run_findings_show(struct run_session *s, const struct finding_context *about);
 
-/* Shrinks the runs of an entry (known_policy.h). If it exceeds its rate, one with another cause is
+/* Shrinks the runs of an entry (known_policy.h). If it exceeds its rate or known_needs_shrinking(), one with another cause is
  * shown as a finding. */
 void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice);
+/* Does the same for the entries that need it although their rates have not objected. */
+void run_findings_test_conditions(struct run_session *s);
 
 void run_findings_print_groups(struct run_session *s);
 void run_findings_free(struct run_session *s);

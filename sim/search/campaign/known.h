@@ -82,6 +82,9 @@ bool known_lacks_conditions(const struct known_list *list, const struct finding 
 void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out);
 
+/* True if the runs that the entry has accepted must meet its conditions even when they are shrunk. */
+bool known_needs_shrinking(const struct known_entry *entry);
+
 /* Counts the run of that seed for the entry. Call it at most once for each run. */
 void known_count(struct known_entry *entry, uint64_t seed, bool is_rated);
 /* Remembers the seed of a run that is already counted. */

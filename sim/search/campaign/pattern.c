@@ -94,19 +94,30 @@ const char *pattern_problem(const char *pattern) {
     return message_problem(check, rest);
 }
 
-bool pattern_is_ignorable(const char *pattern) {
-    size_t length = strcspn(pattern, "/");
+/* REQUIRES: the pattern is valid. */
+static bool matches_message(const char *pattern, unsigned message) {
+    const size_t length = strcspn(pattern, "/");
     const char *variant = strstr(pattern, VARIANT_SEPARATOR);
+    return glob(pattern, length, check_table[message_table[message].check].name) &&
+           may_match(pattern + length + 1, &message_table[message]) &&
+           (variant == NULL || has_variant(message, variant + 1));
+}
+
+bool pattern_is_ignorable(const char *pattern) {
     bool has_match = false;
     for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
-        const char *check = check_table[message_table[i].check].name;
-        if (!glob(pattern, length, check) || !may_match(pattern + length + 1, &message_table[i]))
-            continue;
-        if (variant != NULL && !has_variant(i, variant + 1)) continue;
+        if (!matches_message(pattern, i)) continue;
         if (!ignored_allows(i)) return false;
         has_match = true;
     }
     return has_match;
+}
+
+bool pattern_is_about_safety(const char *pattern) {
+    for (unsigned i = 0; i < MESSAGE_COUNT; i++)
+        if (matches_message(pattern, i) && message_table[i].class != CLASS_AVAILABILITY)
+            return true;
+    return glob(pattern, strcspn(pattern, "/"), finding_kind_name(FINDING_ABORTED));
 }
 
 /* A pattern keeps matching the signatures that were split from its own. In earlier releases, a

@@ -11,5 +11,7 @@ const char *pattern_problem(const char *pattern);
 bool pattern_matches(const char *pattern, const char *signature);
 /* True if a run can continue past every violation that the valid pattern matches (ignored.h). */
 bool pattern_is_ignorable(const char *pattern);
+/* True if the valid pattern matches a crash, or a violation that is not about progress or availability. */
+bool pattern_is_about_safety(const char *pattern);
 
 #endif
