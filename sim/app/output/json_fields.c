@@ -131,6 +131,8 @@ static const struct field kinds_rows[] = {
     {"new-finding, undecided-finding", "with --base: a signature is new by the counts of all "
                                        "shards or in a benchmark (exit 1 or 3), or may be new or "
                                        "old (0, or 3 with --warnings-as-errors)"},
+    {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
+                        "that the base lacks in that seed"},
     {"slow-recovery",
      "exit 0, or 3 with --warnings-as-errors: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},

@@ -13,6 +13,7 @@
 #include "node/catalog/node_cost.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_print.h"
+#include "search/campaign/job.h"
 #include "search/compare/base_replay.h"
 
 struct comparer {
@@ -102,6 +103,27 @@ static bool add_outcome(struct comparer *c, struct occurrence *o, const char *sc
     return outcome == BASE_FAILS;
 }
 
+/* A run continues past what it can ignore, so its finding may be a late symptom of an earlier violation
+ * that the base lacks too. */
+static void report_first_violation(struct comparer *c, const struct occurrence *shown) {
+    static struct job_result result;
+    const struct compared *rows = c->paired->differential.rows;
+    const struct occurrence *first = c->paired->of_node.items;
+    while (first < shown && (first->seed != shown->seed || !first->is_unmatched)) first++;
+    if (first == shown) return;
+    struct campaign campaign = *c->paired->campaign;
+    campaign.ignored = first->ignored;
+    const struct job job = job_of_seed(&campaign, first->seed, NULL);
+    if (!job_run(&job, &result) || !result.has_failed) return;
+    char command[OUTPUT_COMMAND_MAX];
+    struct text t = text_begin(command, sizeof command);
+    repro_command(&campaign, c->session->options->program, first->seed, &t);
+    verdict_add(&c->session->verdict, EXIT_PASSED, "first-violation",
+                "before %s, seed %" PRIu64 " has %s at step %" PRIu64 ": %s; shrink it with: %s",
+                rows[shown->row].signature, first->seed, rows[first->row].signature,
+                result.finding.result.steps, finding_describe(&result.finding).message, command);
+}
+
 /* The seed becomes the example of a new or undecided signature, unless an earlier example is better
  * because the base fails this one. The example of a new signature is shown. */
 static void decide(struct comparer *c, struct occurrence *o, struct shown_finding *shown) {
@@ -123,6 +145,7 @@ static void decide(struct comparer *c, struct occurrence *o, struct shown_findin
     row->is_shown = true;
     run_findings_write_report(c->session, shown);
     run_findings_show(c->session, &shown->about);
+    report_first_violation(c, o);
 }
 
 /* The repetition of a crash may have another site, and so another signature. */

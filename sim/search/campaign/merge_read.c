@@ -138,6 +138,8 @@ static void add_notice(struct merge *m, const char *record, enum exit_code code)
         add_entry_notice(m, record, "stale-entry", text);
     if (kind != NULL && text != NULL && strcmp(kind, "preemption") == 0)
         add_entry_notice(m, record, "preemption", text);
+    if (kind != NULL && text != NULL && strcmp(kind, "first-violation") == 0)
+        verdict_add(&m->verdict, EXIT_PASSED, "first-violation", "%s", text);
     if (kind != NULL && text != NULL && strcmp(kind, "fault") == 0)
         verdict_add(&m->verdict, EXIT_PASSED, "fault", "%s", text);
     free(kind);

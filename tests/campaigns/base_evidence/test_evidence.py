@@ -23,6 +23,13 @@ def test_findings_that_were_not_examined_are_not_known(sim):
     assert f" passed, {failed} failed, {unexamined} not examined (" in out
 
 
+def test_a_late_panic_comes_with_the_first_violation_of_its_run(sim):
+    out = sim.run(f"run --node ./late_panic.so --base ./template.so {SHORT} --steps 100 --seeds 1..20 --keep-going", 1).out
+    (command,) = re.findall(r"warning: before .*; shrink it with: (.*)", out)
+    assert re.search(r"before panic/panicked/late, seed \d+ has monotonic/commit-decreased\S* at step \d+: ", out)
+    assert "violation monotonic" in sim.shell(command, 1).out
+
+
 def test_a_stall_is_old_if_the_base_stalls_with_another_diagnosis(sim):
     result = sim.json(f"run --node ./never_commits.so --base ./never_leads.so {SHORT} --seeds 1..20")
     assert {row["status"] for row in result.summary["base"]["signatures"] if row["only_node"]} == {"old"}
