@@ -110,11 +110,20 @@ char *repro_sampling(const struct campaign *c) {
 
 /* ---- commands ---- */
 
+/* The command has no --base, which would bound the warm-up. */
+static void add_warm_up(const struct campaign *c, uint64_t seed, struct text *out) {
+    struct cluster_config config;
+    struct choices choices;
+    campaign_draw(c, seed, NULL, &config, &choices);
+    if (config.warm_up > 0) text_add(out, " --set warm-up=%u", config.warm_up);
+}
+
 void repro_command(const struct campaign *campaign, const char *program, uint64_t seed,
                    struct text *out) {
     text_add_quoted(out, program);
     text_add(out, " run --seed %" PRIu64, seed);
     repro_add_options(campaign, out);
+    if (campaign->bounds_warm_ups) add_warm_up(campaign, seed, out);
 }
 
 /* A later option replaces an earlier setting of `observe`. */

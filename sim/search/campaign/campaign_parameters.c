@@ -84,6 +84,15 @@ bool campaign_rates_seed(const struct campaign *c, uint64_t seed) {
            profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
 }
 
+/* Each node handles each entry, and the probes of a growing log cost even more. Every warm-up stays long
+ * enough to overflow a counter of 10 bits, and that of three nodes one of 11. */
+static void bound_warm_up(struct cluster_config *config) {
+    enum { ENTRIES_MIN = 1100, COPIES_MAX = 6 * ENTRIES_MIN };
+    const uint32_t share = COPIES_MAX / config->nodes,
+                   entries_max = share > ENTRIES_MIN ? share : ENTRIES_MIN;
+    if (config->warm_up > entries_max) config->warm_up = entries_max;
+}
+
 void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
@@ -93,6 +102,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     request.hides_logs = campaign_level(campaign) < LEVEL_LOG;
     profile_expand(&request, plan, config, &probabilities);
     if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
+    if (campaign->bounds_warm_ups) bound_warm_up(config);
     needs_scale(campaign->impl, config);
     bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
     needs_draw_faults(campaign->impl, plan->seed, corrupts, config);

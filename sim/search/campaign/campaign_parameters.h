@@ -34,6 +34,7 @@ struct campaign {
     /* The campaign only lists the signatures of its seeds: a run continues past every finding that
      * it can ignore. */
     bool lists_signatures;
+    bool bounds_warm_ups; /* Larger clusters get shorter warm-ups than their seeds have drawn. */
     /* If it is not NULL, it holds the seeds to run, and `first` and `last` are its indexes. */
     const uint64_t *picks;
     /* Findings that neither stop nor fail the campaign, which counts them here; may be NULL. */
