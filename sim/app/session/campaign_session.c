@@ -60,7 +60,7 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 
 /* Runs the one seed of the campaign with a trace. The campaign runs it again for the verdict. */
 static bool trace_seed(struct run_session *s) {
-    const struct campaign *c = &s->options->campaign;
+    const struct campaign *c = &s->of_seed.campaign;
     static struct job_result unused;
     struct job job = job_of_seed(c, c->first, NULL);
     if (config_problem(&job.config) != NULL) return true; /* The campaign reports it. */
