@@ -1,4 +1,5 @@
-"""Each archive has what `keep` of that release has saved for each of its hosted mutants. Never edit or regenerate one."""
+"""Each archive has what `keep` of that release has saved for its hosted mutants, in 0.7.0 for those up to RD11.
+Never edit or regenerate one."""
 
 from pathlib import Path
 
@@ -9,7 +10,7 @@ def outcomes(sim, options, status):
     return {Path(record["file"]).stem: record for record in sim.json(f"replay kept {options}", status).records("scenario")}
 
 
-@pytest.mark.parametrize("version, count, outdated", [("0.5.0", 81, {"C01", "C15", "PV3"}), ("0.6.0", 88, set())])
+@pytest.mark.parametrize("version, count, outdated", [("0.5.0", 81, {"C01", "C15", "PV3"}), ("0.6.0", 88, set()), ("0.7.0", 68, set())])
 def test_each_fails_or_says_why_it_cannot(sim, version, count, outdated):
     sim.shell(f"tar -xzf {version}.tar.gz")
     with_bug = outcomes(sim, "", 1)
