@@ -54,6 +54,10 @@ rejects "name a node with --node" run node.c
 library node.c libnode.so -Iinclude
 exits 0 run --seed 1 --node ./libnode.so
 is_empty err
+expect 0 "for yours, add: scenarios --node ./libnode.so" replay --quiet
+(cd .. && expect 0 "warning: this compares the built-in Raft with project/libnode.so" run --seed 1 --base project/libnode.so)
+exits 0 run --seed 1 --node raft --base ./libnode.so
+lacks err built-in
 touch -d '2026-01-01 00:00:00.1' libnode.so
 touch -d '2026-01-01 00:00:00.2' node.c
 expect 0 "./libnode.so is older than node.c" run --seed 1 --node ./libnode.so

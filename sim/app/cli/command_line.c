@@ -138,10 +138,15 @@ static void note_single_seed(const struct options *o) {
 
 /* Without --node, `replay` takes the node from each file, and --machine is meant for the built-in one. */
 static void note_project(const struct options *o) {
+    struct node_name base;
     bool is_campaign =
         strcmp(o->command->name, "run") == 0 || strcmp(o->command->name, "fuzz") == 0;
     if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
+    else if (o->base != NULL && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))
+        output_remark(
+            "warning: this compares the built-in Raft with %s; for your new build, add --node",
+            base.node);
     else if (is_campaign && o->common.machine == NULL) project_note_print(NULL);
 }
 
@@ -351,6 +356,7 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->file = installed[0];
         o->files = installed;
         o->file_count = 1;
+        if (!is_missing && !o->common.has_node) project_note_print_bundled();
     }
     if (is_missing)
         return fail("%s needs %s; see 'raftsim %s --help'", command->name,

@@ -47,16 +47,28 @@ static bool is_outdated(const char *node, const struct project *p, const char *b
     return build_time.tv_sec != 0 && is_before(build_time, time_of(p->source));
 }
 
+static const struct project *find_project(void) {
+    if (!path_is_directory("scenarios")) return NULL;
+    for (const struct project *p = projects; p < projects + sizeof projects / sizeof *p; p++)
+        if (access(p->source, F_OK) == 0 && (p->built == NULL || access(p->node, F_OK) == 0))
+            return p;
+    return NULL;
+}
+
 void project_note_print(const char *node) {
-    if (!path_is_directory("scenarios")) return;
-    for (const struct project *p = projects; p < projects + sizeof projects / sizeof *p; p++) {
-        const char *built = p->built != NULL ? p->built : p->node;
-        if (access(p->source, F_OK) != 0) continue;
-        if (p->built != NULL && access(p->node, F_OK) != 0) continue;
-        if (node == NULL)
-            output_remark("note: this tests the built-in Raft; for yours, add --node %s", p->node);
-        else if (is_outdated(node, p, built))
-            output_remark("note: %s is older than %s; build it again", built, p->source);
-        return;
-    }
+    const struct project *p = find_project();
+    if (p == NULL) return;
+    const char *built = p->built != NULL ? p->built : p->node;
+    if (node == NULL)
+        output_remark("warning: this tests the built-in Raft; for yours, add --node %s", p->node);
+    else if (is_outdated(node, p, built))
+        output_remark("note: %s is older than %s; build it again", built, p->source);
+}
+
+void project_note_print_bundled(void) {
+    const struct project *p = find_project();
+    if (p == NULL) return;
+    output_remark("warning: this tests the built-in Raft with the bundled scenarios; for yours, "
+                  "add: scenarios --node %s",
+                  p->node);
 }
