@@ -127,7 +127,8 @@ node_id event_host(const struct report_event *e) {
 }
 
 static struct node_state state_of_view(const struct cluster *c, const struct node_view *v) {
-    const char *role = node_level(c->impl) >= LEVEL_ROLE ? performed_role_names[v->role] : "up";
+    const char *role =
+        cluster_reported_level(c) >= LEVEL_ROLE ? performed_role_names[v->role] : "up";
     return (struct node_state){role, v->term, cluster_own_index(c, v->commit),
                                cluster_own_index(c, v->last)};
 }

@@ -71,7 +71,7 @@ static void write_head(struct mermaid *m, const struct cluster *c, const struct 
         char words[96];
         struct text t = text_begin(words, sizeof words);
         text_add(&t, "%s of term %" PRIu64, s->role, s->term);
-        if (node_level(c->impl) >= LEVEL_LOG) text_add(&t, ", log up to %" PRIu64, s->last);
+        if (cluster_reported_level(c) >= LEVEL_LOG) text_add(&t, ", log up to %" PRIu64, s->last);
         if (s->term > 0) write_note(m, id, id, words);
     }
 }
@@ -102,7 +102,7 @@ static void write_node(struct mermaid *m, const struct cluster *c, const struct 
     m->states[id] = is;
     if (strcmp(was.role, is.role) != 0 || was.term != is.term) {
         snprintf(words, sizeof words, "%s of term %" PRIu64, is.role, is.term);
-        note_line(&note, node_level(c->impl) >= LEVEL_ROLE ? words : is.role);
+        note_line(&note, cluster_reported_level(c) >= LEVEL_ROLE ? words : is.role);
     }
     if (is.commit > was.commit) {
         snprintf(words, sizeof words, "commits up to %" PRIu64, is.commit);

@@ -186,7 +186,7 @@ static void show_node(struct perfetto *p, const struct cluster *c, node_id id) {
     char text[PERFETTO_NAME_SIZE];
     show(p, id, TRACK_ROLE, state.role);
     snprintf(text, sizeof text, "term %llu", (unsigned long long)state.term);
-    if (node_level(c->impl) >= LEVEL_ROLE) show(p, id, TRACK_TERM, text);
+    if (cluster_reported_level(c) >= LEVEL_ROLE) show(p, id, TRACK_TERM, text);
     snprintf(text, sizeof text, "%u %s%s pending", pending, node_traits(c->impl)->write_noun,
              pending == 1 ? "" : "s");
     show(p, id, TRACK_DISK, pending > 0 ? text : "");
@@ -239,7 +239,7 @@ static void write_tracks(struct perfetto *p, const struct cluster *c) {
         snprintf(name, sizeof name, "n%u", id);
         write_track(p, id, TRACK_NODE, name);
         for (int i = 0; i < TRACK_COUNT; i++)
-            if (i != TRACK_TERM || node_level(c->impl) >= LEVEL_ROLE)
+            if (i != TRACK_TERM || cluster_reported_level(c) >= LEVEL_ROLE)
                 write_track(p, id, i, names[i]);
     }
 }

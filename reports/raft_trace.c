@@ -155,7 +155,8 @@ static void write_message(struct raft_trace *t, const struct cluster *c,
     if (has_entry) json_put_uint(&w, "rejectHint", m.hint);
     json_close(&w);
     bool has_progress = is_sent && strcmp(type->type, "MsgApp") == 0 && v->role == NODE_LEADER &&
-                        c->processes[from].is_alive && node_level(c->impl) >= LEVEL_REPLICATION;
+                        c->processes[from].is_alive &&
+                        cluster_reported_level(c) >= LEVEL_REPLICATION;
     if (has_progress) {
         struct node_progress p = c->impl->progress(cluster_node(c, e->node), e->peer);
         json_begin_object(&w, "prop");

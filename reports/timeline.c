@@ -311,7 +311,7 @@ static void note_message(struct timeline *t, const struct report_event *e) {
 static void note_event(void *context, const struct cluster *c, const struct report_event *e) {
     struct timeline *t = context;
     t->node_count = cluster_count(c);
-    t->level = node_level(c->impl);
+    t->level = cluster_reported_level(c);
     t->checked_level = c->level;
     t->index_origin = node_index_origin(c->impl);
     if (t->end_step != 0 && e->step > t->end_step) return;

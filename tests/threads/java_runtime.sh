@@ -41,18 +41,20 @@ command_exits 0 env ERRORS=1 "$raftsim" replay --node ./node.sh --trace --expect
 prints 'handled Input/output error' 'the file has 2' 'the file has 7'
 
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
+# The first one is asked for no status, so it does not fail.
 handle=0
-for command in hibernate starve deadlock throw exit listen select spawn load symlink preferences dump offset cycle refuse complain \
-    sabotage bean shared; do
+for command in hibernate hibernate starve deadlock throw exit listen select spawn load symlink preferences dump offset cycle refuse \
+    complain sabotage bean shared; do
     handle=$((handle + 1))
     jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
-        . + {event: "start", config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
+        . + {event: "start", wants_status: ($node > 1), config: ({id: 1, node_count: 1, voters: [1], seed: 1, lease_us: 0} +
             ([("election_min_us", "election_max_us", "heartbeat_us", "batch_max", "window", "chunk_max", "compact_after") | {(.): 300000}] | add))},
         . + {event: "propose", request: 1, command: ($command | @base64)},
         . + {event: "timer", timer: 4503599627370495, now_us: 4000000}'
 done >events
 command_exits 1 env LOGGING=1 RAFTSIM_PIPE=1 ./node.sh 3<events 4>calls
 prints 'a thread waits in the initializer of a class that all nodes share' 'Commands$Sleepy.<init>(Commands.java:'
+holds 'map(select(.is_in_status).kind) == ["IllegalStateException in Commands.status", "status blocks"]' calls
 jq -r 'select(.call == "panic").kind' calls >kinds
 diff - kinds <<'END' || fail "the findings differ"
 IllegalStateException in Commands.status

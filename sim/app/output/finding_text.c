@@ -32,9 +32,10 @@ static void add_place(struct text *t, const struct cluster_place *place) {
     }
     text_add(t, "in n%u, %s", place->node, finding_event_name(place));
     if (place->source != 0) text_add(t, " of n%u", place->source);
-    if (!place->is_probe) return;
-    text_add(t, " of a probe after a power loss that would lose %s",
-             place->losses[0] != 0 ? place->losses : "nothing");
+    if (place->is_probe)
+        text_add(t, " of a probe after a power loss that would lose %s",
+                 place->losses[0] != 0 ? place->losses : "nothing");
+    if (place->is_in_status) text_add(t, ", within the adapter's status() or entry()");
 }
 
 static void describe_death(struct text *t, const struct finding *f) {

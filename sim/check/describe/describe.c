@@ -30,7 +30,7 @@ void describe_lines(const char *text, struct text *out) {
 /* ---- a node ---- */
 
 bool describe_is_learner(const struct cluster *c, node_id id) {
-    if (node_level(c->impl) < LEVEL_LOG) return false;
+    if (cluster_reported_level(c) < LEVEL_LOG) return false;
     node_id leader = cluster_leader(c, c->live_quorum), source = leader != 0 ? leader : id;
     if (id == leader || !c->processes[source].is_alive) return false;
     struct node_members m = cluster_members(c, source);
@@ -103,7 +103,7 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
     const struct node_view *v = cluster_view(c, id);
     struct node_members members = cluster_members(c, id);
-    enum level level = node_level(c->impl);
+    enum level level = cluster_reported_level(c);
     if (level >= LEVEL_ROLE) add_role(t, v);
     else text_add(t, "is up");
     if (p->resume_us > c->clock_us) add_until(t, "paused", p->resume_us);
@@ -127,10 +127,11 @@ static void add_down(struct text *t, const struct cluster *c, node_id id) {
     bool has_entries = d->entry_count > 0;
     uint64_t last_term = has_entries ? d->entries[d->entry_count - 1].term : d->snapshot.term;
     text_add(t, "is down%s", node_set_has(c->gone, id) ? " permanently" : "");
-    if (node_level(c->impl) < LEVEL_ROLE) return;
+    if (cluster_reported_level(c) < LEVEL_ROLE) return;
     text_add(t, ", term %llu on its disk", (ull)d->term);
     add_vote(t, d->vote);
-    if (node_level(c->impl) >= LEVEL_LOG) add_log(t, c, disk_last(d), last_term, &d->snapshot);
+    if (cluster_reported_level(c) >= LEVEL_LOG)
+        add_log(t, c, disk_last(d), last_term, &d->snapshot);
 }
 
 static void add_links(struct text *t, const struct cluster *c, node_id id) {

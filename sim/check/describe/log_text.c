@@ -40,7 +40,7 @@ static struct node_entry entry_at(const struct log *log, uint64_t index) {
     return c->disks[log->id].entries[index - log->base.index - 1];
 }
 
-static bool has_logs(const struct cluster *c) { return node_level(c->impl) >= LEVEL_LOG; }
+static bool has_logs(const struct cluster *c) { return cluster_reported_level(c) >= LEVEL_LOG; }
 
 /* ---- ranges of one term ---- */
 
@@ -281,7 +281,7 @@ static void add_state(const struct cluster *c, node_id id, struct text *out) {
     }
     bool is_learner = p->view.role == NODE_FOLLOWER && describe_is_learner(c, id);
     const char *role = is_learner ? "learner" : performed_role_names[p->view.role];
-    if (node_level(c->impl) >= LEVEL_ROLE)
+    if (cluster_reported_level(c) >= LEVEL_ROLE)
         text_add(out, "%s in term %llu, ", role, (ull)p->view.term);
     if (has_logs(c)) text_add(out, "commit %llu, ", (ull)cluster_own_index(c, p->view.commit));
     text_add(out, "applied %llu", (ull)cluster_own_index(c, p->applied));

@@ -260,7 +260,8 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     switch (f->type) {
     case FACT_START: {
         const struct node_view *v = cluster_view(c, f->node);
-        enum level level = c->processes[f->node].is_behind ? LEVEL_CALLS : node_level(c->impl);
+        enum level level =
+            c->processes[f->node].is_behind ? LEVEL_CALLS : cluster_reported_level(c);
         ADD(l, "n%u starts%s", f->node, c->processes[f->node].changed & 1 ? " upgraded" : "");
         if (level >= LEVEL_ROLE) text_add(l->text, " in term %llu", (ull)v->term);
         if (level >= LEVEL_LOG)

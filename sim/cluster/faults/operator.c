@@ -92,8 +92,13 @@ static bool is_allowed(const struct cluster *c, const struct action *request) {
     return (guarantees_broken_by_request(c, request) | guarantees_broken_by(c, request)) == 0;
 }
 
+/* Only the views show the members after a change. */
+static bool may_change(const struct cluster *c) {
+    return (c->impl->supports & NODE_HAS_CHANGES) && cluster_reported_level(c) >= LEVEL_LOG;
+}
+
 static void choose_change(struct cluster *c, node_id leader) {
-    if (!(c->impl->supports & NODE_HAS_CHANGES)) return;
+    if (!may_change(c)) return;
     uint32_t kind = choice_take(c->choices, CHOICE_CHANGE, 0, CHANGE_KIND_COUNT);
     if (kind == CHANGE_NONE) return;
     struct node_members m = cluster_members(c, leader);
@@ -111,7 +116,7 @@ void operator_plan_change(struct cluster *c, node_id leader, node_id id) {
                                                           CHANGE_REMOVE, CHANGE_MOVE};
     static const enum change_kind of_other[KIND_COUNT] = {CHANGE_NONE, CHANGE_LEARNER, CHANGE_VOTER,
                                                           CHANGE_VOTER_JOINT};
-    if (!operator_exists(c) || !(c->impl->supports & NODE_HAS_CHANGES)) return;
+    if (!operator_exists(c) || !may_change(c)) return;
     uint32_t chosen = choice_take(c->choices, CHOICE_ISOLATION_CHANGE, id, KIND_COUNT);
     struct node_members m = cluster_members(c, leader);
     enum change_kind kind = (node_set_has(m.voters, id) ? of_voter : of_other)[chosen];
@@ -139,7 +144,7 @@ static void request_change(struct cluster *c, node_id leader) {
 }
 
 void operator_demote(struct cluster *c, node_id leader, node_id id) {
-    if (!operator_exists(c) || !(c->impl->supports & NODE_HAS_CHANGES)) return;
+    if (!operator_exists(c) || !may_change(c)) return;
     struct node_members m = cluster_members(c, leader);
     c->operator.request = change_of(c, CHANGE_LEARNER, &m, node_bit(id));
     c->operator.tries = 1;

@@ -3,7 +3,7 @@
 
 #include "cluster/world/client.h"
 
-/* A node that supports membership changes reports its configuration, even if a setting limits the
+/* In a run with membership changes, nodes report their configurations, even if a setting limits the
  * checks to level 0. */
 node_set liveness_members(const struct cluster *c) {
     if (c->level == LEVEL_CALLS && !c->has_changed) return c->live_quorum & cluster_voters(c);

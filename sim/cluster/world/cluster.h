@@ -53,13 +53,14 @@ static inline node_id event_node(struct event event) { return (node_id)event.key
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
  * process has died. */
 struct cluster_place {
-    uint64_t step;    /* Number of the step, from 1; of a start, that of the step before it. */
-    uint8_t event;    /* enum node_event_type, or CLUSTER_PLACE_*. */
-    node_id node;     /* 0: no node was called yet. */
-    node_id source;   /* The sender of a packet; 0: no packet. */
-    bool is_probe;    /* The node is a copy that starts as after a power loss (probe.h). */
-    char losses[128]; /* If so, what that power loss would lose. */
-    bool is_waiting;  /* The run has long made no progress, and may end as a stall. */
+    uint64_t step;     /* Number of the step, from 1; of a start, that of the step before it. */
+    uint8_t event;     /* enum node_event_type, or CLUSTER_PLACE_*. */
+    node_id node;      /* 0: no node was called yet. */
+    node_id source;    /* The sender of a packet; 0: no packet. */
+    bool is_probe;     /* The node is a copy that starts as after a power loss (probe.h). */
+    char losses[128];  /* If so, what that power loss would lose. */
+    bool is_in_status; /* The status() or entry() of a hosted node runs. */
+    bool is_waiting;   /* The run has long made no progress, and may end as a stall. */
     struct circumstances circumstances; /* A copy of those of the cluster. */
 };
 enum {
@@ -133,6 +134,7 @@ struct cluster {
     struct cluster_place *place; /* Written at each call of a node; borrowed; NULL: not needed. */
     void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
+    bool has_scripted_changes;   /* It changes the members, which only the views show. */
 
     /* The run and its progress (engine.c). */
     const struct disk_driver *disk_driver;
@@ -261,7 +263,7 @@ static inline void cluster_enter_node(const struct cluster *c, uint8_t event, no
         place->event = event;
         place->node = id;
         place->source = source;
-        place->is_probe = false;
+        place->is_probe = place->is_in_status = false;
     }
     if (c->before_call != NULL) c->before_call();
 }
@@ -346,6 +348,11 @@ bool cluster_may_drop_command(const struct cluster *c, uint64_t command);
 uint64_t cluster_commit_bound(const struct cluster *c, node_id id);
 /* True if the checks cannot see the writes of the nodes, and have only their reports and probes. */
 static inline bool cluster_hides_writes(const struct cluster *c) { return c->level < LEVEL_NODE_H; }
+/* What the views hold, which may be more than the checks use. */
+static inline enum level cluster_reported_level(const struct cluster *c) {
+    if (c->is_scripted && c->has_scripted_changes) return node_level(c->impl);
+    return node_reported_level(c->impl, c->level);
+}
 
 /* The nodes that vote in the configuration: in a joint one, those of either half. */
 static inline node_set members_voting(const struct node_members *m) {

@@ -55,6 +55,7 @@ struct fact {
         const char *text;
         struct {
             const char *kind, *text;
+            bool is_in_status; /* Or in entry(). */
         } panic;
         struct {
             struct node_snapshot snapshot;

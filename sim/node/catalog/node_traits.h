@@ -42,6 +42,12 @@ static inline enum level node_level(const struct node_impl *impl) {
     return (enum level)node_declarations(impl)->level;
 }
 
+/* What the node reveals in a run of that level. At level 0 a hosted one is asked for nothing, so that a
+ * mistake in its status() or entry() cannot matter. */
+static inline enum level node_reported_level(const struct node_impl *impl, enum level level) {
+    return level == LEVEL_CALLS && impl->host != NULL ? LEVEL_CALLS : node_level(impl);
+}
+
 /* True if the node has any of these flags of enum host_requirement. */
 static inline bool node_requires(const struct node_impl *impl, uint32_t any) {
     return (node_declarations(impl)->requirements & any) != 0;

@@ -32,6 +32,7 @@ struct instance {
     uint64_t handled_order;        /* The age of the last packet that it has handled. */
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
     uint64_t stall_end_us;         /* On the clock of host.now_us. */
+    bool *shown_in_status; /* A copy of calls.is_in_status that outlives the process, or NULL. */
     void *node;
     uint64_t ahead_us;       /* The sum of the jumps of its clock in this run. */
     uint64_t clock_us;       /* The node's clock without them, at the last event. */

@@ -74,7 +74,7 @@ static void infer_commit(const struct status *r, const struct calls *calls, stru
 /* Fields above the node's level, and those of capabilities that it lacks, are ignored. */
 bool status_read(struct status *r, const struct host_impl *impl, void *node, struct calls *calls) {
     struct host_status *s = &r->given;
-    if (impl->level == 0) return true;
+    if (impl->level == 0 || calls->hides_status) return true;
     memset(s, 0, offsetof(struct host_status, match) + indexes_size(calls));
     memset(s->next, 0, indexes_size(calls));
     s->is_recovering = s->is_deferred = false;
@@ -163,7 +163,7 @@ bool status_update(struct status *r, const struct host_impl *impl, void *node, s
                    bool has_written) {
     const struct host_status *s = &r->given;
     r->changed_from = 0;
-    if (impl->level == 0) return true;
+    if (impl->level == 0 || calls->hides_status) return true;
     r->has_written = r->has_written || has_written;
     r->deferred_count = s->is_deferred ? r->deferred_count + 1 : 0;
     if (s->is_deferred) return true;

@@ -65,7 +65,7 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
 
 /* A column that the level of the node does not reveal is left out. */
 void node_table(const struct cluster *c, struct text *out) {
-    enum level level = node_level(c->impl);
+    enum level level = cluster_reported_level(c);
     text_add(out, "node  %s%s  applied%s\n",
              level >= LEVEL_ROLE ? "role           term  vote    leader" : "state",
              level >= LEVEL_LOG ? "  commit" : "", level >= LEVEL_LOG ? "  log" : "");

@@ -50,7 +50,7 @@ static const char *check_timer(const struct player *p, enum form form, node_id i
     bool is_heartbeat = node_traits(impl)->has_own_timers ? process->view.role == NODE_LEADER
                                                           : process->timer == NODE_TIMER_HEARTBEAT;
     if (!process->is_alive) return player_status_texts[ACTION_NODE_DOWN];
-    if (node_level(impl) < LEVEL_ROLE) return NULL;
+    if (cluster_reported_level(p->simulator->cluster) < LEVEL_ROLE) return NULL;
     if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";
     return is_heartbeat ? "it leads, and has no election timer" : NULL;
 }

@@ -313,6 +313,7 @@ static void begin(struct player *p) {
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
     sim->cluster->is_scripted = true;
+    sim->cluster->has_scripted_changes = scenario_find(p->scenario, FORM_RECONFIGURE) != NULL;
     const struct wall_skews skews = first_skews(p);
     if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);

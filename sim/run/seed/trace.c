@@ -108,7 +108,7 @@ static void add_gap(struct cells *cells, uint32_t count) {
 static bool add_nodes(struct trace *t, const struct cluster *c, const struct performed *p,
                       struct text *lines) {
     struct cells cells = {
-        .text = lines, .level = node_level(c->impl), .is_color = t->format == TRACE_COLOR};
+        .text = lines, .level = cluster_reported_level(c), .is_color = t->format == TRACE_COLOR};
     uint32_t count = 0;
     for (node_id id = 1; id <= cluster_count(c); id++) {
         struct trace_cell cell = cell_of(t, c, p, id);
@@ -240,7 +240,7 @@ static void add_json(struct trace *t, const struct cluster *c, const struct perf
     for (node_id id = 1; id <= cluster_count(c); id++) {
         t->cells[id] = cell_of(t, c, p, id);
         const char *log = node_set_has(changed_logs, id) ? t->logs[id] : NULL;
-        if (has_column(t, id)) put_node(&w, node_level(c->impl), id, &t->cells[id], log);
+        if (has_column(t, id)) put_node(&w, cluster_reported_level(c), id, &t->cells[id], log);
     }
     json_close(&w);
     json_close(&w);

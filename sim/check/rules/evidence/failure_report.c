@@ -49,10 +49,16 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     }
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
+    const bool is_observed = is_verdict_of_runtime(o->fact->u.panic.kind, reason);
     check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
                .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason,
-               .is_observed = is_verdict_of_runtime(o->fact->u.panic.kind, reason));
+               .is_observed = is_observed);
     history_cite_cause(k, o);
+    if (o->fact->u.panic.is_in_status && !is_observed)
+        check_cite(
+            &k->found, k->cluster->steps, o->node,
+            "n%u panicked within the adapter's status() or entry(), which --level 0 does not call",
+            o->node);
     const struct history_event *crash = history_last_crash(k, o->node);
     bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
     if (crash != NULL && (is_starting || crash->lost_count > 0))

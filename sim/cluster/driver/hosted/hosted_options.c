@@ -52,6 +52,8 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     in->calls.handles_errors =
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
+    in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
+    in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
     in->calls.splits_writes = config->split_writes != 0;
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(in->calls.files,

@@ -61,7 +61,7 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     c->effects.save_snapshot = r->view.snapshot.index != p->view.snapshot.index;
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
-    follow_recovery(c, id);
+    if (!in->calls.hides_status) follow_recovery(c, id);
     p->is_behind = p->has_deferred = false;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */

@@ -51,6 +51,7 @@ public final class Host {
     private long clockReads; // In this event.
     private boolean isStopped;
     private boolean hasPanicked;
+    private boolean isInStatus;
     private boolean hasWritten; // Since the last status.
     private boolean allSyncsSucceeded;
 
@@ -193,7 +194,12 @@ public final class Host {
     /** Reports an error. The kind is part of the finding's signature, so it should not vary. */
     public void panic(String kind, String text) {
         hasPanicked = true;
-        call(JsonWriter.call("panic").put("kind", kind).put("text", text));
+        JsonWriter call = JsonWriter.call("panic").put("kind", kind).put("text", text);
+        call(isInStatus ? call.put("is_in_status", true) : call);
+    }
+
+    void setInStatus(boolean isInStatus) {
+        this.isInStatus = isInStatus;
     }
 
     /** Stops the node after this event. It is restarted later. */
