@@ -1,5 +1,7 @@
 import java.lang.management.ManagementFactory;
 import java.lang.ref.WeakReference;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -41,6 +43,19 @@ final class ThreadCalls {
         monitors();
         pools();
         polls();
+        interfaces();
+    }
+
+    private static void interfaces() throws Exception {
+        NetworkInterface lo = NetworkInterface.getByName("lo");
+        assert Collections.list(NetworkInterface.getNetworkInterfaces()).equals(List.of(lo));
+        assert lo.equals(NetworkInterface.getByInetAddress(InetAddress.getLocalHost()));
+        assert lo.equals(NetworkInterface.getByIndex(lo.getIndex()));
+        assert NetworkInterface.getByName("eth0") == null && NetworkInterface.getByIndex(2) == null;
+        assert lo.isUp() && lo.isLoopback() && !lo.isPointToPoint() && !lo.supportsMulticast();
+        assert lo.getHardwareAddress() == null && lo.getMTU() == 65_536;
+        assert lo.getInterfaceAddresses().get(0).getNetworkPrefixLength() == 8;
+        assert !lo.getSubInterfaces().hasMoreElements();
     }
 
     private static void clocks() throws Exception {

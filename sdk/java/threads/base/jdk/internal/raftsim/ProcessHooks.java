@@ -4,6 +4,8 @@ import java.lang.ref.Cleaner;
 import java.lang.ref.Reference;
 import java.lang.ref.ReferenceQueue;
 import java.net.InetAddress;
+import java.net.InterfaceAddress;
+import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
@@ -11,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 public final class ProcessHooks {
     private static final String RUNTIME = "java.lang.Runtime";
     private static final String QUEUE = "java.lang.ref.ReferenceQueue";
+    private static final String INTERFACE = "java.net.NetworkInterface";
 
     private static ClassLoader nodeLoader;
 
@@ -160,8 +163,45 @@ public final class ProcessHooks {
         return address.isLoopbackAddress() ? "localhost" : address.getHostAddress();
     }
 
-    /** The result null means that there is no interface. */
-    @Replaces(in = "java.net.NetworkInterface",
-            names = {"getAll", "getByName0", "getByInetAddress0"})
-    public static void noInterface() {}
+    // ---- the only network interface is the loopback, as Linux describes it ----
+
+    @Replaces(in = INTERFACE)
+    public static NetworkInterface[] getAll() throws Exception {
+        Object binding = Fields.UNSAFE.allocateInstance(InterfaceAddress.class);
+        Fields.setReference(binding, "address", getLocalHost());
+        Fields.UNSAFE.putShort(
+                binding, Fields.offset(InterfaceAddress.class, "maskLength"), (short) 8);
+        Object loopback = Fields.UNSAFE.allocateInstance(NetworkInterface.class);
+        Fields.setReference(loopback, "name", "lo");
+        Fields.setReference(loopback, "displayName", "lo");
+        Fields.setInt(loopback, "index", 1);
+        Fields.setReference(loopback, "addrs", new InetAddress[] {getLocalHost()});
+        Fields.setReference(
+                loopback, "bindings", new InterfaceAddress[] {(InterfaceAddress) binding});
+        Fields.setReference(loopback, "childs", new NetworkInterface[0]);
+        return new NetworkInterface[] {(NetworkInterface) loopback};
+    }
+
+    @Replaces(in = INTERFACE, names = {"getByName0", "getByInetAddress0"})
+    public static NetworkInterface findInterface(Object key) throws Exception {
+        return key.equals("lo") || key.equals(getLocalHost()) ? getAll()[0] : null;
+    }
+
+    @Replaces(in = INTERFACE)
+    public static NetworkInterface getByIndex0(int index) throws Exception {
+        return index == 1 ? getAll()[0] : null;
+    }
+
+    @Replaces(in = INTERFACE, names = {"isUp0", "isLoopback0"})
+    public static boolean hasProperty() {
+        return true;
+    }
+
+    @Replaces(in = INTERFACE, names = {"isP2P0", "supportsMulticast0", "getMacAddr0"})
+    public static void lacksProperty() {}
+
+    @Replaces(in = INTERFACE, names = "getMTU0")
+    public static int getMtu() {
+        return 65_536;
+    }
 }
