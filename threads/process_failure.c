@@ -8,7 +8,7 @@
 
 #include "fiber_context.h"
 #include "libc/libc_inline_calls.h"
-#include "process_memory.h"
+#include "process_heap.h"
 #include "runtime_services.h"
 #include "simulated_process.h"
 #include "thread_scheduler.h"
@@ -160,6 +160,8 @@ void failure_on_signal(int number, const siginfo_t *info, void *context) {
         address < (uintptr_t)scheduler_current->stack)
         failure_raise(SITE_RECURSION, "stack overflow",
                       "the stack of a thread exceeds raftsim's limit of 8 MiB");
+    if (number == SIGSEGV && heap_is_in_huge_block(address))
+        failure_raise(SITE_NONE, heap_limit_kind, heap_limit_message);
     if (number == SIGSEGV || number == SIGBUS) fiber_undo_wild_call(context, address);
     char message[100];
     snprintf(message, sizeof message, "a thread crashes with %s", name);

@@ -8,6 +8,8 @@
 #include <malloc.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "process_failure.h"
@@ -140,11 +142,32 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
 
 void *heap_try_allocate(size_t size) { return try_allocate(size, false); }
 
+/* Linux grants a huge block, such as a buffer for a torn length field, and pays only for the pages in use.
+ * One such block at a time lies outside the heap. Only its start is usable, which can hold any file, so
+ * that a node cannot fill the real memory. */
+enum { HUGE_USABLE = 256 << 20 };
+static struct block_header *huge;
+
+static void *allocate_huge(size_t size) {
+    if (size <= HUGE_USABLE || huge != NULL || memory_current == NULL) return NULL;
+    huge = runtime_pages_take(sizeof *huge + size);
+    if (huge == NULL) return NULL;
+    kernel_call(SYS_mprotect, (long)huge + HUGE_USABLE, (long)(sizeof *huge + size - HUGE_USABLE),
+                PROT_NONE, 0, 0, 0);
+    *huge = (struct block_header){.state = BLOCK_USED, .size = size};
+    return huge + 1;
+}
+
+bool heap_is_in_huge_block(uintptr_t address) {
+    return huge != NULL && address - (uintptr_t)(huge + 1) < huge->size;
+}
+
 /* Only a request that no real machine would grant fails as it would there. Otherwise the program
  * would report the limit of the simulator as an error of its own. */
 static void *allocate(size_t size, bool is_zeroed) {
     const size_t impossible = (size_t)1 << 40;
     void *block = try_allocate(size, is_zeroed);
+    if (block == NULL && size < impossible) block = allocate_huge(size);
     if (block != NULL) return block;
     if (size < impossible)
         threaded_panic(heap_limit_kind, memory_current != NULL
@@ -194,6 +217,11 @@ REPLACES void free(void *block) {
         block = (char *)block - header->offset;
         header = header_of(block);
         if (!mark_free(header)) return;
+    }
+    if (header == huge) {
+        huge = NULL;
+        runtime_pages_release(header, sizeof *header + header->size);
+        return;
     }
     /* Using a constructor's block again would only enlarge what is swapped. */
     if (header->heap == CONSTRUCTOR_HEAP && memory_current != NULL) return;

@@ -27,5 +27,7 @@ void heap_drop(void);
 void *heap_try_allocate(size_t size);
 /* The finding for that case. */
 extern const char heap_limit_kind[], heap_limit_message[];
+/* True if a fault at this address is that case, too. */
+bool heap_is_in_huge_block(uintptr_t address);
 
 #endif

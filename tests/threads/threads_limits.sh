@@ -39,6 +39,9 @@ is_undecided() {
 is_undecided holder_sleeps "more threads than the simulator can run" "]: pass_lock"
 is_undecided start_too_many "more threads than the simulator can run" "1022 threads [ready]: bystander"
 is_undecided fill_heap "a heap that is larger than the simulator can hold" "[running]: fill_heap"
+is_undecided use_end_of_huge_block "a heap that is larger than the simulator can hold" "use_end_of_huge_block"
+export CASE=use_start_of_huge_blocks
+exits 0 replay --node ./failing.so long.scn
 
 # With a schedule, each unlock wakes all the threads that wait. That is no busy loop.
 export CASE=release_herd

@@ -116,6 +116,20 @@ static void fill_heap(void) {
     while (malloc(100 << 20) != NULL) continue;
 }
 
+static void use_start_of_huge_blocks(void) {
+    for (int i = 0; i < 10; i++) {
+        char *block = calloc(3, 1 << 30);
+        if (block[1000]++ != 0) abort();
+        free(block);
+    }
+}
+
+static void use_end_of_huge_block(void) {
+    char *block = calloc(3, 1 << 30);
+    block[(3UL << 30) - 1] = 1;
+    free(block);
+}
+
 static void start_too_many(void) {
     for (int i = 0; i < THREADED_THREADS_MAX; i++) start_thread(bystander);
 }
@@ -202,6 +216,8 @@ void exercise(const char *name) {
                  CASE(cancel),
                  CASE(free_twice),
                  CASE(fill_heap),
+                 CASE(use_start_of_huge_blocks),
+                 CASE(use_end_of_huge_block),
                  CASE(start_too_many),
                  CASE(holder_ends),
                  CASE(holder_waits),
