@@ -139,6 +139,7 @@ static const struct field kinds_rows[] = {
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
     {"preemption", "exit 0: the threads of a library can almost never be preempted"},
+    {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
     {"real-file", "exit 0: the code under test has a real file open for writing"},
     {"time", "exit 3: no seed finished within --time"},
     {"coverage", "exit 3: the seeds ran out before --until-covered was satisfied"},

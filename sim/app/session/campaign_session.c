@@ -137,6 +137,7 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
                                  s->options->is_verbose || s->options->format == OUTPUT_JSON);
     check_preemption(v);
     verdict_check_real_files(v, r);
+    verdict_check_packet_bytes(v, r);
     verdict_check_known(v, r);
     known_policy_check_undecided(s->options, c, r, v);
     for (uint32_t i = 0; i < r->slow_seed_count; i++) check_slow_seed(s, &r->slow_seeds[i]);

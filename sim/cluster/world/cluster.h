@@ -148,6 +148,8 @@ struct cluster {
      * phase, those of clients and the operator, and an allowance for each accepted request. */
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
+    uint64_t
+        *packet_digest; /* Gets a hash over the bytes that hosted nodes send, unless it is NULL. */
 
     /* What the setup phase of HOST_SETUP_PHASE still waits for: the first apply of these voters, and with
      * bit 0 an acknowledgement. */

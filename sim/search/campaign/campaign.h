@@ -47,6 +47,7 @@ struct campaign_result {
     bool has_invalid_seed;    /* The overrides make the configuration of a seed invalid. */
     uint64_t invalid_seed;    /* That seed; the campaign ended before it. */
     char invalid_reason[120]; /* The problem with its configuration. */
+    bool has_other_bytes;     /* Two runs of a seed have differed only in the bytes of packets. */
     char real_file[REAL_FILE_PATH_SIZE]; /* One that the code under test writes to, or "". */
     const struct time_use *time_use;     /* Borrowed from the watcher. */
 };

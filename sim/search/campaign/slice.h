@@ -46,6 +46,7 @@ struct slice {
     } harmless[SLICE_SEEDS_MAX + 1];
     struct ignored ignored;              /* In the run of `seed`. */
     char real_file[REAL_FILE_PATH_SIZE]; /* real_files_found() of the worker. */
+    bool has_other_bytes; /* Two runs of a seed have differed only in the bytes of packets. */
     uint32_t texts_size;
     char texts[SLICE_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */
     struct finding findings[];    /* One per seed, and one for a death after the last run. */

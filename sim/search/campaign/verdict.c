@@ -93,6 +93,13 @@ void verdict_check_real_files(struct verdict *v, const struct campaign_result *r
                 path);
 }
 
+void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result *result) {
+    if (!result->has_other_bytes) return;
+    verdict_add(v, EXIT_PASSED, "packet-bytes",
+                "two runs of a seed took the same steps, but the bytes of their packets differ; "
+                "unless that is only the padding of a struct, the node is nondeterministic");
+}
+
 /* A correct node may need an exemption in every case, so this is never an error. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
                               bool names_them) {

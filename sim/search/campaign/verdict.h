@@ -41,6 +41,8 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
 /* Warns if the code under test had a real file open for writing. */
 void verdict_check_real_files(struct verdict *v, const struct campaign_result *result);
+/* Warns if --check-determinism has seen other bytes in otherwise equal runs. */
+void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result *result);
 /* Warns of each rule that exemptions have turned off in almost all of its cases. */
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
                               bool names_them);
