@@ -170,6 +170,10 @@ expect 0 "seed 1," lab buggy/src --seed 1
 lacks err "saved failure"
 exits 0 replay "$scenario" --expect pass
 
+rm -r buggy && solution buggy 2025 slow-heartbeats
+expect 1 stability/leader-disrupted lab buggy/src -j 1 --seeds 1..1000 --no-shrink
+prints "heartbeat 320ms"
+
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats
 "$raftsim" lab buggy/src -j 1 --seeds 1..1000 >out 2>err && fail "a leader without heartbeats passes"
