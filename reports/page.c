@@ -33,6 +33,7 @@ void page_add_link(FILE *out, const char *path) {
 static const char *const labels[] = {[PAGE_ORIGINAL] = "Original run",
                                      [PAGE_SHRUNK] = "Shrunk run",
                                      [PAGE_REFERENCE] = "Correct node",
+                                     [PAGE_CONTINUED] = "Harm",
                                      [PAGE_RULE] = "Rule example"};
 
 static const char *outcome_of(const struct report_about *a) {
@@ -151,6 +152,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     static const char *const roles[] = {[PAGE_ORIGINAL] = "original",
                                         [PAGE_SHRUNK] = "shrunk",
                                         [PAGE_REFERENCE] = "reference",
+                                        [PAGE_CONTINUED] = "continued",
                                         [PAGE_RULE] = "rule"};
     json_begin_object(w, NULL);
     put_text(w, "role", roles[run->role]);
@@ -252,7 +254,7 @@ bool page_write(FILE *out, const struct page_run *runs, size_t count,
     write_place(out, place);
     rest = page_write_until(out, rest, "@summary@");
     for (size_t i = 0; i < count; i++)
-        if (runs[i].role == PAGE_ORIGINAL || runs[i].role == PAGE_SHRUNK)
+        if (runs[i].role != PAGE_REFERENCE && runs[i].role != PAGE_RULE)
             write_summary(out, &runs[i]);
     rest = page_write_until(out, rest, "@about@");
     struct json_writer w = {.file = out, .is_in_html = true};

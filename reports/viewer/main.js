@@ -159,12 +159,12 @@ function showVerdict(run) {
   byId('sentence').textContent = headlineOf(run);
   byId('sentence').classList.toggle('long', headlineOf(run).length > 120);
   const reference = /^reference "(.*)"/m.exec(about.scenario)?.[1];
-  const example = isBad && page.runs.find(other => other.about.role === 'rule');
+  const example = isBad && about.role !== 'continued' && page.runs.find(other => other.about.role === 'rule');
   const note = about.role === 'rule' ? `This scenario illustrates the check ${page.original.about.check}. It is unrelated to the failing run.` : reference;
   byId('rule').replaceChildren(about.holds ? `Rule: ${about.holds}. ` : note ?? '',
     example ? make('button', { type: 'button', class: 'jump', onclick: () => showRun(example) }, 'See an example of the rule (not this bug)') : '');
   // A shrunk run may stem from another seed than the original one.
-  const title = page.original.about.title.replace(/^A run of/, about.role === 'shrunk' ? 'First found in' : '$&');
+  const title = page.original.about.title.replace(/^A run of/, about.role === 'original' ? '$&' : 'First found in');
   byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
   byId('origin').title = byId('origin').textContent;
 }

@@ -9,6 +9,7 @@ void failure_files_shrink(struct failure_files *files, const struct shrink_input
                           const char *program, const char *path, struct finding_context *about) {
     struct shrink_input shrunk = *run;
     if (shrunk.budget == 0) shrunk.budget = SHRINK_BUDGET;
+    shrunk.confirms_witness = !shrunk.is_impatient;
     path_beside(path, ".scn", files->scenario, sizeof files->scenario);
     bool is_shrunk =
         shrink_and_save(&shrunk, files->scenario, &files->result) && files->result.text != NULL;
@@ -17,6 +18,7 @@ void failure_files_shrink(struct failure_files *files, const struct shrink_input
         about->scenario_text = files->result.text;
         about->scenario_failure = files->result.failure;
         about->scenario_description = files->result.description;
+        about->continuation = files->result.continuation;
         about->has_other_scenario = files->result.is_of_other_run;
     }
     struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
@@ -28,7 +30,7 @@ void failure_files_shrink(struct failure_files *files, const struct shrink_input
 void failure_files_report(struct failure_files *files, const struct shrink_input *run,
                           const char *program, const char *path, struct finding_context *about) {
     struct html_report report = {.run = {.run = *run, .program = program, .file = path},
-                                 .shrunk = files->result.text,
+                                 .shrunk = files->result,
                                  .shrunk_file = about->scenario};
     path_beside(path, ".html", files->report, sizeof files->report);
     if (!interrupt_signal && html_report_save(&report, files->report))

@@ -32,8 +32,8 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
         evidence_add_packet(&t, e);
         if (t.length > 0) advice_print_line(wording, "      ", line);
     }
-    if (v->witness != WITNESS_UNKNOWN)
-        advice_print_line(wording, "  " CONSEQUENCE_LABEL, v->consequence);
+    const struct consequence_lines lines = violation_consequence(v);
+    for (uint32_t i = 0; i < lines.count; i++) advice_print_line(wording, "  ", lines.texts[i]);
 }
 
 const char *advice_cause(const struct violation *v) { return cause_of(v).text; }
@@ -98,8 +98,8 @@ static void print_class(const struct advice_context *advice, const struct violat
         output_line(stdout, "  note: ",
                     "if a new leader waits for the end of the old lease, run with --ignore "
                     "contact/stale-lease");
-    if (v->witness > WITNESS_NONE || explanation_of_class(class) == NULL ||
-        is_noticed_by_clients(v->message))
+    const bool names_harm = v->witness > WITNESS_NONE && v->confirmation != CONFIRMATION_FAILED;
+    if (names_harm || explanation_of_class(class) == NULL || is_noticed_by_clients(v->message))
         return;
     if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",

@@ -54,6 +54,15 @@ static void put_known(struct json_writer *w, const struct finding *f,
     json_put_string(w, "known_line", known.line[0] != 0 ? known.line : NULL);
 }
 
+static void put_confirmation(struct json_writer *w, const struct finding_context *context) {
+    if (context->scenario_failure == NULL) return;
+    const struct violation *v = &context->scenario_failure->violation;
+    if (v->confirmation == CONFIRMATION_UNTRIED) return;
+    json_put_bool(w, "confirmed", v->confirmation == CONFIRMED);
+    json_put_string(w, "harm", v->confirmation == CONFIRMED ? v->harm : NULL);
+    json_put_string(w, "continuation", context->continuation);
+}
+
 void finding_print_json(const struct finding *f, const struct finding_context *context) {
     const struct violation *v = &f->result.violation;
     struct finding_text text = finding_describe(f);
@@ -71,6 +80,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_bool(&w, "early", false);
     if (v->witness != WITNESS_UNKNOWN) json_put_bool(&w, "witness", v->witness != WITNESS_NONE);
     if (f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG) put_crash(&w, f);
+    put_confirmation(&w, context);
     put_original(&w, f);
     put_known(&w, f, context);
     if (context->nondeterminism != NULL) nondeterminism_put(&w, context->nondeterminism);

@@ -102,7 +102,8 @@ void finding_add_evidence(struct text *t, const struct violation *v) {
         if (v->evidence[i].packet.source != 0) text_add(t, "\n    ");
         evidence_add_packet(t, &v->evidence[i]);
     }
-    if (v->witness != WITNESS_UNKNOWN) text_add(t, "\n  " CONSEQUENCE_LABEL "%s", v->consequence);
+    const struct consequence_lines lines = violation_consequence(v);
+    for (uint32_t i = 0; i < lines.count; i++) text_add(t, "\n  %s", lines.texts[i]);
 }
 
 void finding_relate(const struct known_list *list, const char *signature,

@@ -21,6 +21,7 @@ struct finding_context {
     const struct signature *scenario_failure; /* Its failure, with its nodes, indexes and steps. */
     const struct description *scenario_description; /* Required with that failure. */
     bool has_other_scenario;                        /* It was shrunk from another run. */
+    const char *continuation; /* The text of the scenario that confirms its failure. */
     const char *shrink_again; /* The command that resumes an unfinished shrink. */
     const char *again;        /* The command that reproduces the run from its seed. */
     const char *at_level_0;   /* That of its campaign, with only the checks that clients can see. */

@@ -24,6 +24,9 @@ static const struct field finding_rows[] = {
     {"cause", "a short name of the cause that the facts of this run select, or null"},
     {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
                 "which the last item of `evidence` then names"},
+    {"confirmed, harm, continuation",
+     "for a shrunk scenario with a witness: whether a continued run had a wrong outcome; if so, "
+     "that outcome, and the text of its scenario"},
     {"waits_for, state",
      "the unmet conditions of a stall, and the state of each node, as lists of sentences"},
     {"backtrace", "the lines of a panic's backtrace, if it has one"},

@@ -33,6 +33,7 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
     else text_add(&t, "shrinking: %zu of %zu statements", state->length, state->length_first);
     if (state->is_confirming)
         text_add(&t, ", confirming the stall%s", r->is_interrupted ? " (Ctrl-C discards it)" : "");
+    else if (state->is_continuing) text_add(&t, ", trying to show the harm");
     else if (state->is_searching) text_add(&t, ", looking for a better run that fails too");
     else if (state->length_first > 0) {
         text_add(&t, ", %" PRIu64 " replays", (uint64_t)state->replays);

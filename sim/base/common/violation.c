@@ -325,10 +325,24 @@ static void put_unless_zero(struct json_writer *w, const char *key, uint64_t val
     else json_put_string(w, key, NULL);
 }
 
-static void put_consequence(struct json_writer *w, const struct violation *v) {
-    char line[sizeof CONSEQUENCE_LABEL + sizeof v->consequence];
-    struct text t = text_begin(line, sizeof line);
-    text_add(&t, CONSEQUENCE_LABEL "%s", v->consequence);
+struct consequence_lines violation_consequence(const struct violation *v) {
+    struct consequence_lines lines = {.count = v->witness != WITNESS_UNKNOWN};
+    struct text t = text_begin(lines.texts[0], sizeof lines.texts[0]);
+    const bool is_fact = v->witness == WITNESS_NONE || v->confirmation == CONFIRMED ||
+                         message_table[v->message].class == CLASS_OUTCOME;
+    if (v->confirmation == CONFIRMATION_FAILED)
+        text_add(&t,
+                 "consequence: no harm was shown; raftsim continued the run and tried to elect "
+                 "n%u, but no client saw a wrong result",
+                 v->election.winner);
+    else text_add(&t, "%sconsequence: %s", is_fact ? "" : "unconfirmed ", v->consequence);
+    if (v->confirmation != CONFIRMED) return lines;
+    t = text_begin(lines.texts[lines.count++], sizeof lines.texts[0]);
+    text_add(&t, "confirmed: in a continued run, %s", v->harm);
+    return lines;
+}
+
+static void put_consequence(struct json_writer *w, const char *line) {
     json_begin_object(w, NULL);
     json_put_string(w, "step", NULL);
     json_put_string(w, "node", NULL);
@@ -346,6 +360,7 @@ void violation_put_evidence(struct json_writer *w, const char *key, const struct
         if (e->packet.source != 0) json_put_string(w, "packet", e->packet.label);
         json_close(w);
     }
-    if (v->witness != WITNESS_UNKNOWN) put_consequence(w, v);
+    const struct consequence_lines lines = violation_consequence(v);
+    for (uint32_t i = 0; i < lines.count; i++) put_consequence(w, lines.texts[i]);
     json_close(w);
 }

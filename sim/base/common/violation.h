@@ -161,6 +161,16 @@ enum witness_kind {
     WITNESS_OF_HARM   /* It would erase a command, make a read stale, or be a second leader. */
 };
 
+/* The election of a witness. */
+struct witness_election {
+    uint64_t voters; /* Bit i: node i. */
+    uint8_t winner;
+    uint8_t rival; /* The other leader of that term; 0: there is none. */
+};
+
+/* The result of a run that continues with that election (sim/search/shrink/confirmation.h). */
+enum confirmation { CONFIRMATION_UNTRIED, CONFIRMATION_FAILED, CONFIRMED };
+
 struct violation {
     bool is_found;
     enum check_id check;
@@ -181,6 +191,9 @@ struct violation {
     uint64_t clues; /* A set of enum clue (clue.h). */
     enum witness_kind witness;
     char consequence[EVIDENCE_TEXT_SIZE]; /* The witness in words; empty for WITNESS_UNKNOWN. */
+    struct witness_election election;
+    enum confirmation confirmation;
+    char harm[VIOLATION_TEXT_SIZE]; /* CONFIRMED: the wrong outcome of the continued run. */
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_MAX]; /* In the order of the steps; those without one last. */
 };
@@ -199,8 +212,12 @@ void evidence_add_line(struct text *t, const struct evidence *e);
 /* Adds "packet from n2, sent in step N: LABEL", or nothing if the item has no packet. */
 void evidence_add_packet(struct text *t, const struct evidence *e);
 
-/* The words before the consequence, where it follows the evidence. */
-#define CONSEQUENCE_LABEL "consequence: "
+/* The lines that follow the evidence. They state a consequence as a fact only if it is confirmed. */
+struct consequence_lines {
+    uint32_t count;
+    char texts[2][VIOLATION_TEXT_SIZE + 64];
+};
+struct consequence_lines violation_consequence(const struct violation *v);
 
 /* Returns what a stalled cluster is waiting for, or NULL if the violation is not a stall. */
 const char *violation_waiting_for(const struct violation *v);
@@ -223,7 +240,7 @@ void violation_put_fields(struct json_writer *w, const char *key, const struct v
 /* Writes the nodes among the fields as an array. */
 void violation_put_nodes(struct json_writer *w, const char *key, const struct violation *v);
 /* Writes the evidence as an array of objects. An unknown step or node is null. An item
- * with a packet has its label. The last item is the consequence, if there is one. */
+ * with a packet has its label. The lines of the consequence come last. */
 void violation_put_evidence(struct json_writer *w, const char *key, const struct violation *v);
 
 #endif

@@ -59,6 +59,18 @@ static void restore_texts(const struct simulator *s, const struct scenario *play
     }
 }
 
+static void restore_read_names(const struct scenario *played, struct scenario *out) {
+    for (struct statement *s = out->statements; s < out->statements + out->statement_count; s++) {
+        if (s->form != FORM_READ) continue;
+        const uint64_t handle = client_history_recorded(scenario_text(out, s->value));
+        for (uint32_t i = 0; i < player.history.read_count; i++) {
+            const char *name = scenario_text(played, player.history.reads[i].name);
+            if (player.history.reads[i].handle == handle)
+                s->value = scenario_add_text(out, name, strlen(name));
+        }
+    }
+}
+
 enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_CRASH_WITHIN_STEP };
 
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
@@ -224,13 +236,26 @@ static struct cluster_config config_of(const struct simulator *s, const struct s
     return config;
 }
 
-void recording_with_liveness_actions(struct simulator *s, const struct scenario *scenario,
-                                     struct recording *out) {
+static void record_shrunk(struct simulator *s, const struct scenario *scenario, enum ending ending,
+                          struct recording *out) {
     struct recorded r = {.simulator = s,
                          .scenario = scenario,
                          .options = {.seed = setup_seed(scenario), .is_lenient = true}};
     const struct cluster_config config = config_of(s, scenario, r.options.seed);
-    record_once(&r, "A recorded scenario", &config, ENDING_WITH_LIVENESS_ACTIONS, out);
+    record_once(&r, "A recorded scenario", &config, ending, out);
+}
+
+void recording_with_liveness_actions(struct simulator *s, const struct scenario *scenario,
+                                     struct recording *out) {
+    record_shrunk(s, scenario, ENDING_WITH_LIVENESS_ACTIONS, out);
+}
+
+void recording_with_names(struct simulator *s, const struct scenario *scenario,
+                          struct recording *out) {
+    record_shrunk(s, scenario, ENDING_PLAIN, out);
+    if (!signature_involves_machine(&out->failure, s->cluster->impl))
+        restore_texts(s, scenario, &out->scenario);
+    restore_read_names(scenario, &out->scenario);
 }
 
 void recording_of_scenario(struct simulator *s, const struct scenario *scenario, uint64_t seed,

@@ -30,6 +30,9 @@ void recording_of_scenario(struct simulator *s, const struct scenario *scenario,
 /* Records a shrunk scenario with the actions of its liveness phase, which another such phase follows. */
 void recording_with_liveness_actions(struct simulator *s, const struct scenario *scenario,
                                      struct recording *out);
+/* Records a shrunk scenario with the names of its requests, and leaves the cluster at its end. */
+void recording_with_names(struct simulator *s, const struct scenario *scenario,
+                          struct recording *out);
 /* Returns the failure, if any, of that variation of a shrunk scenario (variation.h). */
 struct signature recording_try_seed(struct simulator *s, const struct scenario *scenario,
                                     uint64_t seed);

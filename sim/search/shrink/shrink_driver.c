@@ -109,6 +109,7 @@ bool shrink_driver_run(const struct shrink_input *input,
     out->is_cut_short = !input->is_recorded_only && has_stopped && !out->state->is_complete;
     if (out->is_cut_short && out->state->version != 0) note_cut(out, input);
     take_text(out);
+    if (out->state->continuation[0] != 0) out->continuation = out->state->continuation;
     return true;
 }
 

@@ -6,15 +6,18 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "annotate.h"
 #include "base/os/clock.h"
+#include "confirmation.h"
 #include "expansion.h"
 #include "node/catalog/node_cost.h"
 #include "node/catalog/wording.h"
 #include "recording.h"
 #include "run/scenario/commenter.h"
+#include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 #include "search/campaign/crash_trap.h"
 #include "short_runs.h"
@@ -134,7 +137,8 @@ static void report_progress(void *context, struct budget budget) {
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    if (!state->is_searching) state->work = budget.spent / (a->is_timed ? TIMED_BUDGETS : 1);
+    if (!state->is_searching && !state->is_continuing)
+        state->work = budget.spent / (a->is_timed ? TIMED_BUDGETS : 1);
     state->progress.heartbeat++;
     if (a->is_shrinking) give_up_if_stuck(a, budget);
     if (a->is_shrinking) give_up_if_impatient(a);
@@ -397,6 +401,32 @@ static void prefer_witness(struct session *a, struct recording *recorded) {
     a->failure.known = input->known;
 }
 
+/* Continues the published scenario. The parent reads the result only after this process has ended. */
+static void confirm_witness(struct session *a) {
+    enum { BUDGET_SHARES = 6 };
+    static struct scenario_errors errors;
+    struct shrink_state *state = a->state;
+    const uint32_t slot = state->version % 2;
+    struct violation warning = state->failures[slot].violation;
+    struct budget budget = {.limit = SHRINK_BUDGET / BUDGET_SHARES};
+    struct scenario shrunk, continued;
+    if (warning.witness <= WITNESS_NONE || message_table[warning.message].class == CLASS_OUTCOME)
+        return;
+    if (!scenario_parse(state->texts[slot], state->sizes[slot], &shrunk, &errors)) return;
+    state->is_continuing = true;
+    a->shrinker.trials.has_given_up = false;
+    if (confirmation_search(&a->shrinker, &shrunk, &budget, &warning, &continued)) {
+        char *text = scenario_to_text(&continued);
+        if (text != NULL && strlen(text) < sizeof state->continuation)
+            memcpy(state->continuation, text, strlen(text));
+        free(text);
+        scenario_free(&continued);
+    }
+    if (warning.confirmation == CONFIRMED || !state->stops)
+        state->failures[slot].violation = warning;
+    scenario_free(&shrunk);
+}
+
 static void shrink_input(struct session *a, struct recording *recorded) {
     const struct shrink_input *input = a->input;
     struct trials *t = &a->shrinker.trials;
@@ -435,6 +465,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     }
     bool is_stopped = *t->stops || (t->until > 0 && clock_seconds() > t->until);
     a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t, a->budget));
+    if (input->confirms_witness && !is_stopped) confirm_witness(a);
     trials_close(t);
 }
 

@@ -29,6 +29,7 @@ struct shrink_input {
     uint64_t budget;       /* The limit of work (trial.h); 0: none. */
     uint32_t workers;      /* 0: cpu_count(). */
     bool is_impatient;     /* Shrinking ends if its first replays hardly shorten a long scenario. */
+    bool confirms_witness; /* The result is continued (confirmation.h). */
     bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
     bool is_explained;     /* The recording gets comments at its key events. */
     bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */
@@ -49,6 +50,7 @@ struct shrink_state {
     _Atomic uint64_t replays, work;
     _Atomic bool is_confirming;  /* The best scenario is being replayed to confirm its stall. */
     _Atomic bool is_searching;   /* The replays are those of short_runs.h. */
+    _Atomic bool is_continuing;  /* They are those of confirmation.h. */
     size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
@@ -59,6 +61,7 @@ struct shrink_state {
     struct signature failures[2];
     struct description descriptions[2]; /* Valid if that failure is found. */
     bool is_of_other_run[2];
+    char continuation[SHRINK_TEXT_MAX / 16]; /* Empty unless the last failure is confirmed. */
     char texts[2][SHRINK_TEXT_MAX];
 };
 

@@ -75,6 +75,7 @@ bool signature_matches(const struct signature *a, const struct signature *b) {
     if (signature_is_known(a, b->known)) return false;
     if (a->signal_number != 0)
         return strcmp(a->crash.site, b->crash.site) == 0 && a->crash.position == b->crash.position;
+    if (b->is_any_outcome) return message_table[a->violation.message].class == CLASS_OUTCOME;
     if (b->violation.witness > WITNESS_NONE && a->violation.witness < b->violation.witness)
         return false;
     return strcmp(a->name, b->name) == 0 && (a->waits & ~b->waits) == 0;

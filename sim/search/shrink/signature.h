@@ -17,6 +17,7 @@ struct signature {
     char sentence[VIOLATION_TEXT_SIZE]; /* The title of the shrunk scenario; never compared. */
     struct violation violation;         /* For its evidence; empty if a node crashed. */
     struct circumstances circumstances;
+    bool is_any_outcome; /* Every violation of CLASS_OUTCOME matches this one. */
     /* No failure that one of these entries accepts matches this one. Borrowed; may be NULL. */
     const struct known_list *known;
 };

@@ -2,7 +2,7 @@
 
 import re
 
-LOST = r"(?m)^  consequence: n\d.* could now elect n\d+, which lacks entry \d+ \(.*\), so that committed write can be lost$"
+LOST = r"(?m)^  unconfirmed consequence: n\d.* could now elect n\d+, which lacks entry \d+ \(.*\), so that committed write can be lost$"
 
 
 def has_no_witness(finding):

@@ -1,6 +1,6 @@
-/* report_html.c - replays up to four runs, and writes the HTML report that shows them: the shrunk
- * scenario, the original run, for a mutant the same scenario on the correct node, and an example of
- * the violated rule. */
+/* report_html.c - replays up to five runs, and writes the HTML report that shows them: the shrunk
+ * scenario, the original run, the continuation that confirms a warning, for a mutant the shrunk
+ * scenario on the correct node, and an example of the violated rule. */
 #include "report_html.h"
 
 #include <stdio.h>
@@ -130,10 +130,10 @@ static bool save_page(const char *path, const struct page_run *runs, size_t coun
     return is_saved || output_fail("%s", error.text);
 }
 
-static bool read_shrunk(const struct html_report *r, struct scenario *scenario) {
+static bool read_shrunk(const char *text, struct scenario *scenario) {
     static struct scenario_errors errors;
-    if (r->shrunk == NULL) return false;
-    if (scenario_parse(r->shrunk, strlen(r->shrunk), scenario, &errors)) return true;
+    if (text == NULL) return false;
+    if (scenario_parse(text, strlen(text), scenario, &errors)) return true;
     fprintf(stderr, "raftsim: cannot parse the shrunk scenario: line %u: %s\n",
             errors.items[0].line, errors.items[0].text);
     return false;
@@ -147,6 +147,22 @@ static bool record_scenario(const struct html_report *r, const struct scenario *
     run.run.seed = setup_seed(scenario);
     run.run.impl = impl;
     return record_view(&run, NULL, view);
+}
+
+static bool record_continuation(const struct html_report *r, struct view *view) {
+    struct scenario scenario;
+    if (!read_shrunk(r->shrunk.continuation, &scenario)) return false;
+    const bool is_recorded = record_scenario(r, &scenario, r->run.run.impl, view);
+    view->about.cause[0] = 0; /* The cause is that of the warning. */
+    scenario_free(&scenario);
+    return is_recorded;
+}
+
+/* A replay of the shrunk scenario ends at its warning, and so cannot know what followed. */
+static void copy_confirmation(const struct signature *shrunk, struct violation *replayed) {
+    if (shrunk == NULL || replayed->witness <= WITNESS_NONE) return;
+    replayed->confirmation = shrunk->violation.confirmation;
+    memcpy(replayed->harm, shrunk->violation.harm, sizeof replayed->harm);
 }
 
 /* The example scenarios of the checks, named as in check_table. */
@@ -182,7 +198,7 @@ static bool is_comparable(const struct node_impl *impl, const char *check) {
     return false;
 }
 
-enum { RUNS_MAX = 4 };
+enum { RUNS_MAX = 5 };
 
 /* The report opens with the run that was added first. */
 static void add_run(struct page_run runs[], size_t *count, enum page_role role, struct view *view) {
@@ -192,15 +208,16 @@ static void add_run(struct page_run runs[], size_t *count, enum page_role role, 
 bool html_report_save(struct html_report *r, const char *path) {
     static struct view views[RUNS_MAX];
     struct view *original = &views[0], *shrunk = &views[1], *reference = &views[2],
-                *rule = &views[3];
+                *rule = &views[3], *continued = &views[4];
     const struct node_impl *impl = r->run.run.impl, *correct = r->run.run.reference;
     struct scenario scenario;
     struct page_run runs[RUNS_MAX];
     size_t count = 0;
     memset(views, 0, sizeof views);
-    bool is_saved = false, is_shrunk = read_shrunk(r, &scenario);
+    bool is_saved = false, is_shrunk = read_shrunk(r->shrunk.text, &scenario);
     if (is_shrunk && record_scenario(r, &scenario, impl, shrunk)) {
         set_replay(r->run.program, r->shrunk_file, shrunk);
+        copy_confirmation(r->shrunk.failure, &shrunk->about.violation);
         add_run(runs, &count, PAGE_SHRUNK, shrunk);
     }
     if (record_view(&r->run, r->picture, original)) {
@@ -214,6 +231,7 @@ bool html_report_save(struct html_report *r, const char *path) {
             add_run(runs, &count, PAGE_REFERENCE, reference);
         if (check != NULL && record_rule(r, original->about.violation.check, rule))
             add_run(runs, &count, PAGE_RULE, rule);
+        if (record_continuation(r, continued)) add_run(runs, &count, PAGE_CONTINUED, continued);
         snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
         is_saved = save_page(path, runs, count, r->place);
     }
@@ -234,6 +252,7 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
     if (!report_run_replay(&first, NULL, &about)) return false;
     if (!about.has_failed) return true;
     input.budget = SHRINK_BUDGET;
+    input.confirms_witness = true;
     return shrink_and_save(&input, NULL, result);
 }
 
@@ -249,7 +268,7 @@ bool report_html(struct report_run *run, const char *path) {
     struct html_report report = {.run = *run};
     if (!shrink_run(run, &result)) return false;
     char shrunk_file[PATH_MAX];
-    report.shrunk = result.text;
+    report.shrunk = result;
     report.shrunk_file = find_shrunk(run->file, &result, shrunk_file, sizeof shrunk_file);
     bool is_saved = html_report_save(&report, path);
     if (result.is_cut_short) shrink_print_resume(&run->run, run->program, run->file, "shrunk.scn");

@@ -9,7 +9,7 @@
 /* The content of a report: the run, and the shortest scenario that fails in the same way. */
 struct html_report {
     struct report_run run;
-    const char *shrunk; /* The text of the shortest scenario, with a 0 at its end; NULL: none. */
+    struct shrink_result shrunk;    /* Borrowed; it may have no text. */
     const char *shrunk_file;        /* The file that holds it; NULL: none does. */
     const struct page_place *place; /* In a gallery; NULL: the page stands alone. */
     struct picture *picture;        /* In shared memory: gets the first events; or NULL. */

@@ -32,6 +32,13 @@ __attribute__((format(printf, 3, 4))) static void conclude(struct checks *k, enu
     text_add_printable(&t, line);
 }
 
+/* Keeps the election for a continuation of the run. */
+static struct witness find_witness(struct checks *k, struct witness_query query) {
+    const struct witness w = witness_find(k, query);
+    k->found.latest->election = (struct witness_election){w.voters, w.node, query.rival};
+    return w;
+}
+
 /* ---- entries that could be erased ---- */
 
 /* Returns the last entry with a command on the way to `record` after that index; 0: there is none. */
@@ -46,7 +53,7 @@ static tree_id find_last_command(const struct checks *k, tree_id record, uint64_
 static bool name_eraser(struct checks *k, struct witness_query query, tree_id record) {
     if (record == 0) return false;
     query.entry = record;
-    const struct witness w = witness_find(k, query);
+    const struct witness w = find_witness(k, query);
     if (w.node == 0) return false;
     const struct tree_record *r = record_of(k, record);
     conclude(k, r->command != 0 ? WITNESS_OF_HARM : WITNESS_OF_ENTRY,
@@ -67,7 +74,7 @@ void consequence_of_commit(struct checks *k, tree_id record, uint64_t after) {
 
 void consequence_of_answer(struct checks *k, uint64_t command) {
     if (!is_wanted(k)) return;
-    const struct witness w = witness_find(
+    const struct witness w = find_witness(
         k, (struct witness_query){.voters = cluster_ids(k->cluster), .command = command});
     if (w.node == 0)
         conclude(k, WITNESS_NONE, "no node that lacks this command could be elected now");
@@ -95,7 +102,7 @@ void consequence_of_stale_vote(struct checks *k, node_id voter, node_id candidat
 void consequence_of_read(struct checks *k, node_set confirming) {
     if (!is_wanted(k)) return;
     const struct witness w =
-        witness_find(k, (struct witness_query){.voters = cluster_ids(k->cluster) & ~confirming});
+        find_witness(k, (struct witness_query){.voters = cluster_ids(k->cluster) & ~confirming});
     assert(w.node != 0); /* The rule has fired because of it. */
     conclude(k, WITNESS_OF_HARM,
              "%s could have elected n%u before the read began, and the read would miss its writes",
@@ -104,7 +111,7 @@ void consequence_of_read(struct checks *k, node_set confirming) {
 
 void consequence_of_transfer(struct checks *k, node_id successor) {
     if (!is_wanted(k)) return;
-    const struct witness w = witness_find(
+    const struct witness w = find_witness(
         k, (struct witness_query){.voters = cluster_ids(k->cluster), .candidate = successor});
     if (w.node == 0) conclude(k, WITNESS_NONE, "n%u could not be elected now", successor);
     else
@@ -114,15 +121,16 @@ void consequence_of_transfer(struct checks *k, node_id successor) {
 }
 
 void consequence_of_newer_leader(struct checks *k, const struct leader_record *newer) {
-    if (is_wanted(k))
-        conclude(k, WITNESS_OF_HARM,
-                 "such a read misses the writes that n%u commits in term %" PRIu64, newer->leader,
-                 newer->term);
+    if (!is_wanted(k)) return;
+    k->found.latest->election =
+        (struct witness_election){.voters = cluster_ids(k->cluster), .winner = newer->leader};
+    conclude(k, WITNESS_OF_HARM, "such a read misses the writes that n%u commits in term %" PRIu64,
+             newer->leader, newer->term);
 }
 
 static void name_second_leader(struct checks *k, struct witness_query query) {
     query.voters = cluster_ids(k->cluster);
-    const struct witness w = witness_find(k, query);
+    const struct witness w = find_witness(k, query);
     if (w.node == 0)
         conclude(k, WITNESS_NONE, "no other node than n%u could now be elected in term %" PRIu64,
                  query.rival, query.term);
