@@ -18,11 +18,11 @@ logged() {
 
 # ---- violations ----
 
-# One repetition records the choices and the actions, and only for the first finding of a signature.
+# One repetition records the choices and the actions, and only for the first finding of a signature. Its command is tried once.
 BUG=panic
 expect_json 1 'findings | length == 5 and .[0].artefact != null and (.[1:] | all(.artefact == null and .again != null))' \
     "$@" --seeds 1..5 --keep-going -j 1
-equal "$(logged run)" 6 "executions"
+equal "$(logged run)" 7 "executions"
 gzip -dc raftsim-out/*.run >saved
 has saved "expect violation panic"
 

@@ -66,6 +66,10 @@ expect_json 4 'finding | .original.signal == "SIGABRT" and (.text | contains("ru
 reproduces 1 'runs <= 2'
 expect_json 1 'finding | .kind == "aborted" and .seed == 7' "$@" --seed 9 --after 5..8
 
+# The repetition fails like the worker, but the command of that seed would pass.
+FLAKY="command"
+expect_json 4 'finding | .kind == "nondeterminism" and .again == null and .nondeterminism.fresh_reproductions == 0' "$@" --seeds 1..2 -j 1
+
 # The repetition fails too, but differently.
 FLAKY=other
 printf 'panic/panicked/first | a test\n' >known.txt

@@ -10,6 +10,7 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
+#include "node/catalog/nodes.h"
 #include "repro_command.h"
 #include "run/seed/saved_run.h"
 #include "search/campaign/job.h"
@@ -144,6 +145,27 @@ static bool explain_unrepeated(const struct repetition *r) {
     return interrupt_signal != 0;
 }
 
+static void add_command(const void *context, const char *program, const struct seed_list *after,
+                        struct text *out) {
+    const struct repetition *r = context;
+    struct campaign campaign = r->options->campaign;
+    campaign.after = *after;
+    repro_command(&campaign, program, r->finding.seed, out);
+}
+
+/* A worker and the repetition inherit the heap of one parent, so they may agree on what lies beyond a
+ * buffer. For a language that can read there, the printed command is therefore tried too. A stall is
+ * not worth another run to its limit. */
+static bool passes_as_command(const struct repetition *r, struct run_end *out) {
+    const struct campaign *c = &r->options->campaign;
+    if (r->finding.kind != FINDING_VIOLATED) return false;
+    const enum node_language language = node_language_of(c->impl);
+    if (language != LANGUAGE_C && language != LANGUAGE_CPP) return false;
+    const struct trial_subject subject = {
+        .impl = c->impl, .earlier = &c->after, .add_command = add_command, .context = r};
+    return trial_process_passes(&subject, out);
+}
+
 static bool repeat(struct repetition *r, const struct finding_origin *origin, bool may_save) {
     static struct job_result again;
     struct finding *finding = &r->finding;
@@ -155,7 +177,11 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin, bo
         mention_other_signature(finding, &again.finding);
         *finding = again.finding;
         r->description = again.description;
-        return r->choices == NULL || save_run(r);
+        struct run_end fresh;
+        if (!passes_as_command(r, &fresh)) return r->choices == NULL || save_run(r);
+        finding_diverge(finding, true, &again.finding, false);
+        finding->divergence.second = fresh;
+        return true;
     }
     show_worker_run(r, origin);
     finding->is_unrepeated =
@@ -165,14 +191,6 @@ static bool repeat(struct repetition *r, const struct finding_origin *origin, bo
 }
 
 /* ---- diagnosing ---- */
-
-static void add_command(const void *context, const char *program, const struct seed_list *after,
-                        struct text *out) {
-    const struct repetition *r = context;
-    struct campaign campaign = r->options->campaign;
-    campaign.after = *after;
-    repro_command(&campaign, program, r->finding.seed, out);
-}
 
 static void diagnose(struct repetition *r, const struct finding_origin *origin) {
     const struct divergence *d = &r->finding.divergence;
@@ -319,6 +337,7 @@ static bool run_campaign(const struct common_options *o, struct trial_memory *me
 
 void repetition_serve_trial(const struct common_options *o, struct trial_memory *memory) {
     static struct tracing tracing;
+    snprintf(memory->build, sizeof memory->build, "%s", node_build_id(o->campaign.impl));
     if (!o->has_trace) {
         memory->is_done = run_campaign(o, memory);
         return;

@@ -4,6 +4,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdlib.h>
+#include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -13,6 +14,7 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/subprocess.h"
+#include "node/catalog/nodes.h"
 
 static const char variable[] = "RAFTSIM_TRIAL_FILE";
 
@@ -40,8 +42,8 @@ static void wait_for_trial(struct trials *trials, struct subprocess *child, doub
     uint32_t pause_us = 0;
     while (subprocess_poll(child) == SUBPROCESS_RUNNING) {
         if (progress_line_is_due(&trials->line))
-            progress_line_show(&trials->line,
-                               "diagnosing nondeterminism: trial %u, at most %.0f s left",
+            progress_line_show(&trials->line, "%s nondeterminism: trial %u, at most %.0f s left",
+                               trials->subject->divergence != NULL ? "diagnosing" : "ruling out",
                                trials->count, deadline - clock_seconds());
         if (interrupt_signal || clock_seconds() > deadline) subprocess_kill(child);
         else subprocess_backoff(&pause_us);
@@ -86,12 +88,35 @@ static double time_limit(double seconds_so_far) {
     return seconds < least ? least : seconds > most ? most : seconds;
 }
 
+static bool open_trials(struct trials *t, const struct trial_subject *subject) {
+    *t = (struct trials){.subject = subject, .file = memfd_create("trial", MFD_CLOEXEC)};
+    if (t->file >= 0 && ftruncate(t->file, sizeof *t->memory) == 0) t->memory = map_memory(t->file);
+    progress_line_begin(&t->line);
+    return t->memory != NULL;
+}
+
+static void close_trials(struct trials *t) {
+    progress_line_clear(&t->line);
+    if (t->memory != NULL) munmap(t->memory, sizeof *t->memory);
+    if (t->file >= 0) close(t->file);
+}
+
+bool trial_process_passes(const struct trial_subject *subject, struct run_end *out) {
+    const struct trial_request request = {.after = subject->earlier,
+                                          .deadline = clock_seconds() +
+                                                      time_limit(subject->seconds_so_far)};
+    struct trials trials;
+    struct trial_result result = {0};
+    const bool has_run = open_trials(&trials, subject) && run_trial(&trials, &request, &result) &&
+                         strcmp(trials.memory->build, node_build_id(subject->impl)) == 0;
+    close_trials(&trials);
+    *out = result.first;
+    return has_run && out->signature[0] == 0;
+}
+
 static void diagnose(const struct trial_subject *subject, struct diagnosis *out) {
-    struct trials trials = {.subject = subject, .file = memfd_create("trial", MFD_CLOEXEC)};
-    if (trials.file >= 0 && ftruncate(trials.file, sizeof *trials.memory) == 0)
-        trials.memory = map_memory(trials.file);
-    if (trials.memory != NULL) {
-        progress_line_begin(&trials.line);
+    struct trials trials;
+    if (open_trials(&trials, subject)) {
         divergence_diagnose(
             &(struct diagnosis_input){.divergence = subject->divergence,
                                       .earlier = subject->earlier,
@@ -99,14 +124,12 @@ static void diagnose(const struct trial_subject *subject, struct diagnosis *out)
                                       .run_trial = run_trial,
                                       .context = &trials},
             out);
-        progress_line_clear(&trials.line);
-        munmap(trials.memory, sizeof *trials.memory);
     } else {
         os_fail("memfd_create");
         os_error_print("diagnose the nondeterminism");
         out->is_cut_short = true;
     }
-    if (trials.file >= 0) close(trials.file);
+    close_trials(&trials);
 }
 
 void trial_process_diagnose(const struct trial_subject *subject, struct nondeterminism *out) {

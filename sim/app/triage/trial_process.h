@@ -29,11 +29,14 @@ struct trial_subject {
 };
 
 void trial_process_diagnose(const struct trial_subject *subject, struct nondeterminism *out);
+/* Runs the seed once, after `earlier`. Returns true, and its end, if it passes on the same build. */
+bool trial_process_passes(const struct trial_subject *subject, struct run_end *out);
 
 /* ---- in the trial ---- */
 
 struct trial_memory {
-    bool is_done; /* Set last. */
+    bool is_done;    /* Set last. */
+    char build[256]; /* Of a campaign's node, which the user may have built again meanwhile. */
     struct trial_result result;
     struct run_watch
         watch; /* The first trial records its digests, and the others compare theirs. */

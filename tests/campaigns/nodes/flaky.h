@@ -30,6 +30,12 @@ static int process_number(void) {
     return number;
 }
 
+/* Stands for the contents of the heap, which all children of one command inherit. */
+static bool has_seed_range;
+__attribute__((constructor)) static void read_command(int argc, char **argv) {
+    for (int i = 0; i < argc; i++) has_seed_range |= strcmp(argv[i], "--seeds") == 0;
+}
+
 static void misbehave(struct host *host, const struct host_config *config) {
     static int runs;
     static bool is_poisoned;
@@ -42,6 +48,7 @@ static void misbehave(struct host *host, const struct host_config *config) {
     if (is_flaky("count")) fails = runs > 5;
     if (is_flaky("poison")) fails = is_poisoned && is_run("VICTIM", key);
     if (is_flaky("process")) fails = process_number() % 2 == 1;
+    if (is_flaky("command")) fails = has_seed_range;
     if (is_flaky("once")) fails = mkdir("failed", 0700) == 0;
     if (is_flaky("untraced")) fails = !config->is_tracing;
     if (is_flaky("twice")) fails = key == last_key;
