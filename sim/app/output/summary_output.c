@@ -197,12 +197,24 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     fputc('\n', out);
 }
 
+static void print_unrequired_progress(FILE *out, const struct campaign *c) {
+    const struct campaign_override *set = campaign_override_of(c, config_find("final-requests"));
+    const struct campaign_override *excess =
+        campaign_override_of(c, config_find("excess-corruption"));
+    if (set != NULL ? set->value == 0 : campaign_turns_off(c, "client") && !c->is_lab)
+        fputs("note: with these settings, a run passes without a final write and read\n", out);
+    else if (excess != NULL && excess->value != 0)
+        fputs("note: if corruption leaves no quorum, a run passes without a final write and read\n",
+              out);
+}
+
 void summary_print_caveats(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
     const struct tally *t = &r->tally;
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     unchecked_print(out, c, &t->exemptions, s->is_verbose);
+    print_unrequired_progress(out, c);
     summary_print_disabled(out, c->enabled);
     print_ignored_and_undecided(out, c, r);
     if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);

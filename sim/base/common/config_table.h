@@ -123,7 +123,9 @@
     ROW("directory-order", directory_order, NUMBER(0, 999), 0, \
         "Seed of the order in which code with threads or goroutines lists a directory; 0 sorts the names") \
     ROW("split-writes", split_writes, WORDS(switch_words), 0, \
-        "Deliver each write to a connection of a node with goroutines in two parts")
+        "Deliver each write to a connection of a node with goroutines in two parts") \
+    ROW("final-requests", final_requests, WORDS(switch_words), 0, \
+        "End the liveness phase only after a new write, and then a new read, have succeeded")
 /* clang-format on */
 
 #endif

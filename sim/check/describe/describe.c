@@ -210,8 +210,8 @@ static void wait_for_clients(struct wait_context *s, struct text *t) {
         const struct client *client = &s->c->clients[i];
         if (client_is_done(s->c, i)) continue;
         /* Client 0 sends one command after the other, without waiting for any. */
-        ADD_WAIT(s, t, WAIT_CLIENT, "client %u %s", i,
-                 asks[i == 0 ? CLIENT_COMMAND : client->wait]);
+        const char *own = client->has_written ? "has had no read served" : asks[CLIENT_COMMAND];
+        ADD_WAIT(s, t, WAIT_CLIENT, "client %u %s", i, i == 0 ? own : asks[client->wait]);
         if (client->leader != 0) text_add(t, ", it asks n%u", client->leader);
         text_add(t, "\n");
     }

@@ -103,13 +103,20 @@ static void add_log_line(struct exchange *e, const struct cluster *c, const char
     if (!count_again(e, &event)) add_kind(e, &event);
 }
 
+/* Other refused reads count as taken, because known findings name the variant that follows from this. */
+static bool has_refused_final_read(const struct cluster *c) {
+    const struct node_effects *e = c->record.effects;
+    return goal_has_final_requests(&c->goal) && e->read_count > 0 && !e->reads[0].is_served;
+}
+
 void exchange_observe(struct exchange *e, const struct cluster *c) {
     const struct step_record *r = &c->record;
     if (r->effects == NULL || !node_set_has(c->reach, r->node)) return;
     enum node_role role = cluster_view(c, r->node)->role;
     if (role == NODE_CANDIDATE || role == NODE_PRECANDIDATE) e->candidates |= node_bit(r->node);
     if (r->source != 0) add_packet(e, c);
-    if (r->event == NODE_PROPOSE || r->event == NODE_READ)
+    if (has_refused_final_read(c)) add_request(e, c, EXCHANGE_REFUSED);
+    else if (r->event == NODE_PROPOSE || r->event == NODE_READ)
         add_request(e, c, r->effects->refused ? EXCHANGE_REFUSED : EXCHANGE_TAKEN);
     for (const struct fact *f = r->facts; f < r->facts + r->fact_count; f++) {
         if (f->type == FACT_REFUSE && f->u.refusal.is_late) add_request(e, c, EXCHANGE_REFUSED);

@@ -6,6 +6,7 @@
 #include <assert.h>
 
 #include "cluster/faults/fault.h"
+#include "cluster/world/client.h"
 #include "cluster/world/schedule.h"
 #include "liveness.h"
 #include "stage.h"
@@ -299,9 +300,22 @@ uint64_t stage_elapsed_us(const struct cluster *c) {
     return c->clock_us + stage_of(c)->limit_us(c) - c->goal.due_us;
 }
 
+/* A cluster that serves nobody breaks no rule, so a pass needs successes. They come last, because a write can
+ * end a stall, and any stage can break a node. Returns false if none is left to wait for. */
+static bool require_successes(struct cluster *c) {
+    struct goal *g = &c->goal;
+    if (c->config.final_requests == 0 || goal_has_final_requests(g) || g->has_missed_replies)
+        return false;
+    g->no_election_us = g->read = 0;
+    g->unanswered = (struct unanswered){.number = c->clients[0].number};
+    client_begin_final_requests(c);
+    return true;
+}
+
 void stage_end(struct cluster *c) {
     if (stage_of(c)->end != NULL) stage_of(c)->end(c);
     struct transition t = find_transition(c);
+    if (t.to == GOAL_REACHED && require_successes(c)) t = (struct transition){.to = GOAL_SETTLE};
     c->goal.stage = t.to;
     if (t.to == GOAL_REACHED) return;
     if (t.deadline == NEW_DEADLINE) {

@@ -6,7 +6,7 @@
  * voters, and rounds that each disturb the leader. The live quorum must converge after each of
  * them, and the goal is reached when none is left. Before each round and before the end,
  * GOAL_REPLIES waits for any replies that the nodes owe. The table `transitions` in goal.c has the
- * exact order. */
+ * exact order. Last, the live quorum converges once more, with the final requests (client.h). */
 #ifndef GOAL_H
 #define GOAL_H
 

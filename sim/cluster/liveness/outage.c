@@ -54,7 +54,7 @@ bool outage_observe(struct outage *o, const struct cluster *c) {
     if (!o->has_served && c->record.effects != NULL) note_step(o, c);
     for (uint32_t i = 0; i < c->record.fact_count && !o->has_served; i++)
         note_fact(o, c, &c->record.facts[i]);
-    if (!goal_is_recovering(&c->goal)) return true;
+    if (!goal_is_recovering(&c->goal) || goal_has_final_requests(&c->goal)) return true;
     const node_set members = o->has_served ? liveness_members(c) : 0;
     FOR_EACH_NODE (id, members)
         if (liveness_progress(c, id) < o->index) return false;

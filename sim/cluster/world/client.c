@@ -16,12 +16,13 @@ uint32_t client_last(const struct cluster *c) {
     return supports(c, NODE_HAS_SESSIONS) ? c->config.clients : 0;
 }
 
-static bool has_all_reads(const struct cluster *c, uint32_t number) {
-    return number == 0 || !supports(c, NODE_HAS_READS) || c->clients[number].has_read;
-}
+static bool is_final(const struct cluster *c) { return goal_has_final_requests(&c->goal); }
 
 bool client_is_done(const struct cluster *c, uint32_t number) {
-    return c->clients[number].has_written && has_all_reads(c, number);
+    const struct client *client = &c->clients[number];
+    if (number != 0 && is_final(c)) return true;
+    const bool must_read = supports(c, NODE_HAS_READS) && (number != 0 || is_final(c));
+    return client->has_written && (client->has_read || !must_read);
 }
 
 bool client_all_are_done(const struct cluster *c) {
@@ -141,6 +142,21 @@ static void propose_next(struct cluster *c) {
     if (!find_target(c, 0, &request.node)) return;
     if (request.type == ACTION_READ) client->wait = CLIENT_READ;
     send_request(c, client, &request);
+}
+
+/* A read may add an entry to the log, so the client waits for each one, as those with a session do. */
+static void read_finally(struct cluster *c) {
+    struct client *client = &c->clients[0];
+    if (client->wait == CLIENT_READ) {
+        if (client->retry_us > c->clock_us) return;
+        client->wait = CLIENT_IDLE;
+        follow(c, client, 0);
+    }
+    node_id target;
+    if (!find_target(c, 0, &target)) return;
+    client->wait = CLIENT_READ;
+    client->retry_us = c->clock_us + patience_us(c);
+    client_send(c, ACTION_READ, target);
 }
 
 /* ---- clients with a session ---- */
@@ -263,6 +279,11 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     struct client *client = &c->clients[number];
     bool is_awaited = client->wait != CLIENT_IDLE && client->wait != CLIENT_READ;
     if (number == 0) {
+        if (is_final(c)) {
+            if (number_of(command) < c->goal.final.first || fact->u.applied.verdict == NODE_EXPIRED)
+                return;
+            c->goal.final.written_us = c->clock_us;
+        }
         client->has_written = c->is_liveness_phase;
         client->retry_us = c->clock_us + patience_us(c);
     } else if (is_awaited && client->number == number_of(command)) {
@@ -291,9 +312,14 @@ static void hear_read_end(struct cluster *c, node_id id, const struct node_read 
     uint32_t number = client_of(read->handle);
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];
+    /* A final read counts even if it is so slow that the client has sent another one. */
+    if (number == 0 && is_final(c) && number_of(read->handle) >= c->goal.final.first &&
+        read->is_served)
+        client->has_read = true;
     if (client->wait != CLIENT_READ || client->number != number_of(read->handle)) return;
     if (number == 0) {
         client->wait = CLIENT_IDLE;
+        if (is_final(c) && !read->is_served) follow(c, client, cluster_view(c, id)->leader);
         return;
     }
     stop_waiting(client);
@@ -335,15 +361,19 @@ static bool needs_proposal(const struct cluster *c) {
 void client_write_again(struct cluster *c) { c->clients[0].has_written = false; }
 
 /* Without the logs, it is not known whether the leader has an entry of its term. So client 0 writes
- * again if the nodes have not converged long after its last command. */
+ * again if the nodes have not converged long after its last command. A read may need that entry, too
+ * (D 6.4). Those writes become ever rarer, so that a stall shows that it waits for the read. */
 static void write_again_if_unsettled(struct cluster *c) {
     enum { PATIENCES = 3 };
     struct client *client = &c->clients[0];
     if (!goal_is_settling(&c->goal) || c->goal.stage == GOAL_QUIET || !client->has_written) return;
-    if (c->clock_us > client->retry_us + PATIENCES * patience_us(c)) client_write_again(c);
+    const struct final_requests *f = &c->goal.final;
+    const uint64_t from_us =
+        client_is_done(c, 0) ? client->retry_us : 2 * f->written_us - f->begun_us;
+    if (c->clock_us > from_us + PATIENCES * patience_us(c)) client_write_again(c);
 }
 
-/* The additional wait between two commands of the load in the liveness phase. The phase may last 360
+/* The additional wait between two commands of the load or the final requests. A stage may last 360
  * election timeouts, and at this rate the checks can still remember all of its entries. */
 static uint64_t load_wait_us(const struct cluster *c) {
     uint32_t least_us = c->config.election_us_max / GOAL_LOAD_RATE;
@@ -394,6 +424,17 @@ void client_redirect_all(struct cluster *c, node_id leader) {
     }
 }
 
+void client_begin_final_requests(struct cluster *c) {
+    struct event events[CONFIG_CLIENTS_MAX + 1];
+    const node_id leader = cluster_presumed_leader(c, c->live_quorum);
+    c->goal.final =
+        (struct final_requests){.first = c->clients[0].number + 1, .begun_us = c->clock_us};
+    take_events(c, events);
+    client_write_again(c);
+    redirect(c, 0, leader != 0 ? leader : 1);
+    schedule_item(c, 0, EVENT_CLIENT, 0, 0);
+}
+
 /* A client that has found no leader waits longer before its next request. */
 void client_occasion(struct cluster *c, uint32_t number) {
     enum { PATIENCE = 7 };
@@ -409,15 +450,16 @@ void client_occasion(struct cluster *c, uint32_t number) {
     if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.stage == GOAL_LOAD;
     bool is_asked = is_load || (number == 0 && c->is_liveness_phase && needs_proposal(c));
-    bool is_idle = c->goal.is_idle || c->episode.pauses_clients;
+    bool is_idle = (c->goal.is_idle && !is_final(c)) || c->episode.pauses_clients;
     if ((!client_is_done(c, number) && !is_idle) || is_asked) {
-        if (number == 0) propose_next(c);
-        else pursue(c, number);
+        if (number != 0) pursue(c, number);
+        else if (is_asked || !c->clients[0].has_written) propose_next(c);
+        else read_finally(c);
     }
     const struct client *client = &c->clients[number];
     bool is_lost = client->leader != client->turn && !client->is_named;
     uint64_t more_us = is_lost ? (uint64_t)PATIENCE * c->config.client_us : 0;
-    schedule(c, number, more_us + (is_load ? load_wait_us(c) : 0));
+    schedule(c, number, more_us + (is_load || is_final(c) ? load_wait_us(c) : 0));
 }
 
 void client_begin(struct cluster *c) {

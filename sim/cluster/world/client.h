@@ -31,6 +31,9 @@ void client_hear(struct cluster *c);
 /* True if the client has written and, where reads are supported, read in the liveness phase. */
 bool client_is_done(const struct cluster *c, uint32_t number);
 bool client_all_are_done(const struct cluster *c);
+/* Begins the final requests, even in a run without clients. Client 0 alone writes until a new command is
+ * acknowledged as executed, and then, if the node has reads, reads until a new read is served. */
+void client_begin_final_requests(struct cluster *c);
 /* Client 0 is no longer done, and writes until another command is acknowledged. */
 void client_write_again(struct cluster *c);
 /* The highest number of a client; the lowest is 0. */

@@ -283,7 +283,7 @@ static inline bool cluster_is_tracing(const struct cluster *c) {
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {
-    return c->config.client_us != 0 && !c->goal.is_idle;
+    return (c->config.client_us != 0 && !c->goal.is_idle) || goal_has_final_requests(&c->goal);
 }
 
 /* The node's own clock, which started with the cluster's. */

@@ -126,6 +126,12 @@ struct goal {
 
     struct unanswered unanswered;
 
+    /* The final requests (client.h). */
+    struct final_requests {
+        uint64_t first; /* The number of the first one; 0: they have not begun. */
+        uint64_t begun_us, written_us;
+    } final;
+
     /* GOAL_LOAD: an index that no node had committed when the faults ended; 0 in other stages. */
     uint64_t load_index;
     node_set caught_up; /* They have reached that index, and no longer depend on snapshots. */
@@ -165,6 +171,8 @@ struct goal {
 static inline node_id goal_silent_node(const struct goal *g) {
     return g->stay.is_silent ? g->stay.slowed : g->stay.restarted;
 }
+
+static inline bool goal_has_final_requests(const struct goal *g) { return g->final.first != 0; }
 
 static inline bool goal_is_transferring(const struct goal *g) {
     return g->stage == GOAL_MATCH || g->stage == GOAL_TRANSFER;

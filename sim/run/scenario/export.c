@@ -278,8 +278,8 @@ static void move_to_head(struct scenario *s, size_t first) {
 /* In the liveness phase time passes by itself, and clients are as busy as before. */
 static void add_liveness_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
-    static const char *const names[] = {"latency", "sync-time",     "compact-after",
-                                        "retry",   "liveness-load", "wall-jump"};
+    static const char *const names[] = {"latency",       "sync-time", "compact-after", "retry",
+                                        "liveness-load", "wall-jump", "final-requests"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     uint32_t rate = config->client_us == 0 ? 0 : TWO_THIRDS_US / config->client_us;
@@ -308,6 +308,7 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
     liveness->source = c->goal.agenda.follower;
     liveness->count = c->goal.agenda.removals;
     if (c->goal.is_idle) r->config.client_us = 0;
+    r->config.final_requests = goal_has_final_requests(&c->goal);
     add_liveness_settings(s, &r->config);
 }
 

@@ -69,6 +69,7 @@ void config_fit(struct cluster_config *c, const struct cluster_config *drawn, ui
               IS_SET(latency_us_max));
     fit_range(&c->sync_us_min, IS_SET(sync_us_min), &c->sync_us_max, IS_SET(sync_us_max));
     fit_elections(c, drawn, set);
+    if (IS_SET(client_us) && c->client_us == 0 && !IS_SET(final_requests)) c->final_requests = 0;
     if (!IS_SET(client_us)) limit(&c->client_us, c->election_us_max);
     /* Small chunks, slow reads or frequent compactions would make a run with a large snapshot endless. */
     if (!IS_SET(snapshot) && c->snapshot > CONFIG_BYTES_MAX &&

@@ -49,6 +49,7 @@ static void draw_plain(struct draw *d) {
         .pre_vote = CONFIG_OPTION_ALL,
         .check_quorum = CONFIG_OPTION_ALL,
         .hang_us_max = 1000 * MS,
+        .final_requests = 1,
     };
 }
 

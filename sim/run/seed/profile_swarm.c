@@ -85,8 +85,8 @@ void draw_swarm(struct draw *d) {
 
 /* Each command makes a leader send, and often restarts its timer, which hides one that would send no
  * heartbeats by itself. The liveness phase alone does not show that, since its leader needs a command
- * to commit the entries of earlier terms. So one seed in four has no clients at all, and its leader must
- * stay. */
+ * to commit the entries of earlier terms. So one seed in four has no clients until its final requests, and its
+ * leader must stay. */
 static void draw_no_clients(struct draw *d) {
     if (between(d, 0, 3) != 0 || !d->request->may_lack_clients) return;
     d->config->client_us = 0;

@@ -10,7 +10,7 @@ WARNING = "membership changes never worked"
 @pytest.mark.parametrize("flag, name, options", [
     ("CHANGES", "membership changes", "--seeds 1..300 --profile changes --check all,-progress"),
     ("TRANSFERS", "leadership transfer", "--seeds 1..300 --profile changes --check all,-transfer"),
-    ("READS", "reads", "--seeds 1..300 --set clients=0 --check all,-read-completion"),
+    ("READS", "reads", "--seeds 1..300 --set clients=0 --set final-requests=off --check all,-read-completion"),
     ("SESSIONS", "client sessions", "--seeds 1..120 --check all,-progress"),
     ("PRE_VOTE", "pre-vote", "--seeds 1..300 --set pre-vote=255 --check all,-pre-vote"),
     ("CHECK_QUORUM", "check-quorum", "--seeds 1..1000 --set check-quorum=255 --check all,-check-quorum"),

@@ -365,7 +365,8 @@ Test(profile, swarm_moves_every_limit) {
                                         "stall-limit",
                                         "range-syncs",
                                         "directory-order",
-                                        "split-writes"};
+                                        "split-writes",
+                                        "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;
     uint32_t slack_none = 0, slack_all = 0;
