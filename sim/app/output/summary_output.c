@@ -29,8 +29,7 @@ void summary_print_groups(const struct finding_table *t) {
 
 /* ---- the totals ---- */
 
-static void print_coverage(FILE *out, const struct tally *t) {
-    fprintf(out, "\ncoverage points\n");
+void summary_print_coverage(FILE *out, const struct tally *t) {
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
         fprintf(out, "  %-36s", coverage_point_label((enum coverage_point)i));
         if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
@@ -153,6 +152,26 @@ static void print_time_use(FILE *out, const struct time_use *use) {
     fputc('\n', out);
 }
 
+/* Nodes below level 1 show no elections, so a count of 0 is left out, except that of the writes. */
+void summary_print_achieved(FILE *out, const struct tally *t) {
+    static const struct {
+        enum coverage_point point;
+        const char *one, *many;
+    } items[] = {{COVERAGE_ACKNOWLEDGED, "write", "writes"},
+                 {COVERAGE_READ_SERVED, "read", "reads"},
+                 {COVERAGE_ELECTION, "election", "elections"},
+                 {COVERAGE_CRASH, "crash", "crashes"},
+                 {COVERAGE_SNAPSHOT_INSTALLED, "installed snapshot", "installed snapshots"}};
+    if (t->runs == 0) return;
+    for (size_t i = 0; i < sizeof items / sizeof items[0]; i++) {
+        const uint64_t count = t->counts[items[i].point];
+        if (i == 0 || count > 0)
+            fprintf(out, "%s %" PRIu64 " %s", i == 0 ? "achieved:" : ",", count,
+                    count == 1 ? items[i].one : items[i].many);
+    }
+    fputc('\n', out);
+}
+
 static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
     fputs("recovery (for information): ", out);
@@ -242,6 +261,7 @@ static void print_totals(const struct summary *s) {
     if (s->differential != NULL) differential_print(out, s->differential, s->is_verbose);
     else if (r->findings > 0 || s->has_counts || s->campaign->has_sequences) fputc('\n', out);
     summary_print_settings(out, s);
+    summary_print_achieved(out, &r->tally);
     print_recovery(out, &r->tally.recovery);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
     summary_print_known(out, s->campaign->known, s->is_verbose);
@@ -316,8 +336,11 @@ void summary_print(const struct summary *s, const struct verdict *v,
         print_notices(v, o);
         if (has_totals) summary_print_json(s); /* It must be the last line. */
     } else {
-        if (has_totals && s->has_counts) print_coverage(stdout, &s->result->tally);
-        if (has_totals && s->has_counts) print_exemptions(stdout, &s->result->tally.exemptions);
+        if (has_totals && s->has_counts) {
+            puts("\ncoverage points");
+            summary_print_coverage(stdout, &s->result->tally);
+            print_exemptions(stdout, &s->result->tally.exemptions);
+        }
         if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
         if (has_totals) print_totals(s);
         print_notices(v, o);

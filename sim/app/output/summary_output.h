@@ -28,6 +28,9 @@ void summary_print_known(FILE *out, const struct known_list *list, bool is_verbo
 void summary_print_settings(FILE *out, const struct summary *s);
 /* Prints the lines that say what the campaign has left untested. */
 void summary_print_caveats(FILE *out, const struct summary *s);
+/* These print the main counts in one line, and all coverage points in one line each. */
+void summary_print_achieved(FILE *out, const struct tally *t);
+void summary_print_coverage(FILE *out, const struct tally *t);
 /* `s` may be NULL. */
 struct last_line summary_last_line(const struct summary *s, const struct verdict *v);
 

@@ -97,12 +97,15 @@ static void write_page(FILE *out, const struct campaign_page *page) {
     rest = page_write_until(out, rest, "@header@");
     write_text(out, has_failed ? "<h1 class=\"wrong\">" : "<h1>", verdict, "</h1>\n");
     write_text(out, "<p>", json_member(record, "settings"), "</p>\n");
+    write_text(out, "<p>", json_member(record, "achieved"), "</p>\n");
     write_text(out, "<p class=\"quiet\">build ", json_member(record, "build"), "</p>\n");
     write_text(out, "<p id=\"caveats\">", json_member(record, "caveats"), "</p>\n");
     rest = page_write_until(out, rest, "@sections@");
     write_signatures(out, page);
     if (recovery_times_add_json(&recovery, json_member(record, "recovery")))
         recovery_plot_write(out, &recovery);
+    write_text(out, "<section><details><summary>All counts</summary><pre>",
+               json_member(record, "coverage"), "</pre></details></section>\n");
     fputs(rest, out);
 }
 

@@ -122,6 +122,10 @@ static void put_totals(struct json_writer *w, const struct summary *s) {
     struct output_buffer b;
     summary_print_settings(output_buffer_begin(&b), s);
     put_buffer(w, "settings", &b);
+    summary_print_achieved(output_buffer_begin(&b), &s->result->tally);
+    put_buffer(w, "achieved", &b);
+    summary_print_coverage(output_buffer_begin(&b), &s->result->tally);
+    put_buffer(w, "coverage", &b);
     json_put_string(w, "build", s->build);
     json_put_uint(w, "runs", s->result->tally.runs);
     recovery_times_put(w, &s->result->tally.recovery);

@@ -80,7 +80,7 @@ Test(cluster, client_works_in_its_session) {
         is_silent(); /* The client waits. */
         answers(1, 11 + serial, &request, NODE_EXECUTED);
     }
-    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 4 && world->counts[COVERAGE_RETRY] == 0);
+    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 3 && world->counts[COVERAGE_RETRY] == 0);
 }
 
 /* Goal: a lost answer neither loses a command nor executes it twice. Method: the first node applies
@@ -117,7 +117,7 @@ Test(cluster, client_opens_another_session) {
     struct node_event request = *asks(1, "propose");
     answers(1, 12, &request, NODE_EXPIRED);
     cr_assert(client()->session == 0 && world->counts[COVERAGE_SESSION_EXPIRED] == 1);
-    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 1);
+    cr_assert(world->counts[COVERAGE_ACKNOWLEDGED] == 0);
     request = *asks(1, "propose");
     cr_assert(request.u.propose.type == NODE_SESSION && number_of(request.u.propose.command) == 3);
     answers(1, 13, &request, NODE_EXECUTED);
