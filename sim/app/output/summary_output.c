@@ -216,10 +216,21 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     fputc('\n', out);
 }
 
+/* Fewer than three nodes can never do without one. */
+static bool needs_all_nodes(const struct campaign *c) {
+    const struct host_impl *host = node_declarations(c->impl);
+    for (uint32_t n = c->request.nodes_min; n <= c->request.nodes_max; n++)
+        if (n >= 3 && host->commit_quorum[n] < n && host->election_quorum[n] < n) return false;
+    return c->request.nodes_max >= 3;
+}
+
 static void print_unrequired_progress(FILE *out, const struct campaign *c) {
     const struct campaign_override *set = campaign_override_of(c, config_find("final-requests"));
     const struct campaign_override *excess =
         campaign_override_of(c, config_find("excess-corruption"));
+    if (needs_all_nodes(c))
+        fputs("note: with the declared quorums, no run requires progress while a node is down\n",
+              out);
     if (set != NULL ? set->value == 0 : campaign_turns_off(c, "client") && !c->is_lab)
         fputs("note: with these settings, a run passes without a final write and read\n", out);
     else if (excess != NULL && excess->value != 0)

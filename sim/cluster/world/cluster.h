@@ -140,7 +140,9 @@ struct cluster {
     const struct disk_driver *disk_driver;
     struct choices *choices; /* Borrowed from reset to reset. */
     struct cluster_config config;
-    enum level level;  /* What checks and faults may see of the nodes. */
+    enum level level; /* What checks and faults may see of the nodes. */
+    bool
+        hides_members; /* The nodes change their members unseen, so progress may need all of them. */
     bool is_manual;    /* Only cluster_perform() drives the cluster, without a queue or choices. */
     uint64_t clock_us; /* Never goes back. */
     uint64_t events;
@@ -381,6 +383,7 @@ static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,
 /* True if the set can both elect a leader and commit entries. */
 static inline bool cluster_is_working_quorum(const struct cluster *c, const struct node_members *m,
                                              node_set set) {
+    if (c->hides_members) return m->voters != 0 && (m->voters & ~set) == 0;
     return cluster_is_quorum(c, QUORUM_ELECTION, m, set) &&
            cluster_is_quorum(c, QUORUM_COMMIT, m, set);
 }

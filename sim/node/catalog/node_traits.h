@@ -73,12 +73,6 @@ static inline bool node_knows_commit(const struct node_impl *impl) {
     return (node_declarations(impl)->variations & HOST_UNKNOWN_COMMIT) == 0;
 }
 
-/* True if the nodes may change their members unseen. They then declare large quorums only so that
- * progress is not required while one is down (sdk/go/raftsim/server). */
-static inline bool node_hides_members(const struct node_impl *impl) {
-    return node_level(impl) == LEVEL_CALLS && node_requires(impl, HOST_SETUP_PHASE);
-}
-
 enum { NODE_STALL_POINTS = 32 };
 
 /* How many preemption points of one event can be stalled. */

@@ -78,8 +78,15 @@ def test_the_summary_and_the_page_count_the_successes(sim: Simulator) -> None:
     counts = sim.json("run --seeds 1..50").summary["sometimes"]
     line = (f"achieved: {counts['command acknowledged']} writes, {counts['read served']} reads, {counts['election won']} elections, "
             f"{counts['crash']} crashes, {counts['snapshot installed']} installed snapshots")
+    Path("results").mkdir()
     assert line in sim.run("run --seeds 1..50 --out results").out.splitlines()
     sim.run("report results -o site")
     page = Path("site/index.html").read_text()
     assert line in page and f" {counts['packet lost']}\n" in page
     assert "achieved: 0 writes," in sim.run("run --seeds 1..5 --set client=0").out
+
+
+def test_the_summary_names_quorums_of_all_nodes(sim: Simulator) -> None:
+    note = "no run requires progress while a node is down"
+    assert note in sim.run(f"run --seeds 1..5 --node {sim.build('needs_all_nodes', cflags='-DDECLARES_QUORUMS')}").out
+    assert note not in sim.run("run --seeds 1..5").out

@@ -12,6 +12,7 @@ import (
 	"raftsim/internal/scheduler"
 )
 
+// raftsim knows this name. It does not see who is a member, so in these runs it requires progress only with all nodes up.
 const replaceOption = "replace-member"
 
 // A replacement is in progress while only the first of these files exists. Each crash in that time starts
