@@ -921,7 +921,7 @@ const struct explanation signature_explanations[] = {
         .name = "progress/endless-entries",
         .details =
             "In one term, a leader appends at most 512 entries, plus two for each of its timers, "
-            "and for each request to any node that may still need an entry.\n",
+            "and for each request to any node that may still need an entry. A timer may append any number at once.\n",
         .implementation =
             "The commit of an entry makes the leader append another one.\n",
     },

@@ -24,11 +24,14 @@ void check_growth_step(struct checks *k, const struct observation *o, uint64_t l
     if (g->term != o->after->term) {
         /* Earlier requests that exceed the length of the log may all be waiting in a queue. */
         uint64_t spent = k->request_count < o->after->last ? k->request_count : o->after->last;
-        *g = (struct log_growth){o->after->term, o->after->last, spent, 0};
+        *g = (struct log_growth){o->after->term, o->after->last, spent, 0, 0};
     }
     if (o->step->event == NODE_TIMEOUT) g->timer_count++;
+    if (o->step->cause.event == NODE_TIMEOUT && last > o->before->last + ENTRIES_PER_CAUSE)
+        g->batched += last - o->before->last - ENTRIES_PER_CAUSE;
     uint64_t requests = k->request_count - g->request_count;
-    if (last <= g->last + ENTRIES_IN_ADVANCE + ENTRIES_PER_CAUSE * (requests + g->timer_count))
+    if (last <=
+        g->last + g->batched + ENTRIES_IN_ADVANCE + ENTRIES_PER_CAUSE * (requests + g->timer_count))
         return;
     replication_report_endless(k, o, last);
 }

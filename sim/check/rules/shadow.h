@@ -145,6 +145,7 @@ struct catch_up {
  * lead the term, and the timers that have fired since. */
 struct log_growth {
     uint64_t term, last, request_count, timer_count;
+    uint64_t batched; /* The entries that timers have appended beyond their usual share. */
 };
 
 /* What check_leak.c knows of a node. It is not in checkpoints. */

@@ -23,15 +23,14 @@ bool liveness_has_new_entry(const struct cluster *c, const struct node_view *lea
 }
 
 /* A leader that appends a no-op at each heartbeat is always ahead of its followers. The first entry of
- * its term still counts, because it commits the earlier ones (5.4.2). The bound keeps a follower that is
- * stuck among the no-ops from passing. */
+ * its term still counts, because it commits the earlier ones (5.4.2). */
 uint64_t liveness_final_entry(const struct cluster *c, node_id leader) {
-    enum { NOOPS_MAX = 8 };
     const struct node_view *v = cluster_view(c, leader);
     const void *node = cluster_node(c, leader);
     uint64_t index = v->last;
     if (!c->processes[leader].is_alive) return index;
-    for (; index > v->snapshot.index && v->last - index < NOOPS_MAX; index--) {
+    const uint64_t required = v->term == c->goal.noop_term ? c->goal.noop_index : 0;
+    for (; index > v->snapshot.index && index > required; index--) {
         if (c->impl->entry(node, index).type != NODE_NOOP) break;
         bool is_first = index - 1 == v->snapshot.index;
         if ((is_first ? v->snapshot.term : c->impl->entry(node, index - 1).term) != v->term) break;

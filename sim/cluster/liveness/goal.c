@@ -300,13 +300,25 @@ uint64_t stage_elapsed_us(const struct cluster *c) {
     return c->clock_us + stage_of(c)->limit_us(c) - c->goal.due_us;
 }
 
+/* No-ops may never stop coming, so the members must commit those that the leader has now. That is required
+ * before the final requests, which could repair a stall, and again after them. */
+static bool require_noops(struct cluster *c) {
+    const node_id leader = cluster_leader(c, c->live_quorum);
+    const struct node_view *v = cluster_view(c, leader);
+    if (c->level < LEVEL_LOG || leader == 0 || c->goal.noop_index != 0 ||
+        liveness_final_entry(c, leader) == v->last)
+        return false;
+    c->goal.noop_index = v->last;
+    c->goal.noop_term = v->term;
+    return true;
+}
+
 /* A cluster that serves nobody breaks no rule, so a pass needs successes. They come last, because a write can
  * end a stall, and any stage can break a node. Returns false if none is left to wait for. */
 static bool require_successes(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (c->config.final_requests == 0 || goal_has_final_requests(g) || g->has_missed_replies)
-        return false;
-    g->no_election_us = g->read = 0;
+    if (c->config.final_requests == 0 || goal_has_final_requests(g)) return false;
+    g->no_election_us = g->read = g->noop_index = 0;
     g->unanswered = (struct unanswered){.number = c->clients[0].number};
     client_begin_final_requests(c);
     return true;
@@ -315,7 +327,9 @@ static bool require_successes(struct cluster *c) {
 void stage_end(struct cluster *c) {
     if (stage_of(c)->end != NULL) stage_of(c)->end(c);
     struct transition t = find_transition(c);
-    if (t.to == GOAL_REACHED && require_successes(c)) t = (struct transition){.to = GOAL_SETTLE};
+    if (t.to == GOAL_REACHED && !c->goal.has_missed_replies &&
+        (require_noops(c) || require_successes(c)))
+        t = (struct transition){.to = GOAL_SETTLE};
     c->goal.stage = t.to;
     if (t.to == GOAL_REACHED) return;
     if (t.deadline == NEW_DEADLINE) {

@@ -46,7 +46,8 @@ uint64_t liveness_progress(const struct cluster *c, node_id id);
  * commits nothing (5.4.2), and a follower with a longer log does not truncate it. A leader that
  * appends no no-op gets an entry only from a client. */
 bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader);
-/* The index up to which the members must store the leader's log: its end, without trailing no-ops. */
+/* The index up to which the members must store the leader's log: its end, without the trailing no-ops
+ * after goal.noop_index. */
 uint64_t liveness_final_entry(const struct cluster *c, node_id leader);
 /* The index up to which the members must commit. It is the final entry, or only the leader's commit
  * index if it will never have an entry of its term. */

@@ -126,6 +126,8 @@ struct goal {
 
     struct unanswered unanswered;
 
+    /* While the leader has that term, the members must also commit its no-ops up to that index; 0: none. */
+    uint64_t noop_index, noop_term;
     /* The final requests (client.h). */
     struct final_requests {
         uint64_t first; /* The number of the first one; 0: they have not begun. */

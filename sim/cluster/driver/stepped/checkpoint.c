@@ -345,6 +345,8 @@ static void save_goal(const struct goal *g, struct bytes_writer *w) {
     bytes_put(w, g->final.first);
     bytes_put(w, g->final.begun_us);
     bytes_put(w, g->final.written_us);
+    bytes_put(w, g->noop_index);
+    bytes_put(w, g->noop_term);
     bytes_put(w, g->load_index);
     bytes_put(w, g->caught_up);
     bytes_put(w, g->quiet_us);
@@ -388,6 +390,8 @@ static void load_goal(const struct cluster *c, struct goal *g, struct bytes_read
     g->final.first = bytes_get(r, UINT64_MAX);
     g->final.begun_us = bytes_get(r, UINT64_MAX);
     g->final.written_us = bytes_get(r, UINT64_MAX);
+    g->noop_index = bytes_get(r, NODE_BYTES_MAX);
+    g->noop_term = bytes_get(r, NODE_BYTES_MAX);
     g->load_index = bytes_get(r, NODE_BYTES_MAX);
     g->caught_up = bytes_get(r, UINT64_MAX) & cluster_ids(c);
     g->quiet_us = bytes_get(r, UINT64_MAX);
