@@ -307,11 +307,11 @@ static void search_timed(struct session *a) {
     a->source = a->best_source;
 }
 
-/* A scenario in mode manual shows every event, so it is preferred. That of a whole server stays long,
- * because its setup phase alone takes hundreds of statements. Takes the recording's scenario. */
+/* A scenario in mode manual shows every event, so it is preferred. After a slow start it stays long,
+ * because that start alone takes hundreds of statements. Takes the recording's scenario. */
 static void search_all(struct session *a, struct recording *recorded, bool has_other_runs) {
     const struct node_impl *impl = a->input->impl;
-    const bool is_timed_first = node_has_tasks(impl) && node_requires(impl, HOST_SETUP_PHASE);
+    const bool is_timed_first = node_has_tasks(impl) && node_starts_slowly(impl);
     if (is_timed_first) search_timed(a);
     if (a->best.statement_count > 0) {
         scenario_free(&recorded->scenario);
