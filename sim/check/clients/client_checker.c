@@ -73,14 +73,17 @@ static void renew(struct client_checker *c, struct client_operation *old) {
 }
 
 void client_checker_request(struct client_checker *c, enum operation_kind kind, uint64_t id,
-                            bool is_repeatable, struct origin origin) {
+                            struct origin origin) {
     struct client_operation *op = operations_edit(&c->operations, kind, id);
     if (op != NULL) {
+        op->has_live_request = !op->is_refused;
+        op->is_refused = false;
+        op->request_count++;
         renew(c, op);
         return;
     }
     op = add_operation(c, kind, id);
-    op->is_repeatable = is_repeatable;
+    op->request_count = 1;
     op->replies = c->reply_count;
     op->origin = origin;
 }
@@ -110,9 +113,9 @@ void client_checker_acknowledge(struct client_checker *c, uint64_t command, stru
 }
 
 struct client_verdict client_checker_refuse(struct client_checker *c, uint64_t command,
-                                            struct origin origin) {
+                                            bool is_late, struct origin origin) {
     struct client_operation *op = find_command(c, command);
-    if (op == NULL || op->is_repeatable) return no_fault;
+    if (op == NULL || op->has_live_request || (op->request_count > 1 && is_late)) return no_fault;
     op->is_refused = true;
     op->origin = origin;
     return op->position != 0 ? (struct client_verdict){CLIENT_FAULT_REFUSED, op, NULL} : no_fault;
@@ -133,6 +136,11 @@ struct client_verdict client_checker_conclude(const struct client_checker *c) {
     if (c->closed_count == c->reply_count) return no_fault;
     return (struct client_verdict){CLIENT_FAULT_UNEXECUTED, NULL,
                                    client_checker_floor(c, c->reply_count)};
+}
+
+bool client_checker_has_one_request(const struct client_checker *c, uint64_t command) {
+    const struct client_operation *op = operations_find(&c->operations, OPERATION_COMMAND, command);
+    return op != NULL && op->request_count == 1;
 }
 
 bool client_checker_is_open(const struct client_checker *c, uint64_t command) {

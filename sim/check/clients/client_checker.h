@@ -2,7 +2,7 @@
  * are executed (8, D 6.4).
  *
  *   1. An acknowledged command is in that order, at the latest when the cluster has converged.
- *   2. A refused command never is.
+ *   2. A command is not executed while all its requests are refused.
  *   3. A command or read that begins after another one was answered comes after it.
  *
  * sim/layers keeps nodes and clusters out of this module's sight, so no status, probe, level or declaration
@@ -54,15 +54,17 @@ void client_checker_reset(struct client_checker *c);
 
 /* A repeated request belongs to the operation that the first one began. */
 void client_checker_request(struct client_checker *c, enum operation_kind kind, uint64_t id,
-                            bool is_repeatable, struct origin origin);
+                            struct origin origin);
 /* The order grows by this command. */
 struct client_verdict client_checker_execute(struct client_checker *c, uint64_t command,
                                              uint64_t position);
 void client_checker_acknowledge(struct client_checker *c, uint64_t command, struct origin origin);
 /* A reply that itself names a position in the order. */
 void client_checker_show(struct client_checker *c, struct client_reply reply);
+/* `is_late`: the node has not refused at once. Of a repeated command, it may then mean any request, even one that
+ * it has refused before. */
 struct client_verdict client_checker_refuse(struct client_checker *c, uint64_t command,
-                                            struct origin origin);
+                                            bool is_late, struct origin origin);
 /* Only the first reply to a read counts. */
 struct client_verdict client_checker_serve(struct client_checker *c, uint64_t read,
                                            uint64_t position, struct origin origin);
@@ -72,6 +74,7 @@ struct client_verdict client_checker_conclude(const struct client_checker *c);
 /* What an operation that began after that many replies must reflect: the oldest of them that is open, or
  * else the one with the highest position. NULL: nothing. */
 const struct client_reply *client_checker_floor(const struct client_checker *c, uint64_t replies);
+bool client_checker_has_one_request(const struct client_checker *c, uint64_t command);
 /* True if the command is acknowledged, and not executed yet. */
 bool client_checker_is_open(const struct client_checker *c, uint64_t command);
 /* For checkpoints: operations that begin from now on must reflect exactly this position. */

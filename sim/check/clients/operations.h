@@ -10,8 +10,9 @@ struct client_operation {
     uint64_t id;
     enum operation_kind kind;
     bool is_answered;
-    bool is_refused;      /* No request of this command may take effect. */
-    bool is_repeatable;   /* Its client may send it again, so a refusal ends only one request. */
+    bool is_refused;       /* Every request of this command so far was refused. */
+    bool has_live_request; /* One before the last was not refused, and may still take effect. */
+    uint64_t request_count;
     uint64_t replies;     /* The number of replies that preceded its first request. */
     uint64_t open_reply;  /* The number of its acknowledgement, until it is executed; else 0. */
     uint64_t position;    /* Of its first execution; 0: it has had none. */

@@ -2,7 +2,7 @@
  * verdicts (acknowledged, linearizable-reads). A position is an index of the log.
  *
  * A node of node.h applies every entry, and replies only in that step. Its replies therefore name their
- * positions, and the checker need not follow its commands. */
+ * positions, and the checker need not follow its commands. Only check_client.c asks for the quoted ones. */
 #include "rules.h"
 
 #include "check/rules/evidence/apply_report.h"
@@ -24,20 +24,19 @@ static void report_command(struct checks *k, struct client_verdict verdict) {
     if (verdict.operation != NULL) client_cite_overtaking(k, verdict.operation);
 }
 
-/* Only a client without a session never sends a command twice. A scenario's commands have no client. */
 static void request(struct checks *k, const struct observation *o, enum operation_kind kind,
                     uint64_t id) {
-    const bool is_repeatable = client_of(id) != 0 && client_of(id) != CONFIG_CLIENTS_MAX + 1;
     const struct origin origin = {.step = k->has_history ? origin_number(k->found.step) : 0,
                                   .node = o->step->node};
-    client_checker_request(&k->outcomes, kind, id, is_repeatable, origin);
+    client_checker_request(&k->outcomes, kind, id, origin);
     if (k->outcomes.is_full)
         findings_reach_limit(&k->found, "more requests after an acknowledgement of an unapplied "
                                         "command than the checks can hold");
 }
 
 void check_outcomes_proposal(struct checks *k, const struct observation *o) {
-    request(k, o, OPERATION_COMMAND, o->step->command);
+    if (!sees(k, SEES_APPLIED_ENTRIES) || client_of(o->step->command) == QUOTED_CLIENT)
+        request(k, o, OPERATION_COMMAND, o->step->command);
 }
 
 void check_outcomes_apply(struct checks *k, const struct observation *o) {
@@ -59,8 +58,8 @@ void check_outcomes_answer(struct checks *k, const struct observation *o) {
 void check_outcomes_refusal(struct checks *k, const struct observation *o) {
     const struct refusal *refusal = &o->fact->u.refusal;
     if (refusal->is_definite)
-        report_command(k,
-                       client_checker_refuse(&k->outcomes, refusal->operation, origin_now(k, o)));
+        report_command(k, client_checker_refuse(&k->outcomes, refusal->operation, refusal->is_late,
+                                                origin_now(k, o)));
 }
 
 void check_outcomes_read(struct checks *k, const struct observation *o) {

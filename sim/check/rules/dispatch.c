@@ -144,7 +144,7 @@ static void observe_event(struct checks *k, const struct observation *o) {
 
 static void observe_step(struct checks *k, struct observation *o) {
     o->before = o->step->before;
-    if (o->step->command != 0 && !sees(k, SEES_APPLIED_ENTRIES)) check_outcomes_proposal(k, o);
+    if (o->step->command != 0) check_outcomes_proposal(k, o);
     history_record_step(k, o);
     if (sees(k, SEES_STATUS)) hosted_observe_step(k, o);
     else stepped_observe_step(k, o);

@@ -203,6 +203,9 @@ void check_rollback_step(struct checks *k, const struct observation *o);
 
 /* ---- check_client.c: client-order, exactly-once (D 6.3) ---- */
 
+/* The client of the commands that a scenario quotes without a session. */
+enum { QUOTED_CLIENT = CONFIG_CLIENTS_MAX + 1 };
+
 /* The step has delivered a proposal to a node that may forward it. */
 void check_client_proposal(struct checks *k, const struct observation *o);
 /* FACT_APPLY, where no state machine has applied the entry before. */

@@ -8,9 +8,8 @@ enum { A = 1, B, READ, LATER_READ };
 static struct client_checker c;
 static const struct origin here = {.node = 1};
 
-static void propose(uint64_t id) { client_checker_request(&c, OPERATION_COMMAND, id, false, here); }
-static void retry(uint64_t id) { client_checker_request(&c, OPERATION_COMMAND, id, true, here); }
-static void begin_read(uint64_t id) { client_checker_request(&c, OPERATION_READ, id, false, here); }
+static void propose(uint64_t id) { client_checker_request(&c, OPERATION_COMMAND, id, here); }
+static void begin_read(uint64_t id) { client_checker_request(&c, OPERATION_READ, id, here); }
 static void acknowledge(uint64_t id) { client_checker_acknowledge(&c, id, here); }
 static enum client_fault execute(uint64_t id, uint64_t at) {
     return client_checker_execute(&c, id, at).fault;
@@ -18,7 +17,12 @@ static enum client_fault execute(uint64_t id, uint64_t at) {
 static enum client_fault serve(uint64_t id, uint64_t at) {
     return client_checker_serve(&c, id, at, here).fault;
 }
-static enum client_fault refuse(uint64_t id) { return client_checker_refuse(&c, id, here).fault; }
+static enum client_fault refuse(uint64_t id) {
+    return client_checker_refuse(&c, id, false, here).fault;
+}
+static enum client_fault refuse_late(uint64_t id) {
+    return client_checker_refuse(&c, id, true, here).fault;
+}
 static enum client_fault conclude(void) { return client_checker_conclude(&c).fault; }
 
 Test(commands, an_acknowledged_one_is_executed_by_the_end) {
@@ -33,19 +37,45 @@ Test(commands, only_a_concurrent_one_may_overtake_an_acknowledged_one) {
     for (int is_later = 0; is_later <= 1; is_later++) {
         client_checker_reset(&c);
         propose(A);
-        if (!is_later) retry(B);
+        if (!is_later) propose(B);
         acknowledge(A);
-        retry(B);
+        propose(B);
         cr_assert_eq(execute(B, 1), is_later ? CLIENT_FAULT_UNEXECUTED : CLIENT_FAULT_NONE);
     }
 }
 
-Test(commands, a_refusal_is_final_unless_the_client_may_retry) {
+Test(commands, a_refusal_holds_until_the_next_request) {
     propose(A);
-    retry(B);
-    cr_assert(refuse(A) == CLIENT_FAULT_NONE && refuse(B) == CLIENT_FAULT_NONE);
+    propose(B);
+    cr_assert(refuse_late(A) == CLIENT_FAULT_NONE && refuse_late(B) == CLIENT_FAULT_NONE);
+    propose(B);
     cr_assert_eq(execute(B, 1), CLIENT_FAULT_NONE);
     cr_assert_eq(execute(A, 2), CLIENT_FAULT_REFUSED);
+}
+
+Test(commands, one_whose_requests_were_all_refused_is_not_executed) {
+    propose(A);
+    refuse(A);
+    propose(A);
+    refuse(A);
+    cr_assert_eq(execute(A, 1), CLIENT_FAULT_REFUSED);
+}
+
+Test(commands, an_unanswered_request_outlasts_the_refusals_of_its_retries) {
+    propose(A);
+    for (int retry = 0; retry < 2; retry++) {
+        propose(A);
+        refuse(A);
+    }
+    cr_assert_eq(execute(A, 1), CLIENT_FAULT_NONE);
+}
+
+Test(commands, a_late_refusal_may_repeat_that_of_an_earlier_request) {
+    propose(A);
+    refuse_late(A);
+    propose(A);
+    refuse_late(A);
+    cr_assert_eq(execute(A, 1), CLIENT_FAULT_NONE);
 }
 
 Test(reads, one_remembers_the_acknowledgements_that_were_open_when_it_began) {
@@ -79,14 +109,14 @@ Test(reads, one_reflects_what_an_earlier_read_has_shown) {
 
 Test(limits, a_long_run_forgets_no_retried_command_and_blames_no_forgotten_one) {
     propose(A);
-    retry(B);
+    propose(B);
     execute(A, 1);
     execute(B, 2);
     for (uint64_t id = 10; id < 3ull * REPLIES_MAX; id++) {
         propose(id);
         acknowledge(id);
         if (execute(id, id) != CLIENT_FAULT_NONE) cr_assert_fail();
-        if (id % 1000 == 0) retry(B);
+        if (id % 1000 == 0) propose(B);
     }
     acknowledge(A);
     acknowledge(B);

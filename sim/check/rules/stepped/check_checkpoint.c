@@ -379,7 +379,7 @@ static void load_clients(struct checks *k, struct bytes_reader *r) {
         s->read = bytes_get(r, UINT64_MAX);
         if (s->read == 0) continue;
         client_checker_set_floor(&k->outcomes, bytes_get(r, UINT64_MAX));
-        client_checker_request(&k->outcomes, OPERATION_READ, s->read, false, (struct origin){0});
+        client_checker_request(&k->outcomes, OPERATION_READ, s->read, (struct origin){0});
     }
     client_checker_set_floor(&k->outcomes, shown);
 }
