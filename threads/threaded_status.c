@@ -20,6 +20,8 @@ static uint64_t patience_us;
 
 static bool has_had_event;
 static uint64_t event_us;
+static uint64_t
+    due_us; /* When the next thread should wake, as of the last status that met a writer. */
 /* The last status has met a writer, and a thread was stalled or a sync was pending then. */
 static bool is_locked, is_delayed;
 /* The time without such a delay, since the last status that has met no writer. */
@@ -50,9 +52,11 @@ static bool may_defer(uint64_t limit_us) {
     return has_had_event && (locked_us < limit_us || proxy_has_delay());
 }
 
-/* A longer gap between two events means that the whole node was paused. */
+/* The holder of a lock cannot release it while the whole node is paused. That is so while a thread is
+ * overdue, and in a gap between two events that exceeds the patience. */
 static void count_time(void) {
-    uint64_t elapsed_us = runtime_host->now_us - event_us;
+    const uint64_t end_us = due_us < runtime_host->now_us ? due_us : runtime_host->now_us;
+    const uint64_t elapsed_us = end_us > event_us ? end_us - event_us : 0;
     event_us = runtime_host->now_us;
     if (is_locked && !is_delayed) locked_us += elapsed_us < patience_us ? elapsed_us : patience_us;
 }
@@ -114,6 +118,7 @@ void threaded_status_read(struct host_status *out) {
         return;
     }
     is_delayed = proxy_has_delay();
+    due_us = scheduler_next_deadline();
     if (scheduler_observer_waits() || may_defer(patience_us)) out->is_deferred = true;
 }
 

@@ -18,6 +18,11 @@ CASE=mutex
 expect 1 'may be false' "$@" --seeds 1..5
 prints 'the status of n'
 
+# A node that stands still during a short sleep under its lock has not held that lock for long. Its half-done term stays hidden.
+printf '%s\n' 'cluster 3' 'mode manual' 'propose n1 "x=1"' 'at 10s' 'propose n1 "x=2"' 'expect term n1 0' >paused.scn
+CASE='mutex status sleeps'
+expect 0 '1 passed' replay --node ./node.so paused.scn
+
 # The lock that is never released stops hiding the node, and the one that guards its changes still does so during syncs.
 printf '%s\n' 'cluster 3' 'run 5s' 'expect leader any' >forgets.scn
 CASE='mutex status forgets'
