@@ -73,16 +73,16 @@ expect 1 "lost.scn now fails with commit-quorum/" "$@" --seed "$seed" --known fa
 # Only the variant of the entry is passed.
 expect 1 " explain $early" "$@" --seed "$seed" --no-shrink --ignore commit-quorum/too-few-copies@deleted
 
-# ---- messages that the checks cannot follow ----
+# ---- outcomes that cannot be ignored ----
 
-for pattern in 'election-safety/*' election-safety/two-leaders 'progress/*' 'panic/*' hung; do
+for pattern in 'election-safety/*' election-safety/two-leaders 'acknowledged/*' 'panic/*' hung; do
     echo "$pattern | A test | | harmless" >known
     rejects "known:1: 'harmless' needs a pattern that matches only messages of 'raftsim list ignorable'" run --known known
 done
-rejects "the checks cannot follow a run past that message" run --ignore log-matching/logs-differ
+rejects "that message is no early warning" run --ignore election-safety/two-leaders
 rejects "expected a signature of 'raftsim list ignorable'" run --ignore 'commit-quorum/*'
-printf '%s\n' 'ignore log-matching/logs-differ' 'cluster 3' >wrong.scn
-expect 2 "the checks cannot follow a run past that message" replay wrong.scn
+printf '%s\n' 'ignore election-safety/two-leaders' 'cluster 3' >wrong.scn
+expect 2 "that message is no early warning" replay wrong.scn
 expect 0 election-safety/too-few-votes list ignorable
 lacks out two-leaders
 finish

@@ -68,19 +68,27 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
-/* A commit rule may reject a design that is safe for a reason which raftsim does not know. */
+/* These stalls usually leave the clients without service, which no option accepts. */
+static bool is_outage(enum message_id message) {
+    return message == MESSAGE_NO_LEADER || message == MESSAGE_LEADER_DISK_HUNG ||
+           message == MESSAGE_NOT_APPLIED || message == MESSAGE_NOT_CONVERGED ||
+           message == MESSAGE_STORM;
+}
+
+/* A rule may reject a design that is safe for a reason which raftsim does not know. */
 static void print_way_out(enum wording wording, const struct violation *v) {
-    if (v->message == MESSAGE_TOO_FEW_COPIES && advice_cause(v) != NULL) return;
-    char words[OUTPUT_TEXT_MAX], note[OUTPUT_TEXT_MAX];
-    snprintf(words, sizeof words,
-             "if such a commit is always safe in your design, %srun with --ignore %s; an entry "
-             "that could be lost is then still a finding",
-             v->message == MESSAGE_TOO_FEW_COPIES ? "declare its quorum sizes in commit_quorum, or "
-                                                  : "",
+    const enum message_class class = message_table[v->message].class;
+    if (class != CLASS_EARLY_WARNING && class != CLASS_AVAILABILITY) return;
+    if (wording == WORDING_LAB || v->confirmation == CONFIRMED || is_outage(v->message)) return;
+    const bool may_have_quorums = v->message == MESSAGE_TOO_FEW_COPIES &&
+                                  v->witness == WITNESS_NONE && advice_cause(v) == NULL;
+    char words[OUTPUT_TEXT_MAX];
+    snprintf(words, sizeof words, "if %s, %srun with --ignore %s",
+             v->message == MESSAGE_STALE_LEASE ? "a new leader waits for the end of the old lease"
+                                               : "your design allows this",
+             may_have_quorums ? "declare its quorum sizes in commit_quorum, or " : "",
              message_signature(v->message).text);
-    struct text t = text_begin(note, sizeof note);
-    wording_add(&t, wording, words);
-    output_line(stdout, "  note: ", note);
+    advice_print_line(wording, "  note: ", words);
 }
 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
@@ -94,10 +102,6 @@ static bool is_noticed_by_clients(enum message_id message) {
 static void print_class(const struct advice_context *advice, const struct violation *v) {
     const enum message_class class = message_table[v->message].class;
     const bool is_lab = advice->wording == WORDING_LAB;
-    if (v->message == MESSAGE_STALE_LEASE)
-        output_line(stdout, "  note: ",
-                    "if a new leader waits for the end of the old lease, run with --ignore "
-                    "contact/stale-lease");
     const bool names_harm = v->witness > WITNESS_NONE && v->confirmation != CONFIRMATION_FAILED;
     if (names_harm || explanation_of_class(class) == NULL || is_noticed_by_clients(v->message))
         return;
@@ -105,8 +109,6 @@ static void print_class(const struct advice_context *advice, const struct violat
         output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
                     advice->at_level_0);
     else output_line(stdout, "  note: ", explanation_of_class(class));
-    if (v->check == CHECK_COMMIT_QUORUM && v->witness == WITNESS_NONE && !is_lab)
-        print_way_out(advice->wording, v);
 }
 
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
@@ -126,6 +128,7 @@ void advice_print_cause(const struct advice_context *advice, const struct violat
                     "  note: ", "with -v, the explain command lists possible causes in this lab");
     if (!v->is_found) return;
     print_class(advice, v);
+    print_way_out(advice->wording, v);
     if (advice->wording != WORDING_LAB && v->half_done_node != 0)
         print_half_done(advice->wording, v);
 }

@@ -121,12 +121,21 @@ static void print_range(FILE *out, uint64_t first, uint64_t last) {
     fprintf(out, "%" PRIu64, last);
 }
 
-static void print_ignored_and_undecided(FILE *out, const struct campaign *c,
-                                        const struct campaign_result *r) {
+void summary_print_ignored(FILE *out, const struct ignored *list) {
     char ignored[IGNORED_MAX * IGNORED_SIGNATURE_SIZE];
     struct text t = text_begin(ignored, sizeof ignored);
-    ignored_print(&c->ignored, " ", "", &t);
+    ignored_print(list, " ", "", &t);
     if (t.length > 0) fprintf(out, "warning: ignored signatures:%s\n", ignored);
+}
+
+static void print_ignored_and_undecided(FILE *out, const struct campaign *c,
+                                        const struct campaign_result *r) {
+    summary_print_ignored(out, &c->ignored);
+    if (r->tally.lost_track > 0)
+        fprintf(out,
+                "note: in %" PRIu64
+                " run%s the rules lost track of a node, and continued at level 0\n",
+                r->tally.lost_track, plural(r->tally.lost_track));
     if (r->continued > 0)
         fprintf(out, "note: %" PRIu64 " run%s continued past a harmless finding\n", r->continued,
                 plural(r->continued));

@@ -37,5 +37,6 @@ struct last_line summary_last_line(const struct summary *s, const struct verdict
 /* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
 void summary_print(const struct summary *summary, const struct verdict *verdict,
                    const struct summary_options *options);
+void summary_print_ignored(FILE *out, const struct ignored *list);
 
 #endif

@@ -63,7 +63,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
     text_add(&command, " replay ");
     text_add_quoted(&command, out->path);
     program_add_option(&command);
-    repro_add_level(o, &command);
+    repro_add_relaxations(o, &command);
     text_add(&command, " --trace");
 }
 
@@ -150,7 +150,7 @@ static void write_command(const struct common_options *o, const char *command,
     text_add_quoted(&t, o->program);
     text_add(&t, " %s ", command);
     text_add_quoted(&t, impl->name);
-    repro_add_level(o, &t);
+    repro_add_relaxations(o, &t);
 }
 
 static enum level level_of(const struct common_options *o, const struct node_impl *impl) {
@@ -220,6 +220,7 @@ enum exit_code conformance_session_run(const struct common_options *o,
     struct output_buffer known;
     summary_print_known(output_buffer_begin(&known), o->campaign.known, o->is_verbose);
     output_buffer_print(&known, stdout);
+    summary_print_ignored(stdout, &o->campaign.ignored);
     if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);
     last_line_print(&totals.line);

@@ -55,7 +55,7 @@ static void explain_bug(const struct common_options *o, const char *node_name,
     text_add_quoted(&command, bug->path);
     text_add(&command, " --node ");
     text_add_quoted(&command, node_name);
-    repro_add_level(o, &command);
+    repro_add_relaxations(o, &command);
     text_add(&command, " --trace");
 }
 

@@ -5,7 +5,10 @@
 #include "app/output/summary_output.h"
 
 struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl) {
-    return (struct subject){.impl = impl, .observe = o->observe, .must_be_tested = true};
+    return (struct subject){.impl = impl,
+                            .observe = o->observe,
+                            .ignored = &o->campaign.ignored,
+                            .must_be_tested = true};
 }
 
 const struct known_entry *node_check_accept_known(const struct common_options *o,

@@ -51,6 +51,7 @@ static const struct node_impl *make_job(const struct session *session, const cha
                         .check = session->own->check,
                         .enabled = o->campaign.enabled,
                         .observe = o->observe,
+                        .ignored = &o->campaign.ignored,
                         .is_unforked = o->no_fork,
                         .after = &o->campaign.after,
                         .hang_seconds = CAMPAIGN_HANG_SECONDS};

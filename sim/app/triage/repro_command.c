@@ -71,8 +71,9 @@ static void add_overrides(const struct campaign *c, struct text *out) {
     option_values_print(&c->option_overrides, " --set ", out);
 }
 
-void repro_add_level(const struct common_options *o, struct text *out) {
+void repro_add_relaxations(const struct common_options *o, struct text *out) {
     if (o->observe != OBSERVE_ALL) text_add(out, " --level %u", o->observe - OBSERVE_CALLS);
+    add_ignored(&o->campaign, out);
 }
 
 /* The order must not change, because the name of the list of --recheck is a hash of this text. */
@@ -200,7 +201,7 @@ void repro_scenario(const struct common_options *o, const struct scenario_report
     if (after->range_count > 0) text_add(out, " --after ");
     seed_list_print(after, out);
     repro_add_checks(&o->campaign, out);
-    repro_add_level(o, out);
+    repro_add_relaxations(o, out);
     if (job->verdict == JOB_PASSED) text_add(out, " --expect pass");
     if (job->verdict == JOB_VIOLATED) text_add(out, " --expect %s", check_table[job->check].name);
 }
@@ -209,7 +210,7 @@ const char *repro_scenario_report(const struct common_options *o,
                                   const struct scenario_report *report) {
     static char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
-    repro_add_level(o, &t);
+    repro_add_relaxations(o, &t);
     if (t.length > 0 || o->campaign.after.range_count > 0) return NULL;
     text_add_quoted(&t, o->program);
     text_add(&t, " report ");

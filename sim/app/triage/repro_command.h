@@ -12,8 +12,8 @@ void repro_add_options(const struct campaign *campaign, struct text *out);
 void repro_add_node(const struct node_impl *impl, struct text *out);
 /* Adds --check, unless all checks are enabled. */
 void repro_add_checks(const struct campaign *campaign, struct text *out);
-/* Adds --level, if it lowers the level. */
-void repro_add_level(const struct common_options *o, struct text *out);
+/* Adds --level, if it lowers the level, and each --ignore. */
+void repro_add_relaxations(const struct common_options *o, struct text *out);
 
 /* Adds the command that reproduces this seed: `program` as it was typed, quoted for a shell, with
  * every option that affects the result. */

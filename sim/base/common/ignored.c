@@ -8,9 +8,13 @@
 
 static_assert(MESSAGE_COUNT <= UINT8_MAX && VARIANT_COUNT <= UINT8_MAX, "each fits a byte");
 
-/* The other messages leave knowledge that contradicts a node, or a liveness phase that cannot reach
- * its goal. */
 bool ignored_allows(unsigned message) {
+    const enum message_class class = message_table[message].class;
+    return class == CLASS_EARLY_WARNING || class == CLASS_AVAILABILITY ||
+           ignored_keeps_rules(message);
+}
+
+bool ignored_keeps_rules(unsigned message) {
     if (check_table[message_table[message].check].traits & IS_IGNORABLE) return true;
     return message_is_minor(message) || message == MESSAGE_TOO_FEW_VOTES ||
            message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
@@ -19,7 +23,7 @@ bool ignored_allows(unsigned message) {
            message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_TRANSFER_BY_NON_LEADER ||
            message == MESSAGE_TRANSFER_TO_NON_VOTER || message == MESSAGE_NEEDLESS_EXIT ||
            message == MESSAGE_VOTE_FORGOTTEN || message == MESSAGE_VOTE_CHANGED ||
-           message == MESSAGE_SECOND_VOTE_SENT;
+           message == MESSAGE_SECOND_VOTE_SENT || message == MESSAGE_VOTE_FOR_STALE_LOG;
 }
 
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {
@@ -31,7 +35,8 @@ static bool covers(const struct ignored *list, unsigned message, unsigned varian
 
 static const char *add(struct ignored *list, struct ignored_signature item) {
     if (!ignored_allows(item.message))
-        return "the checks cannot follow a run past that message; see 'raftsim list ignorable'";
+        return "that message is no early warning and no rule about availability; see 'raftsim list "
+               "ignorable'";
     if (covers(list, item.message, item.variant)) return NULL;
     if (list->count == IGNORED_MAX) return "at most 16 signatures can be ignored";
     list->items[list->count++] = item;
@@ -45,6 +50,10 @@ bool ignored_has(const struct ignored *list, const struct violation *v) {
 bool ignored_add(struct ignored *list, const struct violation *v) {
     const struct ignored_signature item = {(uint8_t)v->message, (uint8_t)v->variant};
     return v->is_found && !ignored_has(list, v) && add(list, item) == NULL;
+}
+
+void ignored_join(struct ignored *list, const struct ignored *more) {
+    for (uint32_t i = 0; i < more->count; i++) add(list, more->items[i]);
 }
 
 static bool is_named(struct ignored_signature item, const char *signature) {

@@ -24,10 +24,15 @@ struct ignored {
 
 /* True if the checks can follow a run past a violation with that enum message_id. */
 bool ignored_allows(unsigned message);
+/* True if all rules still apply after the message. Any other early warning leaves the rules with
+ * knowledge that contradicts a node, and any other rule about availability ends a liveness stage. */
+bool ignored_keeps_rules(unsigned message);
 
 bool ignored_has(const struct ignored *list, const struct violation *v);
 /* Returns false, and adds nothing, if the violation cannot be ignored, or the list is full. */
 bool ignored_add(struct ignored *list, const struct violation *v);
+/* Adds as many as fit. */
+void ignored_join(struct ignored *list, const struct ignored *more);
 /* Adds CHECK/MESSAGE or CHECK/MESSAGE@VARIANT. Returns NULL, or a literal that says why it cannot. */
 const char *ignored_parse(struct ignored *list, const char *signature);
 

@@ -49,7 +49,7 @@ enum level { LEVEL_CALLS, LEVEL_ROLE, LEVEL_LOG, LEVEL_REPLICATION, LEVEL_NODE_H
 
 enum check_trait {
     /* Its rules forbid a step that is risky, or check one reply. They leave what the checks know of
-     * logs, terms and commits true, so a run can continue past a violation (ignored.h). */
+     * logs, terms and commits true, so all rules can continue past a violation (ignored.h). */
     IS_IGNORABLE = 1,
     SHOWS_LOGS = 2,          /* A finding prints the logs of its nodes. */
     SHOWS_LOGS_AT_INDEX = 4, /* It does so if its message names an index. */

@@ -136,6 +136,7 @@ void checks_observe(struct checks *k, const struct cluster *c, const struct step
     }
     dispatch_record(k, c, record);
     if (k->found.pending.is_found) findings_settle(&k->found);
+    if (k->found.undecided != NULL) dispatch_resume(k);
     if (k->found.violation.is_found) half_done_find(k, &k->found.violation);
     if (k->found.violation.is_found) last_step_describe(k, record, &k->found.violation);
     if (k->found.violation.is_found && !k->has_history) forget_steps(&k->found.violation);
@@ -190,10 +191,21 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
     attach(k, c);
     const char *limit = k->found.undecided;
     k->found.undecided = NULL;
+    if (k->found.skips_stages) k->found.ignored.count = 0; /* Clients must be served. */
     check_goal_stalled(k, c, stall);
+    findings_settle(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
     if (!k->found.violation.is_found && limit != NULL) k->found.undecided = limit;
 }
+
+/* The stages after the first convergence rely on the rules to notice a change of the leader. */
+bool checks_skip_stages(struct checks *k, const struct cluster *c) {
+    if (k->found.lost_track != NULL && c->goal.stage != GOAL_LOAD && c->goal.stage != GOAL_SETTLE)
+        k->found.skips_stages = true;
+    return k->found.skips_stages;
+}
+
+const char *checks_lost_track(const struct checks *k) { return k->found.lost_track; }
 
 enum check_reach checks_reach(struct checks *k) {
     enum check_reach reach = (enum check_reach)k->found.reach;

@@ -78,6 +78,11 @@ check_set checks_postponed_set(const struct checks *k);
 const char *checks_undecided(const struct checks *k);
 /* True if that is a limit of raftsim, which a correct node can reach too. */
 bool checks_are_at_limit(const struct checks *k);
+/* Returns why the run has continued with the rules of level 0 alone; NULL: it has not. */
+const char *checks_lost_track(const struct checks *k);
+/* True if the remaining stages of the liveness phase cannot be judged, as after an ignored stall. The
+ * final requests must follow, and their stall is never ignored. */
+bool checks_skip_stages(struct checks *k, const struct cluster *c);
 /* The cases and the exemptions of the run so far. */
 const struct exemption_counts *checks_exemptions(const struct checks *k);
 

@@ -15,6 +15,7 @@
 #include "check/rules/stepped/stepped_observe.h"
 #include "check_log.h"
 #include "election_start.h"
+#include "observables.h"
 #include "round_trips.h"
 #include "rules.h"
 #include "tentative.h"
@@ -353,10 +354,23 @@ static void observe_fact(struct checks *k, struct observation *o) {
     assert(false);
 }
 
+/* At level 0, no entry is known to be committed, and the first node to apply an index defines it. */
+bool dispatch_resume(struct checks *k) {
+    struct findings *f = &k->found;
+    findings_settle(f);
+    if (f->undecided != f->lost_track || f->violation.is_found || !sees(k, SEES_CALLS))
+        return false;
+    f->undecided = NULL;
+    f->is_at_limit = false;
+    f->observables = observables_of(k->cluster->impl, LEVEL_CALLS);
+    k->chain.last = 0;
+    return true;
+}
+
 void dispatch_record(struct checks *k, const struct cluster *c, const struct step_record *record) {
     struct observation o = {.cluster = c, .step = record, .before = record->before};
     const struct fact *fact = record->facts, *end = fact + record->fact_count;
-    for (; fact < end && !is_undecided(k); fact++) {
+    for (; fact < end && (!is_undecided(k) || dispatch_resume(k)); fact++) {
         o.fact = fact;
         o.node = fact->node;
         o.after = cluster_view(c, fact->node);

@@ -56,7 +56,8 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
         return (struct answer){&everything, NULL};
     }
     failure_report_probe(k, id, p);
-    k->found.undecided = "a node that cannot start from its durable files";
+    if (!findings_ignore_latest(&k->found, CHECK_PANIC))
+        k->found.undecided = "a node that cannot start from its durable files";
     return (struct answer){&everything, NULL};
 }
 

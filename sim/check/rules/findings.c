@@ -32,10 +32,20 @@ void findings_report_minor(struct findings *f) {
     if (slot != NULL) *slot = f->minor;
 }
 
+static void pass_over(struct findings *f, enum message_id message) {
+    const struct violation_message *m = &message_table[message];
+    if (ignored_keeps_rules(message) || !(f->enabled >> m->check & 1)) return;
+    if (m->class == CLASS_AVAILABILITY) f->skips_stages = true;
+    else
+        findings_lose_track(
+            f, "an ignored warning, which a node of node.h can pass only with --level 3");
+}
+
 void findings_settle(struct findings *f) {
     if (!f->pending.is_found) return;
-    struct violation *slot =
-        ignored_has(&f->ignored, &f->pending) ? NULL : claim_slot(f, f->pending.message);
+    const bool is_ignored = ignored_has(&f->ignored, &f->pending);
+    struct violation *slot = is_ignored ? NULL : claim_slot(f, f->pending.message);
+    if (is_ignored) pass_over(f, f->pending.message);
     if (slot != NULL) *slot = f->pending;
     f->pending.is_found = false;
     f->latest = NULL;

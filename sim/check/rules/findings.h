@@ -24,6 +24,8 @@ struct findings {
     check_set postponed_checks; /* The postponing checks that have failed. */
     const char *undecided;      /* NULL, or a literal that says why checking cannot continue. */
     bool is_at_limit;           /* That reason is a limit of raftsim, and no fault of a node. */
+    const char *lost_track;     /* NULL, or a literal that says why only the outcomes are judged. */
+    bool skips_stages;          /* The liveness phase has only its final requests left. */
     struct ignored ignored;
     struct violation violation;
     struct violation postponed; /* The first violation of a postponing check. */
@@ -61,6 +63,13 @@ __attribute__((cold)) void findings_report_minor(struct findings *f);
 static inline void findings_reach_limit(struct findings *f, const char *reason) {
     f->undecided = reason;
     f->is_at_limit = true;
+}
+
+/* Stops the rules that rest on statuses. dispatch_resume() then lets the run continue without them. */
+static inline void findings_lose_track(struct findings *f, const char *reason) {
+    if (f->undecided != NULL) return;
+    findings_reach_limit(f, reason);
+    f->lost_track = reason;
 }
 
 /* check_fail(&k->found, MESSAGE_VOTE_FORGOTTEN, .node = id, .previous_vote = vote, .term = term) */

@@ -348,6 +348,17 @@ void goal_advance(struct cluster *c) {
     if (c->goal.stage == GOAL_SETTLE) goal_advance(c); /* It may have converged already. */
 }
 
+/* A scenario without final requests gets them here, or it could pass without any success. */
+void goal_skip_stages(struct cluster *c) {
+    struct goal *g = &c->goal;
+    g->stage = GOAL_SETTLE;
+    g->unread = g->load_index = g->final.first = 0;
+    c->clients[0].has_read = false;
+    c->config.final_requests = 1;
+    require_successes(c);
+    stage_extend(c);
+}
+
 void goal_operator_tick(struct cluster *c) {
     if (c->goal.stage != GOAL_REACHED && stage_of(c)->tick != NULL) stage_of(c)->tick(c);
 }

@@ -43,6 +43,9 @@ void goal_begin(struct cluster *c);
 void goal_choose_maintenance(struct cluster *c);
 /* Begins the next stage if the goal of this one is reached. It is called after each step. */
 void goal_advance(struct cluster *c);
+/* Abandons the stages, and begins the final requests. The caller then awaits client_all_are_done(), and no
+ * longer calls goal_advance(). */
+void goal_skip_stages(struct cluster *c);
 /* These handle EVENT_OPERATOR and EVENT_FAULT in the liveness phase. */
 void goal_operator_tick(struct cluster *c);
 void goal_fault_tick(struct cluster *c);

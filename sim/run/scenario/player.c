@@ -21,6 +21,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->setup = setup_read(scenario, options->seed);
     struct cluster_config *config = &p->setup.settings.config;
     if (options->observe != OBSERVE_ALL) config->observe = options->observe;
+    if (options->ignored != NULL) ignored_join(&config->ignored, options->ignored);
     p->written_us = config->election_us_min;
     needs_scale(simulator->cluster->impl, config);
     p->result = out;

@@ -37,8 +37,9 @@ struct play_options {
     /* By statement, all 0 at first. Packets are then found by their origin, if it is still in flight.
      * NULL: they are found by their number. */
     struct played *played;
-    uint64_t events_max;    /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
-    uint32_t observe;       /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
+    uint64_t events_max; /* The run ends undecided after so many events; 0: PLAY_EVENTS_MAX. */
+    uint32_t observe;    /* Replaces the setting `observe`, unless it is OBSERVE_ALL. */
+    const struct ignored *ignored; /* In addition to the lines `ignore`; may be NULL. */
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
     bool checks_requests;   /* GUARANTEES_OF_REQUESTS can be broken, too. */
     bool is_varied; /* The seed varies the scenario as if it were a kept test (variation.h). */

@@ -8,7 +8,8 @@
 /* The node that is to run a scenario. */
 struct subject {
     const struct node_impl *impl;
-    uint32_t observe; /* A limit of its level, as in struct play_options. */
+    uint32_t observe;              /* A limit of its level, as in struct play_options. */
+    const struct ignored *ignored; /* The signatures that its tests ignore; may be NULL. */
     /* Also reject a scenario that could run, but whose checks or faults would have no effect. */
     bool must_be_tested;
 };

@@ -358,6 +358,14 @@ static void report_postponed(struct player *p) {
              (unsigned long long)result->violation.step, check_table[awaited_check(p) - 1].name);
 }
 
+/* A scenario may be the test of a rule that has not seen its end, unless the user has ignored a warning. */
+static void report_lost_track(struct player *p) {
+    const char *reason = checks_lost_track(p->simulator->checks);
+    if (reason == NULL || p->has_ended || p->setup.settings.config.ignored.count > 0) return;
+    p->result->outcome = PLAY_UNDECIDED;
+    snprintf(p->result->text, sizeof p->result->text, "%s", reason);
+}
+
 void scenario_play_begin(struct player *p, struct simulator *simulator,
                          const struct scenario *scenario, const struct play_options *options,
                          struct play_result *out) {
@@ -384,6 +392,7 @@ void scenario_play_to(struct player *p, size_t count) {
     if (p->has_ended && out->outcome == PLAY_PASSED) report_early_end(p);
     out->postponed = checks_postponed_set(checks);
     bool is_over = out->outcome != PLAY_PASSED || p->next == p->scenario->statement_count;
+    if (is_over) report_lost_track(p);
     if (is_over && out->postponed != 0 && checks_violation(checks) == NULL) report_postponed(p);
     const struct cluster *c = p->simulator->cluster;
     out->steps = c->steps;

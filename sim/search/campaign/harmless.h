@@ -10,8 +10,8 @@
 
 struct harmless_loop {
     const struct known_list *known; /* May be NULL. */
-    bool ignores_all;               /* Every violation that can be ignored counts as harmless. */
-    struct ignored *ignored;        /* Gets the signatures. */
+    bool ignores_all;        /* Every violation of ignored_keeps_rules() counts as harmless. */
+    struct ignored *ignored; /* Gets the signatures. */
     /* Runs once with that list, and returns the finding. NULL ends the loop. */
     const struct finding *(*run)(void *context);
     /* May be NULL. It is called after the list has got a signature, and returns false to end the loop.

@@ -97,6 +97,7 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     struct play_call a = {.job = job, .simulator = s, .result = &out->play};
     a.options.seed = out->seed;
     a.options.observe = job->observe;
+    a.options.ignored = job->ignored;
     a.options.is_lenient = job->verdict != JOB_AS_WRITTEN;
     if (job->verdict == JOB_VIOLATED) a.options.awaited = 1 + job->check;
     if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != NULL)

@@ -40,10 +40,11 @@ struct job {
     const struct seed_list *after; /* These run first, and their results are ignored. */
     enum job_verdict verdict;
     enum check_id check;
-    uint32_t observe;    /* As in struct play_options. */
-    bool finds_leaks;    /* Repeats the first seed to see whether the heap grows. */
-    bool is_repeated;    /* Runs the first seed twice, with the heap in another state. */
-    bool screens_stalls; /* As in struct simulator. */
+    uint32_t observe;              /* As in struct play_options. */
+    const struct ignored *ignored; /* As in struct play_options. */
+    bool finds_leaks;              /* Repeats the first seed to see whether the heap grows. */
+    bool is_repeated;              /* Runs the first seed twice, with the heap in another state. */
+    bool screens_stalls;           /* As in struct simulator. */
 };
 
 /* Returns a quiet job for the campaign's seed. `record` may be NULL. */

@@ -101,7 +101,7 @@ static bool parse_clause(char *clause, unsigned index, struct known_entry *e, st
     if (e->is_harmless) return fail(error, twice);
     if (!pattern_is_ignorable(e->pattern))
         return fail(error, "'harmless' needs a pattern that matches only messages of 'raftsim list "
-                           "ignorable', because the checks cannot follow a run past any other");
+                           "ignorable'");
     e->is_harmless = true;
     return true;
 }

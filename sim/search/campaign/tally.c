@@ -3,6 +3,7 @@
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
     tally->runs++;
+    tally->lost_track += result->has_lost_track;
     tally->steps += result->steps;
     tally->events += result->events;
     tally->digest += result->digest;
@@ -27,6 +28,7 @@ void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_
 
 void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->runs += tally->runs;
+    sum->lost_track += tally->lost_track;
     sum->steps += tally->steps;
     sum->events += tally->events;
     sum->digest += tally->digest;

@@ -96,6 +96,7 @@ bool flag_trial_run_tests(struct flag_trial *t, uint64_t number) {
     struct embedded_text sources[TESTS_MAX + 1] = {0};
     const struct subject node = {.impl = node_redeclare(t->setup->campaign->impl, t->flags),
                                  .observe = t->setup->observe,
+                                 .ignored = &t->setup->campaign->ignored,
                                  .must_be_tested = true};
     for (uint64_t i = 0, count = 0; node_suite[i].name != NULL; i++) {
         const char *name = node_suite[i].name;

@@ -54,6 +54,7 @@ void known_bug_prepare(const char *path, const struct scenario *scenario,
     if (out->missing != NULL) return;
     out->job = job_of_scenario(scenario, node->impl);
     out->job.observe = node->observe;
+    out->job.ignored = node->ignored;
 }
 
 void known_bug_decide(const struct job_result *played, const struct subject *node,

@@ -133,6 +133,7 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
     out->job = (struct job){.scenario = &out->scenario,
                             .impl = node->impl,
                             .observe = node->observe,
+                            .ignored = node->ignored,
                             .first = 1,
                             .last = 1,
                             .finds_leaks = is_test(out, "memory"),

@@ -74,12 +74,12 @@ static bool is_ambiguous(const struct checks *k, tree_id record) {
     return false;
 }
 
-/* Returns the record of the snapshot's last entry, or 0 if the run has reached a limit. */
+/* Returns the record of the snapshot's last entry, or 0 if the rules cannot follow it. */
 static tree_id find_last_entry(struct checks *k, const struct observation *o, bool is_leader) {
     const struct node_snapshot *snapshot = &o->after->snapshot;
     if (snapshot->index - k->chain.last > NODE_LOG_MAX) {
-        findings_reach_limit(&k->found,
-                             "a snapshot of more unseen entries than the checks can hold");
+        findings_lose_track(&k->found,
+                            "a snapshot of more unseen entries than the checks can hold");
         return 0;
     }
     bool is_deferred =
@@ -94,13 +94,13 @@ static tree_id find_last_entry(struct checks *k, const struct observation *o, bo
         return 0;
     }
     if (is_guess && is_ambiguous(k, record)) {
-        findings_reach_limit(&k->found, "a snapshot of one of two entries of an index and term");
+        findings_lose_track(&k->found, "a snapshot of one of two entries of an index and term");
         return 0;
     }
     bool is_certain = is_deferred ? is_path_certain(k, o, record)
                                   : !may_have_replaced_unseen(k, o, record, is_leader);
     if (is_certain && !hides_members(k, o, record)) return record;
-    findings_reach_limit(&k->found, "a snapshot of a term or a change that no status has shown");
+    findings_lose_track(&k->found, "a snapshot of a term or a change that no status has shown");
     return 0;
 }
 

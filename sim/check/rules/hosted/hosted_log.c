@@ -15,7 +15,7 @@ static void follow_base(struct checks *k, struct observation *o) {
         k->nodes[o->node].compacted_members = *shadow_acting(k, o->node);
     if (snapshot->index > k->chain.last) compacted_commit_follow(k, o);
     if (snapshot->index != 0 && snapshot->index < k->tree.base)
-        findings_reach_limit(&k->found, "a snapshot that is older than the entry tree");
+        findings_lose_track(&k->found, "a snapshot that is older than the entry tree");
     if (k->found.undecided != NULL) return;
     tree_id record = snapshot->index == 0 ? TREE_ROOT
                      : snapshot->index <= k->chain.last

@@ -223,7 +223,13 @@ const char *finding(void) {
     struct text t = text_begin(signature, sizeof signature);
     if (checks_violation(checks) != NULL) violation_add_signature(&t, checks_violation(checks));
     else cr_assert_null(checks_undecided(checks), "%s", checks_undecided(checks));
+    cr_assert_not(has_lost_track(), "%s", checks_lost_track(checks));
     return signature;
+}
+
+bool has_lost_track(void) {
+    return checks_violation(checks) == NULL && checks_undecided(checks) == NULL &&
+           checks_lost_track(checks) != NULL;
 }
 
 bool is_undecided(void) {

@@ -102,5 +102,7 @@ struct checks *scripted_checks(void);
 const char *finding(void);
 /* True if the run is undecided, without a violation. */
 bool is_undecided(void);
+/* True if the run continues without a finding, but only with the rules of level 0. */
+bool has_lost_track(void);
 
 #endif

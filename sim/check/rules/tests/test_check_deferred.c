@@ -151,7 +151,7 @@ Test(deferred, a_leader_still_needs_a_quorum) {
 
 /* If the snapshot is of term 1, it covers the entries that n1 has shown. If it is of term 2, other
  * entries may have replaced them unseen. */
-Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
+Test(deferred, a_snapshot_of_an_unseen_term_leaves_only_the_outcomes) {
     for (uint64_t term = 1; term <= 2; term++) {
         begin_with(DEFERS);
         elect(2);
@@ -163,7 +163,7 @@ Test(deferred, a_snapshot_of_an_unseen_term_ends_the_run_undecided) {
         store(2);
         store(1);
         if (term == 1) EXPECT("");
-        else cr_assert(is_undecided());
+        else cr_assert(has_lost_track());
     }
 }
 
@@ -177,7 +177,7 @@ Test(deferred, a_start_shows_its_state) {
     EXPECT("contract/host-deferred-start");
 }
 
-Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
+Test(deferred, a_snapshot_of_an_unseen_change_leaves_only_the_outcomes) {
     for (int is_change = 0; is_change <= 1; is_change++) {
         begin_change(DEFERS, 0xe, 3);
         for (node_id id = 2; id <= 3; id++) {
@@ -192,7 +192,7 @@ Test(deferred, a_snapshot_of_an_unseen_change_ends_the_run_undecided) {
         s->base_term = 1;
         s->members.voters = is_change ? 0x6 : 0xe;
         store(1);
-        cr_assert_eq(is_undecided(), is_change, "%s", is_change ? "" : finding());
+        cr_assert_eq(has_lost_track(), is_change, "%s", is_change ? "" : finding());
     }
 }
 
@@ -206,7 +206,7 @@ Test(deferred, so_does_a_snapshot_of_an_unseen_entry_before_a_configuration) {
     append(1, 0);
     node(1)->log[4].members.voters = 0xe;
     store(1);
-    cr_assert(is_undecided());
+    cr_assert(has_lost_track());
 }
 
 /* n3 may have led the term of the last commit, but not that of the entry which n1 compacts. */
@@ -244,7 +244,7 @@ Test(deferred, an_only_voter_can_hide_a_configuration_without_deferral) {
         append(1, 0);
         node(1)->log[3].members.voters = is_change ? 0x2 : 0;
         store(1);
-        if (is_change) cr_assert(is_undecided());
+        if (is_change) cr_assert(has_lost_track());
         else EXPECT("");
     }
 }

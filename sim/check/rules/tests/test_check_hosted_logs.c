@@ -338,7 +338,7 @@ Test(log, an_only_voter_may_replace_an_entry_unseen_before_it_compacts_as_it_sta
         if (has_crashed) {
             crash(1, 1);
             restart(1);
-            cr_assert(is_undecided());
+            cr_assert(has_lost_track());
             continue;
         }
         complete(1);
@@ -368,7 +368,7 @@ Test(log, an_only_voter_may_replace_a_lost_entry_in_the_event_that_compacts_it) 
     s->base = s->last = s->commit = 2;
     EVENT(1, SAVE, SYNC, APPLY(2, 2));
     complete(1);
-    cr_assert(is_undecided(), "%s", finding());
+    cr_assert(has_lost_track());
 }
 
 /* n1 loses entry 1, resumes its term, and appends the same command or another one. After a second
@@ -393,7 +393,7 @@ Test(log, a_snapshot_may_cover_a_lost_entry_or_the_one_that_replaced_it) {
         cr_assert(ACT(RESTART, 1, APPLY(1, command)));
         while (ACT(CONTINUE, 1, NOTHING)) continue;
         if (command == 1) EXPECT("");
-        else cr_assert(is_undecided(), "%s", finding());
+        else cr_assert(has_lost_track());
     }
 }
 
