@@ -173,10 +173,12 @@ bool checks_await_execution(const struct checks *k) {
     return client_checker_conclude(&k->outcomes).fault != CLIENT_FAULT_NONE;
 }
 
-bool checks_await_handover(const struct checks *k) {
+bool checks_await_handover(struct checks *k) {
+    bool is_awaited = false;
     for (node_id id = 1; id <= k->node_count; id++)
-        if (k->nodes[id].is_alive && k->nodes[id].handover.term != 0) return true;
-    return false;
+        if (k->nodes[id].is_alive && k->nodes[id].handover.term != 0)
+            is_awaited = k->nodes[id].handover.is_healed = true;
+    return is_awaited;
 }
 
 void checks_end_reproducer(struct checks *k) {

@@ -80,6 +80,19 @@ void check_step_down_removed(struct checks *k, const struct observation *o) {
     else *h = (struct handover){.term = view->term, .index = index, .last = view->last};
 }
 
+/* Whatever the fault, the leader meets it as replies that do not come. */
+static bool is_hindered(struct checks *k, const struct observation *o) {
+    struct handover *h = &k->nodes[o->node].handover;
+    const struct node_effects *e = o->step->effects;
+    node_set targets = 0;
+    for (uint32_t i = 0; i < e->packet_count; i++) targets |= node_bit(e->packets[i].target);
+    if (o->step->event == NODE_TIMEOUT) h->overdue |= h->awaited & targets;
+    h->overdue &= ~node_bit(o->step->source);
+    h->awaited = (h->awaited & ~node_bit(o->step->source)) | targets;
+    return !o->cluster->is_liveness_phase && !h->is_healed &&
+           !cluster_is_quorum(o->cluster, QUORUM_COMMIT, shadow_acting(k, o->node), ~h->overdue);
+}
+
 /* Only node.h requires the step-down in the committing step. Another leader may first bring a voter up to date,
  * and then transfer leadership to it, which takes at most an election timeout (D 3.10). */
 void check_step_down_handover(struct checks *k, const struct observation *o) {
@@ -92,6 +105,7 @@ void check_step_down_handover(struct checks *k, const struct observation *o) {
     }
     if (o->after->commit < h->last) return;
     idle_time_step(&h->idle, o->cluster, o->node);
+    if (is_hindered(k, o)) h->idle.until_us = 0;
     if (h->idle.total_us <= (uint64_t)TRANSFER_TIMEOUTS_MAX * o->cluster->config.election_us_max ||
         !unseen_has_view(k, o->node))
         return;

@@ -216,7 +216,10 @@ struct rollback {
 struct handover {
     uint64_t term;         /* 0: the other fields are unused. */
     uint64_t index, last;  /* The configuration, and the end of the leader's log at that time. */
-    struct idle_time idle; /* Since it has committed `last`. */
+    struct idle_time idle; /* Without faults, since it has committed `last`. */
+    /* The peers that have not replied to its last packet, and those that had not even at a later heartbeat. */
+    node_set awaited, overdue;
+    bool is_healed; /* A scenario has ended its faults, to wait for the deadline. */
 };
 
 /* The fields are ordered by their lifetime, and shadow.c clears each group as a whole. */
