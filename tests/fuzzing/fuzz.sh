@@ -157,7 +157,8 @@ command_exits 134 "$real_targets/fuzz_actions" --node=mutant:M06 '--accept=confi
 command_exits 2 "$real_targets/fuzz_actions" --when=crash actions
 
 # A run continues past a harmless finding: in a real target, and when the program replays and saves its input.
-printf '%s\n' 'cluster 1' 'spare n2' 'node hosted:C15' 'mode manual' 'set disk manual' 'timeout n1' settle 'add learner n2' >harmless
+printf '%s\n' 'cluster 1' 'spare n2' 'node hosted:C15' 'mode manual' 'set disk manual' 'timeout n1' settle 'add learner n2' \
+    'settle {n2}' 'deliver n2 -> n1' 'deliver n1 -> n2' >harmless
 printf '%s\n' 'crash n1' 'restart n1' 'timeout n1' 'sync n1' | cat harmless - >harmful
 for case in harmless:0 harmful:134; do
     command_exits "${case#*:}" "$real_targets/fuzz_actions" --node=hosted:C15 --request=1..1 --check=commit-quorum --check=leader-completeness \

@@ -107,6 +107,9 @@ bool durable_has_entry(struct checks *k, const struct cluster *c, node_id id, ui
     if (index == 0) return true;
     if (!durable_is_probed(c))
         return !unseen_has_view(k, id) || log_has_entry(k, &n->memory, index, term);
+    /* A leader that commits early may not have begun its write, which looks as if it had synced. */
+    if (k->has_early_commit && index > k->chain.last && leaders_has(k, term, id))
+        proof = PROOF_PROBE;
     if (proof == PROOF_ANY && log_has_entry(k, &n->memory, index, term) &&
         probe_is_synced(c, id, index))
         return true;

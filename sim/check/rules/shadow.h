@@ -41,7 +41,7 @@ struct unseen_node {
 
 /* What unseen.c knows of all nodes. Only nodes of host.h change it, so it is not in checkpoints. */
 struct unseen_cluster {
-    uint64_t commit, commit_term; /* The highest commit of a leader whose view was behind. */
+    uint64_t commit, commit_term; /* The highest commit of a leader that is not judged yet. */
     node_id halted_voter;         /* A sole voter that may have stored a higher one. */
     bool has_transfer_request;    /* Some node was asked for a leadership transfer. */
 };
@@ -261,6 +261,7 @@ struct node_shadow {
     /* ---- These are 0 at each start of the node. ---- */
     bool has_known_voters; /* It has reported voters while its log had no configuration. */
     uint32_t commit_count; /* Its commits in the term that it leads (check_commit.c). */
+    uint64_t early_commit; /* Its commit index, while that has not taken effect; else 0. */
     /* Of a node that reports: the configuration in force before its snapshot last changed. */
     struct node_members compacted_members;
     struct grant grant;
@@ -348,6 +349,9 @@ struct checks {
     struct read_record reads[CONFIG_CLIENTS_MAX + 1][CHECK_READS_MAX];
     uint32_t read_slots[CONFIG_CLIENTS_MAX + 1]; /* The other records of each client are all 0. */
     struct proposal proposals[CONFIG_CLIENTS_MAX + 1][CHECK_PROPOSALS_MAX];
+    bool has_early_commit; /* A leader has committed before its own sync. */
+    /* What that first commit would have violated, if a scenario awaits commit-quorum. */
+    struct violation early_violation;
     bool has_prevote;    /* A packet has promised a pre-vote. */
     bool has_lease_read; /* A leader has served a read under its lease. */
     struct client_checker outcomes;

@@ -52,8 +52,6 @@ struct process {
     bool has_breached;          /* It broke the contract: its log in memory is not read any more. */
     bool is_behind;             /* It is in the midst of an event, and `view` is from before. */
     bool has_deferred;          /* It has deferred its status since it showed that view. */
-    bool has_early_commit;      /* The driver has deferred its last status (early_commit.h). */
-    bool shows_early_commits;   /* A scenario has turned that off. */
     bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
     bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */
     bool has_quit;    /* It exits, and neither its start, its disk nor a shutdown explains that. */

@@ -85,8 +85,6 @@ void instance_complete_sync(struct instance *in);
 bool instance_read_status(struct instance *in);
 /* Ends the event, and updates the whole report. False: as above. */
 bool instance_report(struct instance *in);
-/* The rest of instance_report(), after an instance_read_status() with that result. */
-bool instance_end_event(struct instance *in, bool has_status);
 
 /* True if a new event would have to wait. */
 static inline bool instance_is_busy(const struct instance *in) {

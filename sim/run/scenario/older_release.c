@@ -33,7 +33,14 @@ static bool commits_old_entry(const struct simulator *s, const char *title) {
 
 static bool commits_early(const struct simulator *s, const char *title) {
     const struct cluster *c = s->cluster;
-    return is_blamed_leader(c, title) && c->processes[c->record.node].has_early_commit;
+    return is_blamed_leader(c, title) && checks_has_early_commit(s->checks, c->record.node);
+}
+
+/* 0.7.0 has accepted an early commit only while its leader was silent and about to sync. */
+static bool sends_or_waits_after_early_commit(const struct simulator *s, const char *title) {
+    const struct cluster *c = s->cluster;
+    return commits_early(s, title) &&
+           (c->record.effects->packet_count > 0 || c->disks[c->record.node].pending == 0);
 }
 
 static bool counts_unmarked_pre_votes(const struct simulator *s, const char *title) {
@@ -62,6 +69,9 @@ static const struct correction {
     {RELEASE_0_7, " it is durable on only ", commits_early,
      "the leader still commits before its own sync, but since 0.7.0 that is accepted until the "
      "commit has an effect"},
+    {RELEASE_0_8, " it is durable on only ", sends_or_waits_after_early_commit,
+     "the leader still commits before its own sync, but since 0.8.0 that is accepted until a node "
+     "applies, acknowledges or adopts the commit"},
     {RELEASE_0_6, " with valid pre-votes from only ", counts_unmarked_pre_votes,
      "the node still starts an election, but since 0.6.0 any packet counts as a pre-vote until one "
      "is marked"},

@@ -127,24 +127,12 @@ static void await_handover(struct player *p) {
     while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
 }
 
-/* One more event shows a commit that has not taken effect. */
-static void show_early_commits(struct player *p) {
-    struct cluster *c = p->simulator->cluster;
-    FOR_EACH_NODE (id, cluster_ids(c)) {
-        if (!c->processes[id].is_alive || !c->processes[id].has_early_commit || p->has_ended)
-            continue;
-        c->processes[id].shows_early_commits = true;
-        player_act(p, &(struct action){.type = ACTION_TIMER, .node = id});
-    }
-}
-
 static void end_reproducer(struct player *p, const struct statement *s) {
     struct checks *checks = p->simulator->checks;
     if (p->options->is_lenient) {
         if (s->form == FORM_VIOLATION && s->word == CHECK_CONFIGURATION + 1) await_handover(p);
         return;
     }
-    if (s->form == FORM_VIOLATION && s->word == CHECK_COMMIT_QUORUM + 1) show_early_commits(p);
     await_handover(p);
     if (!p->has_ended) checks_end_reproducer(checks);
     const bool is_undecided = checks_undecided(checks) != NULL && p->older.is_early_end_undecided;

@@ -41,3 +41,8 @@ def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, e
 def test_a_newly_kept_test_may_end_at_an_early_commit(sim):
     sim.run("keep no_op.scn -o kept.scn --node hosted:C15")
     sim.run("replay kept.scn --node hosted:C15")
+
+
+def test_a_test_that_ends_at_a_packet_after_an_early_commit_says_why_it_cannot_fail(sim):
+    assert "but since 0.8.0" in sim.run("replay announced.scn --node ./early_commit_with_peers.so", 3).text
+    sim.run("replay announced.scn --node ./template.so")

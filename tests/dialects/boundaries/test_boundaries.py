@@ -13,7 +13,7 @@ SCENARIOS = sorted(Path(__file__).parent.glob("*.scn"))
 
 # These cases are part of a rule, and have no row in exemption_table.h.
 OUTSIDE_THE_TABLE = {
-    "early-commit",       # early_commit.h
+    "early-commit",       # postpone_if_early()
     "joint-election",     # election_decides_joint()
     "non-voter-request",  # is_request_of_non_voter()
     "removed-leader",     # check_step_down_handover()

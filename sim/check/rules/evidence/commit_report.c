@@ -39,6 +39,11 @@ static void cite_commit(struct checks *k, const struct observation *o) {
                    (ull)cluster_own_index(k->cluster, o->after->commit));
         return;
     }
+    if (o->before->commit == o->after->commit) {
+        cite_origin(k, k->nodes[o->node].provenance.committed, "advanced its commit index to %llu",
+                    (ull)cluster_own_index(k->cluster, o->after->commit));
+        return;
+    }
     cite_origin(k, origin_now(k, o), "advanced its commit index from %llu to %llu",
                 (ull)cluster_own_index(k->cluster, o->before->commit),
                 (ull)cluster_own_index(k->cluster, o->after->commit));
@@ -142,7 +147,8 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     struct minority lacking = shadow_minority(members, durable);
     node_set voters = members_voting(members), missing = voters & ~durable;
     struct committer by = find_committer(k, o, record);
-    node_id source = by.follower == 0 ? origin_now(k, o).source : 0;
+    node_id source =
+        by.follower == 0 && o->before->commit != o->after->commit ? origin_now(k, o).source : 0;
     check_fail(&k->found, MESSAGE_TOO_FEW_COPIES, .node = by.id, .term = by.term,
                .other = by.follower, .index = index, .entry = record_text(k, record).text,
                .peer = source, .count = lacking.count, .size = lacking.size, .group = lacking.kind,
@@ -163,7 +169,8 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
         if (id != source && (variant == VARIANT_COPIES_ABSENT ||
                              missing_copy_variant(k, id, index, record) == variant))
             cite_last_packet(k, by.id, id, record);
-    consequence_of_commit(k, record, o->before->commit);
+    consequence_of_commit(k, record,
+                          o->before->commit < k->chain.last ? o->before->commit : k->chain.last);
 }
 
 void commit_report_decrease(struct checks *k, const struct observation *o) {

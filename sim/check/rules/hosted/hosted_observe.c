@@ -71,7 +71,7 @@ static inline __attribute__((always_inline)) void follow_status(struct checks *k
     o->is_first_of_run = !n->has_reported;
     observation_compare_views(o);
     if (o->is_first_of_incarnation) o->is_quiet = o->is_same_election = false;
-    if (n->is_recovering != o->after->is_recovering) o->is_quiet = false;
+    if (n->is_recovering != o->after->is_recovering || n->early_commit != 0) o->is_quiet = false;
     n->is_alive = n->has_reported = true;
     n->is_recovering = o->after->is_recovering;
     if (!o->is_same_election) unseen_follow_election(k, o);

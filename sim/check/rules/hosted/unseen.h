@@ -108,6 +108,8 @@ static inline bool unseen_reply_may_be_request(const struct checks *k,
 
 /* ---- commits ---- */
 
+/* A leader has committed before its own sync, so another node may be the first to act on that. */
+void unseen_note_early_commit(struct checks *k, uint64_t index, uint64_t term);
 /* True if a node may have committed `index` while it deferred its status. The index is beyond the
  * entries that are known to be committed (the chain). */
 bool unseen_may_have_deferred_commit(const struct checks *k, const struct observation *o,

@@ -4,7 +4,6 @@
 #include "cluster/world/guarantee.h"
 #include "cluster/world/log_members.h"
 #include "cluster/world/probe.h"
-#include "early_commit.h"
 
 /* Keeps c->reports.committed_members, which a hosted node does not report once its log has a later one. */
 static void note_commit(struct cluster *c, const struct status *r) {
@@ -25,6 +24,11 @@ static void note_commit(struct cluster *c, const struct status *r) {
 /* Keeps c->reports.command_index. `from` is the node's commit index before its event. */
 static void note_commands(struct cluster *c, const struct status *r, uint64_t from) {
     if (from < r->view.snapshot.index) from = r->view.snapshot.index;
+    /* A crash may have undone a commit that had not taken effect. */
+    const uint64_t known = c->reports.command_index;
+    if (from < known && known <= r->view.commit && known <= r->view.last &&
+        status_entry(r, known)->type != NODE_COMMAND)
+        c->reports.command_index = 0;
     if (from < c->reports.command_index) from = c->reports.command_index;
     for (uint64_t i = from + 1; i <= r->view.commit && i <= r->view.last; i++) {
         const struct node_entry *e = status_entry(r, i);
@@ -46,12 +50,8 @@ static void follow_recovery(struct cluster *c, node_id id) {
 void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     struct process *p = &c->processes[id];
     const struct status *r = &in->status;
-    const bool is_read = instance_read_status(in);
-    p->has_early_commit = is_read && !r->given.is_deferred && !p->shows_early_commits &&
-                          early_commit_is_pending(c, id, in);
-    if (p->has_early_commit) in->status.given.is_deferred = true;
     /* The calls before a failure may rest on what the view lacks. */
-    if (!instance_end_event(in, is_read) || r->given.is_deferred) {
+    if (!instance_report(in) || r->given.is_deferred) {
         p->is_behind = true;
         p->has_deferred = p->has_deferred || r->given.is_deferred;
         p->held = (struct held_status){0};
