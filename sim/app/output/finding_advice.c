@@ -76,7 +76,7 @@ static bool is_outage(enum message_id message) {
 }
 
 /* A rule may reject a design that is safe for a reason which raftsim does not know. */
-static void print_way_out(enum wording wording, const struct violation *v) {
+void advice_print_way_out(enum wording wording, const char *label, const struct violation *v) {
     const enum message_class class = message_table[v->message].class;
     if (class != CLASS_EARLY_WARNING && class != CLASS_AVAILABILITY) return;
     if (wording == WORDING_LAB || v->confirmation == CONFIRMED || is_outage(v->message)) return;
@@ -88,7 +88,7 @@ static void print_way_out(enum wording wording, const struct violation *v) {
                                                : "your design allows this",
              may_have_quorums ? "declare its quorum sizes in commit_quorum, or " : "",
              message_signature(v->message).text);
-    advice_print_line(wording, "  note: ", words);
+    advice_print_line(wording, label, words);
 }
 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
@@ -128,7 +128,7 @@ void advice_print_cause(const struct advice_context *advice, const struct violat
                     "  note: ", "with -v, the explain command lists possible causes in this lab");
     if (!v->is_found) return;
     print_class(advice, v);
-    print_way_out(advice->wording, v);
+    advice_print_way_out(advice->wording, "  note: ", v);
     if (advice->wording != WORDING_LAB && v->half_done_node != 0)
         print_half_done(advice->wording, v);
 }

@@ -26,6 +26,8 @@ struct advice_context {
  * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
  * empty. */
 void advice_print_cause(const struct advice_context *advice, const struct violation *v);
+/* Prints the option that accepts an unconfirmed warning, or a finding about availability. */
+void advice_print_way_out(enum wording wording, const char *label, const struct violation *v);
 /* Notes that the run had a crash which a requirement could rule out. Only in a scenario does that
  * suggest a connection with the failure. */
 void advice_print_creation_crash(enum wording wording, const struct circumstances *run);

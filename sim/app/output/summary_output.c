@@ -134,7 +134,7 @@ static void print_ignored_and_undecided(FILE *out, const struct campaign *c,
     if (r->tally.lost_track > 0)
         fprintf(out,
                 "note: in %" PRIu64
-                " run%s the rules lost track of a node, and continued at level 0\n",
+                " run%s the rules lost track of a node, and judged only outcomes\n",
                 r->tally.lost_track, plural(r->tally.lost_track));
     if (r->continued > 0)
         fprintf(out, "note: %" PRIu64 " run%s continued past a harmless finding\n", r->continued,

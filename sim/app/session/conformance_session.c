@@ -88,6 +88,8 @@ static void print_failure(const struct common_options *o, const struct node_test
     advice_print_line(wording, "      ", f->reason);
     if (is_first) finding_print_backtrace(test->result.description.backtrace, false);
     if (test->hint != NULL) advice_print_line(wording, "      hint: ", test->hint);
+    if (test->result.play.outcome == PLAY_VIOLATED)
+        advice_print_way_out(wording, "      note: ", &test->result.play.violation);
     if (f->command[0] != 0) printf("      reproduce: %s\n", f->command);
     if (f->command[0] != 0 && test->verdict == NODE_TEST_FAILED && test->difference == NULL)
         advice_print_keep("      ", o->program, f->path);

@@ -206,12 +206,7 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
     if (!k->found.violation.is_found && limit != NULL) k->found.undecided = limit;
 }
 
-/* The stages after the first convergence rely on the rules to notice a change of the leader. */
-bool checks_skip_stages(struct checks *k, const struct cluster *c) {
-    if (k->found.lost_track != NULL && c->goal.stage != GOAL_LOAD && c->goal.stage != GOAL_SETTLE)
-        k->found.skips_stages = true;
-    return k->found.skips_stages;
-}
+bool checks_skip_stages(const struct checks *k) { return k->found.skips_stages; }
 
 const char *checks_lost_track(const struct checks *k) { return k->found.lost_track; }
 

@@ -84,7 +84,7 @@ bool checks_are_at_limit(const struct checks *k);
 const char *checks_lost_track(const struct checks *k);
 /* True if the remaining stages of the liveness phase cannot be judged, as after an ignored stall. The
  * final requests must follow, and their stall is never ignored. */
-bool checks_skip_stages(struct checks *k, const struct cluster *c);
+bool checks_skip_stages(const struct checks *k);
 /* The cases and the exemptions of the run so far. */
 const struct exemption_counts *checks_exemptions(const struct checks *k);
 

@@ -362,6 +362,7 @@ bool dispatch_resume(struct checks *k) {
         return false;
     f->undecided = NULL;
     f->is_at_limit = false;
+    f->skips_stages = true; /* They rest on the statuses, too. */
     f->observables = observables_of(k->cluster->impl, LEVEL_CALLS);
     k->chain.last = 0;
     return true;
