@@ -363,7 +363,7 @@ bool dispatch_resume(struct checks *k) {
     f->undecided = NULL;
     f->is_at_limit = false;
     f->skips_stages = true; /* They rest on the statuses, too. */
-    f->observables = observables_of(k->cluster->impl, LEVEL_CALLS);
+    f->observables = observables_without_status(k->cluster->impl);
     k->chain.last = 0;
     return true;
 }

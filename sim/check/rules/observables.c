@@ -65,6 +65,10 @@ observable_set observables_of(const struct node_impl *impl, enum level level) {
            (has_next ? SEES_NEXT : 0);
 }
 
+observable_set observables_without_status(const struct node_impl *impl) {
+    return observables_of(impl, LEVEL_CALLS);
+}
+
 /* ---- how a node of host.h comes to offer a fact ---- */
 
 struct source {

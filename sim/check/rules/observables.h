@@ -8,6 +8,8 @@
 
 /* `level` is that of the run, which may be below that of the implementation. */
 observable_set observables_of(const struct node_impl *impl, enum level level);
+/* The facts that remain if no status of the node can be trusted. */
+observable_set observables_without_status(const struct node_impl *impl);
 
 /* The lowest level at which a node of host.h can get the message, or some message of the check. */
 enum level message_level(enum message_id message);
