@@ -266,7 +266,7 @@ Test(undecided, full_log) {
 
 TestSuite(legal, .init = open_world, .fini = close_world);
 
-/* An entry of term 1 is committed in term 3, while a leader of term 2 without it goes on (5.4.2).
+/* An entry of term 1 is committed in term 3, while a leader of term 2 without it remains (5.4.2).
  */
 Test(legal, stale_leader_between) {
     struct world *w = begin_run(5, CHECK_ALL);
