@@ -26,6 +26,11 @@ bool ignored_keeps_rules(unsigned message) {
            message == MESSAGE_SECOND_VOTE_SENT || message == MESSAGE_VOTE_FOR_STALE_LOG;
 }
 
+/* A stale vote would mostly be reported again, as the election that it causes. */
+bool ignored_may_be_automatic(unsigned message) {
+    return ignored_keeps_rules(message) && message != MESSAGE_VOTE_FOR_STALE_LOG;
+}
+
 static bool covers(const struct ignored *list, unsigned message, unsigned variant) {
     for (const struct ignored_signature *s = list->items; s < list->items + list->count; s++)
         if (s->message == message && (s->variant == VARIANT_NONE || s->variant == variant))

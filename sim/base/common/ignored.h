@@ -27,6 +27,8 @@ bool ignored_allows(unsigned message);
 /* True if all rules still apply after the message. Any other early warning leaves the rules with
  * knowledge that contradicts a node, and any other rule about availability ends a liveness stage. */
 bool ignored_keeps_rules(unsigned message);
+/* True if raftsim may ignore the message unasked, to look for a later finding. */
+bool ignored_may_be_automatic(unsigned message);
 
 bool ignored_has(const struct ignored *list, const struct violation *v);
 /* Returns false, and adds nothing, if the violation cannot be ignored, or the list is full. */

@@ -9,7 +9,7 @@ const struct finding *harmless_loop_run(const struct harmless_loop *loop) {
             return finding;
         const struct known_entry *entry =
             loop->ignores_all ? NULL : known_find_harmless(loop->known, finding);
-        if (loop->ignores_all ? !ignored_keeps_rules(finding->result.violation.message)
+        if (loop->ignores_all ? !ignored_may_be_automatic(finding->result.violation.message)
                               : entry == NULL)
             return finding;
         if (!ignored_add(loop->ignored, &finding->result.violation)) return finding;

@@ -10,7 +10,7 @@
 
 struct harmless_loop {
     const struct known_list *known; /* May be NULL. */
-    bool ignores_all;        /* Every violation of ignored_keeps_rules() counts as harmless. */
+    bool ignores_all;        /* Every violation of ignored_may_be_automatic() counts as harmless. */
     struct ignored *ignored; /* Gets the signatures. */
     /* Runs once with that list, and returns the finding. NULL ends the loop. */
     const struct finding *(*run)(void *context);
