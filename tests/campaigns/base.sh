@@ -100,6 +100,11 @@ expect_json 1 "($counts) == $whole and (findings | any(.check == \"leader-comple
 expect 1 "::error title=leader-completeness/" merge shard1.json shard2.json --github --junit merge.xml
 valid_junit merge.xml
 has merge.xml '<skipped message="old finding in '
+# Two findings of one seed are two test cases.
+jq -c '., (select(.type == "finding") | .signature = "leader-completeness/elected-without-entry" | .variant = null)' shard1.json >two.json
+exits 1 merge two.json shard2.json --junit two.xml
+has two.xml ' (case '
+valid_junit two.xml
 
 # counted SHARD FILTER - prints the shard, after that change of each row that only the node has.
 counted() { jq -c "(.base.signatures[]? | select(.both + .only_base == 0)) |= ($2)" "$1"; }

@@ -2,6 +2,7 @@
 #include "junit.h"
 
 #include <inttypes.h>
+#include <search.h>
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
@@ -152,10 +153,17 @@ static void add_finding(struct junit *j, const struct finding *finding,
                                   .nondeterminism = context->nondeterminism});
 }
 
-/* The duration of a single run is not measured. */
+static int compare_names(const void *a, const void *b) { return strcmp(a, b); }
+
+/* The duration of a single run is not measured. With --base, a seed may have several findings, whose
+ * names must differ. */
 static void begin_seed(struct junit *j, uint64_t seed) {
-    char name[40];
-    snprintf(name, sizeof name, "seed=%" PRIu64, seed);
+    char name[64];
+    struct text t = text_begin(name, sizeof name);
+    text_add(&t, "seed=%" PRIu64, seed);
+    if (tfind(name, &j->seeds, compare_names) != NULL)
+        text_add(&t, " (case %" PRIu64 ")", j->tests + 1);
+    else exit_if_null(tsearch(exit_if_null(strdup(name)), &j->seeds, compare_names));
     begin_case(j, "random", name, 0);
 }
 
@@ -288,5 +296,6 @@ bool junit_end(struct junit *j, const char *path, struct store_error *error) {
     FILE *out = store_open(&store, path, error);
     if (out != NULL) write_document(j, out);
     free(j->text);
+    tdestroy(j->seeds, free);
     return out != NULL && store_close(&store, out, true, error);
 }

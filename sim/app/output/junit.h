@@ -16,6 +16,7 @@ struct junit {
     size_t size;
     uint64_t tests, failures, skipped;
     uint64_t errors; /* The node died or hung, nothing was decided, or a file is unreadable. */
+    void *seeds;     /* Owned: the names of the cases of seeds, as a tree of tsearch(). */
     double seconds;
 };
 

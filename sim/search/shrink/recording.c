@@ -137,7 +137,8 @@ static bool is_extra_finding(const struct recording *recording, const struct pla
 static bool verify(struct simulator *s, struct recording *recording) {
     struct play_result played;
     while (!reproduces(s, recording, &played)) {
-        if (!is_extra_finding(recording, &played) || !ignored_may_be_automatic(played.violation.message))
+        if (!is_extra_finding(recording, &played) ||
+            !ignored_may_be_automatic(played.violation.message))
             return false;
         if (!check_list_ignore(&recording->scenario, &played.violation)) return false;
     }
