@@ -20,6 +20,7 @@ extern "C" {
 
 enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
 enum { HOST_VERSION_RUNTIME = 2 }; /* The version of a node that makes the calls for runtimes. */
+enum { HOST_VERSION_SERVER = 3 };  /* It may also use the calls and members for servers. */
 
 /* A part of the node's own configuration, such as a limit or a mode, that campaigns draw by seed. All
  * nodes of a run get the same value, also after restarts. Every combination must be valid. */
@@ -98,6 +99,56 @@ struct host_schedule {
     uint32_t seed;        /* Selects among runnable tasks. 0: first in, first out. */
     uint32_t stall_point; /* The nth preemption point (a lock) of the event, from 1; 0: none. */
     uint64_t stall_us;    /* The task that reaches that point first sleeps for this long. */
+};
+
+/* A key-value store is judged only by what its clients see. It is empty at first, and keeps its own
+ * state, so it never calls apply(), snapshot() or restore(). Each key must be linearizable. */
+enum host_kv_type {
+    HOST_KV_PUT = 1,
+    HOST_KV_GET = 2,
+    HOST_KV_DELETE = 4, /* It also succeeds if the key is absent. */
+    HOST_KV_COMPARE_AND_SET = 8,
+    HOST_KV_LOCAL_GET = 16, /* It reads the node's own copy, which may be stale. */
+    /* It reports the changes of all keys with kv_event(), in the order of their revisions. It needs
+     * revisions that are unique in the whole store. It lasts until any kv_reply(). */
+    HOST_KV_WATCH = 32,
+    /* It ends the watch with the same id, if that still runs, and gets no reply. A store that has
+     * watches gets this type without declaring it. */
+    HOST_KV_CANCEL = 64
+};
+
+/* Keys and values consist of a-z and 0-9. Each key starts with 'k', and each written value is unique.
+ * A string that the type does not use is empty. Clients ask any node, and never repeat a request. */
+enum { HOST_KV_VALUE_MIN = 8, HOST_KV_VALUE_MAX = 1 << 16 };
+struct host_kv_request {
+    uint64_t id; /* Below 2^53. */
+    enum host_kv_type type;
+    const char *key; /* For a watch, this is "k", the prefix of all keys. */
+    const char *value;
+    const char *expected; /* Of a compare-and-set. If it is empty, the key must be absent. */
+    uint64_t revision;    /* The first to watch, which may lie in the future; 0: from now on. */
+};
+
+/* Leave the fields at 0 that do not apply, or that the store does not know. */
+struct host_kv_result {
+    enum host_outcome outcome; /* HOST_OK, HOST_REFUSED or HOST_UNKNOWN. */
+    uint32_t leader;           /* Without HOST_OK: the node to ask instead. */
+    const char *error;         /* Without HOST_OK: the reason. */
+    const char *value;         /* What a get has read; NULL: the key is absent. */
+    size_t value_size;
+    bool is_mismatch; /* With HOST_OK: a compare-and-set has found another value, and set none. */
+    /* The revision of the change that this operation has made, or that wrote the value that it has read.
+     * It grows with each change of a key. It is 0 for a mismatch, and for an absent key. */
+    uint64_t revision;
+    /* If all keys share one sequence of revisions: the newest one when the operation took effect. */
+    uint64_t store_revision;
+};
+
+struct host_kv_event {
+    const char *key;   /* NULL: the watch has reported all changes up to `revision`. */
+    const char *value; /* NULL: the key was deleted. */
+    size_t value_size;
+    uint64_t revision;
 };
 
 /* The host of one node, valid from start() until stop(), in which it ignores all calls. */
@@ -184,6 +235,16 @@ struct host {
     uint32_t (*directory_order)(struct host *);
     /* Returns true if a write to a stream may arrive in parts. */
     bool (*splits_writes)(struct host *);
+
+    /* The calls for servers. Make them only with HOST_VERSION_SERVER: an older raftsim rejects that
+     * version, and lacks them.
+     *
+     * kv_reply() ends a request of kv_request(), in that event or a later one. */
+    void (*kv_reply)(struct host *, uint64_t request, const struct host_kv_result *);
+    void (*kv_event)(struct host *, uint64_t request, const struct host_kv_event *);
+    /* Counts the result of any other operation, such as "defragment"; `error` is NULL for a success. A
+     * campaign warns of an operation that never succeeded, and shows its commonest error. */
+    void (*count_result)(struct host *, const char *operation, const char *error);
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };
@@ -354,6 +415,13 @@ struct host_impl {
      * then has base = last = commit = first_index - 1, and base_term = 0. State machines get the same
      * indexes. */
     uint64_t first_index;
+
+    /* The members for servers, which need HOST_VERSION_SERVER. A node with kv_types is a key-value store,
+     * and gets kv_request() instead of propose() and read(). It has level 0 or 1, and declares neither
+     * HOST_READS nor HOST_SESSIONS. */
+    uint32_t kv_types;     /* A set of enum host_kv_type, with at least put and get. */
+    uint32_t kv_value_max; /* The longest value, within HOST_KV_VALUE_MIN and _MAX; 0: 64 bytes. */
+    void (*kv_request)(void *node, const struct host_kv_request *);
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

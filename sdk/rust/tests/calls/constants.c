@@ -21,6 +21,6 @@ int main(void) {
     printf(" roles %d %d %d %d", HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER);
     printf(" limits %d %d", HOST_NODE_MAX, HOST_BYTES_MAX);
     printf(" sizes %zu %zu %zu\n", offsetof(struct host_status, next), sizeof(struct host_entry),
-           sizeof(struct host_impl));
+           offsetof(struct host_impl, kv_types));
     return 0;
 }
