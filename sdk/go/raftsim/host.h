@@ -53,6 +53,8 @@ struct host_config {
     /* The value of each of impl->options. Read it only with HOST_OPTIONS: an older raftsim rejects
      * that declaration, and lacks this field. */
     uint64_t options[HOST_OPTIONS_MAX];
+    /* With HOST_VERSION_SERVER: a store that also has propose() may get that or read() in this run. */
+    bool has_commands;
 };
 
 /* What becomes of a committed command. Only an executed one changes the state machine. All nodes
@@ -422,6 +424,10 @@ struct host_impl {
     uint32_t kv_types;     /* A set of enum host_kv_type, with at least put and get. */
     uint32_t kv_value_max; /* The longest value, within HOST_KV_VALUE_MIN and _MAX; 0: 64 bytes. */
     void (*kv_request)(void *node, const struct host_kv_request *);
+    /* Optional, at level 0: returns the leader that the node has last heard of, or 0. It may also set
+     * `term` to the term in which that node has won. Unlike a status, the answer may be outdated. It is
+     * asked for after every event, and must not call the host. */
+    uint32_t (*leader)(void *node, uint64_t *term);
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -135,6 +135,7 @@ struct cluster {
     void (*before_call)(void);   /* Called before a node starts, steps or stops; may be NULL. */
     bool is_scripted;            /* A scenario is played, which may name packets by their labels. */
     bool has_scripted_changes;   /* It changes the members, which only the views show. */
+    bool has_scripted_commands;  /* It proposes commands, or reads them. */
 
     /* The run and its progress (engine.c). */
     const struct disk_driver *disk_driver;
@@ -220,8 +221,8 @@ void cluster_stop(struct cluster *c);
 /* The live leader of the newest term among those nodes; 0: none of them leads. */
 node_id cluster_leader(const struct cluster *c, node_set among);
 
-/* The node among those that faults and requests aim at as the leader. If the nodes do not reveal
- * their roles, it is the one that has acknowledged a command last. 0: there is none. */
+/* The node among those that faults and requests aim at as the leader. If the nodes reveal neither
+ * their roles nor their leader, it is the one that has acknowledged a command last. 0: there is none. */
 node_id cluster_presumed_leader(const struct cluster *c, node_set among);
 /* The number of events that the node has not finished, including one that blocks it. */
 static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {

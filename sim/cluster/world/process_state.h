@@ -24,6 +24,13 @@ enum shutdown {
     SHUTDOWN_BEGUN /* It has got it, and is killed at that event unless it has exited. */
 };
 
+/* The last result of leader() in host.h. */
+struct named_leader {
+    node_id id;
+    uint64_t term; /* 0: it is not known. */
+    uint64_t step; /* In which the node has first given this result. */
+};
+
 struct process {
     /* Its life (process.c). The first six fields outlast an incarnation. */
     bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
@@ -47,6 +54,7 @@ struct process {
 
     /* What its driver reports after each step. */
     struct node_view view;
+    struct named_leader named;
     bool has_started;           /* The event of its start is over. */
     bool has_more;              /* It has asked for a step on NODE_CONTINUE. */
     bool has_breached;          /* It broke the contract: its log in memory is not read any more. */

@@ -53,6 +53,12 @@ static inline bool node_requires(const struct node_impl *impl, uint32_t any) {
     return (node_declarations(impl)->requirements & any) != 0;
 }
 
+/* True if the node reports no roles, but names its leader. */
+static inline bool node_names_leader(const struct node_impl *impl) {
+    const struct host_impl *host = node_declarations(impl);
+    return host->version >= HOST_VERSION_SERVER && host->level == 0 && host->leader != NULL;
+}
+
 static inline bool node_may_crash(const struct node_impl *impl) {
     return !node_requires(impl, HOST_NO_CRASHES);
 }

@@ -59,6 +59,8 @@ struct instance {
     struct arena command;   /* The bytes of the command that is being proposed. */
 
     struct status status;
+    uint32_t leader; /* The results of leader() after the last event. */
+    uint64_t leader_term;
 };
 
 /* Returns an array, or NULL if there is no memory. A large one comes from the kernel, which clears

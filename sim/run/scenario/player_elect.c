@@ -53,11 +53,63 @@ static void await_votes(struct player *p, const struct statement *leads) {
             if (!player_run_event(p, until_us)) return;
 }
 
+/* ---- nodes that only name their leader ---- */
+
+static node_id named_leader(const struct cluster *c) {
+    return cluster_presumed_leader(c, cluster_ids(c));
+}
+
+static void await_name(struct player *p, node_id id, uint64_t time_us) {
+    const struct cluster *c = p->simulator->cluster;
+    const uint64_t until_us = c->clock_us + time_us;
+    if (c->is_manual) player_settle(p, cluster_ids(c), NULL);
+    else
+        while (!p->has_ended && named_leader(c) != id)
+            if (!player_run_event(p, until_us)) return;
+}
+
+/* Nothing shows which timer starts an election, so they fire until the node forgets its leader, or has
+ * lived through its longest timeout. */
+static void hasten(struct player *p, node_id id) {
+    enum { FIRINGS_MAX = 64 };
+    const struct cluster *c = p->simulator->cluster;
+    const node_id before = c->processes[id].named.id;
+    const uint64_t end_us = c->driver->event_clocks(c, id).monotonic_us + c->config.election_us_max;
+    for (int i = 0; i < FIRINGS_MAX && !p->has_ended; i++) {
+        if (player_time_out(p, id) != ACTION_OK || c->processes[id].named.id != before) return;
+        if (c->driver->event_clocks(c, id).monotonic_us >= end_us) return;
+    }
+}
+
+/* A server repeats the packets that start_election() drops. Its leader is asked for a transfer instead,
+ * or is paused until the followers are no longer sticky. A setup phase allows neither. */
+static const char *elect_by_name(struct player *p, node_id id) {
+    enum { ROUND = 4 };
+    const struct cluster *c = p->simulator->cluster;
+    for (int attempt = 0; !p->has_ended && named_leader(c) != id; attempt++) {
+        const node_id rival = c->setup_awaits == 0 ? named_leader(c) : 0;
+        if (attempt == ROUND * ATTEMPTS_MAX) return "the node wins none of its elections";
+        if (rival != 0 && attempt % ROUND == 0 && (c->impl->supports & NODE_HAS_TRANSFERS)) {
+            player_act(p, &(struct action){.type = ACTION_TRANSFER, .source = rival, .node = id});
+        } else if (rival != 0 && attempt % ROUND == 2 && !c->is_manual) {
+            const uint64_t until_us = c->clock_us + c->config.election_us_max;
+            player_act(
+                p, &(struct action){.type = ACTION_PAUSE, .node = rival, .u.until_us = until_us});
+            await_name(p, id, c->config.election_us_min / 2);
+        } else {
+            hasten(p, id);
+        }
+        await_name(p, id, c->config.election_us_min / 2);
+    }
+    return NULL;
+}
+
 const char *player_elect(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     const struct statement leads = {.form = FORM_LEADER, .node = player_node(p, s->node)};
     if (leads.node == 0) return "there is no leader";
     if (!c->processes[leads.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
+    if (node_names_leader(c->impl)) return elect_by_name(p, leads.node);
     if (c->level < LEVEL_ROLE) {
         start_election(p, leads.node, true);
         await_votes(p, NULL);

@@ -43,6 +43,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         .check_quorum = options->check_quorum,
         .is_tracing = cluster_is_tracing(c),
         .file_corruption = config->file_corruption != 0,
+        .has_commands = c->is_scripted && c->has_scripted_commands,
     };
     for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
