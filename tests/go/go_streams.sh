@@ -30,14 +30,15 @@ probe 1 nettest '--- PASS: nettest (' 'os.Exit'
 equal "$(grep -c -e '--- PASS: nettest/' err)" 11 "the tests of nettest that pass"
 probe 0 addresses '192.0.2.2:1: connect: connection refused' '192.0.2.1 reaches 192.0.2.2:2' 'reaches 192.0.2.2:80' \
     '127.0.0.1:80: connect: connection refused' 'address family not supported' 'cannot assign requested address' \
-    '[127.0.0.1/8 192.0.2.1/24]' 'lookup n2: no such host'
+    '[127.0.0.1/8 192.0.2.1/24]' 'lookup n2: no such host' '192.0.2.2:3: connect: connection refused' \
+    '127.0.0.1:3: connect: connection refused' 'lookup example.invalid: no such host' '192.0.2.3:80: connect: no route to host'
+probe 0 finalizers 'finalizers that have run: 0'
+probe 0 mux 'node 1 serves n1 init once' 'node 2 serves n2 init once'
 probe 0 pool 'node 2 gets a new object' 'node 2 then gets its own'
 probe 0 private 'node 1 has 11' 'node 2 has 12'
 probe 0 weak 'the target lives: true'
 probe 0 keep-alive 'read: connection timed out'
 probe 1 udp 'unsupported call: net.ListenPacket; it is not simulated'
-probe 1 name 'unsupported call: net.Dial; example.invalid is not a node'
-probe 1 address 'unsupported call: net.Dial; 192.0.2.3 is not a node'
 for shared in socket channel; do probe 1 $shared 'all nodes share the package variables'; done
 
 # Without crashes, each of the four echoes completes in both directions.

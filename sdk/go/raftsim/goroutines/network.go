@@ -110,7 +110,7 @@ func (h *Host) resolve(address string) (node raftsim.ID, port int, err error) {
 	if err != nil {
 		return 0, 0, &net.AddrError{Err: "invalid port", Addr: address}
 	}
-	switch name {
+	switch strings.ToLower(name) {
 	case "", "0.0.0.0", "::", "localhost", "127.0.0.1", "::1":
 		return h.process.config.ID, int(number), nil
 	}
@@ -121,6 +121,7 @@ func (h *Host) resolve(address string) (node raftsim.ID, port int, err error) {
 }
 
 func (h *Host) findNode(name string) (node raftsim.ID, exists bool) {
+	name = strings.ToLower(name)
 	for _, prefix := range [...]string{"n", subnet} {
 		node, err := strconv.ParseUint(strings.TrimPrefix(name, prefix), 10, 64)
 		if strings.HasPrefix(name, prefix) && err == nil && node >= 1 && node <= uint64(h.process.config.NodeCount) {

@@ -71,7 +71,9 @@ func (s *socket) serve(c *kernel.Call) (int64, error) {
 	switch c.Number {
 	case syscall.SYS_BIND, syscall.SYS_CONNECT:
 		node, port, err := s.host.readAddress(c)
-		if err != nil {
+		if err != nil && c.Number == syscall.SYS_BIND {
+			return 0, syscall.EADDRNOTAVAIL
+		} else if err != nil {
 			return 0, err
 		} else if c.Number == syscall.SYS_BIND {
 			return 0, s.bind(node, port)
@@ -140,7 +142,8 @@ func (h *Host) findHost(name string) (raftsim.ID, error) {
 	if node, exists := h.findNode(name); exists {
 		return node, nil
 	}
-	return 0, kernel.Unsupported(name + " is " + notANode)
+	h.Logf("%s is %s", name, notANode)
+	return 0, syscall.EHOSTUNREACH
 }
 
 func (h *Host) readAddress(c *kernel.Call) (node raftsim.ID, port int, err error) {

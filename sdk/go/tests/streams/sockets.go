@@ -3,7 +3,9 @@ package main
 import (
 	"errors"
 	"fmt"
+	"io"
 	"net"
+	"net/http"
 	"runtime"
 	"sync"
 	"time"
@@ -18,11 +20,27 @@ var (
 	pool         = sync.Pool{New: func() any { return "a new object" }}
 	sharedSocket net.Listener
 	sharedQueue  chan int
+	routeOnce    sync.Once
 )
 
 var private int
 
-func init() { goroutines.Private(&private, func() int { return 10 }) }
+func init() {
+	goroutines.Private(&private, func() int { return 10 })
+	http.DefaultServeMux.Handle("/init", answer("init"))
+}
+
+func answer(text string) http.HandlerFunc {
+	return func(w http.ResponseWriter, _ *http.Request) { io.WriteString(w, text) }
+}
+
+// collect makes so much garbage that it causes collections.
+func collect() {
+	for range 20 {
+		runtime.KeepAlive(make([]byte, 16<<20))
+		time.Sleep(time.Millisecond)
+	}
+}
 
 // socketProbes run at the start of each of two nodes, in a goroutine.
 var socketProbes = map[string]func(id raftsim.ID){
@@ -45,20 +63,32 @@ var socketProbes = map[string]func(id raftsim.ID){
 	},
 	"weak": func(raftsim.ID) {
 		pointer := weak.Make(new([64]byte))
-		for range 20 { // So much garbage causes collections.
-			runtime.KeepAlive(make([]byte, 16<<20))
-			time.Sleep(time.Millisecond)
-		}
+		collect()
 		fmt.Println("the target lives:", pointer.Value() != nil)
+	},
+	"finalizers": func(raftsim.ID) {
+		calls := make(chan bool, 2)
+		runtime.SetFinalizer(new([64]byte), func(*[64]byte) { calls <- true })
+		runtime.AddCleanup(new([64]byte), func(int) { calls <- true }, 0)
+		collect()
+		fmt.Println("finalizers that have run:", len(calls))
+	},
+	"mux": func(id raftsim.ID) {
+		routeOnce.Do(func() { http.HandleFunc("/once", answer("once")) })
+		http.Handle("/", answer(fmt.Sprint("n", id)))
+		go http.ListenAndServe(":80", nil)
+		time.Sleep(time.Millisecond)
+		get := func(path string) string {
+			return string(raftsim.Get(io.ReadAll(raftsim.Get(http.Get("http://localhost" + path)).Body)))
+		}
+		fmt.Println("node", id, "serves", get("/"), get("/init"), get("/once"))
 	},
 	"keep-alive": func(id raftsim.ID) {
 		if raftsim.Get(net.Listen("tcp", ":1")); id == 1 {
 			fmt.Println(raftsim.Get(net.Dial("tcp", "n2:1")).Read(make([]byte, 1)))
 		}
 	},
-	"udp":     func(raftsim.ID) { net.ListenPacket("udp", ":53") },
-	"name":    func(raftsim.ID) { net.Dial("tcp", "example.invalid:80") },
-	"address": func(raftsim.ID) { net.Dial("tcp", "192.0.2.3:80") },
+	"udp": func(raftsim.ID) { net.ListenPacket("udp", ":53") },
 	"socket": func(id raftsim.ID) {
 		if id == 1 {
 			sharedSocket = raftsim.Get(net.Listen("tcp", ":1"))
@@ -82,7 +112,8 @@ func addresses(id raftsim.ID) {
 		return
 	}
 	time.Sleep(time.Millisecond)
-	for _, address := range []string{"n2:1", "n2:2", "192.0.2.2:80", "localhost:80", "[::1]:80"} {
+	for _, address := range []string{"n2:1", "n2:2", "192.0.2.2:80", "localhost:80", "[::1]:80",
+		"N2:3", "LOCALHOST:3", "example.invalid:80", "192.0.2.3:80"} {
 		if c, err := net.Dial("tcp", address); err != nil {
 			fmt.Println(err)
 		} else {

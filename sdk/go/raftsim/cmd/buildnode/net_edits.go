@@ -5,6 +5,7 @@ package main
 const (
 	poller    = "internal/poll/fd_poll_runtime.go"
 	resolver  = "net/lookup_unix.go"
+	server    = "net/http/server.go"
 	transport = "net/http/transport.go"
 )
 
@@ -22,13 +23,12 @@ var pollerEdits = []edit{
 }
 
 var socketEdits = []edit{
-	{"net/fd_posix.go", "", "runtime.SetFinalizer(fd, (*netFD).Close)", ""},
 	// These would examine the system once for all nodes.
 	first("net/ipsock_posix.go", "func (p *ipStackCapabilities) probe(", "p.ipv4Enabled = true; return"),
 	first("net/mptcpsock_linux.go", "func supportsMultipathTCP(", "return false"),
 	first("net/sock_linux.go", "func maxListenerBacklog(", "return syscall.SOMAXCONN"),
-	// A splice needs a pipe.
-	first("net/splice_linux.go", "func spliceFrom(", "return"),
+	// A splice needs a pipe. io.Copy then reads and writes, as it does when sendfile and copy_file_range fail.
+	first("internal/poll/splice_linux.go", "func Splice(", "return 0, false, nil"),
 
 	// Each node has its own copy of http.DefaultTransport and its like.
 	imports(transport, "http", `simruntime "runtime"; simunsafe "unsafe"`),
@@ -38,6 +38,15 @@ var socketEdits = []edit{
 		"l := t.sim.List(); if *l == nil { *l = []any{t.Clone()} }; return (*l)[0].(*Transport) }"},
 	first(transport, "func (t *Transport) roundTrip(", "t = t.simOwn()"),
 	first(transport, "func (t *Transport) CloseIdleConnections(", "t = t.simOwn()"),
+}
+
+var muxEdits = []edit{
+	first(server, "func Handle(", "DefaultServeMux := DefaultServeMux.simOwnFor(pattern, handler)"),
+	first(server, "func HandleFunc(", "DefaultServeMux := DefaultServeMux.simOwnFor(pattern, HandlerFunc(handler))"),
+	first(server, "func (mux *ServeMux) Handle(", "mux = mux.simOwnFor(pattern, handler)"),
+	first(server, "func (mux *ServeMux) HandleFunc(", "mux = mux.simOwnFor(pattern, HandlerFunc(handler))"),
+	first(server, "func (mux *ServeMux) Handler(", "mux = mux.simOwn()"),
+	first(server, "func (mux *ServeMux) ServeHTTP(", "mux = mux.simOwn()"),
 }
 
 // The real resolver would use shared goroutines or the C library. A name has no records but its address.

@@ -8,6 +8,7 @@ import (
 	"net"
 	"net/http"
 	"net/http/httptest"
+	"os"
 	"syscall"
 	"testing"
 	"time"
@@ -37,6 +38,7 @@ func RunSocketFeatures() {
 	_, err := b.Read(make([]byte, 1))
 	show("no lingering", errors.Is(err, syscall.ECONNRESET), nil)
 	stop()
+	copyThroughFiles()
 
 	for _, isHTTP2 := range []bool{false, true} {
 		server := httptest.NewUnstartedServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
@@ -47,6 +49,23 @@ func RunSocketFeatures() {
 		show("over TLS", string(must(io.ReadAll(must(server.Client().Get(server.URL)).Body))), nil)
 		server.Close()
 	}
+}
+
+// copyThroughFiles uses each pair for which io.Copy has a system call of its own.
+func copyThroughFiles() {
+	a, b, stop, _ := pipe()
+	defer stop()
+	first, second := must(os.CreateTemp("", "")), must(os.CreateTemp("", ""))
+	defer os.Remove(first.Name())
+	defer os.Remove(second.Name())
+	size := int64(must(io.WriteString(a, "a snapshot")))
+	must(io.CopyN(first, b, size))
+	must(first.Seek(0, io.SeekStart))
+	must(io.Copy(second, first))
+	must(second.Seek(0, io.SeekStart))
+	must(io.Copy(a, second))
+	must(io.CopyN(b, b, size))
+	read("copied through files", a, 20)
 }
 
 // RunNettest prints the verdict of each test, and exits.

@@ -11,7 +11,7 @@ import (
 const simResolveCall = 10004 // See goroutines/socket_calls.go.
 
 func simLookup(host string) ([]IPAddr, error) {
-	if host == "localhost" { // An init function may ask for it.
+	if stringsEqualFold(host, "localhost") || stringsEqualFold(host, "localhost.") { // An init function may ask for it.
 		return []IPAddr{{IP: IPv4(127, 0, 0, 1)}}, nil
 	}
 	ip, _, errno := syscall.RawSyscall(simResolveCall, uintptr(unsafe.Pointer(unsafe.StringData(host))), uintptr(len(host)), 0)

@@ -1,10 +1,12 @@
-// The overlay adds this file to package runtime. Finalizers and the goroutines of init functions belong to no
+// The overlay adds this file to package runtime. The finalizers and goroutines of init functions belong to no
 // Sim. They run between events, at times that differ between runs, so no Sim may ever wait for one of them.
 //
 // Such a goroutine claims a lock before it takes it, and a Sim uses a private copy of a claimed lock. It never
 // claims one that a Sim holds, because it would then stand in the queue of that Sim's goroutines.
 
 package runtime
+
+import "internal/stringslite"
 
 const (
 	simClaimsMax    = 256       // Further claims are not recorded.
@@ -70,4 +72,20 @@ func simSettle() {
 		}
 		Gosched()
 	}
+}
+
+// simDropsFinalizer decides for the caller of SetFinalizer or AddCleanup. The end of a node makes all its
+// objects garbage, but a killed process runs no finalizer, and Go does not promise to run one earlier.
+func simDropsFinalizer() bool {
+	if !SimIsInside() {
+		return false
+	}
+	// These packages only remove the object from a table that all nodes share.
+	_, file, _, _ := Caller(2)
+	for _, prefix := range [...]string{"unique/", "crypto/", "go4.org/intern"} {
+		if stringslite.HasPrefix(file, prefix) {
+			return false
+		}
+	}
+	return true
 }

@@ -39,3 +39,6 @@ func SimIsStatic(address uintptr) bool {
 	return d.noptrbss <= address && address < d.enoptrbss || d.bss <= address && address < d.ebss ||
 		d.noptrdata <= address && address < d.enoptrdata || d.data <= address && address < d.edata
 }
+
+// SimIsShared reports whether the caller runs once for all nodes.
+func SimIsShared() bool { return simCurrent() == nil || getg().sim.sharedOnces > 0 }
