@@ -153,6 +153,22 @@ struct host_kv_event {
     uint64_t revision;
 };
 
+/* What happens to the connections of a runtime that carries TCP over packets. */
+enum host_tcp_fault_type {
+    HOST_TCP_RESET, /* All connections with the peer are reset. */
+    /* The peer's process has ended, but its kernel answers. It refuses each dial, resets each connection
+     * with unread bytes, and closes the others. Later packets to it cause this fault again. */
+    HOST_TCP_CLOSE,
+    /* Of the present connections with the peer, the nth on which this node writes from now on loses all
+     * segments in both directions. None does if that takes longer than the longest election timeout. */
+    HOST_TCP_SILENCE
+};
+struct host_tcp_fault {
+    enum host_tcp_fault_type type;
+    uint32_t peer, nth;  /* `nth` counts from 1. */
+    uint64_t silence_us; /* From now on; 0: for ever. */
+};
+
 /* The host of one node, valid from start() until stop(), in which it ignores all calls. */
 struct host {
     uint64_t now_us; /* The node's monotonic clock at the start of the event. */
@@ -247,6 +263,15 @@ struct host {
     /* Counts the result of any other operation, such as "defragment"; `error` is NULL for a success. A
      * campaign warns of an operation that never succeeded, and shows its commonest error. */
     void (*count_result)(struct host *, const char *operation, const char *error);
+    /* With has_rare_stalls, a runtime reports that a task reaches a preemption point in this place: at
+     * most once in an event, and ever more seldom. The task then sleeps for the returned microseconds. */
+    uint64_t (*reach_place)(struct host *, const char *place);
+    bool has_rare_stalls;
+    /* The setting tcp-model is not `simple`, so a node with tcp_fault() does not learn of a power loss. */
+    bool has_linux_tcp;
+    /* Deadlines of availability now count. With has_rare_stalls, a runtime wakes its stalled tasks. With
+     * has_linux_tcp, it lets keep-alive expire within a few election timeouts. */
+    bool have_faults_ended;
 };
 
 enum host_role { HOST_FOLLOWER, HOST_PRE_CANDIDATE, HOST_CANDIDATE, HOST_LEADER };
@@ -428,6 +453,8 @@ struct host_impl {
      * `term` to the term in which that node has won. Unlike a status, the answer may be outdated. It is
      * asked for after every event, and must not call the host. */
     uint32_t (*leader)(void *node, uint64_t *term);
+    /* With HOST_DISCONNECTS, a node that has this function gets it instead of disconnected(). */
+    void (*tcp_fault)(void *node, const struct host_tcp_fault *);
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;
