@@ -375,7 +375,9 @@ struct choice_row {
     /* 1: the packet arrives again after the restart. */                                           \
     ROW(SPLIT_RETRY, "split-retry", PARAMETER, .percent = 85)                                      \
     /* 1: in the next move, another node asks for its vote. */                                     \
-    ROW(RIVAL, "rival", PARAMETER, .percent = 50)
+    ROW(RIVAL, "rival", PARAMETER, .percent = 50)                                                  \
+    /* Of 100 answers, the highest lose the packet: as many as the statement `loss` says. */       \
+    ROW(LINK_LOSS, "link-loss", PARAMETER, .is_uniform = true)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -47,8 +47,14 @@ void packet_keep(const struct packet *p, struct kept_packet *out);
  * each would touch a page of memory of its own. */
 enum { NETWORK_SHORT_MAX = 448 };
 
+struct latency_range {
+    uint32_t min_us, max_us;
+};
+
 struct network {
     node_set cut[NODE_MAX + 1]; /* The targets that a source does not reach, by source. */
+    /* By source: the targets for which `loss_percents` and `latencies` are valid (link_quality.h). */
+    node_set has_loss[NODE_MAX + 1], has_latency[NODE_MAX + 1];
     /* The packets of each source that wait for its disk, in the order in which they were sent. */
     uint32_t held_first[NODE_MAX + 1], held_last[NODE_MAX + 1], held_count[NODE_MAX + 1];
     uint64_t action_count;     /* Actions since the beginning: the high part of `order`. */
@@ -59,6 +65,8 @@ struct network {
     unsigned char *large_bytes[NETWORK_PACKETS_MAX + 1]; /* Valid for those packets. */
     alignas(8) unsigned char short_bytes[NETWORK_PACKETS_MAX + 1][NETWORK_SHORT_MAX];
     alignas(8) unsigned char long_bytes[NETWORK_PACKETS_MAX + 1][NODE_PACKET_MAX];
+    uint8_t loss_percents[NODE_MAX + 1][NODE_MAX + 1];
+    struct latency_range latencies[NODE_MAX + 1][NODE_MAX + 1];
 };
 
 void network_clear(struct network *n);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "connection.h"
+#include "link_quality.h"
 #include "schedule.h"
 
 /* ---- connections ----
@@ -81,11 +82,12 @@ static void schedule_arrival(struct cluster *c, uint32_t slot) {
     const struct cluster_config *config = &c->config;
     const struct packet *p = network_packet(&c->network, slot);
     uint16_t link = choice_link(p->source, p->target);
-    uint32_t range = config->latency_us_max - config->latency_us_min + 1;
+    const struct latency_range range = link_quality_latency(c, p);
     uint32_t delay = choice_take(c->choices, CHOICE_DELAY, link, config->delay_us_max + 1);
-    uint32_t latency = choice_take(c->choices, CHOICE_LATENCY, link, range);
+    uint32_t latency =
+        choice_take(c->choices, CHOICE_LATENCY, link, range.max_us - range.min_us + 1);
     if (delay > 0) cluster_cover(c, COVERAGE_DELAY);
-    uint64_t delay_us = wait_for_hold(c, p, config->latency_us_min + latency + delay);
+    uint64_t delay_us = wait_for_hold(c, p, range.min_us + latency + delay);
     schedule_item(c, p->target, EVENT_PACKET, slot, wait_in_line(c, p, delay_us));
 }
 
@@ -115,7 +117,7 @@ static void leave(struct cluster *c, uint32_t slot) {
         return;
     }
     network_fly(&c->network, slot);
-    if (choice_take(c->choices, CHOICE_LOSS, link, 2) != 0) {
+    if (link_quality_loses(c, p)) {
         cluster_cover(c, COVERAGE_LOSS);
         note_side_action(c, ACTION_DROP, slot);
         network_free(&c->network, slot);

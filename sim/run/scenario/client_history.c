@@ -343,6 +343,7 @@ static void note_applied(struct client_history *l, const struct fact *fact) {
         if (command->index == index) command->is_lost = !is_it || is_other_term;
         if (command->index >= skipped_from && command->index < index && entry->term == 0)
             command->is_lost = true;
+        if (is_it) command->is_applied = true;
         if (is_it && fact->u.applied.verdict == NODE_EXPIRED) command->is_expired = true;
         if (is_it && fact->u.applied.verdict == NODE_EXECUTED)
             note_executed(l, index, command->name);

@@ -19,7 +19,7 @@ struct client_history_command {
     uint64_t command, session, serial; /* As nodes saw it in its last proposal. */
     uint64_t term, index; /* The entry that a leader made of it last; index 0: none did. */
     bool is_refused;      /* When it was proposed last. */
-    bool is_acknowledged, is_expired, is_lost;
+    bool is_applied, is_acknowledged, is_expired, is_lost;
 };
 
 struct client_history_session {

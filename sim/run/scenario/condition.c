@@ -12,6 +12,7 @@
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "packet_type.h"
+#include "player_alias.h"
 #include "run/scenario/syntax/argument.h"
 
 typedef unsigned long long ull; /* For printf. */
@@ -37,8 +38,9 @@ static const struct node_view *view_of(const struct query *q) {
 /* ---- leaders, terms and votes ---- */
 
 static bool is_leader(const struct query *q) {
-    node_id leader = cluster_leader(q->cluster, cluster_ids(q->cluster));
+    node_id leader = cluster_presumed_leader(q->cluster, cluster_ids(q->cluster));
     if (leader == 0) SAY(q, "no live node leads");
+    else if (q->cluster->level < LEVEL_ROLE) SAY(q, "n%u leads", leader);
     else SAY(q, "n%u leads term %llu", leader, (ull)cluster_view(q->cluster, leader)->term);
     if (q->statement->form == FORM_LEADER_NONE) return leader == 0;
     return leader != 0 && (q->statement->form == FORM_LEADER_ANY || leader == q->node);
@@ -53,10 +55,12 @@ static bool is_role(const struct query *q) {
 static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
     if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->count;
-    node_id other = player_node(q->player, q->statement->source);
-    if (other == 0) SAY(q, ", and there is no leader");
-    else if (!q->cluster->processes[other].is_alive) SAY(q, ", and n%u is down", other);
-    if (other == 0 || !q->cluster->processes[other].is_alive) return false;
+    if (q->statement->form == FORM_TERM_LEAST) return view_of(q)->term >= q->statement->count;
+    const node_id other = q->statement->source;
+    if (!q->cluster->processes[other].is_alive) {
+        SAY(q, ", and n%u is down", other);
+        return false;
+    }
     SAY(q, ", n%u in term %llu", other, (ull)cluster_view(q->cluster, other)->term);
     return view_of(q)->term == cluster_view(q->cluster, other)->term;
 }
@@ -65,11 +69,7 @@ static bool is_vote(const struct query *q) {
     node_id vote = view_of(q)->vote;
     if (vote == 0) SAY(q, "n%u has no vote in term %llu", q->node, (ull)view_of(q)->term);
     else SAY(q, "n%u votes for n%u in term %llu", q->node, vote, (ull)view_of(q)->term);
-    if (q->statement->form == FORM_VOTE_NONE) return vote == 0;
-    node_id wanted = player_node(q->player, q->statement->source);
-    if (q->statement->source == SCENARIO_LEADER && wanted == 0) SAY(q, ", and there is no leader");
-    else if (q->statement->source == SCENARIO_LEADER) SAY(q, ", and n%u leads", wanted);
-    return wanted != 0 && vote == wanted;
+    return vote == q->statement->source;
 }
 
 /* ---- logs ---- */
@@ -139,9 +139,10 @@ static bool has_content(const struct query *q, const struct scenario_item *item)
     struct node_entry entry =
         q->cluster->impl->entry(cluster_node(q->cluster, q->node), item->index);
     bool is_it = item->name == 0 || is_command(q, item->index, item->name);
-    if (item->voters != 0)
-        is_it = entry.type == NODE_MEMBERS &&
-                entry.members.voters == player_set(q->player, item->voters);
+    struct statement voters = {.set = item->voters, .set_aliases = item->voter_aliases};
+    if (voters.set != 0 || voters.set_aliases != 0)
+        is_it = player_resolve(q->player, &voters) == NULL && entry.type == NODE_MEMBERS &&
+                entry.members.voters == voters.set;
     if (is_it) return true;
     SAY(q, "; entry %llu is ", (ull)item->index);
     say_content(q, item->index);
@@ -187,11 +188,7 @@ static bool have_same_log(const struct query *q, node_id a, node_id b, const cha
 
 /* A node that is down is compared by the log that it had last. */
 static bool is_log_of(const struct query *q) {
-    node_id other = player_node(q->player, q->statement->source);
-    if (other == 0) {
-        SAY(q, "there is no leader");
-        return false;
-    }
+    node_id other = q->statement->source;
     say_log(q, q->node);
     SAY(q, ", ");
     if (q->cluster->processes[other].is_alive) say_log(q, other);
@@ -212,7 +209,7 @@ static bool has_writes(const struct query *q) {
 
 /* What a leader knows of another member. */
 static bool is_progress(const struct query *q) {
-    node_id peer = player_node(q->player, q->statement->source);
+    node_id peer = q->statement->source;
     const void *node = cluster_node(q->cluster, q->node);
     struct node_members m = cluster_members(q->cluster, q->node);
     node_set peers = node_members_all(&m) & ~node_bit(q->node);
@@ -251,6 +248,20 @@ static bool has_applied(const struct query *q) {
     return same == count && count == q->statement->item_count;
 }
 
+/* The entries up to history.applied need no search, because some node has applied them. */
+static bool is_committed(const struct query *q, const struct client_history_command *command) {
+    const struct cluster *c = q->cluster;
+    if (command->is_applied || command->is_acknowledged) return true;
+    FOR_EACH_NODE (id, c->level >= LEVEL_LOG ? cluster_ids(c) : 0) {
+        if (!c->processes[id].is_alive) continue;
+        const struct query of_node = {.player = q->player, .cluster = c, .node = id};
+        const struct node_view *v = cluster_view(c, id);
+        for (uint64_t i = q->player->history.applied + 1; i <= v->commit && i <= v->last; i++)
+            if (i > v->snapshot.index && is_command(&of_node, i, q->statement->name)) return true;
+    }
+    return false;
+}
+
 static bool has_become(const struct query *q) {
     const char *name = scenario_text(q->player->scenario, q->statement->name);
     const struct client_history_command *command =
@@ -265,6 +276,9 @@ static bool has_become(const struct query *q) {
     if (q->statement->form == FORM_EXPIRED && !command->is_expired) SAY(q, ", not expired");
     if (q->statement->form == FORM_LOST && !command->is_lost) SAY(q, ", not lost");
     switch (q->statement->form) {
+    case FORM_COMMITTED:
+        SAY(q, is_committed(q, command) ? ", committed" : ", not committed");
+        return is_committed(q, command);
     case FORM_ACKNOWLEDGED: return command->is_acknowledged;
     case FORM_REFUSED: return command->is_refused;
     case FORM_EXPIRED: return command->is_expired;
@@ -359,7 +373,7 @@ static bool is_config(const struct query *q) {
     say_set(q, m.voters);
     SAY(q, " and the learners ");
     say_set(q, m.learners);
-    node_set first = player_set(q->player, s->set), second = player_set(q->player, s->other);
+    node_set first = s->set, second = s->other;
     if (s->form == FORM_LEARNERS) return m.learners == first;
     if (s->form == FORM_CONFIG) return m.outgoing == 0 && m.voters == first;
     return m.outgoing == first && m.voters == second;
@@ -369,7 +383,7 @@ static bool is_config(const struct query *q) {
 
 static bool has_packets(const struct query *q) {
     const struct statement *s = q->statement;
-    struct packet_name name = {player_node(q->player, s->source), q->node, s->word, 1};
+    struct packet_name name = {s->source, q->node, s->word, 1};
     uint32_t count = 0;
     while (packet_find(q->cluster, &name) != 0) count++, name.nth++;
     SAY(q, "%u such packets are in flight", count);
@@ -476,6 +490,7 @@ static bool answer(const struct query *q) {
     case FORM_LEADER: return is_leader(q);
     case FORM_ROLE: return is_role(q);
     case FORM_TERM_SAME:
+    case FORM_TERM_LEAST:
     case FORM_TERM: return is_term(q);
     case FORM_VOTE_NONE:
     case FORM_VOTE: return is_vote(q);
@@ -492,6 +507,7 @@ static bool answer(const struct query *q) {
     case FORM_NEXT: return is_progress(q);
     case FORM_APPLIED_NONE:
     case FORM_APPLIED: return has_applied(q);
+    case FORM_COMMITTED:
     case FORM_ACKNOWLEDGED:
     case FORM_REFUSED:
     case FORM_EXPIRED:
@@ -520,16 +536,24 @@ static bool answer(const struct query *q) {
     return false;
 }
 
-bool condition_holds(const struct player *p, const struct statement *s, struct text *is) {
-    struct query q = {.player = p,
-                      .cluster = p->simulator->cluster,
-                      .statement = s,
-                      .node = player_node(p, s->node),
-                      .is = is};
-    if (s->node == 0 || s->form == FORM_LEADER) return answer(&q);
-    if (q.node == 0) SAY(&q, "there is no leader");
-    else if (needs_memory(s->form) && !q.cluster->processes[q.node].is_alive)
-        SAY(&q, "n%u is down", q.node);
-    else return answer(&q);
-    return false;
+static void say_alias(const struct query *q, node_id alias, node_id id) {
+    if (alias > NODE_MAX) SAY(q, " (%s is n%u)", scenario_alias(q->player->scenario, alias), id);
+}
+
+bool condition_holds(const struct player *p, const struct statement *written, struct text *is) {
+    struct statement s = *written;
+    const char *problem = player_resolve(p, &s);
+    const struct query q = {
+        .player = p, .cluster = p->simulator->cluster, .statement = &s, .node = s.node, .is = is};
+    if (problem != NULL) {
+        SAY(&q, "%s", problem);
+        return false;
+    }
+    const bool is_down =
+        s.node != 0 && needs_memory(s.form) && !q.cluster->processes[s.node].is_alive;
+    if (is_down) SAY(&q, "n%u is down", s.node);
+    const bool holds = !is_down && answer(&q);
+    say_alias(&q, written->node, s.node);
+    say_alias(&q, written->source, s.source);
+    return holds;
 }

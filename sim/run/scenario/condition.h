@@ -6,6 +6,6 @@
 #include "player.h"
 
 /* Whether the condition holds now. `is`, unless NULL, gets what is the case instead, in words. */
-bool condition_holds(const struct player *p, const struct statement *s, struct text *is);
+bool condition_holds(const struct player *p, const struct statement *written, struct text *is);
 
 #endif

@@ -64,6 +64,10 @@ enum form_kind {
     FORM(CHECK, HEAD, "check CHECK", "check vote-once",                                            \
          "enable only the checks that are named this way")                                         \
                                                                                                    \
+    FORM(LET, ACTION, "let LABEL = NODE", "let old = leader",                                      \
+         "name the node that has this role now; `follower` is one that has no name yet")           \
+    FORM(LET_SET, ACTION, "let LABEL = SET", "let minority = {leader follower}",                   \
+         "name a set of nodes")                                                                    \
     FORM(TIMEOUT, DOES(TIMEOUT), "timeout NODE", "timeout n1", "fire the election timer")          \
     FORM(HEARTBEAT, DOES(HEARTBEAT), "heartbeat NODE", "heartbeat n1", "fire the heartbeat timer") \
     FORM(ELECT, ACTION, "elect NODE", "elect n1",                                                  \
@@ -201,12 +205,23 @@ enum form_kind {
     FORM(PARTITION, DOES(PARTITION), "partition SET OTHER", "partition {n1 n2} {n3 n4 n5}",        \
          "cut the links between the sets; a node in both keeps its links")                         \
     FORM(ISOLATE, DOES(PARTITION), "isolate NODE", "isolate n1", "cut all links of the node")      \
-    FORM(CUT_SETS, DOES(CUT), "cut SET -> OTHER", "cut {n1} -> {n2 n3}",                           \
-         "cut the links from one set to the other")                                                \
     FORM(CUT_ONE_WAY, DOES(CUT), "cut SOURCE -> NODE", "cut n1 -> n2",                             \
          "cut the link in one direction")                                                          \
+    FORM(CUT_SETS, DOES(CUT), "cut SET -> OTHER", "cut {n1} -> {n2 n3}",                           \
+         "cut the links from one set to the other")                                                \
     FORM(CUT, DOES(PARTITION), "cut SOURCE -- NODE", "cut n1 -- n2",                               \
          "cut the link in both directions")                                                        \
+    FORM(LOSS, ACTION, "loss PERCENT", "loss 20%", "lose this share of all packets, until `heal`") \
+    FORM(LOSS_ONE_WAY, ACTION, "loss FROM -> TO PERCENT", "loss n1 -> n2 20%",                     \
+         "lose packets on these links, in one direction")                                          \
+    FORM(LOSS_BOTH_WAYS, ACTION, "loss FROM -- TO PERCENT", "loss leader -- rest 20%",             \
+         "lose packets on these links, in both directions")                                        \
+    FORM(LATENCY, ACTION, "latency TIMES", "latency 20ms..50ms",                                   \
+         "give all packets this latency, until `heal`")                                            \
+    FORM(LATENCY_ONE_WAY, ACTION, "latency FROM -> TO TIMES", "latency n1 -> n2 200ms",            \
+         "delay packets on these links, in one direction")                                         \
+    FORM(LATENCY_BOTH_WAYS, ACTION, "latency FROM -- TO TIMES", "latency n1 -- rest 200ms",        \
+         "delay packets on these links, in both directions")                                       \
     FORM(HEAL_LINK, DOES(JOIN), "heal SOURCE -- NODE", "heal n1 -- n2", "restore the link")        \
     FORM(HEAL, DOES(HEAL), "heal", "heal", "restore all links")                                    \
     FORM(DISCONNECT, DOES(DISCONNECT), "disconnect NODE from SOURCE", "disconnect n1 from n2",     \
@@ -279,27 +294,35 @@ enum form_kind {
     FORM(LEADER_NONE, CONDITION, "no leader", "expect no leader", "no live node is leader")        \
     FORM(LEADER, CONDITION, "leader NODE", "expect leader n1",                                     \
          "the node is the live leader of the highest term")                                        \
-    FORM(ROLE, CONDITION, "role NODE ROLE", "expect role n2 candidate", "")                        \
+    FORM(ROLE, CONDITION, "role NODE ROLE", "expect role n2 candidate",                            \
+         "the role that it reports")                                                               \
     FORM(TERM_SAME, CONDITION, "term NODE == SOURCE", "expect term n1 == n2", "equal terms")       \
-    FORM(TERM, CONDITION, "term NODE COUNT", "expect term n1 3", "")                               \
+    FORM(TERM_LEAST, CONDITION, "term NODE >= COUNT", "expect term n1 >= 2",                       \
+         "its term is at least this")                                                              \
+    FORM(TERM, CONDITION, "term NODE COUNT", "expect term n1 3", "its current term")               \
     FORM(VOTE_NONE, CONDITION, "vote NODE none", "expect vote n2 none", "it has not voted")        \
     FORM(VOTE, CONDITION, "vote NODE SOURCE", "expect vote n2 n1", "its vote in its term")         \
-    FORM(COMMIT_LEAST, CONDITION, "commit NODE >= COUNT", "expect commit n1 >= 5", "")             \
+    FORM(COMMIT_LEAST, CONDITION, "commit NODE >= COUNT", "expect commit n1 >= 5",                 \
+         "its commit index is at least this")                                                      \
     FORM(COMMIT, CONDITION, "commit NODE COUNT", "expect commit n1 5", "its commit index")         \
     FORM(LAST, CONDITION, "last NODE ENTRY", "expect last n1 2/4", "its last entry")               \
     FORM(LOG_SAME, CONDITION, "log NODE == SOURCE", "expect log n1 == n2", "equal logs")           \
     FORM(LOG_HAS, CONDITION, "log NODE has COMMAND", "expect log n1 has \"x=1\"",                  \
          "an entry above its snapshot holds the command")                                          \
-    FORM(LOG_EMPTY, CONDITION, "log NODE empty", "expect log n1 empty", "")                        \
+    FORM(LOG_EMPTY, CONDITION, "log NODE empty", "expect log n1 empty",                            \
+         "it has no entry above its snapshot")                                                     \
     FORM(LOG, CONDITION, "log NODE ENTRIES", "expect log n1 1/1..1/3 3/4",                         \
          "the entries above its snapshot")                                                         \
     FORM(SNAPSHOT_AT, CONDITION, "snapshot NODE COUNT", "expect snapshot n1 8",                    \
          "the last index in its snapshot")                                                         \
     FORM(WRITES, CONDITION, "writes NODE COUNT", "expect writes n1 2",                             \
          "its number of pending writes")                                                           \
-    FORM(APPLIED_NONE, CONDITION, "applied NODE nothing", "expect applied n1 nothing", "")         \
+    FORM(APPLIED_NONE, CONDITION, "applied NODE nothing", "expect applied n1 nothing",             \
+         "it has executed no named command")                                                       \
     FORM(APPLIED, CONDITION, "applied NODE COMMANDS", "expect applied n1 \"x=1\" \"y=2\"",         \
          "the commands that its state machine has executed, in order")                             \
+    FORM(COMMITTED, CONDITION, "committed COMMAND", "expect committed \"x=1\"",                    \
+         "a node has applied or acknowledged the command or, from level 2, committed its entry")   \
     FORM(ACKNOWLEDGED, CONDITION, "acknowledged COMMAND", "expect acknowledged \"x=1\"",           \
          "the client got an acknowledgement")                                                      \
     FORM(REFUSED_CHANGE, CONDITION, "refused change", "expect refused change",                     \
@@ -318,7 +341,8 @@ enum form_kind {
          "a joint configuration: the outgoing voters, then the new ones")                          \
     FORM(CONFIG, CONDITION, "config NODE SET", "expect config n1 {n1 n2 n3}",                      \
          "the voters of its current configuration")                                                \
-    FORM(LEARNERS, CONDITION, "learners NODE SET", "expect learners n1 {n4}", "")                  \
+    FORM(LEARNERS, CONDITION, "learners NODE SET", "expect learners n1 {n4}",                      \
+         "the learners of its current configuration")                                              \
     FORM(WAITING, CONDITION, "waiting SOURCE -> NODE [TYPE] COUNT",                                \
          "expect waiting n1 -> n2 append 2", "the number of such packets in flight")               \
     FORM(REPLY, CONDITION, "reply COMMAND ANSWER", "expect reply \"x=1\" \"ok\"",                  \
@@ -326,7 +350,8 @@ enum form_kind {
     FORM(REPLY_READ, CONDITION, "reply READ QUOTED", "expect reply r1 \"2\"",                      \
          "the state machine's reply to the query of the read")                                     \
     FORM(READ_PENDING, CONDITION, "read READ pending", "expect read r1 pending", "no answer yet")  \
-    FORM(READ_REFUSED, CONDITION, "read READ refused", "expect read r1 refused", "")               \
+    FORM(READ_REFUSED, CONDITION, "read READ refused", "expect read r1 refused",                   \
+         "the node has refused the read")                                                          \
     FORM(READ_NOTHING, CONDITION, "read READ nothing", "expect read r1 nothing",                   \
          "served before any command was executed")                                                 \
     FORM(READ_VALUE, CONDITION, "read READ COMMAND", "expect read r1 \"x=1\"",                     \
@@ -335,8 +360,8 @@ enum form_kind {
          "the leader n1 knows that n2 holds its log up to this index")                             \
     FORM(NEXT, CONDITION, "next NODE -> SOURCE COUNT", "expect next n1 -> n2 4",                   \
          "the index that the leader n1 sends to n2 next")                                          \
-    FORM(ALIVE, CONDITION, "alive NODE", "expect alive n1", "")                                    \
-    FORM(DOWN, CONDITION, "down NODE", "expect down n1", "")                                       \
+    FORM(ALIVE, CONDITION, "alive NODE", "expect alive n1", "the node is up")                      \
+    FORM(DOWN, CONDITION, "down NODE", "expect down n1", "the node has crashed or exited")         \
     FORM(CONVERGED, CONDITION, "converged", "expect converged",                                    \
          "all live members have the same log, commit index and state machine")                     \
     FORM(VIOLATION, CONDITION, "violation CHECK", "expect violation election-safety",              \

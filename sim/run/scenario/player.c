@@ -36,6 +36,8 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     if (p->is_varied) variation_reseed(simulator->cluster->impl, options->seed, config);
     p->has_ended = false;
     p->stopped = p->doomed = 0;
+    p->given = 0;
+    memset(p->named, 0, sizeof p->named);
     memset(p->held, 0, sizeof p->held);
     p->next = p->postponed_at = 0;
     p->loaded = 0;
@@ -46,19 +48,6 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
 }
 
 /* ---- names ---- */
-
-node_id player_node(const struct player *p, node_id id) {
-    const struct cluster *c = p->simulator->cluster;
-    if (id != SCENARIO_LEADER) return id <= cluster_count(c) ? id : 0;
-    return cluster_leader(c, cluster_ids(c));
-}
-
-node_set player_set(const struct player *p, node_set set) {
-    const struct cluster *c = p->simulator->cluster;
-    node_set all = cluster_ids(c);
-    if (set == SCENARIO_FOLLOWERS) return all & ~node_bit(cluster_leader(c, all));
-    return set & all;
-}
 
 uint64_t player_us(const struct player *p, uint64_t us) {
     uint64_t own_us = p->setup.settings.config.election_us_min;

@@ -1,11 +1,12 @@
 /* player.h - the state of a running scenario, and the primitive operations on it.
  *
- * The player has five layers, and calls only go down:
+ * The player has six layers, and calls only go down:
  *
  *     scenario_play   the loop over the statements, and the verdict
  *     player_elect    the statement `elect`
  *     player_action   the actions of one statement
  *     condition       the conditions of `expect` and `run until`
+ *     player_alias    the nodes for which roles and names stand
  *     player          one action or one event, followed by the checks */
 #ifndef PLAYER_H
 #define PLAYER_H
@@ -82,6 +83,8 @@ struct player {
     bool has_ended;   /* By a check, or by the number of events. */
     node_set stopped; /* By `stop`: the liveness phase leaves them down. */
     node_set doomed;  /* They crash in the first step that gets there, and stay down. */
+    alias_set given;  /* The names whose `let` has been performed. */
+    node_set named[SCENARIO_NAMES_MAX]; /* Their nodes. */
     /* By source and target: `settle` leaves the packets up to this `order` (network.h) in flight. */
     uint64_t held[NODE_MAX + 1][NODE_MAX + 1];
 };
@@ -90,9 +93,6 @@ struct player {
 void player_begin(struct player *p, struct simulator *simulator, const struct scenario *scenario,
                   const struct play_options *options, struct play_result *out);
 
-/* Resolves a node that a statement names. Returns 0 for `leader` if no node leads. */
-node_id player_node(const struct player *p, node_id id);
-node_set player_set(const struct player *p, node_set set);
 /* The guarantees that the action would break if it were performed now. */
 guarantee_set player_broken_by(const struct player *p, const struct action *a);
 /* Converts a time of the scenario. All times stretch with the election timeout of a node that declares

@@ -6,8 +6,10 @@
 
 #include "base/common/node_set.h"
 #include "base/common/stall_place.h"
+#include "cluster/world/link_quality.h"
 #include "condition.h"
 #include "packet_origin.h"
+#include "player_alias.h"
 #include "variation.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),
@@ -20,10 +22,9 @@ static const char is_ruled_out[] = "the node or a setting rules it out";
 /* ---- one action ---- */
 
 /* The sets without the nodes that are in both: these keep their links, as a bridge does. */
-static void set_links(const struct player *p, const struct statement *s, struct action *a) {
-    node_set side = player_set(p, s->set), other = player_set(p, s->other);
-    a->u.links.side = side & ~other;
-    a->u.links.other = other & ~side;
+static void set_links(const struct statement *s, struct action *a) {
+    a->u.links.side = s->set & ~s->other;
+    a->u.links.other = s->other & ~s->set;
 }
 
 static const char *set_sync(const struct player *p, const struct statement *s, struct action *a) {
@@ -87,8 +88,8 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
     case OPERAND_MEMBERS:
-        a->u.wanted.voters = player_set(p, s->set);
-        a->u.wanted.learners = player_set(p, s->other);
+        a->u.wanted.voters = s->set;
+        a->u.wanted.learners = s->other;
         a->u.wanted.is_joint = s->has_option;
         return NULL;
     case OPERAND_KEPT: a->u.crash.kept = (uint32_t)s->count; return NULL;
@@ -117,7 +118,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
                                               .is_power_loss = s->form == FORM_STORE_POWER_LOSS,
                                               .is_short = s->has_option};
         return NULL;
-    case OPERAND_LINKS: set_links(p, s, a); return NULL;
+    case OPERAND_LINKS: set_links(s, a); return NULL;
     case OPERAND_CORRUPTION: set_corruption(s, a); return NULL;
     case OPERAND_TEAR:
         a->nth = s->nth;
@@ -139,19 +140,17 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
 
 /* The node that is asked for a configuration: the leader, unless the statement names one. */
 static node_id asked_node(const struct player *p, const struct statement *s) {
-    return player_node(p, s->source == 0 ? SCENARIO_LEADER : s->source);
+    const struct cluster *c = p->simulator->cluster;
+    return s->source != 0 ? s->source : cluster_presumed_leader(c, cluster_ids(c));
 }
 
 static const char *do_action(struct player *p, const struct statement *s) {
-    struct action a = {.type = grammar_table[s->form].action,
-                       .node = player_node(p, s->node),
-                       .source = player_node(p, s->source)};
+    struct action a = {.type = grammar_table[s->form].action, .node = s->node, .source = s->source};
     if (s->form == FORM_RECONFIGURE) {
         a.node = asked_node(p, s);
         a.source = 0;
+        if (a.node == 0) return no_leader;
     }
-    bool has_nobody = (s->node != 0 && a.node == 0) || (s->source != 0 && a.source == 0);
-    if (s->form == FORM_RECONFIGURE ? a.node == 0 : has_nobody) return no_leader;
     const char *problem = set_operand(p, s, &a);
     if (problem != NULL) return problem;
     if (player_broken_by(p, &a) & p->enforced)
@@ -181,7 +180,7 @@ void player_do_packets(struct player *p, enum action_type type, const struct pac
 }
 
 static const char *do_all(struct player *p, const struct statement *s) {
-    struct packet_name name = {player_node(p, s->source), player_node(p, s->node), s->word, 1};
+    struct packet_name name = {s->source, s->node, s->word, 1};
     if (packet_find(p->simulator->cluster, &name) == 0)
         return player_status_texts[ACTION_NO_PACKET];
     player_do_packets(p, grammar_table[s->form].action, &name);
@@ -222,7 +221,7 @@ static uint32_t find_packet_to(const struct player *p, node_set targets) {
 
 static const char *hold_back(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    struct packet_name name = {player_node(p, s->source), player_node(p, s->node), 0, 1};
+    struct packet_name name = {s->source, s->node, 0, 1};
     if (packet_find(c, &name) == 0) return player_status_texts[ACTION_NO_PACKET];
     p->held[name.source][name.target] = network_newest(&c->network);
     return NULL;
@@ -279,8 +278,7 @@ const char *player_settle(struct player *p, node_set nodes, const struct stateme
 /* ---- links ---- */
 
 static const char *do_links(struct player *p, const struct statement *s) {
-    node_id source = player_node(p, s->source), node = player_node(p, s->node);
-    if (node == 0 || (s->source != 0 && source == 0)) return no_leader;
+    node_id source = s->source, node = s->node;
     node_set others = cluster_ids(p->simulator->cluster) & ~node_bit(node);
     struct action a = {.type = grammar_table[s->form].action};
     a.u.links.side = node_bit(s->form == FORM_ISOLATE ? node : source);
@@ -289,14 +287,52 @@ static const char *do_links(struct player *p, const struct statement *s) {
     return NULL;
 }
 
+static uint32_t latency_us(const struct player *p, uint64_t written_us) {
+    const uint64_t us = player_us(p, written_us);
+    return us < CONFIG_TIME_MAX_US ? (uint32_t)us : CONFIG_TIME_MAX_US;
+}
+
+static void set_quality(struct player *p, const struct statement *s, node_set from, node_set to) {
+    struct cluster *c = p->simulator->cluster;
+    if (s->form < FORM_LATENCY) link_quality_set_loss(c, from, to, (uint32_t)s->count);
+    else
+        link_quality_set_latency(
+            c, from, to,
+            (struct latency_range){latency_us(p, s->count), latency_us(p, s->count_max)});
+}
+
+static const char *do_quality(struct player *p, const struct statement *s) {
+    const node_set all = cluster_ids(p->simulator->cluster);
+    if (p->simulator->cluster->is_manual) return "it needs 'mode timed'";
+    if (s->form == FORM_LOSS || s->form == FORM_LATENCY) {
+        set_quality(p, s, all, all);
+        return NULL;
+    }
+    if (s->set == 0 || s->other == 0 || node_set_count(s->set | s->other) == 1)
+        return "there is no such link";
+    set_quality(p, s, s->set, s->other);
+    if (s->form == FORM_LOSS_BOTH_WAYS || s->form == FORM_LATENCY_BOTH_WAYS)
+        set_quality(p, s, s->other, s->set);
+    return NULL;
+}
+
+/* Only the statement restores the quality of links, because random faults heal their partitions, too. */
+static const char *do_heal(struct player *p, const struct statement *s) {
+    struct cluster *c = p->simulator->cluster;
+    const node_set ends =
+        s->form == FORM_HEAL_LINK ? node_bit(s->source) | node_bit(s->node) : cluster_ids(c);
+    link_quality_restore(c, ends, ends);
+    return do_action(p, s);
+}
+
 /* ---- members ---- */
 
 /* Asks for the configuration of that node with one member more or less. */
 static const char *do_member(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     struct action a = {.type = ACTION_RECONFIGURE, .node = asked_node(p, s)};
-    node_id id = player_node(p, s->node);
-    if (a.node == 0 || id == 0) return no_leader;
+    node_id id = s->node;
+    if (a.node == 0) return no_leader;
     if (!c->processes[a.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
     struct node_members m = cluster_members(c, a.node);
     node_set one = node_bit(id);
@@ -310,19 +346,13 @@ static const char *do_member(struct player *p, const struct statement *s) {
 /* ---- the liveness phase, before it begins ---- */
 
 static const char *place_outside(struct player *p, const struct statement *s) {
-    node_id id = player_node(p, s->node);
-    if (id == 0) return no_leader;
+    node_id id = s->node;
     p->liveness.outside |= node_bit(id);
-    p->liveness.links[id] = player_node(p, s->source);
+    p->liveness.links[id] = s->source;
     p->liveness.places[id] = s->form == FORM_OUTSIDE_LINKED ? OUTSIDE_LINKED
                              : s->form == FORM_OUTSIDE_HUNG ? OUTSIDE_HUNG
                                                             : OUTSIDE_CUT_OFF;
     return NULL;
-}
-
-static const char *plan_finally(struct player *p, const struct statement *s) {
-    node_id id = player_node(p, s->node);
-    return id == 0 && s->node != 0 ? no_leader : liveness_script_add(&p->liveness, s, id);
 }
 
 const char *player_do(struct player *p, const struct statement *s) {
@@ -330,7 +360,13 @@ const char *player_do(struct player *p, const struct statement *s) {
     if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
         return player_status_texts[ACTION_UNSUPPORTED];
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
+    if (statement_sets_link_quality(s)) return do_quality(p, s);
     switch (s->form) {
+    case FORM_LET:
+    case FORM_LET_SET: player_let(p, s); return NULL;
+    case FORM_HEAL:
+    case FORM_HEAL_LINK:
+    case FORM_END_FAULTS: return do_heal(p, s);
     case FORM_DELIVER_LINK:
     case FORM_DELIVER_TO:
     case FORM_DELIVER_ALL:
@@ -339,7 +375,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_DUPLICATE_LINK: return do_all(p, s);
     case FORM_HOLD: return hold_back(p, s);
     case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
-    case FORM_SETTLE_SOME: return player_settle(p, player_set(p, s->set), NULL);
+    case FORM_SETTLE_SOME: return player_settle(p, s->set, NULL);
     case FORM_ISOLATE:
     case FORM_CUT_ONE_WAY:
     case FORM_CUT: return do_links(p, s);
@@ -354,7 +390,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_FINALLY_REMOVE:
     case FORM_FINALLY_ROUND:
     case FORM_FINALLY_AWAY:
-    case FORM_FINALLY_BURSTS: return plan_finally(p, s);
+    case FORM_FINALLY_BURSTS: return liveness_script_add(&p->liveness, s, s->node);
     default: return do_action(p, s);
     }
 }

@@ -106,8 +106,7 @@ static const char *elect_by_name(struct player *p, node_id id) {
 
 const char *player_elect(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    const struct statement leads = {.form = FORM_LEADER, .node = player_node(p, s->node)};
-    if (leads.node == 0) return "there is no leader";
+    const struct statement leads = {.form = FORM_LEADER, .node = s->node};
     if (!c->processes[leads.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
     if (node_names_leader(c->impl)) return elect_by_name(p, leads.node);
     if (c->level < LEVEL_ROLE) {

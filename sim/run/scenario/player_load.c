@@ -26,11 +26,9 @@ static void offer_snapshots(struct player *p) {
 
 const char *player_load(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    node_id id = player_node(p, s->node);
-    if (id == 0) return "there is no leader";
     const char *problem = NULL;
     for (uint64_t i = 0; i < s->count && problem == NULL && !p->has_ended; i++) {
-        struct action propose = {.type = ACTION_PROPOSE, .node = id};
+        struct action propose = {.type = ACTION_PROPOSE, .node = s->node};
         propose.u.request.command = command_of(LOAD_CLIENT, ++p->loaded);
         problem = player_status_texts[player_act(p, &propose)];
         if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);

@@ -85,8 +85,9 @@ static bool fails_file_call(const struct statement *s) {
 
 /* The statement would break a promise that raftsim makes to the node. */
 static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
-    bool has_one_voter = (s->form == FORM_CLUSTER && s->count == 1) ||
-                         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1);
+    bool has_one_voter =
+        (s->form == FORM_CLUSTER && s->count == 1) ||
+        (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1 && s->set_aliases == 0);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
     if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
@@ -111,9 +112,18 @@ static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
                                      [LEVEL_REPLICATION] = "level 3",
                                      [LEVEL_NODE_H] = "state that no level reveals"};
 
-static enum level level_of_statement(const struct statement *s) {
+/* A server's driver may name the leader at level 0. */
+static enum level level_of_leader(const struct node_impl *impl) {
+    return node_names_leader(impl) ? LEVEL_CALLS : LEVEL_ROLE;
+}
+
+static enum level level_of_check(enum check_id check, const struct node_impl *impl) {
+    return check == CHECK_ELECTION_SAFETY ? level_of_leader(impl) : check_level(check);
+}
+
+static enum level level_of_form(const struct statement *s, const struct node_impl *impl) {
     switch (s->form) {
-    case FORM_VIOLATION: return check_level(s->word - 1);
+    case FORM_VIOLATION: return level_of_check(s->word - 1, impl);
     case FORM_LOST_DISK: return LEVEL_NODE_H;
     case FORM_NEXT:
     case FORM_MATCH: return LEVEL_REPLICATION;
@@ -136,30 +146,37 @@ static enum level level_of_statement(const struct statement *s) {
     case FORM_REMOVE: return LEVEL_LOG;
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
-    case FORM_LEADER:
+    case FORM_LEADER: return level_of_leader(impl);
     case FORM_ROLE:
     case FORM_TERM_SAME:
+    case FORM_TERM_LEAST:
     case FORM_TERM:
     case FORM_FINALLY_SLOW:
     case FORM_FINALLY_ROUND:
     case FORM_VOTE_NONE:
     case FORM_VOTE: return LEVEL_ROLE;
-    default: break;
+    case FORM_RECONFIGURE: return s->source == 0 ? level_of_leader(impl) : LEVEL_CALLS;
+    default: return LEVEL_CALLS;
     }
-    bool names_leader = s->node == SCENARIO_LEADER || s->source == SCENARIO_LEADER ||
-                        s->set == SCENARIO_FOLLOWERS || s->other == SCENARIO_FOLLOWERS ||
-                        (s->form == FORM_RECONFIGURE && s->source == 0);
-    return names_leader ? LEVEL_ROLE : LEVEL_CALLS;
+}
+
+static enum level level_of_aliases(alias_set aliases, const struct node_impl *impl) {
+    const alias_set by_leader =
+        alias_bit(SCENARIO_LEADER) | alias_bit(SCENARIO_FOLLOWER) | alias_bit(SCENARIO_FOLLOWERS);
+    if (aliases & alias_bit(SCENARIO_CANDIDATE)) return LEVEL_ROLE;
+    return aliases & by_leader ? level_of_leader(impl) : LEVEL_CALLS;
 }
 
 /* Of the checks that the lines `check` name, one is enough. */
-static enum level level_of_scenario(const struct scenario *s) {
+static enum level level_of_scenario(const struct scenario *s, const struct node_impl *impl) {
     enum level most = LEVEL_CALLS, least_check = LEVEL_NODE_H;
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
-        if (level_of_statement(line) > most) most = level_of_statement(line);
-        if (line->form == FORM_CHECK && check_level(line->word - 1) < least_check)
-            least_check = check_level(line->word - 1);
+        const enum level of_aliases = level_of_aliases(statement_aliases(s, line), impl);
+        if (of_aliases > most) most = of_aliases;
+        if (level_of_form(line, impl) > most) most = level_of_form(line, impl);
+        if (line->form == FORM_CHECK && level_of_check(line->word - 1, impl) < least_check)
+            least_check = level_of_check(line->word - 1, impl);
     }
     return scenario_find(s, FORM_CHECK) != NULL && least_check > most ? least_check : most;
 }
@@ -208,7 +225,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
         return "commands above `command_max`";
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
         return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
-    enum level needed = level_of_scenario(s);
+    enum level needed = level_of_scenario(s, impl);
     return needed > level_of_run(s, node) ? levels[needed] : NULL;
 }
 
@@ -259,7 +276,8 @@ const char *requirement_of_kept(const struct scenario *s, const struct subject *
                                 check_set enabled) {
     enum check_id check;
     if (!check_list_find_kept(s, &check)) return NULL;
-    if (check_level(check) > level_of_run(s, node)) return levels[check_level(check)];
+    if (level_of_check(check, node->impl) > level_of_run(s, node))
+        return levels[check_level(check)];
     return enabled & check_list_read(s) & check_bit(check) ? NULL
                                                            : "the check that it was kept for";
 }

@@ -1,6 +1,7 @@
 /* scenario.c - the arrays of a scenario, which grow. */
 #include "scenario.h"
 
+#include <assert.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -79,6 +80,43 @@ const struct statement *scenario_find(const struct scenario *s, enum form form) 
     for (size_t i = 0; i < s->statement_count; i++)
         if (s->statements[i].form == form) return &s->statements[i];
     return NULL;
+}
+
+void scenario_add_name(struct scenario *s, const struct statement *let) {
+    static_assert(SCENARIO_FIRST_NAME + SCENARIO_NAMES_MAX - SCENARIO_LEADER <= 64, "an alias_set");
+    assert(s->name_count < SCENARIO_NAMES_MAX);
+    if (let->form == FORM_LET_SET)
+        s->set_names |= alias_bit((node_id)(SCENARIO_FIRST_NAME + s->name_count));
+    s->names[s->name_count++] = let->name;
+}
+
+node_id scenario_find_alias(const struct scenario *s, const char *word, size_t length) {
+    for (uint32_t alias = SCENARIO_LEADER; alias < SCENARIO_FIRST_NAME + s->name_count; alias++) {
+        const char *own = scenario_alias(s, (node_id)alias);
+        if (strlen(own) == length && memcmp(own, word, length) == 0) return (node_id)alias;
+    }
+    return 0;
+}
+
+const char *scenario_alias(const struct scenario *s, node_id alias) {
+    static const char *const roles[] = {"leader",    "follower", "candidate",
+                                        "followers", "all",      "rest"};
+    if (alias < SCENARIO_FIRST_NAME) return roles[alias - SCENARIO_LEADER];
+    return scenario_text(s, s->names[alias - SCENARIO_FIRST_NAME]);
+}
+
+bool scenario_is_set(const struct scenario *s, node_id alias) {
+    if (alias < SCENARIO_FIRST_NAME) return alias >= SCENARIO_FOLLOWERS;
+    return (s->set_names & alias_bit(alias)) != 0;
+}
+
+alias_set statement_aliases(const struct scenario *s, const struct statement *statement) {
+    alias_set aliases = alias_bit(statement->node) | alias_bit(statement->source) |
+                        alias_bit(statement->ticked) | statement->set_aliases |
+                        statement->other_aliases;
+    for (uint32_t i = 0; i < statement->item_count && !s->has_failed; i++)
+        aliases |= s->items[statement->item_first + i].voter_aliases;
+    return aliases;
 }
 
 bool scenario_expects_failure(const struct scenario *s) {

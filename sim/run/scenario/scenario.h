@@ -16,7 +16,8 @@ enum {
     SCENARIO_ERRORS_MAX = 20,
     SCENARIO_LINE_MAX = 8000, /* Bytes. */
     SCENARIO_LINES_MAX = 1000000,
-    SCENARIO_NAME_MAX = 39, /* Bytes of the name of a session or a read. */
+    SCENARIO_NAME_MAX = 39,  /* Bytes of the name of a node, a session or a read. */
+    SCENARIO_NAMES_MAX = 50, /* Lines `let`. */
     /* Entries in a log at the start. The smallest log of any build holds them, and room for more. */
     SCENARIO_START_MAX = 12
 };
@@ -24,12 +25,26 @@ enum {
 /* The beginning of a text of the scenario; 0: there is none. */
 typedef uint32_t text_id;
 
-/* The node that a statement calls `leader`: the live leader of the highest term. */
-enum { SCENARIO_LEADER = NODE_MAX + 1 };
-
-/* Sets that depend on the moment. No other set has bit 0. */
-#define SCENARIO_FOLLOWERS ((node_set)1) /* All nodes but the leader. */
-#define SCENARIO_ALL UINT64_MAX
+/* An alias is a role, or a name that `let` has given. It stands for a node or a set of nodes, which
+ * player_alias.h finds. Its number is above all ids, so the field of a node can hold it. */
+enum {
+    SCENARIO_LEADER = NODE_MAX + 1, /* The live leader of the highest term. */
+    SCENARIO_FOLLOWER,              /* One live voter that does not lead. */
+    SCENARIO_CANDIDATE,             /* One of those that is a candidate or a pre-candidate. */
+    SCENARIO_FOLLOWERS,             /* All nodes but the leader. */
+    SCENARIO_EVERY_NODE,
+    SCENARIO_REST, /* All nodes that the statement does not name otherwise. */
+    SCENARIO_FIRST_NAME
+};
+typedef uint64_t alias_set;
+/* Returns the empty set for an id. */
+static inline alias_set alias_bit(node_id alias) {
+    return alias > NODE_MAX ? (alias_set)1 << (alias - SCENARIO_LEADER) : 0;
+}
+/* REQUIRES: the set is not empty. */
+static inline node_id alias_first(alias_set set) {
+    return (node_id)(SCENARIO_LEADER + __builtin_ctzll(set));
+}
 
 /* How a line begins. */
 enum clause {
@@ -53,6 +68,7 @@ struct statement {
     enum form form; /* FORM_NONE: the line is blank, a comment, or a time alone. */
     enum clause clause;
     uint64_t clause_us; /* AT, AFTER: the time. EXPECT, UNTIL: the time after `within`; 0: none. */
+    uint64_t hold_us;   /* EXPECT, REFUTE: the time after `for`; 0: none. */
     node_id ticked;     /* UNTIL: the node of `tick NODE until`; 0: the line is `run until`. */
     text_id comment;    /* The text behind the '#'. */
     bool has_comment;
@@ -66,6 +82,7 @@ struct statement {
     uint64_t count, count_max;
     uint64_t time_us;
     node_set set, other;
+    alias_set set_aliases, other_aliases; /* Further members of those sets. */
     text_id name, value;
     uint32_t item_first, item_count; /* A range of the scenario's items. */
 };
@@ -74,6 +91,7 @@ struct statement {
 struct scenario_item {
     uint64_t term, index, index_last; /* An entry; index_last >= index. */
     node_set voters;                  /* An entry that holds this configuration; 0: it does not. */
+    alias_set voter_aliases;          /* Further voters. */
     uint64_t count;                   /* A share of a fault, in per cent. */
     text_id name;
 };
@@ -87,6 +105,9 @@ struct scenario {
     size_t item_count, item_capacity;
     char *text; /* Texts, each with a 0 at its end; the first one is empty. */
     size_t text_size, text_capacity;
+    text_id names[SCENARIO_NAMES_MAX]; /* Those of `let`, in the order of their aliases. */
+    uint32_t name_count;
+    alias_set set_names;        /* The names that stand for sets. */
     bool has_failed;            /* There was no memory for an addition, which was left out. */
     bool has_released_spelling; /* The printer writes `corruption` for `corrupt`, and so on. */
 };
@@ -117,6 +138,23 @@ const struct statement *scenario_find(const struct scenario *s, enum form form);
 static inline bool statement_marks_setup(const struct statement *s) {
     return s->form == FORM_SETUP || s->form == FORM_SETUP_END;
 }
+static inline bool statement_sets_link_quality(const struct statement *s) {
+    return s->form >= FORM_LOSS && s->form <= FORM_LATENCY_BOTH_WAYS;
+}
+static inline bool statement_is_let(const struct statement *s) {
+    return s->form == FORM_LET || s->form == FORM_LET_SET;
+}
+
+/* Makes the name of a line `let` an alias. REQUIRES: it is new, and there is room for it. */
+void scenario_add_name(struct scenario *s, const struct statement *let);
+/* Returns the alias of that role or name; 0: there is none. */
+node_id scenario_find_alias(const struct scenario *s, const char *word, size_t length);
+/* Returns the word of an alias. A role needs no scenario. A name is borrowed until the next text is added. */
+const char *scenario_alias(const struct scenario *s, node_id alias);
+bool scenario_is_set(const struct scenario *s, node_id alias);
+/* Returns all aliases that the statement uses. */
+alias_set statement_aliases(const struct scenario *s, const struct statement *statement);
+
 /* True if it ends with `expect violation` or `expect death`. */
 bool scenario_expects_failure(const struct scenario *s);
 /* True if it ends with `expect no violation`, like the files of `raftsim keep`. Its actions were

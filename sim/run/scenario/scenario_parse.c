@@ -8,6 +8,7 @@
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "run/scenario/syntax/argument.h"
+#include "run/scenario/syntax/argument_node.h"
 #include "run/scenario/syntax/name_set.h"
 
 /* ---- patterns ---- */
@@ -54,6 +55,12 @@ static bool read_within(struct reader *r, struct statement *s) {
     return argument_read_time(r, &s->clause_us);
 }
 
+/* "for 5s" */
+static bool read_for(struct reader *r, struct statement *s) {
+    if (s->clause != CLAUSE_EXPECT && s->clause != CLAUSE_REFUTE) return true;
+    return !reader_take(r, "for") || argument_read_time(r, &s->hold_us);
+}
+
 static bool is_end(struct reader *r) {
     return reader_is_at_end(r) || reader_expect(r, "the end of the line");
 }
@@ -97,7 +104,8 @@ static bool read_form(struct reader *r, struct statement *s) {
         if (!is_kind_allowed(s->clause, row->kind) || is_other_word(r, pattern)) continue;
         *s = empty;
         s->form = (enum form)form;
-        if (!match_pattern(r, pattern, s) || !read_within(r, s) || !is_end(r)) continue;
+        if (!match_pattern(r, pattern, s) || !read_within(r, s) || !read_for(r, s) || !is_end(r))
+            continue;
         r->complaint[0] = 0; /* Another form had found something wrong. */
         return true;
     }
@@ -108,7 +116,7 @@ static bool read_clause(struct reader *r, struct statement *s) {
     const char *begin = r->at;
     if (reader_take(r, "tick")) {
         s->clause = CLAUSE_UNTIL;
-        return reader_node(r, "a node such as n2", &s->ticked) && reader_take(r, "until");
+        return argument_read_node(r, "a node such as n2", &s->ticked) && reader_take(r, "until");
     }
     if (reader_take(r, "at")) s->clause = CLAUSE_AT;
     else if (reader_take(r, "after")) s->clause = CLAUSE_AFTER;
@@ -161,6 +169,7 @@ struct parser {
 /* A command may also be in a log from the start. Only there does a recorded one count as named. */
 static void note_names(struct parser *p, const struct statement *s) {
     struct scenario *scenario = p->scenario;
+    if (statement_is_let(s)) scenario_add_name(scenario, s);
     if (s->form == FORM_OPEN) name_set_add(&p->sessions, scenario, s->value);
     if (s->form == FORM_READ) name_set_add(&p->reads, scenario, s->value);
     if (s->form == FORM_PROPOSE && scenario_text(scenario, s->name)[0] == '"')
@@ -227,6 +236,7 @@ static bool check_names(struct parser *p, const struct statement *s) {
     case FORM_READ_VALUE: return check_read(p, s) && check_command(p, s->name, p->reader.name_at);
     case FORM_LOG_HAS:
     case FORM_REPLY:
+    case FORM_COMMITTED:
     case FORM_ACKNOWLEDGED:
     case FORM_REFUSED:
     case FORM_EXPIRED:
@@ -342,8 +352,9 @@ static bool check_start(struct parser *p, const struct statement *s) {
 }
 
 static bool check_head(struct parser *p, const struct statement *s) {
-    if (s->node == SCENARIO_LEADER || s->source == SCENARIO_LEADER)
-        return reader_complain(&p->reader, p->reader.line, "there is no leader yet; name a node");
+    if (statement_aliases(p->scenario, s) != 0)
+        return reader_complain(&p->reader, p->reader.line,
+                               "no node has a role before the run; write an id such as n1");
     switch (s->form) {
     case FORM_CLUSTER: return check_cluster(p, s);
     case FORM_SPARE: return check_spares(p, s);
@@ -365,7 +376,7 @@ static bool check_head(struct parser *p, const struct statement *s) {
 static bool needs_time(const struct statement *s) {
     bool is_of_time = s->form == FORM_RUN || s->form == FORM_FAULTS ||
                       s->form == FORM_FAULTS_SWARM || s->form == FORM_PAUSE ||
-                      s->form == FORM_RESUME;
+                      s->form == FORM_RESUME || statement_sets_link_quality(s) || s->hold_us != 0;
     bool is_waiting = s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_UNTIL;
     return is_of_time || (is_waiting && s->clause_us != 0);
 }
@@ -389,6 +400,10 @@ static bool check_line(struct parser *p, const struct statement *s) {
     p->has_action = p->has_action || !is_head;
     if (s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION)
         p->end = s->form;
+    if (p->end != FORM_NONE && s->hold_us != 0)
+        return reader_complain(
+            r, r->line,
+            "this expectation is about the whole run; let time pass before it, as in 'run 5s'");
     p->has_liveness = p->has_liveness || s->form == FORM_LIVENESS;
     return is_head ? check_head(p, s) : check_names(p, s);
 }
@@ -501,6 +516,7 @@ bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_e
     reader_begin(&r, s, line);
     if (read_statement(&r, &statement)) {
         scenario_add(s, &statement);
+        if (statement_is_let(&statement)) scenario_add_name(s, &statement);
         return true;
     }
     struct text text = text_begin(error->text, sizeof error->text);

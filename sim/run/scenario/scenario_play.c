@@ -10,10 +10,12 @@
 #include "check_list.h"
 #include "cluster/engine/engine.h"
 #include "cluster/liveness/goal.h"
+#include "cluster/world/link_quality.h"
 #include "condition.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
 #include "player_action.h"
+#include "player_alias.h"
 #include "player_elect.h"
 #include "player_load.h"
 #include "scenario_print.h"
@@ -28,7 +30,7 @@ static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + 
 static void settle_until(struct player *p, const struct statement *s) {
     enum { TICKS_MAX = 200 }; /* A call may time out only after dozens of heartbeats. */
     const struct cluster *c = p->simulator->cluster;
-    node_id id = player_node(p, s->ticked);
+    const node_id id = s->ticked;
     for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
         if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
@@ -83,15 +85,16 @@ static void run_liveness(struct player *p, const struct statement *s) {
     struct cluster *c = p->simulator->cluster;
     struct liveness_observer observer = {.observer = {observe_liveness, c->observer}, .player = p};
     struct run_result result;
+    link_quality_restore(c, cluster_ids(c), cluster_ids(c));
     revive(p);
     if (p->has_ended) return;
     if (c->is_manual) release(p);
-    if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~player_set(p, s->set);
+    if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~s->set;
     p->liveness.agenda.has_stay = s->has_option || s->source != 0;
-    p->liveness.agenda.follower = player_node(p, s->source);
+    p->liveness.agenda.follower = s->source;
     p->liveness.agenda.removals =
         s->count < cluster_count(c) ? (uint32_t)s->count : cluster_count(c);
-    p->liveness.agenda.target = player_node(p, s->node);
+    p->liveness.agenda.target = s->node;
     c->choices = &p->liveness.choices;
     c->observer = &observer.observer;
     run_resume(p->simulator, &result);
@@ -144,17 +147,82 @@ static void end_reproducer(struct player *p, const struct statement *s) {
              p->older.reason);
 }
 
+/* Returns true if the expectation is met after each event until then. */
+static bool stays_met(struct player *p, const struct statement *s, uint64_t until_us) {
+    while (player_run_event(p, until_us))
+        if (condition_holds(p, s, NULL) == (s->clause == CLAUSE_REFUTE)) return false;
+    return true;
+}
+
+/* A lenient play ignores the result, but takes the same time. */
 static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
     const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
     if (is_end && p->older.may_end_early) end_reproducer(p, s);
-    if (p->options->is_lenient) return;
-    bool has_time = s->clause_us != 0 && !p->simulator->cluster->is_manual;
-    bool holds = has_time ? run_until(p, s, after(p, s->clause_us)) : condition_holds(p, s, NULL);
-    if (p->has_ended || holds == (s->clause != CLAUSE_REFUTE)) return;
+    const bool is_timed = !p->simulator->cluster->is_manual;
+    if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
+    const bool lasts = is_timed && s->hold_us != 0 && !p->has_ended;
+    const uint64_t from_us = now_us(p);
+    if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
+    if (p->has_ended || p->options->is_lenient) return;
+    if (condition_holds(p, s, NULL) == (s->clause != CLAUSE_REFUTE)) {
+        if (!lasts || stays_met(p, s, after(p, s->hold_us))) return;
+        text_add(&text, "after ");
+        text_add_seconds(&text,
+                         (now_us(p) - from_us) * p->written_us / player_us(p, p->written_us));
+        text_add(&text, ", ");
+    }
     condition_holds(p, s, &text);
     fail(p, PLAY_UNMET, is);
+}
+
+/* The role after `tick` is resolved once, and those of the condition after each step. */
+static void wait_until(struct player *p, const struct statement *written) {
+    char is[300] = "";
+    struct text text = text_begin(is, sizeof is);
+    struct statement s = *written, ticked = {.node = written->ticked};
+    const char *problem = player_resolve(p, &ticked);
+    if (problem != NULL) {
+        fail(p, PLAY_IMPOSSIBLE, problem);
+        return;
+    }
+    s.ticked = ticked.node;
+    if (run_until(p, &s, after(p, s.clause_us)) || p->has_ended) return;
+    condition_holds(p, &s, &text);
+    fail(p, PLAY_UNMET, is);
+}
+
+/* Returns NULL, or why the roles of the statement keep it from having any effect. */
+static const char *check_roles(const struct statement *written, const struct statement *s) {
+    const enum action_type type = grammar_table[s->form].action;
+    if (type == ACTION_TYPE_COUNT) return NULL;
+    if (action_table[type].needs_down && written->node > NODE_MAX &&
+        written->node < SCENARIO_FIRST_NAME)
+        return "a role stands for a live node; name the node before it crashes, as in 'let old = "
+               "leader', 'crash old' and 'restart old'";
+    const alias_set released = alias_bit(SCENARIO_FOLLOWERS) | alias_bit(SCENARIO_EVERY_NODE);
+    const bool has_roles = ((written->set_aliases | written->other_aliases) & ~released) != 0;
+    if (has_roles && action_table[type].operand == OPERAND_LINKS &&
+        ((s->set & ~s->other) == 0 || (s->other & ~s->set) == 0))
+        return "it cuts no link, because a node in both sets keeps its links; write the other "
+               "nodes as in 'partition {leader} rest'";
+    return NULL;
+}
+
+/* Returns NULL, or why the statement is not possible. */
+static const char *act(struct player *p, const struct statement *written) {
+    struct statement s = *written;
+    const char *problem = player_resolve(p, &s);
+    if (problem == NULL) problem = check_roles(written, &s);
+    if (problem != NULL) return problem;
+    switch (s.form) {
+    case FORM_RUN: player_run(p, after(p, s.time_us)); return NULL;
+    case FORM_LIVENESS: run_liveness(p, &s); return NULL;
+    case FORM_ELECT: return player_elect(p, &s);
+    case FORM_LOAD: return player_load(p, &s);
+    default: return player_do(p, &s);
+    }
 }
 
 /* False: that time has already passed. */
@@ -173,11 +241,7 @@ static void play(struct player *p, const struct statement *s) {
         return;
     }
     if (s->clause == CLAUSE_UNTIL) {
-        char is[300] = "";
-        struct text text = text_begin(is, sizeof is);
-        if (run_until(p, s, after(p, s->clause_us)) || p->has_ended) return;
-        condition_holds(p, s, &text);
-        fail(p, PLAY_UNMET, is);
+        wait_until(p, s);
         return;
     }
     struct cluster *c = p->simulator->cluster;
@@ -187,19 +251,11 @@ static void play(struct player *p, const struct statement *s) {
         return;
     }
     if (p->has_ended || s->form == FORM_NONE || statement_marks_setup(s)) return;
-    if (s->form == FORM_RUN) {
-        player_run(p, after(p, s->time_us));
-    } else if (s->form == FORM_LIVENESS) {
-        run_liveness(p, s);
-    } else {
-        const char *problem = s->form == FORM_ELECT  ? player_elect(p, s)
-                              : s->form == FORM_LOAD ? player_load(p, s)
-                                                     : player_do(p, s);
-        if (problem == NULL) return;
-        /* A line that is passed over takes no time, either: the rest is the same without it. */
-        if (c->is_manual) c->clock_us = before_us;
-        fail(p, PLAY_IMPOSSIBLE, problem);
-    }
+    const char *problem = act(p, s);
+    if (problem == NULL) return;
+    /* A line that is passed over takes no time, either: the rest is the same without it. */
+    if (c->is_manual) c->clock_us = before_us;
+    fail(p, PLAY_IMPOSSIBLE, problem);
 }
 
 /* ---- the beginning ---- */
@@ -211,7 +267,7 @@ static struct node_entry entry_of(struct player *p, const struct scenario_item *
     struct node_entry entry = {.term = item->term, .type = NODE_COMMAND};
     if (item->voters != 0) {
         entry.type = NODE_MEMBERS;
-        entry.members.voters = player_set(p, item->voters);
+        entry.members.voters = item->voters & cluster_ids(p->simulator->cluster);
     } else if (item->name != 0) {
         entry.command = client_history_begin_with(&p->history, p->scenario, item);
         player_name(p, entry.command, item->name);
@@ -276,7 +332,7 @@ static struct wall_skews first_skews(const struct player *p) {
         if (s->clause != CLAUSE_AT || s->clause_us != 0) break;
         if (s->form == FORM_CLOCK_SLOW) continue;
         if (s->form != FORM_WALL_FORWARD && s->form != FORM_WALL_BACK) break;
-        if (s->node == SCENARIO_LEADER) break;
+        if (s->node > NODE_MAX) break;
         uint64_t size_us = player_us(p, s->time_us);
         if (size_us > WALL_AHEAD_US_MAX || skews.ahead_us[s->node] != 0) break;
         skews.ahead_us[s->node] = s->form == FORM_WALL_BACK ? -(int64_t)size_us : (int64_t)size_us;

@@ -8,6 +8,7 @@
 
 #include "base/common/setting.h"
 #include "run/scenario/syntax/argument.h"
+#include "run/scenario/syntax/argument_node.h"
 #include "scenario_parse.h"
 
 /* ---- a statement ---- */
@@ -47,7 +48,8 @@ static void print_pattern(const struct scenario *scenario, const struct statemen
     }
 }
 
-static void print_clause(const struct statement *s, struct text *out) {
+static void print_clause(const struct scenario *scenario, const struct statement *s,
+                         struct text *out) {
     switch (s->clause) {
     case CLAUSE_PLAIN: return;
     case CLAUSE_AT: text_add(out, "at "); break;
@@ -55,8 +57,9 @@ static void print_clause(const struct statement *s, struct text *out) {
     case CLAUSE_EXPECT: text_add(out, "expect "); return;
     case CLAUSE_REFUTE: text_add(out, "expect not "); return;
     case CLAUSE_UNTIL:
-        if (s->ticked != 0) text_add(out, "tick n%u until ", s->ticked);
-        else text_add(out, "run until ");
+        text_add(out, s->ticked != 0 ? "tick " : "run");
+        if (s->ticked != 0) argument_print_node(scenario, s->ticked, out);
+        text_add(out, " until ");
         return;
     }
     setting_print_time(s->clause_us, out);
@@ -65,15 +68,19 @@ static void print_clause(const struct statement *s, struct text *out) {
 
 void scenario_print_statement(const struct scenario *s, const struct statement *statement,
                               struct text *out) {
-    print_clause(statement, out);
+    print_clause(s, statement, out);
     const struct grammar_row *row = &grammar_table[statement->form];
     bool is_released = s->has_released_spelling && row->released != NULL;
     print_pattern(s, statement, is_released ? row->released : row->pattern, out);
     bool is_until = statement->clause == CLAUSE_UNTIL && statement->ticked == 0;
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);
-    if (!has_time && !(is_until && scenario_find(s, FORM_MANUAL) == NULL)) return;
-    text_add(out, " within ");
-    setting_print_time(statement->clause_us, out);
+    if (has_time || (is_until && scenario_find(s, FORM_MANUAL) == NULL)) {
+        text_add(out, " within ");
+        setting_print_time(statement->clause_us, out);
+    }
+    if (statement->hold_us == 0) return;
+    text_add(out, " for ");
+    setting_print_time(statement->hold_us, out);
 }
 
 /* ---- all lines ---- */

@@ -37,7 +37,6 @@ static void note_statement(struct renaming *r, const struct statement *s) {
 
 static node_set rename_set(const struct renaming *r, node_set set) {
     node_set renamed = 0;
-    if (set == SCENARIO_ALL || set == SCENARIO_FOLLOWERS) return set;
     FOR_EACH_NODE (node, set) renamed |= node_bit(r->to[node]);
     return renamed;
 }

@@ -146,9 +146,7 @@ static bool is_ordered(const struct statement *statements, size_t count) {
     return true;
 }
 
-static node_set clip_set(node_set set, node_id last) {
-    return set == SCENARIO_ALL ? set : set & (UINT64_MAX >> (63 - last));
-}
+static node_set clip_set(node_set set, node_id last) { return set & (UINT64_MAX >> (63 - last)); }
 
 static bool is_missing(node_id id, node_id last) { return id > last && id != SCENARIO_LEADER; }
 

@@ -12,7 +12,6 @@ static node_id renumber_node(node_id id, node_id removed) {
 
 static node_set renumber_set(node_set set, node_id removed) {
     node_set below = node_bit(removed) - 1;
-    if (set == SCENARIO_ALL || set == SCENARIO_FOLLOWERS) return set;
     return (set & below) | ((set >> 1) & ~below);
 }
 

@@ -238,7 +238,10 @@ static void list_arguments(void) {
     puts("arguments");
     for (const struct argument *a = argument_table; a->name != NULL; a++)
         if (kind_of(a->name, strlen(a->name)) == NULL) printf("  %-9s %s\n", a->name, a->what);
-    printf("\npacket types\n ");
+    printf("\nroles, which may stand for a node or a set, like the names of `let`\n ");
+    for (node_id role = SCENARIO_LEADER; role < SCENARIO_FIRST_NAME; role++)
+        printf(" %s", scenario_alias(NULL, role));
+    printf("\n\npacket types\n ");
     for (int i = 1; argument_types[i] != NULL; i++) printf(" %s", argument_types[i]);
     printf("\n\nfaults\n ");
     for (int i = 1; argument_faults[i] != NULL; i++) printf(" %s", argument_faults[i]);
@@ -256,7 +259,8 @@ static void list_limits(void) {
                   {"named commands", CLIENT_HISTORY_COMMANDS_MAX},
                   {"named sessions", CLIENT_HISTORY_SESSIONS_MAX},
                   {"named reads", CLIENT_HISTORY_READS_MAX},
-                  {"bytes of the name of a session or a read", SCENARIO_NAME_MAX},
+                  {"bytes of the name of a node, a session or a read", SCENARIO_NAME_MAX},
+                  {"names of `let`", SCENARIO_NAMES_MAX},
                   {"entries in a log at the start", SCENARIO_START_MAX},
                   {"clients of the workload", CONFIG_CLIENTS_MAX},
                   {"errors reported at once", SCENARIO_ERRORS_MAX}};
@@ -272,7 +276,8 @@ static void list_statements(void) {
     list_forms(
         KIND_CONDITION,
         "conditions, after `expect`, `expect not`, `run until` or, in manual mode, `tick NODE "
-        "until`; `within TIME` may follow in timed mode, where `run until` requires it");
+        "until`; `within TIME` may follow in timed mode, where `run until` requires it, and `for "
+        "TIME` after an expectation that must last");
     list_limits();
     list_arguments();
 }

@@ -5,6 +5,8 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "argument_node.h"
+#include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "base/common/violation.h"
 #include "check/describe/action_text.h"
@@ -46,46 +48,56 @@ static bool is_set_long(const struct argument *a, const struct statement *s) {
 /* ---- nodes ---- */
 
 static bool read_node(struct reader *r, const struct argument *a, struct statement *s) {
-    reader_skip_blanks(r);
-    if (strncmp(r->at, "leader", 6) == 0 && !isalnum((unsigned char)r->at[6])) {
-        r->at += 6;
-        *FIELD(node_id, a, s) = SCENARIO_LEADER;
-        return true;
-    }
-    reader_suggest(r, "leader");
-    return reader_node(r, a->what, FIELD(node_id, a, s));
-}
-
-static void add_node(struct text *out, node_id id) {
-    if (id == SCENARIO_LEADER) text_add(out, "leader");
-    else text_add(out, "n%u", id);
+    return argument_read_node(r, a->what, FIELD(node_id, a, s));
 }
 
 static void print_node(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
-    (void)scenario;
-    add_node(out, *CONST_FIELD(node_id, a, s));
+    argument_print_node(scenario, *CONST_FIELD(node_id, a, s), out);
+}
+
+static bool read_label(struct reader *r, const struct argument *a, struct statement *s) {
+    return argument_read_new_name(r, a->what, &s->name);
 }
 
 /* ---- sets ---- */
 
+static bool is_first_set(const struct argument *a) {
+    return a->offset == offsetof(struct statement, set);
+}
+
+static alias_set aliases_of(const struct argument *a, const struct statement *s) {
+    return is_first_set(a) ? s->set_aliases : s->other_aliases;
+}
+
+static bool has_members(const struct argument *a, const struct statement *s) {
+    return is_set_long(a, s) || aliases_of(a, s) != 0;
+}
+
 static bool read_set(struct reader *r, const struct argument *a, struct statement *s) {
-    node_set *out = FIELD(node_set, a, s);
-    reader_skip_blanks(r);
-    if (*r->at == '{') return reader_set(r, out);
-    if (*r->at == 'a' && reader_take(r, "all")) *out = SCENARIO_ALL;
-    else if (*r->at == 'f' && reader_take(r, "followers")) *out = SCENARIO_FOLLOWERS;
-    else return reader_expect(r, a->what);
-    return true;
+    return argument_read_set(r, a->what, FIELD(node_set, a, s),
+                             is_first_set(a) ? &s->set_aliases : &s->other_aliases);
 }
 
 static void print_set(const struct scenario *scenario, const struct argument *a,
                       const struct statement *s, struct text *out) {
-    (void)scenario;
-    node_set set = *CONST_FIELD(node_set, a, s);
-    if (set == SCENARIO_ALL) text_add(out, "all");
-    else if (set == SCENARIO_FOLLOWERS) text_add(out, "followers");
-    else action_text_set(set, out);
+    argument_print_set(scenario, *CONST_FIELD(node_set, a, s), aliases_of(a, s), out);
+}
+
+/* The ends of links are a set, in which a single node needs no braces. */
+static bool read_ends(struct reader *r, const struct argument *a, struct statement *s) {
+    node_id id = 0;
+    if (!reader_node(r, a->what, &id)) return read_set(r, a, s);
+    *FIELD(node_set, a, s) = node_bit(id);
+    return true;
+}
+
+static void print_ends(const struct scenario *scenario, const struct argument *a,
+                       const struct statement *s, struct text *out) {
+    const node_set ids = *CONST_FIELD(node_set, a, s);
+    const alias_set aliases = aliases_of(a, s);
+    if (node_set_count(ids) + node_set_count(aliases) != 1) print_set(scenario, a, s, out);
+    else argument_print_node(scenario, ids != 0 ? node_set_first(ids) : alias_first(aliases), out);
 }
 
 /* Nodes without braces, which need not exist yet. */
@@ -205,6 +217,42 @@ static void print_time(const struct scenario *scenario, const struct argument *a
     setting_print_time(s->time_us, out);
 }
 
+/* "20ms" or "20ms..50ms" */
+static bool read_times(struct reader *r, const struct argument *a, struct statement *s) {
+    static_assert(CONFIG_TIME_MAX_US == 60 * 1000 * 1000, "the message says so");
+    (void)a;
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    if (!argument_read_time(r, &s->count)) return false;
+    s->count_max = s->count;
+    if (strncmp(r->at, "..", 2) == 0) {
+        r->at += 2;
+        if (!argument_read_time(r, &s->count_max)) return false;
+    }
+    if (s->count > s->count_max) return reader_complain(r, begin, "the shorter time comes first");
+    return s->count_max <= CONFIG_TIME_MAX_US || reader_complain(r, begin, "the time is above 60s");
+}
+
+static void print_times(const struct scenario *scenario, const struct argument *a,
+                        const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    setting_print_time(s->count, out);
+    if (s->count_max == s->count) return;
+    text_add(out, "..");
+    setting_print_time(s->count_max, out);
+}
+
+static bool read_percent(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return argument_read_percent(r, &s->count);
+}
+
+static void print_percent(const struct scenario *scenario, const struct argument *a,
+                          const struct statement *s, struct text *out) {
+    print_count(scenario, a, s, out);
+    text_add(out, "%%");
+}
+
 /* ---- words of a list ---- */
 
 static bool read_word(struct reader *r, const struct argument *a, struct statement *s) {
@@ -321,9 +369,15 @@ const struct argument argument_table[] = {
     {"SOURCE", offsetof(struct statement, source), "a node such as n1", NULL, read_node, print_node,
      is_set_byte},
     {"SET", offsetof(struct statement, set), "a set of nodes such as {n1 n2}", NULL, read_set,
-     print_set, is_set_long},
+     print_set, has_members},
     {"OTHER", offsetof(struct statement, other), "a set of nodes such as {n3 n4}", NULL, read_set,
-     print_set, is_set_long},
+     print_set, has_members},
+    {"FROM", offsetof(struct statement, set), "a node or a set of nodes", NULL, read_ends,
+     print_ends, has_members},
+    {"TO", offsetof(struct statement, other), "a node or a set of nodes", NULL, read_ends,
+     print_ends, has_members},
+    {"LABEL", offsetof(struct statement, name), "a new name such as old", NULL, read_label,
+     print_text, is_set_word},
     {"NODES", offsetof(struct statement, set), "nodes such as n4 n5", NULL, read_new_nodes,
      print_new_nodes, is_set_long},
     {"COUNT", offsetof(struct statement, count), "a number", NULL, read_count, print_count,
@@ -336,6 +390,10 @@ const struct argument argument_table[] = {
      print_rate, is_set_long},
     {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", NULL, read_time,
      print_time, is_set_long},
+    {"TIMES", offsetof(struct statement, count), "a time, or a range such as 20ms..50ms", NULL,
+     read_times, print_times, is_set_long},
+    {"PERCENT", offsetof(struct statement, count), "a probability such as 20%", NULL, read_percent,
+     print_percent, is_set_long},
     {"TYPE", offsetof(struct statement, word), "a type of packet such as append", argument_types,
      read_word, print_word, is_set_byte},
     {"ROLE", offsetof(struct statement, word), "follower, pre-candidate, candidate or leader",

@@ -6,9 +6,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "argument_node.h"
 #include "base/common/choice_table.h"
 #include "base/common/spelling.h"
-#include "check/describe/action_text.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -18,14 +18,15 @@ static void keep_item(struct reader *r, struct statement *s, const struct scenar
     if (s->item_count++ == 0) s->item_first = place;
 }
 
-/* Reads elements until the end of the statement, or until `within`. */
+/* Reads elements until the end of the statement, or until `within` or the `for` of a condition. */
 static bool read_list(struct reader *r, struct statement *s,
                       bool (*read)(struct reader *, struct scenario_item *)) {
     do {
         struct scenario_item item = {0};
         if (!read(r, &item)) return false;
         keep_item(r, s, &item);
-    } while (!reader_is_at_end(r) && strncmp(r->at, "within ", 7) != 0);
+    } while (!reader_is_at_end(r) && strncmp(r->at, "within ", 7) != 0 &&
+             (s->clause == CLAUSE_PLAIN || strncmp(r->at, "for ", 4) != 0));
     return true;
 }
 
@@ -66,9 +67,20 @@ void argument_print_names(const struct scenario *scenario, const struct argument
 #define FAULT_NAME(label, ...) NAME_IF(__VA_ARGS__, )
 const char *const argument_faults[] = {"", CHOICE_ROWS(FAULT_NAME) NULL};
 
+bool argument_read_percent(struct reader *r, uint64_t *out) {
+    static const char what[] = "a probability such as 2%";
+    reader_skip_blanks(r);
+    const char *begin = r->at;
+    if (reader_number(r, 100, what, out) && *r->at == '%') {
+        r->at++;
+        return true;
+    }
+    r->at = begin;
+    return reader_expect(r, what);
+}
+
 /* "loss 2%" */
 static bool read_share(struct reader *r, struct scenario_item *item) {
-    static const char what[] = "a probability such as 2%";
     reader_skip_blanks(r);
     size_t length = reader_word_length(r->at);
     char word[24];
@@ -79,14 +91,7 @@ static bool read_share(struct reader *r, struct scenario_item *item) {
         return reader_expect(r, "a fault such as loss, crash or partition");
     }
     reader_keep_text(r, r->at, length, &item->name);
-    reader_skip_blanks(r);
-    const char *begin = r->at;
-    if (reader_number(r, 100, what, &item->count) && *r->at == '%') {
-        r->at++;
-        return true;
-    }
-    r->at = begin;
-    return reader_expect(r, what);
+    return argument_read_percent(r, &item->count);
 }
 
 bool argument_read_shares(struct reader *r, const struct argument *a, struct statement *s) {
@@ -141,7 +146,8 @@ static bool read_entry_item(struct reader *r, struct scenario_item *item) {
     }
     if (*r->at != '=') return true;
     r->at++;
-    if (*r->at == '{') return reader_set(r, &item->voters);
+    if (*r->at == '{' || scenario_find_alias(r->scenario, r->at, reader_word_length(r->at)) != 0)
+        return argument_read_set(r, "a set of nodes", &item->voters, &item->voter_aliases);
     return read_item_command(r, item);
 }
 
@@ -170,9 +176,9 @@ void argument_print_entries(const struct scenario *scenario, const struct argume
         if (e->index_last > e->index)
             text_add(out, "..%llu/%llu", (ull)e->term, (ull)e->index_last);
         if (e->name != 0) text_add(out, "=%s", scenario_text(scenario, e->name));
-        if (e->voters == 0) continue;
+        if (e->voters == 0 && e->voter_aliases == 0) continue;
         text_add(out, "=");
-        action_text_set(e->voters, out);
+        argument_print_set(scenario, e->voters, e->voter_aliases, out);
     }
 }
 

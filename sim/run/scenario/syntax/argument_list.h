@@ -9,6 +9,9 @@ struct argument;
 /* The names that `faults` accepts, from place 1 on; the list ends with NULL. */
 extern const char *const argument_faults[];
 
+/* Reads a probability such as 2%. */
+bool argument_read_percent(struct reader *r, uint64_t *out);
+
 bool argument_read_names(struct reader *r, const struct argument *a, struct statement *s);
 bool argument_read_commands(struct reader *r, const struct argument *a, struct statement *s);
 bool argument_read_shares(struct reader *r, const struct argument *a, struct statement *s);

@@ -269,17 +269,6 @@ bool reader_node(struct reader *r, const char *what, node_id *out) {
     return true;
 }
 
-bool reader_set(struct reader *r, node_set *out) {
-    *out = 0;
-    if (!reader_take(r, "{")) return false;
-    while (!reader_take(r, "}")) {
-        node_id id = 0;
-        if (!reader_node(r, "a node such as n2", &id)) return false;
-        *out |= node_bit(id);
-    }
-    return true;
-}
-
 bool reader_keep_text(struct reader *r, const char *from, size_t length, text_id *out) {
     *out = scenario_add_text(r->scenario, from, length);
     r->at = from + length;

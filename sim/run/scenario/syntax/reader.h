@@ -60,8 +60,6 @@ bool reader_number(struct reader *r, uint64_t max, const char *what, uint64_t *o
 uint8_t reader_find_word(const char *const *words, const char *word, size_t length);
 /* Reads a node that exists. */
 bool reader_node(struct reader *r, const char *what, node_id *out);
-/* Reads a set of nodes in braces. */
-bool reader_set(struct reader *r, node_set *out);
 /* Takes the `length` bytes at `from` as a text of the scenario. Returns true. */
 bool reader_keep_text(struct reader *r, const char *from, size_t length, text_id *out);
 /* Returns the length of the next text in quotes, including them; 0: there is none. */

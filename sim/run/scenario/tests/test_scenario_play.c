@@ -53,6 +53,8 @@ static const struct {
     {FORM_LEADER, "isolate n1\ntimeout n2\nsettle\n", "leader n2", "leader n1"},
     {FORM_ROLE, "timeout n2\n", "role n2 candidate", "role n2 follower"},
     {FORM_ROLE, "", "role leader leader", "role n3 pre-candidate"},
+    {FORM_TERM_LEAST, "", "term n3 >= 1", "term n3 >= 2"},
+    {FORM_COMMITTED, "propose n1 \"z=3\"\ndeliver all\n", "committed \"y=2\"", "committed \"z=3\""},
     {FORM_TERM, "", "term n3 1", "term n4 1"},
     {FORM_TERM_SAME, "", "term n3 == n1", "term n4 == n1"},
     {FORM_TERM_SAME, "crash n2\n", "term n3 == leader", "term n3 == n2"},

@@ -30,13 +30,14 @@ static bool is_same_item(const struct scenario *s, const struct scenario_item *a
 /* All but the place in the file. */
 static bool is_same(const struct scenario *s, const struct statement *a, const struct scenario *t,
                     const struct statement *b) {
-    bool has_same_numbers = a->form == b->form && a->clause == b->clause &&
-                            a->clause_us == b->clause_us && a->has_comment == b->has_comment &&
-                            a->node == b->node && a->source == b->source && a->word == b->word &&
-                            a->has_option == b->has_option && a->nth == b->nth &&
-                            a->count == b->count && a->count_max == b->count_max &&
-                            a->time_us == b->time_us && a->set == b->set && a->other == b->other &&
-                            a->ticked == b->ticked && a->item_count == b->item_count;
+    bool has_same_numbers =
+        a->form == b->form && a->clause == b->clause && a->clause_us == b->clause_us &&
+        a->has_comment == b->has_comment && a->node == b->node && a->source == b->source &&
+        a->word == b->word && a->has_option == b->has_option && a->nth == b->nth &&
+        a->count == b->count && a->count_max == b->count_max && a->time_us == b->time_us &&
+        a->set == b->set && a->other == b->other && a->set_aliases == b->set_aliases &&
+        a->other_aliases == b->other_aliases && a->hold_us == b->hold_us &&
+        a->ticked == b->ticked && a->item_count == b->item_count;
     if (!has_same_numbers || !is_same_text(s, a->comment, t, b->comment)) return false;
     if (!is_same_text(s, a->name, t, b->name) || !is_same_text(s, a->value, t, b->value))
         return false;
@@ -102,15 +103,14 @@ static text_id add_command(struct scenario *s) {
 }
 
 static node_id draw_node(void) {
-    return below(5) == 0 ? SCENARIO_LEADER : (node_id)(1 + below(NODE_MAX));
+    return (node_id)(below(5) == 0 ? SCENARIO_LEADER + below(3) : 1 + below(NODE_MAX));
 }
 
 static node_set draw_set(void) {
-    uint64_t which = below(8);
-    if (which == 0) return SCENARIO_ALL;
-    if (which == 1) return SCENARIO_FOLLOWERS;
     return random_next(&random_state) & random_next(&random_state) & ~(node_set)1;
 }
+
+static alias_set draw_roles(void) { return below(2) * below(alias_bit(SCENARIO_FIRST_NAME)); }
 
 /* Times are whole numbers of some unit. */
 static uint64_t draw_time(void) {
@@ -166,8 +166,11 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
 #define IS(text) (strcmp(a->name, (text)) == 0)
     if (IS("NODE")) out->node = draw_node();
     else if (IS("SOURCE")) out->source = draw_node();
-    else if (IS("SET")) out->set = draw_set();
-    else if (IS("OTHER")) out->other = draw_set();
+    else if (IS("SET") || IS("FROM")) out->set = draw_set(), out->set_aliases = draw_roles();
+    else if (IS("OTHER") || IS("TO")) out->other = draw_set(), out->other_aliases = draw_roles();
+    else if (IS("LABEL")) out->name = scenario_add_text(s, "old-leader", 10);
+    else if (IS("PERCENT")) out->count = below(101);
+    else if (IS("TIMES")) out->count = below(99999), out->count_max = out->count + below(2) * 1000;
     else if (IS("NODES"))
         out->set = node_bit((node_id)(1 + below(NODE_MAX))) | (draw_set() & ~1ull);
     else if (IS("COUNT")) out->count = below(3) == 0 ? below(UINT64_MAX / 2) : 1 + below(9);
@@ -218,8 +221,8 @@ static void draw_clause(struct statement *out) {
         return;
     case KIND_CONDITION:
         out->clause = (enum clause[]){CLAUSE_EXPECT, CLAUSE_REFUTE, CLAUSE_UNTIL}[below(3)];
-        if (out->clause == CLAUSE_UNTIL && below(2) == 0)
-            out->ticked = (node_id)(1 + below(NODE_MAX));
+        if (out->clause != CLAUSE_UNTIL) out->hold_us = below(2) * draw_time();
+        if (out->clause == CLAUSE_UNTIL && below(2) == 0) out->ticked = draw_node();
         else if (out->clause != CLAUSE_REFUTE) out->clause_us = below(3) == 0 ? 0 : draw_time();
         return;
     }
