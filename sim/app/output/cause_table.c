@@ -7,7 +7,7 @@
 
 #include "base/common/clue.h"
 
-enum { CONDITIONS_MAX = 6 };
+enum { CONDITIONS_MAX = 7 };
 
 /* The violation has that message, variant and clue. NONE matches any. */
 #define IF(message, variant, clue) {true, MESSAGE_##message, VARIANT_##variant, CLUE_##clue}
@@ -35,7 +35,8 @@ static const struct cause_row {
      "The node obeys a request of a deposed leader, although its own term is later.",
      {IF(LOG_TRUNCATED, NONE, OLD_LEADER), IF(ENTRY_OVERWRITTEN, NONE, OLD_LEADER),
       IF(COMMITTED_DROPPED, NONE, OLD_LEADER), IF(COMMIT_WRONG_ENTRY, NONE, OLD_LEADER),
-      IF(LOGS_DIFFER, NONE, OLD_LEADER), IF(ENTRY_NOT_OF_LEADER, NONE, OLD_LEADER)}},
+      IF(LOGS_DIFFER, NONE, OLD_LEADER), IF(ENTRY_NOT_OF_LEADER, NONE, OLD_LEADER),
+      IF(OLD_LEADER_OBEYED, NONE, OLD_LEADER)}},
     {"old-reply",
      "The leader accepts a reply from one of its earlier terms.",
      {IF(TOO_FEW_COPIES, NONE, OLD_REPLY), IF(MATCH_NOT_DURABLE, NONE, OLD_REPLY),

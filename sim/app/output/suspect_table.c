@@ -289,6 +289,9 @@ static const char *const message_causes[MESSAGE_COUNT] = {
     [MESSAGE_VOTES_NOT_DURABLE] =
         "A vote is sent before its file and directory are synced, a restart does not restore it, or "
         "the candidate counts a stale or duplicated reply.",
+    [MESSAGE_OLD_LEADER_OBEYED] =
+        "One path for appends, such as that of a catch-up, does not compare the request's term "
+        "with the node's own.",
     [MESSAGE_TERM_DECREASED] =
         "The node takes its term from a late message without testing that it is higher.",
     [MESSAGE_COMMIT_DECREASED] =

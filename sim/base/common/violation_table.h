@@ -302,7 +302,7 @@ MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", EAR
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
     SHOWS_LOGS_AT_INDEX, \
-    "terms, commit indexes and match indexes never decrease") \
+    "terms, commit indexes and match indexes never decrease, and requests of an earlier term are rejected") \
 MESSAGE(MONOTONIC, TERM_DECREASED, "term-decreased", EARLY_WARNING, SEES_ROLE, \
     "the term of {node} decreased from {previous} to {value}") \
 MESSAGE(MONOTONIC, DISK_TERM_DECREASED, "durable-term-decreased", EARLY_WARNING, SEES_DISK, \
@@ -315,6 +315,8 @@ MESSAGE(MONOTONIC, DURABLE_TERM_LOST, "durable-term-lost", EARLY_WARNING, SEES_P
     "{node} restarted in term {term}, although its vote in term {previous} had been durable") \
 MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", EARLY_WARNING, SEES_DISK, \
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
+MESSAGE(MONOTONIC, OLD_LEADER_OBEYED, "obeys-deposed-leader", EARLY_WARNING, SEES_STATUS | SEES_LOG | SEES_WHOLE_EVENTS, \
+    "{node} is in term {term}, but stored the uncommitted entry {index} from a packet that {leader} had sent as leader of term {leader_term}") \
 \
 CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
     IS_IGNORABLE, \

@@ -91,6 +91,8 @@ static void observe_log(struct checks *k, const struct observation *o) {
     if (o->changed_from != 0 || has_new_snapshot) check_durability_memory(k, o);
     if (!sees(k, SEES_APPLIED_ENTRIES)) check_apply_committed(k);
     if (o->changed_from != 0 || has_new_snapshot) check_change_step(k, o);
+    if (o->changed_from != 0 && sees(k, SEES_STATUS | SEES_WHOLE_EVENTS))
+        check_old_leader_step(k, o);
     check_config_step(k, o);
     check_step_down_removed(k, o);
     bool has_recovered = o->before->is_recovering && !o->after->is_recovering;

@@ -66,6 +66,11 @@ void check_grant_note(struct checks *k, const struct observation *o);
 /* Any step of a node that has a grant. */
 void check_grant_step(struct checks *k, const struct observation *o);
 
+/* ---- check_old_leader.c: requests of an earlier term (monotonic) ---- */
+
+/* The node's log has changed. */
+void check_old_leader_step(struct checks *k, const struct observation *o);
+
 /* ---- check_vote.c: terms and votes in views (vote-once, monotonic, leader-completeness) ---- */
 
 /* The term, the vote or the role has changed. Returns true if the node has cast a vote. */

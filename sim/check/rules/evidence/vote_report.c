@@ -77,3 +77,12 @@ void vote_report_lower_term(struct checks *k, const struct observation *o) {
     history_cite(k, o->node, history_term(k, o->node, before->term));
     history_cite_cause(k, o);
 }
+
+void vote_report_old_leader(struct checks *k, const struct observation *o) {
+    const struct cause *cause = &o->step->cause;
+    check_fail(&k->found, MESSAGE_OLD_LEADER_OBEYED, .node = o->node, .term = o->after->term,
+               .index = o->after->last, .leader = cause->source, .leader_term = cause->led_term);
+    history_cite_victory(k, cause->source, cause->led_term);
+    history_cite(k, o->node, history_term(k, o->node, o->after->term));
+    history_cite_cause(k, o);
+}

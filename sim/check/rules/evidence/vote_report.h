@@ -11,5 +11,6 @@ REPORTER void vote_report_lost_term(struct checks *k, const struct observation *
 REPORTER void vote_report_changed(struct checks *k, const struct observation *o);
 REPORTER void vote_report_forgotten(struct checks *k, const struct observation *o);
 REPORTER void vote_report_lower_term(struct checks *k, const struct observation *o);
+void vote_report_old_leader(struct checks *k, const struct observation *o);
 
 #endif
