@@ -37,6 +37,8 @@ bool stage_awaits_read(const struct cluster *c);
 
 /* Each of these nodes gets a burst of requests in the next ticks. */
 void burst_begin(struct cluster *c, node_set targets);
+/* True if the node may get another request that it would append. */
+bool burst_has_room(const struct cluster *c, node_id id);
 /* Sends the next request, and schedules another tick. False: no burst is in progress. */
 bool burst_tick(struct cluster *c);
 /* The node to which `id` is asked to transfer leadership in a round. */

@@ -22,7 +22,7 @@ void burst_begin(struct cluster *c, node_set targets) {
 }
 
 /* A node with a full log cannot lead, and its long log may keep the others from winning. */
-static bool has_room(const struct cluster *c, node_id id) {
+bool burst_has_room(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     return v->last - v->snapshot.index + cluster_backlog(c, id) < c->log_max[id] / 2 &&
            stage_has_log_space(c);
@@ -60,7 +60,7 @@ static bool make_transfer(const struct cluster *c, struct action *a) {
  * send them, because no later stage requires a leader to stay in office. */
 static void send_request(struct cluster *c, enum action_type type, node_id id) {
     if (!c->processes[id].is_alive || c->processes[id].resume_us > c->clock_us) return;
-    if ((type == ACTION_PROPOSE || type == ACTION_RECONFIGURE) && !has_room(c, id)) return;
+    if ((type == ACTION_PROPOSE || type == ACTION_RECONFIGURE) && !burst_has_room(c, id)) return;
     if (type == ACTION_PROPOSE || type == ACTION_READ) {
         if (type == ACTION_READ ? stage_has_reads(c) : cluster_has_clients(c))
             client_send(c, type, id);

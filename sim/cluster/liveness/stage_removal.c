@@ -9,9 +9,11 @@
  * trying to inform an unreachable voter of its removal. It need not reply either. The stage
  * therefore looks only at the leader's configuration, and the operator repeats the request until
  * the deadline. Some libraries never let a leader remove itself, so the operator asks for that only
- * once, and it need not happen. */
+ * once, or under load once in each form, and it need not happen. */
 #include "stage.h"
 
+#include "cluster/faults/fault.h"
+#include "cluster/world/client.h"
 #include "cluster/world/guarantee.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
@@ -116,10 +118,12 @@ static void request(struct cluster *c) {
     struct action change = {.type = ACTION_RECONFIGURE, .node = g->leader};
     change.u.wanted.voters = m.voters & ~node_bit(leaving);
     change.u.wanted.learners = m.learners;
-    change.u.wanted.is_joint = (r->is_of_leader ? g->term : r->requests) % 2 != 0;
+    change.u.wanted.is_joint = (r->requests + (r->is_of_leader ? g->term : 0)) % 2 != 0;
     if (can_require(c, &change, leaving)) {
         action_perform(c, &change);
         note_request(c, leaving);
+        if (r->is_of_leader && r->is_refused && r->requests == 1 && c->config.liveness_load != 0)
+            r->step = REMOVAL_REQUEST;
     } else {
         *r = (struct removal){.step = REMOVAL_WAIT};
         g->removals_left = 0;
@@ -127,20 +131,67 @@ static void request(struct cluster *c) {
     }
 }
 
-void removal_tick(struct cluster *c) {
-    enum removal_step step = c->goal.removal.step;
-    if (burst_tick(c)) return;
-    if (step == REMOVAL_REQUEST) request(c);
-    else if (step == REMOVAL_FIRST_READ && liveness_has_converged(c)) send_first_read(c);
-    else settle_tick(c);
-}
-
-/* ---- the wait ---- */
+/* ---- the load on a removed leader ---- */
 
 static bool has_voter(const struct cluster *c, node_id id) {
     struct node_members m = cluster_members(c, id);
     return node_set_has(members_voting(&m), c->goal.removal.voter);
 }
+
+static bool is_in_office(const struct cluster *c) {
+    const node_id id = c->goal.removal.voter;
+    return c->processes[id].is_alive && cluster_view(c, id)->role == NODE_LEADER;
+}
+
+/* A leader that steps down only when no command is pending never does so under load. In a run with a
+ * load, the operator therefore waits for longer than a handover may take before it shuts that node down. */
+static void begin_load(struct cluster *c) {
+    enum { LOAD_ELECTIONS = 4 };
+    struct removal *r = &c->goal.removal;
+    if (c->goal.stage != GOAL_REMOVAL || c->config.liveness_load == 0 || r->has_loaded) return;
+    if (!r->is_of_leader || !is_in_office(c) || has_voter(c, r->voter)) return;
+    if (!cluster_has_clients(c) || !node_traits(c->impl)->has_long_events) return;
+    r->has_loaded = true;
+    r->load_us = c->clock_us + stage_elections_us(c, LOAD_ELECTIONS);
+}
+
+static bool is_load_over(const struct cluster *c) {
+    return !is_in_office(c) || c->clock_us > c->goal.removal.load_us;
+}
+
+/* The next command must arrive before the reply to the last one. A leader that has not appended the last
+ * one gets no more. */
+static bool needs_command(const struct cluster *c) {
+    const struct removal *r = &c->goal.removal;
+    const uint64_t last = cluster_view(c, r->voter)->last;
+    if (last == r->loaded_last || !burst_has_room(c, r->voter)) return false;
+    FOR_EACH_NODE (id, c->live_quorum & ~node_bit(r->voter))
+        if (cluster_view(c, id)->last >= last) return true;
+    return false;
+}
+
+static void load_tick(struct cluster *c) {
+    struct removal *r = &c->goal.removal;
+    if (is_load_over(c)) {
+        r->load_us = 0;
+        if (!node_set_has(c->live_quorum, r->voter) && !removal_keeps_node(c, r->voter))
+            fault_stop(c, r->voter);
+    } else if (needs_command(c)) {
+        r->loaded_last = cluster_view(c, r->voter)->last;
+        client_send(c, ACTION_PROPOSE, r->voter);
+    }
+}
+
+void removal_tick(struct cluster *c) {
+    enum removal_step step = c->goal.removal.step;
+    if (burst_tick(c)) return;
+    if (c->goal.removal.load_us != 0 && c->goal.unread == 0) load_tick(c);
+    else if (step == REMOVAL_REQUEST) request(c);
+    else if (step == REMOVAL_FIRST_READ && liveness_has_converged(c)) send_first_read(c);
+    else settle_tick(c);
+}
+
+/* ---- the wait ---- */
 
 bool removal_is_outstanding(const struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
@@ -151,7 +202,8 @@ bool removal_keeps_node(struct cluster *c, node_id id) {
     struct goal *g = &c->goal;
     if (id != g->removal.voter) return false;
     if (c->clock_us < g->no_election_us) g->no_election_us = UINT64_MAX;
-    return g->removal.keeps_voter && c->processes[id].is_alive;
+    begin_load(c);
+    return (g->removal.keeps_voter || g->removal.load_us != 0) && c->processes[id].is_alive;
 }
 
 /* The leader gets one read after the other, so that one is pending when the quorum changes. */
@@ -172,6 +224,9 @@ static void read_again(struct cluster *c) {
 void removal_observe(struct cluster *c) {
     struct removal *r = &c->goal.removal;
     settle_observe(c);
+    begin_load(c);
+    if (r->load_us != 0 && (is_load_over(c) || needs_command(c)))
+        schedule_again(c, 0, EVENT_OPERATOR, 0);
     if (r->step == REMOVAL_WAIT) read_again(c);
     if (stage_awaits_read(c) || c->clock_us < r->retry_us || !liveness_has_converged(c)) return;
     if (r->step == REMOVAL_WAIT && removal_is_outstanding(c)) r->step = REMOVAL_FIRST_READ;
@@ -182,7 +237,9 @@ void removal_observe(struct cluster *c) {
  * second request would be due. */
 bool removal_is_done(const struct cluster *c) {
     const struct removal *r = &c->goal.removal;
-    if (r->step != REMOVAL_WAIT || c->goal.burst.targets != 0 || !settle_is_done(c)) return false;
+    if (r->step != REMOVAL_WAIT || r->load_us != 0 || c->goal.burst.targets != 0 ||
+        !settle_is_done(c))
+        return false;
     bool is_waiting = r->is_of_leader && !r->is_refused && c->clock_us < r->retry_us &&
                       has_voter(c, cluster_leader(c, c->live_quorum));
     return !is_waiting && !removal_is_outstanding(c);

@@ -159,6 +159,11 @@ struct goal {
         uint32_t reads_left; /* The reads that the leader may still get meanwhile. */
         bool is_of_leader;   /* `voter` was the leader. */
         bool keeps_voter;    /* The operator does not shut it down. */
+        /* A removed leader that stays in office gets commands until then; 0: there is none. A node of
+         * node.h must step down at once, so checkpoints lack these fields. */
+        uint64_t load_us;
+        uint64_t loaded_last; /* The end of its log before the last of these commands. */
+        bool has_loaded;
     } removal;
     struct round {
         enum round_kind kind;

@@ -316,6 +316,8 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);
+    /* Only a load shows a removed leader that waits until it is idle. */
+    if (config->liveness_load != 0) set_percent(&d, CHOICE_FINAL_LEADER_REMOVAL, 50);
     if (!request->lacks_warm_ups && plan->profile != PROFILE_ADVERSARY) {
         draw_warm_up(&d, plan);
         draw_absence(&d, plan);
