@@ -366,6 +366,14 @@ struct choice_row {
     ROW(REPEAT_MOVE, "repeat-move", PARAMETER, .percent = 50)                                      \
     /* 1: its actor cannot repeat it, and never will. */                                           \
     ROW(GIVE_UP, "give-up", PARAMETER, .percent = 15)                                              \
+    /* 1: the packets of a leadership transfer arrive only after the leader has given it up. */    \
+    ROW(LATE_TRANSFER, "late-transfer", PARAMETER)                                                 \
+    /* 1: a copy of this reply of a lagging follower arrives later in the move. */                 \
+    ROW(REPEAT_REPLY, "repeat-reply", PARAMETER)                                                   \
+    /* The replies of that follower that overtake it (one). */                                     \
+    ROW(REPEAT_AFTER, "repeat-after", PARAMETER, .is_uniform = true)                               \
+    /* 1: the faults end after this late or repeated packet. */                                    \
+    ROW(END_AFTER_LATE, "end-after-late", PARAMETER)                                               \
     /* 1: the node crashes between the writes with which it handles this packet. */                \
     ROW(SPLIT, "split", PARAMETER)                                                                 \
     /* The syncs that it completes first (one). */                                                 \

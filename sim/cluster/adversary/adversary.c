@@ -7,6 +7,7 @@
 #include "held_packets.h"
 #include "move_choice.h"
 #include "move_table.h"
+#include "repeated_reply.h"
 #include "split_crash.h"
 
 /* Some groups never become quiet, and some moves cannot have their effect. */
@@ -55,6 +56,7 @@ static void begin_move(struct cluster *c) {
     move_table[m->kind].plan(c, m);
     if (m->group == 0) return;
     if (choice.reaches_all) m->group = cluster_ids(c);
+    m->group &= ~choice.shunned;
     c->adversary.interrupted = 0;
     held_packets_begin_move(c);
     choose_slow_disk(c, m);
@@ -73,6 +75,7 @@ static void note_effect(struct cluster *c, struct move *m) {
 static void end_move(struct cluster *c, const struct move *m) {
     const struct move_row *row = &move_table[m->kind];
     if (row->has_effect != NULL && !m->has_effect && !m->is_disturbed) cluster_cover(c, row->point);
+    if (m->repeated.source != 0) held_packets_release(c, WITHHELD_REPEATED);
     if (m->releases) {
         held_packets_release(c, WITHHELD_OUTLIVING);
         c->adversary.abandoned.actor = 0;
@@ -82,8 +85,8 @@ static void end_move(struct cluster *c, const struct move *m) {
 /* ---- the next event ---- */
 
 static bool may_arrive(struct cluster *c, const struct move *m, struct packet *p) {
-    return p->withheld == WITHHELD_NO && m->requests == 0 && node_set_has(m->group, p->target) &&
-           !held_packets_choose(c, p);
+    return p->withheld == WITHHELD_NO && m->requests == 0 &&
+           node_set_has(m->group & ~m->deaf, p->target) && !held_packets_choose(c, p);
 }
 
 /* Such a timer is part of the node's reaction, and no timeout. */
@@ -152,10 +155,25 @@ static bool take_timer(struct cluster *c, struct move *m, struct event *out) {
 struct event adversary_take_event(struct cluster *c) {
     struct move *m = &c->adversary.move;
     struct event event;
-    if (m->events > 0 && take_reaction(c, m, &event)) return event;
+    const bool goes_on = m->events > 0 && !repeated_reply_is_due(m);
+    if (goes_on && take_reaction(c, m, &event)) return event;
     note_effect(c, m);
-    if (m->events > 0 && take_timer(c, m, &event)) return event;
+    if (goes_on && take_timer(c, m, &event)) return event;
     return (struct event){.due_us = c->clock_us, .key = event_key(EVENT_FAULT, 0)};
+}
+
+/* True if the packet was held back, and belongs to the newest term, so that its target cannot reject it. */
+static bool may_mislead(const struct cluster *c, const struct packet *p) {
+    return p->is_late && c->term_max != 0 &&
+           (p->led_term == c->term_max || p->answered_term == c->term_max);
+}
+
+void adversary_before(struct cluster *c, struct event event) {
+    split_crash_before(c, event);
+    if (event_type(event) != EVENT_PACKET) return;
+    if (may_mislead(c, network_packet(&c->network, event.item)))
+        c->adversary.has_ended = adversary_chooses(c, CHOICE_END_AFTER_LATE, event_node(event));
+    repeated_reply_choose(c, event.item);
 }
 
 /* ---- the adversary's own events ---- */
@@ -191,7 +209,9 @@ static bool continue_move(struct cluster *c, struct move *m) {
     const bool has_split = split_crash_end(c);
     if (m->events == 0) return false;
     if (has_split) return true;
-    if (m->requests > 0) {
+    if (repeated_reply_is_due(m)) {
+        repeated_reply_release(c);
+    } else if (m->requests > 0) {
         request(c, m);
     } else if (m->ageing != 0) {
         FOR_EACH_NODE (id, m->ageing) m->timers_us[id] = 0;
@@ -221,6 +241,7 @@ void adversary_act(struct cluster *c) {
 /* A timer has done its work once its node sends. Only in the last retry does a leader get all its time,
  * because a call may take many heartbeats to time out. */
 static void note_packets(struct cluster *c, struct move *m, node_id id) {
+    if (m->kind == MOVE_OUTLAST) return;
     if ((id == m->actor || id == m->leader) && m->retries < RETRIES_MAX) m->timers_us[id] = 0;
     if (id != m->actor) return;
     if (m->releases && !m->has_sent) {

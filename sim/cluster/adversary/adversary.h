@@ -8,7 +8,7 @@
  *     move_choice.c   chooses the next move and its actor from the visible state
  *     move_table.c    has the stimulus, the group and the intended effect of each kind of move
  *     adversary.c     chooses the next event of the move, and ends it
- *     held_packets.c  and split_crash.c have the faults that any move may include
+ *     held_packets.c, repeated_reply.c and split_crash.c have the faults that any move may include
  *
  * Events are only delayed, and none happens early. An unlimited `slack` allows the same orders, so the
  * checks need not know of the adversary. */
@@ -19,13 +19,20 @@
 
 /* Chooses whether the fault phase consists of moves, which needs the nodes' logs. */
 void adversary_begin(struct cluster *c);
+/* True if the fault phase should end now, because any later election could repair what a late or repeated
+ * packet has just done. */
+static inline bool adversary_has_ended(const struct cluster *c) {
+    return c->adversary.is_active && c->adversary.has_ended;
+}
 /* The delayed events and the held packets are then due at once. */
 static inline void adversary_end(struct cluster *c) { c->adversary.is_active = false; }
 
-/* The engine calls these three while c->adversary.is_active. */
+/* The engine calls these while c->adversary.is_active. */
 
 /* Takes the next event from the queue, or returns an EVENT_FAULT if the adversary must act. */
 struct event adversary_take_event(struct cluster *c);
+/* Precedes any event that happens. */
+void adversary_before(struct cluster *c, struct event event);
 /* Handles that EVENT_FAULT. It makes at most one node take a step. */
 void adversary_act(struct cluster *c);
 /* Follows each step of a node. */

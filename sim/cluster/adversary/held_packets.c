@@ -17,6 +17,11 @@ static node_set ends_of(const struct packet *p) {
     return node_bit(p->source) | node_bit(p->target);
 }
 
+static void release(struct packet *p) {
+    p->withheld = WITHHELD_NO;
+    p->is_late = true;
+}
+
 static bool hold_late(struct cluster *c, struct packet *p, enum choice_label label) {
     if (!adversary_chooses(c, label, p->target)) return false;
     uint32_t count = 0;
@@ -35,7 +40,8 @@ bool held_packets_choose(struct cluster *c, struct packet *p) {
     const node_id end = m->outliving == OUTLIVING_REPLIES ? p->target : p->source;
     if (m->outliving != OUTLIVING_NONE && end == m->actor) {
         p->withheld = WITHHELD_OUTLIVING;
-        c->adversary.abandoned = (struct abandoned_move){.kind = m->kind, .actor = m->actor};
+        c->adversary.abandoned = (struct abandoned_move){
+            .kind = m->kind, .actor = m->actor, .successor = m->is_given_up ? m->target : 0};
     } else if (!hold_late(c, p, CHOICE_HOLD_PACKET)) {
         return false;
     }
@@ -43,10 +49,28 @@ bool held_packets_choose(struct cluster *c, struct packet *p) {
     return true;
 }
 
+void held_packets_copy(struct cluster *c, uint32_t slot, enum withheld reason) {
+    const uint64_t newest = network_newest(&c->network);
+    if (action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slot}) == ACTION_OK)
+        network_packet(&c->network, network_after(&c->network, newest))->withheld = reason;
+}
+
+static void lose(struct cluster *c, uint32_t position) {
+    const uint32_t slot = queue_take(&c->queue, position).item;
+    action_perform(c, &(struct action){.type = ACTION_DROP, .slot = slot});
+}
+
+void held_packets_lose_others(struct cluster *c, node_id id) {
+    for (uint32_t i = c->queue.count; i-- > 0;) {
+        const struct packet *p = packet_at(c, i);
+        if (p != NULL && p->withheld == WITHHELD_NO && node_set_has(ends_of(p), id)) lose(c, i);
+    }
+}
+
 void held_packets_release(struct cluster *c, enum withheld reason) {
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct packet *p = packet_at(c, i);
-        if (p != NULL && p->withheld == reason) p->withheld = WITHHELD_NO;
+        if (p != NULL && p->withheld == reason) release(p);
     }
 }
 
@@ -67,9 +91,7 @@ static void sort_leftovers(struct cluster *c, node_set group) {
         struct packet *p = packet_at(c, i);
         if (p == NULL || p->withheld != WITHHELD_NO || hold_late(c, p, CHOICE_HOLD_LEFTOVER))
             continue;
-        if (!loses_all && (ends_of(p) & ~group) == 0) continue;
-        const uint32_t slot = queue_take(&c->queue, i).item;
-        action_perform(c, &(struct action){.type = ACTION_DROP, .slot = slot});
+        if (loses_all || (ends_of(p) & ~group) != 0) lose(c, i);
     }
 }
 
@@ -82,7 +104,7 @@ static node_set release_late(struct cluster *c, node_id target) {
         const bool has_same_role = p->target_role == cluster_view(c, target)->role;
         if (!adversary_chooses(c, has_same_role ? CHOICE_RELEASE : CHOICE_RELEASE_ODD, target))
             continue;
-        p->withheld = WITHHELD_NO;
+        release(p);
         sources |= node_bit(p->source);
     }
     return sources;
@@ -97,9 +119,13 @@ void held_packets_begin_move(struct cluster *c) {
         m->group |= sources;
     }
     if (m->releases) m->group |= held_packets_outliving_ends(c);
+    if (m->kind == MOVE_RELEASE) held_packets_release(c, WITHHELD_OUTLIVING);
     if (c->adversary.abandoned.actor != 0 || m->kind == MOVE_WAIT) return;
-    m->outliving =
-        (enum outliving)choice_take(c->choices, CHOICE_OUTLIVE, m->actor, OUTLIVING_COUNT);
+    m->is_given_up =
+        m->kind == MOVE_TRANSFER && adversary_chooses(c, CHOICE_LATE_TRANSFER, m->actor);
+    m->outliving = m->is_given_up ? OUTLIVING_REQUESTS
+                                  : (enum outliving)choice_take(c->choices, CHOICE_OUTLIVE,
+                                                                m->actor, OUTLIVING_COUNT);
     /* A leader answers a follower's request only if it has a quorum without that follower. */
     if (m->outliving == OUTLIVING_REPLIES && m->requests > 0 && m->leader != m->actor)
         m->group = cluster_ids(c);

@@ -15,6 +15,10 @@
 void held_packets_begin_move(struct cluster *c);
 /* Chooses whether a packet that could arrive now is held instead. */
 bool held_packets_choose(struct cluster *c, struct packet *p);
+/* Duplicates the packet, and holds the copy for that reason. */
+void held_packets_copy(struct cluster *c, uint32_t slot, enum withheld reason);
+/* Drops the packets from and to the node that are not held. */
+void held_packets_lose_others(struct cluster *c, node_id id);
 /* Lets the packets arrive that are held for that reason. */
 void held_packets_release(struct cluster *c, enum withheld reason);
 /* The sources and targets of the packets that outlive their move. */

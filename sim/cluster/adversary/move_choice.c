@@ -20,6 +20,11 @@ static struct move_choice choose_actor(struct cluster *c, enum move_kind kind, n
 
 /* ---- after packets have outlived their move ---- */
 
+static void give_up(struct cluster *c) {
+    held_packets_release(c, WITHHELD_OUTLIVING);
+    c->adversary.abandoned.actor = 0;
+}
+
 static struct move_choice forget_request(struct cluster *c, node_id actor) {
     enum { KEEPS_WAITING, ACTOR_RESTARTS, PEER_RESTARTS, NEW_TERM, WAY_COUNT };
     const node_set ends = held_packets_outliving_ends(c), self = node_bit(actor);
@@ -39,20 +44,38 @@ static struct move_choice outdate(struct cluster *c) {
     return choice;
 }
 
+/* A leader gives a transfer up after an election timeout (D 3.10), but its request may still arrive. The
+ * successor then gets a write, and the old leader, which has not heard of the election, a read. */
+static struct move_choice continue_late_transfer(struct cluster *c) {
+    enum { GIVES_UP = 1, ARRIVES, WRITE };
+    const struct abandoned_move old = c->adversary.abandoned;
+    const node_set leader = node_bit(old.actor), successor = node_bit(old.successor);
+    struct move_choice choice;
+    if (old.age == GIVES_UP) choice = choose_actor(c, MOVE_OUTLAST, leader);
+    else if (old.age == ARRIVES) choice = choose_actor(c, MOVE_RELEASE, leader);
+    else if (old.age == WRITE) choice = choose_actor(c, MOVE_WRITE, successor);
+    else choice = choose_actor(c, MOVE_READ, leader);
+    choice.reaches_all = old.age <= WRITE;
+    choice.shunned = old.age == GIVES_UP ? successor : old.age == WRITE ? leader : 0;
+    if (choice.actor == 0 || old.age > WRITE) give_up(c);
+    return choice;
+}
+
 /* A deposed leader must be elected again first. If the actor cannot repeat its move for long, the
  * packets become leftovers. */
 static struct move_choice continue_abandoned(struct cluster *c) {
     struct abandoned_move *old = &c->adversary.abandoned;
     if (old->actor == 0) return no_move;
-    if (++old->age == 1) return forget_request(c, old->actor);
+    old->age++;
+    if (old->successor != 0) return continue_late_transfer(c);
+    if (old->age == 1) return forget_request(c, old->actor);
     if (old->age == 2 && adversary_chooses(c, CHOICE_OUTDATE, old->actor)) return outdate(c);
     if (!adversary_chooses(c, CHOICE_REPEAT_MOVE, old->actor)) return no_move;
     struct move_choice choice = choose_actor(c, old->kind, node_bit(old->actor));
     choice.repeats = choice.actor != 0;
     if (choice.repeats) return choice;
     if (adversary_chooses(c, CHOICE_GIVE_UP, old->actor)) {
-        held_packets_release(c, WITHHELD_OUTLIVING);
-        old->actor = 0;
+        give_up(c);
         return no_move;
     }
     const bool needs_office = old->kind != MOVE_READ && old->kind != MOVE_FORWARD;
@@ -89,7 +112,7 @@ static struct move_choice challenge_survivor(struct cluster *c) {
 static struct move_choice draw_move(struct cluster *c, node_set among, uint32_t excluded_kinds) {
     enum { DRAWS_MAX = 100 };
     for (uint32_t i = 0; i < DRAWS_MAX; i++) {
-        const uint32_t kind = choice_take(c->choices, CHOICE_MOVE_KIND, 0, MOVE_KIND_COUNT);
+        const uint32_t kind = choice_take(c->choices, CHOICE_MOVE_KIND, 0, MOVE_DRAWN_COUNT);
         if ((excluded_kinds >> kind & 1) || !adversary_chooses(c, move_table[kind].label, 0))
             continue;
         const struct move_choice choice = choose_actor(c, (enum move_kind)kind, among);

@@ -9,6 +9,7 @@ struct move_choice {
     node_id actor;    /* The move suits it. Only MOVE_WAIT may have none. */
     node_id target;   /* As in struct move; 0: the move chooses it. */
     bool reaches_all; /* All nodes are in its group. */
+    node_set shunned; /* These are not. */
     bool repeats;     /* It repeats the move whose packets have outlived it. */
 };
 

@@ -195,6 +195,18 @@ static bool transfer_has_effect(const struct cluster *c, const struct move *m) {
     return group_is_leader(c, m->target);
 }
 
+/* The leader stays in office for longer than a transfer may take. */
+static void outlast_plan(struct cluster *c, struct move *m) {
+    m->group = cluster_ids(c);
+    m->timers_us[m->actor] = c->config.election_us_max + 2 * (uint64_t)c->config.heartbeat_us;
+}
+
+/* Its held requests then arrive, but nothing comes back. */
+static void release_plan(struct cluster *c, struct move *m) {
+    m->group = cluster_ids(c);
+    m->deaf = node_bit(m->actor);
+}
+
 /* ---- moves of one node, during which no packet arrives ---- */
 
 static bool compact_suits(const struct cluster *c, node_id id) {
@@ -270,5 +282,7 @@ const struct move_row move_table[MOVE_KIND_COUNT] = {
     [MOVE_RESTART] = {.label = CHOICE_MOVE_RESTART, .suits = restart_suits, .plan = restart_plan,
         .request = restart_request,
         .has_effect = restart_has_effect, .point = COVERAGE_MOVE_RESTART},
+    [MOVE_OUTLAST] = {.suits = heartbeat_suits, .plan = outlast_plan},
+    [MOVE_RELEASE] = {.suits = heartbeat_suits, .plan = release_plan},
 };
 /* clang-format on */

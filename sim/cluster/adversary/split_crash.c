@@ -2,7 +2,6 @@
 #include "split_crash.h"
 
 #include "cluster/faults/fault.h"
-#include "cluster/world/perform.h"
 #include "group.h"
 #include "held_packets.h"
 
@@ -10,12 +9,6 @@ static void plan_crash(struct cluster *c, node_id id) {
     c->processes[id].crash_before =
         1 + choice_take(c->choices, CHOICE_SPLIT_POINT, id, FAULT_CRASH_POINTS - 1);
     c->disk_driver->plan_tears(c, id);
-}
-
-static void keep_copy(struct cluster *c, uint32_t slot) {
-    const uint64_t newest = network_newest(&c->network);
-    if (action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slot}) == ACTION_OK)
-        network_packet(&c->network, network_after(&c->network, newest))->withheld = WITHHELD_RETRY;
 }
 
 /* A later term, a snapshot and a conflict each take more than one write. */
@@ -40,7 +33,7 @@ static void choose_crash(struct cluster *c, uint32_t slot) {
     split->syncs =
         syncs[choice_take(c->choices, CHOICE_SPLIT_SYNCS, id, sizeof syncs / sizeof *syncs)];
     if (c->config.links != LINKS_TCP && adversary_chooses(c, CHOICE_SPLIT_RETRY, id))
-        keep_copy(c, slot);
+        held_packets_copy(c, slot, WITHHELD_RETRY);
     if (split->syncs == 0) plan_crash(c, id);
 }
 

@@ -19,6 +19,9 @@ enum move_kind {
     MOVE_TRANSFER,
     MOVE_COMPACT,
     MOVE_RESTART,
+    MOVE_DRAWN_COUNT, /* The others only continue an earlier move. */
+    MOVE_OUTLAST = MOVE_DRAWN_COUNT,
+    MOVE_RELEASE,
     MOVE_KIND_COUNT
 };
 
@@ -33,6 +36,7 @@ struct move {
     node_set group;  /* The nodes that exchange packets, with the actor; 0: no packet arrives. */
     node_set slow;   /* These complete no sync. */
     node_set ageing; /* Voters that are cut off while their leader stickiness expires. */
+    node_set deaf;   /* These get no packet, although their own packets arrive. */
     uint64_t before; /* The term, index or count that the move is meant to raise. */
 
     uint32_t requests; /* Those that the actor has yet to get. No packet arrives meanwhile. */
@@ -47,6 +51,13 @@ struct move {
     bool is_disturbed; /* A fault may keep it from having its effect, so it is not retried. */
     bool releases; /* The outliving packets of an earlier move follow the actor's first packet. */
     enum outliving outliving;
+    bool is_given_up; /* It is a transfer whose packets arrive only after its deadline. */
+
+    /* The copy of a reply that arrives later in this move (repeated_reply.h). */
+    struct repeated_reply {
+        node_id source;   /* 0: there is none. */
+        uint32_t replies; /* Those of that node that arrive first. */
+    } repeated;
 
     /* By node: how much time its timers may still measure, whenever the group is quiet. */
     uint64_t timers_us[NODE_MAX + 1];
@@ -54,6 +65,7 @@ struct move {
 
 struct adversary {
     bool is_active; /* Otherwise the other fields are unused. */
+    bool has_ended; /* It has chosen to end the fault phase early. */
     struct move move;
     /* Most bugs need several rare events on one node, so moves and groups often choose this one. */
     node_id preferred;
@@ -64,8 +76,9 @@ struct adversary {
     /* The move whose packets outlive it, until it is repeated (held_packets.h). */
     struct abandoned_move {
         enum move_kind kind;
-        node_id actor; /* 0: there is none. */
-        uint32_t age;  /* In moves. */
+        node_id actor;     /* 0: there is none. */
+        node_id successor; /* The target of a transfer that is to be given up; else 0. */
+        uint32_t age;      /* In moves. */
     } abandoned;
 
     /* The crash between the writes of one event (split_crash.h). */

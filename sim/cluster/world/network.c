@@ -77,6 +77,7 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->next = 0;
     p->after = 0;
     p->order = 0;
+    p->is_late = false;
     p->led_term = p->answered_term = p->stamp = p->echo = p->sent_step = p->echo_step = 0;
     p->term_max = UINT64_MAX;
     return slot;

@@ -9,7 +9,7 @@
 enum { NETWORK_PACKETS_MAX = 2048 }; /* In flight and held back; further packets are dropped. */
 
 /* Why the adversary keeps a packet in flight (held_packets.h, split_crash.h). */
-enum withheld { WITHHELD_NO, WITHHELD_LATE, WITHHELD_OUTLIVING, WITHHELD_RETRY };
+enum withheld { WITHHELD_NO, WITHHELD_LATE, WITHHELD_OUTLIVING, WITHHELD_RETRY, WITHHELD_REPEATED };
 
 struct packet {
     uint64_t after; /* Held back until this write of the source is durable. */
@@ -20,6 +20,7 @@ struct packet {
     uint8_t target_role; /* With WITHHELD_LATE: that of the target when the packet was due. */
     uint32_t whole_size;
     node_id source, target;
+    bool is_late;           /* The adversary has withheld it, and then released it. */
     bool is_copy;           /* network_copy() has made it. */
     bool has_promise;       /* The packet makes the promise `promise`. */
     struct promise promise; /* The promise, as asked when the packet was sent. */
