@@ -358,6 +358,9 @@ static void begin(struct player *p) {
     choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);
     sim->cluster->is_scripted = true;
     sim->cluster->has_scripted_changes = scenario_find(p->scenario, FORM_RECONFIGURE) != NULL;
+    sim->cluster->has_scripted_commands = scenario_find(p->scenario, FORM_PROPOSE) != NULL ||
+                                          scenario_find(p->scenario, FORM_LOAD) != NULL ||
+                                          scenario_find(p->scenario, FORM_READ) != NULL;
     const struct wall_skews skews = first_skews(p);
     if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);
