@@ -41,9 +41,9 @@ command_exits 0 env ERRORS=1 "$raftsim" replay --node ./node.sh --trace --expect
 prints 'handled Input/output error' 'the file has 2' 'the file has 7'
 
 # raftsim would start another JVM for each finding, so these events come from a file. Each node gets a timer after its command.
-# The first one is asked for no status, so it does not fail.
+# The first one is asked for no status, so it does not fail. Nor does the one that naps, for which the late timer is a pause.
 handle=0
-for command in hibernate hibernate starve deadlock throw exit listen select spawn load symlink preferences dump offset cycle refuse \
+for command in hibernate hibernate nap starve deadlock throw exit listen select spawn load symlink preferences dump offset cycle refuse \
     complain sabotage bean shared; do
     handle=$((handle + 1))
     jq -cn --argjson node $handle --arg command $command '{node: $node, now_us: 0, wall_us: 0} |
@@ -76,7 +76,7 @@ END
 has calls 'only logged: java.lang.Error'
 has calls '"internal_error","text":"NullPointerException at Scheduler.java:'
 for file in .java heap.hprof; do [ ! -e $file ] || fail "a node has created the real file $file"; done
-equal "$(grep -c is_deferred calls)" 3 "the statuses that were deferred first"
+equal "$(grep -c is_deferred calls)" 5 "the statuses that were deferred first"
 lacks calls cgroups
 matches calls 'Commands\.lockBoth \(Commands\.java:[0-9]+\)'
 finish

@@ -59,6 +59,10 @@ public final class Commands implements Node {
     public void propose(long request, byte[] command) throws Exception {
         switch (new String(command)) {
             case "hibernate" -> whileHalfDone(() -> Thread.sleep(60_000));
+            case "nap" -> whileHalfDone(() -> {
+                Thread.sleep(1);
+                Thread.sleep(1);
+            });
             case "starve" -> statusPermit.acquire();
             case "deadlock" -> deadlock();
             case "throw" -> new Thread(() -> Integer.parseInt("x")).start();

@@ -79,7 +79,9 @@ final class ThreadedNode implements Node, DisconnectHandler, ShutdownHandler, In
     private void handle(String name, Scheduler.Body event) {
         long now = host.eventNanos() + aheadNanos;
         if (lockedNanos >= 0 && !isExcused()) {
-            lockedNanos += now - incarnation.nanos();
+            // While a thread is overdue, the whole node is paused, and cannot release a lock.
+            long end = Math.min(now, scheduler.nextDeadline());
+            lockedNanos += Math.max(end - incarnation.nanos(), 0);
         }
         mayDefer = true;
         Schedule schedule = host.schedule();
