@@ -92,6 +92,10 @@ bool run_file_export(const struct common_options *o, struct shrink_input run) {
     run.is_recorded_only = true;
     run.is_explained = o->is_explained;
     bool is_saved = shrink_and_save(&run, o->export, &recorded) && recorded.text != NULL;
+    if (is_saved && recorded.state->loses_failure)
+        output_remark("%s does not reproduce the failure; 'raftsim run --check-determinism' shows "
+                      "whether the node is the cause",
+                      o->export);
     shrink_result_free(&recorded);
     return is_saved;
 }

@@ -163,9 +163,7 @@ static const char *propose_named(struct client_history *l, const struct scenario
     return NULL;
 }
 
-/* The session that the text names by its number, or by the recorded operation that has opened it;
- * 0: there is none. */
-static uint64_t recorded_session(const struct client_history *l, const char *text) {
+uint64_t client_history_recorded_session(const struct client_history *l, const char *text) {
     uint64_t operation = client_history_recorded(text);
     if (operation == 0) return strtoull(text, NULL, 10);
     for (uint32_t i = 0; i < l->opened_count; i++)
@@ -178,7 +176,7 @@ const char *client_history_propose(struct client_history *l, const struct scenar
     uint64_t recorded = client_history_recorded(scenario_text(s, statement->name));
     if (recorded == 0) return propose_named(l, s, statement, out);
     out->u.request.command = recorded;
-    out->u.request.session = recorded_session(l, scenario_text(s, statement->value));
+    out->u.request.session = client_history_recorded_session(l, scenario_text(s, statement->value));
     if (statement->value != 0 && out->u.request.session == 0) return "the session is not open yet";
     out->u.request.serial = statement->count;
     return is_in_order(l, out) ? NULL : "a client repeats only its last command, in its session";

@@ -102,6 +102,9 @@ bool client_history_has_ended(const struct client_history *l, uint64_t read);
 
 /* The recorded operation that is written "c1.3"; 0: the text is a name. */
 uint64_t client_history_recorded(const char *text);
+/* The session that the text names by its number, or by the recorded operation that has opened it;
+ * 0: there is none. */
+uint64_t client_history_recorded_session(const struct client_history *l, const char *text);
 
 /* The number of a command, by its name or as a recorded run has it ("c1.3"); 0: nobody has used
  * that name. */

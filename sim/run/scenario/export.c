@@ -15,6 +15,7 @@
 #include "cluster/world/perform.h"
 #include "node/catalog/node_pair.h"
 #include "packet_type.h"
+#include "pending.h"
 #include "run/scenario/syntax/argument.h"
 #include "scenario_parse.h"
 
@@ -130,7 +131,11 @@ static bool matters(const struct action *a) {
 /* The actions at the beginning of the liveness phase show which nodes are outside the live quorum:
  * each of them is cut off, and then some get a link back, or all links and a disk that hangs. */
 static void note_liveness(struct recorder *r, const struct cluster *c, const struct action *a) {
-    if (a->type == ACTION_END_FAULTS) r->liveness_from = r->scenario->statement_count;
+    if (a->type == ACTION_END_FAULTS) {
+        if (r->is_exact && !c->is_manual) pending_write(c, &r->history, r->scenario);
+        r->liveness_from = r->scenario->statement_count;
+        r->liveness_us = c->clock_us;
+    }
     if (r->liveness_from == 0 || c->is_liveness_phase) return;
     if (a->type == ACTION_JOIN) {
         r->liveness.places[a->source] = OUTSIDE_LINKED;
@@ -160,6 +165,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     client_history_observe(&r->history, c);
     if (!matters(p->action)) return;
     note_liveness(r, c, p->action);
+    if (r->is_exact && c->is_liveness_phase) return;
     if (goal_is_settling(&c->goal)) r->stage_from = 0;
     else if (r->stage_from == 0) r->stage_from = r->scenario->statement_count;
     enum action_type type = p->action->type;
@@ -288,6 +294,16 @@ static void add_liveness_settings(struct scenario *s, const struct cluster_confi
     move_to_head(s, first);
 }
 
+/* The deadlines of the phase allow for the faults of the run, and the rate of a `workload` is rounded. */
+static void add_exact_settings(struct scenario *s, const struct cluster_config *config) {
+    static const char *const names[] = {"client",    "clients",  "drift",      "delay-max",
+                                        "pause-max", "hang-max", "stall-limit"};
+    scenario_remove(s, FORM_WORKLOAD);
+    const size_t first = s->statement_count;
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
+    move_to_head(s, first);
+}
+
 /* The goals of the liveness phase are checked only in one. Its actions are left out, unless the caller
  * wants them: the phase itself runs again. Those of a stay or a transfer are never kept, so that this
  * stage begins again with the same leader. */
@@ -302,14 +318,22 @@ static void end_with_liveness(struct recorder *r, const struct cluster *c) {
         else add_line(s, place == OUTSIDE_HUNG ? "outside n%u hung" : "outside n%u", id);
     }
     liveness_script_write(&c->goal.agenda, s);
+    if (r->is_exact && c->goal.is_idle) add_line(s, "finally idle");
     add_line(s, c->goal.agenda.has_stay ? "liveness steady" : "liveness");
     struct statement *liveness = &s->statements[s->statement_count - 1];
     liveness->node = c->goal.agenda.target;
     liveness->source = c->goal.agenda.follower;
     liveness->count = c->goal.agenda.removals;
-    if (c->goal.is_idle) r->config.client_us = 0;
-    r->config.final_requests = goal_has_final_requests(&c->goal);
+    if (r->is_exact) {
+        liveness->clause = CLAUSE_AT;
+        liveness->clause_us = r->liveness_us;
+        r->needs_times = true;
+    } else {
+        if (c->goal.is_idle) r->config.client_us = 0;
+        r->config.final_requests = goal_has_final_requests(&c->goal);
+    }
     add_liveness_settings(s, &r->config);
+    if (r->is_exact) add_exact_settings(s, &r->config);
 }
 
 /* The checks `contract` and `transfer` also apply apart from the goals of that phase. */
@@ -371,7 +395,8 @@ static void move_crash_into_step(struct recorder *r, node_id id) {
 
 void recorder_end(struct recorder *r, const struct cluster *c, int check) {
     if (r->crashes_within_step) move_crash_into_step(r, c->record.node);
-    if (is_goal(c, check) && r->liveness_from > 0) end_with_liveness(r, c);
+    if (r->is_exact ? c->is_liveness_phase : is_goal(c, check) && r->liveness_from > 0)
+        end_with_liveness(r, c);
     else add_host_settings(r, c);
     if (!needs_node_seed(c, check)) drop_node_seed(r->scenario);
     if (!r->needs_times) drop_times(r->scenario);

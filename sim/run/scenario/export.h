@@ -18,6 +18,9 @@ struct recorder {
     size_t stage_from;    /* The first statement after the live quorum last settled; 0: none. */
     bool keeps_liveness;  /* Set by the caller: a run that misses a goal keeps the actions of its
                            * liveness phase, and another liveness phase follows. */
+    /* Set by the caller: a run that has reached the liveness phase repeats it exactly (pending.h). */
+    bool is_exact;
+    uint64_t liveness_us; /* The time at which that phase began. */
     /* Set by the caller: a final crash that follows a step of its node is moved into that step. */
     bool crashes_within_step;
     size_t step_statement;           /* That of the last step. */

@@ -281,6 +281,23 @@ enum form_kind {
          "the member misses these rounds, and must then catch up")                                 \
     FORM(FINALLY_BURSTS, ACTION, "finally bursts", "finally bursts",                               \
          "in these rounds, all nodes get commands, reads, transfers and membership changes")       \
+    FORM(FINALLY_IDLE, ACTION, "finally idle", "finally idle",                                     \
+         "in the liveness phase, the workload writes only if the leader needs an entry")           \
+    FORM(DUE_PACKET, ACTION, "finally due SOURCE -> NODE nth NTH [in TIME]",                       \
+         "finally due n1 -> n2 nth 1 in 3ms",                                                      \
+         "in mode manual, the packet arrives this long after the liveness phase begins")           \
+    FORM(DUE, ACTION, "finally due EVENT NODE [in TIME]", "finally due timer n1 in 40ms",          \
+         "the same for the node's pending timer, sync, snapshot, continue or disconnect")          \
+    FORM(DUE_CLIENT, ACTION,                                                                       \
+         "finally due client COUNT to NODE [after SOURCE] [REDIRECTED] [in TIME]",                 \
+         "finally due client 0 to n2 in 5ms",                                                      \
+         "the same for the next request of a client of the workload")                              \
+    FORM(                                                                                          \
+        CLIENT, ACTION,                                                                            \
+        "finally client next COMMAND [session SESSION] [serial COUNT] [awaits WAIT] [until TIME]", \
+        "finally client next c0.7 until 2s",                                                       \
+        "the state of that client in a recorded run: its next operation, and the reply that it "   \
+        "awaits")                                                                                  \
     FORM(LIVENESS, ACTION,                                                                         \
          "liveness [quorum SET] [STEADY] [restart SOURCE] [transfer NODE] [remove COUNT] [within " \
          "TIME]",                                                                                  \

@@ -13,6 +13,7 @@ static uint32_t answer(const struct liveness_script *s, enum choice_label label,
     case CHOICE_LIVE_QUORUM: return s->outside >> subject & 1;
     case CHOICE_OUTSIDE: return (uint32_t)s->places[subject];
     case CHOICE_OUTSIDE_LINK: return place_in_live_quorum(s->cluster, s->links[subject]);
+    case CHOICE_IDLE: return s->is_idle;
     case CHOICE_STAY: return s->agenda.has_stay || s->agenda.slow != 0;
     case CHOICE_FINAL_TRANSFER: return s->agenda.target;
     case CHOICE_FINAL_RESTART: return s->agenda.follower;
@@ -44,6 +45,7 @@ const char *liveness_script_add(struct liveness_script *s, const struct statemen
     static_assert(GOAL_ROUNDS_MAX == 4, "the error names the limit");
     struct goal_agenda *agenda = &s->agenda;
     switch (finally->form) {
+    case FORM_FINALLY_IDLE: s->is_idle = true; return NULL;
     case FORM_FINALLY_SLOW: agenda->slow = id; return NULL;
     case FORM_FINALLY_REMOVE: agenda->removes_leader = true; return NULL;
     case FORM_FINALLY_AWAY: agenda->away = id; return NULL;

@@ -14,6 +14,7 @@ struct liveness_script {
     enum outside_place places[NODE_MAX + 1]; /* The place of each node. */
     node_id links[NODE_MAX + 1];             /* OUTSIDE_LINKED: the other end of the link. */
     struct goal_agenda agenda;               /* What follows once the live quorum has converged. */
+    bool is_idle;
 };
 
 /* The whole cluster is the live quorum, and it must only settle. */

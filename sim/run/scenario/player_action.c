@@ -390,7 +390,13 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_FINALLY_REMOVE:
     case FORM_FINALLY_ROUND:
     case FORM_FINALLY_AWAY:
+    case FORM_FINALLY_IDLE:
     case FORM_FINALLY_BURSTS: return liveness_script_add(&p->liveness, s, s->node);
+    case FORM_DUE_PACKET:
+    case FORM_DUE:
+    case FORM_DUE_CLIENT:
+    case FORM_CLIENT: /* pending_release() reads these. */
+        return p->simulator->cluster->is_manual ? NULL : "it needs 'mode manual'";
     default: return do_action(p, s);
     }
 }

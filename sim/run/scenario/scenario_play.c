@@ -14,6 +14,7 @@
 #include "condition.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
+#include "pending.h"
 #include "player_action.h"
 #include "player_alias.h"
 #include "player_elect.h"
@@ -73,14 +74,6 @@ static void revive(struct player *p) {
     c->gone = p->stopped | c->unrecoverable;
 }
 
-/* Clients of the workload go on with the numbers of recorded ones. */
-static void release(struct player *p) {
-    struct cluster *c = p->simulator->cluster;
-    cluster_release(c, &p->choices);
-    for (int i = 0; i <= CONFIG_CLIENTS_MAX; i++)
-        c->clients[i].number = p->history.recorded[i].number;
-}
-
 static void run_liveness(struct player *p, const struct statement *s) {
     struct cluster *c = p->simulator->cluster;
     struct liveness_observer observer = {.observer = {observe_liveness, c->observer}, .player = p};
@@ -88,7 +81,7 @@ static void run_liveness(struct player *p, const struct statement *s) {
     link_quality_restore(c, cluster_ids(c), cluster_ids(c));
     revive(p);
     if (p->has_ended) return;
-    if (c->is_manual) release(p);
+    if (c->is_manual) pending_release(p);
     if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~s->set;
     p->liveness.agenda.has_stay = s->has_option || s->source != 0;
     p->liveness.agenda.follower = s->source;
@@ -125,7 +118,7 @@ static void await_handover(struct player *p) {
     struct cluster *c = p->simulator->cluster;
     if (!checks_await_handover(p->simulator->checks)) return;
     player_act(p, &(struct action){.type = ACTION_HEAL});
-    if (c->is_manual) release(p);
+    if (c->is_manual) pending_release(p);
     const uint64_t until_us = now_us(p) + ELECTIONS_MAX * goal_election_us(c);
     while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
 }

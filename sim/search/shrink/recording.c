@@ -21,7 +21,7 @@ struct recorded {
     const struct scenario *scenario; /* NULL: it is a run of a configuration. */
     struct play_options options;
     struct play_result played;
-    bool is_brief; /* The last attempt is taken without a replay. */
+    bool is_brief; /* If the plain ending fails, the exact one is taken without a replay. */
 };
 
 static struct player player;
@@ -71,7 +71,7 @@ static void restore_read_names(const struct scenario *played, struct scenario *o
     }
 }
 
-enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_CRASH_WITHIN_STEP };
+enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_EXACT, ENDING_CRASH_WITHIN_STEP };
 
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
                         enum ending ending, struct recording *out) {
@@ -84,12 +84,14 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     if (r->scenario != NULL) enabled &= check_list_read(r->scenario);
     check_list_add(&out->scenario, enabled);
     recorder.keeps_liveness = ending == ENDING_WITH_LIVENESS_ACTIONS;
+    recorder.is_exact = ending == ENDING_EXACT;
     recorder.crashes_within_step = ending == ENDING_CRASH_WITHIN_STEP;
     c->observer = &recorder.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = NULL;
     const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
     out->failure = signature_of(r->simulator, v, signal_number, &crash);
+    out->loses_failure = false;
     out->config = *config;
     out->events = c->events;
     out->has_ended_faults = recorder.liveness_from > 0;
@@ -156,14 +158,14 @@ static void vary_wall_jumps(struct recording *recording) {
 
 /* The liveness phase of the recording draws other times, with one seed after the other. A hosted node
  * may take seconds for each, so its events are limited, too. Returns true if a seed has the failure. */
-static bool find_seed(struct simulator *s, struct recording *recording, uint64_t seeds_max) {
-    enum { HOSTED_EVENTS_MAX = 300000 };
+static bool find_seed(struct simulator *s, struct recording *recording) {
+    enum { SEEDS_MAX = 8, HOSTED_EVENTS_MAX = 300000 };
     uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
     struct statement seed = {.form = FORM_SEED, .count = setup_seed(scenario)};
     scenario_insert(scenario, 0, &seed);
     if (scenario->has_failed) return false;
-    while (scenario->statements[0].count < seeds_max && events < HOSTED_EVENTS_MAX) {
+    while (scenario->statements[0].count < SEEDS_MAX && events < HOSTED_EVENTS_MAX) {
         struct play_result played;
         scenario->statements[0].count++;
         vary_wall_jumps(recording);
@@ -173,36 +175,37 @@ static bool find_seed(struct simulator *s, struct recording *recording, uint64_t
     return false;
 }
 
-/* When the faults end, timers and clients are due at times that no action records. With other
- * times, the liveness phase may reach its goals, so a few other seeds are tried. A run that has stalled
- * usually stays stalled with any times, so the next attempt also records the actions of that phase,
- * which are many. The remaining case is a run that alternates between two things to wait for; some seed
- * ends it at the right moment.
+/* Tries the endings until one has the failure of the run. Those that shrink best come first.
+ *
+ * A plain liveness phase draws its times anew, and may then reach its goals, so it gets a few other seeds. A run
+ * that has stalled usually stays stalled with any times, so the next ending keeps the actions of that phase. The
+ * exact ending repeats the phase, but depends on the times of the run.
  *
  * A seeded run checks a step only after a crash at that critical moment, and then probes the files of a
  * node that it would otherwise believe. A scenario does the same only for a crash within the step. */
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
-    enum { FEW_SEEDS = 8, SEEDS_MAX = 100 };
     struct choices choices = {0};
     if (r->choices != NULL) choices = *r->choices; /* They are used up. */
     record_once(r, title, config, ENDING_PLAIN, out);
     /* The replay of a hang would take another minute. */
-    bool is_hang = out->failure.signal_number == SIGVTALRM;
-    bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
-    bool has_crash = out->failure.is_found && recorder_ends_in_crash(r->simulator->cluster);
-    if (!has_liveness && !has_crash) {
-        if (out->failure.is_found && !is_hang) verify(r->simulator, out);
-        return;
-    }
+    if (!out->failure.is_found || out->failure.signal_number == SIGVTALRM) return;
+    const struct cluster *c = r->simulator->cluster;
+    const bool has_liveness = scenario_find(&out->scenario, FORM_LIVENESS) != NULL;
+    const bool applies[] = {
+        [ENDING_WITH_LIVENESS_ACTIONS] = has_liveness && !r->is_brief,
+        [ENDING_EXACT] = c->is_liveness_phase && out->failure.signal_number == 0,
+        [ENDING_CRASH_WITHIN_STEP] = !has_liveness && recorder_ends_in_crash(c)};
     if (verify(r->simulator, out)) return;
-    if (has_liveness && find_seed(r->simulator, out, FEW_SEEDS)) return;
-    scenario_free(&out->scenario);
-    if (r->choices != NULL) *r->choices = choices;
-    record_once(r, title, config,
-                has_liveness ? ENDING_WITH_LIVENESS_ACTIONS : ENDING_CRASH_WITHIN_STEP, out);
-    if (has_liveness && !r->is_brief && !verify(r->simulator, out))
-        find_seed(r->simulator, out, SEEDS_MAX);
+    if (has_liveness && !r->is_brief && find_seed(r->simulator, out)) return;
+    for (size_t ending = 0; ending < sizeof applies / sizeof applies[0]; ending++) {
+        if (!applies[ending]) continue;
+        scenario_free(&out->scenario);
+        if (r->choices != NULL) *r->choices = choices;
+        record_once(r, title, config, (enum ending)ending, out);
+        if ((has_liveness && r->is_brief) || verify(r->simulator, out)) return;
+    }
+    out->loses_failure = true;
 }
 
 void recording_of_run(struct simulator *s, const struct cluster_config *config,

@@ -15,13 +15,14 @@ struct recording {
     struct signature failure;
     uint64_t events;
     bool has_ended_faults; /* It has reached the liveness phase. */
+    bool loses_failure;    /* A replay of the scenario has not shown that failure. */
 };
 
 /* Records the run of a configuration. The title is copied. */
 void recording_of_run(struct simulator *s, const struct cluster_config *config,
                       struct choices *choices, const char *title, struct recording *out);
-/* The same for the actions of a saved run, which has its choices too. They are not worth a long search
- * for a liveness phase that stalls again. */
+/* The same for the actions of a saved run, which has its choices too. They are not worth a search
+ * for a liveness phase that is easy to shrink. */
 void recording_of_saved_run(struct simulator *s, const struct cluster_config *config,
                             struct choices *choices, const char *title, struct recording *out);
 /* Records a scenario of either mode, including its `start` statements. */

@@ -485,6 +485,7 @@ void shrink_session_run(const struct shrink_input *input, struct shrink_state *s
     state->length = state->length_first = shrink_length(&recorded.scenario);
     if (input->scenario != NULL) state->length_first = shrink_length(input->scenario);
     state->has_failure = recorded.failure.is_found;
+    state->loses_failure = recorded.loses_failure;
     if (input->is_explained) explain(&a.simulator, &recorded.scenario);
     recorded.scenario.has_released_spelling = input->has_released_spelling;
     if (input->is_recorded_only) publish(&a, &recorded.scenario, NULL);

@@ -54,7 +54,8 @@ struct shrink_state {
     size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see cost_of() in shrink_session.c. */
     bool has_failure;
-    bool is_too_long; /* A text did not fit into SHRINK_TEXT_MAX bytes. */
+    bool loses_failure; /* The recording of the input does not reproduce it. */
+    bool is_too_long;   /* A text did not fit into SHRINK_TEXT_MAX bytes. */
     bool
         is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
     size_t sizes[2];

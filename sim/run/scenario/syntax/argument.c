@@ -28,6 +28,10 @@ const char *const argument_types[] = {"",
                                       NULL};
 const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", NULL};
 /* In the order of enum round_kind. */
+static const char *const events[] = {"",         "timer",      "sync", "snapshot",
+                                     "continue", "disconnect", NULL};
+/* These are in the order of enum client_wait. */
+static const char *const waits[] = {"", "open", "command", "read", "earlier-command", NULL};
 static const char *const rounds[] = {"", "isolation", "cut", "restart", "transfer", "calm", NULL};
 
 /* ---- fields ---- */
@@ -400,6 +404,12 @@ const struct argument argument_table[] = {
      argument_roles, read_word, print_word, is_set_byte},
     {"ROUND", offsetof(struct statement, word), "isolation, cut, restart, transfer or calm", rounds,
      read_word, print_word, is_set_byte},
+    {"EVENT", offsetof(struct statement, word), "timer, sync, snapshot, continue or disconnect",
+     events, read_word, print_word, is_set_byte},
+    {"WAIT", offsetof(struct statement, word), "open, command, read or earlier-command", waits,
+     read_word, print_word, is_set_byte},
+    {"REDIRECTED", offsetof(struct statement, has_option), "redirected", NULL, read_option,
+     print_option, is_set_byte},
     {"POINT", offsetof(struct statement, word), "save, send, apply, answer or end",
      action_point_names, read_word, print_word, is_set_byte},
     {"OPTION", offsetof(struct statement, word), "pre-vote, check-quorum, lease or batch-max",
