@@ -61,6 +61,6 @@ for BUG in one-read half-at-deadline; do
     exits 0 "$@" --seeds 1..10 --set split-writes=off
 done
 BUG=any-message
-expect 1 'Faults needed' "$@" --seeds 1..10 --set split-writes=on
+expect 1 'Faults in this scenario' "$@" --seeds 1..10 --set split-writes=on
 lacks out 'split writes to connections'
 finish

@@ -230,7 +230,7 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
     }
 }
 
-/* Lists the faults that the scenario needs. Those that shrinking has removed follow in a comment of
+/* Lists the faults that the scenario has. Those that shrinking has removed follow in a comment of
  * their own, which a finding leaves out. */
 static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal, size_t position) {
     char words[600];

@@ -5,6 +5,7 @@
 
 #include "outline.h"
 #include "raftsim/threaded.h"
+#include "run/scenario/pending.h"
 #include "simplify.h"
 
 /* ---- kinds ---- */
@@ -66,7 +67,8 @@ void drop_schedules(struct shrinker *k) {
 }
 
 static bool is_setting(const struct statement *s) {
-    return s->form == FORM_SET || s->form == FORM_SET_NODE || s->form == FORM_SET_OPTION;
+    return s->form == FORM_SET || s->form == FORM_SET_NODE || s->form == FORM_SET_OPTION ||
+           statement_is_pending(s);
 }
 
 void drop_settings(struct shrinker *k) {

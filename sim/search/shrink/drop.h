@@ -13,7 +13,7 @@ void drop_workload(struct shrinker *k);
 void drop_maintenance(struct shrinker *k);
 /* Removes the statements that schedule tasks. */
 void drop_schedules(struct shrinker *k);
-/* Removes the settings, in as few replays as possible. */
+/* Removes the settings and the statements of pending.h, in as few replays as possible. */
 void drop_settings(struct shrinker *k);
 /* Removes all requests that were refused. */
 void drop_refused(struct shrinker *k);

@@ -102,9 +102,8 @@ static void add_list(uint32_t set, struct text *out) {
 }
 
 void fault_summary_describe(uint32_t has, bool is_minimal, struct text *out) {
-    /* Without any fault, none can be needed. */
     text_add(out, is_minimal || has == 0
-                      ? "Faults needed: "
+                      ? "Faults in this scenario: "
                       : "Not fully shrunk, so some of its faults may be unnecessary: ");
     if (has == 0) text_add(out, "none");
     add_list(has, out);

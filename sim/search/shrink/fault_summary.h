@@ -18,8 +18,8 @@ struct fault_summary {
 void fault_summary_begin(struct fault_summary *summary);
 /* Adds the last action if a node died in it, because observers do not get that action. */
 void fault_summary_end(struct fault_summary *summary, const struct cluster *c);
-/* Adds a sentence with the kinds that a scenario `has`. They are called needed only if shrinking has
- * finished. */
+/* Adds a sentence with the kinds that a scenario `has`. Even if it `is_minimal`, another scenario
+ * may show the failure without them. */
 void fault_summary_describe(uint32_t has, bool is_minimal, struct text *out);
 /* Adds a sentence with the kinds that only the original run `had`, if there are any. */
 void fault_summary_describe_removed(uint32_t has, uint32_t had, struct text *out);

@@ -9,6 +9,7 @@
  *     simplify_cluster.c    removes nodes
  *     simplify_arguments.c  lowers arguments and settings
  *     simplify_commands.c   simplifies the commands and queries of the state machine
+ *     restructure.c         changes settings, nodes and statements together
  *     expansion.c           turns the rounds and elections of a liveness phase into actions
  *     annotate.c            renames nodes and operations, and adds a title and comments
  *

@@ -16,6 +16,7 @@
 #include "node/catalog/node_cost.h"
 #include "node/catalog/wording.h"
 #include "recording.h"
+#include "restructure.h"
 #include "run/scenario/commenter.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
@@ -137,8 +138,7 @@ static void report_progress(void *context, struct budget budget) {
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    if (!state->is_searching && !state->is_continuing)
-        state->work = budget.spent / (a->is_timed ? TIMED_BUDGETS : 1);
+    state->work = a->is_timed ? budget.spent / TIMED_BUDGETS : a->budget.spent;
     state->progress.heartbeat++;
     if (a->is_shrinking) give_up_if_stuck(a, budget);
     if (a->is_shrinking) give_up_if_impatient(a);
@@ -272,6 +272,25 @@ static void search_other_runs(struct session *a) {
     shrink(a, &a->budget, &recorded);
 }
 
+/* The candidates of restructure.h may add half of the work so far. */
+static void restructure_best(struct session *a) {
+    enum { WORK_MIN = 200 * 1000 };
+    struct shrinker *k = &a->shrinker;
+    if (!has_short_result(a) || a->input->is_impatient || trials_are_over(&k->trials, a->budget))
+        return;
+    struct budget share = {.limit = a->budget.limit == 0 ? 0 : WORK_MIN + a->budget.spent / 2};
+    k->counts_packets = k->starts_forward = false;
+    k->voters_min = USUAL_VOTERS;
+    a->is_shrinking = begin(a, &share, &a->best);
+    while (a->is_shrinking && restructure(k)) {
+        k->budget = &a->budget;
+        shrink_run(k);
+        k->budget = &share;
+    }
+    a->is_shrinking = false;
+    a->best = shrink_end(k);
+}
+
 /* Shrinks the requests and faults of the input in mode timed. That has twice the budget for itself,
  * because its replays hardly become shorter. A quarter of it may go to the first variant that fails. */
 static void search_timed(struct session *a) {
@@ -321,6 +340,7 @@ static void search_all(struct session *a, struct recording *recorded, bool has_o
     search(a, recorded);
     if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
     a->may_give_up = false;
+    restructure_best(a);
     if (!is_timed_first && node_has_tasks(impl) && !has_short_result(a)) search_timed(a);
 }
 

@@ -32,6 +32,8 @@ void simplify_snapshots(struct shrinker *k);
 
 /* ---- simplify_cluster.c ---- */
 
+/* Takes the node out of the candidate, a copy of the scenario. REQUIRES: it is not the only voter. */
+void simplify_remove_node(struct shrinker *k, node_id id, bool is_voter);
 /* Removes each node that the failure does not need, and renumbers the others. */
 void simplify_nodes(struct shrinker *k);
 /* For a finding in a state machine, tries a scenario with one leader and a network without faults. */

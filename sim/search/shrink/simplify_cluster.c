@@ -22,7 +22,7 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
     if (s->form == FORM_CLUSTER) {
         s->count -= is_voter;
         s->count_max = s->count;
-        return s->count > 0;
+        return true;
     }
     s->node = renumber_node(s->node, removed);
     s->source = renumber_node(s->source, removed);
@@ -33,16 +33,16 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
     return !(had_set && s->set == 0) && !(is_links && had_other && s->other == 0);
 }
 
+void simplify_remove_node(struct shrinker *k, node_id id, bool is_voter) {
+    for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++)
+        if (!renumber_statement(s, id, is_voter)) s->form = FORM_REMOVED;
+}
+
 /* `second` is a voter with a lower number, or 0. */
 static bool drop_nodes(struct shrinker *k, node_id first, bool is_voter, node_id second) {
     shrink_copy(k);
-    for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
-        if (renumber_statement(s, first, is_voter) &&
-            (second == 0 || renumber_statement(s, second, true)))
-            continue;
-        if (s->form == FORM_CLUSTER) return false;
-        s->form = FORM_REMOVED;
-    }
+    simplify_remove_node(k, first, is_voter);
+    if (second != 0) simplify_remove_node(k, second, true);
     return shrink_try_copy(k);
 }
 
@@ -55,7 +55,7 @@ void simplify_nodes(struct shrinker *k) {
     for (uint32_t id = (uint32_t)cluster->count + spares; id > 0; id--) {
         cluster = scenario_find(&k->scenario, FORM_CLUSTER);
         bool is_voter = id <= cluster->count;
-        if (is_voter && cluster->count <= k->voters_min) continue;
+        if (is_voter && (cluster->count <= k->voters_min || cluster->count == 1)) continue;
         if (is_voter && k->keeps_odd_voters && cluster->count % 2 == 1) {
             for (node_id second = 1; second < id; second++)
                 if (drop_nodes(k, (node_id)id, true, second)) return;

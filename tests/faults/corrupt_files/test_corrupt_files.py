@@ -11,7 +11,7 @@ OPTIONS = "--node ./default_faults.so --set file-corruption=on"
 def test_the_shrunk_scenario_needs_the_corruption(sim):
     scenario = sim.shrink(f"{OPTIONS} --check committed-durability", "committed-durability/*", 14).read_text()
     assert re.search(r"corrupt n\d sector", scenario)
-    assert re.search(r"Faults needed: [^.]*corruption", scenario)
+    assert re.search(r"Faults in this scenario: [^.]*corruption", scenario)
 
 
 def test_each_finding_replays_as_a_scenario(sim):

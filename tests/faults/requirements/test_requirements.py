@@ -42,7 +42,7 @@ def test_a_requirement_is_broken_unless_the_node_declares_it(sim, monkeypatch, n
     sim.run(f"run {options} --seeds 1..30 --no-shrink")
     scenario = shrink_legally(sim, monkeypatch, options)
     if name in RULED_OUT:
-        assert not re.search(f"Faults needed: [^.]*{RULED_OUT[name]}", scenario)
+        assert not re.search(f"Faults in this scenario: [^.]*{RULED_OUT[name]}", scenario)
 
 
 @pytest.mark.parametrize("name, setting, value",

@@ -16,7 +16,7 @@ def test_each_cited_step_is_named_at_its_statement(sim, node):
     lines = (sim.work / "shrunk.scn").read_text().splitlines()
     failure = sim.json("replay shrunk.scn --expect pass", 1).records("scenario")[0]
     assert any(line.endswith(f"fails at step {failure['steps']}") for line in lines)
-    assert any(re.match(r"# Faults needed: [^.]*(partitions|delays|pauses)", line) for line in lines)
+    assert any(re.match(r"# Faults in this scenario: [^.]*(partitions|delays|pauses)", line) for line in lines)
     cited = {item.get("step") for item in failure["evidence"]} - {None, failure["steps"]}
     assert cited
     for step in cited:

@@ -62,7 +62,7 @@ Test(fault_summary, delays_and_pauses_are_faults) {
         scenario_play(&player, &simulator, &s, &options, &result);
         cr_expect_eq(result.outcome, PLAY_PASSED, "%s: %s", cases[i].lines, result.text);
         describe(faults.seen, true, words);
-        text_add(&e, "Faults needed: %s.", cases[i].faults);
+        text_add(&e, "Faults in this scenario: %s.", cases[i].faults);
         cr_expect_str_eq(words, expected, "%s: %s", cases[i].lines, words);
         scenario_free(&s);
     }
@@ -76,7 +76,7 @@ Test(fault_summary, only_a_minimal_scenario_needs_its_faults) {
     fault_summary_describe_removed(crash, crash | loss, &t);
     cr_expect_str_eq(words, "The original run also had: packet loss.");
     describe(crash, true, words);
-    cr_expect_str_eq(words, "Faults needed: crashes.");
+    cr_expect_str_eq(words, "Faults in this scenario: crashes.");
     describe(crash | loss, false, words);
     cr_expect_str_eq(
         words, "Not fully shrunk, so some of its faults may be unnecessary: crashes, packet loss.");

@@ -165,16 +165,17 @@ static void expect_summary(const char *last_line, const char *words) {
 /* Goal: the words name what has happened, whether a line says so or not. */
 Test(shrink, summary_names_the_faults_that_happened) {
     cr_assert(simulator_new(&correct, node_find("raft"), CHECK_ALL));
-    expect_summary("deliver n1 -> n2", "Faults needed: none.");
-    expect_summary("deliver n1 -> n2 nth 2", "Faults needed: reordering.");
-    expect_summary("drop n1 -> n2 nth 2", "Faults needed: packet loss.");
-    expect_summary("isolate n3\nheal\nsettle", "Faults needed: none.");
-    expect_summary("isolate n3\nsettle", "Faults needed: partitions.");
-    expect_summary("crash n2 before save", "Faults needed: none.");
-    expect_summary("crash n2 before save\nsettle", "Faults needed: crashes.");
-    expect_summary("settle\ncalm", "Faults needed: snapshots.");
-    expect_summary("settle\ncalm handover n2", "Faults needed: leadership transfers, snapshots.");
-    expect_summary("transfer n2 -> n1", "Faults needed: none.");
+    expect_summary("deliver n1 -> n2", "Faults in this scenario: none.");
+    expect_summary("deliver n1 -> n2 nth 2", "Faults in this scenario: reordering.");
+    expect_summary("drop n1 -> n2 nth 2", "Faults in this scenario: packet loss.");
+    expect_summary("isolate n3\nheal\nsettle", "Faults in this scenario: none.");
+    expect_summary("isolate n3\nsettle", "Faults in this scenario: partitions.");
+    expect_summary("crash n2 before save", "Faults in this scenario: none.");
+    expect_summary("crash n2 before save\nsettle", "Faults in this scenario: crashes.");
+    expect_summary("settle\ncalm", "Faults in this scenario: snapshots.");
+    expect_summary("settle\ncalm handover n2",
+                   "Faults in this scenario: leadership transfers, snapshots.");
+    expect_summary("transfer n2 -> n1", "Faults in this scenario: none.");
     simulator_free(&correct);
 }
 
@@ -396,7 +397,7 @@ Test(shrink, a_power_loss_that_loses_nothing_becomes_a_kill) {
     cr_assert(scenario_parse(text, strlen(text), &s, &errors));
     struct shrink_result r = shrink_with_driver("mutant:ST14", &s);
     cr_expect(strstr(r.text, "interrupt n4 write 2 kill") != NULL, "%s", r.text);
-    cr_expect(strstr(r.text, "Faults needed: crashes.") != NULL, "%s", r.text);
+    cr_expect(strstr(r.text, "Faults in this scenario: crashes.") != NULL, "%s", r.text);
     cr_expect_eq(r.state->length, 1);
     shrink_result_free(&r);
 }
