@@ -105,7 +105,7 @@ static void write_signature(const struct node_test *test, char signature[FINDING
 }
 
 /* A bug that cuts the runs short is no nondeterminism. The test is skipped then, unless that would hide
- * the bug because no earlier test has failed with it. */
+ * the bug because no earlier test has failed with it. In that case it fails under another description. */
 static void skip_if_cut_short(struct node_test *test, const struct node_test *first) {
     char own[FINDING_SIGNATURE_MAX], other[FINDING_SIGNATURE_MAX];
     if (!test->job.is_repeated || test->difference != NULL) return;
@@ -116,6 +116,7 @@ static void skip_if_cut_short(struct node_test *test, const struct node_test *fi
         test->verdict = NODE_TEST_UNSUPPORTED;
         test->missing = "a run without the failure of an earlier test";
     }
+    if (test->verdict == NODE_TEST_FAILED) test->description = "passes a run with random faults";
 }
 
 /* ---- running ---- */

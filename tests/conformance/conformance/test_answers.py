@@ -78,6 +78,11 @@ def test_an_ordinary_violation_is_no_nondeterminism(sim):
     assert test["answer"] == "not supported" and "the failure of an earlier test" in test["needs"]
 
 
+def test_a_violation_that_only_random_faults_cause_is_not_named_after_determinism(sim):
+    out = sim.run("check-node ./fails_in_five.so", 1).out
+    assert "FAIL  passes a run with random faults" in out and "FAIL  is deterministic" not in out
+
+
 @pytest.mark.parametrize("variant", ["level0", pytest.param("", marks=pytest.mark.full)])
 @pytest.mark.parametrize("node, name", [
     ("stale_match", "becomes leader again"),
