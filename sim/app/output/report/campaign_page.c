@@ -88,6 +88,20 @@ static void write_signatures(FILE *out, const struct campaign_page *page) {
     fputs("</section>\n", out);
 }
 
+static void write_faults(FILE *out, const char *record) {
+    const char *row = json_first_element(json_member(record, "faults"));
+    if (row == NULL) return;
+    fputs("<section id=\"faults\"><h2>Faults exercised</h2>\n<dl>", out);
+    for (; row != NULL; row = json_next_element(row)) {
+        uint64_t count = 0;
+        json_number(json_member(row, "count"), &count);
+        fputs("<div>", out);
+        write_text(out, "<dt>", json_member(row, "name"), "</dt>");
+        fprintf(out, "<dd>%" PRIu64 "</dd></div>\n", count);
+    }
+    fputs("</dl></section>\n", out);
+}
+
 static void write_page(FILE *out, const struct campaign_page *page) {
     const char *record = page->record, *verdict = json_member(record, "verdict");
     const bool has_failed = json_is_true(json_member(record, "has_failed"));
@@ -104,7 +118,10 @@ static void write_page(FILE *out, const struct campaign_page *page) {
     write_signatures(out, page);
     if (recovery_times_add_json(&recovery, json_member(record, "recovery")))
         recovery_plot_write(out, &recovery);
-    write_text(out, "<section><details><summary>All counts</summary><pre>",
+    write_faults(out, record);
+    write_text(out, "<section class=\"wide\"><details><summary>What was not checked</summary><pre>",
+               json_member(record, "unchecked"), "</pre></details></section>\n");
+    write_text(out, "<section class=\"wide\"><details><summary>All counts</summary><pre>",
                json_member(record, "coverage"), "</pre></details></section>\n");
     fputs(rest, out);
 }

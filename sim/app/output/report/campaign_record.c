@@ -9,6 +9,7 @@
 #include "app/output/differential_output.h"
 #include "app/output/finding_output.h"
 #include "app/output/summary_output.h"
+#include "app/output/unchecked_output.h"
 #include "base/common/json_reader.h"
 #include "base/os/path.h"
 
@@ -102,6 +103,16 @@ static void put_buffer(struct json_writer *w, const char *key, struct output_buf
     free(text);
 }
 
+/* A page has no option -v. Its section "What was not checked" has those details. */
+static void put_caveats(struct json_writer *w, struct output_buffer *b) {
+    static const char hint[] = " (see -v)";
+    char *text = output_buffer_end(b);
+    for (char *at = text; (at = strstr(at, hint)) != NULL;)
+        memmove(at, at + strlen(hint), strlen(at + strlen(hint)) + 1);
+    json_put_string(w, "caveats", text);
+    free(text);
+}
+
 static void put_verdict(struct json_writer *w, const struct summary *s, const struct verdict *v) {
     const struct last_line line = summary_last_line(s, v);
     struct output_buffer b;
@@ -115,7 +126,33 @@ static void put_verdict(struct json_writer *w, const struct summary *s, const st
         output_line(
             out, v->notices[i].code == EXIT_PASSED ? "warning: " : "error: ", v->notices[i].text);
     if (s != NULL) summary_print_caveats(out, s);
-    put_buffer(w, "caveats", &b);
+    put_caveats(w, &b);
+}
+
+static void put_faults(struct json_writer *w, const struct tally *t) {
+    static const struct {
+        const char *name;
+        enum coverage_point first, last;
+    } rows[] = {{"crashes", COVERAGE_CRASH, COVERAGE_CRASH},
+                {"pauses", COVERAGE_PAUSE, COVERAGE_PAUSE},
+                {"partitions", COVERAGE_HALVES, COVERAGE_ONE_WAY},
+                {"lost packets", COVERAGE_LOSS, COVERAGE_LOSS},
+                {"delayed packets", COVERAGE_DELAY, COVERAGE_DELAY},
+                {"duplicated packets", COVERAGE_DUPLICATE, COVERAGE_DUPLICATE},
+                {"lost writes", COVERAGE_WRITE_LOST, COVERAGE_WRITE_LOST},
+                {"failed writes", COVERAGE_WRITE_FAILED, COVERAGE_WRITE_FAILED},
+                {"hung disks", COVERAGE_HANG, COVERAGE_HANG},
+                {"full disks", COVERAGE_DISK_FULL, COVERAGE_DISK_FULL}};
+    json_begin_array(w, "faults");
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
+        uint64_t count = 0;
+        for (enum coverage_point p = rows[i].first; p <= rows[i].last; p++) count += t->counts[p];
+        json_begin_object(w, NULL);
+        json_put_string(w, "name", rows[i].name);
+        json_put_uint(w, "count", count);
+        json_close(w);
+    }
+    json_close(w);
 }
 
 static void put_totals(struct json_writer *w, const struct summary *s) {
@@ -126,6 +163,9 @@ static void put_totals(struct json_writer *w, const struct summary *s) {
     put_buffer(w, "achieved", &b);
     summary_print_coverage(output_buffer_begin(&b), &s->result->tally);
     put_buffer(w, "coverage", &b);
+    unchecked_print(output_buffer_begin(&b), s->campaign, &s->result->tally.exemptions, true);
+    put_buffer(w, "unchecked", &b);
+    put_faults(w, &s->result->tally);
     json_put_string(w, "build", s->build);
     json_put_uint(w, "runs", s->result->tally.runs);
     recovery_times_put(w, &s->result->tally.recovery);
