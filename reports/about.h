@@ -16,14 +16,16 @@ struct report_about {
     const char *replay;       /* The command that runs it again. */
     const char *scenario;     /* The text of the scenario. */
     bool has_failed;
-    char outcome[64];  /* "violation commit-quorum", "held", "stalled progress", ... */
-    char text[1536];   /* The message of the finding. */
-    const char *check; /* The name of the check that failed. */
-    char cause[512];   /* The line that the terminal prints about its cause. */
+    char outcome[64];      /* "violation commit-quorum", "held", "stalled progress", ... */
+    char text[1536];       /* The message of the finding. */
+    const char *check;     /* The name of the check that failed. */
+    char cause[512];       /* The line that the terminal prints about its cause. */
+    char observation[512]; /* The one about the variant of a stall. */
     struct violation violation;
     uint32_t crashed_node; /* The node in whose call the process died or hung, or 0. */
     char waits[4096];      /* Lines: what a run that has stalled waits for. */
     char backtrace[8192];  /* Lines: those of a panic. */
+    char log_lines[4096];  /* Lines: the last ones that the blamed node has logged. */
     uint64_t step;         /* The last one. */
     uint64_t digest;
     /* If the caller sets this to shared memory, a replay fills it in. */

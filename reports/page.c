@@ -92,6 +92,8 @@ static void write_summary(FILE *out, const struct page_run *run) {
         fputs("<p>Rule: ", out);
         page_add_html(out, check_table[a->violation.check].holds);
     }
+    if (a->observation[0] != 0) fputs("<p>", out);
+    page_add_html(out, a->observation);
     if (a->cause[0] != 0) fputs("<p>", out);
     page_add_html(out, a->cause);
     if (a->replay != NULL) fputs("<p>Reproduce: <code>", out);
@@ -99,6 +101,7 @@ static void write_summary(FILE *out, const struct page_run *run) {
     if (a->replay != NULL) fputs("</code>\n", out);
     write_evidence(out, &a->violation);
     write_block(out, "Waiting for:", a->waits);
+    write_block(out, "Last log lines:", a->log_lines);
     write_block(out, "Backtrace:", a->backtrace);
     write_block(out, "Scenario:", a->scenario);
     write_lines(out, run->timeline);
@@ -166,6 +169,8 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     put_text(w, "outcome", outcome_of(a));
     put_text(w, "text", a->text);
     put_text(w, "cause", a->cause);
+    put_text(w, "observation", a->observation);
+    put_text(w, "logLines", a->log_lines);
     put_text(w, "waits", a->waits);
     put_text(w, "backtrace", a->backtrace);
     put_text(w, "check", a->check);

@@ -20,13 +20,29 @@ function showEvent(run, row, turns) {
   byId('event').replaceChildren(...parts, make('div', { class: 'links' }, links));
 }
 
+/**
+ * Finds the event in which the node ends the request of the row without a success.
+ * @param {Run} run @param {number} request @param {string} name
+ */
+function refusalOf(run, request, name) {
+  if (run.items(request).includes('refuses')) return { row: request, verb: 'refuses' };
+  for (const row of run.rowsOf[run.node[request]]) {
+    if (row < request || run.isLost(row) || !run.caused.has(row, name)) continue;
+    const verb = ['refuses', 'refuses the read', 'gives up on'].find(words => `${run.caused.get(row)},`.includes(`${words} ${name},`));
+    if (verb) return { row, verb };
+  }
+  return undefined;
+}
+
 // From a request to its answer, and back.
 function requestLinks(run, row) {
   const links = [], place = at => jump(at, `step ${run.step[at]}`);
   if (run.isRequest(row)) {
     const name = requestName(run.action.get(row)), answer = run.operations.get(name).answered[0];
-    if (answer === undefined) links.push(make('span', {}, `The client gets no reply to ${name}`));
-    else if (answer !== row) links.push(make('span', {}, `The client gets the reply to ${name} at `, place(answer)));
+    const refusal = refusalOf(run, row, name);
+    if (refusal) links.push(make('span', {}, `n${run.node[row]} ${refusal.verb} ${name}`, refusal.row !== row && [' at ', place(refusal.row)]));
+    if (answer === undefined && !refusal) links.push(make('span', {}, `The client gets no reply to ${name}`));
+    if (answer !== undefined && answer !== row) links.push(make('span', {}, `The client gets the reply to ${name} at `, place(answer)));
   }
   for (const name of run.isAnswer(row) ? answeredNames(run.caused.get(row)) : []) {
     const asked = run.operations.get(name).asked[0];

@@ -43,13 +43,16 @@ function lostWritesCard(run) {
 }
 
 function showWhy(run, citations) {
-  const { check, violation, waits, backtrace } = run.about;
+  const { check, violation, waits, backtrace, observation, logLines } = run.about;
   byId('explanation').hidden = !run.isBad || run.count === 0;
   if (byId('explanation').hidden) return;
   const stack = backtrace && make('article', { class: 'backtrace' }, make('h3', {}, isStall(run) ? 'Stacks of the tasks' : 'Backtrace'),
     make('pre', { class: 'logged', tabindex: 0 }, backtrace));
-  const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack]
-    : [waits && wideCard('What the cluster waits for', ...waits.trim().split('\n')), evidenceCard(run, citations), !isStall(run) && stack,
-      comparisonCard(run, citations), lostWritesCard(run), isStall(run) && stack];
+  const logged = logLines && make('article', { id: 'log-lines', class: 'whole' }, make('h3', {}, 'Last log lines'),
+    make('pre', { class: 'logged', tabindex: 0 }, logLines));
+  const observed = observation && make('strong', { id: 'observation' }, observation);
+  const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack, logged]
+    : [(waits || observed) && wideCard('What the cluster waits for', observed, ...waits.trim().split('\n')), evidenceCard(run, citations),
+      !isStall(run) && stack, comparisonCard(run, citations), lostWritesCard(run), logged, isStall(run) && stack];
   byId('why').replaceChildren(...cards.filter(Boolean));
 }

@@ -67,8 +67,9 @@ reproduces 1 'runs <= 2'
 expect_json 1 'finding | .kind == "aborted" and .seed == 7' "$@" --seed 9 --after 5..8
 
 # The repetition fails like the worker, but the command of that seed would pass.
-FLAKY="command"
-expect_json 4 'finding | .kind == "nondeterminism" and .again == null and .nondeterminism.fresh_reproductions == 0' "$@" --seeds 1..2 -j 1
+for FLAKY in command command-crash command-stall; do
+    expect_json 4 'finding | .kind == "nondeterminism" and .again == null and .nondeterminism.fresh_reproductions == 0' "$@" --seeds 1..2 -j 1
+done
 
 # The repetition fails too, but differently.
 FLAKY=other

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/common/ignored.h"
 #include "cause_table.h"
 #include "explanation.h"
 #include "node/catalog/programs.h"
@@ -38,12 +39,19 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
 
 const char *advice_cause(const struct violation *v) { return cause_of(v).text; }
 
-/* The message of a stall does not say what its variant has observed. */
-static void print_observation(const struct violation *v) {
-    if (v->blocked_call[0] != 0)
-        output_line(stdout, "  observed: a task is blocked in ", v->blocked_call);
+void advice_print_log_lines(const char *lines) { output_lines(stdout, "last log lines", lines); }
+
+void advice_add_observation(struct text *t, const struct violation *v) {
+    if (v->blocked_call[0] != 0) text_add(t, "observed: a task is blocked in %s", v->blocked_call);
     else if (v->is_found && violation_waiting_for(v) != NULL && v->variant != VARIANT_NONE)
-        output_line(stdout, "  observed: ", variant_table[v->variant].meaning);
+        text_add(t, "observed: %s", variant_table[v->variant].meaning);
+}
+
+static void print_observation(const struct violation *v) {
+    char line[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(line, sizeof line);
+    advice_add_observation(&t, v);
+    if (t.length > 0) output_line(stdout, "  ", line);
 }
 
 /* The SDKs for Java and Rust declare the variation themselves, and have no name for it. */
@@ -68,27 +76,27 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
-/* These stalls usually leave the clients without service, which no option accepts. */
-static bool is_outage(enum message_id message) {
-    return message == MESSAGE_NO_LEADER || message == MESSAGE_LEADER_DISK_HUNG ||
-           message == MESSAGE_NOT_APPLIED || message == MESSAGE_NOT_CONVERGED ||
-           message == MESSAGE_STORM;
-}
-
 /* A rule may reject a design that is safe for a reason which raftsim does not know. */
-void advice_print_way_out(enum wording wording, const char *label, const struct violation *v) {
-    const enum message_class class = message_table[v->message].class;
-    if (class != CLASS_EARLY_WARNING && class != CLASS_AVAILABILITY) return;
-    if (wording == WORDING_LAB || v->confirmation == CONFIRMED || is_outage(v->message)) return;
+void advice_add_way_out(struct text *t, const struct violation *v) {
+    if (!ignored_allows(v->message) || v->confirmation == CONFIRMED) return;
+    if (v->is_final) {
+        text_add(t, "even with --ignore, the final requests must succeed");
+        return;
+    }
     const bool may_have_quorums = v->message == MESSAGE_TOO_FEW_COPIES &&
                                   v->witness == WITNESS_NONE && advice_cause(v) == NULL;
-    char words[OUTPUT_TEXT_MAX];
-    snprintf(words, sizeof words, "if %s, %srun with --ignore %s",
+    text_add(t, "if %s, %srun with --ignore %s",
              v->message == MESSAGE_STALE_LEASE ? "a new leader waits for the end of the old lease"
                                                : "your design allows this",
              may_have_quorums ? "declare its quorum sizes in commit_quorum, or " : "",
              message_signature(v->message).text);
-    advice_print_line(wording, label, words);
+}
+
+void advice_print_way_out(enum wording wording, const char *label, const struct violation *v) {
+    char words[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(words, sizeof words);
+    advice_add_way_out(&t, v);
+    if (t.length > 0 && wording != WORDING_LAB) advice_print_line(wording, label, words);
 }
 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
@@ -161,7 +169,7 @@ void advice_print_logs(enum wording wording, const char *logs) {
 
 void advice_print_peer_names(enum wording wording) {
     if (wording == WORDING_LAB)
-        puts("  in files, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
+        puts("  in scenarios, traces and reports, n1 is peer 0, n2 is peer 1, and so on");
 }
 
 /* The place of a crash and the line of a scenario add nothing to the explanation of their kind. */

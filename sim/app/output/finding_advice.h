@@ -13,6 +13,10 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
+/* Prints the `log_lines` of a description, which may be NULL or empty. No wording changes them. */
+void advice_print_log_lines(const char *lines);
+/* Adds the line that says what the variant of a stall has observed, if there is one. */
+void advice_add_observation(struct text *t, const struct violation *v);
 #define CAUSE_LABEL "usual cause: "
 /* Returns the cause of the violation, which may be empty, or NULL if its facts select none. */
 const char *advice_cause(const struct violation *v);
@@ -26,7 +30,9 @@ struct advice_context {
  * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
  * empty. */
 void advice_print_cause(const struct advice_context *advice, const struct violation *v);
-/* Prints the option that accepts an unconfirmed warning, or a finding about availability. */
+/* Adds the option that accepts the finding, unless it is confirmed or there is none. */
+void advice_add_way_out(struct text *t, const struct violation *v);
+/* Prints that, except to a student. */
 void advice_print_way_out(enum wording wording, const char *label, const struct violation *v);
 /* Notes that the run had a crash which a requirement could rule out. Only in a scenario does that
  * suggest a connection with the failure. */

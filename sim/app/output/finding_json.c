@@ -1,6 +1,9 @@
 /* finding_json.c - writes the record of a finding. */
 #include "finding_json.h"
 
+#include <stdlib.h>
+
+#include "backtrace_places.h"
 #include "base/common/json_writer.h"
 #include "cause_table.h"
 #include "search/campaign/circumstances_json.h"
@@ -22,6 +25,13 @@ void finding_put_signature(struct json_writer *w, const struct finding *f) {
     else json_put_string(w, "fields", NULL);
     if (f != NULL) violation_put_evidence(w, "evidence", finding_violation(f));
     else json_put_string(w, "evidence", NULL);
+}
+
+void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines) {
+    char *located = backtrace_with_places(backtrace);
+    if (located[0] != 0) json_put_lines(w, "backtrace", located);
+    free(located);
+    if (log_lines != NULL && log_lines[0] != 0) json_put_lines(w, "log_lines", log_lines);
 }
 
 /* The members of the finding itself describe the nondeterminism, as released versions did. */
@@ -89,8 +99,8 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
         json_put_lines(&w, "state", context->description->state);
         if (context->description->logs[0] != 0)
             json_put_lines(&w, "logs", context->description->logs);
-        if (context->description->backtrace[0] != 0)
-            json_put_lines(&w, "backtrace", context->description->backtrace);
+        finding_put_node_output(&w, context->description->backtrace,
+                                context->description->log_lines);
     }
     if (context->trace != NULL) trace_ring_put(context->trace, &w, "trace");
     json_put_string(&w, "node", context->node);

@@ -9,5 +9,7 @@ void finding_print_json(const struct finding *finding, const struct finding_cont
 
 /* Writes the JSON members "signature", "variant", "fields" and "evidence", which are null for NULL. */
 void finding_put_signature(struct json_writer *w, const struct finding *finding);
+/* Writes `backtrace` and `log_lines`, unless they are empty. The lines may be NULL. */
+void finding_put_node_output(struct json_writer *w, const char *backtrace, const char *log_lines);
 
 #endif

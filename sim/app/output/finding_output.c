@@ -76,11 +76,15 @@ char *finding_actions(const char *scenario) {
     return abridged;
 }
 
-static void print_actions(enum wording wording, const char *scenario) {
+static void print_actions(const char *scenario) {
     char *actions = finding_actions(scenario);
-    if (wording == WORDING_LAB) advice_print_lines(wording, "shrunk scenario", actions);
-    else output_lines(stdout, "shrunk scenario", actions);
+    output_lines(stdout, "shrunk scenario", actions);
     free(actions);
+}
+
+/* Such a line belongs to the frame above it. */
+static bool is_inlined(const char *line) {
+    return strncmp(line, BACKTRACE_INLINED, strlen(BACKTRACE_INLINED)) == 0;
 }
 
 /* Languages differ in which end of a backtrace is the innermost call, so both ends are kept. So is
@@ -89,7 +93,7 @@ static void print_frames(const char *backtrace, bool is_verbose) {
     enum { END = 6, CAUSE_LINES = 2 };
     static const char cause[] = "Caused by: ";
     size_t lines = 0;
-    for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n';
+    for (const char *c = backtrace; *c != 0; c++) lines += *c == '\n' && !is_inlined(c + 1);
     if (is_verbose || lines <= 2 * END + 1) {
         output_lines(stdout, "backtrace", backtrace);
         return;
@@ -99,6 +103,8 @@ static void print_frames(const char *backtrace, bool is_verbose) {
     FILE *out = exit_if_null(open_memstream(&abridged, &size));
     for (size_t i = 0; *backtrace != 0; i++) {
         size_t length = strcspn(backtrace, "\n");
+        while (backtrace[length] != 0 && is_inlined(backtrace + length + 1))
+            length += 1 + strcspn(backtrace + length + 1, "\n");
         if (strncmp(backtrace, cause, strlen(cause)) == 0 && kept_until < i + CAUSE_LINES)
             kept_until = i + CAUSE_LINES;
         bool is_kept = i < kept_until || i >= lines - END;
@@ -197,11 +203,12 @@ static void print_shrunk_run(const struct finding_context *context,
         advice_print_lines(advice->wording, "waits for", d->waits_for);
     if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
         finding_print_backtrace(d->backtrace, context->is_verbose);
+    advice_print_log_lines(d->log_lines);
     advice_print_cause(advice, v);
     if (context->shrink_again == NULL)
         advice_print_creation_crash(advice->wording, &shrunk->circumstances);
     advice_print_peer_names(advice->wording);
-    print_actions(advice->wording, context->scenario_text);
+    print_actions(context->scenario_text);
     if (context->is_verbose) advice_print_logs(advice->wording, d->logs);
 }
 
@@ -209,6 +216,7 @@ static void print_violation(const struct finding *f, const struct finding_contex
                             const struct advice_context *advice) {
     advice_print_line(advice->wording, "  ", finding_describe(f).message);
     advice_print_evidence(advice->wording, &f->result.violation);
+    if (context->description != NULL) advice_print_log_lines(context->description->log_lines);
     advice_print_cause(advice, &f->result.violation);
     advice_print_peer_names(advice->wording);
     if (context->description != NULL)
@@ -239,8 +247,7 @@ static void print_original_run(FILE *out, const struct finding *f,
         advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
-    if (!is_shrunk && context->scenario_text != NULL)
-        print_actions(wording, context->scenario_text);
+    if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
 }
 
 /* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
@@ -282,7 +289,8 @@ void finding_print(enum output_format format, const struct finding *finding,
     /* A replay that has left its recorded choices ends anywhere. */
     bool has_end = finding->kind != FINDING_NONDETERMINISTIC || finding->divergence.is_found;
     const struct description *d = c.description;
-    if (!has_end || (d != NULL && d->state[0] == 0 && d->waits_for[0] == 0 && d->backtrace[0] == 0))
+    if (!has_end || (d != NULL && d->state[0] == 0 && d->waits_for[0] == 0 &&
+                     d->backtrace[0] == 0 && d->log_lines[0] == 0))
         c.description = NULL;
     if (!has_end || (c.trace != NULL && c.trace->count == 0)) c.trace = NULL;
     if (format == OUTPUT_JSON) finding_print_json(finding, &c);

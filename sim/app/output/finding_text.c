@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "base/os/function_name.h"
 #include "search/campaign/known.h"
 
 const char *finding_event_name(const struct cluster_place *place) {
@@ -43,8 +44,10 @@ static void describe_death(struct text *t, const struct finding *f) {
         text_add(t, "the process was killed by %s ", finding_signal_name(f->signal));
     else text_add(t, "the process exited with status %d ", f->exit_status);
     add_place(t, &f->place);
+    char function[CRASH_SITE_MAX];
+    function_name_demangle(f->site, function, sizeof function);
     if (f->assertion[0] != 0) text_add(t, ": %s", f->assertion);
-    else if (f->site[0] != 0) text_add(t, ", in %s", f->site);
+    else if (f->site[0] != 0) text_add(t, ", in %s", function);
     if (f->is_unrepeated)
         text_add(t, "; this happened %u times but did not reproduce, so the signal may be external",
                  CAMPAIGN_KILLS_MAX + 1);

@@ -7,6 +7,7 @@
 #include <string.h>
 #include <time.h>
 
+#include "backtrace_places.h"
 #include "search/campaign/known.h"
 
 void junit_begin(struct junit *j, const char *suite) {
@@ -46,10 +47,15 @@ struct case_failure {
     const char *place;                 /* The line before the message; NULL: none. */
     const char *again;                 /* The command that repeats it; NULL: none. */
     const struct violation *violation; /* Its evidence follows the message; may be NULL. */
-    const char *backtrace;             /* May be NULL. */
+    const char *backtrace, *log_lines; /* May be NULL. */
     const struct nondeterminism *nondeterminism; /* May be NULL. */
     const char *unmet;                           /* As in struct finding_known; may be NULL. */
 };
+
+static void add_lines(struct text *t, const char *heading, const char *lines) {
+    if (lines != NULL && lines[0] != 0)
+        text_add(t, "\n%s:\n%.*s", heading, (int)strlen(lines) - 1, lines);
+}
 
 /* Some readers show only the text of the element, so it contains the message. */
 static void add_failure(struct junit *j, const struct case_failure *f) {
@@ -65,8 +71,10 @@ static void add_failure(struct junit *j, const struct case_failure *f) {
     char details[3 * OUTPUT_COMMAND_MAX];
     struct text t = text_begin(details, sizeof details);
     if (f->violation != NULL) finding_add_evidence(&t, f->violation);
-    if (f->backtrace != NULL && f->backtrace[0] != 0)
-        text_add(&t, "\nbacktrace:\n%.*s", (int)strlen(f->backtrace) - 1, f->backtrace);
+    add_lines(&t, "last log lines", f->log_lines);
+    char *backtrace = f->backtrace != NULL ? backtrace_with_places(f->backtrace) : NULL;
+    add_lines(&t, "backtrace", backtrace);
+    free(backtrace);
     if (f->nondeterminism != NULL) nondeterminism_add_lines(&t, f->nondeterminism, "\n");
     if (f->unmet != NULL && f->unmet[0] != 0)
         text_add(&t, "\nnot the known finding: %.*s", (int)strlen(f->unmet) - 1, f->unmet);
@@ -100,6 +108,7 @@ static void add_scenario_failure(struct junit *j, const struct scenario_report *
                                           .place = place,
                                           .again = report->again,
                                           .backtrace = r->description.backtrace,
+                                          .log_lines = report->log_lines,
                                           .nondeterminism = report->nondeterminism,
                                           .violation = is_of_check ? &r->play.violation : NULL});
 }
@@ -149,6 +158,7 @@ static void add_finding(struct junit *j, const struct finding *finding,
                                   .again = context->again,
                                   .violation = &finding->result.violation,
                                   .backtrace = description != NULL ? description->backtrace : NULL,
+                                  .log_lines = description != NULL ? description->log_lines : NULL,
                                   .unmet = known.unmet,
                                   .nondeterminism = context->nondeterminism});
 }

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/json_writer.h"
+#include "cause_table.h"
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "finding_output.h"
@@ -169,6 +170,7 @@ static void print_failure(const struct scenario_report *report) {
     scenario_explain(report, &t);
     advice_print_line(wording, "  ", line);
     if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
+    advice_print_log_lines(report->log_lines);
     const struct advice_context advice = {
         .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
     if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);
@@ -211,11 +213,12 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     json_put_string(w, "text", line);
     json_put_string(w, "check", v->is_found ? check_table[v->check].name : NULL);
     scenario_put_signature(w, r);
+    json_put_string(w, "cause", cause_of(report->traced != NULL ? report->traced : v).name);
     json_put_string(w, "again", report->again);
     if (report->nondeterminism != NULL) nondeterminism_put(w, report->nondeterminism);
     json_put_lines(w, "state", r->description.state);
     if (report->logs != NULL && report->logs[0] != 0) json_put_lines(w, "logs", report->logs);
-    if (r->description.backtrace[0] != 0) json_put_lines(w, "backtrace", r->description.backtrace);
+    finding_put_node_output(w, r->description.backtrace, report->log_lines);
     if (job_has_stalled(r)) json_put_lines(w, "waits_for", r->description.waits_for);
     if (report->trace != NULL) trace_ring_put(report->trace, w, "trace");
 }

@@ -19,8 +19,9 @@ struct scenario_report {
     const char *report_command;     /* The command that writes its HTML report; NULL: none does. */
     /* The violation of a traced run, whose evidence has its packets; NULL: that of the result. */
     const struct violation *traced;
-    const char *logs; /* The logs that explain its violation; NULL: none. */
-    bool is_verbose;  /* The text includes the last actions and the node states. */
+    const char *log_lines; /* As in struct description; may be NULL. */
+    const char *logs;      /* The logs that explain its violation; NULL: none. */
+    bool is_verbose;       /* The text includes the last actions and the node states. */
 };
 
 /* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */

@@ -11,6 +11,8 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "node/catalog/nodes.h"
+#include "node/catalog/programs.h"
+#include "node/machine/shared_object.h"
 #include "repro_command.h"
 #include "run/seed/saved_run.h"
 #include "search/campaign/job.h"
@@ -153,14 +155,13 @@ static void add_command(const void *context, const char *program, const struct s
     repro_command(&campaign, program, r->finding.seed, out);
 }
 
-/* A worker and the repetition inherit the heap of one parent, so they may agree on what lies beyond a
- * buffer. For a language that can read there, the printed command is therefore tried too. A stall is
- * not worth another run to its limit. */
+/* A worker and the repetition inherit the heap, the addresses and the random hash keys of one parent, so
+ * they may agree where a user's next command does not. The printed command is therefore tried too. A
+ * program starts afresh for each process anyway, and a hang would only last until its limit again. */
 static bool passes_as_command(const struct repetition *r, struct run_end *out) {
     const struct campaign *c = &r->options->campaign;
-    if (r->finding.kind != FINDING_VIOLATED) return false;
-    const enum node_language language = node_language_of(c->impl);
-    if (language != LANGUAGE_C && language != LANGUAGE_CPP) return false;
+    if (r->finding.kind == FINDING_HUNG || r->finding.kind == FINDING_UNDECIDED) return false;
+    if (!shared_is_meant(c->impl->name) || program_build(c->impl) != NULL) return false;
     const struct trial_subject subject = {
         .impl = c->impl, .earlier = &c->after, .add_command = add_command, .context = r};
     return trial_process_passes(&subject, out);
@@ -296,6 +297,7 @@ void repetition_of_scenario(const struct common_options *o, struct tracing *trac
         return;
     }
     report->logs = again.description.logs;
+    report->log_lines = again.description.log_lines;
     report->traced = &again.play.violation;
     report->trace = tracing->ring;
 }

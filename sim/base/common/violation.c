@@ -164,6 +164,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
                                 const struct violation_fields *fields) {
     const struct violation_message *m = &message_table[message];
     struct violation v = {.is_found = true, .check = m->check, .message = message, .step = step};
+    v.blamed = (uint32_t)fields->node;
     char line[VIOLATION_TEXT_SIZE];
     struct rendering r = {fields, &v, text_begin(line, sizeof line), 0};
     const char *wording = choose_wording(&r, m->template),
@@ -203,6 +204,8 @@ struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint
     text_add_list(&t, format, arguments);
     va_end(arguments);
     text_mark_cut(&t, "...");
+    for (uint32_t i = 0; i < v->evidence_count && step == 0; i++)
+        if (v->evidence[i].step == 0 && strcmp(v->evidence[i].text, line) == 0) return NULL;
     struct evidence *e = &v->evidence[v->evidence_count++];
     for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
     *e = (struct evidence){.step = step, .node = node};

@@ -177,6 +177,8 @@ struct violation {
     enum message_id message;
     enum variant_id variant;
     char blocked_call[VIOLATION_CALL_SIZE]; /* If it is not empty, it replaces the variant. */
+    uint32_t blamed; /* The subject of the message, or the node that is stuck; 0: there is none. */
+    bool is_final;   /* The final requests have stalled after an ignored finding. */
     uint64_t step;
     char text[VIOLATION_TEXT_SIZE]; /* One printable line. */
     uint32_t field_count;
@@ -204,7 +206,7 @@ struct violation violation_make(enum message_id message, uint64_t step,
 
 /* Adds evidence after any other of the same step. A violation keeps only the first EVIDENCE_MAX that
  * are added, so the most important must come first. A long text is truncated. Returns the item,
- * which is valid until the next call, or NULL if it was not kept. */
+ * which is valid until the next call, or NULL if it was not kept. A fact without a step is kept once. */
 __attribute__((format(printf, 4, 5))) struct evidence *
 violation_add_evidence(struct violation *v, uint64_t step, uint32_t node, const char *format, ...);
 /* Adds "step N: TEXT", or only the text. */

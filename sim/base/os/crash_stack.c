@@ -61,6 +61,10 @@ static const char *file_name(const char *path) {
     return slash != NULL ? slash + 1 : path;
 }
 
+/* False for this program, and for a reloaded library (shared_object.h), whose descriptor differs between
+ * processes. */
+static bool is_named(const char *path) { return strncmp(path, "/proc/", strlen("/proc/")) != 0; }
+
 static bool is_runtime_library(const char *path) {
     static const char *const prefixes[] = {
         "ld-linux",     "ld-musl",       "linux-vdso.",  "libc.so.",     "libm.so.",
@@ -97,10 +101,8 @@ static bool name_frame(const struct frame *frame, char name[CRASH_SITE_MAX]) {
         cut_clone_suffix(name);
         return !is_sanitizer_function(name);
     }
-    /* The descriptor of a reloaded library (shared_object.h) differs between processes. */
-    bool is_named = strncmp(object.path, "/proc/", strlen("/proc/")) != 0;
     struct text t = text_begin(name, CRASH_SITE_MAX);
-    text_add(&t, "%.100s+0x%zx", is_named ? file_name(object.path) : "stripped",
+    text_add(&t, "%.100s+0x%zx", is_named(object.path) ? file_name(object.path) : "stripped",
              (size_t)(frame->function - object.base));
     return true;
 }
@@ -114,9 +116,24 @@ bool crash_stack_name(uintptr_t function, char name[CRASH_SITE_MAX]) {
 /* A stack of this depth is taken for a runaway recursion. */
 enum { FRAMES_MAX = 1024 };
 
+/* The offset is written like a return address, as in the backtraces of the SDKs. Returns false if there
+ * is no room for it. */
+static bool add_frame(uintptr_t address, struct crash *crash) {
+    const struct object object = object_at(address);
+    if (object.path == NULL || !is_named(object.path) || is_runtime_library(object.path))
+        return true;
+    const size_t length = strlen(crash->frames);
+    struct text t = text_begin(crash->frames + length, sizeof crash->frames - length);
+    text_add_printable(&t, file_name(object.path));
+    text_add(&t, "(+0x%zx)\n", (size_t)(address + 1 - object.base));
+    if (t.is_cut) crash->frames[length] = 0;
+    return !t.is_cut;
+}
+
 struct walk {
     struct crash *crash;
     bool has_left_handler; /* A frame of a run-time library has been seen. */
+    bool is_full;          /* The crash has no room for another frame. */
     uint32_t depth;
     struct frame recursive; /* Of the outer half of the frames, the lowest function. */
 };
@@ -138,6 +155,7 @@ static _Unwind_Reason_Code visit_frame(struct _Unwind_Context *context, void *ar
             w->crash->position = frame.address - frame.function;
         }
     }
+    if (w->crash->site[0] != 0 && !w->is_full) w->is_full = !add_frame(frame.address, w->crash);
     if (++w->depth <= FRAMES_MAX / 2 || frame.function < w->recursive.function)
         w->recursive = frame;
     return w->depth < FRAMES_MAX ? _URC_NO_REASON : _URC_END_OF_STACK;
@@ -167,6 +185,7 @@ void crash_stack_locate(const void *context, struct crash *out) {
     uintptr_t call = context != NULL ? wild_call(context) : 0;
     if (call != 0) {
         replace_site(&(struct frame){call, call}, out);
+        add_frame(call, out);
         return;
     }
     struct walk w = {.crash = out};

@@ -6,7 +6,7 @@
 
 #include "crash_site.h"
 
-/* Sets the site and the position, if it finds the function. Allocates nothing, because the heap may
+/* Sets the site, the position and the frames, if it finds the function. Allocates nothing, because the heap may
  * be corrupt; may fault if the stack is. `context` is the third argument of a signal handler, or
  * NULL in a function that exit() or a sanitizer has called. */
 void crash_stack_locate(const void *context, struct crash *out);

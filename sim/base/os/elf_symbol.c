@@ -104,6 +104,20 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
     return is_found;
 }
 
+uintptr_t elf_symbol_address(const char *path, const char *name) {
+    struct image image;
+    struct table table;
+    uintptr_t address = 0;
+    if (!map_image(path, &image)) return 0;
+    for (size_t next = 0; address == 0 && next_table(&image, &next, &table);)
+        for (const ElfW(Sym) *s = table.symbols; s < table.symbols + table.count && address == 0;
+             s++)
+            if (s->st_shndx != SHN_UNDEF && strcmp(name_of(&table, s), name) == 0)
+                address = s->st_value;
+    munmap(image.bytes, image.size);
+    return address;
+}
+
 static bool has_dynamic_symbol(const char *path, const char *name, size_t compared,
                                bool is_defined) {
     struct image image;

@@ -12,6 +12,9 @@
  * handler. REQUIRES: size >= 1. */
 bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size);
 
+/* Returns the address of a symbol that the file defines, or 0. */
+uintptr_t elf_symbol_address(const char *path, const char *name);
+
 /* True if the file is a library that defines this dynamic symbol, or that needs one whose name
  * starts so. */
 bool elf_symbol_is_exported(const char *path, const char *name);

@@ -25,6 +25,11 @@ void threaded_library_intercept_faults(void) {}
 
 const char *threaded_library_without_preemption(void) { return NULL; }
 
+const char *threaded_library_path(size_t number) {
+    (void)number;
+    return NULL;
+}
+
 #else
 
 #include <dlfcn.h>
@@ -216,6 +221,10 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     if (exports.symbol != NULL) return entry->adopt(&exports, error, size);
     snprintf(error, size, "it exports no symbol '%s'", symbol);
     return NULL;
+}
+
+const char *threaded_library_path(size_t number) {
+    return number < runtime_count ? library_paths[number] : NULL;
 }
 
 const char *threaded_library_without_preemption(void) {

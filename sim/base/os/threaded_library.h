@@ -20,6 +20,8 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
 /* The path of a library whose runs so far, in any worker, have had several threads and almost no
  * preemption points; NULL if there is none. */
 const char *threaded_library_without_preemption(void);
+/* The path of each loaded library, counted from 0; NULL after the last one. */
+const char *threaded_library_path(size_t number);
 
 /* For the handler of a fatal signal, which must have SA_NODEFER. If a simulated thread has caused the
  * signal, this does not return: its node reports a panic, and the process continues. */

@@ -12,9 +12,10 @@ enum { DESCRIPTION_LOGS_SIZE = 4096 };
 struct description {
     char state[16384];    /* A line for each node. */
     char waits_for[4096]; /* A line for each thing that keeps the liveness phase from its goal. */
-    char backtrace[8192]; /* The text of a panic after its first line, or the stacks of tasks. */
+    char backtrace[8192]; /* The frames of a panic or a crash, or the stacks of tasks. */
     /* The logs that explain a violation. Only a traced run has them (trace_explain). */
     char logs[DESCRIPTION_LOGS_SIZE];
+    char log_lines[4096]; /* What the blamed node has logged last (log_history.h). */
 };
 
 struct text;

@@ -1,4 +1,4 @@
-/* exchange.c - counts the packets, requests and log lines of a stall by their kinds. */
+/* exchange.c - counts the packets and requests of a stall by their kinds. */
 #include "exchange.h"
 
 #include <stdio.h>
@@ -19,6 +19,7 @@ void exchange_begin(struct exchange *e, const struct cluster *c) {
     e->term = exchange_term(c);
     e->candidates = 0;
     memset(e->refusal_steps, 0, sizeof e->refusal_steps);
+    memset(e->repliers, 0, sizeof e->repliers);
     e->kind_count = 0;
 }
 
@@ -93,14 +94,11 @@ static void add_request(struct exchange *e, const struct cluster *c, enum exchan
     if (!count_again(e, &event)) add_kind(e, &event);
 }
 
-static void add_log_line(struct exchange *e, const struct cluster *c, const char *line) {
-    struct exchange_kind event = event_of(c, EXCHANGE_LOG);
-    struct text label = text_begin(event.label, sizeof event.label);
-    char first[sizeof event.label];
-    snprintf(first, sizeof first, "%.*s", (int)strcspn(line, "\n"), line);
-    text_add_printable(&label, first);
-    event.label_hash = hash_without_numbers(event.label);
-    if (!count_again(e, &event)) add_kind(e, &event);
+static void note_reply(struct exchange *e, const struct cluster *c) {
+    const node_id id = c->record.node, peer = c->record.cause.source;
+    if (peer == 0 || c->processes[id].has_breached) return;
+    for (uint32_t i = 0; i < c->driver->sent(c); i++)
+        if (c->effects.packets[i].target == peer) e->repliers[peer] |= node_bit(id);
 }
 
 /* Other refused reads count as taken, because known findings name the variant that follows from this. */
@@ -115,11 +113,10 @@ void exchange_observe(struct exchange *e, const struct cluster *c) {
     enum node_role role = cluster_view(c, r->node)->role;
     if (role == NODE_CANDIDATE || role == NODE_PRECANDIDATE) e->candidates |= node_bit(r->node);
     if (r->source != 0) add_packet(e, c);
+    note_reply(e, c);
     if (has_refused_final_read(c)) add_request(e, c, EXCHANGE_REFUSED);
     else if (r->event == NODE_PROPOSE || r->event == NODE_READ)
         add_request(e, c, r->effects->refused ? EXCHANGE_REFUSED : EXCHANGE_TAKEN);
-    for (const struct fact *f = r->facts; f < r->facts + r->fact_count; f++) {
+    for (const struct fact *f = r->facts; f < r->facts + r->fact_count; f++)
         if (f->type == FACT_REFUSE && f->u.refusal.is_late) add_request(e, c, EXCHANGE_REFUSED);
-        if (f->type == FACT_LOG) add_log_line(e, c, f->u.text);
-    }
 }

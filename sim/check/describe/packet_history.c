@@ -113,10 +113,35 @@ static bool is_wrong_victory(const struct packet_history *h, const struct violat
            (v->check == CHECK_ELECTION_SAFETY || v->message == MESSAGE_VOTES_NOT_DURABLE);
 }
 
+static bool cites_node(const struct violation *v, uint32_t id) {
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (e->node == id) return true;
+    return false;
+}
+
+/* A leader has counted a reply from a node that the rule has cited for its missing copy. Only the request
+ * shows whether that reply was wrong. */
+static void cite_request(const struct packet_history *h, struct violation *v) {
+    const struct evidence_packet *reply =
+        packet_of(h, &(struct evidence){.step = v->step, .node = v->blamed});
+    if (reply == NULL || !cites_node(v, reply->source)) return;
+    const struct evidence_packet *request =
+        packet_of(h, &(struct evidence){.step = reply->sent_step, .node = reply->source});
+    if (request == NULL || request->source != v->blamed) return;
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (packet_of(h, e) == request) return;
+    struct evidence *e = violation_add_evidence(
+        v, reply->sent_step, reply->source, "n%u sent the reply that n%u received in step %llu",
+        reply->source, v->blamed, (unsigned long long)reply->delivered_step);
+    if (e != NULL) e->is_aside = true;
+}
+
 void packet_history_cite(const struct packet_history *h, struct violation *v) {
     /* The evidence of a stall consists of packets, and quotes their labels itself. */
     if (violation_waiting_for(v) != NULL) return;
     if (is_wrong_victory(h, v)) cite_suspect_votes(h, v);
+    if (v->message == MESSAGE_TOO_FEW_COPIES || v->message == MESSAGE_MATCH_NOT_DURABLE)
+        cite_request(h, v);
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         const struct evidence_packet *packet = packet_of(h, e);
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)

@@ -29,7 +29,8 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
                         const struct performed *p);
 /* Gives each item of the evidence the packet that its node has received in that step, or else the one
  * that it was still working on. A packet is given only to the first item that cites it. The
- * evidence of a wrong victory also gains the stale and repeated votes that the winner has received. */
+ * evidence of a wrong victory also gains the stale and repeated votes that the winner has received,
+ * and that of a false acknowledgement its request. */
 void packet_history_cite(const struct packet_history *h, struct violation *v);
 
 #endif

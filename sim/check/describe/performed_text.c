@@ -345,6 +345,9 @@ void performed_text_caused(const struct operation_names *names, const struct clu
         ADD(l, "n%u loses %s", a->node, performed_text_start_loss(c, a));
     if (has_step && is_request(p->action->type) && c->effects.refused) ADD(l, "refuses");
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) add_fact(l, c, f);
+    for (uint32_t i = 0; has_step && c->record.has_answers && i < c->effects.read_count; i++)
+        if (!c->effects.reads[i].is_served)
+            add_command(l, "refuses the read", c->effects.reads[i].handle);
     if (has_step && p->action->type == ACTION_DELIVER && !node_traits(c->impl)->has_long_events)
         add_refusal(l, c, p->packet);
     if (applied_from != 0)

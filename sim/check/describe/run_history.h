@@ -1,5 +1,5 @@
 /* run_history.h - what an observer adds to the evidence of a violation. The checks cannot do that,
- * because only an observed run has labels, log lines and the names of its actions. */
+ * because only an observed run has labels and the names of its actions. */
 #ifndef RUN_HISTORY_H
 #define RUN_HISTORY_H
 

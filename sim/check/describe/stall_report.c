@@ -266,6 +266,30 @@ static void add_silence(struct text *t, const struct stall *s) {
     else text_add(t, "no packet to or from n%u has arrived since step %llu", lagging, (ull)step);
 }
 
+/* A node that sends requests of its own may still ignore its leader. Some designs never reply within the
+ * event of a packet, so that is remarkable only if another follower does. */
+static bool ignores_leader(const struct stall *s, node_id id) {
+    const struct exchange *e = s->exchange;
+    if (e->repliers[s->leader] == 0 || node_set_has(e->repliers[s->leader], id)) return false;
+    for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++)
+        if (is_in_cycle(s, kind) && kind->source == s->leader && kind->target == id) return true;
+    return false;
+}
+
+/* A healthy node may be right to ignore the one that lags, so only a node that sends nothing is mute. */
+static void add_missing_replies(struct text *t, const struct stall *s, node_set targets) {
+    const struct exchange *e = s->exchange;
+    node_set mute = targets;
+    for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++)
+        if (kind->type == EXCHANGE_PACKET) mute &= ~node_bit(kind->source);
+    if (mute != 0) {
+        text_add(t, ", and nothing back from ");
+        add_nodes(t, mute);
+    } else if (ignores_leader(s, s->out->lagging)) {
+        text_add(t, ", and n%u replies to no packet of n%u", s->out->lagging, s->leader);
+    }
+}
+
 static void write_cycle(const struct stall *s) {
     const struct exchange *e = s->exchange;
     struct text t = text_begin(s->out->cycle, sizeof s->out->cycle);
@@ -286,12 +310,7 @@ static void write_cycle(const struct stall *s) {
         add_nodes(&t, type->targets);
         text_add(&t, " %.*s", type->length, type->name);
     }
-    node_set mute = cycle.targets & s->c->live_quorum;
-    for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++)
-        if (is_of_lagging(s, kind)) mute &= ~node_bit(kind->source);
-    if (mute == 0) return;
-    text_add(&t, ", and nothing back from ");
-    add_nodes(&t, mute);
+    add_missing_replies(&t, s, cycle.targets & s->c->live_quorum);
 }
 
 /* ---- evidence ---- */
@@ -309,7 +328,6 @@ static void cite_kind(const struct stall *s, const struct exchange_kind *kind) {
     struct text t = cite(s->out, kind->step, kind->target);
     if (kind->type == EXCHANGE_PACKET)
         text_add(&t, "n%u -> n%u %s", kind->source, kind->target, kind->label);
-    else if (kind->type == EXCHANGE_LOG) text_add(&t, "n%u logs: %s", kind->target, kind->label);
     else text_add(&t, "n%u has %s a request", kind->target, request_verb(kind->type));
     text_add(&t, " (%llu more like it)", (ull)kind->count - 1);
 }
@@ -333,26 +351,6 @@ static void cite_configurations(const struct stall *s) {
         add_nodes(&t, same);
         text_add(&t, " %s ", has_or_have(same));
         describe_members(&t, &first);
-    }
-}
-
-/* A node often logs why it does not advance. The lines of the node that is stuck come first, and a line
- * that several nodes repeat is cited once. */
-static void cite_log_lines(const struct stall *s) {
-    enum { LINES_MAX = 3 };
-    const struct exchange *e = s->exchange;
-    const node_id stuck = s->out->lagging != 0 ? s->out->lagging : s->leader;
-    uint64_t cited[LINES_MAX];
-    uint32_t count = 0;
-    for (int is_other = 0; is_other <= 1; is_other++) {
-        for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++) {
-            if (kind->type != EXCHANGE_LOG || (kind->target != stuck) != is_other) continue;
-            uint32_t i = 0;
-            while (i < count && cited[i] != kind->label_hash) i++;
-            if (i < count || count == LINES_MAX || !repeats(s, kind)) continue;
-            cited[count++] = kind->label_hash;
-            cite_kind(s, kind);
-        }
     }
 }
 
@@ -429,6 +427,5 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
     write_stuck(&s);
     write_cycle(&s);
     cite_configurations(&s);
-    cite_log_lines(&s);
     cite_cycle(&s);
 }

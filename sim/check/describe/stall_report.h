@@ -16,7 +16,7 @@ struct stall_report {
     bool is_refusing;     /* The leader has refused a request in that second half. */
     char stuck[176];      /* "n2 has not advanced beyond log index 30 since step 812, while ..." */
     char cycle[240];      /* "at least 9600 packets repeat, counted from step 950: n1 -> n2 ..." */
-    /* The configurations, repeated log lines, and one turn of the cycle. */
+    /* The configurations, and one turn of the cycle. */
     uint32_t evidence_count;
     struct evidence evidence[EVIDENCE_OF_RULE_MAX];
 };

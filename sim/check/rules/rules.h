@@ -9,6 +9,8 @@
 
 /* ---- evidence/history_record.c: the events that violations cite (node_history.h) ---- */
 
+/* A step of a node that has been asked for a leadership transfer. */
+void history_record_transfer(struct checks *k, const struct observation *o);
 /* Any step. */
 static inline void history_record_step(struct checks *k, const struct observation *o) {
     struct node_history *h = &k->nodes[o->node].history;
@@ -22,6 +24,7 @@ static inline void history_record_step(struct checks *k, const struct observatio
     } else if (s->event == NODE_TRANSFER) {
         h->transfer_step = k->found.step;
     }
+    if (h->transfer_step != 0) history_record_transfer(k, o);
 }
 /* The term, the vote or the role has changed within an incarnation. */
 void history_record_change(struct checks *k, const struct observation *o, bool has_cast_vote);

@@ -9,6 +9,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/leak_check.h"
 #include "base/os/shared_memory.h"
+#include "check/describe/log_history.h"
 #include "crash_trap.h"
 #include "run/scenario/node_table.h"
 #include "slice.h"
@@ -202,6 +203,7 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
         trace.observer.next = observer;
         observer = &trace.observer;
     }
+    if (job->log_history != NULL) observer = log_history_begin(job->log_history, observer);
     if (is_scenario) play_seeds(job, &s, observer, out);
     else run_choices(job, &s, observer, out);
     struct run_result *result = &out->finding.result;
@@ -219,6 +221,8 @@ void job_record_crash(const struct subprocess *child, struct job_result *r) {
     if (r->runs > 0) r->finding = (struct finding){0};
     r->finding.seed = r->seed;
     supervisor_report(child, &r->place, &r->finding);
+    snprintf(r->description.backtrace, sizeof r->description.backtrace, "%.*s",
+             CRASH_FRAMES_SIZE - 1, child->progress->crash.frames);
     r->runs++;
     r->play.steps = r->place.step;
     r->steps += r->play.steps;
@@ -242,7 +246,7 @@ static void clear_results(const struct job *job, struct job_result *r) {
     if (job->trace != NULL && job->trace->ring != NULL) job->trace->ring->count = 0;
 }
 
-bool job_run_shared(const struct job *job, struct job_result *shared) {
+static bool supervise_job(const struct job *job, struct job_result *shared) {
     struct subprocess child = {.work = run_shared_job,
                                .context = &(struct shared_job){job, shared},
                                .progress = &shared->progress,
@@ -251,6 +255,8 @@ bool job_run_shared(const struct job *job, struct job_result *shared) {
     uint32_t kills = 0;
     for (;; kills++) {
         clear_results(job, shared);
+        if (kills > 0 && job->log_history != NULL)
+            memset(job->log_history, 0, sizeof *job->log_history);
         if (supervisor_start(&child)) subprocess_supervise(&child);
         if (!supervisor_was_killed_externally(&child) || kills == CAMPAIGN_KILLS_MAX) break;
     }
@@ -258,6 +264,20 @@ bool job_run_shared(const struct job *job, struct job_result *shared) {
         job_record_crash(&child, shared);
     shared->finding.kills = kills;
     return child.state != SUBPROCESS_FAILED && !interrupt_signal;
+}
+
+/* Nodes log only in an observed run. The history is in shared memory, so that it survives a crash. */
+bool job_run_shared(const struct job *job, struct job_result *shared) {
+    if ((job->trace == NULL && job->observer == NULL) || job->first != job->last)
+        return supervise_job(job, shared);
+    struct job logged = *job;
+    logged.log_history = shared_memory_new(sizeof *logged.log_history);
+    const bool is_done = logged.log_history != NULL && supervise_job(&logged, shared);
+    if (is_done && shared->has_finding)
+        log_history_describe(logged.log_history, &shared->finding.result.violation,
+                             shared->finding.place.node, &shared->description);
+    shared_memory_free(logged.log_history, sizeof *logged.log_history);
+    return is_done;
 }
 
 bool job_run(const struct job *job, struct job_result *out) {

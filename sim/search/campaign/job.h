@@ -26,6 +26,7 @@ struct job {
     const struct trace *trace; /* Observes the runs. Its ring is emptied first. */
     struct observer *observer;
     struct replica_states *machines; /* Receives their final states; in shared memory. */
+    struct log_history *log_history; /* Set by job_run_shared(). */
 
     /* These apply without a scenario. A record of the choices must be in shared memory. */
     struct cluster_config config;

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/common/text.h"
+#include "base/os/function_name.h"
 #include "node/catalog/node_pair.h"
 #include "node/catalog/node_traits.h"
 #include "node/machine/shared_object.h"
@@ -20,7 +21,9 @@ struct signature signature_of_death(int signal_number, const struct crash *crash
     if (crash->assertion[0] != 0) text_add(&t, "%s", crash->assertion);
     else if (signal_number == SIGVTALRM) text_add(&t, "a node hangs");
     else text_add(&t, "a node died: %s", strsignal(signal_number));
-    if (crash->assertion[0] == 0 && crash->site[0] != 0) text_add(&t, " in %s", crash->site);
+    char function[CRASH_SITE_MAX];
+    function_name_demangle(crash->site, function, sizeof function);
+    if (crash->assertion[0] == 0 && crash->site[0] != 0) text_add(&t, " in %s", function);
     limit_append(f.sentence, sizeof f.sentence, crash->limit);
     return f;
 }

@@ -41,6 +41,7 @@ static void misbehave(struct host *host, const struct host_config *config) {
     static bool is_poisoned;
     static uint64_t last_key;
     const uint64_t key = config->seed;
+    if (is_flaky("command-stall") && has_seed_range) host->exit(host);
     if (config->id != 1 || host->now_us > 0) return;
     if (is_flaky("keys")) fprintf(stderr, "key %" PRIu64 "\n", key);
     runs++;
@@ -49,6 +50,7 @@ static void misbehave(struct host *host, const struct host_config *config) {
     if (is_flaky("poison")) fails = is_poisoned && is_run("VICTIM", key);
     if (is_flaky("process")) fails = process_number() % 2 == 1;
     if (is_flaky("command")) fails = has_seed_range;
+    if (is_flaky("command-crash")) assert(!has_seed_range);
     if (is_flaky("once")) fails = mkdir("failed", 0700) == 0;
     if (is_flaky("untraced")) fails = !config->is_tracing;
     if (is_flaky("twice")) fails = key == last_key;

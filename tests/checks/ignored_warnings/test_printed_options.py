@@ -34,3 +34,17 @@ def test_the_conformance_tests_pass(sim):
 def test_a_stepped_node_is_undecided_instead(sim):
     result = sim.run("run --node mutant:R20 --check log-matching --ignore log-matching/logs-differ --seeds 1..100", 3)
     assert "only with --level 3" in result.text
+
+
+def test_a_scenario_that_loses_track_stays_undecided_under_an_unrelated_option(sim):
+    replay = "replay hides_entries.scn --node ./hides_entries.so"
+    for option in ("", "--ignore pre-vote/vote-refused"):
+        assert "undecided: a snapshot of more unseen entries" in sim.run(f"{replay} {option}", 3).out
+
+
+def test_an_outage_prints_its_option_until_the_final_requests_fail(sim):
+    options = "--node ./void_writes.so --nodes 3 --set stall-limit=5"
+    command = f"run {options} --no-shrink --seed {sim.search(options, 'progress/not-converged/*', 3)['seed']}"
+    assert "run with --ignore progress/not-converged" in sim.run(command, 3).out
+    out = sim.run(f"{command} --ignore progress/not-converged", 3).out
+    assert "the final requests must succeed" in out and "run with --ignore" not in out

@@ -73,3 +73,16 @@ def test_missing_replies_have_their_own_signature_which_older_patterns_accept(si
     for name, status in [("replication", 0), ("clients", 0), ("election", 3)]:
         Path("known.txt").write_text(f"progress/not-converged/{name} | A test\n")
         sim.run(f"run --node ./no_reply.so {CALM} --no-shrink --seed {finding['seed']} --known known.txt", status)
+
+
+def test_a_candidate_that_ignores_its_leader_is_named_instead_of_a_healthy_node(sim):
+    text = sim.json("replay silent_candidate.scn --node ./silent_candidate.so", 3).records("scenario")[0]["text"]
+    assert text.endswith("and n2 replies to no packet of n1")
+
+
+def test_a_transfer_that_times_out_shows_what_its_leader_did_instead(sim):
+    out = sim.run("replay gives_up.scn --node ./gives_up.so", 1).out
+    assert re.search(r"(step \d+): n1 handled its first timer since the request\n +\1: n1 no longer reported a transfer", out)
+    assert "n1 accepted its first command since the request" in out
+    assert "n1 has sent n2 only these types of packet: append\n" in out
+    assert "more like it" not in out

@@ -53,6 +53,11 @@ def test_the_page_and_the_report_have_the_cause_of_the_terminal(sim):
     assert cause in html.unescape(reports(sim.work / "raftsim-out/index.html")[0].read_text())
 
 
+def test_the_json_of_a_replay_has_the_cause_of_its_finding(sim):
+    scenario = sim.json("run --node hosted:R01 --nodes 3 --check leader-completeness -j 1", 1).finding["scenario"]
+    assert sim.json(f"replay {scenario} --expect pass", 1).records("scenario")[0]["cause"] == "log-comparison"
+
+
 def test_a_passing_campaign_replaces_a_failed_one(sim):
     sim.run(f"{CAMPAIGN} --no-shrink", 1)
     recovery = sim.json("run --seeds 1..30 --steps 100").summary["recovery"]
@@ -91,3 +96,11 @@ def test_many_unmatched_entries_are_only_counted(sim):
     (sim.work / "known.txt").write_text("".join(f"panic/panicked/error-{name} | rare\n" for name in "abcdef"))
     assert "no finding matched 6 lines" in sim.run("run --seeds 1..2 --known known.txt").out
     assert "no finding matched line 1, 2, 3, 4, 5, 6 of" in sim.run("run --seeds 1..2 --known known.txt -v").out
+
+
+def test_the_page_has_the_faults_and_needs_no_option_for_its_details(sim):
+    sim.shell("mkdir raftsim-out")
+    counts = sim.json("run --node hosted:raft --level 1 --seeds 1..10").summary["sometimes"]
+    text = page(sim)
+    assert f"<dt>crashes</dt><dd>{counts['crash']}</dd>" in text
+    assert "not checked: logs" in text and "checks that are off" in text and "see -v" not in text

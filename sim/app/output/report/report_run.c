@@ -2,8 +2,10 @@
 #include "report_run.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "app/output/backtrace_places.h"
 #include "app/output/finding_advice.h"
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
@@ -15,7 +17,12 @@ static void take_violation(const struct violation *v, const struct description *
                            struct report_about *about) {
     bool is_stall = v->is_found && v->check == CHECK_PROGRESS;
     snprintf(about->waits, sizeof about->waits, "%s", is_stall ? description->waits_for : "");
-    snprintf(about->backtrace, sizeof about->backtrace, "%s", description->backtrace);
+    char *backtrace = backtrace_with_places(description->backtrace);
+    snprintf(about->backtrace, sizeof about->backtrace, "%s", backtrace);
+    free(backtrace);
+    snprintf(about->log_lines, sizeof about->log_lines, "%s", description->log_lines);
+    struct text observation = text_begin(about->observation, sizeof about->observation);
+    advice_add_observation(&observation, v);
     if (!v->is_found) return;
     about->check = check_table[v->check].name;
     about->violation = *v;

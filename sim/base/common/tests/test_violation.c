@@ -186,3 +186,10 @@ Test(violation, keeps_the_evidence_that_was_added_first) {
     cr_assert_eq(v.evidence[0].step, 101 - EVIDENCE_MAX);
     cr_assert_eq(v.evidence[EVIDENCE_MAX - 1].step, 100);
 }
+
+/* A removed node that causes an election is cited for each of these two reasons. */
+Test(violation, keeps_a_fact_of_the_state_once) {
+    struct violation v = MAKE(MESSAGE_ELECTION_AFTER_REMOVAL, .node = 1, .target = 3);
+    for (int i = 0; i < 2; i++) violation_add_evidence(&v, 0, 3, "n3 is candidate in term 4");
+    cr_assert_eq(v.evidence_count, 1);
+}

@@ -124,6 +124,20 @@ static void cite_transfer(struct checks *k, const struct goal *g) {
         if (history_vote(k, id, g->term + 1, g->transfer.target) == NULL) history_cite_state(k, id);
 }
 
+/* A leader that gives up a transfer usually does so on a timer, and then accepts commands again. */
+static void cite_abandonment(struct checks *k, node_id id) {
+    const struct history_transfer *t = &k->nodes[id].history.transfer;
+    if (!k->has_history || k->nodes[id].history.transfer_step == 0) return;
+    if (t->timer_step != 0)
+        check_cite(&k->found, t->timer_step, id, "n%u handled its first timer since the request",
+                   id);
+    if (t->end_step != 0)
+        check_cite(&k->found, t->end_step, id, "n%u no longer reported a transfer", id);
+    if (t->command_step != 0)
+        check_cite(&k->found, t->command_step, id,
+                   "n%u accepted its first command since the request", id);
+}
+
 void goal_report_transfer_refused(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
     check_fail(&k->found, MESSAGE_TRANSFER_REFUSED, .node = g->leader, .term = g->term,
@@ -240,8 +254,11 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
     if (message == MESSAGE_TRANSFER_TIMED_OUT) {
         check_fail(&k->found, MESSAGE_TRANSFER_TIMED_OUT, .node = g->leader, .term = g->term,
                    .target = g->transfer.target, .time_us = c->clock_us);
+        cite_abandonment(k, g->leader);
         cite_transfer(k, g);
-    } else if (stall->is_storm) {
+        return; /* The packets that repeat are only heartbeats. */
+    }
+    if (stall->is_storm) {
         check_fail(&k->found, MESSAGE_STORM, .events = stall->node_events, STALL_FIELDS(c, stall));
     } else if (message == MESSAGE_MATCH_UNKNOWN) {
         check_fail(&k->found, MESSAGE_MATCH_UNKNOWN, .node = g->leader, .term = g->term,
@@ -253,6 +270,10 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
     } else {
         report_not_converged(k, c, stall);
     }
+    struct violation *v = k->found.latest;
+    if (v == NULL) return;
+    if (stall->lagging != 0) v->blamed = stall->lagging;
+    v->is_final = k->found.skips_stages;
     stall_variant_add(k, stall);
     cite_origins_of_stall(k, c, stall->lagging);
     if (g->reelections.count >= GOAL_STORM_ELECTIONS)

@@ -26,6 +26,18 @@ void history_record_change(struct checks *k, const struct observation *o, bool h
     append(k, o->node, event);
 }
 
+void history_record_transfer(struct checks *k, const struct observation *o) {
+    struct node_history *h = &k->nodes[o->node].history;
+    struct history_transfer *t = &h->transfer;
+    const uint64_t step = k->found.step;
+    const enum node_event_type event = o->step->cause.event;
+    if (step == h->transfer_step) *t = (struct history_transfer){0};
+    if (t->timer_step == 0 && event == NODE_TIMEOUT) t->timer_step = step;
+    if (t->command_step == 0 && event == NODE_PROPOSE && o->after->last > o->before->last)
+        t->command_step = step;
+    if (t->end_step == 0 && o->before->transfer != 0 && o->after->transfer == 0) t->end_step = step;
+}
+
 void history_record_start(struct checks *k, const struct observation *o) {
     append(k, o->node, of_view(HISTORY_START, o->after));
 }

@@ -54,6 +54,11 @@ struct node_history {
      * such an event changes may show only when the sync that it has begun is complete. */
     struct cause input;
     uint64_t transfer_step; /* The last request for a leadership transfer; 0: none. */
+    /* The first steps after that request in which the node has handled a timer, has appended a proposed
+     * command, and has stopped reporting the transfer; 0: there is none. */
+    struct history_transfer {
+        uint64_t timer_step, command_step, end_step;
+    } transfer;
     /* The last term in which it asked for pre-votes and received one of an earlier term. */
     uint64_t late_prevote_term;
     uint64_t waiting_count;    /* Of the views that were taken while a task waited (half_done.h). */
