@@ -309,6 +309,9 @@ struct choice_row {
     ROW(MOVE_TRANSFER, "move-transfer", PARAMETER)                                                 \
     ROW(MOVE_COMPACT, "move-compact", PARAMETER)                                                   \
     ROW(MOVE_RESTART, "move-restart", PARAMETER)                                                   \
+    ROW(MOVE_LEAVE_BEHIND, "move-leave-behind", PARAMETER)                                         \
+    /* How often the number of writes that this node misses is doubled (never). */                 \
+    ROW(MISSED_WRITES, "missed-writes", PARAMETER, .is_uniform = true)                             \
     /* 1: no node leads, so the next move is an election. */                                       \
     ROW(REPLACE_LEADER, "replace-leader", PARAMETER, .percent = 50)                                \
     /* 1: the next actor is the node whose change has interrupted the last move. */                \

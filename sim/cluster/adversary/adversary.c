@@ -2,11 +2,13 @@
 #include "adversary.h"
 
 #include "cluster/faults/fault.h"
+#include "cluster/faults/moment.h"
 #include "cluster/world/view_change.h"
 #include "group.h"
 #include "held_packets.h"
 #include "move_choice.h"
 #include "move_table.h"
+#include "move_timed.h"
 #include "repeated_reply.h"
 #include "split_crash.h"
 
@@ -15,7 +17,7 @@ enum { NODE_EVENTS_MAX = 64, RETRIES_MAX = 4 };
 
 /* The first move only lets the nodes start. */
 void adversary_begin(struct cluster *c) {
-    if (c->level < LEVEL_LOG || !adversary_chooses(c, CHOICE_ADVERSARY, 0)) return;
+    if (!adversary_chooses(c, CHOICE_ADVERSARY, 0)) return;
     cluster_cover(c, COVERAGE_ADVERSARY);
     c->adversary = (struct adversary){.is_active = true,
                                       .move = {.kind = MOVE_RESTART,
@@ -58,8 +60,10 @@ static void begin_move(struct cluster *c) {
     if (choice.reaches_all) m->group = cluster_ids(c);
     m->group &= ~choice.shunned;
     c->adversary.interrupted = 0;
-    held_packets_begin_move(c);
-    choose_slow_disk(c, m);
+    if (m->end_us == 0) {
+        held_packets_begin_move(c);
+        choose_slow_disk(c, m);
+    }
     connect(c, m);
 }
 
@@ -130,6 +134,7 @@ static bool may_fire(const struct cluster *c, const struct move *m, node_id id) 
 
 /* The first request precedes everything else, so that it meets the state in which it was chosen. */
 static bool take_reaction(struct cluster *c, struct move *m, struct event *out) {
+    if (m->end_us != 0) return timed_take_event(c, m, out);
     if (m->requests > 0 && (!m->has_begun || cluster_backlog(c, m->actor) == 0)) return false;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         if (!may_happen(c, m, queue_at(&c->queue, i))) continue;
@@ -219,7 +224,7 @@ static bool continue_move(struct cluster *c, struct move *m) {
         connect(c, m);
     } else if (may_retry(c, m)) {
         retry(c, m);
-    } else if (m->has_effect && !m->lingers && m->group != 0 &&
+    } else if (m->has_effect && !m->lingers && m->group != 0 && m->end_us == 0 &&
                adversary_chooses(c, CHOICE_LINGER, 0)) {
         m->lingers = true;
         allow_ticks(c, m);
@@ -269,12 +274,25 @@ static void choose_interruption(struct cluster *c, node_id id, uint32_t changes)
         a->preferred = id;
 }
 
-void adversary_observe(struct cluster *c) {
+/* If the logs are hidden, a write to the disk is the only sign that one has changed. */
+static uint32_t find_changes(const struct cluster *c) {
+    const bool has_written = c->level < LEVEL_LOG && c->effects.write != 0;
+    return view_changes(c) | (has_written ? VIEW_APPENDED : 0);
+}
+
+void adversary_observe(struct cluster *c, enum event_type type) {
     struct move *m = &c->adversary.move;
     const node_id id = c->record.node;
-    const uint32_t changes = view_changes(c);
+    const uint32_t changes = find_changes(c);
     if (changes != 0) c->adversary.restarted &= ~node_bit(id);
     if (m->group == 0 || m->ageing != 0) return;
+    if (m->end_us != 0) {
+        timed_observe(c, m);
+        if (m->kind != MOVE_CATCH_UP) return;
+        if (id == m->actor && changes != 0) choose_interruption(c, id, changes);
+        moment_inject_faults(c, type);
+        return;
+    }
     if (m->has_begun && c->driver->sent(c) > 0) note_packets(c, m, id);
     if (id == m->actor && c->effects.read_count > 0) m->has_ended_read = true;
     if (changes != 0) choose_interruption(c, id, changes);

@@ -17,7 +17,7 @@
 
 #include "cluster/world/cluster.h"
 
-/* Chooses whether the fault phase consists of moves, which needs the nodes' logs. */
+/* Chooses whether the fault phase consists of moves. */
 void adversary_begin(struct cluster *c);
 /* True if the fault phase should end now, because any later election could repair what a late or repeated
  * packet has just done. */
@@ -35,7 +35,7 @@ struct event adversary_take_event(struct cluster *c);
 void adversary_before(struct cluster *c, struct event event);
 /* Handles that EVENT_FAULT. It makes at most one node take a step. */
 void adversary_act(struct cluster *c);
-/* Follows each step of a node. */
-void adversary_observe(struct cluster *c);
+/* Follows each step of a node, which an event of that type has caused. */
+void adversary_observe(struct cluster *c, enum event_type type);
 
 #endif

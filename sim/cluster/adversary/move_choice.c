@@ -135,7 +135,27 @@ static struct move_choice replace_leader(struct cluster *c) {
     return choose_actor(c, MOVE_ELECT, cluster_ids(c));
 }
 
+/* ---- level 0 ---- */
+
+/* Without roles, only timed moves let the nodes do anything together, so one follows every other move. */
+static struct move_choice choose_without_roles(struct cluster *c) {
+    const struct adversary *a = &c->adversary;
+    const uint32_t kinds = 1u << MOVE_COMPACT | 1u << MOVE_RESTART | 1u << MOVE_LEAVE_BEHIND;
+    struct move_choice choice = no_move;
+    if (a->move.kind == MOVE_CATCH_UP && a->interrupted != 0)
+        choice = draw_move(c, node_bit(a->interrupted), ~kinds);
+    else if (a->move.kind == MOVE_CATCH_UP)
+        choice = choose_actor(c, MOVE_LEAVE_BEHIND, cluster_ids(c));
+    if (choice.actor != 0) return choice;
+    const node_id actor = a->move.actor != 0 ? a->move.actor : a->preferred;
+    return (struct move_choice){.kind = MOVE_CATCH_UP, .actor = actor};
+}
+
 struct move_choice move_choose(struct cluster *c) {
+    const struct move *last = &c->adversary.move;
+    if (c->level == LEVEL_CALLS) return choose_without_roles(c);
+    if (last->kind == MOVE_LEAVE_BEHIND)
+        return (struct move_choice){.kind = MOVE_CATCH_UP, .actor = last->actor};
     struct move_choice choice = challenge_survivor(c);
     if (choice.actor == 0) choice = continue_abandoned(c);
     if (choice.actor == 0) choice = follow_up(c);

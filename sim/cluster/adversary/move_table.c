@@ -1,4 +1,4 @@
-/* move_table.c - the moves. The table is at the end, and move_election.c has two of its rows. */
+/* move_table.c - the moves. The table is at the end, and move_election.c and move_timed.c have some of its rows. */
 #include "move_table.h"
 
 #include "cluster/faults/fault.h"
@@ -8,6 +8,7 @@
 #include "cluster/world/perform.h"
 #include "group.h"
 #include "move_election.h"
+#include "move_timed.h"
 
 static bool supports(const struct cluster *c, enum node_support feature) {
     return (c->impl->supports & (uint32_t)feature) != 0;
@@ -100,6 +101,7 @@ static bool forward_suits(const struct cluster *c, node_id id) {
 static void write_plan(struct cluster *c, struct move *m) {
     enum { BURST_MAX = 32 };
     plan_request(c, m);
+    m->is_disturbed = c->level < LEVEL_LOG;
     while (m->requests < BURST_MAX && adversary_chooses(c, CHOICE_BURST, m->actor)) m->requests++;
 }
 
@@ -147,7 +149,7 @@ static bool operator_may_ask(const struct cluster *c, node_id id, enum node_supp
 }
 
 static bool change_suits(const struct cluster *c, node_id id) {
-    return operator_may_ask(c, id, NODE_HAS_CHANGES);
+    return c->level >= LEVEL_LOG && operator_may_ask(c, id, NODE_HAS_CHANGES);
 }
 
 /* A leader must refuse a change until it has committed an entry of its term and the last change
@@ -211,13 +213,14 @@ static void release_plan(struct cluster *c, struct move *m) {
 
 static bool compact_suits(const struct cluster *c, node_id id) {
     const struct process *p = &c->processes[id];
-    return p->applied > p->view.snapshot.index && p->applied > p->compacted && !p->is_compacting &&
-           fault_may_compact(c, id);
+    const bool has_news = p->applied > p->view.snapshot.index && p->applied > p->compacted;
+    return (has_news || c->level == LEVEL_CALLS) && !p->is_compacting && fault_may_compact(c, id);
 }
 
 static void compact_plan(struct cluster *c, struct move *m) {
     m->before = cluster_view(c, m->actor)->snapshot.index;
     m->requests = 1;
+    m->is_disturbed = c->level < LEVEL_LOG;
 }
 
 static void compact_request(struct cluster *c, struct move *m) {
@@ -229,7 +232,7 @@ static bool compact_has_effect(const struct cluster *c, const struct move *m) {
 }
 
 static bool restart_suits(const struct cluster *c, node_id id) {
-    return node_may_crash(c->impl) && cluster_view(c, id)->term > 0 &&
+    return node_may_crash(c->impl) && (cluster_view(c, id)->term > 0 || c->level == LEVEL_CALLS) &&
            !node_set_has(c->adversary.restarted, id);
 }
 
@@ -282,6 +285,9 @@ const struct move_row move_table[MOVE_KIND_COUNT] = {
     [MOVE_RESTART] = {.label = CHOICE_MOVE_RESTART, .suits = restart_suits, .plan = restart_plan,
         .request = restart_request,
         .has_effect = restart_has_effect, .point = COVERAGE_MOVE_RESTART},
+    [MOVE_LEAVE_BEHIND] = {.label = CHOICE_MOVE_LEAVE_BEHIND, .suits = leave_behind_suits,
+        .plan = leave_behind_plan, .has_effect = timed_has_effect, .point = COVERAGE_MOVE_BEHIND},
+    [MOVE_CATCH_UP] = {.suits = wait_suits, .plan = catch_up_plan},
     [MOVE_OUTLAST] = {.suits = heartbeat_suits, .plan = outlast_plan},
     [MOVE_RELEASE] = {.suits = heartbeat_suits, .plan = release_plan},
 };

@@ -19,9 +19,11 @@ enum move_kind {
     MOVE_TRANSFER,
     MOVE_COMPACT,
     MOVE_RESTART,
+    MOVE_LEAVE_BEHIND,
     MOVE_DRAWN_COUNT, /* The others only continue an earlier move. */
     MOVE_OUTLAST = MOVE_DRAWN_COUNT,
     MOVE_RELEASE,
+    MOVE_CATCH_UP,
     MOVE_KIND_COUNT
 };
 
@@ -41,14 +43,18 @@ struct move {
 
     uint32_t requests; /* Those that the actor has yet to get. No packet arrives meanwhile. */
     uint32_t events;   /* Those that it may still take; 0: it is over. */
+    uint64_t end_us;   /* The end of a timed move (move_timed.h); 0: it is of another kind. */
+    uint32_t writes;   /* The acknowledged writes that end it earlier. */
     uint32_t retries;
+    bool is_hurried; /* Its clients do not pause between their requests. */
     bool stands_twice;
     bool has_begun;      /* The actor has got a request, or a timer has fired. */
     bool has_sent;       /* The actor has sent a packet since the last retry. */
     bool has_ended_read; /* It has served or refused a read. */
     bool has_effect;
     bool lingers; /* After that, the timers of its group fire for one more heartbeat interval. */
-    bool is_disturbed; /* A fault may keep it from having its effect, so it is not retried. */
+    bool
+        is_disturbed; /* A fault may prevent its effect, or the level hides it. It is not retried. */
     bool releases; /* The outliving packets of an earlier move follow the actor's first packet. */
     enum outliving outliving;
     bool is_given_up; /* It is a transfer whose packets arrive only after its deadline. */

@@ -305,14 +305,6 @@ void profile_expand(const struct profile_request *request, const struct plan *pl
                                      request->has_fixed_members ? SPARES_MAX : CONFIG_NODES_MAX,
                                  .log_max = request->log_max};
     struct draw d = {.request = request, .config = config, .probabilities = probabilities};
-    struct plan substitute;
-    if (plan->profile == PROFILE_ADVERSARY && request->hides_logs) {
-        draw_plan(request, random_profile(plan->seed), plan->seed, &substitute);
-        uint64_t random = plan->phases[0].seed;
-        if (plan->phase_count > 0)
-            plan_reseed(&substitute, &random); /* The fuzzer has reused it. */
-        plan = &substitute;
-    }
     draw_base(&d, (enum profile)plan->profile, plan->seed);
     plan_apply(plan, &limits, config, probabilities);
     draw_creation_crash(&d);

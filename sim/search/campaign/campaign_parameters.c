@@ -80,7 +80,7 @@ static void avoid_even_cluster(const struct profile_request *r, struct cluster_c
 }
 
 bool campaign_rates_seed(const struct campaign *c, uint64_t seed) {
-    return c->request.profile != PROFILE_MIXED || campaign_level(c) < LEVEL_LOG ||
+    return c->request.profile != PROFILE_MIXED ||
            profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
 }
 
