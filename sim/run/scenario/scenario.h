@@ -141,9 +141,14 @@ static inline bool statement_marks_setup(const struct statement *s) {
 static inline bool statement_sets_link_quality(const struct statement *s) {
     return s->form >= FORM_LOSS && s->form <= FORM_LATENCY_BOTH_WAYS;
 }
+static inline bool statement_is_ending(const struct statement *s) {
+    return s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION;
+}
 static inline bool statement_is_let(const struct statement *s) {
     return s->form == FORM_LET || s->form == FORM_LET_SET;
 }
+/* True if it needs time to pass by itself, as in mode timed. */
+bool statement_needs_time(const struct statement *s);
 
 /* Makes the name of a line `let` an alias. REQUIRES: it is new, and there is room for it. */
 void scenario_add_name(struct scenario *s, const struct statement *let);

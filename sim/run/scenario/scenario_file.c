@@ -64,6 +64,25 @@ static void show_error(const char *path, const char *text, size_t size,
     fprintf(out, "^\n");
 }
 
+static void show_suggestions(const char *lines, FILE *out) {
+    for (const char *label = "try:"; *lines != 0;) {
+        const int length = (int)strcspn(lines, "\n");
+        if (length > 0) fprintf(out, "  %4s %.*s\n", label, length, lines);
+        label = length > 0 ? "" : "or:";
+        lines += length + 1;
+    }
+}
+
+static void show_errors(const char *path, const char *text, size_t size,
+                        const struct scenario_errors *errors, FILE *out) {
+    struct scenario_suggestions suggestions;
+    scenario_suggest(text, size, &suggestions);
+    for (uint32_t i = 0; i < errors->count; i++) {
+        show_error(path, text, size, &errors->items[i], out);
+        show_suggestions(suggestions.items[i], out);
+    }
+}
+
 /* Why the whole file is no text of a scenario; NULL: its lines decide. */
 static const char *problem_of(const char *text, size_t size) {
     if (size == 0) return "the file is empty; expected statements such as 'cluster 3'";
@@ -107,8 +126,7 @@ bool scenario_load_text(const char *path, struct scenario *out, char **text, siz
         warn_of_masks(path, out, errors);
         return true;
     }
-    for (uint32_t i = 0; problem == NULL && i < found.count; i++)
-        show_error(path, *text, *size, &found.items[i], errors);
+    if (problem == NULL) show_errors(path, *text, *size, &found, errors);
     free(*text);
     return false;
 }

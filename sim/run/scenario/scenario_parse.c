@@ -10,6 +10,7 @@
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"
 #include "run/scenario/syntax/name_set.h"
+#include "run/scenario/syntax/suggestion.h"
 
 /* ---- patterns ---- */
 
@@ -163,7 +164,9 @@ struct parser {
     node_set started;         /* Nodes with a line `start`. */
     struct name_set commands, sessions, reads;
     bool has_cluster, has_action, has_liveness;
-    enum form end; /* The expectation that ends the scenario. */
+    bool has_unread_line; /* It may have named a command or a read, so names are not checked. */
+    struct scenario_suggestions *suggestions; /* NULL: they are not wanted. */
+    enum form end;                            /* The expectation that ends the scenario. */
 };
 
 /* A command may also be in a log from the start. Only there does a recorded one count as named. */
@@ -372,15 +375,6 @@ static bool check_head(struct parser *p, const struct statement *s) {
     }
 }
 
-/* Lines that need the time to pass by itself. */
-static bool needs_time(const struct statement *s) {
-    bool is_of_time = s->form == FORM_RUN || s->form == FORM_FAULTS ||
-                      s->form == FORM_FAULTS_SWARM || s->form == FORM_PAUSE ||
-                      s->form == FORM_RESUME || statement_sets_link_quality(s) || s->hold_us != 0;
-    bool is_waiting = s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_UNTIL;
-    return is_of_time || (is_waiting && s->clause_us != 0);
-}
-
 static bool check_line(struct parser *p, const struct statement *s) {
     struct reader *r = &p->reader;
     if (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN) return true;
@@ -393,29 +387,85 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "only expectations may follow 'liveness'");
     if (is_head && p->has_action)
         return reader_complain(r, r->line, "this statement must come before all actions");
-    if (r->is_manual && needs_time(s))
+    if (r->is_manual && statement_needs_time(s))
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
     p->has_action = p->has_action || !is_head;
-    if (s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION)
-        p->end = s->form;
+    if (statement_is_ending(s)) p->end = s->form;
     if (p->end != FORM_NONE && s->hold_us != 0)
         return reader_complain(
             r, r->line,
             "this expectation is about the whole run; let time pass before it, as in 'run 5s'");
     p->has_liveness = p->has_liveness || s->form == FORM_LIVENESS;
-    return is_head ? check_head(p, s) : check_names(p, s);
+    return is_head ? check_head(p, s) : p->has_unread_line || check_names(p, s);
+}
+
+/* ---- errors ---- */
+
+/* Writes the line with `word` in place of the one that does not fit. Returns true if it can then be read. */
+static bool is_repaired_by(const struct reader *r, const char *word, struct text *line) {
+    struct reader again = *r;
+    if (word[0] == 0 || r->complaint[0] != 0) return false;
+    text_add(line, "%.*s%s%s", (int)(r->furthest - r->line), r->line, word,
+             r->furthest + reader_word_length(r->furthest));
+    reader_begin(&again, r->scenario, line->out);
+    return !line->is_cut && read_statement(&again, &(struct statement){0});
+}
+
+/* A similar word is proposed only if it repairs the line. `repaired` then gets that line. */
+static bool explain(const struct reader *r, struct scenario_error *e, struct text *repaired) {
+    char word[SCENARIO_NAME_MAX + 1];
+    struct text meant = text_begin(word, sizeof word), text = text_begin(e->text, sizeof e->text);
+    reader_add_meant(r, &meant);
+    const bool is_repaired = is_repaired_by(r, word, repaired);
+    e->column = reader_explain(r, is_repaired ? word : "", &text);
+    return is_repaired;
+}
+
+static void suggest_nodes(const struct parser *p, struct text *out) {
+    const struct reader *r = &p->reader;
+    text_add(out, "spare");
+    for (node_id id = r->node_count; id++ < r->missing_node;) text_add(out, " n%u", id);
+    text_add(out, "  # before all actions: nodes that can be added\n\n");
+    text_add(out, "cluster %u  # before all actions: the first voters\n", r->missing_node);
+}
+
+/* An unknown word in the place of a node may be a name that lacks its `let`. */
+static void suggest_let(const struct reader *r, struct text *out) {
+    char line[SCENARIO_LINE_MAX + 1];
+    struct text unused = text_begin(line, sizeof line);
+    struct reader again = *r;
+    text_id name = 0;
+    again.at = r->furthest;
+    if (!is_repaired_by(r, "n1", &unused) || !argument_read_new_name(&again, "", &name)) return;
+    text_add(out, "%slet %s = leader  # in an earlier line: name a node\n",
+             out->length > 0 ? "\n" : "", scenario_text(r->scenario, name));
+}
+
+/* `is_late`: the line is a statement of the head, but follows an action. */
+static void add_error(const struct parser *p, struct scenario_errors *errors, uint32_t number,
+                      bool is_late) {
+    char line[SCENARIO_LINE_MAX + 1];
+    struct text repaired = text_begin(line, sizeof line);
+    const struct reader *r = &p->reader;
+    const uint32_t index = errors->count++;
+    errors->items[index].line = number;
+    const bool is_repaired = explain(r, &errors->items[index], &repaired);
+    if (p->suggestions == NULL) return;
+    struct text out = text_begin(p->suggestions->items[index], SCENARIO_SUGGESTION_SIZE);
+    if (is_repaired) {
+        text_add(&out, "%s\n", line + strspn(line, " \t"));
+    } else if (r->missing_node != 0) {
+        suggest_nodes(p, &out);
+    } else if (r->complaint[0] == 0 || is_late) {
+        suggestion_add(r, read_statement, !p->has_action, &out);
+        suggest_let(r, &out);
+    }
+    if (out.is_cut) out.out[0] = 0;
 }
 
 /* ---- all lines ---- */
-
-static void add_error(struct scenario_errors *errors, uint32_t line, const struct reader *r) {
-    struct scenario_error *e = &errors->items[errors->count++];
-    struct text text = text_begin(e->text, sizeof e->text);
-    e->line = line;
-    e->column = reader_explain(r, &text);
-}
 
 static void parse_line(struct parser *p, const char *line, uint32_t number,
                        struct scenario_errors *errors) {
@@ -424,7 +474,9 @@ static void parse_line(struct parser *p, const char *line, uint32_t number,
     bool is_read = read_statement(&p->reader, &s);
     if (is_read) rewrite_node_counts(p, &s);
     if (!is_read || !check_line(p, &s)) {
-        add_error(errors, number, &p->reader);
+        p->has_unread_line = p->has_unread_line || !is_read;
+        add_error(p, errors, number,
+                  is_read && p->has_action && grammar_table[s.form].kind == KIND_HEAD);
         return;
     }
     scenario_add(p->scenario, &s);
@@ -489,12 +541,12 @@ static void check_config(struct parser *p, struct scenario_errors *errors) {
     if (problem == NULL || errors->count > 0) return;
     reader_begin(&p->reader, p->scenario, "");
     reader_complain(&p->reader, p->reader.line, "conflicting settings: %s", problem);
-    add_error(errors, set != NULL ? set->line : 1, &p->reader);
+    add_error(p, errors, set != NULL ? set->line : 1, false);
 }
 
-bool scenario_parse(const char *text, size_t size, struct scenario *out,
-                    struct scenario_errors *errors) {
-    struct parser p = {.scenario = out, .settings = setting_defaults()};
+static bool parse(const char *text, size_t size, struct scenario *out,
+                  struct scenario_errors *errors, struct scenario_suggestions *suggestions) {
+    struct parser p = {.scenario = out, .settings = setting_defaults(), .suggestions = suggestions};
     p.reader.node_count = (node_id)p.settings.config.nodes;
     errors->count = 0;
     scenario_begin(out);
@@ -510,6 +562,18 @@ bool scenario_parse(const char *text, size_t size, struct scenario *out,
     return false;
 }
 
+bool scenario_parse(const char *text, size_t size, struct scenario *out,
+                    struct scenario_errors *errors) {
+    return parse(text, size, out, errors, NULL);
+}
+
+void scenario_suggest(const char *text, size_t size, struct scenario_suggestions *out) {
+    struct scenario s;
+    struct scenario_errors errors;
+    memset(out, 0, sizeof *out);
+    if (parse(text, size, &s, &errors, out)) scenario_free(&s);
+}
+
 bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_error *error) {
     struct reader r = {.node_count = NODE_MAX, .is_manual = true};
     struct statement statement = {0};
@@ -519,8 +583,9 @@ bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_e
         if (statement_is_let(&statement)) scenario_add_name(s, &statement);
         return true;
     }
-    struct text text = text_begin(error->text, sizeof error->text);
+    char repaired[SCENARIO_LINE_MAX + 1];
+    struct text unused = text_begin(repaired, sizeof repaired);
     error->line = 1;
-    error->column = reader_explain(&r, &text);
+    explain(&r, error, &unused);
     return false;
 }

@@ -17,6 +17,14 @@ struct scenario_errors {
 bool scenario_parse(const char *text, size_t size, struct scenario *out,
                     struct scenario_errors *errors);
 
+/* Finds the statements that may have been meant at each error of the text (suggestion.h), if there are
+ * any. That takes far longer than reading a line, so only errors that a person reads get them. */
+enum { SCENARIO_SUGGESTION_SIZE = 1400 };
+struct scenario_suggestions {
+    char items[SCENARIO_ERRORS_MAX][SCENARIO_SUGGESTION_SIZE];
+};
+void scenario_suggest(const char *text, size_t size, struct scenario_suggestions *out);
+
 /* The length of the line that begins at `text`, and where the next one begins. Lines end as on
  * Unix, as on Windows or as on old Macs; the last one may end with the text. */
 size_t scenario_line_length(const char *text, const char *end, const char **next);

@@ -7,11 +7,13 @@
 #include <string.h>
 
 #include "base/common/spelling.h"
+#include "loose_words.h"
 
 void reader_begin(struct reader *r, struct scenario *scenario, const char *line) {
     r->line = r->at = r->furthest = line;
     r->scenario = scenario;
     r->is_brief = false;
+    r->missing_node = 0;
     r->expected.count = r->meant.count = 0;
     r->complaint[0] = 0;
 }
@@ -117,8 +119,6 @@ bool reader_complain(struct reader *r, const char *at, const char *format, ...) 
 /* The place of the word that is closest to what stands there; `count`: none is close. */
 static uint32_t closest(const struct reader *r, size_t length) {
     uint32_t best = r->meant.count;
-    /* A misplaced `expect` is no misspelling of `elect`. */
-    if (length == strlen("expect") && memcmp(r->furthest, "expect", length) == 0) return best;
     uint32_t least = length < 4 ? 2 : 3; /* Less than this many letters may differ. */
     for (uint32_t i = 0; i < r->meant.count; i++) {
         uint32_t d = spelling_distance(r->furthest, length, r->meant.words[i].text,
@@ -130,51 +130,21 @@ static uint32_t closest(const struct reader *r, size_t length) {
     return best;
 }
 
-/* Words of other projects, and ours for the same. */
-static const char *const foreign[][2] = {
-    {"campaign", "timeout"},
-    {"election", "timeout"},
-    {"tick-election", "timeout"},
-    {"tick-heartbeat", "heartbeat"},
-    {"stabilize", "settle"},
-    {"replicate", "deliver"},
-    {"send", "deliver"},
-    {"deliver-msgs", "deliver"},
-    {"tick", "run"},
-    {"wait", "run"},
-    {"sleep", "run"},
-    {"kill", "crash"},
-    {"recover", "restart"},
-    {"disconnect", "isolate"},
-    {"connect", "heal"},
-    {"reconnect", "heal"},
-    {"append", "propose"},
-    {"submit", "propose"},
-    {"put", "propose"},
-    {"write", "propose"},
-    {"fsync", "sync"},
-    {"flush", "sync"},
-    {"compact", "snapshot"},
-    {"transfer-leadership", "transfer"},
-    {"propose-conf-change", "reconfigure"},
-    {"add-nodes", "cluster"},
-    {"nodes", "cluster"},
-    {"servers", "cluster"},
-    {"assert", "expect"},
-    {"check", "expect"},
-};
-
-/* Our word for one of another project, if it may stand there; NULL: none. */
-static const char *translate(const struct reader *r, size_t length) {
-    for (size_t i = 0; i < sizeof foreign / sizeof foreign[0]; i++) {
-        if (strlen(foreign[i][0]) != length || !begins_with(r->furthest, foreign[i][0], length))
-            continue;
-        for (uint32_t j = 0; j < r->meant.count; j++)
-            if (r->meant.words[j].length == strlen(foreign[i][1]) &&
-                begins_with(foreign[i][1], r->meant.words[j].text, r->meant.words[j].length))
-                return foreign[i][1];
-    }
-    return NULL;
+void reader_add_meant(const struct reader *r, struct text *out) {
+    char word[LOOSE_WORD_SIZE];
+    const size_t length = reader_word_length(r->furthest);
+    snprintf(word, sizeof word, "%.*s", (int)length, r->furthest);
+    /* A misplaced `expect` is no misspelling of `elect`, and a set of nodes is none of a role. */
+    if (strcmp(word, "expect") == 0 || scenario_find_alias(r->scenario, r->furthest, length) != 0)
+        return;
+    if (word[0] == 'n' && isdigit((unsigned char)word[1])) return; /* n1 is none of `no`. */
+    uint32_t best = closest(r, length);
+    for (uint32_t i = r->meant.count; i-- > 0;)
+        if (loose_word_likeness(word, r->meant.words[i].text, r->meant.words[i].length) ==
+            LIKENESS_MEANING)
+            best = i;
+    if (best < r->meant.count)
+        text_add_bytes(out, r->meant.words[best].text, r->meant.words[best].length);
 }
 
 /* What word processors and web pages put in place of the characters of the language, in UTF-8 and
@@ -215,7 +185,7 @@ static void add_expected(const struct reader_words *list, struct text *out) {
     }
 }
 
-uint32_t reader_explain(const struct reader *r, struct text *out) {
+uint32_t reader_explain(const struct reader *r, const char *meant, struct text *out) {
     if (r->complaint[0] != 0) {
         text_add(out, "%s", r->complaint);
         return (uint32_t)(r->complaint_at - r->line) + 1;
@@ -227,15 +197,10 @@ uint32_t reader_explain(const struct reader *r, struct text *out) {
     }
     size_t length = reader_word_length(r->furthest);
     bool is_end = *r->furthest == 0 || *r->furthest == '#';
-    const char *ours = translate(r, length);
     if (is_end) text_add(out, "the statement is incomplete");
     else text_add(out, "'%.*s' is not valid here", (int)(length < 40 ? length : 40), r->furthest);
-    uint32_t meant = is_end ? r->meant.count : closest(r, length);
-    if (ours != NULL) {
-        text_add(out, "; did you mean '%s'?", ours);
-    } else if (meant < r->meant.count) {
-        text_add(out, "; did you mean '%.*s'?", (int)r->meant.words[meant].length,
-                 r->meant.words[meant].text);
+    if (meant[0] != 0) {
+        text_add(out, "; did you mean '%s'?", meant);
     } else if (r->expected.count > 0) {
         text_add(out, "; expected ");
         add_expected(&r->expected, out);
@@ -262,6 +227,7 @@ bool reader_node(struct reader *r, const char *what, node_id *out) {
         r->at = begin;
         return reader_expect(r, what);
     }
+    if (id > r->node_count && id <= NODE_MAX) r->missing_node = (node_id)id;
     if (id == 0 || id > r->node_count)
         return reader_complain(r, begin, "there is no node n%llu; the cluster has n1 to n%u",
                                (unsigned long long)id, r->node_count);

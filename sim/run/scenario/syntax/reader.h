@@ -29,6 +29,7 @@ struct reader {
     struct reader_words expected;   /* There: words, or what they stand for. */
     struct reader_words meant;      /* Words that may have been meant there. */
     const char *name_at, *value_at; /* The positions of these two arguments in the line. */
+    node_id missing_node; /* The line names this node, which the cluster lacks; 0: none. */
     const char *complaint_at;
     char complaint[160]; /* An error at `complaint_at`, which comes before expected words; "": none.
                           */
@@ -67,7 +68,10 @@ size_t reader_quoted_length(struct reader *r);
 /* Reads a command in quotes, or one of a recorded run, such as c1.3. */
 bool reader_command(struct reader *r, const char *what, text_id *out);
 
-/* Writes what is wrong and what was expected. Returns the column, from 1. */
-uint32_t reader_explain(const struct reader *r, struct text *out);
+/* Writes the expected word that is most like the one at `furthest`, if any is close. */
+void reader_add_meant(const struct reader *r, struct text *out);
+/* Writes what is wrong, and the word `meant` or, if that is empty, what was expected. Returns the column,
+ * from 1. */
+uint32_t reader_explain(const struct reader *r, const char *meant, struct text *out);
 
 #endif
