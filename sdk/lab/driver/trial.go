@@ -283,6 +283,11 @@ func (t *trial) propose(leader *member) int {
 
 // commit has all connected peers apply some commands, and then observes them.
 func (t *trial) commit(count int) {
+	t.apply(count)
+	t.observe()
+}
+
+func (t *trial) apply(count int) {
 	leader := t.awaitLeader()
 	for range count {
 		t.propose(leader)
@@ -290,11 +295,26 @@ func (t *trial) commit(count int) {
 	require(wait(func() bool {
 		return !slices.ContainsFunc(t.connected(), func(m *member) bool { return m.applied < t.lastIndex })
 	}))
-	t.observe()
+}
+
+// endLogWithCommands calls rest, and commits further commands if there was an election since the last one.
+// A new leader may append a no-op, so the trial would not know where the log and the commit index end.
+func (t *trial) endLogWithCommands(rest func()) {
+	const attempts = 20
+	const commands = 2 // A snapshot may end at the first of them.
+	isInLaterTerm := func(m *member) bool {
+		term, _ := m.GetState()
+		return term > t.entries[t.lastIndex].term
+	}
+	rest()
+	for i := 0; i < attempts && slices.ContainsFunc(t.connected(), isInLaterTerm); i++ {
+		t.apply(commands)
+		rest()
+	}
 }
 
 func (t *trial) observe() {
-	time.Sleep(restTime)
+	t.endLogWithCommands(func() { time.Sleep(restTime) })
 	for _, m := range t.connected() {
 		t.id.observe(m.value, truth{t.lastIndex, m.base, t.lastIndex, t.entries})
 	}
@@ -306,7 +326,9 @@ func (t *trial) observe() {
 func (t *trial) replicate() int {
 	const uncommitted = 10 // More than the 4 commands that follow, and the no-ops of several leaders.
 	t.commit(3)
-	leader, committed, entries := t.awaitLeader(), t.lastIndex, maps.Clone(t.entries)
+	var leader *member
+	t.endLogWithCommands(func() { leader = t.awaitLeader() })
+	committed, entries := t.lastIndex, maps.Clone(t.entries)
 	leader.isIsolated = true
 	for range uncommitted {
 		t.propose(leader)
