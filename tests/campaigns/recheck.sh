@@ -30,15 +30,15 @@ command_exits 1 sh -c "$(sed -n 's/.*; reproduce: //p' err)"
 cmp -s "$list" saved || fail "the same failure changes the list"
 
 printf '%s/* | accepted\n' election-safety commit-quorum leader-completeness promise-durable >known
-expect 0 "0 fixed, 0 still failing, 1 skipped; continuing at seed $seed" "$@" --known known
-expect 1 "0 fixed, 1 still failing" "$@" --keep-going --no-shrink
+expect 0 "0 no longer reproduce, 0 still failing, 1 skipped; continuing at seed $seed" "$@" --known known
+expect 1 "0 no longer reproduce, 1 still failing" "$@" --keep-going --no-shrink
 prints "seeds $seed..$((seed + 11)),"
 exits 1 run --node ./node.so --nodes 5 --steps 300 --profile calm --seeds "$seed..$((seed + 11))" --keep-going --no-shrink --format json
 equal "$(head -n 1 "$list")" "$(query 'findings[-1].seed')" "the last seed that failed, although it has no scenario"
 cp saved "$list"
 
 cp fixed.so node.so
-expect 0 "1 fixed, 0 still failing, 0 skipped; continuing at seed $seed" "$@"
+expect 0 "1 no longer reproduces, 0 still failing, 0 skipped; continuing at seed $seed" "$@"
 prints "seeds $seed..$((seed + 11)),"
 exits 0 "$@" --quiet
 is_empty err
@@ -61,7 +61,7 @@ expect 0 "seeds 1..12," "$@" --check election-safety
 expect 0 "seeds 1..12," "$@" --out elsewhere
 printf 'cluster 3\nmode manual\ntimeout n1\nsettle\ncrash n1\nrestart n1\nsettle\n' >"$scenario"
 command_exits 0 env VARIANT="forgets no_crashes" "$raftsim" "$@"
-prints "0 fixed, 0 still failing, 1 skipped"
+prints "0 no longer reproduce, 0 still failing, 1 skipped"
 rejects "--recheck cannot be used with --continue" "$@" --continue next
 rejects "--recheck cannot be used with --shard" "$@" --shard 1/2
 rejects "--recheck cannot be used with --trace" "$@" --seed 1 --trace

@@ -22,6 +22,8 @@ finds() {
     expect 1 " explain $1" lab buggy/src -j 1 --seeds 1..1000 --recheck
     prints "(edition $2)" "n1 is peer 0"
     cp out report
+    sed '1,/^  shrunk scenario:/d; /^  [^ ]/,$d' report >printed.scn
+    exits 0 fmt printed.scn
     scenario=$(sed -n 's/^  scenario: *//p' report)
     # The campaign limits the time for shrinking, which a busy machine may need.
     if grep -q 'time limit' "$scenario"; then exits 0 shrink "$scenario" -o "$scenario"; fi
@@ -89,7 +91,7 @@ start "$raftsim" lab buggy/src -j 1
 wait_for grep -q 'saved failure' background.err
 kill -TERM "$pid"
 ends_with 130
-prints "1 fixed, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' report),"
+prints "1 no longer reproduces, 0 still failing, 0 skipped; continuing at seed $(sed -n 's/.* run --seed \([0-9]*\) .*/\1/p' report),"
 
 # ---- the editions without snapshots ----
 
@@ -172,7 +174,7 @@ exits 0 replay "$scenario" --expect pass
 
 rm -r buggy && solution buggy 2025 slow-heartbeats
 expect 1 stability/leader-disrupted lab buggy/src -j 1 --seeds 1..1000 --no-shrink
-prints "heartbeat 320ms"
+prints "heartbeat 320ms" "log=log, commit=commitIndex"
 
 # Only a run without clients shows this bug. It is a stall or a disrupted leader, whichever comes first.
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats

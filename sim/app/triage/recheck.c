@@ -165,7 +165,7 @@ void recheck_begin(struct recheck *r, struct common_options *o, struct verdict *
     }
     resume_at(c, r->seed);
     if (o->is_quiet || interrupt_signal) return;
-    fprintf(stderr, "saved failures: %zu fixed, %zu still failing, %zu skipped; ", counts[PASSED],
-            counts[FAILED], counts[SKIPPED]);
+    fprintf(stderr, "saved failures: %zu no longer reproduce%s, %zu still failing, %zu skipped; ",
+            counts[PASSED], counts[PASSED] == 1 ? "s" : "", counts[FAILED], counts[SKIPPED]);
     fprintf(stderr, "continuing at seed %" PRIu64 ", the last one that failed\n", c->first);
 }

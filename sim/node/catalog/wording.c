@@ -70,9 +70,6 @@ static unsigned long node_of(const char *word, size_t length) {
 static size_t add_lab_phrase(struct text *t, const char *text) {
     static const char *const phrases[][2] = {{"power loss", "crash"},
                                              {"but not synced it", "but too late"}};
-    const size_t blanks = strspn(text, " ");
-    if (blanks > 2 && text[blanks] == '#')
-        return blanks - 2; /* The names undo the alignment of comments. */
     for (size_t i = 0; i < sizeof phrases / sizeof phrases[0]; i++) {
         if (strncmp(text, phrases[i][0], strlen(phrases[i][0])) != 0) continue;
         text_add(t, "%s", phrases[i][1]);
