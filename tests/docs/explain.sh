@@ -1,5 +1,6 @@
 #!/bin/sh
-# explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, and suggests a name for a wrong one.
+# explain.sh RAFTSIM - `raftsim explain` knows every check, signature, variant and kind of finding, the terms of the glossary and the
+# words of scenarios. It suggests a name for a wrong one.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
@@ -35,6 +36,17 @@ expect 0 "A send on applyCh holds the lock" explain panic/panicked/deadlock -v
 exits 0 explain panic/panicked/KeyError -v
 lacks out applyCh
 expect 0 "Its heartbeat interval" explain undecided
+
+sed -n '1,/^|---/d; s/^| \([^|]*\) |.*/\1/p' "$root/docs/reference/glossary.md" | sed 's/; /\n/g' >words
+"$raftsim" list statements | sed -n '/^limits/q; s/^  \([a-z]\{1,\}\).*/\1/p' | sort -u >>words
+xargs -d '\n' -n 1 "$raftsim" explain <words >all || fail "a term or a statement has no explanation"
+lacks all ']('
+expect 0 "live quorum: " explain Live-Quorum
+expect 0 "settle {n1 n2}  # settle these nodes" explain settle
+expect 0 "run until CONDITION" explain 'run until'
+expect 0 "Rule: " explain transfer
+prints "In a scenario:"
+rejects "did you mean 'witness'?" explain witnes
 
 rejects "did you mean 'commit-quorum'?" explain comit-quorum
 rejects "did you mean 'commit-quorum'?" explain 'commit-quorum/*'

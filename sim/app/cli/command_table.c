@@ -114,12 +114,14 @@ const struct command_row command_table[] = {
      "  raftsim fuzz --time 10m -j 2\n"
      "  raftsim fuzz --node ./libmine.so --keep-going my-corpus\n"},
 
-    {"explain", command_explain, "CHECK-OR-SIGNATURE [-v]", 1, 1, "Reproduce and debug",
-     "explain a check or a finding, and its usual causes",
+    {"explain", command_explain, "CHECK-OR-WORD [-v]", 1, 1, "Reproduce and debug",
+     "explain a check, a finding, a statement or a term",
      "Print the rule behind a check or the signature of a finding, its section of the Raft paper or\n"
      "the dissertation, and the usual causes in an implementation and in an adapter.\n"
-     "'raftsim list checks' and 'raftsim list signatures' show the names.\n",
-     "  raftsim explain commit-quorum\n"},
+     "'raftsim list checks' and 'raftsim list signatures' show the names. It also explains the\n"
+"words of scenarios, and the terms of the manual's glossary.\n",
+     "  raftsim explain commit-quorum\n"
+"  raftsim explain settle\n"},
     {"replay", command_replay, "[FILE]... [OPTION]...", 0, FILES_MAX, NULL,
      "run scenarios, or reproduce a saved run",
      "Run scenarios, or reproduce a saved run or a fuzz input. A directory stands for all *.scn\n"

@@ -154,7 +154,7 @@ bool statement_needs_time(const struct statement *s);
 void scenario_add_name(struct scenario *s, const struct statement *let);
 /* Returns the alias of that role or name; 0: there is none. */
 node_id scenario_find_alias(const struct scenario *s, const char *word, size_t length);
-/* Returns the word of an alias. A role needs no scenario. A name is borrowed until the next text is added. */
+/* Returns the word of an alias. A name is borrowed until the next text is added. */
 const char *scenario_alias(const struct scenario *s, node_id alias);
 bool scenario_is_set(const struct scenario *s, node_id alias);
 /* Returns all aliases that the statement uses. */

@@ -6,6 +6,7 @@
 
 #include "app/cli/completion.h"
 #include "app/cli/manual.h"
+#include "app/output/explanation_words.h"
 #include "app/output/json_fields.h"
 #include "app/output/report/report_formats.h"
 #include "base/common/exemption.h"
@@ -21,6 +22,7 @@
 #include "run/scenario/client_history.h"
 #include "run/scenario/fault_table.h"
 #include "run/scenario/grammar.h"
+#include "run/scenario/grammar_words.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/syntax/argument.h"
 
@@ -197,51 +199,19 @@ static void list_coverage_keys(void) {
         puts(coverage_point_name((enum coverage_point)i));
 }
 
-/* Several arguments of one kind have names of their own in the patterns: a reader needs only the
- * kind. */
-static const char *kind_of(const char *name, size_t length) {
-    static const char *const kinds[][2] = {{"SOURCE", "NODE"},     {"OTHER", "SET"},
-                                           {"JOINT", "joint"},     {"STEADY", "steady"},
-                                           {"GARBAGE", "garbage"}, {"SHORT", "short"}};
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
-        if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
-            return kinds[i][1];
-    return NULL;
-}
-
-static void print_pattern(const char *pattern) {
-    printf("  ");
-    while (*pattern != 0) {
-        size_t length = strcspn(pattern, "[] ");
-        const char *kind = kind_of(pattern, length);
-        if (kind != NULL) printf("%s", kind);
-        else printf("%.*s", (int)length, pattern);
-        pattern += length;
-        if (*pattern != 0) putchar(*pattern++);
-    }
-    putchar('\n');
-}
-
 static void list_forms(enum form_kind kind, const char *heading) {
     printf("%s\n", heading);
-    for (int i = FORM_NONE + 1; i < FORM_COUNT; i++) {
-        const struct grammar_row *row = &grammar_table[i];
-        if (row->kind != kind) continue;
-        print_pattern(row->pattern);
-        if (row->meaning[0] != 0) printf("    %-31s  # %s\n", row->example, row->meaning);
-        else printf("    %s\n", row->example);
-    }
+    for (int i = FORM_NONE + 1; i < FORM_COUNT; i++)
+        if (grammar_table[i].kind == kind) explanation_print_form(&grammar_table[i]);
     putchar('\n');
 }
 
 static void list_arguments(void) {
     puts("arguments");
     for (const struct argument *a = argument_table; a->name != NULL; a++)
-        if (kind_of(a->name, strlen(a->name)) == NULL) printf("  %-9s %s\n", a->name, a->what);
-    printf("\nroles, which may stand for a node or a set, like the names of `let`\n ");
-    for (node_id role = SCENARIO_LEADER; role < SCENARIO_FIRST_NAME; role++)
-        printf(" %s", scenario_alias(NULL, role));
-    printf("\n\npacket types\n ");
+        if (explanation_argument_kind(a->name, strlen(a->name)) == NULL)
+            printf("  %-9s %s\n", a->name, a->what);
+    printf("\npacket types\n ");
     for (int i = 1; argument_types[i] != NULL; i++) printf(" %s", argument_types[i]);
     printf("\n\nfaults\n ");
     for (int i = 1; argument_faults[i] != NULL; i++) printf(" %s", argument_faults[i]);
@@ -278,6 +248,10 @@ static void list_statements(void) {
         "conditions, after `expect`, `expect not`, `run until` or, in manual mode, `tick NODE "
         "until`; `within TIME` may follow in timed mode, where `run until` requires it, and `for "
         "TIME` after an expectation that must last");
+    puts("clauses, and roles; a role or a name of `let` may stand for a node or a set");
+    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+        explanation_print_form(row);
+    putchar('\n');
     list_limits();
     list_arguments();
 }

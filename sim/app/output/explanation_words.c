@@ -1,0 +1,154 @@
+/* explanation_words.c - looks a word up in the manual's glossary, which the program contains, and in the
+ * tables of the grammar. */
+#include "explanation_words.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "base/common/embedded_text.h"
+#include "base/common/spelling.h"
+#include "line_wrap.h"
+#include "output.h"
+#include "run/scenario/grammar_words.h"
+
+extern const struct embedded_text glossary_texts[];
+
+/* A search prints what matches, or else notes the most similar word. */
+struct lookup {
+    char word[64];
+    bool follows_text, is_found;
+    uint32_t distance;
+    struct text *similar; /* May be NULL. */
+};
+
+/* Terms are compared without their case, and a hyphen may replace a blank. */
+static void normalize(const char *word, size_t length, struct text t) {
+    for (size_t i = 0; i < length; i++)
+        text_add(&t, "%c", word[i] == '-' ? ' ' : tolower((unsigned char)word[i]));
+}
+
+static bool matches(struct lookup *l, const char *term, size_t length) {
+    char plain[sizeof l->word];
+    normalize(term, length, text_begin(plain, sizeof plain));
+    const uint32_t distance = spelling_distance(l->word, strlen(l->word), plain, strlen(plain));
+    if (l->similar == NULL) return distance == 0;
+    if (distance >= l->distance) return false;
+    l->distance = distance;
+    *l->similar = text_begin(l->similar->out, l->similar->size);
+    text_add_bytes(l->similar, term, length);
+    return false;
+}
+
+static void begin_paragraph(struct lookup *l) {
+    if (l->follows_text) putchar('\n');
+    l->follows_text = l->is_found = true;
+}
+
+/* ---- the glossary ---- */
+
+/* Adds a cell of a Markdown table, without emphasis and the targets of links. */
+static void add_cell(const char *at, struct text *out) {
+    for (const char *end = at + strcspn(at, "|\n") - 1; at < end; at++) {
+        if (strncmp(at, "](", 2) == 0) at += strcspn(at, ")\n");
+        else if (*at != '[' && *at != '*') text_add(out, "%c", *at);
+    }
+}
+
+/* A row is "| TERM; TERM | MEANING |". */
+static void look_up_row(struct lookup *l, const char *row) {
+    char terms[OUTPUT_TEXT_MAX], line[2 * OUTPUT_TEXT_MAX];
+    struct text t = text_begin(terms, sizeof terms);
+    bool is_it = false;
+    add_cell(row + strlen("| "), &t);
+    for (const char *term = terms; *term != 0; term += strspn(term, "; ")) {
+        const size_t length = strcspn(term, ";");
+        is_it = is_it || matches(l, term, length);
+        term += length;
+    }
+    if (!is_it) return;
+    t = text_begin(line, sizeof line);
+    text_add(&t, "%s: ", terms);
+    add_cell(strchr(row + 1, '|') + strlen("| "), &t);
+    begin_paragraph(l);
+    output_wrapped(stdout, "", line);
+}
+
+static void look_up_terms(struct lookup *l) {
+    const char *at = strstr(glossary_texts[0].text, "\n|---");
+    while ((at = strstr(at, "\n| ")) != NULL) look_up_row(l, ++at);
+}
+
+/* ---- scenarios ---- */
+
+const char *explanation_argument_kind(const char *name, size_t length) {
+    static const char *const kinds[][2] = {{"SOURCE", "NODE"},     {"OTHER", "SET"},
+                                           {"JOINT", "joint"},     {"STEADY", "steady"},
+                                           {"GARBAGE", "garbage"}, {"SHORT", "short"}};
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+        if (strlen(kinds[i][0]) == length && memcmp(kinds[i][0], name, length) == 0)
+            return kinds[i][1];
+    return NULL;
+}
+
+static void print_pattern(const char *pattern) {
+    printf("  ");
+    while (*pattern != 0) {
+        size_t length = strcspn(pattern, "[] ");
+        const char *kind = explanation_argument_kind(pattern, length);
+        if (kind != NULL) printf("%s", kind);
+        else printf("%.*s", (int)length, pattern);
+        pattern += length;
+        if (*pattern != 0) putchar(*pattern++);
+    }
+    putchar('\n');
+}
+
+void explanation_print_form(const struct grammar_row *row) {
+    print_pattern(row->pattern);
+    printf("    %-31s  # %s\n", row->example, row->meaning);
+}
+
+/* A pattern matches by each of its words, and by its beginning, such as "run until". */
+static bool has_word(struct lookup *l, const char *pattern) {
+    for (const char *at = pattern; *at != 0; at += strspn(at, " []")) {
+        const char *word = at;
+        at += strcspn(at, " ]");
+        if (!islower((unsigned char)*word)) continue;
+        if (matches(l, word, (size_t)(at - word)) || matches(l, pattern, (size_t)(at - pattern)))
+            return true;
+    }
+    return false;
+}
+
+static void look_up_form(struct lookup *l, const struct grammar_row *row, bool *has_heading) {
+    enum { INDENT = 6, WIDTH = 100 };
+    if (!has_word(l, row->pattern)) return;
+    if (!*has_heading) {
+        begin_paragraph(l);
+        puts("In a scenario:");
+    }
+    *has_heading = true;
+    char line[OUTPUT_TEXT_MAX];
+    snprintf(line, sizeof line, "    %s  # %s", row->example, row->meaning);
+    print_pattern(row->pattern);
+    line_wrap_print(stdout, line, INDENT, WIDTH);
+}
+
+static bool look_up(struct lookup l, const char *word) {
+    bool has_heading = false;
+    normalize(word, strlen(word), text_begin(l.word, sizeof l.word));
+    look_up_terms(&l);
+    for (const struct grammar_row *row = grammar_words; row->pattern != NULL; row++)
+        look_up_form(&l, row, &has_heading);
+    for (int form = FORM_NONE + 1; form < FORM_COUNT; form++)
+        look_up_form(&l, &grammar_table[form], &has_heading);
+    return l.is_found;
+}
+
+bool explanation_print_word(const char *word, bool follows_text) {
+    return look_up((struct lookup){.follows_text = follows_text}, word);
+}
+
+void explanation_suggest_word(const char *word, struct text *out) {
+    look_up((struct lookup){.distance = strlen(word) < 6 ? 2 : 3, .similar = out}, word);
+}
