@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/node_set.h"
+#include "check/describe/log_history.h"
 #include "check/describe/run_history.h"
 #include "cluster/world/command.h"
 #include "fault_summary.h"
@@ -296,6 +297,7 @@ struct history_observer {
     struct observer observer; /* First: the observer is this. */
     struct apply_history applies;
     struct run_history run;
+    struct log_history lines;
 };
 
 static void observe_history(struct observer *self, const struct cluster *c,
@@ -311,6 +313,8 @@ static void describe_failure(struct shrinker *k, const struct history_observer *
     struct violation *v = &k->final.violation;
     struct description *d = &k->description;
     memset(d, 0, sizeof *d);
+    log_history_describe(&history->lines, v, c->place != NULL ? c->place->node : 0, d);
+    memcpy(d->backtrace, k->final.crash.frames, CRASH_FRAMES_SIZE - 1);
     if (!v->is_found) return;
     if (v->check == CHECK_PROGRESS) {
         describe_stall(c, d);
@@ -330,7 +334,7 @@ bool annotate_scenario(struct shrinker *k, bool is_minimal) {
     commenter_begin(&commenter, s, &k->player);
     fault_summary_begin(&faults);
     commenter.observer.next = &faults.observer;
-    faults.observer.next = &history.observer;
+    faults.observer.next = log_history_begin(&history.lines, &history.observer);
     k->simulator->cluster->observer = &commenter.observer;
     guarantee_set broken;
     struct signature failure = shrink_replay(k, &broken);
