@@ -78,6 +78,25 @@ static bool is_in_election(struct stall_watch *w, const struct cluster *c, node_
     return has_new_term || v->role == NODE_CANDIDATE || v->role == NODE_PRECANDIDATE;
 }
 
+/* Client 0 writes again every few election timeouts, so a longer gap may hide elections. */
+static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
+                               const struct progress_point *now) {
+    enum { GAP_ELECTIONS = 8 };
+    const uint64_t gap_us = now->clock_us - w->executed.clock_us;
+    const uint64_t applied = c->processes[c->record.node].applied;
+    if (applied > w->executed_index) {
+        w->executed_index = applied;
+        w->executed = *now;
+    }
+    return gap_us > 2 * w->search_us + GAP_ELECTIONS * w->timeout_us;
+}
+
+/* A removed node may depose one leader after the other, although each executes some commands. */
+static bool has_leader(const struct stall_watch *w, const struct cluster *c) {
+    if (c->level >= LEVEL_ROLE) return cluster_leader(c, c->live_quorum) != 0;
+    return !c->has_changed && w->executed.step > w->middle.step;
+}
+
 /* ---- time ---- */
 
 static uint64_t events_us(const struct stall_watch *w, const struct progress_point *from,
@@ -118,6 +137,8 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     w->event_ns = 1000 * w->timeout_us * GOAL_ELECTIONS / (events * cluster_count(c));
     w->search_us = goal_clients_us(c) / 2;
     w->stable_limit_us = goal_stable_limit_us(c);
+    /* A whole server backs off from an unreachable peer, for up to twice the length of the outage. */
+    if (c->level < LEVEL_ROLE) w->stable_limit_us += 2 * c->clock_us;
     w->limit_us = UINT64_MAX;
     w->storm_elections = goal_stable_elections(c);
     if (is_screening) {
@@ -128,7 +149,8 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     w->stage = c->goal.stage;
     w->requests = c->goal.removal.requests;
     begin_stage(w, c);
-    w->middle = w->stable;
+    w->middle = w->executed = w->stable;
+    w->executed_index = 0;
     w->waited_us = w->stable_waited_us = 0;
 }
 
@@ -140,6 +162,7 @@ void stall_observe(struct stall_watch *w, const struct cluster *c) {
     if (is_live && has_node_advanced(w, c, id)) note_progress(w, c);
     if (c->record.has_answers && is_client_served(w, c)) note_progress(w, c);
     if (is_live && is_in_election(w, c, id)) w->stable = now;
+    if (is_live && c->level < LEVEL_ROLE && may_hide_elections(w, c, &now)) w->stable = now;
     /* A leader may refuse a removal, and the operator then pauses for longer and longer. */
     if (c->goal.stage != w->stage || c->goal.removal.requests != w->requests) w->stable = now;
     w->stage = c->goal.stage;
@@ -173,8 +196,7 @@ static bool is_growing(const struct stall_watch *w, const struct progress_point 
  * stage, so these shorter limits do not apply. */
 static enum stall_limit exceeded_limit(const struct stall_watch *w, const struct cluster *c,
                                        uint64_t stable_limit_us, uint64_t limit_us) {
-    const bool is_stable = w->stable_waited_us > stable_limit_us && c->level >= LEVEL_ROLE &&
-                           cluster_leader(c, c->live_quorum) != 0;
+    const bool is_stable = w->stable_waited_us > stable_limit_us && has_leader(w, c);
     if (!is_stable && w->waited_us <= limit_us) return STALL_NO_LIMIT;
     if (!goal_is_settling(&c->goal) || liveness_is_blocked(c)) return STALL_NO_LIMIT;
     const struct progress_point now = point_now(w, c),

@@ -7,8 +7,8 @@
  * because a stalled cluster may elect leaders and append entries for ever.
  *
  * Under a stable leader, progress does not depend on chance, so the limit is short. Elections are
- * random, so a cluster without a stable leader has until the deadline of the stage (goal.c). So
- * does a cluster of nodes that do not report their roles. */
+ * random, so a cluster without a stable leader has until the deadline of the stage (goal.c).
+ * Nodes that do not report their roles have a stable leader while they keep executing new commands. */
 #ifndef STALL_H
 #define STALL_H
 
@@ -61,6 +61,9 @@ struct stall_watch {
     struct stall_marks marks[NODE_MAX + 1];
     uint64_t terms[NODE_MAX + 1];
     uint32_t served_clients;
+    /* These two apply without roles: the highest applied index, and the event that has applied it. */
+    uint64_t executed_index;
+    struct progress_point executed;
 
     struct progress_point progress; /* The last progress. */
     struct progress_point stable;   /* The last progress, election or removal request. */

@@ -44,11 +44,26 @@ def test_a_short_outage_is_a_slow_recovery_unless_the_limit_is_lower(sim):
 def test_a_long_outage_is_a_stall_unless_the_limit_is_higher(sim):
     finding = sim.json(f"{CALM} --node ./closed.so --seeds 1..5", 3).finding
     assert finding["variant"] == "requests-refused"
-    assert has_evidence(finding, r"n[123] logs: closed for request \d+ \(\d+ more like it\)$")
+    assert re.search(r"n[123]: closed for request \d+ \(\d+ more like it\)$", finding["log_lines"][-1])
     sim.run(f"{CALM} --node ./closed.so --seeds 1..5 --set stall-limit=250")
 
 
-def test_nothing_at_level_0_shows_that_the_leader_is_stable(sim):
+def test_new_commands_at_level_0_show_that_the_leader_is_stable(sim, monkeypatch):
+    campaign = f"{CALM} --node ./lagging.so --seeds 1..5 --level 0"
+    monkeypatch.setenv("LAG", "50")
+    sim.run(campaign)
+    monkeypatch.setenv("LAG", "130")
+    assert sim.json(campaign, 3).finding["kind"] == "stalled"
+
+
+def test_a_node_at_level_0_may_back_off_after_a_long_outage(sim, monkeypatch):
+    monkeypatch.setenv("LAG", "180")
+    sim.run("replay long_outage.scn --node ./lagging.so --level 0")
+    monkeypatch.setenv("LAG", "300")
+    sim.run("replay long_outage.scn --node ./lagging.so --level 0", 3)
+
+
+def test_refusals_at_level_0_do_not_show_that_the_leader_is_stable(sim):
     sim.run(f"{CALM} --node ./closed.so --seeds 1..5 --level 0")
 
 
