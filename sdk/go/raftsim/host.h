@@ -444,8 +444,7 @@ struct host_impl {
     uint64_t first_index;
 
     /* The members for servers, which need HOST_VERSION_SERVER. A node with kv_types is a key-value store,
-     * and gets kv_request() instead of propose() and read(). It has level 0 or 1, and declares neither
-     * HOST_READS nor HOST_SESSIONS. */
+     * and has level 0 and no sessions. Clients call only its kv_request(), so propose() may be NULL. */
     uint32_t kv_types;     /* A set of enum host_kv_type, with at least put and get. */
     uint32_t kv_value_max; /* The longest value, within HOST_KV_VALUE_MIN and _MAX; 0: 64 bytes. */
     void (*kv_request)(void *node, const struct host_kv_request *);

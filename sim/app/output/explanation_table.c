@@ -593,6 +593,24 @@ static const struct explanation of_REQUEST_COMPLETION = {
         "The library does not promise a result, so the node must not declare that flag.\n",
 };
 
+static const struct explanation of_KEY_VALUE = {
+    .details =
+        "Each put, get, delete and compare-and-set takes effect at one instant between its request and its reply. A refused one never does. One with an unknown result may do so at any later time, but only once. A finding lists the operations that admit no such order.\n"
+        "A local get may be stale, but returns only what was written to its key.\n"
+        "A write has the same revision at all nodes, and the revisions of a key grow. If replies have the revision of the whole store, it never goes back, and each read shows its key as of that revision.\n"
+        "A watch may lag, and may end with an error. Until then, it reports every change from its first revision on.\n",
+    .implementation =
+        "A get is served by a deposed leader, or before the node has applied its log.\n"
+        "A compare-and-set is decided when it is proposed, instead of when it is applied.\n"
+        "A forwarded write is repeated after its reply was lost.\n"
+        "A restart or a snapshot skips or repeats entries, or loses the newest revision.\n"
+        "A watch is not brought up to date after a snapshot or a compaction.\n",
+    .adapter =
+        "The driver's get is not linearizable, or its client library retries writes.\n"
+        "It reports an error as a refusal, although the write may still take effect.\n"
+        "It gives the revision of the store as that of a key, or a revision for a delete that has changed nothing.\n",
+};
+
 static const struct explanation of_LOG_RETENTION = {
     .details =
         "Every later leader has a committed entry, so nothing can conflict with it, even at a "

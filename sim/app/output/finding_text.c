@@ -20,6 +20,7 @@ const char *finding_event_name(const struct cluster_place *place) {
         [NODE_FAILED] = "failed write",
         [HOSTED_DISCONNECTED] = "disconnect",
         [HOSTED_SHUTDOWN] = "shutdown",
+        [HOSTED_KV_REQUEST] = "request",
         [CLUSTER_PLACE_START] = "start",
         [CLUSTER_PLACE_MACHINE] = "its state machine",
     };

@@ -15,9 +15,12 @@ static const struct field finding_rows[] = {
     {"fields", "the named values of the message, such as `{\"node\":2,\"term\":5}`; empty if no "
                "check failed. A node is a number (0 is none), and commands, replies and states are "
                "excerpts of about 40 characters"},
-    {"evidence", "the events of the contradiction, as objects with `step`, `node`, `text`, and "
-                 "`packet` if the label of the step's packet is known; an unknown step or node is "
-                 "`null`"},
+    {"evidence",
+     "the events of the contradiction, as objects with `step`, `node`, `text`, and "
+     "`packet` if the label of the step's packet is known; an `operation` on a key-value store has "
+     "its `type`, `key`, `value`, `result`, `first_step` and `last_step`, and any `expected`, "
+     "`watch`, `revision` and `store_revision`; an unknown step or node is "
+     "`null`"},
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"early", "always `false`"},
@@ -112,7 +115,8 @@ static const struct field error_rows[] = {
 };
 
 static const struct field kinds_rows[] = {
-    {"capability", "exit 0, or 3 with --warnings-as-errors: a declared capability never worked"},
+    {"capability", "exit 0, or 3 with --warnings-as-errors: a declared capability or an operation "
+                   "of a server never worked"},
     {"fault", "exit 0: a fault that the node declares never happened in 1,000 or more runs"},
     {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
     {"known",
@@ -196,6 +200,9 @@ static const struct field summary_rows[] = {
     {"out_of_seeds", "with `--time`: whether the seeds ran out before the time limit"},
     {"sometimes", "the hits of each coverage point; `raftsim list sometimes` prints the keys, in "
                   "the order of `list coverage`"},
+    {"operations",
+     "for a server: objects with the `name` of an operation, how often it `succeeded` and "
+     "`failed`, and the counts of its commonest `errors`; each event of a watch is a success"},
     {"exemptions, rule_cases",
      "the uses of each exemption, and the cases of the rules that have one; both omit what is 0"},
     {"exempted_cases", "the same uses, by the signature that each one has suppressed"},

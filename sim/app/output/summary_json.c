@@ -7,6 +7,7 @@
 #include "node/catalog/node_traits.h"
 #include "output.h"
 #include "search/campaign/known.h"
+#include "search/campaign/results_json.h"
 #include "search/compare/differential_json.h"
 
 static const char *end_name(const struct campaign *c, const struct campaign_result *r) {
@@ -199,5 +200,6 @@ void summary_print_json(const struct summary *s) {
     put_faults(&w, c);
     put_coverage(&w, c, t);
     put_exemptions(&w, &t->exemptions);
+    results_put(&w, &t->results);
     json_end_line(&w);
 }

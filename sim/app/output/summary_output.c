@@ -35,6 +35,13 @@ void summary_print_coverage(FILE *out, const struct tally *t) {
         if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
         else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);
     }
+    for (const struct result_count *r = t->results.items; r < t->results.items + t->results.count;
+         r++) {
+        fprintf(out, "  %-36s%14" PRIu64, r->name, r->successes);
+        if (r->failures > 0) fprintf(out, "; %" PRIu64 " failed", r->failures);
+        if (r->errors[0].count > 0) fprintf(out, ", most often with: %s", r->errors[0].text);
+        fputc('\n', out);
+    }
 }
 
 static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
@@ -178,6 +185,9 @@ void summary_print_achieved(FILE *out, const struct tally *t) {
             fprintf(out, "%s %" PRIu64 " %s", i == 0 ? "achieved:" : ",", count,
                     count == 1 ? items[i].one : items[i].many);
     }
+    for (uint32_t i = 0; i < t->results.count; i++)
+        fprintf(out, "%s %s %" PRIu64, i == 0 ? "; successes of" : ",", t->results.items[i].name,
+                t->results.items[i].successes);
     fputc('\n', out);
 }
 

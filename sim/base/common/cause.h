@@ -5,10 +5,11 @@
 #include "raftsim/node.h"
 
 /* The events of host.h that enum node_event_type lacks, because node.h is frozen. The peer of the first
- * one is in node_event.u.target. */
+ * one is in node_event.u.target, and the kv_id of the last one in node_event.u.read. */
 /* NOLINTBEGIN(clang-analyzer-optin.core.EnumCastOutOfRange) */
 #define HOSTED_DISCONNECTED ((enum node_event_type)(NODE_FAILED + 1))
 #define HOSTED_SHUTDOWN ((enum node_event_type)(NODE_FAILED + 2))
+#define HOSTED_KV_REQUEST ((enum node_event_type)(NODE_FAILED + 3))
 /* NOLINTEND(clang-analyzer-optin.core.EnumCastOutOfRange) */
 
 /* A node of node.h handles the event that its step delivers. A hosted node may instead continue an

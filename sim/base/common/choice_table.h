@@ -388,7 +388,17 @@ struct choice_row {
     /* 1: in the next move, another node asks for its vote. */                                     \
     ROW(RIVAL, "rival", PARAMETER, .percent = 50)                                                  \
     /* Of 100 answers, the highest lose the packet: as many as the statement `loss` says. */       \
-    ROW(LINK_LOSS, "link-loss", PARAMETER, .is_uniform = true)
+    ROW(LINK_LOSS, "link-loss", PARAMETER, .is_uniform = true)                                     \
+    /* The node that gets the next request to a key-value store (the leader that clients know). */ \
+    ROW(KV_NODE, "kv-node", PARAMETER, .percent = 60)                                              \
+    /* Which of the keys or the watchers in use it is about (the first). */                        \
+    ROW(KV_KEY, "kv-key", PARAMETER, .is_uniform = true)                                           \
+    /* Its type, by the weights of that key (a put). */                                            \
+    ROW(KV_TYPE, "kv-type", PARAMETER, .is_uniform = true)                                         \
+    /* Where a watch starts (after the last change that was seen). */                              \
+    ROW(KV_START, "kv-start", PARAMETER, .is_uniform = true)                                       \
+    /* 1: another client asks for the same key at once. */                                         \
+    ROW(KV_RIVAL, "kv-rival", PARAMETER, .percent = 35)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

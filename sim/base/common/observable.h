@@ -76,5 +76,7 @@ typedef uint64_t observable_set;
 #define SEES_RECONNECTS OBSERVABLE(36)
 /* It executes a command at most once even without a session, whether or not it forwards it. */
 #define SEES_SINGLE_EXECUTION OBSERVABLE(37)
+/* It is a store with watches, so each of its changes has a revision of its own. */
+#define SEES_WATCHES OBSERVABLE(39)
 
 #endif

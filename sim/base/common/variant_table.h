@@ -47,6 +47,10 @@ VARIANT(STALL, APPLY, "apply-lags", "the lagging node does not apply what is com
 VARIANT(STALL, REFUSED, "requests-refused", "clients wait, and the leader refuses their requests") \
 VARIANT(STALL, UNANSWERED, "requests-unanswered", "clients wait, and the leader refuses none of their requests") \
 VARIANT(STALL, IDLE, "nothing-lags", "all nodes are up to date, but a transfer or a membership change does not end") \
+VARIANT(STALL, PUT, "no-put", "no put of a key-value store succeeds") \
+VARIANT(STALL, GET, "no-get", "no node of a store serves a get, or one neither serves nor refuses it") \
+VARIANT(STALL, COPY, "copy-differs", "the local gets of a node fail, or never agree with a linearizable get") \
+VARIANT(STALL, WATCH, "watch-lags", "a watch neither reports the last put nor ends") \
 \
 USES(TWO_LEADERS, LEADERS) \
 VARIANT(LEADERS, DOUBLE_VOTE, "double-vote", "a node has voted for both leaders") \

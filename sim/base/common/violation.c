@@ -361,6 +361,7 @@ void violation_put_evidence(struct json_writer *w, const char *key, const struct
         put_unless_zero(w, "node", e->node);
         json_put_string(w, "text", e->text);
         if (e->packet.source != 0) json_put_string(w, "packet", e->packet.label);
+        if (e->operation.node != 0) kv_put_operation(w, "operation", &e->operation);
         json_close(w);
     }
     const struct consequence_lines lines = violation_consequence(v);

@@ -17,6 +17,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "kv_operation.h"
 #include "observable.h"
 #include "variant.h"
 #include "violation_table.h"
@@ -150,6 +151,7 @@ struct evidence {
         is_aside; /* No rule has cited it, so it does not make its node one of violation_nodes(). */
     enum { CITES_NO_CRASH, CITES_CRASH, CITES_STORE_CRASH } crash;
     struct evidence_packet packet;
+    struct kv_operation operation; /* The one that the text states, unless its node is 0. */
 };
 
 /* A witness is a node that could be elected in the step of a violation, and would then do harm. A later

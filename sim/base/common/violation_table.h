@@ -146,6 +146,8 @@ MESSAGE(CONTRACT, HOST_INVALID_OUTCOME, "host-invalid-outcome", INTERFACE, 0, \
     HOST_BREACH("an outcome that a request of {request} can have")) \
 MESSAGE(CONTRACT, HOST_INVALID_SESSION, "host-invalid-session", INTERFACE, 0, \
     HOST_BREACH("the id of the new session, which is not 0")) \
+MESSAGE(CONTRACT, HOST_NO_REVISION, "host-no-revision", INTERFACE, 0, \
+    HOST_BREACH("the revision of the change, which is not 0")) \
 MESSAGE(CONTRACT, HOST_PACKET_TOO_LONG, "host-packet-too-long", INTERFACE, 0, \
     HOST_BREACH("at most 1 MiB")) \
 MESSAGE(CONTRACT, HOST_INVALID_COMMAND, "host-invalid-command", INTERFACE, 0, \
@@ -594,7 +596,33 @@ MESSAGE(REQUEST_COMPLETION, READ_UNANSWERED, "read", AVAILABILITY, SEES_CALLS | 
 MESSAGE(REQUEST_COMPLETION, TRANSFER_UNANSWERED, "transfer", AVAILABILITY, SEES_CALLS | SEES_TRANSFERS_END, \
     "{node} has not replied to a request for a leadership transfer after {time_us}, although it declares that it ends each one") \
 MESSAGE(REQUEST_COMPLETION, CHANGE_UNANSWERED, "change", AVAILABILITY, SEES_CALLS | SEES_CHANGES_END, \
-    "{node} has not replied to a request for a membership change after {time_us}, although it declares that it ends each one")
+    "{node} has not replied to a request for a membership change after {time_us}, although it declares that it ends each one") \
+\
+CHECK(KEY_VALUE, "key-value", "host.h", CLIENT, NULL, \
+    IS_IGNORABLE, \
+    "each key of a store is linearizable, its revisions agree with that order, and a watch reports each change once and in order") \
+MESSAGE(KEY_VALUE, KV_NOT_LINEARIZABLE, "not-linearizable", OUTCOME, 0, \
+    "~{node}{entry}, and no order of the operations on that key explains all of their results") \
+MESSAGE(KEY_VALUE, KV_UNWRITTEN, "never-written", OUTCOME, 0, \
+    "~{node}{entry}, which no client has written there") \
+MESSAGE(KEY_VALUE, KV_FAILED_WRITE, "failed-write-seen", OUTCOME, 0, \
+    "~{node}{entry}, but {other_entry}") \
+MESSAGE(KEY_VALUE, KV_TWO_REVISIONS, "two-revisions", OUTCOME, 0, \
+    "~{node}one write has two revisions: {other_entry}, and {entry}") \
+MESSAGE(KEY_VALUE, KV_REVISION_ORDER, "revision-order", OUTCOME, 0, \
+    "~{node}{entry}, and the revisions of that key grow in no order that explains all results") \
+MESSAGE(KEY_VALUE, KV_REVISION_BACK, "revision-goes-back", OUTCOME, 0, \
+    "~{node}{entry}, although it was sent after {other_entry}") \
+MESSAGE(KEY_VALUE, KV_REVISION_REUSED, "revision-reused", OUTCOME, 0, \
+    "~{node}two changes have one revision: {other_entry}, and {entry}") \
+MESSAGE(KEY_VALUE, KV_MISSING_CHANGE, "read-lacks-change", OUTCOME, 0, \
+    "~{node}{entry}, so it lacks a change up to that revision: {other_entry}") \
+MESSAGE(KEY_VALUE, KV_EXTRA_DELETE, "extra-delete", OUTCOME, 0, \
+    "~{node}{entry}, so the key has been deleted more often than clients have asked for") \
+MESSAGE(KEY_VALUE, KV_WATCH_ORDER, "watch-goes-back", OUTCOME, 0, \
+    "~{node}{entry}, although the watch was already past that revision") \
+MESSAGE(KEY_VALUE, KV_WATCH_GAP, "watch-skips-change", OUTCOME, 0, \
+    "~{node}{entry}, but has skipped an earlier change: {other_entry}")
 /* clang-format on */
 
 #endif

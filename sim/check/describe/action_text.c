@@ -112,6 +112,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         if (a->type == ACTION_FULL && a->nth > 0) text_add(t, " free %u", a->nth);
         return;
     case OPERAND_REQUEST: add_request(t, a, name); return;
+    case OPERAND_KV: kv_add_request(t, a->node, &a->u.kv); return;
     case OPERAND_MEMBERS: add_members(t, a); return;
     case OPERAND_KEPT: add_kept(t, a); return;
     case OPERAND_POINT:

@@ -9,6 +9,7 @@
 #include "cluster/liveness/liveness.h"
 #include "cluster/world/client.h"
 #include "cluster/world/probe.h"
+#include "kv_stall.h"
 
 typedef unsigned long long ull;
 
@@ -206,6 +207,12 @@ static void wait_for_clients(struct wait_context *s, struct text *t) {
                                        [CLIENT_READ] = "has no reply to a read",
                                        [CLIENT_OVERTAKEN] = "has no reply to a command"};
     if (client_all_are_done(s->c)) return;
+    const struct kv_stall store = kv_stall_find(s->c);
+    if (store.wait != KV_WAITS_NOT) {
+        s->waits |= 1u << WAIT_CLIENT;
+        kv_stall_describe(s->c, &store, t);
+        return;
+    }
     for (uint32_t i = 0; i <= client_last(s->c); i++) {
         const struct client *client = &s->c->clients[i];
         if (client_is_done(s->c, i)) continue;

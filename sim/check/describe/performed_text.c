@@ -292,6 +292,10 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
             add_command(l, f->u.refusal.is_definite ? "refuses" : "gives up on",
                         f->u.refusal.operation);
         return;
+    case FACT_KV:
+        add_item(l);
+        kv_add_operation(l->text, kv_at(&c->kv_history, f->u.operation));
+        return;
     case FACT_UNUSABLE: ADD(l, "n%u cannot use its files", f->node); return;
     case FACT_PANIC: ADD(l, "panics"); return;
     case FACT_WRITE:

@@ -50,6 +50,7 @@ void checks_stop_machines(struct checks *k) {
 
 void checks_free(struct checks *k) {
     if (k != NULL) replicas_free(k->replicas);
+    if (k != NULL) kv_checker_free(&k->store);
     free(k);
 }
 
@@ -78,6 +79,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->electable_in = (struct node_members){0};
     k->request_count = 0;
     client_checker_reset(&k->outcomes);
+    kv_checker_reset(&k->store);
     k->unseen = (struct unseen_cluster){0};
     k->has_prevote = k->has_lease_read = false;
     k->has_early_commit = k->early_violation.is_found = false;

@@ -1,5 +1,6 @@
 /* check_outcomes.c - gives the requests, replies and executions to client_checker.h, and reports its
- * verdicts (acknowledged, linearizable-reads). A position is an index of the log.
+ * verdicts (acknowledged, linearizable-reads). A position is an index of the log. The replies of a key-value
+ * store go to kv_checker.h (key-value).
  *
  * A node of node.h applies every entry, and replies only in that step. Its replies therefore name their
  * positions, and the checker need not follow its commands. Only check_client.c asks for the quoted ones. */
@@ -7,6 +8,7 @@
 
 #include "check/rules/evidence/apply_report.h"
 #include "check/rules/evidence/client_report.h"
+#include "check/rules/evidence/kv_report.h"
 #include "check/rules/evidence/provenance.h"
 #include "cluster/world/command.h"
 
@@ -74,6 +76,17 @@ void check_outcomes_serve(struct checks *k, const struct observation *o) {
     const struct client_verdict verdict =
         client_checker_serve(&k->outcomes, o->fact->u.read.handle, position, origin_now(k, o));
     if (verdict.fault != CLIENT_FAULT_NONE) client_report_stale_read(k, o, position, verdict);
+}
+
+void check_outcomes_store(struct checks *k, const struct observation *o) {
+    const struct kv_history *h = &o->cluster->kv_history;
+    if (kv_history_is_full(h))
+        findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
+    if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
+    const struct kv_verdict *verdict =
+        kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));
+    if (verdict->count > 0) kv_report_verdict(k, verdict);
+    else if (verdict->limit != NULL) findings_reach_limit(&k->found, verdict->limit);
 }
 
 void check_outcomes_conclude(struct checks *k) {

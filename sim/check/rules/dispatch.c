@@ -341,6 +341,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_APPLY: observe_apply(k, o); return;
     case FACT_ANSWER: observe_answer(k, o); return;
     case FACT_REFUSE: check_outcomes_refusal(k, o); return;
+    case FACT_KV: check_outcomes_store(k, o); return;
     case FACT_READ: observe_read(k, o); return;
     case FACT_SERVE: observe_serve(k, o); return;
     case FACT_CRASH: observe_crash(k, o); return;

@@ -31,6 +31,7 @@ static observable_set of_capabilities(const struct node_impl *impl) {
     if (node_resets_timer(impl)) set |= SEES_TIMER | SEES_CONTACT;
     if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
     if (node_declarations(impl)->capabilities & HOST_READ_INDEXES) set |= SEES_READ_INDEXES;
+    if (node_has_kv(impl, KV_WATCH)) set |= SEES_WATCHES;
     if (node_reconnects(impl)) set |= SEES_RECONNECTS;
     set |= of_replies(node_declarations(impl)->capabilities);
     if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;

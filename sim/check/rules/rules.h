@@ -225,6 +225,8 @@ void check_client_apply(struct checks *k, const struct observation *o);
 void check_outcomes_proposal(struct checks *k, const struct observation *o);
 /* FACT_APPLY, where no state machine has applied the entry before. */
 void check_outcomes_apply(struct checks *k, const struct observation *o);
+/* FACT_KV */
+void check_outcomes_store(struct checks *k, const struct observation *o);
 /* FACT_ANSWER, FACT_REFUSE, FACT_READ and FACT_SERVE */
 void check_outcomes_answer(struct checks *k, const struct observation *o);
 void check_outcomes_refusal(struct checks *k, const struct observation *o);

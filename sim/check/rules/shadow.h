@@ -5,6 +5,7 @@
 #include "base/common/config.h"
 #include "base/common/exemption.h"
 #include "check/clients/client_checker.h"
+#include "check/clients/kv_checker.h"
 #include "check/describe/performed_text.h"
 #include "check/log_tree/chain.h"
 #include "check/rules/evidence/node_history.h"
@@ -355,6 +356,7 @@ struct checks {
     bool has_prevote;    /* A packet has promised a pre-vote. */
     bool has_lease_read; /* A leader has served a read under its lease. */
     struct client_checker outcomes;
+    struct kv_checker store;
     struct entry_tree tree;
     struct chain chain;
     struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */

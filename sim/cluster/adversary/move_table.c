@@ -112,7 +112,7 @@ static bool write_has_effect(const struct cluster *c, const struct move *m) {
 }
 
 static bool read_suits(const struct cluster *c, node_id id) {
-    return supports(c, NODE_HAS_READS) && knows_leader(c, id) && may_ask(c, id);
+    return node_serves_reads(c->impl) && knows_leader(c, id) && may_ask(c, id);
 }
 
 /* Without a quorum, the read is meant to stay open. */

@@ -30,6 +30,10 @@
     ROW(NEEDS_MACHINE_FILES, "its state machine has no files")                                     \
     ROW(NEEDS_CHECK_QUORUM, "this cluster needs check-quorum on all nodes")                        \
     ROW(NEEDS_PRE_VOTE, "this cluster needs the same pre-vote on all nodes")                       \
+    ROW(VALUE_USED, "each value can be written only once")                                         \
+    ROW(WATCH_USED, "an earlier watch has that name")                                              \
+    ROW(NO_WATCH, "no such watch is open at the node")                                             \
+    ROW(KV_LIMIT, "the run has too many operations, keys or values")                               \
     ROW(WALL_RANGE, "the wall clock would be off by more than 50 years")
 
 #define ACTION_STATUS_ID(status, text) ACTION_##status,

@@ -39,6 +39,7 @@ void cluster_free(struct cluster *c) {
     cluster_stop(c);
     if (c->memory != NULL) c->driver->close(c);
     network_clear(&c->network);
+    kv_history_free(&c->kv_history);
     free(c->probes);
     free(c->memory);
     free(c);

@@ -383,7 +383,7 @@ static const struct episode_step *steps_of(const struct cluster *c, enum kind ki
     bool has_changes = operator_exists(c) && (c->impl->supports & NODE_HAS_CHANGES) != 0;
     bool may_crash = node_may_crash(c->impl);
     switch (kind) {
-    case READ: return (c->impl->supports & NODE_HAS_READS) != 0 ? deposed_read : NULL;
+    case READ: return node_serves_reads(c->impl) ? deposed_read : NULL;
     case TRUNCATED_TAIL: return lost_tail;
     case REPLACED_TAIL: return has_snapshots(c) ? lost_tail : NULL;
     case LEARNERS: return has_changes ? only_learners : NULL;

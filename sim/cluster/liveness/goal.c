@@ -16,10 +16,10 @@
 /* Both writes and their absence can hide a stall, so some seeds have a load and others have idle
  * clients. A new entry makes a leader send to every follower, even to one that it has forgotten.
  * Only the logs show such a follower, so idle clients need level 2. Conversely, a follower that
- * starves under load catches up as soon as the writes stop. */
+ * starves under load catches up as soon as the writes stop. A store does not show how far a node is. */
 static void choose_workload(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (c->config.client_us == 0) return;
+    if (c->config.client_us == 0 || node_is_store(c->impl)) return;
     if (c->config.liveness_load != 0) {
         FOR_EACH_NODE (id, cluster_ids(c))
             if (liveness_progress(c, id) >= g->load_index)
@@ -317,7 +317,10 @@ static bool require_noops(struct cluster *c) {
  * end a stall, and any stage can break a node. Returns false if none is left to wait for. */
 static bool require_successes(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (c->config.final_requests == 0 || goal_has_final_requests(g)) return false;
+    /* Only the final reads show whether the nodes of a store have converged. */
+    const bool is_required =
+        c->config.final_requests != 0 || (c->is_scripted && c->kv_history.last != 0);
+    if (!is_required || goal_has_final_requests(g)) return false;
     g->no_election_us = g->read = g->noop_index = 0;
     g->unanswered = (struct unanswered){.number = c->clients[0].number};
     client_begin_final_requests(c);

@@ -1,6 +1,7 @@
 /* outage.c - waits for the first reply to a client, and for the last member to catch up. */
 #include "outage.h"
 
+#include "cluster/world/kv_requests.h"
 #include "liveness.h"
 
 struct outage outage_begin(const struct cluster *c) {
@@ -42,6 +43,7 @@ static void note_fact(struct outage *o, const struct cluster *c, const struct fa
     const bool is_catching_up =
         f->type == FACT_RESTORE || (f->type == FACT_APPLY && f->u.applied.index <= o->index);
     if (is_catching_up && node_set_has(c->live_quorum, f->node)) o->active_us = c->clock_us;
+    if (f->type == FACT_KV && kv_has_written(kv_of_fact(c, f))) o->has_served = true;
     if (f->type == FACT_REFUSE) note_refusal(o, c, f->node);
     if (f->type != FACT_ANSWER || !c->record.has_answers) return;
     o->has_served = true;

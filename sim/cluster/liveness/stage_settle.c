@@ -106,6 +106,8 @@ void settle_observe(struct cluster *c) {
     count_established(c);
     count_reelections(c);
     stage_observe_read(c);
+    if (c->kv.audit.has_advanced) stage_extend(c); /* A long run has many keys to read. */
+    c->kv.audit.has_advanced = false;
     if (!is_intervention_due(c)) return;
     stage_extend(c);
     schedule_again(c, 0, EVENT_OPERATOR, 0);

@@ -12,6 +12,7 @@
 #ifndef ACTION_H
 #define ACTION_H
 
+#include "base/common/kv_operation.h"
 #include "node/files/files.h"
 #include "node/machine/directory.h"
 #include "raftsim/host.h"
@@ -116,7 +117,9 @@ struct packet;
         .opt_in = HOST_DISCONNECTS)                                                                \
     /* The operator asks the node to exit. */                                                      \
     ROW(SHUTDOWN, "shutdown NODE", NONE, .needs_up = true, .fault = FAULT_SHUTDOWN,                \
-        .opt_in = HOST_SHUTDOWNS)
+        .opt_in = HOST_SHUTDOWNS)                                                                  \
+    /* A client sends a request to a key-value store. */                                           \
+    ROW(KV, "", KV, .needs_up = true)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -159,6 +162,7 @@ enum action_operand {
     OPERAND_COUNT,      /* `u.count` */
     OPERAND_UNTIL,      /* `u.until_us` */
     OPERAND_REQUEST,    /* `u.request` */
+    OPERAND_KV,         /* `u.kv` */
     OPERAND_MEMBERS,    /* `u.wanted` */
     OPERAND_KEPT,       /* `u.crash.kept` */
     OPERAND_POINT,      /* `u.crash` and `nth` */
@@ -237,6 +241,7 @@ struct action {
         struct {
             uint64_t command, session, serial;
         } request;
+        struct kv_request kv;
         struct {
             node_set voters, learners;
             bool is_joint;

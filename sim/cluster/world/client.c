@@ -5,6 +5,9 @@
 #include <string.h>
 
 #include "client_load.h"
+#include "kv_audit.h"
+#include "kv_requests.h"
+#include "kv_workload.h"
 #include "perform.h"
 #include "schedule.h"
 
@@ -21,6 +24,8 @@ static bool is_final(const struct cluster *c) { return goal_has_final_requests(&
 bool client_is_done(const struct cluster *c, uint32_t number) {
     const struct client *client = &c->clients[number];
     if (number != 0 && is_final(c)) return true;
+    if (node_is_store(c->impl) && is_final(c))
+        return client->has_written && kv_audit_unfinished(c) == 0;
     const bool must_read = supports(c, NODE_HAS_READS) && (number != 0 || is_final(c));
     return client->has_written && (client->has_read || !must_read);
 }
@@ -121,7 +126,9 @@ static struct action new_request(struct cluster *c, enum action_type type, node_
 
 void client_send(struct cluster *c, enum action_type type, node_id id) {
     const struct action request = new_request(c, type, id);
-    if (id != 0) action_perform(c, &request);
+    if (id == 0) return;
+    if (node_is_store(c->impl)) kv_workload_send(c, type == ACTION_READ ? KV_GET : KV_PUT, id);
+    else action_perform(c, &request);
 }
 
 /* Client 0 reads, too, if no other client does. It does not wait for the answer, but its last
@@ -131,12 +138,24 @@ static bool reads_alone(struct cluster *c) {
     return choice_take(c->choices, CHOICE_CLIENT_READ, 0, 2) != 0;
 }
 
+static void move_on_if_unanswered(struct cluster *c) {
+    struct client *client = &c->clients[0];
+    if (client->retry_us > c->clock_us) return;
+    follow(c, client, 0);
+    client->retry_us = c->clock_us + patience_us(c);
+}
+
+/* Returns true if the next request follows at once. */
+static bool ask_store(struct cluster *c) {
+    if (c->clients[0].has_written) return kv_audit_next(c);
+    move_on_if_unanswered(c);
+    node_id target;
+    return find_target(c, 0, &target) && kv_workload_next(c, target);
+}
+
 static void propose_next(struct cluster *c) {
     struct client *client = &c->clients[0];
-    if (client->retry_us <= c->clock_us) { /* No command was answered for long. */
-        follow(c, client, 0);
-        client->retry_us = c->clock_us + patience_us(c);
-    }
+    move_on_if_unanswered(c);
     struct action request = new_request(c, reads_alone(c) ? ACTION_READ : ACTION_PROPOSE, 0);
     client->wait = CLIENT_IDLE;
     if (!find_target(c, 0, &request.node)) return;
@@ -328,11 +347,32 @@ static void hear_read_end(struct cluster *c, node_id id, const struct node_read 
     else follow(c, client, cluster_view(c, id)->leader);
 }
 
+/* Each final read follows the reply to the one before it at once. */
+static void hear_store(struct cluster *c, const struct fact *fact) {
+    const struct kv_operation *o = kv_of_fact(c, fact);
+    struct client *client = &c->clients[0];
+    if (c->kv.audit.put != 0) schedule_again(c, 0, EVENT_CLIENT, 0);
+    if (o->type < KV_LOCAL_GET && o->result >= KV_REFUSED && o->node == client->leader) {
+        cluster_cover(c, COVERAGE_REFUSED);
+        follow(c, client, (node_id)o->leader);
+    }
+    if (!kv_has_written(o)) return;
+    c->answerer = client->leader = client->turn = fact->node;
+    client->is_named = false;
+    client->retry_us = c->clock_us + patience_us(c);
+    if (!c->is_liveness_phase || client->has_written ||
+        (is_final(c) && fact->u.operation <= c->kv.audit.last_before))
+        return;
+    client->has_written = true;
+    if (is_final(c)) kv_audit_begin(c, fact->u.operation);
+}
+
 void client_hear(struct cluster *c) {
     const struct fact *fact = c->record.facts, *end = fact + c->record.fact_count;
     for (; fact < end; fact++)
         if (fact->type == FACT_ANSWER) hear_answer(c, fact);
         else if (fact->type == FACT_REFUSE) hear_refusal(c, fact);
+        else if (fact->type == FACT_KV) hear_store(c, fact);
     for (uint32_t i = 0; i < c->effects.read_count; i++)
         hear_read_end(c, c->record.node, &c->effects.reads[i]);
 }
@@ -430,6 +470,7 @@ void client_begin_final_requests(struct cluster *c) {
     const node_id leader = cluster_presumed_leader(c, c->live_quorum);
     c->goal.final =
         (struct final_requests){.first = c->clients[0].number + 1, .begun_us = c->clock_us};
+    if (node_is_store(c->impl)) c->kv.audit = (struct kv_audit){.last_before = c->kv_history.last};
     take_events(c, events);
     client_write_again(c);
     redirect(c, 0, leader != 0 ? leader : 1);
@@ -448,19 +489,22 @@ void client_occasion(struct cluster *c, uint32_t number) {
         schedule(c, 0, more_us);
         return;
     }
-    if (c->level < LEVEL_LOG) write_again_if_unsettled(c);
+    if (c->level < LEVEL_LOG && !node_is_store(c->impl)) write_again_if_unsettled(c);
     bool is_load = number == 0 && c->goal.stage == GOAL_LOAD;
     bool is_asked = is_load || (number == 0 && c->is_liveness_phase && needs_proposal(c));
     bool is_idle = (c->goal.is_idle && !is_final(c)) || c->episode.pauses_clients;
+    bool is_hurried = false;
     if ((!client_is_done(c, number) && !is_idle) || is_asked) {
-        if (number != 0) pursue(c, number);
+        if (node_is_store(c->impl)) is_hurried = ask_store(c);
+        else if (number != 0) pursue(c, number);
         else if (is_asked || !c->clients[0].has_written) propose_next(c);
         else read_finally(c);
     }
     const struct client *client = &c->clients[number];
     bool is_lost = client->leader != client->turn && !client->is_named;
     uint64_t more_us = is_lost ? (uint64_t)PATIENCE * c->config.client_us : 0;
-    schedule(c, number, more_us + (is_load || is_final(c) ? load_wait_us(c) : 0));
+    if (is_hurried) schedule_item(c, 0, EVENT_CLIENT, number, 0);
+    else schedule(c, number, more_us + (is_load || is_final(c) ? load_wait_us(c) : 0));
 }
 
 void client_begin(struct cluster *c) {

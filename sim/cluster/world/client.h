@@ -4,7 +4,9 @@
  * Client 0 has no session. It proposes new commands without waiting for answers, and never repeats
  * a command, which could then be executed twice. The other clients open a session and perform one
  * operation after the other; each operation is repeated at other nodes until it is answered (D
- * 6.3). Sometimes such a client has two commands in flight, and the later one comes first. */
+ * 6.3). Sometimes such a client has two commands in flight, and the later one comes first.
+ *
+ * A key-value store has only client 0, which sends the requests of kv_workload.h and kv_audit.h. */
 #ifndef CLIENT_H
 #define CLIENT_H
 

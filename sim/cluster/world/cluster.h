@@ -15,6 +15,7 @@
 #include "base/common/coverage_point.h"
 #include "base/common/node_set.h"
 #include "base/common/queue.h"
+#include "base/common/result_counts.h"
 #include "base/common/simulated_libc.h"
 #include "base/common/violation.h"
 #include "circumstances.h"
@@ -22,6 +23,7 @@
 #include "cluster/driver/driver.h"
 #include "fault_state.h"
 #include "goal_state.h"
+#include "kv_state.h"
 #include "network.h"
 #include "node/catalog/node_traits.h"
 #include "process_state.h"
@@ -64,7 +66,7 @@ struct cluster_place {
     struct circumstances circumstances; /* A copy of those of the cluster. */
 };
 enum {
-    CLUSTER_PLACE_START = HOSTED_SHUTDOWN + 1,
+    CLUSTER_PLACE_START = HOSTED_KV_REQUEST + 1,
     CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
 };
 
@@ -210,6 +212,11 @@ struct cluster {
     struct circumstances circumstances; /* They decide nothing either (cluster.c). */
 
     struct open_requests open_requests[NODE_MAX + 1]; /* By node id (the hosted driver). */
+
+    /* Only servers have these (kv_requests.c). */
+    struct kv_history kv_history;
+    struct kv_clients kv;
+    struct result_counts results;
 };
 
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in

@@ -7,6 +7,7 @@
 #include "crash_point.h"
 #include "downtime.h"
 #include "guarantee.h"
+#include "kv_requests.h"
 #include "machine.h"
 #include "node/catalog/node_mixed.h"
 #include "process.h"
@@ -69,6 +70,7 @@ static enum action_status continue_node(struct cluster *c, node_id id) {
 
 static enum action_status propose(struct cluster *c, const struct action *a) {
     struct node_event event = {.type = NODE_PROPOSE};
+    if (!node_takes_commands(c->impl)) return ACTION_UNSUPPORTED;
     event.u.propose.type = a->type == ACTION_OPEN ? NODE_SESSION : NODE_COMMAND;
     event.u.propose.command = a->u.request.command;
     event.u.propose.session = a->u.request.session;
@@ -83,6 +85,12 @@ static enum action_status read(struct cluster *c, const struct action *a) {
     c->stamps.read_count++;
     record_add(c, FACT_READ, 0)->u.read.handle = a->u.request.command;
     return step_node(c, a->node, &event);
+}
+
+static enum action_status request_of_store(struct cluster *c, const struct action *a) {
+    const enum action_status status = kv_requests_begin(c, a->node, &a->u.kv);
+    struct node_event event = {.type = HOSTED_KV_REQUEST, .u.read = c->kv_history.last};
+    return status == ACTION_OK ? step_node(c, a->node, &event) : status;
 }
 
 static enum action_status reconfigure(struct cluster *c, const struct action *a) {
@@ -304,6 +312,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     case ACTION_PROPOSE:
     case ACTION_OPEN: return propose(c, a);
     case ACTION_READ: return read(c, a);
+    case ACTION_KV: return request_of_store(c, a);
     case ACTION_RECONFIGURE: return reconfigure(c, a);
     case ACTION_TRANSFER: return transfer(c, a);
     case ACTION_DISCONNECT: return disconnect(c, a);

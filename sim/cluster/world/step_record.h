@@ -29,6 +29,7 @@ enum fact_type {
     FACT_CORRUPTION, /* The disk of the node, which is down, has lost the entries from `u.corrupted`
                       * on; 0: it has lost term and vote, and the node never starts again. */
     FACT_REFUSE,     /* A hosted node ends a request without success, as `u.refusal` says. */
+    FACT_KV,         /* The operation `u.operation` of a key-value store has ended. */
     FACT_LOG,        /* A hosted node logs `u.text`, which is borrowed until its next step. */
     FACT_PANIC,      /* A hosted node reports the exception `u.panic`, and the run must end. */
     FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end.
@@ -52,6 +53,7 @@ struct fact {
         struct promise promise;
         struct contract_breach breach;
         struct refusal refusal;
+        kv_id operation;
         const char *text;
         struct {
             const char *kind, *text;

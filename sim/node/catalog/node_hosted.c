@@ -35,12 +35,14 @@ static uint32_t at_least(uint32_t value, uint32_t least) { return value > least 
 
 struct payload_sizes node_hosted_sizes(const struct host_impl *host,
                                        const struct cluster_config *config) {
-    enum { COMMAND_MAX_DEFAULT = 64 };
+    enum { COMMAND_MAX_DEFAULT = 64, VALUE_MAX_DEFAULT = 64 };
+    const bool has_value_max = host_kv_types(host) != 0 && host->kv_value_max != 0;
     return (struct payload_sizes){
         .seed = config->node_seed,
         .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
         .command_max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT,
         .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
+        .value_max = has_value_max ? host->kv_value_max : VALUE_MAX_DEFAULT,
     };
 }
 
@@ -73,7 +75,7 @@ static const char *check_levels(const struct host_impl *h) {
 }
 
 static const char *check_functions(const struct host_impl *h) {
-    if (!h->start || !h->stop || !h->receive || !h->timer || !h->propose)
+    if (!h->start || !h->stop || !h->receive || !h->timer || (!h->propose && host_kv_types(h) == 0))
         return "it lacks one of start, stop, receive, timer and propose";
     if (h->level >= 1 && !h->status) return "it declares level 1 or higher, but has no status";
     if (h->level >= 2 && !h->entry) return "it declares level 2 or higher, but has no entry";
@@ -93,6 +95,18 @@ static const char *check_functions(const struct host_impl *h) {
         return "it declares membership changes, which stop and restart nodes, but rules out "
                "crashes";
     return h->change ? NULL : "it declares membership changes, but has no change";
+}
+
+static const char *check_store(const struct host_impl *h) {
+    const uint32_t types = host_kv_types(h), required = HOST_KV_PUT | HOST_KV_GET;
+    if (types == 0) return NULL;
+    if ((types & required) != required || types >= 2 * HOST_KV_CANCEL)
+        return "its kv_types must have put and get, and no unknown type";
+    if (!h->kv_request) return "it declares kv_types, but has no kv_request";
+    if (h->level != 0 || (h->capabilities & HOST_SESSIONS))
+        return "it is a key-value store, which must have level 0 and no sessions";
+    const bool fits = h->kv_value_max >= HOST_KV_VALUE_MIN && h->kv_value_max <= HOST_KV_VALUE_MAX;
+    return fits || h->kv_value_max == 0 ? NULL : "its longest value must have 8 to 65536 bytes";
 }
 
 static const char *check_tasks(const struct host_impl *h) {
@@ -129,8 +143,8 @@ static const char *check_quorums(const struct host_impl *h) {
 }
 
 const char *node_hosted_make(const struct host_impl *host, struct node_impl *out) {
-    if (host->version != HOST_VERSION && host->version != HOST_VERSION_RUNTIME)
-        return "it was built for another version of raftsim/host.h; this raftsim has 1 and 2";
+    if (host->version < HOST_VERSION || host->version > HOST_VERSION_SERVER)
+        return "it was built for another version of raftsim/host.h; this raftsim has 1 to 3";
     if (host->level > 3) return "it declares a level above 3";
     if (has_unknown_flag(host))
         return "it declares an unknown capability, requirement or variation";
@@ -142,6 +156,7 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
         return "its first_index must be from 1 to 2^52";
     const char *problem = check_functions(host);
     if (problem == NULL) problem = check_levels(host);
+    if (problem == NULL) problem = check_store(host);
     if (problem == NULL) problem = check_tasks(host);
     if (problem == NULL) problem = check_timeouts(host);
     if (problem == NULL) problem = check_quorums(host);

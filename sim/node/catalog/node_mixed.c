@@ -169,8 +169,13 @@ static const struct node_impl *add_mixture(void) {
 static bool have_same_interface(const struct node_impl *a, const struct node_impl *b) {
     if (a->host == NULL || b->host == NULL) return a->host == b->host;
     if (node_index_origin(a) != node_index_origin(b)) return false;
+    if (host_kv_types(a->host) != host_kv_types(b->host)) return false;
+    if (node_is_store(a) && (a->host->kv_value_max != b->host->kv_value_max ||
+                             node_takes_commands(a) != node_takes_commands(b)))
+        return false;
     struct host_impl second;
     memcpy(&second, b->host, offsetof(struct host_impl, start));
+    second.version = a->host->version; /* A newer SDK may make newer calls. */
     second.capabilities &= a->host->capabilities | ~host_flags_mixing(MIXING_OPTIONAL);
     const uint32_t own = host_flags_mixing(MIXING_OWN);
     second.capabilities ^= (second.capabilities ^ a->host->capabilities) & own;

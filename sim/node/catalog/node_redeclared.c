@@ -19,6 +19,10 @@ static void copy_declaration(const struct host_impl *from) {
     if (from->capabilities & HOST_DISCONNECTS) declaration.disconnected = from->disconnected;
     if (from->capabilities & HOST_SHUTDOWNS) declaration.shutdown = from->shutdown;
     if (from->variations & HOST_FIRST_INDEX) declaration.first_index = from->first_index;
+    const size_t servers = offsetof(struct host_impl, kv_types);
+    if (from->version >= HOST_VERSION_SERVER)
+        memcpy((char *)&declaration + servers, (const char *)from + servers,
+               sizeof declaration - servers);
 }
 
 const struct node_impl *node_redeclare(const struct node_impl *impl, struct host_flag_set flags) {

@@ -63,6 +63,29 @@ static inline bool node_may_crash(const struct node_impl *impl) {
     return !node_requires(impl, HOST_NO_CRASHES);
 }
 
+/* A node of an older version lacks the member. */
+static inline uint32_t host_kv_types(const struct host_impl *host) {
+    return host->version >= HOST_VERSION_SERVER ? host->kv_types : 0;
+}
+
+/* True if clients use it as a key-value store. */
+static inline bool node_is_store(const struct node_impl *impl) {
+    return impl->host != NULL && host_kv_types(impl->host) != 0;
+}
+
+static inline bool node_has_kv(const struct node_impl *impl, enum kv_type type) {
+    return node_is_store(impl) &&
+           (impl->host->kv_types >> (type == KV_CANCEL ? KV_WATCH : type) & 1);
+}
+
+static inline bool node_takes_commands(const struct node_impl *impl) {
+    return !node_is_store(impl) || impl->host->propose != NULL;
+}
+
+static inline bool node_serves_reads(const struct node_impl *impl) {
+    return (impl->supports & NODE_HAS_READS) != 0 || node_is_store(impl);
+}
+
 static inline bool node_has_tasks(const struct node_impl *impl) {
     return (node_declarations(impl)->variations & HOST_TASKS) != 0;
 }

@@ -36,6 +36,7 @@ struct payload_sizes {
     uint32_t command;     /* The size of every command; 0: it varies, up to `command_max`. */
     uint32_t command_max; /* At least COMMAND_SIZE_MIN. */
     uint32_t snapshot;    /* At least SNAPSHOT_SIZE_MIN. */
+    uint32_t value_max;   /* Of a key-value store. */
 };
 
 size_t payload_command_size(const struct payload_sizes *sizes, uint64_t operation);

@@ -9,6 +9,8 @@
 #include "check/describe/action_text.h"
 #include "check/describe/log_text.h"
 #include "cluster/liveness/liveness.h"
+#include "kv_commands.h"
+#include "kv_statement.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "packet_type.h"
@@ -480,10 +482,13 @@ static bool has_converged(const struct query *q) {
 /* Conditions about the memory of a node do not hold while it is down. */
 static bool needs_memory(enum form form) {
     return form != FORM_WAITING && form != FORM_ALIVE && form != FORM_DOWN &&
-           form != FORM_LOST_DISK && form != FORM_LEADER;
+           form != FORM_LOST_DISK && form != FORM_KV_RESULT && form != FORM_KV_RETURNED &&
+           form != FORM_LEADER;
 }
 
 static bool answer(const struct query *q) {
+    if (kv_commands_translates(q->cluster, q->statement))
+        return kv_commands_holds(q->player, q->statement, q->is);
     switch (q->statement->form) {
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
@@ -526,6 +531,10 @@ static bool answer(const struct query *q) {
     case FORM_READ_VALUE: return has_read(q);
     case FORM_ALIVE:
     case FORM_DOWN: return is_alive(q);
+    case FORM_KV_RESULT:
+    case FORM_KV_RETURNED:
+    case FORM_KV_WATCHED:
+        return kv_statement_holds(&q->cluster->kv_history, q->statement, q->node, q->is);
     case FORM_LOST_DISK: return has_lost_disk(q);
     case FORM_CONVERGED: return has_converged(q);
     case FORM_NO_VIOLATION: SAY(q, "every check held"); return true;

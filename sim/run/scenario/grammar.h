@@ -113,6 +113,17 @@ enum form_kind {
          .capability = NODE_HAS_READS)                                                             \
     FORM(READ_AGAIN, DOES(READ), "repeat NODE READ", "repeat n2 r1",                               \
          "retry a pending read, at the same node or another", .capability = NODE_REPEATS_READS)    \
+    FORM(KV_PUT, DOES(KV), "put NODE KEY WRITTEN", "put n1 k1 v1",                                 \
+         "write a new value to a key-value store")                                                 \
+    FORM(KV_GET, DOES(KV), "get NODE KEY", "get n2 k1", "request a linearizable read of the key")  \
+    FORM(KV_DELETE, DOES(KV), "delete NODE KEY", "delete n1 k1", "delete the key")                 \
+    FORM(KV_CAS, DOES(KV), "cas NODE KEY STORED -> WRITTEN", "cas n1 k1 absent -> v2",             \
+         "compare and set the key")                                                                \
+    FORM(KV_LOCAL_GET, DOES(KV), "local-get NODE KEY", "local-get n2 k1",                          \
+         "read the node's own copy of the key")                                                    \
+    FORM(KV_WATCH, DOES(KV), "watch NODE WATCH [from REVISION]", "watch n2 w1 from newest-2",      \
+         "watch all keys; `newest` is the highest revision that a client has seen")                \
+    FORM(KV_CANCEL, DOES(KV), "cancel NODE WATCH", "cancel n2 w1", "end the watch")                \
     FORM(SYNC_HANG, DOES(HANG), "sync NODE hang [until TIME]", "sync n1 hang",                     \
          "hang the disk: no write completes")                                                      \
     FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME] [free NTH]", "disk n1 full until 2s", \
@@ -373,6 +384,12 @@ enum form_kind {
          "served before any command was executed")                                                 \
     FORM(READ_VALUE, CONDITION, "read READ COMMAND", "expect read r1 \"x=1\"",                     \
          "served, with this as the last executed command")                                         \
+    FORM(KV_RESULT, CONDITION, "result NODE KEY RESULT", "expect result n1 k1 ok",                 \
+         "the result of the node's last request for the key")                                      \
+    FORM(KV_RETURNED, CONDITION, "result NODE KEY STORED", "expect result n2 k1 v1",               \
+         "that request has read this value")                                                       \
+    FORM(KV_WATCHED, CONDITION, "watched WATCH STORED", "expect watched w1 v1",                    \
+         "the watch has reported this value, or with `absent` a delete")                           \
     FORM(MATCH, CONDITION, "match NODE -> SOURCE COUNT", "expect match n1 -> n2 3",                \
          "the leader n1 knows that n2 holds its log up to this index")                             \
     FORM(NEXT, CONDITION, "next NODE -> SOURCE COUNT", "expect next n1 -> n2 4",                   \

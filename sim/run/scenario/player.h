@@ -59,6 +59,8 @@ struct play_result {
     size_t broken_at; /* The first statement that broke a guarantee. */
 };
 
+enum { PLAYER_KV_NAMES_MAX = 256 };
+
 /* REQUIRES: the simulator has the implementation under test. */
 struct player {
     struct simulator *simulator;
@@ -76,6 +78,12 @@ struct player {
     size_t postponed_at; /* The last statement that began without a postponed violation. */
     size_t next;         /* The statement that comes next. */
     uint64_t loaded;     /* The commands that `load` has proposed. */
+    /* The last named commands and reads that a store has got (kv_commands.h). */
+    struct kv_name {
+        text_id name;
+        kv_id operation;
+    } kv_names[PLAYER_KV_NAMES_MAX];
+    uint32_t kv_name_count;
     guarantee_set enforced;
     bool is_varied; /* See variation.h. */
     bool is_reproducer, is_regression_test;

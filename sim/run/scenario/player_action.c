@@ -8,6 +8,8 @@
 #include "base/common/stall_place.h"
 #include "cluster/world/link_quality.h"
 #include "condition.h"
+#include "kv_commands.h"
+#include "kv_statement.h"
 #include "packet_origin.h"
 #include "player_alias.h"
 #include "variation.h"
@@ -87,6 +89,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->nth = s->nth;
         return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
+    case OPERAND_KV: a->u.kv = kv_statement_request(s); return NULL;
     case OPERAND_MEMBERS:
         a->u.wanted.voters = s->set;
         a->u.wanted.learners = s->other;
@@ -357,6 +360,8 @@ static const char *place_outside(struct player *p, const struct statement *s) {
 
 const char *player_do(struct player *p, const struct statement *s) {
     bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
+    if (kv_commands_translates(p->simulator->cluster, s))
+        return player_status_texts[kv_commands_send(p, s)];
     if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
         return player_status_texts[ACTION_UNSUPPORTED];
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;

@@ -3,6 +3,7 @@
 
 #include "cluster/world/command.h"
 #include "cluster/world/node_options.h"
+#include "kv_commands.h"
 #include "player_action.h"
 
 /* Its number is above those of sessions and of named commands (client_history.c). */
@@ -30,7 +31,8 @@ const char *player_load(struct player *p, const struct statement *s) {
     for (uint64_t i = 0; i < s->count && problem == NULL && !p->has_ended; i++) {
         struct action propose = {.type = ACTION_PROPOSE, .node = s->node};
         propose.u.request.command = command_of(LOAD_CLIENT, ++p->loaded);
-        problem = player_status_texts[player_act(p, &propose)];
+        problem = player_status_texts[kv_commands_translates(c, s) ? kv_commands_send(p, s)
+                                                                   : player_act(p, &propose)];
         if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);
         if (problem == NULL) offer_snapshots(p);
         if (problem == NULL) problem = player_settle(p, cluster_ids(c), NULL);

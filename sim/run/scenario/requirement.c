@@ -6,6 +6,7 @@
 #include "base/common/node_set.h"
 #include "check/rules/observables.h"
 #include "check_list.h"
+#include "kv_statement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
@@ -213,10 +214,12 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     bool is_named = is_written_for(s, node) || scenario_is_regression_test(s);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
+    if (!node_takes_commands(impl)) supports |= NODE_HAS_READS; /* They become gets. */
     if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
+        if (missing == NULL) missing = kv_statement_missing(line, impl);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
         if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;

@@ -12,6 +12,8 @@
 #include "cluster/liveness/goal.h"
 #include "cluster/world/link_quality.h"
 #include "condition.h"
+#include "kv_commands.h"
+#include "kv_statement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
 #include "pending.h"
@@ -33,6 +35,7 @@ static void settle_until(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     const node_id id = s->ticked;
     for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
+        kv_commands_poll(p, s);
         if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
         struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
@@ -45,7 +48,8 @@ static void settle_until(struct player *p, const struct statement *s) {
 static bool run_until(struct player *p, const struct statement *s, uint64_t until_us) {
     const struct cluster *c = p->simulator->cluster;
     if (c->is_manual) settle_until(p, s);
-    while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us)) continue;
+    do kv_commands_poll(p, s);
+    while (!c->is_manual && !condition_holds(p, s, NULL) && player_run_event(p, until_us));
     return condition_holds(p, s, NULL);
 }
 
@@ -155,6 +159,7 @@ static void expect(struct player *p, const struct statement *s) {
     if (is_end && p->older.may_end_early) end_reproducer(p, s);
     const bool is_timed = !p->simulator->cluster->is_manual;
     if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
+    else kv_commands_poll(p, s);
     const bool lasts = is_timed && s->hold_us != 0 && !p->has_ended;
     const uint64_t from_us = now_us(p);
     if (lasts && p->options->is_lenient) player_run(p, after(p, s->hold_us));
@@ -357,6 +362,7 @@ static void begin(struct player *p) {
     const struct wall_skews skews = first_skews(p);
     if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);
+    kv_statement_reserve(p->scenario, sim->cluster);
     p->result->in_force = guarantees_in_force(sim->cluster);
     p->result->broken = guarantees_broken_by_config(sim->cluster);
     player_observe(p);

@@ -111,7 +111,7 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
         *finding = crash;
     }
     slice->place = (struct cluster_place){0};
-    slice_add_run(slice, true, NULL);
+    slice_add_run(slice, true, NULL, NULL);
     return slice_advance(c, slice, finding);
 }
 
@@ -128,7 +128,7 @@ static void cut_slice(void *context, void *state) {
     struct slice *slice = state;
     s->cut_time = clock_seconds();
     if (slice->is_repeating && finding_classify(slice_current(slice)))
-        slice_add_run(slice, true, NULL);
+        slice_add_run(slice, true, NULL, NULL);
 }
 
 static void report_kill(void *context, const void *state, int signal_number) {

@@ -8,6 +8,7 @@
 #include "base/common/json_reader.h"
 #include "merge_read.h"
 #include "node/catalog/needs.h"
+#include "results_json.h"
 
 static const char other_version[] = "the summary is from an incompatible version of raftsim";
 
@@ -264,6 +265,7 @@ static bool add_counts(const char *line, struct tally *t) {
         if (most > t->most[i]) t->most[i] = most;
     }
     add_exemptions(line, &t->exemptions);
+    results_add_summary(&t->results, line);
     return names == known;
 }
 

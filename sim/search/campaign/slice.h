@@ -12,9 +12,9 @@ enum { SLICE_SEEDS_MAX = 64, SLICE_TEXTS_SIZE = 1 << 17 };
 
 /* The finished runs of a slice. They are the runs of its first `tally.runs` seeds. */
 struct slice_results {
-    struct tally tally;
     uint32_t finding_count;
     double seconds;
+    struct tally tally;
 };
 
 struct slice {
@@ -62,8 +62,10 @@ void slice_run_after(const struct campaign *campaign, struct simulator *s, uint6
 const struct slice_results *slice_results(const struct slice *slice);
 /* Returns the place for the result of the current seed, which is a finding if it fails. */
 struct finding *slice_current(struct slice *slice);
-/* Adds that result to the finished runs. `sequences` has observed the run; it may be NULL. */
-void slice_add_run(struct slice *slice, bool has_failed, const struct sequence_watch *sequences);
+/* Adds that result to the finished runs. `sequences` has observed the run in the cluster `c`; each may be
+ * NULL. */
+void slice_add_run(struct slice *slice, bool has_failed, const struct sequence_watch *sequences,
+                   const struct cluster *c);
 
 /* Fills in what the worker knew of findings[index]. The description may be empty. */
 void slice_explain(const struct campaign *campaign, const struct slice *slice, uint32_t index,

@@ -38,6 +38,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     sum->opt_in_faults |= tally->opt_in_faults;
     exemption_counts_add(&sum->exemptions, &tally->exemptions);
+    result_counts_merge(&sum->results, &tally->results);
     recovery_times_merge(&sum->recovery, &tally->recovery);
     tally_add_sequences(sum, tally->completions, tally->most);
 }

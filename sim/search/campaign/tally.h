@@ -20,6 +20,8 @@ struct tally {
     uint64_t most[SEQUENCE_COUNT];        /* The longest prefix of each sequence in one run. */
     uint64_t failures, steps_to_failure;  /* Runs that failed, and the sum of their steps. */
     struct recovery_times recovery;       /* Of the runs that passed. The caller adds to it. */
+    struct result_counts
+        results; /* The caller adds to it. It is large, and comes last (slice.c). */
 };
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed);

@@ -57,6 +57,20 @@ void verdict_check_undecided(struct verdict *v, const struct campaign_result *r,
                 r->undecided, r->tally.runs, percent, r->undecided_reason, again);
 }
 
+/* The campaigns of servers are short, so a few runs are enough for a warning, but not for an error. */
+static void check_operations(struct verdict *v, const struct tally *tally, bool is_error) {
+    enum { FAILURES_MIN = 10 };
+    const uint64_t passed = tally->runs - tally->failures;
+    for (uint32_t i = 0; i < tally->results.count && passed > 0; i++) {
+        const struct result_count *r = &tally->results.items[i];
+        if (r->successes > 0 || r->failures < FAILURES_MIN) continue;
+        verdict_add(v, is_error && passed >= ATTEMPTED_RUNS_MIN ? EXIT_UNREACHED : EXIT_PASSED,
+                    "capability", "%s never succeeded in %" PRIu64 " attempts%s%s", r->name,
+                    r->failures, r->errors[0].count > 0 ? "; its commonest error: " : "",
+                    r->errors[0].text);
+    }
+}
+
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
                                 bool is_error) {
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
@@ -67,6 +81,7 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                     "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
                     c->name, tally->attempted[i]);
     }
+    check_operations(v, tally, is_error);
 }
 
 /* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.

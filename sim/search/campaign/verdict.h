@@ -34,7 +34,8 @@ void verdict_check_known(struct verdict *v, const struct campaign_result *result
  * command that reproduces the first of them. */
 void verdict_check_undecided(struct verdict *v, const struct campaign_result *result,
                              uint32_t percent, const char *again);
-/* Adds a notice for each capability in `supports` that was attempted often and never worked. */
+/* Adds a notice for each capability in `supports` that was attempted often and never worked, and for
+ * each such operation of a server. */
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
                                 bool is_error);
 /* Warns of each fault that the node declares, and that a long campaign has never injected. */

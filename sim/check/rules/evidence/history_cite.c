@@ -262,6 +262,7 @@ void history_cite_voters(struct checks *k, node_id leader, uint64_t term) {
 
 static const char *event_text(enum node_event_type event) {
     if (event == HOSTED_DISCONNECTED) return "the reset of a connection";
+    if (event == HOSTED_KV_REQUEST) return "a request of a client";
     if (event == HOSTED_SHUTDOWN) return "a request to shut down";
     switch (event) {
     case NODE_TIMEOUT: return "a timer";

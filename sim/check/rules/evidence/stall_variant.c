@@ -4,6 +4,7 @@
  * repeats counts: an event is "recent" if it is in the second half of the stall. */
 #include "stall_variant.h"
 
+#include "kv_report.h"
 #include <string.h>
 
 #include "check/describe/describe.h"
@@ -192,6 +193,7 @@ static node_id find_suspect(enum variant_id variant, node_id leader, node_id lag
 void stall_variant_add(struct checks *k, const struct stall_report *stall) {
     const struct violation *v = k->found.latest;
     if (v == NULL || !variant_is_of(VARIANT_STALL_ADVANCING, v->message)) return;
+    kv_report_stall(k);
     if (stall->middle_step == 0 || !k->has_history || !sees(k, SEES_ROLE)) return;
     node_id leader = cluster_leader(k->cluster, k->cluster->live_quorum);
     enum variant_id variant = classify(k, stall, leader);

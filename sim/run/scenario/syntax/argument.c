@@ -5,6 +5,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "argument_kv.h"
 #include "argument_node.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
@@ -27,6 +28,8 @@ const char *const argument_types[] = {"",
                                       "read-index-reply",
                                       NULL};
 const char *const argument_roles[] = {"", "follower", "pre-candidate", "candidate", "leader", NULL};
+/* In the order of enum kv_result. */
+static const char *const results[] = {"", "pending", "ok", "mismatch", "refused", "unknown", NULL};
 /* In the order of enum round_kind. */
 static const char *const events[] = {"",         "timer",      "sync", "snapshot",
                                      "continue", "disconnect", NULL};
@@ -442,6 +445,18 @@ const struct argument argument_table[] = {
      NULL, read_value, print_text, is_set_word},
     {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
      is_set_word},
+    {"KEY", offsetof(struct statement, nth), "a key such as k1", NULL, argument_read_key,
+     argument_print_key, is_set_word},
+    {"WATCH", offsetof(struct statement, nth), "a watch such as w1", NULL, argument_read_key,
+     argument_print_key, is_set_word},
+    {"WRITTEN", offsetof(struct statement, count), "a value such as v1", NULL,
+     argument_read_written, argument_print_stored, is_set_long},
+    {"STORED", offsetof(struct statement, count_max), "a value such as v1 or absent", NULL,
+     argument_read_stored, argument_print_stored, is_set_long},
+    {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2", NULL,
+     argument_read_revision, argument_print_revision, is_set_byte},
+    {"RESULT", offsetof(struct statement, word), "pending, ok, mismatch, refused or unknown",
+     results, read_word, print_word, is_set_byte},
     {"NAMES", 0, "names", NULL, argument_read_names, argument_print_names, argument_has_items},
     {"COMMANDS", 0, "commands such as \"x=1\"", NULL, argument_read_commands, argument_print_names,
      argument_has_items},

@@ -1,0 +1,38 @@
+/* kv_checker.h - checks each reply of a key-value store against the history before it.
+ *
+ * A local get or a watch may lag without limit, and may also run ahead of a linearizable get. So they only
+ * show that a change was made, and with which revision, but take no part in the order of a key. */
+#ifndef KV_CHECKER_H
+#define KV_CHECKER_H
+
+#include "base/common/kv_history.h"
+#include "base/common/violation.h"
+#include "register.h"
+
+struct kv_verdict {
+    const char *limit; /* NULL, or a literal that says why there is no verdict. */
+    enum message_id message;
+    uint32_t count; /* 0: nothing is wrong. */
+    kv_id cited
+        [REGISTER_CALLS_MAX]; /* The operations that contradict each other; the first is blamed. */
+};
+
+/* It must be all 0 at first. */
+struct kv_checker {
+    /* By value: the first operation that has shown it, or the first that has also shown its revision. */
+    struct sparse_array sightings;
+    /* With watches: for each known revision, in their order, the first operation that has shown it. */
+    struct sparse_array changes;
+    struct sparse_array deletions;     /* By key: the number of its deletes among those changes. */
+    struct sparse_array first_reports; /* By watch. */
+    struct register_search *search;
+    struct kv_verdict verdict;
+};
+
+void kv_checker_reset(struct kv_checker *k);
+void kv_checker_free(struct kv_checker *k);
+/* Call this for each operation, in the order in which they end. The result is borrowed until the next call. */
+const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct kv_history *h,
+                                            kv_id id, bool has_watches);
+
+#endif

@@ -1,0 +1,50 @@
+/* register.h - decides whether the operations on one key are linearizable.
+ *
+ * This is the search of Wing and Gong, with Lowe's cache of the states that have failed. It is exact. It
+ * stays small because each value is written only once. */
+#ifndef REGISTER_H
+#define REGISTER_H
+
+#include "base/common/kv_operation.h"
+
+enum { REGISTER_CALLS_MAX = 256, REGISTER_STATES_MAX = 1 << 17 };
+
+enum register_effect {
+    REGISTER_WRITE,   /* It sets `value`, which may be KV_ABSENT. */
+    REGISTER_SWAP,    /* It finds `expected`, and sets `value`. */
+    REGISTER_READ,    /* It finds `expected`. */
+    REGISTER_MISMATCH /* It finds anything else. */
+};
+
+struct register_call {
+    kv_id id;
+    enum register_effect effect;
+    uint32_t value, expected;
+    /* It may take effect at any time after it has begun, or never. Such a read says nothing. */
+    bool is_optional;
+    uint64_t begun, ended;
+    uint64_t revision; /* The writes that have one take effect in that order. */
+};
+
+struct register_state {
+    uint64_t done[REGISTER_CALLS_MAX / 64]; /* Bit i: call i has taken effect. */
+    uint32_t value;
+    uint32_t search; /* In the cache, the number of the search that has visited the state. */
+};
+
+/* It must be all 0 at first. The caller then sets the calls, in the order in which they began. */
+struct register_search {
+    uint32_t count;
+    struct register_call calls[REGISTER_CALLS_MAX];
+    uint32_t number, state_count;
+    struct register_state cache[2 * REGISTER_STATES_MAX];
+};
+
+enum register_verdict { REGISTER_NO_ORDER, REGISTER_LINEARIZABLE, REGISTER_TOO_HARD };
+
+/* The key is absent at first. */
+enum register_verdict register_check(struct register_search *s);
+/* Leaves only the calls that show why there is no order. REQUIRES: there is none. */
+void register_reduce(struct register_search *s);
+
+#endif

@@ -1,0 +1,27 @@
+/* kv_stall.h - what the clients of a key-value store are waiting for. */
+#ifndef KV_STALL_H
+#define KV_STALL_H
+
+#include "base/common/text.h"
+#include "cluster/world/cluster.h"
+
+enum kv_wait {
+    KV_WAITS_NOT,
+    KV_WAITS_FOR_PUT,
+    KV_WAITS_FOR_GET,
+    KV_WAITS_FOR_COPY,
+    KV_WAITS_FOR_WATCH
+};
+
+enum { KV_STALL_CITED = 3 };
+struct kv_stall {
+    enum kv_wait wait;
+    node_id node;                /* The first member that has not finished the final reads, or 0. */
+    kv_id cited[KV_STALL_CITED]; /* The operations that show it; each may be 0. */
+};
+
+struct kv_stall kv_stall_find(const struct cluster *c);
+/* Adds one line with its newline. REQUIRES: the clients wait. */
+void kv_stall_describe(const struct cluster *c, const struct kv_stall *s, struct text *t);
+
+#endif

@@ -1,0 +1,137 @@
+/* kv_commands.c - remembers the operation of each named request, and asks nodes for their copies. */
+#include "kv_commands.h"
+
+#include <string.h>
+
+#include "player_alias.h"
+
+bool kv_commands_translates(const struct cluster *c, const struct statement *s) {
+    if (!node_is_store(c->impl) || (node_takes_commands(c->impl) && c->has_scripted_commands))
+        return false;
+    switch (s->form) {
+    case FORM_PROPOSE:
+    case FORM_LOAD:
+    case FORM_READ:
+    case FORM_ACKNOWLEDGED:
+    case FORM_REFUSED:
+    case FORM_READ_PENDING:
+    case FORM_READ_REFUSED:
+    case FORM_READ_NOTHING:
+    case FORM_READ_VALUE:
+    case FORM_APPLIED:
+    case FORM_CONVERGED: return true;
+    default: return false;
+    }
+}
+
+/* Returns NULL if no recent request has that name. */
+static const struct kv_operation *find(const struct player *p, text_id name) {
+    for (uint32_t age = 1; age <= p->kv_name_count && age <= PLAYER_KV_NAMES_MAX; age++) {
+        const struct kv_name *n = &p->kv_names[(p->kv_name_count - age) % PLAYER_KV_NAMES_MAX];
+        if (strcmp(scenario_text(p->scenario, n->name), scenario_text(p->scenario, name)) == 0)
+            return kv_at(&p->simulator->cluster->kv_history, n->operation);
+    }
+    return NULL;
+}
+
+enum action_status kv_commands_send(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    const struct kv_history *h = &c->kv_history;
+    const struct kv_name named = {s->form == FORM_READ ? s->value : s->name, h->last + 1};
+    struct kv_request r = {.type = s->form == FORM_READ ? KV_GET : KV_PUT, .key = h->key_max + 1};
+    if (r.type == KV_PUT) r.value = h->value_max + 1;
+    else if (c->kv.last_write != 0) r.key = kv_at(h, c->kv.last_write)->key;
+    const enum action_status status =
+        player_act(p, &(struct action){.type = ACTION_KV, .node = s->node, .u.kv = r});
+    if (status == ACTION_OK && named.name != 0)
+        p->kv_names[p->kv_name_count++ % PLAYER_KV_NAMES_MAX] = named;
+    return status;
+}
+
+/* ---- the copies of the nodes ---- */
+
+/* The last local get of the key since the node has started, or NULL. */
+static const struct kv_operation *last_local_get(const struct cluster *c, node_id id,
+                                                 uint32_t key) {
+    FOR_EACH_OF_KEY (request, &c->kv_history, key) {
+        const struct kv_operation *o = kv_at(&c->kv_history, request);
+        if (o->type == KV_LOCAL_GET && o->node == id)
+            return request > c->kv.crashed_at[id] ? o : NULL;
+    }
+    return NULL;
+}
+
+static bool has_copy(const struct cluster *c, node_id id, const struct kv_operation *write) {
+    const struct kv_operation *get = write != NULL ? last_local_get(c, id, write->key) : NULL;
+    return get != NULL && get->result == KV_OK && get->value == write->value;
+}
+
+/* Returns a node that is not known to have a write of the condition, or 0. The write is NULL if it was
+ * never sent. */
+static node_id find_lacking(const struct player *p, const struct statement *s,
+                            const struct kv_operation **write) {
+    const struct cluster *c = p->simulator->cluster;
+    for (uint32_t i = 0; i < s->item_count; i++) {
+        *write = find(p, scenario_items(p->scenario, s)[i].name);
+        if (!has_copy(c, s->node, *write)) return s->node;
+    }
+    if (s->form != FORM_CONVERGED || c->kv.last_write == 0) return 0;
+    *write = kv_at(&c->kv_history, c->kv.last_write);
+    FOR_EACH_NODE (id, cluster_voters(c))
+        if (c->processes[id].is_alive && !has_copy(c, id, *write)) return id;
+    return 0;
+}
+
+/* A node that answers at once is asked for one key after the other. */
+void kv_commands_poll(struct player *p, const struct statement *written) {
+    enum { POLLS_PER_HEARTBEAT = 4 };
+    const struct cluster *c = p->simulator->cluster;
+    const uint64_t steps = c->steps;
+    struct statement s = *written;
+    const struct kv_operation *write = NULL;
+    if (!kv_commands_translates(c, &s) || player_resolve(p, &s) != NULL) return;
+    for (node_id id; !p->has_ended && (id = find_lacking(p, &s, &write)) != 0 && write != NULL;) {
+        const struct kv_operation *get = last_local_get(c, id, write->key);
+        const bool is_pending = get != NULL && get->result == KV_PENDING;
+        const uint32_t wait_us =
+            is_pending ? c->config.election_us_max : c->config.heartbeat_us / POLLS_PER_HEARTBEAT;
+        if (get != NULL && c->clock_us <= get->begun.at_us + wait_us &&
+            (!c->is_manual || get->begun.step > steps))
+            return;
+        struct action a = {
+            .type = ACTION_KV, .node = id, .u.kv = {.type = KV_LOCAL_GET, .key = write->key}};
+        if (!cluster_listens(c, id) || player_act(p, &a) != ACTION_OK) return;
+    }
+}
+
+/* ---- conditions ---- */
+
+static bool have_copies(const struct player *p, const struct statement *s, struct text *is) {
+    const struct kv_operation *write = NULL;
+    const node_id id = find_lacking(p, s, &write);
+    if (is == NULL) return id == 0;
+    if (id == 0 || write == NULL) {
+        text_add(is, id == 0 ? "local gets have returned those writes"
+                             : "a command was never proposed");
+    } else {
+        kv_add_operation(is, write);
+        text_add(is, ", and no local get at n%u has shown that write", id);
+    }
+    return id == 0;
+}
+
+bool kv_commands_holds(const struct player *p, const struct statement *s, struct text *is) {
+    if (s->form == FORM_APPLIED || s->form == FORM_CONVERGED) return have_copies(p, s, is);
+    const struct kv_operation *write = find(p, s->name),
+                              *o = s->value != 0 ? find(p, s->value) : write;
+    if (is != NULL && o != NULL) kv_add_operation(is, o);
+    if (is != NULL && o == NULL) text_add(is, "no recent request has that name");
+    if (o == NULL) return false;
+    switch (s->form) {
+    case FORM_ACKNOWLEDGED: return o->result == KV_OK;
+    case FORM_READ_PENDING: return o->result == KV_PENDING;
+    case FORM_READ_NOTHING: return o->result == KV_OK && o->value == KV_ABSENT;
+    case FORM_READ_VALUE: return o->result == KV_OK && write != NULL && o->value == write->value;
+    default: return o->result >= KV_REFUSED;
+    }
+}

@@ -1,0 +1,68 @@
+/* kv_statement.c - turns statements into requests, and compares conditions with the history. */
+#include "kv_statement.h"
+
+#include "run/scenario/syntax/argument_kv.h"
+
+static_assert(FORM_KV_CANCEL - FORM_KV_PUT == KV_CANCEL,
+              "the forms are in the order of enum kv_type");
+
+struct kv_request kv_statement_request(const struct statement *s) {
+    struct kv_request r = {.type = (uint8_t)(s->form - FORM_KV_PUT), .key = s->nth};
+    if (kv_sets_value(r.type)) r.value = (uint32_t)s->count;
+    if (r.type == KV_CAS) r.expected = (uint32_t)s->count_max;
+    if (r.type == KV_WATCH) r.start = argument_revision(s);
+    r.is_relative = s->word > REVISION_ABSOLUTE;
+    return r;
+}
+
+void kv_statement_reserve(const struct scenario *scenario, struct cluster *c) {
+    for (size_t i = 0; node_is_store(c->impl) && i < scenario->statement_count; i++) {
+        if (!statement_is_kv_request(&scenario->statements[i])) continue;
+        const struct kv_request r = kv_statement_request(&scenario->statements[i]);
+        kv_history_reserve(&c->kv_history, &r);
+    }
+}
+
+const char *kv_statement_missing(const struct statement *s, const struct node_impl *impl) {
+    static const char *const names[] = {[KV_DELETE] = "deletes",
+                                        [KV_CAS] = "compare-and-set",
+                                        [KV_LOCAL_GET] = "local gets",
+                                        [KV_WATCH] = "watches",
+                                        [KV_CANCEL] = "watches"};
+    if (!node_takes_commands(impl)) {
+        const bool needs_copies = s->form == FORM_APPLIED || s->form == FORM_CONVERGED;
+        if (needs_copies && !node_has_kv(impl, KV_LOCAL_GET)) return names[KV_LOCAL_GET];
+        if (s->form == FORM_APPLIED_NONE || s->form == FORM_REPLY || s->form == FORM_REPLY_READ)
+            return "the host's state machine";
+    }
+    if (!statement_is_kv_request(s) && !statement_is_kv_condition(s)) return NULL;
+    if (!node_is_store(impl)) return "a key-value store";
+    if (!statement_is_kv_request(s)) return NULL;
+    const enum kv_type type = kv_statement_request(s).type;
+    return node_has_kv(impl, type) ? NULL : names[type];
+}
+
+static bool has_reported(const struct kv_history *h, const struct statement *s, struct text *is) {
+    const struct kv_names watch = kv_names(h, s->nth);
+    kv_id id = watch.last_report;
+    while (id != 0 && (kv_at(h, id)->type != KV_EVENT || kv_at(h, id)->value != s->count_max))
+        id = kv_at(h, id)->previous;
+    const kv_id shown = id != 0 ? id : watch.last_report != 0 ? watch.last_report : watch.watch;
+    if (is != NULL && shown != 0) kv_add_operation(is, kv_at(h, shown));
+    if (is != NULL && shown == 0) text_add(is, "there is no watch w%u", s->nth);
+    return id != 0;
+}
+
+bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
+                        struct text *is) {
+    if (s->form == FORM_KV_WATCHED) return has_reported(h, s, is);
+    FOR_EACH_OF_KEY (request, h, s->nth) {
+        const struct kv_operation *o = kv_at(h, request);
+        if (o->node != id) continue;
+        if (is != NULL) kv_add_operation(is, o);
+        if (s->form == FORM_KV_RESULT) return o->result + 1 == s->word;
+        return kv_is_read(o->type) && o->result == KV_OK && o->value == s->count_max;
+    }
+    if (is != NULL) text_add(is, "n%u has had no request for k%u", id, s->nth);
+    return false;
+}
