@@ -4,6 +4,11 @@
 For each published bug, a campaign on the affected release looks for the bug's signature, and one on the fixed release must not find
 it. Rows that share a release share its campaign. The exit status is 0 even for misses, 1 if a release does not build or a scenario
 does not show its bug, and 2 for invalid arguments or rows.
+
+Each campaign is `raftsim run --node NODE --keep-going --no-shrink -j 1` from seed 1. No option depends on a bug, but
+adapters/NAME/rediscovery-options can add options for all releases of a library. "Found" means that a finding has the signature of the
+bug's scenario. "Gone" means that the fixed release shows that signature neither in the scenario nor in five times the seeds, at least
+100, within the same CPU limit. The result of each bug goes to adapters/tables/rediscovered.tsv.
 """
 
 import argparse

@@ -6,7 +6,11 @@
  *
  * An expanding thread may or may not see an outcome that the caller is just adding to the cache.
  * This does not affect the result, because missing outcomes are computed in the order of the
- * states. The search is therefore the same with any number of threads. */
+ * states. The search is therefore the same with any number of threads.
+ *
+ * Caching a list of transitions for each node and inbox would be slower and need more memory, because
+ * sleep sets prune most events of a state. Larger sleep sets, a node count that is fixed at compile time,
+ * a sparser state table, other batch sizes and more prefetching save little or no time. */
 #include "explore.h"
 
 #include "base/os/clock.h"
