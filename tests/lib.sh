@@ -243,3 +243,10 @@ edit() {
 
 # check_pages PAGE - runs the commands of a page or of a group of pages (tests/docs/commands.py).
 check_pages() { "$root/tests/docs/docs.sh" "$raftsim" "$1" || fail "tests/docs/docs.sh RAFTSIM --rewrite PAGE updates shown output"; }
+
+# passes_cookbook NODE - the node passes each test of the cookbook in the manual.
+passes_cookbook() {
+    mkdir -p "$work/cookbook"
+    (cd "$work/cookbook" && awk '/^## / { is_in = $2 == "Cookbook" } /^```/ { file = $2; next } is_in && file { print >file }' "$root/scenarios/README.md")
+    expect 0 '8 passed, 0 failed' replay --node "$1" -j 1 "$work/cookbook"
+}

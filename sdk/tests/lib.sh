@@ -191,6 +191,7 @@ accept_template() {
     builds
     succeeds env RAFTSIM_SEEDS=1..5 sh -c "$runner"
     passes_seeds 3 --check-determinism
+    passes_cookbook "$node"
     case $language in c | cpp) survives_no_ops 520 ;; esac # Their templates have a bounded log.
     obeys_environment
     if $is_full; then

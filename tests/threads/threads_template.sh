@@ -13,6 +13,7 @@ command_exits 0 make test
 prints '20 passed, 0 failed'
 exits 0 replay --node ./libnode.so "$root/scenarios/liveness/narrow-timeouts.scn"
 exits 0 run --node ./libnode.so --seeds 1..4 --check-determinism
+passes_cookbook ./libnode.so
 
 apply_patch cpp_unsynced_journal
 without_shrinking
