@@ -4,8 +4,8 @@
 
 #include "raftsim/node.h"
 
-/* The events of host.h that enum node_event_type lacks, because node.h is frozen. The peer of the first
- * one is in node_event.u.target, and the kv_id of the last one in node_event.u.read. */
+/* The events of host.h that enum node_event_type lacks, because node.h is frozen. For the first one,
+ * node_event.u holds the bytes of a struct host_tcp_fault. The kv_id of the last one is in node_event.u.read. */
 /* NOLINTBEGIN(clang-analyzer-optin.core.EnumCastOutOfRange) */
 #define HOSTED_DISCONNECTED ((enum node_event_type)(NODE_FAILED + 1))
 #define HOSTED_SHUTDOWN ((enum node_event_type)(NODE_FAILED + 2))

@@ -292,7 +292,7 @@ struct choice_row {
     ROW(LATE_WARM_UP, "late-warm-up", PARAMETER, .is_scripted = true)                              \
     /* 1: a follower is down during the warm-up. */                                                \
     ROW(WARM_UP_AWAY, "warm-up-away", PARAMETER)                                                   \
-    /* 1: the fault phase consists of moves. The remaining labels are those of the adversary. */   \
+    /* 1: the fault phase consists of moves. The next labels are those of the adversary. */        \
     ROW(ADVERSARY, "adversary", DISTURBANCE)                                                       \
     /* The kind of move that is drawn (waiting). */                                                \
     ROW(MOVE_KIND, "move-kind", PARAMETER, .is_uniform = true)                                     \
@@ -398,7 +398,19 @@ struct choice_row {
     /* Where a watch starts (after the last change that was seen). */                              \
     ROW(KV_START, "kv-start", PARAMETER, .is_uniform = true)                                       \
     /* 1: another client asks for the same key at once. */                                         \
-    ROW(KV_RIVAL, "kv-rival", PARAMETER, .percent = 35)
+    ROW(KV_RIVAL, "kv-rival", PARAMETER, .percent = 35)                                            \
+    /* The node of which one connection falls silent (none). */                                    \
+    ROW(SILENCE, "silence", FAULT)                                                                 \
+    /* That connection, in the order of their next writes (the first). */                          \
+    ROW(SILENCE_NTH, "silence-nth", PARAMETER, .percent = 40)                                      \
+    /* Its length, as a number of doublings (for ever). */                                         \
+    ROW(SILENCE_TIME, "silence-time", PARAMETER, .percent = 50)                                    \
+    /* The node that is cut off for minutes (none). */                                             \
+    ROW(LONG_OUTAGE, "long-outage", DISTURBANCE)                                                   \
+    /* The length of a stall at a rare place, as a number of doublings (there is none). */         \
+    ROW(RARE_STALL, "rare-stall", PARAMETER, .percent = 100, .is_scripted = true)                  \
+    /* The eighths of that stall after which its node crashes (it does not). */                    \
+    ROW(STALL_CRASH, "stall-crash", DISTURBANCE)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

@@ -25,6 +25,7 @@ enum config_links {
     LINKS_TCP        /* Packets arrive once and in order, until the connection breaks. */
 };
 
+enum config_tcp { TCP_SIMPLE, TCP_LINUX, TCP_SILENT };
 enum config_schedules { SCHEDULES_ON, SCHEDULES_OFF };
 
 /* The nodes that the operator may add. */

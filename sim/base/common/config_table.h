@@ -125,7 +125,11 @@
     ROW("split-writes", split_writes, WORDS(switch_words), 0, \
         "Deliver each write to a connection of a node with goroutines in two parts") \
     ROW("final-requests", final_requests, WORDS(switch_words), 0, \
-        "End the liveness phase only after a new write, and then a new read, have succeeded")
+        "End the liveness phase only after a new write, and then a new read, have succeeded") \
+    ROW("tcp-model", tcp_model, WORDS(tcp_words), TCP_SIMPLE, \
+        "What a crash does to a server's connections: simple resets them; linux closes them, or silences them if it loses writes; silent always silences them") \
+    ROW("rare-stalls", rare_stalls, NUMBER(0, 1000), 0, \
+        "Delay a goroutine at one in so many places that the run reaches for the first time, and at fewer of the others; 0 disables that")
 /* clang-format on */
 
 #endif

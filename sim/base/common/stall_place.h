@@ -7,21 +7,27 @@
  *     store.put (store.go:41) < applier.apply      the function, its line and its caller
  *     store.put < applier.apply
  *     store.put
+ *     file:rename (store.go:52) < store.save       a file call, with the line and the function that make it
  *
  * The node gets its hash as host.schedule.stall_point, and delays the next task that reaches it within the
  * shortest election timeout. Only the runtime of goroutines does so. No event of another one has that many points. */
 #ifndef STALL_PLACE_H
 #define STALL_PLACE_H
 
+#include <stdbool.h>
 #include <stdint.h>
 #include <string.h>
 
 enum { STALL_PLACE_FLAG = 1 << 30, STALL_PLACE_SIZE = 400 };
 
+static inline bool stall_place_is_quotable(const char *place) {
+    return *place != 0 && strlen(place) < STALL_PLACE_SIZE && strpbrk(place, "\"\\\n") == NULL;
+}
+
 /* Returns the place in a log line of a node; NULL: it has none that a scenario could quote. */
 static inline const char *stall_place_in(const char *line) {
     const char *in = strstr(line, "stall of ") == line ? strstr(line, " in ") : NULL;
-    if (in == NULL || strlen(in) >= STALL_PLACE_SIZE || strpbrk(in, "\"\\\n") != NULL) return NULL;
+    if (in == NULL || !stall_place_is_quotable(in)) return NULL;
     return in + strlen(" in ");
 }
 

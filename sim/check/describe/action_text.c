@@ -129,6 +129,10 @@ static void add_operand(struct text *t, const struct action *a, const char *name
         if (a->u.place != NULL) text_add(t, " in \"%s\"", a->u.place);
         else add_nth(t, a);
         return;
+    case OPERAND_SILENCE:
+        add_nth(t, a);
+        if (a->u.silence_us != 0) text_add(t, " for %lluus", (ull)a->u.silence_us);
+        return;
     case OPERAND_WALL:
         text_add(t, " %s %lldus", a->u.wall_us < 0 ? "back" : "forward", llabs(a->u.wall_us));
         return;

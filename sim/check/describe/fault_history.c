@@ -122,6 +122,13 @@ static void add_network_fault(struct text *t, const struct fault_history *h,
     case ACTION_JOIN:
         if (h->has_cut) text_add(t, "the link between n%u and n%u was healed", a->source, a->node);
         return;
+    case ACTION_SILENCE:
+        text_add(t, "a connection of n%u to n%u was silenced", a->node, a->source);
+        if (a->u.silence_us != 0) text_add(t, " for %s", seconds_text(a->u.silence_us).text);
+        return;
+    case ACTION_SUSPEND:
+        text_add(t, "all machines were suspended for %s", seconds_text(a->u.jump_us).text);
+        return;
     case ACTION_DISCONNECT: /* Outside mode manual, each crash and start of the peer causes one. */
         if (p->fact_count > 0 && (c->is_manual || h->crashes[a->source].number == 0))
             text_add(t, "the connection of n%u to n%u was reset", a->node, a->source);

@@ -53,6 +53,11 @@ static inline bool fault_has_lasting_errors(const struct cluster *c) {
 }
 /* Chooses how a node with tasks runs them in its next event. */
 void fault_schedule(struct cluster *c, node_id id);
+/* The node of the last step crashes, if a stall has planned that for now. */
+static inline void fault_crash_if_due(struct cluster *c) {
+    const uint64_t at_us = c->processes[c->record.node].crash_at_us;
+    if (at_us != 0 && at_us <= c->clock_us) fault_crash(c, c->record.node);
+}
 /* A sync of the node ends. True: a write has failed, and none becomes durable. */
 bool fault_sync(struct cluster *c, node_id id);
 /* The cluster has just booted the node, which may crash as it creates its files. */
@@ -66,6 +71,14 @@ void fault_restart(struct cluster *c, node_id id) __attribute__((cold));
 void fault_drop_between(struct cluster *c, node_id a, node_id b);
 /* Resets the connection of the live node to a chosen peer. */
 void fault_reset(struct cluster *c, node_id id);
+/* Silences one of the node's connections to a chosen peer. True: the node has taken a step for that. */
+bool fault_silence(struct cluster *c, node_id id);
+
+/* ---- long_outage.c ---- */
+
+void fault_begin_outage(struct cluster *c, node_id id);
+/* Takes the place of all other faults at the ticks of an outage. */
+void fault_continue_outage(struct cluster *c);
 
 /* ---- shutdown.c ---- */
 

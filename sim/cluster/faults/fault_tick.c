@@ -60,6 +60,22 @@ static void reset(struct cluster *c) {
     if (id != 0) fault_reset(c, id);
 }
 
+/* Returns true if such a fault takes the whole tick. */
+static bool disturb_tcp(struct cluster *c) {
+    if (!host_has_tcp(node_declarations(c->impl))) return false;
+    if (c->long_outage.node != 0) {
+        fault_continue_outage(c);
+        return true;
+    }
+    node_id id = c->clock_us < c->aftermath_us ? 0 : choose_victim(c, CHOICE_LONG_OUTAGE);
+    if (id != 0) {
+        fault_begin_outage(c, id);
+        return true;
+    }
+    id = choose_victim(c, CHOICE_SILENCE);
+    return id != 0 && fault_silence(c, id);
+}
+
 /* ---- nodes ---- */
 
 static void pause(struct cluster *c) {
@@ -138,6 +154,7 @@ static void repeat_read(struct cluster *c) {
 
 void fault_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
+    if (disturb_tcp(c)) return;
     fault_move_wall(c);
     heal(c);
     partition(c);

@@ -1,4 +1,4 @@
-/* reset.c - resets a connection between two nodes that both stay up. */
+/* reset.c - resets or silences a connection between two nodes that both stay up. */
 #include "fault.h"
 
 #include "cluster/world/connection.h"
@@ -24,4 +24,18 @@ void fault_reset(struct cluster *c, node_id id) {
     if (choice_take(c->choices, CHOICE_RESET_LOSS, link, 2) != 0) fault_drop_between(c, id, peer);
     connection_reset(c, id, peer);
     if (choice_take(c->choices, CHOICE_RESET_BOTH, link, 2) != 0) connection_reset(c, peer, id);
+}
+
+bool fault_silence(struct cluster *c, node_id id) {
+    enum { CONNECTIONS_MAX = 4, LENGTHS = 4 };
+    struct action a = {.type = ACTION_SILENCE, .node = id};
+    a.source = (node_id)(1 + choice_take(c->choices, CHOICE_RESET_PEER, id, cluster_count(c)));
+    if (!cluster_listens(c, id) || !node_set_has(c->processes[id].connected, a.source))
+        return false;
+    const uint16_t link = choice_link(id, a.source);
+    const uint32_t length = choice_take(c->choices, CHOICE_SILENCE_TIME, link, 1 + LENGTHS);
+    a.nth = 1 + choice_take(c->choices, CHOICE_SILENCE_NTH, link, CONNECTIONS_MAX);
+    a.u.silence_us = length == 0 ? 0 : (uint64_t)c->config.election_us_min << (length - 1);
+    action_perform(c, &a);
+    return true;
 }

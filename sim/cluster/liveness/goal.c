@@ -143,23 +143,23 @@ uint32_t goal_deadline_elections(const struct cluster *c) {
 }
 
 /* An event of the fault phase may still be on its way: its packet was delayed, and its node was paused
- * or blocked by its disk. */
-static uint64_t late_us(const struct cluster_config *config) {
+ * or blocked by its disk. Only a node's own deadline reveals a silent connection, and a minute is a common one. */
+static uint64_t late_us(const struct cluster *c) {
+    enum { DEADLINE_US = 60 * 1000 * 1000 };
+    const struct cluster_config *config = &c->config;
     return (uint64_t)config->latency_us_max + config->delay_us_max + config->pause_us_max +
-           config->hang_us_max;
+           config->hang_us_max + (c->has_silence ? DEADLINE_US : 0);
 }
 
 /* A snapshot shows no progress until it is installed, and a follower may need a few of them. */
 uint64_t goal_stable_limit_us(const struct cluster *c) {
     enum { SNAPSHOTS = 4 };
-    return stage_elections_us(c, goal_stable_elections(c)) + goal_clients_us(c) +
-           late_us(&c->config) +
+    return stage_elections_us(c, goal_stable_elections(c)) + goal_clients_us(c) + late_us(c) +
            SNAPSHOTS * (config_snapshot_us(&c->config) + c->config.install_us);
 }
 
 static uint64_t settle_us(const struct cluster *c) {
-    return stage_elections_us(c, goal_deadline_elections(c)) + goal_clients_us(c) +
-           late_us(&c->config);
+    return stage_elections_us(c, goal_deadline_elections(c)) + goal_clients_us(c) + late_us(c);
 }
 
 static uint64_t stay_us(const struct cluster *c) { return stage_elections_us(c, STAY_ELECTIONS); }

@@ -119,7 +119,11 @@ struct packet;
     ROW(SHUTDOWN, "shutdown NODE", NONE, .needs_up = true, .fault = FAULT_SHUTDOWN,                \
         .opt_in = HOST_SHUTDOWNS)                                                                  \
     /* A client sends a request to a key-value store. */                                           \
-    ROW(KV, "", KV, .needs_up = true)
+    ROW(KV, "", KV, .needs_up = true)                                                              \
+    /* One connection of the node with `source` loses all its segments (HOST_TCP_SILENCE). */      \
+    ROW(SILENCE, "silence NODE from SOURCE", SILENCE, .needs_up = true, .fault = FAULT_SILENCE)    \
+    /* All machines stand still for that time, which only their own clocks show. */                \
+    ROW(SUSPEND, "suspend", JUMP, .fault = FAULT_PAUSE)
 
 #define ACTION_ID(type, ...) ACTION_##type,
 enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
@@ -148,7 +152,8 @@ enum action_type { ACTION_ROWS(ACTION_ID) ACTION_TYPE_COUNT };
     ROW(SHUTDOWN, "clean shutdowns")                                                               \
     ROW(RANGE_SYNC, "mappings synced only in the given range")                                     \
     ROW(DIRECTORY_ORDER, "unsorted directories")                                                   \
-    ROW(SPLIT, "split writes to connections")
+    ROW(SPLIT, "split writes to connections")                                                      \
+    ROW(SILENCE, "silent connections")
 
 #define FAULT_KIND_ID(kind, name) FAULT_##kind,
 enum fault_kind { FAULT_NONE, FAULT_KINDS(FAULT_KIND_ID) FAULT_KIND_COUNT };
@@ -169,6 +174,7 @@ enum action_operand {
     OPERAND_RATE,       /* `u.slow` */
     OPERAND_JUMP,       /* `u.jump_us` */
     OPERAND_STALL,      /* `u.stall_us`, and `nth` or `u.place` */
+    OPERAND_SILENCE,    /* `nth` and `u.silence_us` */
     OPERAND_WALL,       /* `u.wall_us` */
     OPERAND_STORE,      /* `u.store` */
     OPERAND_LINKS,      /* `u.links` */
@@ -221,6 +227,7 @@ struct action {
         uint64_t index;
         int32_t slow; /* At least ACTION_FASTEST; negative: the clock is fast. */
         uint64_t jump_us;
+        uint64_t silence_us; /* 0: for ever. */
         struct {
             uint64_t stall_us;
             const char *place; /* Borrowed (stall_place.h); NULL: `nth` selects the point. */
@@ -263,12 +270,12 @@ struct performed {
     const struct packet *packet; /* DELIVER, DROP, DUPLICATE: the packet; else NULL. */
     const struct fact *facts;    /* The facts that the action added to the step record. */
     uint32_t fact_count;
-    bool is_early; /* A tear of a crash within a step: that step is reported later. */
+    bool is_early; /* A tear or a stall within a step: that step is reported later. */
 };
 
 /* An observer gets each action after it was performed, and must not change the cluster. The cluster
- * is then as the action left it, with two exceptions: a crash within a step and its tears are
- * reported before the action that it interrupts, and the loss or duplication of a packet after the
+ * is then as the action left it, with two exceptions: a crash within a step, its tears and a stall
+ * at a rare place are reported before the action that they interrupt, and the loss or duplication of a packet after the
  * action that sent it. Both show the cluster as the whole step left it. */
 struct observer {
     void (*observe)(struct observer *self, const struct cluster *c, const struct performed *p);

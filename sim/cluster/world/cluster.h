@@ -115,6 +115,7 @@ struct action_record {
     struct kept_packet packet;    /* The packet that it is about. */
     struct action crash;          /* The crash within it; none if its point is CRASH_NONE. */
     struct files_loss crash_loss; /* The tears that were chosen for that crash. */
+    struct action stall;          /* The stall at a rare place within it; none if its node is 0. */
     /* What was chosen while it was performed, such as the loss of a packet that it has sent. */
     uint32_t side_count;
     struct action sides[CLUSTER_SIDE_ACTIONS_MAX];
@@ -184,6 +185,8 @@ struct cluster {
 
     /* Faults that last (sim/cluster/faults). */
     struct isolation isolation;
+    struct long_outage long_outage;
+    uint64_t aftermath_us; /* The fault phase should last until then, for a long fault to show. */
     struct episode episode;
     node_set rolling; /* The nodes that a rolling restart has yet to shut down. */
     struct wipe wipe;
@@ -192,6 +195,7 @@ struct cluster {
     /* The world, which only actions change (perform.c). Arrays are by node id. */
     node_set gone;          /* Nodes that are down and do not restart. */
     node_set unrecoverable; /* Those of them that never can, since their term and vote are lost. */
+    bool has_silence;       /* A connection may have died without a sign. */
     uint32_t log_max[NODE_MAX + 1]; /* The limit of each log; impl->log_max is the smallest one. */
     struct node_clocks clocks[NODE_MAX + 1];
     struct process processes[NODE_MAX + 1];

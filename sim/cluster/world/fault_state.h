@@ -13,6 +13,13 @@ struct isolation {
     bool may_shift; /* It passes to another outgoing voter in a joint configuration. */
 };
 
+/* An outage of minutes (long_outage.c). */
+struct long_outage {
+    node_id node; /* 0: there is none. */
+    bool has_suspended;
+    uint64_t due_us; /* Of its next part. */
+};
+
 /* The episode that ends the fault phase (episode.c). No checkpoint is taken during one. */
 struct episode {
     const struct episode_step *step; /* The one that waits; NULL: there is no episode. */

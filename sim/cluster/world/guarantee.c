@@ -105,6 +105,8 @@ static bool disturbs_setup(enum action_type type) {
     case ACTION_FULL:
     case ACTION_HANG:
     case ACTION_PAUSE:
+    case ACTION_SUSPEND:
+    case ACTION_SILENCE:
     case ACTION_PARTITION:
     case ACTION_CUT:
     case ACTION_RECONFIGURE:

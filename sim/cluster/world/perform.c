@@ -2,6 +2,7 @@
 #include "perform.h"
 
 #include <assert.h>
+#include <string.h>
 
 #include "connection.h"
 #include "crash_point.h"
@@ -111,13 +112,28 @@ static enum action_status transfer(struct cluster *c, const struct action *a) {
     return step_node(c, a->source, &event);
 }
 
+static enum action_status tell_fault(struct cluster *c, node_id id, struct host_tcp_fault fault) {
+    struct node_event event = {.type = HOSTED_DISCONNECTED};
+    static_assert(sizeof fault <= sizeof event.u, "an event holds the fault");
+    memcpy(&event.u, &fault, sizeof fault);
+    return step_node(c, id, &event);
+}
+
 /* A node without the capability learns nothing of a reset, so there the action has no effect. */
 static enum action_status disconnect(struct cluster *c, const struct action *a) {
     if (a->source == a->node) return ACTION_OWN_PEER;
     if (!connection_is_watched(c, a->node)) return ACTION_OK;
-    connection_forget(c, a->node, a->source);
-    return step_node(c, a->node,
-                     &(struct node_event){.type = HOSTED_DISCONNECTED, .u.target = a->source});
+    const enum host_tcp_fault_type type = connection_forget(c, a->node, a->source);
+    return tell_fault(c, a->node, (struct host_tcp_fault){.type = type, .peer = a->source});
+}
+
+/* Nor has this action an effect on a node without TCP. */
+static enum action_status silence(struct cluster *c, const struct action *a) {
+    if (a->source == a->node) return ACTION_OWN_PEER;
+    if (!c->processes[a->node].has_tcp) return ACTION_OK;
+    c->has_silence = true;
+    return tell_fault(
+        c, a->node, (struct host_tcp_fault){HOST_TCP_SILENCE, a->source, a->nth, a->u.silence_us});
 }
 
 /* Like a service manager, the operator kills a node that takes too long. That is no finding, because
@@ -224,6 +240,21 @@ static enum action_status resume(struct cluster *c, node_id id) {
     return ACTION_OK;
 }
 
+/* All clocks move together, each at its own rate, so no lease is broken. */
+static enum action_status suspend(struct cluster *c, uint64_t time_us) {
+    enum { PER_MILLE = 1000 };
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        struct process *p = &c->processes[id];
+        const int32_t slowness = c->clocks[id].slowness;
+        process_set_clock(c, id, slowness, time_us * PER_MILLE / (uint64_t)(PER_MILLE + slowness));
+        if (!p->is_alive || p->timer == NODE_TIMER_KEEP || p->timer_at_us <= c->clock_us) continue;
+        const uint64_t left_us = p->timer_at_us - c->clock_us;
+        p->timer_at_us -= left_us < time_us ? left_us : time_us;
+        schedule_again(c, id, EVENT_TIMER, p->timer_at_us - c->clock_us);
+    }
+    return ACTION_OK;
+}
+
 static enum action_status jump_wall(struct cluster *c, const struct action *a) {
     int64_t ahead_us = c->clocks[a->node].wall_ahead_us + a->u.wall_us;
     if (ahead_us < -WALL_AHEAD_US_MAX || ahead_us > WALL_AHEAD_US_MAX) return ACTION_WALL_RANGE;
@@ -252,7 +283,7 @@ static enum action_status end_faults(struct cluster *c) {
         struct files *files = c->disk_driver->files(c, id);
         if (files != NULL) files_end_faults(files);
         c->driver->end_faults(c, id);
-        p->crash_before = 0;
+        p->crash_at_us = p->crash_before = 0;
         p->planned_crash.u.crash.point = CRASH_NONE;
         resume(c, id);
         if (p->hung_us > c->clock_us && p->is_syncing)
@@ -316,6 +347,8 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     case ACTION_RECONFIGURE: return reconfigure(c, a);
     case ACTION_TRANSFER: return transfer(c, a);
     case ACTION_DISCONNECT: return disconnect(c, a);
+    case ACTION_SILENCE: return silence(c, a);
+    case ACTION_SUSPEND: return suspend(c, a->u.jump_us);
     case ACTION_SHUTDOWN: return shut_down(c, a->node);
     case ACTION_RESTART: return restart(c, a->node);
     case ACTION_CRASH: return crash(c, a);
@@ -374,6 +407,9 @@ static void report_all(const struct cluster *c, const struct action *a, uint32_t
     const struct fact *facts = c->record.facts + fact_from;
     struct action planned[ACTION_PLANNED_CRASH_MAX];
     const uint32_t count = action_planned_crash(c, planned);
+    if (c->action.stall.node != 0)
+        report(c,
+               &(struct performed){.action = &c->action.stall, .facts = facts, .is_early = true});
     for (uint32_t i = 0; i < count; i++)
         report(c, &(struct performed){
                       .action = &planned[i], .facts = facts, .is_early = i + 1 < count});
@@ -409,6 +445,7 @@ perform_and_report(struct cluster *c, const struct action *action) {
     name_action(c, &named);
     c->action.crash.u.crash.point = CRASH_NONE;
     c->action.side_count = 0;
+    c->action.stall.node = 0;
     c->action.unfinished = named;
     enum action_status status = perform(c, &named);
     c->action.unfinished.type = ACTION_TYPE_COUNT;

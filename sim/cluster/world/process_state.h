@@ -79,6 +79,9 @@ struct process {
     /* Its connections (connection.c). */
     node_set connected; /* The peers with which it has exchanged packets since their last reset. */
     node_set resets;    /* It has yet to learn that its connections to these were reset. */
+    bool has_tcp;       /* It has tcp_fault(). */
+    bool has_kernel;    /* It is down, but its machine still answers for its sockets. */
+    uint8_t refusals;   /* Of what it has sent in an unbroken series of disconnects. */
 
     /* Its pending writes (writes.c). */
     bool is_syncing;
@@ -109,6 +112,7 @@ struct process {
     /* Its next crash (crash_point.c), by the number of an effect from 1, or by name. */
     uint32_t crash_before;       /* 0: none. */
     struct action planned_crash; /* None if u.crash.point is CRASH_NONE. */
+    uint64_t crash_at_us;        /* It crashes after its first step from then on; 0: no. */
     uint32_t torn;   /* Bit i: the crash loses pending write i, counted from the oldest. */
     bool is_corrupt; /* It is down, and a sector of its files has been corrupted. */
 };

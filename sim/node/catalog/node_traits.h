@@ -59,6 +59,12 @@ static inline bool node_names_leader(const struct node_impl *impl) {
     return host->version >= HOST_VERSION_SERVER && host->level == 0 && host->leader != NULL;
 }
 
+/* True if the node's runtime carries TCP over its packets, and takes the faults of that. */
+static inline bool host_has_tcp(const struct host_impl *host) {
+    return host->version >= HOST_VERSION_SERVER && (host->capabilities & HOST_DISCONNECTS) &&
+           host->tcp_fault != NULL;
+}
+
 static inline bool node_may_crash(const struct node_impl *impl) {
     return !node_requires(impl, HOST_NO_CRASHES);
 }

@@ -33,6 +33,9 @@ struct instance {
     struct host_schedule schedule; /* For the next event; a crash cancels it. */
     uint64_t stall_end_us;         /* On the clock of host.now_us. */
     bool *shown_in_status; /* A copy of calls.is_in_status that outlives the process, or NULL. */
+    /* The node handles an event in a single call, so a schedule could repeat a stall in it. */
+    bool may_stall;
+    void *owner; /* For the functions of struct host that the driver supplies. */
     void *node;
     uint64_t ahead_us;       /* The sum of the jumps of its clock in this run. */
     uint64_t clock_us;       /* The node's clock without them, at the last event. */

@@ -91,6 +91,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "creation-crash",
                                         "range-syncs",
                                         "directory-order",
+                                        "tcp-model",
+                                        "rare-stalls",
                                         "split-writes"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");

@@ -18,6 +18,8 @@ const struct fault_row fault_table[CHOICE_LABEL_COUNT] = {
     [CHOICE_CORRUPT] = {"corrupt n1 vote", "at each crash", "durable data is corrupted"},
     [CHOICE_UPGRADE] = {"upgrade n1", "at each fault tick",
                         "a node restarts as the other build of --upgrade"},
+    [CHOICE_SILENCE] = {"silence n1 from n2", "at each fault tick",
+                        "one TCP connection of a server loses all segments"},
     [CHOICE_RESET] = {"disconnect n1 from n2", "at each fault tick",
                       "a connection is reset, if the nodes declare HOST_DISCONNECTS"},
 };

@@ -238,6 +238,10 @@ enum form_kind {
     FORM(DISCONNECT, DOES(DISCONNECT), "disconnect NODE from SOURCE", "disconnect n1 from n2",     \
          "tell a node with HOST_DISCONNECTS that its connection to the peer was reset; only "      \
          "`drop` loses packets")                                                                   \
+    FORM(SILENCE, DOES(SILENCE), "silence NODE from SOURCE [nth NTH] [for TIME]",                  \
+         "silence n1 from n2",                                                                     \
+         "the next TCP connection to the peer on which a server writes, or the nth, loses all "    \
+         "segments both ways")                                                                     \
     FORM(ADD_LEARNER, DOES(RECONFIGURE), "add learner NODE [via SOURCE]", "add learner n4",        \
          "ask the leader, or the node after `via`, to add a learner",                              \
          .capability = NODE_HAS_CHANGES)                                                           \
@@ -264,6 +268,8 @@ enum form_kind {
          "speed them up by COUNT per mille")                                                       \
     FORM(CLOCK_JUMP, DOES(JUMP), "clock NODE jump TIME", "clock n1 jump 200ms",                    \
          "move the node's clock forward")                                                          \
+    FORM(SUSPEND, DOES(SUSPEND), "suspend TIME", "suspend 120s",                                   \
+         "suspend all machines: their timeouts expire, but the scenario's own clock stands still") \
     FORM(WALL_FORWARD, DOES(WALL), "clock NODE wall forward TIME", "clock n1 wall forward 2s",     \
          "move only its wall clock forward")                                                       \
     FORM(WALL_BACK, DOES(WALL), "clock NODE wall back TIME", "clock n1 wall back 900ms",           \

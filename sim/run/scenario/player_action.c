@@ -112,6 +112,10 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
             return "the place is too long";
         a->nth = s->nth == 0 ? 1 : s->nth;
         return NULL;
+    case OPERAND_SILENCE:
+        a->nth = s->nth == 0 ? 1 : s->nth;
+        a->u.silence_us = player_us(p, s->time_us);
+        return NULL;
     case OPERAND_WALL:
         a->u.wall_us = (int64_t)player_us(p, s->time_us) * (s->form == FORM_WALL_BACK ? -1 : 1);
         return NULL;

@@ -92,6 +92,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
     if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
+    if (s->form == FORM_SILENCE && !host_has_tcp(node_declarations(impl))) return "simulated TCP";
     if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
     bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
     if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";

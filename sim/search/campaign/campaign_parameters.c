@@ -5,6 +5,7 @@
 #include "node/catalog/node_pair.h"
 #include "node/catalog/wording.h"
 #include "run/seed/fit.h"
+#include "run/seed/server_faults.h"
 
 void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->impl = impl;
@@ -106,6 +107,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     needs_scale(campaign->impl, config);
     bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
     needs_draw_faults(campaign->impl, plan->seed, corrupts, config);
+    server_faults_draw(campaign->impl, plan, config);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {
@@ -118,6 +120,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     declared_options_draw(campaign->impl, plan->seed, &plan->settings[PLAN_OPTIONS_FIRST],
                           &campaign->option_overrides, &config->options);
     config->ignored = campaign->ignored;
+    server_faults_draw_rates(campaign->impl, plan, config, &probabilities);
     choices_random(choices, plan->seed, &probabilities, record);
 }
 

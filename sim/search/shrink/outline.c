@@ -23,6 +23,8 @@ static enum role role_of(const struct statement *s) {
     case FORM_RESTART: return ROLE_UP;
     case FORM_LOAD:
     case FORM_FAIL_FILE:
+    case FORM_SILENCE:
+    case FORM_SUSPEND:
     case FORM_SNAPSHOT:
     case FORM_END_FAULTS: return ROLE_LASTING;
     default: break;

@@ -31,6 +31,8 @@ type network struct {
 	ends        uint64 // The number of connections so far.
 	assigned    int    // The number of ports that were assigned.
 	loopback    loopback
+	silences    []*silence
+	isLinux     bool // The setting tcp-model is not `simple`.
 
 	sockets     map[int64]*socket // By their descriptors.
 	socketCount uint64            // So far.
@@ -171,12 +173,13 @@ func (h *Host) findListener(address raftsim.ID, port int) *listener {
 	return nil
 }
 
-func (h *Host) resetConnections(peer raftsim.ID) {
-	for _, c := range append([]*conn(nil), h.network.connections...) {
+func (h *Host) connectionsWith(peer raftsim.ID) (list []*conn) {
+	for _, c := range h.network.connections {
 		if c.peer == peer {
-			c.reset()
+			list = append(list, c)
 		}
 	}
+	return list
 }
 
 func without[T comparable](list []T, element T) []T {

@@ -9,9 +9,10 @@ import (
 
 // socket is a non-blocking TCP socket, with the state that the runtime's poller would have for it.
 type socket struct {
-	host *Host
-	node raftsim.ID // With the port, its local address.
-	port int
+	host    *Host
+	node    raftsim.ID // With the port, its local address.
+	port    int
+	options []optionValue
 
 	listener *listener // At most one of these two is set.
 	conn     *conn
@@ -19,6 +20,10 @@ type socket struct {
 
 	isClosing, isReadShut, resetsAtClose bool
 	readDeadline, writeDeadline          time.Time
+}
+
+func (h *Host) newSocket(options []optionValue) *socket {
+	return &socket{host: h, node: anyAddress, options: append([]optionValue(nil), options...), changed: new(signal)}
 }
 
 func (s *socket) bind(node raftsim.ID, port int) error {
@@ -48,7 +53,7 @@ func (s *socket) accept() (*socket, error) {
 	} else if len(s.listener.backlog) == 0 {
 		return nil, syscall.EAGAIN
 	}
-	accepted := &socket{host: s.host}
+	accepted := s.host.newSocket(s.options)
 	accepted.attach(s.listener.take())
 	return accepted, nil
 }
@@ -67,13 +72,14 @@ func (s *socket) connect(node raftsim.ID, port int) error {
 
 func (s *socket) attach(c *conn) {
 	s.conn, s.changed, s.node, s.port = c, &c.changed, s.host.addressFor(c.peer), c.port
+	s.applyOptions()
 }
 
 func (s *socket) read(out []byte) (int64, error) {
 	if c := s.conn; len(c.input) > 0 || c.hasEnded || s.isReadShut {
 		return int64(c.consume(out)), nil
 	} else if c.errno != 0 {
-		return 0, c.errno
+		return 0, c.takeError()
 	}
 	return 0, syscall.EAGAIN
 }
@@ -81,7 +87,7 @@ func (s *socket) read(out []byte) (int64, error) {
 func (s *socket) write(data []byte) (int64, error) {
 	switch c := s.conn; {
 	case c.errno != 0:
-		return 0, c.errno
+		return 0, c.takeError()
 	case c.isFinished:
 		return 0, syscall.EPIPE
 	case c.room() == 0:
@@ -148,7 +154,7 @@ func (s *socket) isReady(writes bool) bool {
 	case c == nil:
 		return s.listener != nil && len(s.listener.backlog) > 0
 	case writes:
-		return c.errno != 0 || c.isFinished || c.state == connected && c.room() > 0
+		return c.errno != 0 || c.isFinished || c.state != dialing && c.room() > 0
 	default:
 		return c.errno != 0 || c.hasEnded || len(c.input) > 0 || s.isReadShut
 	}

@@ -53,7 +53,7 @@ func (h *Host) openSocket(family, kind int) (int64, error) {
 	} else if family == syscall.AF_INET6 {
 		return 0, syscall.EAFNOSUPPORT // As on a machine without IPv6.
 	}
-	return h.addSocket(&socket{host: h, node: anyAddress, changed: new(signal)}), nil
+	return h.addSocket(h.newSocket(defaultOptions)), nil
 }
 
 // addSocket derives the descriptor from the seed, so that it is practically never valid in another node.
@@ -91,11 +91,9 @@ func (s *socket) serve(c *kernel.Call) (int64, error) {
 	case syscall.SYS_GETSOCKNAME:
 		writeAddress(c, s.node, s.port)
 	case syscall.SYS_SETSOCKOPT:
-		if c.Int(1) == syscall.SOL_SOCKET && c.Int(2) == syscall.SO_LINGER {
-			s.resetsAtClose = *(*syscall.Linger)(c.Pointer(3)) == syscall.Linger{Onoff: 1}
-		} else if c.Int(1) == syscall.SOL_SOCKET && c.Int(2) == syscall.SO_KEEPALIVE && s.conn != nil {
-			s.conn.keepsAlive = *(*int32)(c.Pointer(3)) != 0
-		}
+		s.setOption(c)
+	case syscall.SYS_GETSOCKOPT:
+		return 0, s.getOption(c)
 	case syscall.SYS_CLOSE:
 		delete(s.host.network.sockets, c.Int64(0))
 		s.close()
@@ -128,8 +126,10 @@ func (s *socket) serveConnected(c *kernel.Call) (int64, error) {
 		s.shutDown(c.Int(1) != syscall.SHUT_WR, c.Int(1) != syscall.SHUT_RD)
 	case n == syscall.SYS_GETPEERNAME:
 		writeAddress(c, s.conn.peer, s.conn.peerPort)
-	case n == syscall.SYS_GETSOCKOPT && c.Int(1) == syscall.SOL_SOCKET && c.Int(2) == syscall.SO_ERROR:
-		*(*int32)(c.Pointer(3)) = int32(s.conn.errno)
+	case n == syscall.SYS_RECVFROM && c.Int(3)&syscall.MSG_PEEK != 0 && len(s.conn.input) > 0:
+		return int64(copy(c.Bytes(1), s.conn.readable())), nil
+	case n == syscall.SYS_RECVFROM:
+		return s.read(c.Bytes(1))
 	default:
 		return 0, syscall.ENOSYS
 	}

@@ -86,7 +86,7 @@ func (p *process) describeTask(state string, stack []uintptr, held []runtime.Fra
 		case len(calls) > 0:
 		case frame.Function == "runtime.SimFail":
 			return ""
-		case frame.Function == "runtime.simPoint" && state != "runnable":
+		case frame.Function == "raftsim/goroutines.(*process).stallAt" && state != "runnable":
 			state = "stalled"
 		case strings.HasPrefix(frame.Function, "net."):
 			state = "network"

@@ -1,7 +1,8 @@
 package goroutines
 
 // This file delays goroutines at preemption points. raftsim selects a point either by its number within one event,
-// or by its place in the code. sim/base/common/stall_place.h describes the second form.
+// or by its place in the code. sim/base/common/stall_place.h describes the second form. With the setting
+// rare-stalls, the node also reports the places that it reaches, and raftsim may answer with a stall.
 
 import (
 	"hash/fnv"
@@ -20,7 +21,17 @@ type stalls struct {
 	stall      time.Duration
 	planned    []plannedStall // Oldest first.
 	stalled    int            // The number of goroutines in a stall.
+
+	hasRareStalls bool
+	reportsPlaces bool     // It does so now.
+	events        uint32   // So far.
+	visits        []visits // By the numbers of the points.
+	sleepers      []*time.Timer
+	atLongStall   func(random uint64) // Of Host.AtLongStall, or nil.
 }
+
+// visits counts the events in which an incarnation has reached a point.
+type visits struct{ count, lastEvent, nextReport uint32 }
 
 // plannedStall waits for the next goroutine that reaches a place.
 type plannedStall struct {
@@ -31,6 +42,7 @@ type plannedStall struct {
 
 // point is a preemption point as one caller reaches it.
 type point struct {
+	number int // It depends on earlier runs, so it must decide nothing.
 	text   string
 	places [3]int // The hashes of that text, of the text without the line, and of the function alone.
 }
@@ -46,26 +58,83 @@ func (p *process) planStall(schedule raftsim.Schedule) {
 	p.watchPoints()
 }
 
-func (p *process) watchPoints() { p.sim.WantPoints(p.pointsLeft > 0 || len(p.planned) > 0) }
+// beginReports precedes each event. No statement could repeat a stall within the start.
+func (p *process) beginReports() {
+	p.events++
+	p.reportsPlaces = p.hasRareStalls && p.node != nil && !p.haveFaultsEnded
+}
+
+func (p *process) wantsPlaces() bool { return p.reportsPlaces || len(p.planned) > 0 }
+func (p *process) watchPoints()      { p.sim.WantPoints(p.pointsLeft > 0 || p.wantsPlaces()) }
+func (p *process) mayStall() bool {
+	return p.node != nil && !(p.options.AtomicLocks && p.sim.HoldsLock())
+}
 
 func (h *hooks) Point(pc uintptr) {
-	if h.node == nil || !h.sites.at(pc).isSubject || h.options.AtomicLocks && h.sim.HoldsLock() {
+	p := (*process)(h)
+	if !p.sites.at(pc).isSubject || !p.mayStall() {
 		return
 	}
-	length, isStalled := h.stall, h.pointsLeft == 1
-	if h.pointsLeft--; !isStalled && len(h.planned) > 0 {
-		length, isStalled = h.takePlanned(h.sites.pointAt(pc))
+	if p.pointsLeft--; p.pointsLeft == 0 {
+		p.stallAt(p.sites.pointAt(pc), p.stall)
+	} else if p.wantsPlaces() {
+		p.reach(p.sites.pointAt(pc))
 	}
-	if !isStalled {
+}
+
+func (p *process) reach(at *point) {
+	if length, isPlanned := p.takePlanned(at); isPlanned {
+		p.stallAt(at, length)
+	} else if p.reportsPlaces && p.countVisit(at) {
+		if length = scheduler.CallsOf(p.host.Host).ReachPlace(at.text); length > 0 {
+			p.stallAt(at, length)
+		}
+	}
+}
+
+// countVisit returns true for a visit to report. The gaps between those grow, so that a hot loop has few.
+func (p *process) countVisit(at *point) bool {
+	for len(p.visits) <= at.number {
+		p.visits = append(p.visits, visits{})
+	}
+	v := &p.visits[at.number]
+	if v.lastEvent == p.events {
+		return false
+	}
+	if v.count, v.lastEvent = v.count+1, p.events; v.count < v.nextReport {
+		return false
+	}
+	v.nextReport = v.count + v.count/2
+	return true
+}
+
+func (p *process) stallAt(at *point, length time.Duration) {
+	p.watchPoints()
+	if p.config.IsTracing {
+		p.host.Logf("stall of %v in %s", length, at.text)
+	}
+	p.stalled++
+	defer func() { p.stalled-- }()
+	if !p.hasRareStalls {
+		time.Sleep(length)
 		return
 	}
-	(*process)(h).watchPoints()
-	if h.config.IsTracing {
-		h.host.Logf("stall of %v in %s", length, h.sites.pointAt(pc).text)
+	if p.atLongStall != nil && length >= p.config.ElectionMin/2 {
+		go p.atLongStall(mix(uint64(at.places[2])<<8 | p.config.ID))
 	}
-	h.stalled++
-	time.Sleep(length)
-	h.stalled--
+	timer := time.NewTimer(length)
+	p.sleepers = append(p.sleepers, timer)
+	<-timer.C
+	p.sleepers = without(p.sleepers, timer)
+}
+
+func (p *process) endStalls() {
+	if p.hasRareStalls {
+		p.planned = nil
+	}
+	for _, timer := range p.sleepers {
+		timer.Reset(0)
+	}
 }
 
 func (s *stalls) takePlanned(at *point) (length time.Duration, exists bool) {
@@ -81,13 +150,22 @@ func (s *stalls) takePlanned(at *point) (length time.Duration, exists bool) {
 // pointAt returns the point of the calling goroutine, and resolves each stack only once.
 func (s *sites) pointAt(pc uintptr) *point {
 	s.stack = stack{}
-	if scheduler.Overlay.ReturnAddresses(s.stack[:callersMax]) == 0 || s.points[s.stack] == nil {
+	hasStack := scheduler.Overlay.ReturnAddresses(s.stack[:callersMax]) > 0
+	at := s.points[s.stack]
+	if at == nil || !hasStack {
 		frame := backtrace.Frames([]uintptr{pc})[0]
-		function, caller := backtrace.ShortName(frame.Function), s.callerOf(frame)
-		text := function + " (" + place(frame) + ")" + caller
-		s.points[s.stack] = &point{text, [...]int{hashPlace(text), hashPlace(function + caller), hashPlace(function)}}
+		at = s.namePoint(backtrace.ShortName(frame.Function), frame, s.callerOf(frame))
+		s.points[s.stack] = at
 	}
-	return s.points[s.stack]
+	return at
+}
+
+func (s *sites) namePoint(function string, line runtime.Frame, caller string) *point {
+	text := function + " (" + place(line) + ")" + caller
+	if s.named[text] == nil {
+		s.named[text] = &point{len(s.named), text, [...]int{hashPlace(text), hashPlace(function + caller), hashPlace(function)}}
+	}
+	return s.named[text]
 }
 
 // callerOf returns " < FUNCTION", or "" if no code of the user has called that frame.

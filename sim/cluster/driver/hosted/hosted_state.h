@@ -3,10 +3,12 @@
  *     hosted.c         gives an event to the instance (sim/node/host), which records the node's calls
  *     hosted_calls.c   carries them out, in one step for each blocking sync
  *     hosted_view.c    shows the node's status with the last of these steps
+ *     hosted_stalls.c  stalls its tasks at rare places
  *     hosted_disk.c    crashes, errors and corruption of its files */
 #ifndef HOSTED_STATE_H
 #define HOSTED_STATE_H
 
+#include "base/common/stall_place.h"
 #include "cluster/world/cluster.h"
 #include "node/host/instance.h"
 
@@ -29,11 +31,19 @@ struct request_record {
 };
 enum { HOSTED_REQUESTS_MAX = 1024 };
 
+/* An entry of a hash table. A whole server reaches a few thousand places. */
+struct place_count {
+    uint32_t place, visits;
+};
+enum { HOSTED_PLACES_MAX = 16384 };
+
 struct hosted {
     struct hosted_node nodes[NODE_MAX + 1];
     uint64_t writes_max[NODE_MAX + 1]; /* The most writes of each node in one event of this run. */
     node_set corrupted;                /* A node may notice that in any later incarnation. */
     struct request_record requests[HOSTED_REQUESTS_MAX];
+    struct place_count places[HOSTED_PLACES_MAX];
+    char stall_place[STALL_PLACE_SIZE]; /* That of action.stall in the cluster. */
 };
 
 extern const struct disk_driver hosted_disk_driver;

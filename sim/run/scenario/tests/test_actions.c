@@ -201,7 +201,8 @@ static void check_profiles(uint64_t first, uint64_t last) {
     for (int i = 0; i < ACTION_TYPE_COUNT; i++)
         if (i != ACTION_WIPE && i != ACTION_RESUME && i != ACTION_JUMP && i != ACTION_CONTINUE &&
             i != ACTION_UPGRADE && i != ACTION_TIMER && i != ACTION_SHUFFLE && i != ACTION_STALL &&
-            i != ACTION_WALL && action_table[i].fails == FILES_NO_CALL && i != ACTION_STORE_CRASH &&
+            i != ACTION_WALL && i != ACTION_SILENCE && i != ACTION_SUSPEND &&
+            action_table[i].fails == FILES_NO_CALL && i != ACTION_STORE_CRASH &&
             i != ACTION_DISCONNECT && i != ACTION_SHUTDOWN)
             cr_expect(pair.mirror.by_type[i] > 0, "no action %d", i);
     close_pair(&pair);

@@ -328,7 +328,9 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "range-syncs",
                                         "directory-order",
                                         "split-writes",
-                                        "final-requests"};
+                                        "final-requests",
+                                        "tcp-model",
+                                        "rare-stalls"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

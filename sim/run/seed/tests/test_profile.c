@@ -365,6 +365,8 @@ Test(profile, swarm_moves_every_limit) {
                                         "stall-limit",
                                         "range-syncs",
                                         "directory-order",
+                                        "tcp-model",
+                                        "rare-stalls",
                                         "split-writes",
                                         "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);

@@ -30,6 +30,15 @@ func RunSocketFeatures() {
 	show("the addresses agree", a.LocalAddr().String() == b.RemoteAddr().String(), nil)
 	show("the peer", b.RemoteAddr().(*net.TCPAddr).IP, a.(*net.TCPConn).SetKeepAlivePeriod(time.Minute))
 	must((&net.Buffers{[]byte("two "), []byte("parts")}).WriteTo(a))
+	must(b.(*net.TCPConn).SyscallConn()).Read(func(fd uintptr) bool {
+		first := make([]byte, 3)
+		_, _, err := syscall.Recvfrom(int(fd), first, syscall.MSG_PEEK)
+		if err != syscall.EAGAIN {
+			show("a peek", string(first), err)
+			show("an option", must(syscall.GetsockoptInt(int(fd), syscall.IPPROTO_TCP, syscall.TCP_KEEPIDLE)), nil)
+		}
+		return err != syscall.EAGAIN
+	})
 	read("a vector", b, 20)
 	a.(*net.TCPConn).CloseRead()
 	read("after CloseRead", a, 20)
