@@ -131,6 +131,8 @@ static void expect_failure(const char *node, const char *statements, enum action
 Test(action_status, each_reason_is_reported) {
     bool is_tested[ACTION_STATUS_COUNT] = {
         [ACTION_OK] = true, [ACTION_UNKNOWN_NODE] = true, [ACTION_IN_THE_PAST] = true};
+    /* These need a store, and tests/checks/key_value has them. */
+    for (int i = ACTION_VALUE_USED; i <= ACTION_KV_LIMIT; i++) is_tested[i] = true;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         expect_failure(cases[i].node, cases[i].text, cases[i].status);
         is_tested[cases[i].status] = true;

@@ -145,6 +145,7 @@ Test(actions, every_row_has_a_statement) {
     for (int type = 0; type < ACTION_TYPE_COUNT; type++) {
         struct action action = {.type = (enum action_type)type, .node = 1, .source = 2, .nth = 1};
         if (action_table[type].operand == OPERAND_POINT) action.u.crash.point = CRASH_SEND;
+        if (type == ACTION_KV) action.u.kv = (struct kv_request){.key = 1, .value = 1};
         char line[ACTION_TEXT_MAX];
         struct scenario s;
         struct scenario_error error;
@@ -199,11 +200,11 @@ static void check_profiles(uint64_t first, uint64_t last) {
         for (uint64_t seed = first; seed <= last; seed++)
             run_both(&pair, (enum profile)profile, seed, 300);
     for (int i = 0; i < ACTION_TYPE_COUNT; i++)
-        if (i != ACTION_WIPE && i != ACTION_RESUME && i != ACTION_JUMP && i != ACTION_CONTINUE &&
-            i != ACTION_UPGRADE && i != ACTION_TIMER && i != ACTION_SHUFFLE && i != ACTION_STALL &&
-            i != ACTION_WALL && i != ACTION_SILENCE && i != ACTION_SUSPEND &&
-            action_table[i].fails == FILES_NO_CALL && i != ACTION_STORE_CRASH &&
-            i != ACTION_DISCONNECT && i != ACTION_SHUTDOWN)
+        if (i != ACTION_KV && i != ACTION_WIPE && i != ACTION_RESUME && i != ACTION_JUMP &&
+            i != ACTION_CONTINUE && i != ACTION_UPGRADE && i != ACTION_TIMER &&
+            i != ACTION_SHUFFLE && i != ACTION_STALL && i != ACTION_WALL && i != ACTION_SILENCE &&
+            i != ACTION_SUSPEND && action_table[i].fails == FILES_NO_CALL &&
+            i != ACTION_STORE_CRASH && i != ACTION_DISCONNECT && i != ACTION_SHUTDOWN)
             cr_expect(pair.mirror.by_type[i] > 0, "no action %d", i);
     close_pair(&pair);
 }

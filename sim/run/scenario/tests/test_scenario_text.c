@@ -175,6 +175,10 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
         out->set = node_bit((node_id)(1 + below(NODE_MAX))) | (draw_set() & ~1ull);
     else if (IS("COUNT")) out->count = below(3) == 0 ? below(UINT64_MAX / 2) : 1 + below(9);
     else if (IS("NTH")) out->nth = (uint32_t)(1 + below(UINT16_MAX));
+    else if (IS("KEY") || IS("WATCH")) out->nth = (uint32_t)(1 + below(KV_NUMBER_MAX));
+    else if (IS("WRITTEN")) out->count = 1 + below(KV_NUMBER_MAX);
+    else if (IS("STORED")) out->count_max = below(3);
+    else if (IS("REVISION")) out->word = (uint8_t)(1 + below(3)), out->count = 1 + below(INT64_MAX);
     else if (IS("SIZE")) out->count = 1 + below(9), out->count_max = out->count + below(9);
     else if (IS("RATE")) out->count_max = 1 + below(10000);
     else if (IS("TIME")) out->time_us = draw_time();
