@@ -10,7 +10,6 @@ cd project || exit 1
 # shellcheck disable=SC2086 # The command has several words.
 command_exits 0 $javac src/main/java/*/*.java
 exits 0 run --node ./node.sh --seeds "1..$(is_full && echo 10 || echo 4)" -j 1 --check-determinism
-passes_cookbook ./node.sh
 
 apply_patch java_lock_order
 # shellcheck disable=SC2086

@@ -12,6 +12,7 @@ export RAFTSIM="$raftsim" MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1"
 check_pages "$threads_sdk/template/README.md"
 command_exits 0 mvn --batch-mode --quiet compile
 exits 0 run --node ./node.sh --seeds 1..40 --check-determinism
+passes_cookbook ./node.sh
 exits 0 check-node ./node.sh -v
 matches out '^ok +votes for one candidate'
 matches out '^ok +remembers its vote'
