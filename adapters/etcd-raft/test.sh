@@ -6,7 +6,7 @@
 reproduces "$node" "$here"/findings/*.scn
 known_bugs 44
 "$raftsim" replay "$here/unseen-commit.scn" "$here/two-transfers.scn" "$here/idle-restart.scn" "$here/unapplied-removal.scn" --node "$node"
-"$raftsim" replay "$here/unreadable-log.scn" "$here/batched-change.scn" --node "$node"
+"$raftsim" replay "$here/unreadable-log.scn" "$here/batched-change.scn" "$here/joint-snapshot.scn" --node "$node"
 # With asynchronous writes, only the watchdog ends the leadership of a node whose disk hangs.
 sed '/^cluster/a set option async-storage-writes 1' "$here"/../../scenarios/bugs/D01-*.scn >hung.scn
 expect 0 '1 passed' replay hung.scn --node "$node"
