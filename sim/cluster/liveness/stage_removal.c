@@ -146,11 +146,13 @@ static bool is_in_office(const struct cluster *c) {
 /* A leader that steps down only when no command is pending never does so under load. In a run with a
  * load, the operator therefore waits for longer than a handover may take before it shuts that node down. */
 static void begin_load(struct cluster *c) {
-    enum { LOAD_ELECTIONS = 4 };
+    enum { LOAD_ELECTIONS = 4, COMMANDS_PER_ELECTION_MAX = 300 };
     struct removal *r = &c->goal.removal;
     if (c->goal.stage != GOAL_REMOVAL || c->config.liveness_load == 0 || r->has_loaded) return;
     if (!r->is_of_leader || !is_in_office(c) || has_voter(c, r->voter)) return;
     if (!cluster_has_clients(c) || !node_traits(c->impl)->has_long_events) return;
+    /* The load has a command for each latency, which a very fast network would make too expensive. */
+    if (c->config.latency_us_min < c->config.election_us_max / COMMANDS_PER_ELECTION_MAX) return;
     r->has_loaded = true;
     r->load_us = c->clock_us + stage_elections_us(c, LOAD_ELECTIONS);
 }

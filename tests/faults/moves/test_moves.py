@@ -10,7 +10,7 @@ def counts(sim, options):
 @pytest.mark.parametrize("node", ["raft", "hosted:raft", "hosted:raft+polls", "hosted:raft+tasks"])
 def test_most_moves_have_their_effect_despite_sticky_voters(sim, node):
     points = counts(sim, f"{ADVERSARY} --node {node} --seeds 1..40 --set pre-vote=on --set check-quorum=on")
-    effects = [name for name in points if name.startswith("move ") and ": " in name]
+    effects = [name for name in points if name.startswith("move ") and ": " in name and "leave behind" not in name]
     assert len(effects) == 9
     for name in effects:
         assert points[name] > 0.5 * points[name.split(":")[0]], name
@@ -27,7 +27,8 @@ def test_a_run_is_deterministic_and_ends_with_the_liveness_phase(sim):
     assert sim.json(f"{ADVERSARY} --node hosted:raft --seeds 1..20 --check-determinism").summary["recovery"]["runs"] >= 10
 
 
-@pytest.mark.parametrize("options", ["--node raft", "--node hosted:raft", "--node hosted:raft+tasks --set links=tcp"])
+@pytest.mark.parametrize("options", ["--node raft", "--node hosted:raft", "--node hosted:raft+tasks --set links=tcp",
+                                     "--node hosted:raft --level 0"])
 def test_its_actions_lead_a_scenario_to_the_same_state(sim, options):
     for seed in range(1, 4):
         sim.run(f"{ADVERSARY} {options} --seed {seed} --export run.scn")
@@ -36,15 +37,18 @@ def test_its_actions_lead_a_scenario_to_the_same_state(sim, options):
 
 @pytest.mark.parametrize("options", ["--nodes 1", "--nodes 2", "--nodes 40", "--steps 0", "--set client=0", "--set warm-up=20",
                                      "--node hosted:raft+no-storage", "--node naive"])
-def test_a_run_passes_even_if_few_moves_are_possible(sim, options):
-    sim.run(f"{ADVERSARY} {options} --seeds 1..5")
+@pytest.mark.parametrize("level", ["", "--level 0"])
+def test_a_run_passes_even_if_few_moves_are_possible(sim, options, level):
+    sim.run(f"{ADVERSARY} {options} {level} --seeds 1..5")
 
 
 def test_the_default_campaign_has_moves_also_with_a_base(sim):
     assert counts(sim, "run --node hosted:raft+tasks --base hosted:raft --seeds 1..13")["move elect"] > 0
 
 
-def test_below_level_2_its_seeds_have_random_faults(sim):
-    points = counts(sim, f"{ADVERSARY} --node hosted:raft --level 1 --seeds 1..40")
-    assert points["move elect"] == 0
-    assert points["crash"] > 0
+@pytest.mark.parametrize("level", [0, 1])
+def test_below_level_2_nodes_are_left_behind_until_they_need_a_snapshot(sim, level):
+    points = counts(sim, f"{ADVERSARY} --node ./template.so --level {level} --seeds 1..40 --check-determinism")
+    assert points["move leave behind: writes missed"] > 0.5 * points["move leave behind"]
+    assert points["snapshot installed"] > 20
+    assert (points["move elect: elected"] > 0) == (level == 1)
