@@ -115,18 +115,12 @@ class Simulator:
         return finding
 
     def shrink(self, options: str, condition: Condition, mean: int) -> Path:
-        """Shrinks a finding that meets the condition. Returns its scenario, which must reproduce it.
-
-        A scenario does not record when the clients act in the liveness phase (sim/search/shrink/recording.c). A few stalls depend on
-        that, and raftsim says that it cannot shrink them. They do not count."""
-        finding: Record = {}
-        for found in self.findings(options, condition, BUDGET_FACTOR * mean):
-            result = self.json(f"run {options} --seed {found['seed']}", status_of(found))
-            finding = result.finding
-            assert finding["signature"] == found["signature"]
-            if found["kind"] != "stalled" or "do not reproduce the failure as a scenario" not in result.err:
-                break
-        assert finding.get("scenario"), f"raftsim run {options}: {BUDGET_FACTOR * mean} seeds have no such scenario: {condition}"
+        """Shrinks a finding that meets the condition. Returns its scenario, which must reproduce it."""
+        found = self.search(options, condition, mean)
+        result = self.json(f"run {options} --seed {found['seed']}", status_of(found))
+        finding = result.finding
+        assert finding["signature"] == found["signature"]
+        assert finding.get("scenario"), f"raftsim run {options} --seed {found['seed']} has no scenario: {result.err}"
         replay = self.run(f"replay {shlex.quote(finding['scenario'])}")
         assert "reproduced the expected " + ("crash" if found["kind"] == "aborted" else f"violation of {found['check']}") in replay.text
         return self.work / finding["scenario"]

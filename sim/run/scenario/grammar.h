@@ -100,6 +100,14 @@ enum form_kind {
          "duplicate n1 -> n2 append", "duplicate the oldest packet on the link, or the nth")       \
     FORM(DUPLICATE_LINK, DOES(DUPLICATE), "duplicate SOURCE -> NODE [TYPE] all",                   \
          "duplicate n1 -> n2 all", "duplicate all packets on the link")                            \
+    FORM(DROP_NEXT, DOES(DROP), "drop next SOURCE -> NODE [nth NTH]", "drop next n1 -> n2",        \
+         "drop the next packet that leaves on the link, or the nth from now on")                   \
+    FORM(DUPLICATE_NEXT, DOES(DUPLICATE), "duplicate next SOURCE -> NODE [nth NTH]",               \
+         "duplicate next n1 -> n2", "duplicate that packet")                                       \
+    FORM(DELAY_NEXT, ACTION, "delay next SOURCE -> NODE TIME [nth NTH]",                           \
+         "delay next n1 -> n2 200ms", "give that packet at least this latency")                    \
+    FORM(DELAY_LINK, ACTION, "delay SOURCE -> NODE until TIME", "delay n1 -> n2 until 2s",         \
+         "let no packet that leaves on the link from now on arrive before this time")              \
     FORM(HOLD, ACTION, "hold SOURCE -> NODE", "hold n1 -> n2",                                     \
          "delay the packets now on the link: `settle` leaves them for `deliver`")                  \
     FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMAND [session SESSION] [serial COUNT]",          \
@@ -298,6 +306,8 @@ enum form_kind {
          "the member misses these rounds, and must then catch up")                                 \
     FORM(FINALLY_BURSTS, ACTION, "finally bursts", "finally bursts",                               \
          "in these rounds, all nodes get commands, reads, transfers and membership changes")       \
+    FORM(FINALLY_WORKLOAD, ACTION, "finally workload", "finally workload",                         \
+         "the workload begins only with the liveness phase, as it does in mode manual")            \
     FORM(FINALLY_IDLE, ACTION, "finally idle", "finally idle",                                     \
          "in the liveness phase, the workload writes only if the leader needs an entry")           \
     FORM(DUE_PACKET, ACTION, "finally due SOURCE -> NODE nth NTH [in TIME]",                       \

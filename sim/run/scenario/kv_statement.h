@@ -9,6 +9,9 @@
 static inline bool statement_is_kv_request(const struct statement *s) {
     return s->form >= FORM_KV_PUT && s->form <= FORM_KV_CANCEL;
 }
+static inline bool statement_has_key(const struct statement *s) {
+    return s->form >= FORM_KV_PUT && s->form < FORM_KV_WATCH;
+}
 static inline bool statement_is_kv_condition(const struct statement *s) {
     return s->form >= FORM_KV_RESULT && s->form <= FORM_KV_WATCHED;
 }

@@ -136,13 +136,31 @@ static void restore_client(struct player *p, const struct statement *s) {
 }
 
 /* Clients of the workload continue with the numbers of recorded ones. */
+static void continue_numbers(struct player *p) {
+    struct client *clients = p->simulator->cluster->clients;
+    for (int i = 0; i <= CONFIG_CLIENTS_MAX; i++)
+        if (clients[i].number < p->history.recorded[i].number)
+            clients[i].number = p->history.recorded[i].number;
+}
+
+void pending_hold_workload(struct player *p) {
+    if (scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) == NULL) return;
+    while (queue_remove(&p->simulator->cluster->queue, event_key(EVENT_CLIENT, 0))) continue;
+}
+
+void pending_release_workload(struct player *p) {
+    struct cluster *c = p->simulator->cluster;
+    if (!c->is_liveness_phase && scenario_find(p->scenario, FORM_FINALLY_WORKLOAD) != NULL)
+        client_begin(c);
+    continue_numbers(p);
+}
+
 void pending_release(struct player *p) {
     struct cluster *c = p->simulator->cluster;
     uint64_t timers_us[NODE_MAX + 1] = {0};
     FOR_EACH_NODE (id, cluster_ids(c)) timers_us[id] = c->processes[id].timer_at_us;
     cluster_release(c, &p->choices);
-    for (int i = 0; i <= CONFIG_CLIENTS_MAX; i++)
-        c->clients[i].number = p->history.recorded[i].number;
+    continue_numbers(p);
     for (size_t i = 0; i < p->next; i++) {
         struct statement s = p->scenario->statements[i];
         if (!statement_is_pending(&s) || player_resolve(p, &s) != NULL) continue;

@@ -18,5 +18,8 @@ void pending_write(const struct cluster *c, const struct client_history *history
 /* Lets events happen by themselves from now on, as the statements so far say. A statement that does not fit the
  * state has no effect. REQUIRES: the cluster is in manual mode. */
 void pending_release(struct player *p);
+/* In mode timed, these do what `finally workload` says: at the start of the run, and of its liveness phase. */
+void pending_hold_workload(struct player *p);
+void pending_release_workload(struct player *p);
 
 #endif

@@ -11,6 +11,7 @@ void played_begin(struct played_log *log, const struct cluster *c, const struct 
     log->idle_steps = c->idle_steps;
     out->since = network_newest(&c->network);
     out->leader = cluster_presumed_leader(c, cluster_ids(c));
+    out->is_in_setup = c->setup_awaits != 0;
     if (id == 0 || id > cluster_count(c)) return;
     out->has_led =
         c->level >= LEVEL_ROLE ? cluster_view(c, id)->role == NODE_LEADER : id == out->leader;

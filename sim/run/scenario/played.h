@@ -10,6 +10,7 @@
 struct played {
     bool is_skipped;    /* Lenient: it was skipped. */
     node_id leader;     /* The presumed leader before it; 0: none. */
+    bool is_in_setup;   /* The setup phase had not ended before it. */
     bool has_led;       /* Its node was a leader before it. */
     bool is_refused;    /* A request: its node has refused it at once. */
     bool is_idle;       /* TIMER: the node has made no call for it. */

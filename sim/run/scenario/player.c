@@ -40,7 +40,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     memset(p->named, 0, sizeof p->named);
     memset(p->held, 0, sizeof p->held);
     p->next = p->postponed_at = 0;
-    p->loaded = 0;
+    p->loaded = p->planned.count = 0;
     p->log = (struct played_log){0};
     p->older = older_release_begin(scenario);
     client_history_begin(&p->history);
@@ -182,6 +182,7 @@ static void stay_down(struct player *p) {
 
 enum action_status player_act(struct player *p, struct action *a) {
     const struct cluster *c = p->simulator->cluster;
+    if (a->type == ACTION_END_FAULTS) p->planned.count = 0;
     if (a->type == ACTION_STOP) p->stopped |= node_bit(a->node);
     if (a->type == ACTION_RESTART) p->stopped &= ~node_bit(a->node);
     if (a->type == ACTION_CRASH && !c->is_manual) {
@@ -228,6 +229,8 @@ enum action_status player_time_out(struct player *p, node_id id) {
 /* ---- time ---- */
 
 bool player_run_event(struct player *p, uint64_t until_us) {
+    for (struct action fault; planned_faults_take(&p->planned, p->simulator->cluster, &fault);)
+        perform(p, &fault);
     if (!cluster_run(p->simulator->cluster, until_us)) return false;
     player_observe(p);
     if (p->doomed != 0) stay_down(p);

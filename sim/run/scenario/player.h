@@ -16,6 +16,7 @@
 #include "cluster/world/guarantee.h"
 #include "liveness_script.h"
 #include "older_release.h"
+#include "planned_faults.h"
 #include "played.h"
 #include "run/seed/run.h"
 #include "scenario.h"
@@ -73,6 +74,7 @@ struct player {
     struct client_history history;
     struct play_result *result;
     struct liveness_script liveness;
+    struct planned_faults planned;
     struct played_log log;
     struct older_release older;
     size_t postponed_at; /* The last statement that began without a postponed violation. */

@@ -234,6 +234,13 @@ static const char *hold_back(struct player *p, const struct statement *s) {
     return NULL;
 }
 
+static const char *plan_fault(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    if (c->setup_awaits != 0 && (p->enforced & guarantee_bit(GUARANTEE_SETUP_PHASE)))
+        return is_ruled_out;
+    return planned_faults_add(&p->planned, c, s, player_us(p, s->time_us));
+}
+
 /* Makes all pending writes of one of the nodes durable. False: there is none. */
 static bool sync_one(struct player *p, node_set nodes) {
     const struct cluster *c = p->simulator->cluster;
@@ -382,6 +389,10 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_DROP_LINK:
     case FORM_DROP_TO:
     case FORM_DUPLICATE_LINK: return do_all(p, s);
+    case FORM_DROP_NEXT:
+    case FORM_DUPLICATE_NEXT:
+    case FORM_DELAY_NEXT:
+    case FORM_DELAY_LINK: return plan_fault(p, s);
     case FORM_HOLD: return hold_back(p, s);
     case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
     case FORM_SETTLE_SOME: return player_settle(p, s->set, NULL);
@@ -401,6 +412,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_FINALLY_AWAY:
     case FORM_FINALLY_IDLE:
     case FORM_FINALLY_BURSTS: return liveness_script_add(&p->liveness, s, s->node);
+    case FORM_FINALLY_WORKLOAD: return NULL; /* It applies from the start. */
     case FORM_DUE_PACKET:
     case FORM_DUE:
     case FORM_DUE_CLIENT:

@@ -144,6 +144,9 @@ static inline bool statement_sets_link_quality(const struct statement *s) {
 static inline bool statement_is_ending(const struct statement *s) {
     return s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION;
 }
+static inline bool statement_plans_fault(const struct statement *s) {
+    return s->form >= FORM_DROP_NEXT && s->form <= FORM_DELAY_LINK;
+}
 static inline bool statement_is_let(const struct statement *s) {
     return s->form == FORM_LET || s->form == FORM_LET_SET;
 }

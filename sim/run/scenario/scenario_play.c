@@ -85,7 +85,9 @@ static void run_liveness(struct player *p, const struct statement *s) {
     link_quality_restore(c, cluster_ids(c), cluster_ids(c));
     revive(p);
     if (p->has_ended) return;
+    p->planned.count = 0;
     if (c->is_manual) pending_release(p);
+    else pending_release_workload(p);
     if (s->set != 0) p->liveness.outside |= cluster_ids(c) & ~s->set;
     p->liveness.agenda.has_stay = s->has_option || s->source != 0;
     p->liveness.agenda.follower = s->source;
@@ -363,6 +365,7 @@ static void begin(struct player *p) {
     if (p->setup.is_manual) cluster_reset_skewed(sim->cluster, config, &skews);
     else cluster_reset(sim->cluster, config, &p->choices);
     kv_statement_reserve(p->scenario, sim->cluster);
+    pending_hold_workload(p);
     p->result->in_force = guarantees_in_force(sim->cluster);
     p->result->broken = guarantees_broken_by_config(sim->cluster);
     player_observe(p);

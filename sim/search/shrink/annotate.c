@@ -236,6 +236,10 @@ static void add_comment(struct scenario *s, size_t position, const char *words) 
 static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal, size_t position) {
     char words[600];
     struct text t = text_begin(words, sizeof words);
+    /* A delay of mode timed is no action, so no observer has seen it. */
+    if (scenario_find(&k->scenario, FORM_DELAY_NEXT) != NULL ||
+        scenario_find(&k->scenario, FORM_DELAY_LINK) != NULL)
+        seen |= 1u << FAULT_DELAY;
     fault_summary_describe_removed(seen, k->original_faults, &t);
     add_comment(&k->scenario, position, words);
     t = text_begin(words, sizeof words);

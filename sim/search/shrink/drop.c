@@ -5,6 +5,7 @@
 
 #include "outline.h"
 #include "raftsim/threaded.h"
+#include "run/scenario/kv_statement.h"
 #include "run/scenario/pending.h"
 #include "simplify.h"
 
@@ -82,7 +83,8 @@ static size_t without_refused(struct shrinker *k, const void *context, size_t in
     shrink_copy(k);
     for (size_t i = 0; i + 1 < count; i++) {
         enum form form = k->candidate[i].form;
-        bool is_request = form == FORM_PROPOSE || form == FORM_READ || form == FORM_OPEN;
+        bool is_request = form == FORM_PROPOSE || form == FORM_READ || form == FORM_OPEN ||
+                          statement_has_key(&k->candidate[i]);
         if (k->played[i].is_refused || (index == 0 && is_request && !k->played[i].has_led))
             k->candidate[i].form = FORM_REMOVED;
     }

@@ -18,9 +18,11 @@ enum role {
 static enum role role_of(const struct statement *s) {
     if (shrink_is_frame(s)) return ROLE_FRAME;
     switch (s->form) {
+    case FORM_KV_PUT:
     case FORM_PROPOSE: return ROLE_COMMAND;
     case FORM_RECONFIGURE: return ROLE_MEMBERS;
     case FORM_RESTART: return ROLE_UP;
+    case FORM_KV_WATCH:
     case FORM_LOAD:
     case FORM_FAIL_FILE:
     case FORM_SILENCE:

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "node/catalog/needs.h"
+#include "node/catalog/node_pair.h"
 #include "node/machine/request.h"
 #include "run/scenario/check_list.h"
 #include "run/scenario/variation.h"
@@ -238,6 +239,10 @@ static struct cluster_config config_of(const struct simulator *s, const struct s
     struct cluster_config config = setup_read(scenario, seed).settings.config;
     needs_scale(s->cluster->impl, &config);
     if (variation_is_wanted(scenario, seed)) variation_reseed(s->cluster->impl, seed, &config);
+    /* In mode timed, the seed of the scenario is also that of its nodes. */
+    const bool has_node_seed = s->cluster->impl->is_strict || node_has_machine(s->cluster->impl);
+    if (config.node_seed == 0 && has_node_seed && scenario_find(scenario, FORM_MANUAL) == NULL)
+        config.node_seed = (uint32_t)seed;
     return config;
 }
 

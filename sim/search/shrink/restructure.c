@@ -41,8 +41,9 @@ static struct statement settle_without(const struct shape *shape, node_id id) {
 static size_t count_entries(const struct statement *statements, size_t count) {
     size_t entries = 0;
     for (const struct statement *s = statements; s < statements + count; s++)
-        entries += s->form == FORM_PROPOSE || s->form == FORM_OPEN || s->form == FORM_TIMEOUT ||
-                   s->form == FORM_RECONFIGURE || s->form == FORM_TRANSFER;
+        entries += s->form == FORM_PROPOSE || s->form == FORM_OPEN || s->form == FORM_KV_PUT ||
+                   s->form == FORM_TIMEOUT || s->form == FORM_RECONFIGURE ||
+                   s->form == FORM_TRANSFER;
     return entries;
 }
 

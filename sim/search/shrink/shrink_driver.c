@@ -59,15 +59,16 @@ static void note_cut(struct shrink_result *r, const struct shrink_input *input) 
 }
 
 /* The child checks the time limit and Ctrl-C between two replays. It never gets there from a step
- * that does not end, so it is killed once it should have stopped and its heartbeat stands still. After
- * a signal, heartbeats earn it no more time, unless it confirms a stall after a single Ctrl-C: the best
+ * that does not end, so it is killed once it should have stopped and its heartbeat stands still for
+ * longer than its replays take. After
+ * a signal, heartbeats earn it no more time, unless it must confirm a stall after a single Ctrl-C: the best
  * scenario would otherwise be lost. */
 static enum subprocess_state wait_for_child(struct shrink_driver *driver,
                                             void (*progress)(void *context,
                                                              const struct shrink_result *),
                                             void *context, struct shrink_result *r) {
     const double patience_seconds = 2;
-    double begin = clock_seconds(), heartbeat_at = 0;
+    double begin = clock_seconds(), heartbeat_at = 0, longest_gap = 0;
     uint64_t heartbeat = 0;
     uint32_t limit = driver->input.seconds, pause_us = 0;
     bool has_one_sigint = false;
@@ -79,11 +80,16 @@ static enum subprocess_state wait_for_child(struct shrink_driver *driver,
             has_one_sigint = true;
         }
         if (interrupt_signal || has_one_sigint) r->state->stops = r->is_interrupted = true;
-        bool may_finish = !r->is_interrupted || (r->state->is_confirming && !interrupt_signal);
-        if (heartbeat != r->state->progress.heartbeat && may_finish) heartbeat_at = r->seconds;
+        bool may_finish = !r->is_interrupted ||
+                          ((r->state->has_stall || r->state->is_confirming) && !interrupt_signal);
+        if (heartbeat != r->state->progress.heartbeat && may_finish) {
+            if (r->seconds - heartbeat_at > longest_gap) longest_gap = r->seconds - heartbeat_at;
+            heartbeat_at = r->seconds;
+        }
         heartbeat = r->state->progress.heartbeat;
         bool should_stop = r->is_interrupted || (limit > 0 && r->seconds > limit);
-        r->is_late = should_stop && r->seconds > heartbeat_at + patience_seconds;
+        r->is_late = should_stop && r->seconds > heartbeat_at + patience_seconds +
+                                                     (may_finish ? 2 * longest_gap : 0);
         if (r->is_late) break;
         if (r->version != r->state->version) take_text(r);
         progress(context, r);

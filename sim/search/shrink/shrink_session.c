@@ -102,6 +102,12 @@ static void publish(struct session *a, const struct scenario *s, const struct si
 
 static bool may_stall(const struct scenario *s) { return scenario_find(s, FORM_LIVENESS) != NULL; }
 
+/* True at the time limit, or after Ctrl-C. */
+static bool is_stopped(const struct session *a) {
+    const double until = a->shrinker.trials.until;
+    return a->state->stops || (until > 0 && clock_seconds() > until);
+}
+
 static bool has_short_result(const struct session *a) {
     enum { STATEMENTS_MAX = 40 };
     return a->best.statement_count > 0 && shrink_length(&a->best) <= STATEMENTS_MAX;
@@ -118,7 +124,8 @@ static void give_up_if_stuck(struct session *a, struct budget b) {
     }
     if (!a->may_give_up || !shrink_is_long(k) || has_short_result(a)) return;
     const uint64_t stall_work = k->liveness_events * node_event_cost_us(a->input->impl);
-    if (b.spent - a->halved.work > b.limit / BUDGET_SHARES + STALL_REPLAYS * stall_work)
+    if (b.spent - a->halved.work >
+        (b.limit != 0 ? b.limit : SHRINK_BUDGET) / BUDGET_SHARES + STALL_REPLAYS * stall_work)
         k->trials.has_given_up = true;
 }
 
@@ -140,6 +147,7 @@ static void report_progress(void *context, struct budget budget) {
     state->replays = a->shrinker.trials.replays;
     state->work = a->is_timed ? budget.spent / TIMED_BUDGETS : a->budget.spent;
     state->progress.heartbeat++;
+    if (a->is_shrinking && may_stall(s)) state->has_stall = true;
     if (a->is_shrinking) give_up_if_stuck(a, budget);
     if (a->is_shrinking) give_up_if_impatient(a);
     if (!a->is_shrinking || clock_seconds() < a->published_at + pause) return;
@@ -249,8 +257,7 @@ static void search(struct session *a, struct recording *recorded) {
     }
 }
 
-/* Shrinks other runs with the same failure until one becomes short. If none does, the rest of the
- * budget goes to the best scenario so far. */
+/* Shrinks other runs with the same failure until one becomes short. */
 static void search_other_runs(struct session *a) {
     enum { RUNS_MAX = 4 };
     struct trials *t = &a->shrinker.trials;
@@ -265,6 +272,12 @@ static void search_other_runs(struct session *a) {
         record(a, &a->budget, &recorded);
         search(a, &recorded);
     }
+}
+
+/* The rest of the budget goes to the best scenario so far. */
+static void resume_best(struct session *a) {
+    struct trials *t = &a->shrinker.trials;
+    struct recording recorded;
     a->may_give_up = t->has_given_up = false;
     a->source = a->best_source;
     if (a->is_minimal || trials_are_over(t, a->budget)) return;
@@ -291,27 +304,40 @@ static void restructure_best(struct session *a) {
     a->best = shrink_end(k);
 }
 
+/* A recording would make such an input long again. Returns false for any other input. */
+static bool copy_timed_input(const struct session *a, struct scenario *out) {
+    const struct shrink_input *input = a->input;
+    return input->scenario != NULL && node_has_tasks(input->impl) &&
+           input->seed == setup_seed(input->scenario) &&
+           timed_scenario_copy(input->scenario, input->impl->name, out);
+}
+
+static bool convert_input(struct session *a, struct budget *budget, struct recording *out) {
+    if (copy_timed_input(a, &out->scenario)) return true;
+    record(a, budget, out);
+    if (timed_scenario_convert(&a->simulator, &out->config, &out->scenario)) return true;
+    scenario_free(&out->scenario);
+    return false;
+}
+
 /* Shrinks the requests and faults of the input in mode timed. That has twice the budget for itself,
  * because its replays hardly become shorter. A quarter of it may go to the first variant that fails. */
-static void search_timed(struct session *a) {
+static void search_timed(struct session *a, size_t first_variant, size_t variant_end) {
     struct shrinker *k = &a->shrinker;
     struct recording recorded;
-    if (a->failure.signal_number != 0 || a->input->is_impatient || a->state->stops) return;
+    if (a->failure.signal_number != 0 || a->input->is_impatient || is_stopped(a)) return;
+    k->trials.has_given_up = a->may_give_up = false;
     struct budget budget = a->budget;
     a->source = (struct source){0};
-    record(a, &budget, &recorded);
-    if (!timed_scenario_convert(&a->simulator, &recorded.config, &recorded.scenario)) {
-        scenario_free(&recorded.scenario);
-        return;
-    }
+    if (!convert_input(a, &budget, &recorded)) return;
     begin(a, &budget, &recorded.scenario);
     k->failure = a->failure;
     k->broken = 0;
     a->is_timed = true;
     k->voters_min = USUAL_VOTERS;
     budget = (struct budget){.limit = a->budget.limit / 2};
-    const bool fails = a->is_shrinking =
-        k->candidate != NULL && k->played != NULL && shrink_timed_reproduce(k);
+    const bool fails = a->is_shrinking = k->candidate != NULL && k->played != NULL &&
+                                         shrink_timed_reproduce(k, first_variant, variant_end);
     budget.limit = TIMED_BUDGETS * a->budget.limit;
     if (fails) shrink_timed_run(k);
     a->is_shrinking = a->is_timed = false;
@@ -326,22 +352,34 @@ static void search_timed(struct session *a) {
     a->source = a->best_source;
 }
 
-/* A scenario in mode manual shows every event, so it is preferred. After a slow start it stays long,
- * because that start alone takes hundreds of statements. Takes the recording's scenario. */
+static bool has_timed_result(const struct session *a) {
+    return a->best.statement_count > 0 && shrink_is_timed(&a->best);
+}
+
+/* A scenario in mode manual shows every event, so it is preferred. After a slow start it usually stays long,
+ * because that start alone takes hundreds of statements. Either mode may get nowhere with such a node, so each has a
+ * brief turn before the long ones. Takes the recording's scenario. */
 static void search_all(struct session *a, struct recording *recorded, bool has_other_runs) {
+    enum { FEW_VARIANTS = 64, VARIANTS_MAX = 400 };
     const struct node_impl *impl = a->input->impl;
-    const bool is_timed_first = node_has_tasks(impl) && node_starts_slowly(impl);
-    if (is_timed_first) search_timed(a);
-    if (a->best.statement_count > 0) {
+    const bool is_timed_first =
+        node_has_tasks(impl) && (node_starts_slowly(impl) || node_is_store(impl));
+    if (is_timed_first) search_timed(a, 0, FEW_VARIANTS);
+    if (has_timed_result(a) || (is_timed_first && is_stopped(a))) {
         scenario_free(&recorded->scenario);
         return;
     }
-    a->may_give_up = has_other_runs;
+    a->may_give_up = has_other_runs || is_timed_first;
     search(a, recorded);
+    if (is_timed_first && !has_short_result(a)) search_timed(a, FEW_VARIANTS, VARIANTS_MAX);
+    if (has_timed_result(a)) return;
+    a->may_give_up = has_other_runs;
     if (has_other_runs && a->best.statement_count > 0) search_other_runs(a);
+    if ((has_other_runs || is_timed_first) && a->best.statement_count > 0) resume_best(a);
     a->may_give_up = false;
     restructure_best(a);
-    if (!is_timed_first && node_has_tasks(impl) && !has_short_result(a)) search_timed(a);
+    if (!is_timed_first && node_has_tasks(impl) && !has_short_result(a))
+        search_timed(a, 0, VARIANTS_MAX);
 }
 
 /* Annotates and publishes the best scenario. Returns false if there is none, or if it does not fail
@@ -447,10 +485,22 @@ static void confirm_witness(struct session *a) {
     scenario_free(&shrunk);
 }
 
+/* The input is the first result, in case shrinking is stopped before it has another. */
+static void publish_input(struct session *a, const struct recording *recorded) {
+    struct scenario copy;
+    if (copy_timed_input(a, &copy)) {
+        publish(a, &copy, NULL);
+        scenario_free(&copy);
+    } else if (!recorded->loses_failure) {
+        publish(a, &recorded->scenario, NULL);
+    }
+}
+
 static void shrink_input(struct session *a, struct recording *recorded) {
     const struct shrink_input *input = a->input;
     struct trials *t = &a->shrinker.trials;
     static struct simulator reference;
+    publish_input(a, recorded);
     if (input->reference != NULL) {
         supervisor_simulator_new(&reference, input->reference, CHECK_ALL, NULL);
         a->reference = &reference;
@@ -474,7 +524,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
                                   .budget.limit = a->budget.limit / 4};
     a->simulator.screens_stalls = true;
     search_all(a, recorded, has_other_runs);
-    if (!finish_and_expand(a) && is_stall) {
+    if (!finish_and_expand(a) && is_stall && !is_stopped(a)) {
         a->source = (struct source){0};
         a->simulator.screens_stalls = false;
         record(a, &a->budget, recorded);
@@ -483,9 +533,8 @@ static void shrink_input(struct session *a, struct recording *recorded) {
         search(a, recorded);
         finish(a, &a->budget);
     }
-    bool is_stopped = *t->stops || (t->until > 0 && clock_seconds() > t->until);
-    a->state->is_complete = !is_stopped && (a->is_minimal || !trials_are_over(t, a->budget));
-    if (input->confirms_witness && !is_stopped) confirm_witness(a);
+    a->state->is_complete = !is_stopped(a) && (a->is_minimal || !trials_are_over(t, a->budget));
+    if (input->confirms_witness && !is_stopped(a)) confirm_witness(a);
     trials_close(t);
 }
 

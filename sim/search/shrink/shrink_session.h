@@ -48,6 +48,7 @@ struct shrink_state {
     _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
                                  is none yet. */
     _Atomic uint64_t replays, work;
+    _Atomic bool has_stall;      /* The best scenario is published only once that is confirmed. */
     _Atomic bool is_confirming;  /* The best scenario is being replayed to confirm its stall. */
     _Atomic bool is_searching;   /* The replays are those of short_runs.h. */
     _Atomic bool is_continuing;  /* They are those of confirmation.h. */

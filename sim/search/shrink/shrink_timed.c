@@ -1,4 +1,4 @@
-/* shrink_timed.c - the variants of a timed scenario, and the passes that shrink it. */
+/* shrink_timed.c - the passes that shrink a timed scenario, and their order. */
 #include "shrink_timed.h"
 
 #include <string.h>
@@ -6,24 +6,25 @@
 #include "annotate.h"
 #include "base/common/stall_place.h"
 #include "drop.h"
+#include "run/scenario/kv_statement.h"
 #include "shrink.h"
 #include "simplify.h"
+#include "timed_variant.h"
 
 static const struct cluster_config *config_of(const struct shrinker *k) {
     return &k->simulator->cluster->config;
 }
 
 static bool is_request(const struct statement *s) {
-    return s->form == FORM_PROPOSE || s->form == FORM_READ || s->form == FORM_READ_AGAIN;
+    return s->form == FORM_PROPOSE || s->form == FORM_READ || s->form == FORM_READ_AGAIN ||
+           statement_is_kv_request(s);
 }
 
-static bool is_crash(const struct statement *s) {
-    return s->form == FORM_CRASH || s->form == FORM_CRASH_BEFORE || s->form == FORM_STOP ||
-           s->form == FORM_SYNC_FAIL;
-}
-
-/* The last statement is the time in which the failure shows. */
-static bool is_removable(const struct statement *s) {
+/* The last statement is the time in which the failure shows. A workload that began sooner would use the numbers of
+ * the recorded requests. */
+static bool is_removable(const struct shrinker *k, const struct statement *s) {
+    if (s->form == FORM_FINALLY_WORKLOAD)
+        return setup_read(&k->scenario, 1).settings.config.client_us == 0;
     return grammar_table[s->form].kind == KIND_ACTION && s->form != FORM_RUN &&
            s->form != FORM_LIVENESS;
 }
@@ -32,86 +33,173 @@ static uint32_t place_of(const struct shrinker *k, const struct statement *stall
     return stall_place_hash(scenario_text(&k->scenario, stall->name));
 }
 
-/* ---- variants ---- */
+/* ---- the beginning ---- */
 
-/* A crash must often fall between two ticks or syncs, so each moves by up to a heartbeat interval, and
- * takes the statements up to the next one with it. */
-static void vary(struct shrinker *k, size_t count, uint64_t variant) {
-    enum { HALVINGS = 6, SEEDS = 1000 };
-    uint64_t random = variant << 32 | count, last_us = 0;
-    int64_t shift_us = 0;
-    for (struct statement *s = k->candidate; variant != 0 && s < k->candidate + count; s++) {
-        if (s->form == FORM_SEED) s->count = 1 + random_below(&random, SEEDS);
-        if (s->clause != CLAUSE_AT) continue;
-        if (is_crash(s)) {
-            const int64_t most_us = config_of(k)->heartbeat_us >> random_below(&random, HALVINGS);
-            shift_us = random_below(&random, 2 * (uint64_t)most_us + 1) - most_us;
-        }
-        const int64_t at_us = (int64_t)s->clause_us + shift_us;
-        last_us = s->clause_us = at_us > (int64_t)last_us ? (uint64_t)at_us : last_us;
-    }
+/* The statements after the first election and the setup phase, and before the recovery or the liveness phase. */
+struct fault_phase {
+    size_t first, end;
+};
+
+static struct fault_phase find_fault_phase(const struct shrinker *k) {
+    const struct statement *all = k->scenario.statements;
+    struct fault_phase f = {0, k->scenario.statement_count - 1};
+    for (size_t i = 0; i < k->scenario.statement_count; i++)
+        if (all[i].form == FORM_END_FAULTS && all[k->scenario.statement_count - 1].form == FORM_RUN)
+            f.end = i;
+    while (f.end > 0 && all[f.end].clause != CLAUSE_AT) f.end--;
+    while (f.first < f.end && (all[f.first].clause != CLAUSE_AT || k->played[f.first].leader == 0 ||
+                               k->played[f.first].is_in_setup))
+        f.first++;
+    return f;
 }
 
-/* Faults that a run has by chance can keep another run from its failure. So each later variant lacks some
- * kinds of them, and the stalls at some places. */
-static size_t edit_at_random(struct shrinker *k, const void *context, size_t variant) {
-    (void)context;
+/* True if the statement still has its effect at `end`. */
+static bool lasts(const struct statement *s, const struct statement *end) {
+    const bool cuts =
+        s->form == FORM_PARTITION || s->form == FORM_CUT_SETS || s->form == FORM_HEAL_LINK;
+    if (timed_has_end(s)) return s->time_us > end->clause_us;
+    if (!cuts && !timed_is_crash(s))
+        return s->form == FORM_RECONFIGURE || s->form == FORM_SILENCE || s->form == FORM_KV_WATCH ||
+               shrink_is_frame(s);
+    for (const struct statement *later = s; later < end; later++)
+        if (cuts ? later->form == FORM_HEAL : later->form == FORM_RESTART && later->node == s->node)
+            return false;
+    return true;
+}
+
+/* Removes the span and its time from the copy. Whole heartbeat intervals keep the phase of most periodic timers. */
+static void skip_span(struct shrinker *k, size_t first, size_t end) {
+    const struct statement *all = k->scenario.statements;
+    if (all[first].clause != CLAUSE_AT || all[end].clause != CLAUSE_AT) return;
+    const uint64_t span_us = all[end].clause_us - all[first].clause_us;
+    for (size_t i = first; i < end; i++)
+        if (!lasts(&all[i], &all[end])) k->candidate[i].form = FORM_REMOVED;
+    timed_skip(k, first, span_us - span_us % config_of(k)->heartbeat_us, all[end].clause_us);
+}
+
+enum { TAIL_HALVINGS = 4 };
+
+/* The shortest tail comes first. The first leader takes the part of the one that leads at its start. */
+static size_t edit_tail(struct shrinker *k, const void *context, size_t index) {
+    const struct fault_phase *f = context;
+    const size_t cut = f->end - ((f->end - f->first) >> (TAIL_HALVINGS - index % TAIL_HALVINGS));
+    if (cut == f->first) return 0;
     shrink_copy(k);
+    skip_span(k, f->first, cut);
+    timed_swap_nodes(k, f->first, k->played[f->first].leader, k->played[cut].leader);
+    return timed_vary(k, f->first, index / TAIL_HALVINGS);
+}
+
+/* The cause of most failures is recent, and a shorter run makes all later candidates cheaper. */
+static void remove_beginning(struct shrinker *k, size_t variants) {
+    const struct fault_phase f = find_fault_phase(k);
+    shrink_search(k, edit_tail, &f, 0, variants * TAIL_HALVINGS);
+}
+
+/* ---- the first variant that fails ---- */
+
+/* Most statements of a conversion only repeat the timing of the run. They also make each change of that timing grow. */
+static bool is_noise(const struct shrinker *k, const struct statement *s) {
+    const uint64_t long_us = config_of(k)->election_us_min / 2;
+    if (timed_has_end(s)) return s->time_us < s->clause_us + long_us;
+    if (s->form == FORM_STALL) return s->time_us < long_us;
+    return s->form == FORM_SHUFFLE || statement_plans_fault(s);
+}
+
+/* Noise can keep a run from its failure. So the variants lack most kinds of it, and the stalls at most places. */
+static void thin_out(struct shrinker *k, size_t variant) {
+    enum { KEPT_ONE_IN = 3 };
     for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
-        bool is_recovery =
-            s->form == FORM_RESTART || s->form == FORM_HEAL || s->form == FORM_END_FAULTS;
-        if (variant == 0 || !is_removable(s) || is_request(s) || is_crash(s) || is_recovery)
-            continue;
+        if (!is_noise(k, s)) continue;
         uint64_t random =
             (uint64_t)variant << 32 | (s->form == FORM_STALL ? place_of(k, s) : s->form);
-        if (random_below(&random, 2) == 0) s->form = FORM_REMOVED;
+        if (random_below(&random, KEPT_ONE_IN) != 0) s->form = FORM_REMOVED;
     }
-    const size_t count = shrink_close_gaps(k, k->scenario.statement_count);
-    vary(k, count, variant);
-    return count;
 }
 
-bool shrink_timed_reproduce(struct shrinker *k) {
-    enum { VARIANTS_MAX = 400 };
-    return shrink_search(k, edit_at_random, NULL, 0, VARIANTS_MAX) < VARIANTS_MAX;
+/* The later the faults, the likelier they meet another leader than in the recording. So most variants begin later,
+ * with any node in the part of the first leader. */
+static size_t edit_at_random(struct shrinker *k, const void *context, size_t variant) {
+    enum { WHOLE_ONE_IN = 3 };
+    const struct fault_phase *f = context;
+    uint64_t random = variant;
+    shrink_copy(k);
+    if (variant % WHOLE_ONE_IN != 0 && f->first < f->end) {
+        skip_span(k, f->first, f->first + random_below(&random, f->end - f->first));
+        timed_swap_nodes(
+            k, f->first, k->played[f->first].leader,
+            (node_id)(1 + random_below(&random, scenario_find(&k->scenario, FORM_CLUSTER)->count)));
+    }
+    if (variant % 2 == 1) thin_out(k, variant);
+    return timed_vary(k, 0, variant);
+}
+
+bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end) {
+    const struct fault_phase f = find_fault_phase(k);
+    return shrink_search(k, edit_at_random, &f, first, end) < end;
 }
 
 /* ---- removals ---- */
 
-/* It removes the statements whose keys are from `first` to before `end`. */
-struct key_span {
-    enum key { BY_REQUEST, BY_FORM, BY_PLACE, BY_POSITION } key;
+/* It removes some of the statements from `first` to before `end`. */
+struct omission {
+    enum selection { OF_NOISE, OF_FORM, OF_PLACES, OF_KEYS, OF_ALL } selection;
     size_t first, end;
+    size_t key, key_count; /* The form; or the remainder of a key, or of the hash of a place. */
 };
 
-enum { PLACE_KEYS = 1024 };
-
-static size_t key_of(const struct shrinker *k, enum key key, size_t position) {
+static bool is_selected(const struct shrinker *k, const struct omission *r, size_t position) {
     const struct statement *s = &k->scenario.statements[position];
-    if (!is_removable(s)) return SIZE_MAX;
-    if (key == BY_REQUEST) return is_request(s) ? position : SIZE_MAX;
-    if (key == BY_PLACE) return s->form == FORM_STALL ? place_of(k, s) % PLACE_KEYS : SIZE_MAX;
-    return key == BY_FORM ? s->form : position;
+    if (!is_removable(k, s)) return false;
+    if (r->selection == OF_NOISE) return is_noise(k, s);
+    if (r->selection == OF_PLACES)
+        return s->form == FORM_STALL && place_of(k, s) % r->key_count == r->key;
+    if (r->selection == OF_KEYS)
+        return statement_has_key(s) && s->nth % r->key_count == r->key &&
+               !k->played[position].is_in_setup;
+    if (r->selection == OF_FORM)
+        return s->form == r->key && !(is_request(s) && k->played[position].is_in_setup);
+    return true;
 }
 
+/* A span may have changed the leader. In every other variant, the earlier leader then takes the part of the later. */
 static size_t edit_removal(struct shrinker *k, const void *context, size_t variant) {
-    const struct key_span *r = context;
-    size_t count = 0;
-    for (size_t i = 0; i < k->scenario.statement_count; i++) {
-        const size_t key = key_of(k, r->key, i);
-        if (key < r->first || key >= r->end) k->candidate[count++] = k->scenario.statements[i];
+    const struct omission *r = context;
+    size_t first = r->end;
+    shrink_copy(k);
+    for (size_t i = r->end; i-- > r->first;) {
+        if (!is_selected(k, r, i)) continue;
+        k->candidate[i].form = FORM_REMOVED;
+        first = i;
     }
-    vary(k, count, variant);
-    return count < k->scenario.statement_count ? count : 0;
+    if (first == r->end) return 0;
+    if (r->selection == OF_ALL && variant % 2 == 1)
+        timed_swap_nodes(k, r->end, k->played[first].leader, k->played[r->end].leader);
+    return timed_vary(k, first, variant);
 }
 
-/* Tries the spans of keys of that size from back to front, so that the positions before them stay valid. */
-static void remove_spans(struct shrinker *k, enum key key, size_t end, size_t size,
-                         size_t variants) {
-    for (struct key_span r = {key, end, end}; r.first > 0 && !shrink_is_over(k);) {
-        r.end = r.first;
-        r.first -= size < r.first ? size : r.first;
-        shrink_search(k, edit_removal, &r, 0, variants);
+static bool try_removal(struct shrinker *k, struct omission r, size_t variants) {
+    return shrink_search(k, edit_removal, &r, 0, variants) < variants;
+}
+
+static bool remove_everywhere(struct shrinker *k, struct omission r, size_t variants) {
+    r.end = find_fault_phase(k).end;
+    return try_removal(k, r, variants);
+}
+
+/* Goes from `end` to the front, in spans that grow with each success and shrink with each failure. The run before a
+ * span stays exactly as it is, and what follows the span is already simple enough to survive another timing. */
+static void sweep(struct shrinker *k, enum selection selection, size_t end, size_t variants) {
+    enum { FIRST_PARTS = 4 };
+    struct omission r = {.selection = selection, .end = end};
+    for (size_t size = end / FIRST_PARTS + 1; !shrink_is_over(k);) {
+        size_t count = 0;
+        if (r.end >= k->scenario.statement_count) r.end = k->scenario.statement_count - 1;
+        for (r.first = r.end; r.first > 0 && count < size;) count += is_selected(k, &r, --r.first);
+        if (count == 0) return;
+        const bool is_removed = try_removal(k, r, variants);
+        if (is_removed || count == 1) r.end = r.first;
+        size = is_removed ? 2 * count : (count + 1) / 2;
     }
 }
 
@@ -124,12 +212,9 @@ struct gap {
 
 static size_t edit_gap(struct shrinker *k, const void *context, size_t variant) {
     const struct gap *gap = context;
-    const size_t count = k->scenario.statement_count;
     shrink_copy(k);
-    for (struct statement *s = k->candidate + gap->position; s < k->candidate + count; s++)
-        if (s->clause == CLAUSE_AT) s->clause_us -= gap->saved_us;
-    vary(k, count, variant);
-    return count;
+    timed_skip(k, gap->position, gap->saved_us, k->candidate[gap->position].clause_us);
+    return timed_vary(k, gap->position, variant);
 }
 
 /* Idle time costs as many steps as any other. Whole election timeouts keep the phase of most periodic timers. */
@@ -145,15 +230,21 @@ static void close_gaps(struct shrinker *k, size_t variants) {
     }
 }
 
-static void round_times(struct shrinker *k) {
-    enum { COARSE_US = 100 * 1000, FINE_US = 1000 };
-    for (uint64_t unit_us = COARSE_US; unit_us >= FINE_US; unit_us /= 10) {
-        shrink_copy(k);
-        for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count;
-             s++)
-            if (s->clause == CLAUSE_AT) s->clause_us -= s->clause_us % unit_us;
-        if (shrink_try_copy(k)) return;
+/* The candidates have ever finer units, and round the lengths of the faults or leave them. */
+static size_t edit_rounding(struct shrinker *k, const void *units_us, size_t index) {
+    const uint64_t unit_us = ((const uint64_t *)units_us)[index / 2];
+    shrink_copy(k);
+    for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
+        if (s->clause != CLAUSE_AT) continue;
+        timed_move(s, s->clause_us - s->clause_us % unit_us);
+        if (index % 2 == 0 && s->time_us > unit_us) s->time_us -= s->time_us % unit_us;
     }
+    return k->scenario.statement_count;
+}
+
+static void round_times(struct shrinker *k) {
+    static const uint64_t units_us[] = {100000, 10000, 1000};
+    shrink_search(k, edit_rounding, units_us, 0, 2 * (sizeof units_us / sizeof units_us[0]));
 }
 
 /* ---- places ---- */
@@ -177,31 +268,39 @@ static void omit_lines(struct shrinker *k) {
 /* ---- the order of the passes ---- */
 
 static void remove_coarsely(struct shrinker *k, size_t variants) {
-    enum { LOAD_PARTS = 4, PLACE_PARTS_MAX = 32 };
-    const size_t *count = &k->scenario.statement_count;
-    remove_spans(k, BY_REQUEST, *count, *count / LOAD_PARTS + 1, variants);
-    remove_spans(k, BY_FORM, FORM_COUNT, 1, variants);
-    for (size_t parts = 2; parts <= PLACE_PARTS_MAX; parts *= 2)
-        remove_spans(k, BY_PLACE, PLACE_KEYS, PLACE_KEYS / parts, variants);
+    enum { PARTS_MAX = 8 };
+    remove_beginning(k, variants);
+    remove_everywhere(k, (struct omission){.selection = OF_NOISE}, 2 * variants);
+    for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
+        remove_everywhere(k, (struct omission){.selection = OF_FORM, .key = form}, variants);
+    for (size_t parts = 2; parts <= PARTS_MAX; parts *= 2)
+        for (size_t part = 0; part < parts; part++) {
+            remove_everywhere(
+                k, (struct omission){.selection = OF_PLACES, .key = part, .key_count = parts}, 1);
+            remove_everywhere(
+                k, (struct omission){.selection = OF_KEYS, .key = part, .key_count = parts}, 1);
+        }
 }
 
+/* The requests and the recovery go last, because they let more candidates fail. */
 static void remove_finely(struct shrinker *k, size_t variants) {
-    for (size_t size = shrink_length(&k->scenario); size > 1;) {
-        size = (size + 1) / 2;
-        remove_spans(k, BY_POSITION, k->scenario.statement_count, size, variants);
-    }
+    sweep(k, OF_NOISE, k->scenario.statement_count, variants);
+    remove_beginning(k, variants);
+    sweep(k, OF_ALL, shrink_is_long(k) ? find_fault_phase(k).end : k->scenario.statement_count,
+          variants);
     close_gaps(k, variants);
 }
 
 /* Variants make each rejection more costly, so their number grows only while a scenario stays long. */
 void shrink_timed_run(struct shrinker *k) {
     enum { VARIANTS_MAX = 8, SHORT_STATEMENTS = 12 };
-    for (size_t variants = 1; variants <= VARIANTS_MAX && !shrink_is_over(k);) {
+    drop_maintenance(k);
+    for (size_t variants = 2; variants <= VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = k->scenario.statement_count;
-        drop_settings(k);
+        remove_coarsely(k, variants);
         simplify_nodes(k);
-        remove_coarsely(k, 2 * variants);
         remove_finely(k, variants);
+        drop_settings(k);
         if (k->scenario.statement_count < before) continue;
         if (shrink_length(&k->scenario) <= SHORT_STATEMENTS) break;
         variants *= 2;
@@ -209,7 +308,7 @@ void shrink_timed_run(struct shrinker *k) {
     simplify_arguments(k);
     k->trials.is_ending = true;
     if (!shrink_is_long(k)) omit_lines(k);
-    round_times(k);
+    if (!shrink_is_long(k)) round_times(k);
     annotate_names(k);
     k->trials.is_ending = false;
 }

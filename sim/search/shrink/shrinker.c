@@ -291,7 +291,12 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     size_t kept = 0;
     for (size_t i = 0; i < s.statement_count; i++) {
         if (i > last && grammar_table[s.statements[i].form].kind != KIND_HEAD) break;
-        if (played[i].is_skipped) continue;
+        /* In mode timed, a skipped statement has still set the time from which `run` counts. */
+        const bool precedes_run = i + 1 < s.statement_count && s.statements[i + 1].form == FORM_RUN;
+        if (played[i].is_skipped && !precedes_run) continue;
+        if (played[i].is_skipped)
+            s.statements[i] = (struct statement){.clause = s.statements[i].clause,
+                                                 .clause_us = s.statements[i].clause_us};
         k->played[kept] = played[i];
         k->scenario.statements[kept++] = s.statements[i];
     }

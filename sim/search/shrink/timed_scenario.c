@@ -1,114 +1,56 @@
-/* timed_scenario.c - replays a recording for the places of its stalls, and selects its statements. */
+/* timed_scenario.c - selects and sorts the statements, and adds a head and an end. */
 #include "timed_scenario.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "base/common/stall_place.h"
-#include "node/machine/shared_object.h"
+#include "run/scenario/kv_statement.h"
+#include "run/scenario/pending.h"
 #include "run/scenario/scenario_parse.h"
-#include "search/campaign/crash_trap.h"
-
-/* ---- the places of stalls ---- */
-
-struct place_finder {
-    struct observer observer; /* First: the observer is this. */
-    struct simulator *simulator;
-    struct scenario *scenario;
-    struct play_result result;
-    struct statement *stalls[NODE_MAX + 1]; /* The last one of each node. */
-    struct scenario
-        places; /* It holds only texts, because the player borrows those of `scenario`. */
-};
-
-/* A stall keeps its place in `value` until the replay has ended. */
-static void note_places(struct observer *self, const struct cluster *c, const struct performed *p) {
-    struct place_finder *finder = (struct place_finder *)self;
-    (void)c;
-    if (p->action->type == ACTION_STALL)
-        finder->stalls[p->action->node] = &finder->scenario->statements[finder->result.statement];
-    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
-        if (f->type != FACT_LOG || finder->stalls[f->node] == NULL) continue;
-        const char *place = stall_place_in(f->u.text);
-        if (place != NULL)
-            finder->stalls[f->node]->value =
-                scenario_add_text(&finder->places, place, strlen(place));
-    }
-}
-
-static void replay(void *context) {
-    static struct player player;
-    struct place_finder *finder = context;
-    const struct play_options options = {.seed = setup_seed(finder->scenario), .is_lenient = true};
-    scenario_play(&player, finder->simulator, finder->scenario, &options, &finder->result);
-}
-
-/* A stall that has delayed no goroutine is removed. */
-static void name_places(struct simulator *simulator, struct scenario *s) {
-    struct place_finder finder = {
-        .observer.observe = note_places, .simulator = simulator, .scenario = s};
-    struct crash crash;
-    scenario_begin(&finder.places);
-    simulator->cluster->observer = &finder.observer;
-    crash_trap_play_unforked(simulator, replay, &finder, 0, &crash);
-    simulator->cluster->observer = NULL;
-    for (struct statement *line = s->statements; line < s->statements + s->statement_count;
-         line++) {
-        if (line->form != FORM_STALL) continue;
-        const char *place = scenario_text(&finder.places, line->value);
-        if (line->name == 0 && line->value == 0) line->form = FORM_NONE;
-        else if (line->name == 0) line->name = scenario_add_text(s, place, strlen(place));
-        line->nth = line->value = 0;
-    }
-    scenario_free(&finder.places);
-}
-
-/* ---- the statements ---- */
+#include "run/scenario/scenario_print.h"
+#include "shrinker.h"
+#include "timed_faults.h"
 
 static bool sets(const struct scenario *s, const struct statement *line, const char *name) {
     return line->form == FORM_SET && strcmp(scenario_text(s, line->name), name) == 0;
 }
 
-/* A workload starts with the run in mode timed, and so takes the place of the recorded requests. */
-static bool is_kept(const struct scenario *s, const struct statement *line, bool has_workload) {
-    switch (line->form) {
-    case FORM_SET:
+static bool is_kept(const struct scenario *s, const struct statement *line) {
+    if (line->form == FORM_SET)
         return strcmp(scenario_text(s, line->value), "manual") != 0 && !sets(s, line, "latency") &&
                !sets(s, line, "sync-time");
-    case FORM_PROPOSE:
-    case FORM_OPEN:
-    case FORM_READ:
-    case FORM_READ_AGAIN: return !has_workload;
-    case FORM_NONE:
-    case FORM_MANUAL:
-    case FORM_SEED:
-    case FORM_TIMER:
-    case FORM_SHUFFLE:
-    case FORM_DELIVER:
-    case FORM_DROP:
-    case FORM_DUPLICATE:
-    case FORM_DISCONNECT:
-    case FORM_SYNC:
-    case FORM_CONTINUE:
-    case FORM_SNAPSHOT_BEGIN:
-    case FORM_SNAPSHOT: return false;
-    default: return grammar_table[line->form].kind != KIND_CONDITION;
-    }
+    return line->form != FORM_NONE && line->form != FORM_MANUAL && line->form != FORM_SEED &&
+           !statement_is_pending(line) && grammar_table[line->form].kind != KIND_CONDITION;
+}
+
+/* Only the head and what describes the liveness phase have no time. */
+static uint64_t rank_of(const struct statement *s) {
+    if (grammar_table[s->form].kind == KIND_HEAD) return 0;
+    return s->clause == CLAUSE_AT && s->form != FORM_LIVENESS ? 1 + s->clause_us : UINT64_MAX;
+}
+
+static int compare_statements(const void *first, const void *second) {
+    const struct statement *a = first, *b = second;
+    if (rank_of(a) != rank_of(b)) return rank_of(a) < rank_of(b) ? -1 : 1;
+    return a->line < b->line ? -1 : a->line > b->line;
 }
 
 /* Returns the time of the last statement. */
 static uint64_t select_statements(struct scenario *s) {
-    const bool has_workload = scenario_find(s, FORM_WORKLOAD) != NULL;
     uint64_t end_us = 0;
-    size_t count = 0;
+    uint32_t count = 0;
     for (size_t i = 0; i < s->statement_count; i++) {
         struct statement line = s->statements[i];
-        if (line.clause == CLAUSE_AT) end_us = line.clause_us;
+        if (line.clause == CLAUSE_AT && line.clause_us > end_us) end_us = line.clause_us;
         if (line.form == FORM_LIVENESS) line.clause = CLAUSE_AT;
         if (line.form == FORM_LIVENESS) line.clause_us = end_us;
-        if (is_kept(s, &line, has_workload)) s->statements[count++] = line;
+        line.line = count; /* It makes the sort stable. */
+        if (is_kept(s, &line)) s->statements[count++] = line;
     }
     s->statement_count = count;
+    qsort(s->statements, count, sizeof s->statements[0], compare_statements);
+    for (size_t i = 0; i < count; i++) s->statements[i].line = 0;
     return end_us;
 }
 
@@ -137,27 +79,85 @@ static void add_at(struct scenario *s, uint64_t at_us, struct statement line) {
     scenario_add(s, &line);
 }
 
-/* A lost write may show only once its node is up again, and another write has taken its place. */
-static void add_recovery(struct scenario *s, const struct cluster_config *config, uint64_t at_us) {
-    add_at(s, at_us, (struct statement){.form = FORM_END_FAULTS});
-    for (node_id id = 1; id <= config->nodes; id++)
-        add_at(s, at_us, (struct statement){.form = FORM_RESTART, .node = id});
+static void add_commands(struct scenario *s, const struct cluster_config *config, uint64_t at_us) {
     for (node_id id = 1; id <= config->nodes; id++) {
         char name[24];
         const int length = snprintf(name, sizeof name, "\"last=%u\"", id);
-        add_at(s, at_us + config->election_us_max + config->election_us_min,
+        add_at(s, at_us,
                (struct statement){.form = FORM_PROPOSE,
                                   .node = id,
                                   .name = scenario_add_text(s, name, (size_t)length)});
     }
+}
+
+/* Each node is asked for the keys that were used last. */
+static void add_gets(struct scenario *s, const struct cluster_config *config, uint64_t at_us) {
+    enum { KEYS_MAX = 3 };
+    uint32_t keys[KEYS_MAX], count = 0;
+    for (size_t i = s->statement_count; i-- > 0 && count < KEYS_MAX;) {
+        const struct statement *line = &s->statements[i];
+        bool is_new = statement_has_key(line);
+        for (uint32_t j = 0; j < count; j++) is_new = is_new && keys[j] != line->nth;
+        if (is_new) keys[count++] = line->nth;
+    }
+    for (uint32_t i = 0; i < count; i++)
+        for (node_id id = 1; id <= config->nodes; id++)
+            add_at(s, at_us, (struct statement){.form = FORM_KV_GET, .node = id, .nth = keys[i]});
+}
+
+/* A lost write may show only once its node is up again, and it is read, or another write has taken its place. */
+static void add_recovery(struct scenario *s, const struct node_impl *impl,
+                         const struct cluster_config *config, uint64_t at_us) {
+    const uint64_t elected_us = at_us + config->election_us_max + config->election_us_min;
+    add_at(s, at_us, (struct statement){.form = FORM_END_FAULTS});
+    for (node_id id = 1; id <= config->nodes; id++)
+        add_at(s, at_us, (struct statement){.form = FORM_RESTART, .node = id});
+    if (node_takes_commands(impl)) add_commands(s, config, elected_us);
+    add_gets(s, config, elected_us);
     scenario_add(s, &(struct statement){.form = FORM_RUN, .time_us = config->election_us_max});
 }
 
 bool timed_scenario_convert(struct simulator *simulator, const struct cluster_config *config,
                             struct scenario *recording) {
-    if (shared_runtime_handles_faults()) name_places(simulator, recording);
+    timed_faults_state(simulator, config, recording);
     const uint64_t end_us = select_statements(recording);
     add_head(recording, config);
-    if (scenario_find(recording, FORM_LIVENESS) == NULL) add_recovery(recording, config, end_us);
+    if (scenario_find(recording, FORM_LIVENESS) == NULL)
+        add_recovery(recording, simulator->cluster->impl, config, end_us);
+    else
+        scenario_insert(recording, recording->statement_count - 1,
+                        &(struct statement){.form = FORM_FINALLY_WORKLOAD});
     return end_us > 0 && !recording->has_failed;
+}
+
+/* The passes need fixed times and nodes, and a last action that lets time pass. */
+static bool is_converted(const struct scenario *s) {
+    const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
+    bool has_ended = false;
+    if (!shrink_is_timed(s) || cluster == NULL || cluster->count != cluster->count_max)
+        return false;
+    for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
+         line++) {
+        if (statement_is_ending(line) || (line->form == FORM_NONE && line->clause == CLAUSE_PLAIN))
+            continue;
+        if (has_ended || statement_aliases(s, line) != 0 || statement_is_let(line)) return false;
+        if (line->form == FORM_FAULTS || line->form == FORM_FAULTS_SWARM || line->form == FORM_KEPT)
+            return false;
+        has_ended = line->form == FORM_RUN || line->form == FORM_LIVENESS;
+        if (line->clause != CLAUSE_AT && !has_ended && !shrink_is_frame(line)) return false;
+    }
+    return has_ended && scenario_find(s, FORM_SEED) != NULL;
+}
+
+bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out) {
+    static struct scenario_errors errors;
+    char *text = is_converted(s) ? scenario_to_text(s) : NULL;
+    const bool is_copied = text != NULL && scenario_parse(text, strlen(text), out, &errors);
+    free(text);
+    if (!is_copied) return false;
+    scenario_remove(out, FORM_NODE);
+    scenario_insert(out, 0,
+                    &(struct statement){.form = FORM_NODE,
+                                        .value = scenario_add_text(out, node, strlen(node))});
+    return true;
 }

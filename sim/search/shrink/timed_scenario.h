@@ -2,8 +2,9 @@
  *
  * A recording names each packet, timer and sync. On connections, the removal of one request shifts all later
  * segments, and with tasks the numbers of all preemption points, so hardly any statement can go. In mode
- * timed those events happen by themselves, and a stall names its place in the code (stall_place.h). The
- * statements then no longer depend on each other, but the run differs from the recorded one, and need not fail. */
+ * timed those events happen by themselves, and each fault has a statement (timed_faults.h). The statements
+ * then no longer depend on each other. But events of the same instant may have another order than in the
+ * recording, so the run need not fail. */
 #ifndef TIMED_SCENARIO_H
 #define TIMED_SCENARIO_H
 
@@ -13,5 +14,8 @@
  * last statement lets the cluster recover, and shows what it has lost. Returns false if that is not possible. */
 bool timed_scenario_convert(struct simulator *simulator, const struct cluster_config *config,
                             struct scenario *recording);
+/* If the scenario already has the form of a conversion, as one whose shrinking was cut short has, this copies it
+ * for that node, and returns true. The caller frees the copy. */
+bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out);
 
 #endif

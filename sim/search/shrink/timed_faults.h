@@ -1,0 +1,22 @@
+/* timed_faults.h - finds the faults that a recording shows only by what happens when.
+ *
+ *     in the recording                          in mode timed
+ *     a packet arrives late, twice or never     delay next, duplicate next, drop next
+ *     nothing arrives on a link for a time      delay SOURCE -> NODE until
+ *     a sync ends late                          sync NODE hang until
+ *     a timer fires late                        pause NODE until
+ *     a stall at the nth preemption point       a stall at that place in the code (stall_place.h)
+ *
+ * An early timer, a snapshot that was not due and a reset without a crash keep their statements. All other
+ * events of the nodes lose theirs, because they happen by themselves. */
+#ifndef TIMED_FAULTS_H
+#define TIMED_FAULTS_H
+
+#include "run/scenario/scenario_play.h"
+
+/* Replays the recording and rewrites its actions, which are then no longer in the order of their times. Anything
+ * that takes more than the shortest time of `config` is late. A removed statement gets FORM_NONE. */
+void timed_faults_state(struct simulator *simulator, const struct cluster_config *config,
+                        struct scenario *recording);
+
+#endif
