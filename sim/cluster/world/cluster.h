@@ -239,6 +239,10 @@ node_id cluster_presumed_leader(const struct cluster *c, node_set among);
 static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
     return c->processes[id].is_alive ? c->processes[id].backlog : 0;
 }
+/* True if the last step was of this node, and has fired timers of its tasks although its event was none. */
+static inline bool cluster_has_fired_overdue(const struct cluster *c, node_id id) {
+    return c->steps != 0 && c->processes[id].overdue_step == c->steps;
+}
 /* True if ACTION_STALL may have delayed a task of the node beyond the end of its last event. */
 static inline bool cluster_may_have_delayed_task(const struct cluster *c, node_id id) {
     return c->processes[id].may_have_delayed_task;

@@ -55,11 +55,13 @@ struct process {
     /* What its driver reports after each step. */
     struct node_view view;
     struct named_leader named;
-    bool has_started;           /* The event of its start is over. */
-    bool has_more;              /* It has asked for a step on NODE_CONTINUE. */
-    bool has_breached;          /* It broke the contract: its log in memory is not read any more. */
-    bool is_behind;             /* It is in the midst of an event, and `view` is from before. */
-    bool has_deferred;          /* It has deferred its status since it showed that view. */
+    uint64_t
+        overdue_step;  /* The last one in which its timers have fired in another event; 0: none. */
+    bool has_started;  /* The event of its start is over. */
+    bool has_more;     /* It has asked for a step on NODE_CONTINUE. */
+    bool has_breached; /* It broke the contract: its log in memory is not read any more. */
+    bool is_behind;    /* It is in the midst of an event, and `view` is from before. */
+    bool has_deferred; /* It has deferred its status since it showed that view. */
     bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
     bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */
     bool has_quit;    /* It exits, and neither its start, its disk nor a shutdown explains that. */

@@ -47,7 +47,9 @@ struct instance {
     bool is_in_event;     /* The last event has calls left, or its status has not been read. */
     bool has_written;     /* It has changed a file. */
     bool has_only_ticked; /* It was FIRE_ACTIVE, and the node never became active. */
-    uint64_t issued;      /* The last file operation that was carried out. */
+    bool
+        has_overdue_timer; /* It has begun in the last step, was no timer, and yet has ended one. */
+    uint64_t issued;       /* The last file operation that was carried out. */
 
     uint64_t sync_count, complete_count; /* The syncs of this incarnation, numbered from 1. */
     uint64_t awaited;                    /* The sync that blocks the node; 0: none. */

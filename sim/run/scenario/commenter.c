@@ -138,6 +138,8 @@ static void note_step(struct commenter *n, const struct cluster *c, const struct
     const struct node_view *before = c->record.before, *after = cluster_view(c, id);
     bool has_led = before->role == NODE_LEADER, leads = after->role == NODE_LEADER;
     bool has_led_term = has_led && before->term == after->term;
+    if (c->is_manual && cluster_has_fired_overdue(c, id))
+        note_text(n, "overdue timers of n%u fire", id);
     if (leads && !has_led_term) note_text(n, "n%u leads term %llu", id, (ull)after->term);
     if ((leads || has_led_term) && after->commit != before->commit && c->level >= LEVEL_LOG)
         note_progress(n, NOTE_COMMIT, id, cluster_own_index(c, after->commit));

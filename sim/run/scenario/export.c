@@ -160,6 +160,15 @@ static void name_session(struct recorder *r, const struct action *a, struct stat
     }
 }
 
+/* A statement for such timers would be an event of its own, and so change the run. */
+static void note_overdue(struct scenario *scenario, node_id id, struct statement *s) {
+    char words[40];
+    struct text t = text_begin(words, sizeof words);
+    text_add(&t, "overdue timers of n%u fire", id);
+    s->has_comment = true;
+    s->comment = scenario_add_text(scenario, words, t.length);
+}
+
 static void record(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct recorder *r = (struct recorder *)self;
     char line[ACTION_TEXT_MAX];
@@ -182,8 +191,12 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     struct statement *s = &r->scenario->statements[count];
     s->clause = CLAUSE_AT;
     s->clause_us = p->action->at_us;
-    for (uint32_t i = 0; i < p->fact_count; i++)
-        if (p->facts[i].type == FACT_STEP) r->step_statement = count;
+    for (uint32_t i = 0; i < p->fact_count; i++) {
+        const struct fact *fact = &p->facts[i];
+        if (fact->type != FACT_STEP) continue;
+        r->step_statement = count;
+        if (cluster_has_fired_overdue(c, fact->node)) note_overdue(r->scenario, fact->node, s);
+    }
     if (s->form == FORM_PROPOSE && s->value != 0) name_session(r, p->action, s);
     if (p->packet != NULL) name_packet(c, p->packet, s);
 }

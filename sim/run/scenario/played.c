@@ -36,6 +36,8 @@ void played_observe(struct played_log *log, const struct cluster *c) {
     const struct step_record *r = &c->record;
     if (log->statement == NULL || c->steps == log->steps) return;
     if (!c->processes[r->node].is_alive) log->statement->has_crashed = true;
+    if (c->is_manual && cluster_has_fired_overdue(c, r->node))
+        log->statement->overdue |= node_bit(r->node);
     if (r->effects == NULL) return;
     bool is_idle = c->idle_steps > log->idle_steps;
     log->steps = c->steps;

@@ -18,6 +18,7 @@ struct played {
     bool is_blocked;    /* TIMER: its event waits for a sync, and may never have ended. */
     bool has_crashed;   /* A node has crashed in one of its steps. */
     node_set compacted; /* The nodes that have taken a snapshot of their own during it. */
+    node_set overdue;   /* The nodes whose timers have fired during it, without a statement. */
     uint64_t since;     /* Packets that it sent have a higher `order` (network.h). */
     /* DELIVER, DROP, DUPLICATE: the two names of its packet. */
     uint32_t nth;

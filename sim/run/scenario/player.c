@@ -37,6 +37,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->has_ended = false;
     p->stopped = p->doomed = 0;
     p->given = 0;
+    p->overdue_node = 0;
     memset(p->named, 0, sizeof p->named);
     memset(p->held, 0, sizeof p->held);
     p->next = p->postponed_at = 0;
@@ -118,7 +119,13 @@ static enum action_status perform(struct player *p, struct action *a) {
     if (broken_before == 0) p->result->broken_at = p->result->statement;
     p->result->broken |= player_broken_by(p, a);
     a->at_us = c->clock_us;
+    const uint64_t steps = c->steps;
     enum action_status status = cluster_perform(c, a);
+    if (c->is_manual && c->steps != steps && p->next > 0 &&
+        cluster_has_fired_overdue(c, c->record.node)) {
+        p->overdue_node = c->record.node;
+        p->overdue_line = p->scenario->statements[p->next - 1].line;
+    }
     if (status == ACTION_OK) client_history_note_request(&p->history, c, a);
     else p->result->broken = broken_before;
     player_observe(p);

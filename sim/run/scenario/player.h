@@ -93,7 +93,10 @@ struct player {
     bool has_ended;   /* By a check, or by the number of events. */
     node_set stopped; /* By `stop`: the liveness phase leaves them down. */
     node_set doomed;  /* They crash in the first step that gets there, and stay down. */
-    alias_set given;  /* The names whose `let` has been performed. */
+    /* The last node whose timers have fired without a statement in manual mode, or 0, and in which line. */
+    node_id overdue_node;
+    uint32_t overdue_line;
+    alias_set given;                    /* The names whose `let` has been performed. */
     node_set named[SCENARIO_NAMES_MAX]; /* Their nodes. */
     /* By source and target: `settle` leaves the packets up to this `order` (network.h) in flight. */
     uint64_t held[NODE_MAX + 1][NODE_MAX + 1];

@@ -115,7 +115,12 @@ static void fail(struct player *p, enum play_outcome outcome, const char *why) {
         return;
     }
     p->result->outcome = outcome;
-    snprintf(p->result->text, sizeof p->result->text, "%s", why);
+    struct text t = text_begin(p->result->text, sizeof p->result->text);
+    text_add(&t, "%s", why);
+    if (p->overdue_node != 0 && !p->is_reproducer)
+        text_add(&t,
+                 "; overdue timers of n%u fired in line %u, because its tasks wake by the clock",
+                 p->overdue_node, p->overdue_line);
 }
 
 /* Continues until the deadline of a leader that has committed its own removal. */

@@ -95,9 +95,19 @@ static void simplify(struct shrinker *k) {
     simplify_arguments(k);
 }
 
+static void repeat_passes(struct shrinker *k) {
+    size_t before;
+    do {
+        before = weigh(&k->scenario);
+        drop_spans(k);
+        simplify(k);
+        if (weigh(&k->scenario) == before) drop_pairs(k);
+    } while (weigh(&k->scenario) < before && !shrink_is_over(k));
+    simplify_times(k);
+}
+
 void shrink_run(struct shrinker *k) {
     enum { COARSE_PARTS_MAX = 12 };
-    size_t before;
     simplify_machine(k);
     drop_pile_up(k);
     take_shortcuts(k);
@@ -108,13 +118,8 @@ void shrink_run(struct shrinker *k) {
         drop_settings(k);
         simplify_nodes(k);
     }
-    do {
-        before = weigh(&k->scenario);
-        drop_spans(k);
-        simplify(k);
-        if (weigh(&k->scenario) == before) drop_pairs(k);
-    } while (weigh(&k->scenario) < before && !shrink_is_over(k));
-    simplify_times(k);
+    repeat_passes(k);
+    if (simplify_overdue_timers(k)) repeat_passes(k);
     simplify_numbers(k);
     k->trials.is_ending = true;
     annotate_names(k);

@@ -273,6 +273,12 @@ static void name_packets(const struct shrinker *k, struct scenario *s,
     }
 }
 
+size_t shrink_count_overdue(const struct played *played, size_t count) {
+    size_t overdue = 0;
+    for (size_t i = 0; i < count; i++) overdue += node_set_count(played[i].overdue);
+    return overdue;
+}
+
 static bool accept_candidate(void *context, const struct trial *trial) {
     struct shrinker *k = ((const struct search *)context)->shrinker;
     const struct candidate *c = (const struct candidate *)trial->data;
@@ -280,6 +286,7 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     const struct played *played = (const struct played *)(c->statements + c->capacity);
     if ((result->broken & ~k->broken) != 0 || (k->in_force & ~result->in_force) != 0) return false;
     if (k->shows_elections && c->attempt.hides_election && !k->hides_election) return false;
+    if (shrink_count_overdue(played, c->scenario.statement_count) > k->overdue_max) return false;
     struct scenario s = k->scenario;
     s.statement_count = c->scenario.statement_count;
     s.statements = memcpy(k->candidate, c->statements, s.statement_count * sizeof s.statements[0]);
@@ -338,6 +345,21 @@ void shrink_copy(struct shrinker *k) {
     memcpy(k->candidate, s->statements, s->statement_count * sizeof k->candidate[0]);
 }
 
+bool shrink_grow(struct shrinker *k) {
+    const size_t count = k->scenario.statement_count + 1;
+    if (count > k->room) {
+        struct statement *candidate = realloc(k->candidate, (count + 1) * sizeof candidate[0]);
+        if (candidate != NULL) k->candidate = candidate;
+        struct played *played = realloc(k->played, (count + 1) * sizeof played[0]);
+        if (played != NULL) k->played = played;
+        if (candidate == NULL || played == NULL) return false;
+        k->room = count;
+    }
+    k->played[count - 1] = (struct played){0};
+    scenario_add(&k->scenario, &(struct statement){.form = FORM_NONE});
+    return !k->scenario.has_failed;
+}
+
 size_t shrink_close_gaps(struct shrinker *k, size_t count) {
     size_t kept = 0;
     for (size_t i = 0; i < count; i++)
@@ -393,6 +415,8 @@ bool shrink_begin(struct shrinker *k, struct simulator *simulator, struct simula
     trials_forget(&k->trials);
     k->broken = ~(guarantee_set)0; /* The input is played as it is. */
     drop_annotations(&k->scenario);
+    k->overdue_max = SIZE_MAX;
+    k->room = k->scenario.statement_count;
     k->candidate = calloc(k->scenario.statement_count + 1, sizeof k->candidate[0]);
     k->played = calloc(k->scenario.statement_count + 1, sizeof k->played[0]);
     if (k->candidate == NULL || k->played == NULL) return false;

@@ -27,6 +27,7 @@ struct shrinker {
     guarantee_set in_force, broken;
     struct statement *candidate; /* Has room for as many statements as the scenario. */
     struct played *played;       /* By statement of the scenario. */
+    size_t room;                 /* The statements for which those two have room. */
     uint64_t events;             /* Those of a replay of the scenario. */
     uint64_t liveness_events;    /* The part of them in its liveness phase. */
     bool hides_election; /* That phase ends with another leader or term than it began with. */
@@ -38,6 +39,9 @@ struct shrinker {
     bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
     bool shows_elections;  /* No candidate may newly leave an election to the liveness phase. */
 
+    /* The most timers that a candidate may fire without a statement (shrink_count_overdue()). There is no
+     * limit until simplify_overdue_timers() sets one. */
+    size_t overdue_max;
     uint32_t line_last;    /* The last line number given to a statement. */
     struct budget *budget; /* Borrowed from the caller of shrink_begin(). */
     struct trials trials;  /* The caller may set its workers and limits, and then closes it. */
@@ -67,6 +71,11 @@ void shrink_copy(struct shrinker *k);
 size_t shrink_close_gaps(struct shrinker *k, size_t count);
 /* Calls shrink_try() on that copy, without the removed statements. */
 bool shrink_try_copy(struct shrinker *k);
+/* Appends an idle statement to the scenario, so that a candidate has room for one more. Returns false if
+ * memory runs out. */
+bool shrink_grow(struct shrinker *k);
+/* Counts, for each statement, the nodes whose overdue timers have fired in it. */
+size_t shrink_count_overdue(const struct played *played, size_t count);
 /* Passes whose cost grows faster than the scenario wait until it is short. */
 enum { SHRINK_SHORT_MAX = 64 };
 static inline bool shrink_is_long(const struct shrinker *k) {

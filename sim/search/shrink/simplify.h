@@ -22,6 +22,9 @@ void simplify_timers(struct shrinker *k);
 /* Names or removes the timer at that position of the candidate, which is statement `i` of the
  * scenario. Returns false if it stays as it is. */
 bool simplify_name_timer(struct shrinker *k, size_t position, size_t i);
+/* Gives a statement to each timer that fires only because time has passed, and lets no later candidate hide
+ * one again. Returns true if the scenario has changed. */
+bool simplify_overdue_timers(struct shrinker *k);
 /* Removes each long run of timers as a whole. */
 void simplify_timer_runs(struct shrinker *k);
 

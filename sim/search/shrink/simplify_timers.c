@@ -2,6 +2,8 @@
  * passes remove the ticks that do nothing, and give the others a name that says what they do. */
 #include "simplify.h"
 
+#include <string.h>
+
 #include "base/common/node_set.h"
 
 /* ---- names ---- */
@@ -77,6 +79,83 @@ void simplify_timers(struct shrinker *k) {
     enum { LONG_PARTS_MAX = 4 };
     const size_t count = k->scenario.statement_count;
     halve_timers(k, 0, count, shrink_is_long(k) ? count / LONG_PARTS_MAX : 1);
+}
+
+/* ---- overdue timers ----
+ *
+ * The timers of tasks fire in any event once their time has come, so removing their statements often keeps
+ * the failure. But such a scenario hides its elections, and passes as soon as a timeout is changed. */
+
+struct overdue {
+    size_t statement;
+    node_id node;
+};
+
+/* The places for the timer, relative to the statement in which it has fired. */
+static const int offsets[] = {0, 1, -1, -2, -3};
+enum { OFFSETS = sizeof offsets / sizeof offsets[0] };
+/* The first two need no time at all. The last keeps the times, and so changes the least. */
+static const enum form timer_forms[] = {FORM_TIMEOUT, FORM_HEARTBEAT, FORM_TIMER};
+enum { TIMER_FORMS = sizeof timer_forms / sizeof timer_forms[0] };
+/* A stall has counted the locks of the timer, too, so each way is also tried with one lock less. */
+enum { PLAIN_WAYS = OFFSETS * TIMER_FORMS, WAYS = 2 * PLAIN_WAYS };
+
+/* REQUIRES: the last statement of the scenario is that of shrink_grow(). */
+static size_t with_timer(struct shrinker *k, const void *context, size_t index) {
+    const struct overdue *o = context;
+    const size_t count = k->scenario.statement_count;
+    const int offset = offsets[index % PLAIN_WAYS / TIMER_FORMS];
+    const size_t position = o->statement + (size_t)offset;
+    struct statement *all = k->candidate,
+                     timer = {.form = timer_forms[index % TIMER_FORMS], .node = o->node};
+    if (position >= count) return 0;
+    shrink_copy(k);
+    if (timer.form == FORM_TIMER && all[o->statement].clause == CLAUSE_AT) {
+        timer.clause = CLAUSE_AT;
+        timer.clause_us = all[o->statement].clause_us;
+        all[o->statement].clause = CLAUSE_PLAIN;
+    }
+    memmove(all + position + 1, all + position, (count - 1 - position) * sizeof timer);
+    all[position] = timer;
+    for (struct statement *s = all; s < all + count; s++) {
+        if (timer.form != FORM_TIMER && s->clause == CLAUSE_AT) s->clause = CLAUSE_PLAIN;
+        if (index >= PLAIN_WAYS && s->form == FORM_STALL && s->node == o->node && s->nth > 1)
+            s->nth--;
+        if (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN) s->form = FORM_REMOVED;
+    }
+    return shrink_close_gaps(k, count);
+}
+
+static size_t count_overdue(const struct shrinker *k) {
+    return shrink_count_overdue(k->played, k->scenario.statement_count);
+}
+
+static bool state_timer(struct shrinker *k, struct overdue o) {
+    if (!shrink_grow(k)) return false;
+    k->overdue_max = count_overdue(k) - 1;
+    if (shrink_search(k, with_timer, &o, 0, WAYS) < WAYS) return true;
+    k->scenario.statement_count--;
+    return false;
+}
+
+static bool state_first_timer(struct shrinker *k) {
+    for (size_t i = 0; i < k->scenario.statement_count; i++)
+        FOR_EACH_NODE (id, k->played[i].overdue)
+            if (state_timer(k, (struct overdue){i, id})) return true;
+    return false;
+}
+
+/* A few timers are worth their replays even after the budget is spent. */
+bool simplify_overdue_timers(struct shrinker *k) {
+    enum { FEW = 6 };
+    const bool is_cancelled = k->trials.stops != NULL && *k->trials.stops;
+    bool has_changed = false;
+    if (shrink_is_long(k)) return false;
+    k->trials.is_ending = count_overdue(k) <= FEW && !is_cancelled;
+    while (!shrink_is_over(k) && state_first_timer(k)) has_changed = true;
+    k->trials.is_ending = false;
+    k->overdue_max = count_overdue(k);
+    return has_changed;
 }
 
 /* ---- runs ---- */
