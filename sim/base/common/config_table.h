@@ -117,7 +117,7 @@
     ROW("stall-limit", stall_limit, NUMBER(0, 6000), 0, \
         "Election timeouts without progress that are a stall under a stable leader; 0 means 60. Elections get six times as many") \
     ROW("creation-crash", creation_crash, NODES, 0, \
-        "Nodes of host.h whose first start takes steps like a restart, so that a crash can interrupt it") \
+        "Nodes of host.h whose first start takes steps like a restart, so that a crash can interrupt it. With any, a key-value store gets faults before its first write") \
     ROW("range-syncs", range_syncs, WORDS(switch_words), 0, \
         "Make only the given pages durable in a sync of a memory mapping, instead of the whole file") \
     ROW("directory-order", directory_order, NUMBER(0, 999), 0, \

@@ -17,7 +17,7 @@ uint32_t node_event_cost_us(const struct node_impl *impl) {
 }
 
 bool node_starts_slowly(const struct node_impl *impl) {
-    return node_requires(impl, HOST_SETUP_PHASE);
+    return node_requires(impl, HOST_SETUP_PHASE) || node_is_store(impl);
 }
 
 bool node_is_external(const struct node_impl *impl) {

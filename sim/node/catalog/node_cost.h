@@ -7,7 +7,7 @@
 
 /* The usual CPU time of one event in microseconds, including the simulator's share. */
 uint32_t node_event_cost_us(const struct node_impl *impl);
-/* True if a cluster takes hundreds of steps before any fault may happen. */
+/* True if a cluster takes hundreds of steps before its first write. */
 bool node_starts_slowly(const struct node_impl *impl);
 /* True if a run calls code that is not part of this program: a library, or another program. */
 bool node_is_external(const struct node_impl *impl);
