@@ -78,5 +78,7 @@ typedef uint64_t observable_set;
 #define SEES_SINGLE_EXECUTION OBSERVABLE(37)
 /* It is a store with watches, so each of its changes has a revision of its own. */
 #define SEES_WATCHES OBSERVABLE(39)
+/* The leader of a term, by its role or because a node names it. */
+#define SEES_LEADERS OBSERVABLE(40)
 
 #endif

@@ -173,7 +173,7 @@ MESSAGE(CONTRACT, HOST_REPLY_ELSEWHERE, "host-reply-from-other-node", INTERFACE,
 \
 CHECK(ELECTION_SAFETY, "election-safety", "5.2", INTERNAL, "paper/figure-3-election-safety.scn", \
     0, "each term has at most one leader, which a quorum elected") \
-MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", OUTCOME, SEES_ROLE, \
+MESSAGE(ELECTION_SAFETY, TWO_LEADERS, "two-leaders", OUTCOME, SEES_LEADERS, \
     "{other} and {node} were both elected leader in term {term}[, and {voter} voted for both][; no quorum has voted for {candidate}][: {rule}]") \
 MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", EARLY_WARNING, SEES_ROLE, \
     WHEN(rule, "{node} became leader in term {term} although it has no configuration: {rule}" NO_VOTERS) \
@@ -217,6 +217,12 @@ MESSAGE(STATE_MACHINE_SAFETY, APPLY_RESULT, "apply-result-differs", OUTCOME, 0, 
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_ORDER, "apply-out-of-order", OUTCOME, 0, \
     WHEN(snapshot, "{node} applied entry {index} ({entry}) directly after restoring a snapshot at index {previous}[ in step {node_step}]") \
     "{node} applied entry {index} ({entry}) directly after entry {previous}[, which it had applied in step {node_step}]") \
+MESSAGE(STATE_MACHINE_SAFETY, VALUE_CHANGED, "stored-value-changed", OUTCOME, 0, \
+    "the stored values have changed at {node}: {reason}") \
+MESSAGE(STATE_MACHINE_SAFETY, POSITION_SHARED, "two-values-at-position", OUTCOME, 0, \
+    "two values have one position at {node}: {reason}") \
+MESSAGE(STATE_MACHINE_SAFETY, VALUE_CORRUPT, "stored-value-corrupt", OUTCOME, 0, \
+    "a value is corrupt at {node}: {reason}") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", EARLY_WARNING, SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} applied entry {index} of term {entry_term}, but {other_entry} was committed there" BY_OTHER) \
     "{node} applied entry {index} of term {entry_term}, but no leader has committed beyond index {leader_commit}") \
@@ -393,6 +399,8 @@ CHECK(LINEARIZABLE_READS, "linearizable-reads", "D 6.4", CLIENT, "read/read-inde
 MESSAGE(LINEARIZABLE_READS, STALE_READ, "stale-read", OUTCOME, 0, \
     WHEN(entry, "{node} served client {client} a stale read ({request}) with the commands up to index {index}~{observed}: it lacks {entry}, which had been acknowledged" BY_OTHER ", before the read began[ in step {node_step}]") \
     "{node} served client {client} a stale read ({request}) with the commands up to index {index}: a client had been shown index {observed}" BY_OTHER ", before the read began[ in step {node_step}]") \
+MESSAGE(LINEARIZABLE_READS, READ_LACKS_VALUE, "shown-value-missing", OUTCOME, 0, \
+    "a linearizable read lacks a value at {node}: {reason}") \
 MESSAGE(LINEARIZABLE_READS, OLD_READ_INDEX, "old-read-index", EARLY_WARNING, SEES_CALLS | SEES_READ_INDEXES, \
     "{node} served a read of client {client} with the read index {index}, although a client had been shown index {observed} before the read began") \
 \

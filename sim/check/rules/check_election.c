@@ -2,12 +2,21 @@
 #include "rules.h"
 
 #include "check/rules/evidence/election_report.h"
+#include "check/rules/evidence/failure_report.h"
 #include "durable.h"
 #include "election_quorum.h"
 
 void check_election_unique(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->after->term);
     if (r != NULL && r->leader != o->node) election_report_two_leaders(k, o, r->leader);
+}
+
+void check_election_named(struct checks *k, const struct observation *o) {
+    const struct named_leader *named = &o->cluster->processes[o->node].named;
+    if (named->id == 0 || named->term == 0) return;
+    const struct leader_record *r = leader_of(k, named->term);
+    if (r == NULL) leaders_add_named(k, named);
+    else if (r->leader != named->id) failure_report_named_leaders(k, o, r);
 }
 
 /* "A candidate wins an election if it receives votes from a majority of the servers" (5.2). These are

@@ -153,6 +153,7 @@ static void observe_step(struct checks *k, struct observation *o) {
     else stepped_observe_step(k, o);
     if (sees(k, SEES_REPLICATION) && !sees(k, SEES_PLAIN_REPLIES)) check_match_note_doubt(k, o);
     observe_view(k, o);
+    if (!sees(k, SEES_ROLE) && sees(k, SEES_LEADERS)) check_election_named(k, o);
     observe_event(k, o);
     if (k->has_machine && check_machine_is_due(k, o)) check_machine_fact(k, o);
 }

@@ -40,6 +40,12 @@ void leaders_add(struct checks *k, const struct observation *o) {
     if (k->term_max < term) k->term_max = term;
 }
 
+void leaders_add_named(struct checks *k, const struct named_leader *named) {
+    k->leaders[named->term % CHECK_TERMS_MAX] =
+        (struct leader_record){.term = named->term, .leader = named->id, .step = k->found.step};
+    if (k->term_max < named->term) k->term_max = named->term;
+}
+
 const struct leader_record *leaders_last_victory(const struct checks *k, node_id id) {
     for (uint64_t age = 0; age < k->term_max && age < CHECK_TERMS_MAX; age++) {
         const struct leader_record *r = leader_of(k, k->term_max - age);

@@ -5,7 +5,7 @@
 
 static observable_set of_level(enum level level) {
     observable_set set = 0;
-    if (level >= LEVEL_ROLE) set |= SEES_ROLE | SEES_REPETITIONS;
+    if (level >= LEVEL_ROLE) set |= SEES_ROLE | SEES_LEADERS | SEES_REPETITIONS;
     if (level >= LEVEL_LOG) set |= SEES_LOG;
     if (level >= LEVEL_REPLICATION) set |= SEES_REPLICATION;
     if (level < LEVEL_NODE_H) return set | SEES_CALLS | SEES_STATUS | SEES_PROBES;
@@ -33,6 +33,7 @@ static observable_set of_capabilities(const struct node_impl *impl) {
     if (node_declarations(impl)->capabilities & HOST_READ_INDEXES) set |= SEES_READ_INDEXES;
     if (node_has_kv(impl, KV_WATCH)) set |= SEES_WATCHES;
     if (node_reconnects(impl)) set |= SEES_RECONNECTS;
+    if (node_names_leader(impl)) set |= SEES_LEADERS;
     set |= of_replies(node_declarations(impl)->capabilities);
     if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
     return set | SEES_CONTACT;
@@ -77,7 +78,7 @@ struct source {
     const char *name;
 };
 
-static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE, "level 1"},
+static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE | SEES_LEADERS, "level 1"},
                                        [LEVEL_LOG] = {SEES_LOG, "level 2"},
                                        [LEVEL_REPLICATION] = {SEES_REPLICATION, "level 3"},
                                        [LEVEL_NODE_H] = {SEES_DISK | SEES_EVERY_STEP |

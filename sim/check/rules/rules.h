@@ -103,6 +103,8 @@ void check_election_unique(struct checks *k, const struct observation *o);
 /* It has won an election for that. */
 void check_election_sent_votes(struct checks *k, const struct observation *o);
 void check_election_durable_votes(struct checks *k, const struct observation *o);
+/* Any step of a node that only names its leader. */
+void check_election_named(struct checks *k, const struct observation *o);
 
 /* ---- check_completeness.c: leader-completeness (5.4) ---- */
 

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/driver_verdict.h"
 #include "base/common/text.h"
 #include "finding.h"
 
@@ -140,10 +141,21 @@ static bool matches_former(const char *pattern, const char *signature) {
     return false;
 }
 
+/* Any node can have two leaders, so only a pattern for servers matches those. */
+static bool matches_former_panic(const char *pattern, const char *signature) {
+    char former[FINDING_SIGNATURE_MAX];
+    struct text t = text_begin(former, sizeof former);
+    if (driver_verdict_add_former(&t, signature)) return glob(pattern, strlen(pattern), former);
+    return strstr(pattern, "/server:") != NULL &&
+           strcmp(signature, message_signature(MESSAGE_TWO_LEADERS).text) == 0 &&
+           glob(pattern, strlen(pattern), "panic/panicked/server:-two-leaders-in-one-term");
+}
+
 bool pattern_matches(const char *pattern, const char *signature) {
     char base[FINDING_SIGNATURE_MAX];
     snprintf(base, sizeof base, "%.*s", (int)signature_base_length(signature), signature);
     if (pattern[signature_base_length(pattern)] != 0)
         return glob(pattern, strlen(pattern), signature);
-    return glob(pattern, strlen(pattern), base) || matches_former(pattern, base);
+    return glob(pattern, strlen(pattern), base) || matches_former(pattern, base) ||
+           matches_former_panic(pattern, base);
 }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/driver_verdict.h"
 #include "base/common/text.h"
 #include "check/describe/node_text.h"
 #include "history_cite.h"
@@ -41,6 +42,23 @@ static bool is_verdict_of_runtime(const char *kind, const char *reason) {
     return false;
 }
 
+/* A scenario of 0.7.0 expects the verdict of a server's driver as a panic, or has only that check on. */
+static bool expects_panic(const struct checks *k, enum message_id message) {
+    return k->found.postponing == ~check_bit(CHECK_PANIC) ||
+           !(k->found.enabled & check_bit(message_table[message].check));
+}
+
+void failure_report_named_leaders(struct checks *k, const struct observation *o,
+                                  const struct leader_record *first) {
+    const node_id second = o->cluster->processes[o->node].named.id;
+    check_fail(
+        &k->found, expects_panic(k, MESSAGE_TWO_LEADERS) ? MESSAGE_PANICKED : MESSAGE_TWO_LEADERS,
+        .node = second, .other = first->leader, .term = first->term, .kind = DRIVER_TWO_LEADERS,
+        .reason = "a server has named another leader", .is_observed = true);
+    check_cite(&k->found, first->step, 0, "a server named n%u as its leader", first->leader);
+    check_cite(&k->found, k->found.step, o->node, "n%u named n%u as its leader", o->node, second);
+}
+
 void failure_report_panic(struct checks *k, const struct observation *o) {
     const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
     if (limit != NULL) {
@@ -50,7 +68,9 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     const bool is_observed = is_verdict_of_runtime(o->fact->u.panic.kind, reason);
-    check_fail(&k->found, MESSAGE_PANICKED, .node = o->node, .kind = o->fact->u.panic.kind,
+    const enum message_id message = driver_verdict_message(o->fact->u.panic.kind);
+    check_fail(&k->found, expects_panic(k, message) ? MESSAGE_PANICKED : message, .node = o->node,
+               .kind = o->fact->u.panic.kind,
                .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason,
                .is_observed = is_observed);
     history_cite_cause(k, o);

@@ -7,6 +7,8 @@
 
 REPORTER void failure_report_breach(struct checks *k, const struct observation *o);
 REPORTER void failure_report_panic(struct checks *k, const struct observation *o);
+REPORTER void failure_report_named_leaders(struct checks *k, const struct observation *o,
+                                           const struct leader_record *first);
 REPORTER void failure_report_leak(struct checks *k, const struct observation *o, uint64_t commands);
 REPORTER void failure_report_exit(struct checks *k, const struct observation *o);
 REPORTER void failure_report_unusable_files(struct checks *k, const struct observation *o);
