@@ -8,6 +8,8 @@ import (
 	"raftsim/goroutines"
 )
 
+const commandMin = 24 // See raftsim.Command.
+
 // history holds the values that the reads of one incarnation have returned. Each is applied when it first
 // appears, and raftsim compares it with those of the other nodes and incarnations.
 type history struct {
@@ -22,19 +24,24 @@ func (h *history) last() uint64 {
 	return h.records[len(h.records)-1].Position
 }
 
+// find returns the index of the first record from that position on.
+func (h *history) find(position uint64) int {
+	return sort.Search(len(h.records), func(i int) bool { return h.records[i].Position >= position })
+}
+
 // merge takes the result of a read from a position on, and returns its last position from there, or 0.
 func (h *history) merge(result []Record, from uint64) (last uint64) {
 	result = append([]Record(nil), result...)
 	sort.SliceStable(result, func(i, j int) bool { return result[i].Position < result[j].Position })
-	next := sort.Search(len(h.records), func(i int) bool { return h.records[i].Position >= from })
-	for _, r := range result {
+	next := h.find(from)
+	for i, r := range result {
 		switch {
 		case r.Position == 0:
 			h.fail("the driver returns the position 0", "positions start at 1")
 		case r.Position < from:
 			continue
 		case r.Position == last:
-			h.fail("two values have one position", "a read has returned position %d twice", last)
+			h.fail("two values have one position", "position %d has both %s and %s", last, result[i-1].Value, r.Value)
 		case next >= len(h.records):
 			h.add(r)
 		case r != h.records[next]:
@@ -46,7 +53,6 @@ func (h *history) merge(result []Record, from uint64) (last uint64) {
 }
 
 func (h *history) add(r Record) {
-	const commandMin = 24 // See raftsim.Command.
 	if command, err := hex.DecodeString(r.Value); err != nil || len(command) < commandMin {
 		h.fail("a value is corrupt", "no client has written %.80q, which a read has returned at position %d", r.Value, r.Position)
 	} else {
@@ -59,11 +65,11 @@ func (h *history) failOnChange(old, now Record) {
 	const kind = "the stored values have changed"
 	switch {
 	case now.Position > old.Position:
-		h.fail(kind, "a read skips position %d, which an earlier read at this node has returned", old.Position)
+		h.fail(kind, "position %d had %s, and now has no value", old.Position, old.Value)
 	case now.Position < old.Position:
-		h.fail(kind, "a read returns position %d, which an earlier read at this node has skipped", now.Position)
+		h.fail(kind, "position %d had no value, and now has %s", now.Position, now.Value)
 	default:
-		h.fail(kind, "two reads at this node have returned different values at position %d", now.Position)
+		h.fail(kind, "position %d had %s, and now has %s", now.Position, old.Value, now.Value)
 	}
 }
 
@@ -71,6 +77,7 @@ func (h *history) failOnChange(old, now Record) {
 const kindPrefix = "server: "
 
 // fail reports a contradiction between the reads of one incarnation, which no call of the host can express.
+// sim/base/common/driver_verdict.c gives each kind its rule.
 func (h *history) fail(kind, format string, args ...any) {
 	h.host.Panic(kindPrefix+kind, fmt.Sprintf(format, args...))
 }

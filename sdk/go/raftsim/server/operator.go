@@ -19,16 +19,28 @@ const replaceOption = "replace-member"
 // it again, as an operator would with a new member that has not come up.
 const replacementBegun, replacementDone = "/replacement-begun", "/replacement-done"
 
-// startOperator follows the first value that this incarnation shows.
+// startOperator follows Driver.Start, or in a setup phase the first value that the server stores or shows.
 func (p *process[C]) startOperator() {
+	if p.hasOperator {
+		return
+	}
+	p.hasOperator = true
+	var enabled []string
 	for i, name := range p.driver.maintenanceNames() {
 		if p.host.Option(name) != 0 {
+			enabled = append(enabled, name)
 			go p.maintain(name, i)
 		}
 	}
+	// A long stall is a window in rare code, which the periodic calls would often miss. Some stalls get no call.
+	p.host.AtLongStall(func(random uint64) {
+		if i := int(random % uint64(len(enabled)+1)); i < len(enabled) {
+			p.callMaintenance(enabled[i])
+		}
+	})
 	if p.node.Joins {
-		createDurably(replacementDone)
-	} else if p.isReplaced() && !exists(replacementBegun) {
+		p.createDurably(replacementDone)
+	} else if p.isReplaced() && !p.exists(replacementBegun) {
 		go p.beginReplacement()
 	}
 }
@@ -48,10 +60,19 @@ func (p *process[C]) maintain(name string, stream int) {
 	for random := p.config.Seed + uint64(stream); ; {
 		random = scheduler.Mix(random)
 		time.Sleep(time.Duration(random%uint64(2*p.driver.ElectionTimeout)) * time.Duration(1+len(p.history.records)/valuesPerPause))
-		p.host.Logf("%s begins", name)
-		if p.call(name, func(ctx context.Context) error { return p.driver.Maintenance[name](ctx, p.client) }) {
-			p.host.Logf("%s has ended", name)
-		}
+		p.callMaintenance(name)
+	}
+}
+
+func (p *process[C]) callMaintenance(name string) {
+	if p.isStopping || p.isMaintaining[name] {
+		return
+	}
+	p.isMaintaining[name] = true
+	defer delete(p.isMaintaining, name)
+	p.host.Logf("%s begins", name)
+	if p.call(name, func(ctx context.Context) error { return p.driver.Maintenance[name](ctx, p.client) }) {
+		p.host.Logf("%s has ended", name)
 	}
 }
 
@@ -61,15 +82,15 @@ func (p *process[C]) isReplaced() bool {
 }
 
 func (p *process[C]) beginReplacement() {
-	time.Sleep(p.driver.ElectionTimeout) // The setup phase has ended by then.
-	createDurably(replacementBegun)
+	time.Sleep(p.driver.ElectionTimeout) // Any setup phase has ended by then.
+	p.createDurably(replacementBegun)
 	p.leave()
 	p.host.Exit()
 }
 
 // resumeReplacement returns true if the node is no member and has no files, and so must join.
 func (p *process[C]) resumeReplacement() bool {
-	if !exists(replacementBegun) || exists(replacementDone) {
+	if !p.exists(replacementBegun) || p.exists(replacementDone) {
 		return false
 	}
 	p.leave()
@@ -86,16 +107,17 @@ func (p *process[C]) leave() {
 }
 
 // exists makes the file durable, because the process that created it may have been killed before its sync.
-func exists(path string) bool {
+func (p *process[C]) exists(path string) bool {
 	_, err := os.Stat(path)
 	if err == nil {
-		createDurably(path)
+		p.createDurably(path)
 	}
 	return err == nil
 }
 
-func createDurably(path string) {
+func (p *process[C]) createDurably(path string) {
 	file := raftsim.Get(os.Create(path))
 	defer file.Close()
 	raftsim.Must(file.Sync())
+	p.syncRoot()
 }
