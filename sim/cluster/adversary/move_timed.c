@@ -3,6 +3,7 @@
 
 #include "cluster/faults/fault.h"
 #include "cluster/world/client.h"
+#include "cluster/world/connection.h"
 #include "group.h"
 
 /* Many libraries keep some entries behind a snapshot, so only a longer absence needs one. */
@@ -62,6 +63,14 @@ bool timed_take_event(struct cluster *c, struct move *m, struct event *out) {
     return false;
 }
 
+/* A connection that survived would deliver all the entries that the actor has missed. */
+static void discard_entries(struct cluster *c, node_id peer, node_id actor) {
+    fault_compact(c, peer);
+    if (!c->processes[peer].has_tcp) return;
+    connection_reset(c, peer, actor);
+    connection_reset(c, actor, peer);
+}
+
 /* A short absence leaves the clients alone, so that some of them still ask a deposed leader. The last
  * writes of a long one give the snapshots time to finish. */
 void timed_observe(struct cluster *c, struct move *m) {
@@ -69,7 +78,7 @@ void timed_observe(struct cluster *c, struct move *m) {
     if (m->before == c->counts[COVERAGE_ACKNOWLEDGED]) return;
     for (; m->before < c->counts[COVERAGE_ACKNOWLEDGED] && m->writes > 0; m->before++) {
         if (--m->writes != WRITES_MIN || !m->is_hurried) continue;
-        FOR_EACH_NODE (peer, m->group & group_running(c)) fault_compact(c, peer);
+        FOR_EACH_NODE (peer, m->group & group_running(c)) discard_entries(c, peer, m->actor);
     }
     if (m->is_hurried && m->writes > WRITES_MIN && id != m->actor) client_redirect_all(c, id);
 }

@@ -6,11 +6,12 @@
 #define SERVER_FAULTS_H
 
 #include "plan.h"
+#include "profile_table.h"
 #include "raftsim/node.h"
 
-/* Draws tcp-model and rare-stalls for a node of level 0 with TCP. */
-void server_faults_draw(const struct node_impl *impl, const struct plan *plan,
-                        struct cluster_config *config);
+/* Draws tcp-model and rare-stalls for a node of level 0 with TCP, and fits the adversary's seeds to it. */
+void server_faults_draw(const struct node_impl *impl, const struct profile_request *request,
+                        const struct plan *plan, struct cluster_config *config);
 /* Draws the probabilities that depend on the final values of these settings. */
 void server_faults_draw_rates(const struct node_impl *impl, const struct plan *plan,
                               const struct cluster_config *config,

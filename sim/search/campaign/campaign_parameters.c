@@ -107,7 +107,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     needs_scale(campaign->impl, config);
     bool corrupts = probabilities.by_label[CHOICE_CORRUPT] != CHOICE_NEVER;
     needs_draw_faults(campaign->impl, plan->seed, corrupts, config);
-    server_faults_draw(campaign->impl, plan, config);
+    server_faults_draw(campaign->impl, &request, plan, config);
     const struct cluster_config drawn = *config;
     uint64_t set = 0;
     for (uint32_t i = 0; i < campaign->override_count; i++) {
