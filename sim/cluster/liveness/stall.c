@@ -137,8 +137,10 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     w->event_ns = 1000 * w->timeout_us * GOAL_ELECTIONS / (events * cluster_count(c));
     w->search_us = goal_clients_us(c) / 2;
     w->stable_limit_us = goal_stable_limit_us(c);
-    /* A whole server backs off from an unreachable peer, for up to twice the length of the outage. */
-    if (c->level < LEVEL_ROLE) w->stable_limit_us += 2 * c->clock_us;
+    /* A whole server that doubles its waits for an unreachable peer may wait for as long as the outage
+     * has lasted, and must then still catch up. */
+    if (c->level < LEVEL_ROLE && w->stable_limit_us < 2 * c->clock_us)
+        w->stable_limit_us = 2 * c->clock_us;
     w->limit_us = UINT64_MAX;
     w->storm_elections = goal_stable_elections(c);
     if (is_screening) {

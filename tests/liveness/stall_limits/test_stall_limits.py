@@ -57,7 +57,7 @@ def test_new_commands_at_level_0_show_that_the_leader_is_stable(sim, monkeypatch
 
 
 def test_a_node_at_level_0_may_back_off_after_a_long_outage(sim, monkeypatch):
-    monkeypatch.setenv("LAG", "180")
+    monkeypatch.setenv("LAG", "140")
     sim.run("replay long_outage.scn --node ./lagging.so --level 0")
     monkeypatch.setenv("LAG", "300")
     sim.run("replay long_outage.scn --node ./lagging.so --level 0", 3)
