@@ -212,6 +212,8 @@ bool checks_skip_stages(const struct checks *k) { return k->found.skips_stages; 
 
 const char *checks_lost_track(const struct checks *k) { return k->found.lost_track; }
 
+bool checks_lost_track_on_request(const struct checks *k) { return k->found.is_lost_on_request; }
+
 enum check_reach checks_reach(struct checks *k) {
     enum check_reach reach = (enum check_reach)k->found.reach;
     k->found.reach = REACH_NODE;

@@ -82,6 +82,8 @@ const char *checks_undecided(const struct checks *k);
 bool checks_are_at_limit(const struct checks *k);
 /* Returns why the run has continued with the rules of level 0 alone; NULL: it has not. */
 const char *checks_lost_track(const struct checks *k);
+/* True if the reason is a warning that the user ignores. */
+bool checks_lost_track_on_request(const struct checks *k);
 /* True if the remaining stages of the liveness phase cannot be judged, as after an ignored stall. The
  * final requests must follow, and their stall is never ignored. */
 bool checks_skip_stages(const struct checks *k);

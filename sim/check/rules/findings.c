@@ -35,10 +35,13 @@ void findings_report_minor(struct findings *f) {
 static void pass_over(struct findings *f, enum message_id message) {
     const struct violation_message *m = &message_table[message];
     if (ignored_keeps_rules(message) || !(f->enabled >> m->check & 1)) return;
-    if (m->class == CLASS_AVAILABILITY) f->skips_stages = true;
-    else
-        findings_lose_track(
-            f, "an ignored warning, which a node of node.h can pass only with --level 3");
+    if (m->class == CLASS_AVAILABILITY) {
+        f->skips_stages = true;
+        return;
+    }
+    if (f->lost_track == NULL) f->is_lost_on_request = true;
+    findings_lose_track(f,
+                        "an ignored warning, which a node of node.h can pass only with --level 3");
 }
 
 void findings_settle(struct findings *f) {

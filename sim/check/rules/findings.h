@@ -25,6 +25,7 @@ struct findings {
     const char *undecided;      /* NULL, or a literal that says why checking cannot continue. */
     bool is_at_limit;           /* That reason is a limit of raftsim, and no fault of a node. */
     const char *lost_track;     /* NULL, or a literal that says why only the outcomes are judged. */
+    bool is_lost_on_request;    /* That reason is a warning that the user ignores. */
     bool skips_stages;          /* The liveness phase has only its final requests left. */
     struct ignored ignored;
     struct violation violation;

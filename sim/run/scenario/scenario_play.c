@@ -412,14 +412,12 @@ static void report_postponed(struct player *p) {
              (unsigned long long)result->violation.step, check_table[awaited_check(p) - 1].name);
 }
 
-/* A scenario may be the test of a rule that has not seen its end, unless it ignores a warning that
- * gives up the rules. */
+/* A scenario may be the test of a rule that has not seen its end, unless it ignores the warning at
+ * which the rules have given up. */
 static void report_lost_track(struct player *p) {
     const char *reason = checks_lost_track(p->simulator->checks);
-    if (reason == NULL || p->has_ended) return;
-    const struct ignored *ignored = &p->setup.settings.config.ignored;
-    for (uint32_t i = 0; i < ignored->count; i++)
-        if (!ignored_keeps_rules(ignored->items[i].message)) return;
+    if (reason == NULL || p->has_ended || checks_lost_track_on_request(p->simulator->checks))
+        return;
     p->result->outcome = PLAY_UNDECIDED;
     snprintf(p->result->text, sizeof p->result->text, "%s", reason);
 }

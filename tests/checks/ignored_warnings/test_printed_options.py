@@ -38,8 +38,14 @@ def test_a_stepped_node_is_undecided_instead(sim):
 
 def test_a_scenario_that_loses_track_stays_undecided_under_an_unrelated_option(sim):
     replay = "replay hides_entries.scn --node ./hides_entries.so"
-    for option in ("", "--ignore pre-vote/vote-refused"):
+    for option in ("", "--ignore pre-vote/vote-refused", "--ignore progress/no-leader", "--ignore log-matching/logs-differ"):
         assert "undecided: a snapshot of more unseen entries" in sim.run(f"{replay} {option}", 3).out
+
+
+def test_a_scenario_passes_if_the_ignored_warning_loses_track(sim):
+    (sim.work / "terms.scn").write_text("mode manual\n" + "".join(f"timeout n{node}\nsettle\n" for node in (1, 2, 3)))
+    [option] = re.findall(r"run with (--ignore \S+)", sim.run("replay terms.scn --node ./wrong_status.so", 1).out)
+    sim.run(f"replay terms.scn --node ./wrong_status.so {option}")
 
 
 def test_an_outage_prints_its_option_until_the_final_requests_fail(sim):
