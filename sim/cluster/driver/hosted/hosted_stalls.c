@@ -19,15 +19,15 @@ static uint32_t count_visit(struct hosted *h, uint32_t place) {
     return UINT16_MAX;
 }
 
-/* The odds fall with the square of the visits, down to a floor that leaves each common place a chance. A hash
- * preselects the visits, so that a place which only the first run of a process reaches shifts no choice. */
+/* The odds fall with the square of the visits, down to a floor that leaves each common place a chance. It is
+ * lower for the adversary, whose moves need a working cluster. A hash preselects the visits, so that a
+ * place which only the first run of a process reaches shifts no choice. */
 static bool is_candidate(const struct cluster *c, uint32_t place, uint64_t visits) {
-    enum { COMMON_VISITS = 6 };
+    const uint64_t common = c->adversary.is_active ? 20 : 8;
     uint64_t words[] = {c->config.node_seed, place, visits};
-    const uint64_t weight = visits < COMMON_VISITS ? visits : COMMON_VISITS;
-    return (hash_words(0, words, sizeof words / sizeof words[0]) >> 32) %
-               (weight * weight * c->config.rare_stalls) ==
-           0;
+    if (visits > common) visits = common;
+    const uint64_t one_in = visits * (visits + 1) / 2 * c->config.rare_stalls;
+    return (hash_words(0, words, sizeof words / sizeof words[0]) >> 32) % one_in == 0;
 }
 
 /* A crash within the stall keeps what other tasks have stored of a change that is half done. One soon after
