@@ -28,7 +28,7 @@ go_build_with() {
     lines) "$@" -tags "$_tags,raftsim_coverage" -cover -covermode=atomic -coverpkg "$(printf '%s\n' "$_packages" | paste -s -d ,)" ;;
     fuzz)
         for _package in $_packages; do set -- "$@" "-gcflags=$_package=-d=libfuzzer"; done
-        "$@" -tags "$_tags,libfuzzer"
+        "$@" -tags "$_tags,raftsim_fuzz"
         ;;
     *) "$@" -tags "$_tags" ;;
     esac

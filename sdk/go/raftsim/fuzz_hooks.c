@@ -1,12 +1,13 @@
-//go:build libfuzzer
+//go:build raftsim_fuzz || libfuzzer
 
 /* fuzz_hooks.c - connects the counters of Go's -d=libfuzzer to the program that loads this library.
  *
- * Go's runtime expects to be linked with libFuzzer, so its hooks must be defined in this library. They
- * are hidden, and pass the counters on to the program's functions of the same names. */
+ * fuzz_counters.go registers them. With the tag libfuzzer of earlier releases, Go's runtime does, and expects
+ * libFuzzer's hooks in this library. They are hidden, and call the program's functions of the same names. */
 #define _GNU_SOURCE
 #include <dlfcn.h>
-#include <stddef.h>
+#include <stdint.h>
+#include <stdlib.h>
 
 #define HIDDEN __attribute__((visibility("hidden")))
 
@@ -26,6 +27,16 @@ HIDDEN void __sanitizer_cov_8bit_counters_init(void *begin, void *end) {
 
 HIDDEN void __sanitizer_cov_pcs_init(void *begin, void *end) {
     if (register_addresses != NULL) register_addresses(begin, end);
+}
+
+/* libFuzzer wants an address and flags for each counter, which may be 0. */
+HIDDEN void raftsim_register_counters(char *begin, char *end) {
+    static uintptr_t *table;
+    if (end <= begin) return;
+    const size_t words = 2 * (size_t)(end - begin);
+    table = calloc(words, sizeof *table);
+    __sanitizer_cov_8bit_counters_init(begin, end);
+    if (table != NULL) __sanitizer_cov_pcs_init(table, table + words);
 }
 
 /* The operands of comparisons cannot guide the fuzzer, because its inputs never reach a node as data.
