@@ -119,6 +119,7 @@ static void parse_option(char *argument, check_set *checks) {
          *others = value_of(argument, "--beside=");
     if (prefix != NULL) finding_prefix = prefix;
     if (others != NULL) target.other_fuzzers = (uint32_t)strtoul(others, NULL, 10);
+    target.has_named_starts |= strcmp(argument, "--named") == 0;
     keeps_going |= strcmp(argument, "--keep-going") == 0;
 }
 

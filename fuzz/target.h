@@ -8,6 +8,7 @@
  *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
  *     --harmless         lets a run continue past what the preceding --accept accepts
  *     --keep-going       saves the input of a new signature beside libFuzzer's findings, and continues
+ *     --named            fuzz_actions takes its starts as the user's own (near_start.h)
  *     --beside=COUNT     fuzz_actions takes only a share of the time of that many other fuzzers */
 #ifndef TARGET_H
 #define TARGET_H
@@ -24,6 +25,7 @@ struct target {
     const char *node, *request;
     struct campaign campaign;
     struct simulator simulator;
+    bool has_named_starts;
     uint32_t other_fuzzers; /* The value of --beside; 0: it was not given. */
 };
 extern struct target target;

@@ -34,7 +34,7 @@ target() {
 passes() { echo "echo '#64 pulse  cov: 9 ft: 9 corp: $2/1Kb exec/s: 9'; echo 'raftsim-totals $1 0 100'"; }
 pulse=$(passes 64 7) idle='exec sleep 60'
 
-# Each target gets the options. Lists of actions cannot obey --set.
+# Each target gets the options. With --set, no bundled scenario is edited.
 target fuzz_cluster "$pulse" 'echo "$*" >plans'
 target fuzz_actions "$(passes 32 4)" 'echo "$*" >lists'
 expect 0 "96 passed, 0 failed (200 steps" fuzz --time 9s --nodes 4..6 --check vote-once,progress

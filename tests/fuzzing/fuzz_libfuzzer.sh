@@ -1,30 +1,15 @@
 #!/bin/sh
 # fuzz_libfuzzer.sh RAFTSIM - `fuzz` with the real libFuzzer: its options, instrumented libraries, old corpora, and docs/topics/fuzzing.md.
-# RAFTSIM is in a build directory. If its targets lack libFuzzer, the test links their objects with it.
 # suite: full
-# shellcheck source=tests/lib.sh
-. "$(dirname "$0")/../lib.sh"
-require clang-19 cargo go jq
-build=$(dirname "$raftsim")
-
-if ! "$build/fuzz/fuzz_cluster" -help=1 2>/dev/null; then
-    mkdir -p tree/bin/fuzz
-    cp "$raftsim" tree/bin/
-    ln -s "$root/include" "$root/examples" "$root/sdk" "$root/adapters" tree/ # For new-node and adapters.
-    raftsim=$work/tree/bin/raftsim
-    for target in fuzz_cluster fuzz_actions; do
-        find "$build/fuzz/$target.p" -name '*.o' ! -name 'run_files*' -exec cp -t "$(mktemp -d "$target.XXX")" {} +
-        clang-19 -fsanitize=fuzzer -no-pie -o "tree/bin/fuzz/$target" "$target".*/*.o -Wl,--start-group "$build"/sim/*.a "$build"/sim/*/*/*.a \
-            "$build/fuzz/mutants/libmutants.a" -Wl,--end-group -lz \
-            "-Wl,--dynamic-list=$root/sim/search/fuzzing/sancov.list" || exit 1
-    done
-fi
+# shellcheck source=tests/fuzzing/lib.sh
+. "$(dirname "$0")/lib.sh"
+require cargo go jq
 
 # Both targets grow a corpus from nothing, and obey --nodes. A plan replays as it ran.
 exits 0 fuzz --time 2s --nodes 2 --machine bank corpus
 matches out '^[1-9][0-9]* passed, 0 failed'
 equal "$(head -qn 2 corpus/choices/* | sed 's/^\(raftsim-bytes 3\) [^ ]*/\1/' | sort -u | xargs)" "2..2 raftsim-bytes 3 raft+bank" "the plans"
-equal "$(head -qn 1 corpus/actions/* | sort -u)" "cluster 2" "the lists of actions"
+equal "$(grep -ho '^cluster [0-9]*' corpus/actions/* | sort -u)" "cluster 2" "the edited scenarios"
 expect 0 "1 passed" replay "$(find corpus/choices -type f | head -n 1)"
 
 # The saved run of a finding has the settings and the checks.
@@ -70,10 +55,13 @@ is_guided rust/target/*/debug/libnode.so
 
 # In Go, only the named packages have counters: the template has a few hundred, and the standard library would add many thousands.
 exits 0 new-node go go
-grep '^go build -tags libfuzzer' "$root/docs/topics/fuzzing.md" >go/build.sh
+grep '^go build -tags raftsim_fuzz' "$root/docs/topics/fuzzing.md" >go/build.sh
 (cd go && GOFLAGS=-trimpath sh -e build.sh 2>log) || fail "the documented Go build fails: $(cat go/log)"
 is_guided go/libnode.so
 matches err 'inline 8-bit counters\):(.*,)? [0-9]{3} \['
+# The tag of earlier releases still works.
+(cd go && sed s/raftsim_fuzz/libfuzzer/ build.sh | GOFLAGS=-trimpath sh -e 2>log) || fail "the tag libfuzzer fails: $(cat go/log)"
+is_guided go/libnode.so
 # With goroutines, the counters of the library work, and change no run.
 expect 0 hashicorp-raft.fuzz.so adapters build hashicorp-raft --fuzz
 exits 0 adapters build hashicorp-raft

@@ -53,6 +53,11 @@ for type in finding action error summary scenario held situation machine-test kn
         summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
         case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs checks it.
+        # tests/fuzzing/fuzz_near.sh checks these.
+        case $type in
+        finding) printf '%s\n' start differences ;;
+        summary) printf '%s\n' seed corpus inputs ;;
+        esac
         [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"

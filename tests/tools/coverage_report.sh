@@ -62,7 +62,7 @@ rejects "the node uses no such Go package or crate" line-coverage --library exam
 # With the documented flags, `fuzz` finds counters, and the runs stay the same. Its targets are stand-ins that exit at once.
 exits 0 run --node $report/node.so --seeds 1..5 --format json
 digest=$(query summary.digest)
-grep '^go build -tags libfuzzer' "$root/docs/topics/fuzzing.md" | sed 's/LIBRARY/example.com\/library/' >build.sh
+grep '^go build -tags raftsim_fuzz' "$root/docs/topics/fuzzing.md" | sed 's/LIBRARY/example.com\/library/' >build.sh
 command_exits 0 sh -e build.sh
 expect_json 0 "summary.digest == \"$digest\"" run --node ./libnode.so --seeds 1..5
 mkdir -p bin/fuzz && cp "$raftsim" bin/raftsim && ln -s /bin/true bin/fuzz/fuzz_cluster && ln -s /bin/true bin/fuzz/fuzz_actions

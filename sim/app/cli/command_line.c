@@ -136,11 +136,10 @@ static void note_single_seed(const struct options *o) {
                   seed, seed, seed);
 }
 
-/* Without --node, `replay` takes the node from each file, and --machine is meant for the built-in one. */
+/* Without --node, `replay` and `fuzz` take the node from each file, and --machine is meant for the built-in one. */
 static void note_project(const struct options *o) {
     struct node_name base;
-    bool is_campaign =
-        strcmp(o->command->name, "run") == 0 || strcmp(o->command->name, "fuzz") == 0;
+    bool is_campaign = strcmp(o->command->name, "run") == 0;
     if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
     else if (o->base != NULL && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))

@@ -103,14 +103,21 @@ const struct command_row command_table[] = {
      "  raftsim explore --nodes 4 --timeouts 2 --duplicates 2 --proposals 0 --node mutant:E02\n"
      "  raftsim explore start.scn --changes 2 --time 5m\n"
      "  raftsim explore --timeouts 3 --time 8h --continue night.search\n"},
-    {"fuzz", command_fuzz, "[CORPUS] [OPTION]...", 0, 1, NULL,
-     "run coverage-guided simulations with libFuzzer",
-     "Fuzz a cluster with libFuzzer. With -j N, N processes mutate the plans of timed runs and,\n"
-     "unless --set is given, N more mutate lists of actions. The directory CORPUS keeps the\n"
-     "inputs. A finding is saved and shrunk. A library guides the fuzzer if it is built with\n"
+    {"fuzz", command_fuzz, "[SCENARIO]... [CORPUS] [OPTION]...", 0, FILES_MAX, NULL,
+     "try other orders and faults around scenarios, with libFuzzer",
+     "Run the scenarios, or a directory of them, with a few edits each: a packet that is late or\n"
+     "lost, a crash, an election, a request. Expectations are ignored, and each run ends with the\n"
+     "liveness phase. A finding is saved and shrunk, and says how it differs from its scenario.\n"
+     "\n"
+     "Without a scenario, the workers draw random runs like 'run', and reuse the settings of those\n"
+     "that did something rare. Unless --set or --level is given, one more process spends a small\n"
+     "share of the time on edits of the scenarios that come with raftsim.\n"
+     "\n"
+     "The directory CORPUS keeps the inputs. A library guides the fuzzer if it is built with\n"
      "clang -fsanitize-coverage=inline-8bit-counters,pc-table.\n"
      "\n"
      "In a source checkout, './dev fuzz' builds the fuzzer as build-fuzz/raftsim.\n",
+     "  raftsim fuzz tests/fixed-bug.scn --node ./libmine.so\n"
      "  raftsim fuzz --time 10m -j 2\n"
      "  raftsim fuzz --node ./libmine.so --keep-going my-corpus\n"},
 

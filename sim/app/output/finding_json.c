@@ -106,6 +106,10 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_string(&w, "node", context->node);
     json_put_string(&w, "build", context->build);
     put_node_options(&w, context->node_options);
+    if (context->start != NULL) {
+        json_put_string(&w, "start", context->start);
+        json_put_lines(&w, "differences", context->changes);
+    }
     json_put_string(&w, "artefact", context->saved_run);
     json_put_string(&w, "scenario", context->scenario);
     json_put_string(&w, "scenario_text", context->scenario_text);

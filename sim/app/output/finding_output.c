@@ -250,6 +250,14 @@ static void print_original_run(FILE *out, const struct finding *f,
     if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
 }
 
+/* Shrinking may have renumbered the nodes since. */
+static void print_changes(FILE *out, const struct finding_context *context) {
+    if (context->start == NULL) return;
+    output_line(out, context->changes[0] != 0 ? "  found near: " : "  found without any edit in: ",
+                context->start);
+    output_lines(out, "differences from it (with its node numbers)", context->changes);
+}
+
 /* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
 static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
     char signature[FINDING_SIGNATURE_MAX];
@@ -262,6 +270,7 @@ static void print_text(FILE *out, const struct finding *f, const struct finding_
     if (is_shrunk) print_shrunk_run(context, &advice);
     else print_violation(f, context, &advice);
     if (shows_original) print_original_run(out, f, context, wording);
+    print_changes(out, context);
     const struct mutant *mutant = mutant_find(context->node);
     if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
     if (finding_has_known_file(context->known) || (context->is_verbose && wording != WORDING_LAB)) {

@@ -29,7 +29,9 @@ struct finding_context {
     bool is_verbose;                /* The text includes the rule, the logs and the original run. */
     const struct trace_ring *trace; /* The last actions; may be empty. */
     const struct nondeterminism *nondeterminism; /* The diagnosis of a divergence. */
-    const struct known_list *known;              /* The entries that have not accepted it. */
+    const char *start,
+        *changes; /* The scenario that the fuzzer has edited, and a line for each change. */
+    const struct known_list *known; /* The entries that have not accepted it. */
 };
 
 struct finding_text {

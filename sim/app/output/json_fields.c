@@ -52,6 +52,7 @@ static const struct field finding_rows[] = {
      "`options`; those of the shrunk scenario for a run beyond a rate"},
     {"unmet_conditions, known_line", "a sentence for each known entry that has the signature, but "
                                      "does not accept the finding; the entry that would"},
+    {"start, differences", "of fuzz: the scenario that was edited, and a line for each change"},
     {"scenario_text", "the whole shrunk scenario"},
     {"shrink_again", "the command that continues a shrink that was cut short"},
     {"signal, exit, at_node, at_event, assertion",
@@ -149,6 +150,8 @@ static const struct field kinds_rows[] = {
     {"preemption", "exit 0: the threads of a library can almost never be preempted"},
     {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
     {"real-file", "exit 0: the code under test has a real file open for writing"},
+    {"inconclusive", "exit 3: no run of fuzz has passed"},
+    {"unreproduced", "exit 1: an input has failed in the fuzzer, and passed in its replay"},
     {"time", "exit 3: no seed finished within --time"},
     {"coverage", "exit 3: the seeds ran out before --until-covered was satisfied"},
     {"setting", "exit 2: --set makes the configuration of a seed invalid"},
@@ -299,6 +302,13 @@ static const struct field declaration_rows[] = {
     {0},
 };
 
+static const struct field fuzzing_rows[] = {
+    {"runs, steps, failures, known, undecided, interrupted, seconds, node, build", "as for run"},
+    {"seed", "the value of --seed, or the one that was drawn"},
+    {"corpus, inputs", "the directory of the inputs, and their number"},
+    {0},
+};
+
 static const struct field exploration_rows[] = {
     {"complete, end", "whether every state was visited, and why the search ended"},
     {"nodes, timeouts, heartbeats, proposals, reads, changes, transfers, snapshots, crashes, "
@@ -327,16 +337,17 @@ static const struct section {
     const char *heading;
     const struct field *rows;
 } sections[] = {
-    {"finding, of run, explore and replay", finding_rows},
+    {"finding, of run, fuzz, explore and replay", finding_rows},
     {"The members of nondeterminism", diagnosis_rows},
     {"action, of --trace", action_rows},
-    {"warning and error, of run and merge, before the summary", error_rows},
+    {"warning and error, of run, fuzz and merge, before the summary", error_rows},
     {"The kinds of warning and error", kinds_rows},
     {"summary, the last line of run", summary_rows},
     {"The members of each of its signatures, with --base", compared_rows},
     {"The members of each of its recovery benchmarks, with --base", benchmark_rows},
     {"scenario, of replay", scenario_rows},
     {"summary, the last line of replay with several scenarios", totals_rows},
+    {"summary, the last line of fuzz", fuzzing_rows},
     {"held, of replay with a saved run that passes", held_rows},
     {"situation, a conformance test of check-node", situation_rows},
     {"machine-test, a conformance test of check-machine", machine_test_rows},

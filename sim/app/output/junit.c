@@ -251,6 +251,25 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     end_case(j);
 }
 
+void junit_add_fuzzed(struct junit *j, const struct finding *finding,
+                      const struct finding_context *context) {
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(finding, signature);
+    begin_case(j, "fuzzed", signature, 0);
+    add_finding(j, finding, context);
+    end_seed(j, context->report != NULL ? context->report : context->saved_run);
+}
+
+void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
+                       double seconds) {
+    for (size_t i = 0; i < known->count; i++)
+        if (known->entries[i].count > 0) add_known(j, &known->entries[i]);
+    begin_case(j, "fuzzed", "runs without a finding", seconds);
+    if (passed == 0) fputs("<skipped/>", j->cases);
+    j->skipped += passed == 0;
+    end_case(j);
+}
+
 void junit_add_differential(struct junit *j, const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         enum diff_status status = differential_status(d, row);

@@ -10,7 +10,7 @@
 #include "search/compare/differential.h"
 
 struct junit {
-    const char *suite; /* "scenarios", "seeds" or "runs". */
+    const char *suite; /* "scenarios", "seeds", "runs" or "fuzzing". */
     FILE *cases;       /* Writes to `text`. */
     char *text;        /* Owned: an element for each test case. */
     size_t size;
@@ -39,6 +39,11 @@ void junit_add_merged(struct junit *j, const struct finding *finding, const char
  * a server. It passes unless no seed was run. */
 void junit_add_campaign(struct junit *j, const struct campaign *campaign,
                         const struct campaign_result *result, double seconds);
+/* A test case for a finding of the fuzzer, named by its signature, and one for all its other runs. */
+void junit_add_fuzzed(struct junit *j, const struct finding *finding,
+                      const struct finding_context *context);
+void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
+                       double seconds);
 /* A skipped test case for each old signature, and a passing one for each that is fixed. */
 void junit_add_differential(struct junit *j, const struct differential *d);
 /* A test case for each notice. An error fails it; a warning skips it, which CI servers show. */

@@ -14,18 +14,22 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "app/output/junit.h"
 #include "app/output/last_line.h"
 #include "app/output/progress_line.h"
 #include "app/output/summary_output.h"
 #include "app/output/unchecked_output.h"
 #include "app/triage/fuzz_finding.h"
 #include "app/triage/known_policy.h"
+#include "base/common/hash.h"
+#include "base/common/json_writer.h"
 #include "base/common/setting.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "search/fuzzing/corpus.h"
 #include "search/fuzzing/counters.h"
+#include "search/fuzzing/near_corpus.h"
 
 enum {
     SECONDS_DEFAULT = 60,
@@ -34,23 +38,31 @@ enum {
 
 struct fuzzing {
     const struct common_options *options;
+    const struct fuzz_starts *starts;
     char corpus[PATH_MAX];
+    uint64_t seed, random; /* Each process draws its own seed from `random`. */
     uint32_t seconds;
     double begin;
-    /* The first `workers` fuzzers run plans, and the next one lists of actions. */
+    /* With named scenarios, all fuzzers edit them. Otherwise the first `workers` run plans, and the next one
+     * edits the bundled scenarios. */
     struct fuzzer fuzzers[CAMPAIGN_WORKERS_MAX + 1];
     uint32_t started;
+    bool has_starts; /* They are in the corpus. */
     bool is_stopping;
     struct progress_line line;
 
-    enum exit_code code;
+    struct verdict verdict;
+    struct junit junit;
     struct fuzzer_totals earlier; /* The totals of the processes that were replaced. */
     struct known_list known;
     struct finding_table groups;
-    uint64_t failed, known_runs, errors;
+    uint64_t failed, known_runs;
+    bool has_error;
 };
 
 /* ---- before fuzzing ---- */
+
+static bool is_near(const struct fuzzing *f) { return f->starts->files.count > 0; }
 
 /* An input names its node, so each node has its own corpus. */
 static void name_corpus(const struct common_options *o, struct text *out) {
@@ -65,8 +77,11 @@ static bool prepare_corpus(struct fuzzing *f, const char *directory) {
     uint32_t count;
     if (directory != NULL) text_add(&corpus, "%s", directory);
     else name_corpus(f->options, &corpus);
+    if (is_near(f)) text_add(&corpus, "/near-%08x", (uint32_t)f->starts->hash);
     if (corpus.is_cut) return output_fail("the path of the corpus is too long");
     if (!store_probe(f->options->out_dir, &error)) return output_fail("--out: %s", error.text);
+    if (f->options->junit != NULL && !store_probe_file(f->options->junit, &error))
+        return output_fail("--junit: %s", error.text);
     if (!corpus_adopt(f->corpus, &count))
         return output_fail("cannot link inputs into %s/choices: %s", f->corpus, strerror(errno));
     if (count > 0)
@@ -86,6 +101,25 @@ static void warn_without_counters(const struct node_impl *impl) {
                           paths[i]);
 }
 
+static void report_skipped(struct fuzzing *f) {
+    const struct common_options *o = f->options;
+    for (size_t i = 0; i < f->starts->files.count; i++) {
+        const char *path = f->starts->files.paths[i], *missing = f->starts->items[i].missing;
+        if (missing == NULL) continue;
+        scenario_skip_print(o->format, path, o->campaign.impl->name, missing);
+        if (o->junit != NULL) junit_add_skipped(&f->junit, path, missing);
+    }
+}
+
+static bool add_starts(const struct fuzzing *f) {
+    if (!is_near(f)) return near_corpus_add_bundled(f->corpus, &f->options->campaign);
+    for (size_t i = 0; i < f->starts->files.count; i++) {
+        const struct fuzz_start *s = &f->starts->items[i];
+        if (s->missing == NULL && !near_corpus_add(f->corpus, s->input)) return false;
+    }
+    return true;
+}
+
 /* ---- counting ---- */
 
 static void add_totals(struct fuzzer_totals *sum, const struct fuzzer_totals *totals) {
@@ -101,7 +135,7 @@ static struct fuzzer_totals count_totals(const struct fuzzing *f) {
 }
 
 static enum fuzzer_target target_of(const struct fuzzing *f, uint32_t index) {
-    return index < f->options->campaign.workers ? FUZZER_PLANS : FUZZER_ACTIONS;
+    return !is_near(f) && index < f->options->campaign.workers ? FUZZER_PLANS : FUZZER_ACTIONS;
 }
 
 /* Fuzzers with the same target share a corpus, which each of them reloads from time to time. */
@@ -134,10 +168,11 @@ static void on_accepted(void *context, size_t index, const char *signature, bool
 
 /* ---- fuzzing ---- */
 
-static void stop_with_error(struct fuzzing *f, enum exit_code code) {
-    f->code = exit_code_worse(f->code, code);
-    f->errors++;
-    f->is_stopping = true;
+/* The verdict has the cause. */
+static void stop_with_error(struct fuzzing *f) { f->has_error = f->is_stopping = true; }
+
+static void fail_with(struct fuzzing *f, enum exit_code code) {
+    f->verdict.code = exit_code_worse(f->verdict.code, code);
 }
 
 static double seconds_left(const struct fuzzing *f) {
@@ -157,15 +192,20 @@ static void start_fuzzer(struct fuzzing *f, uint32_t index) {
                                      .campaign = &f->options->campaign,
                                      .corpus = f->corpus,
                                      .keeps_going = f->options->campaign.keep_going,
-                                     .other_fuzzers = f->options->campaign.workers,
+                                     .other_fuzzers = is_near(f) ? 0 : f->options->campaign.workers,
+                                     .has_named_starts = is_near(f),
+                                     .seed = 1 + random_below(&f->random, INT32_MAX),
                                      .accepted = accepted,
                                      .accepted_count = count,
                                      .on_accepted = on_accepted,
                                      .context = f};
     add_totals(&f->earlier, &f->fuzzers[index].totals);
-    if (fuzzer_start(&f->fuzzers[index], &options)) return;
-    os_error_print("start the fuzzer");
-    stop_with_error(f, EXIT_INTERNAL);
+    const bool needs_starts = options.target == FUZZER_ACTIONS && !f->has_starts;
+    f->has_starts |= needs_starts;
+    if ((!needs_starts || add_starts(f)) && fuzzer_start(&f->fuzzers[index], &options)) return;
+    verdict_add(&f->verdict, EXIT_INTERNAL, "worker", "cannot start the fuzzer: %s: %s",
+                os_error.operation, os_error_cause(&os_error));
+    stop_with_error(f);
 }
 
 static void stop_fuzzers(struct fuzzing *f) {
@@ -180,17 +220,21 @@ static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const 
     finding_signature(&found->finding, signature);
     struct known_entry *entry = known_find(&f->known, &found->finding);
     bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
-    if (entry == NULL) f->code = exit_code_worse(f->code, exit_code_of(found->finding.kind));
+    if (entry == NULL) fail_with(f, exit_code_of(found->finding.kind));
     if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
     if (is_new) progress_line_clear(&f->line);
-    if (is_new && !fuzz_finding_report(found, f->options, &f->known))
-        stop_with_error(f, EXIT_INTERNAL);
-    else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) unlink(path);
+    if (is_new && !fuzz_finding_report(found, f->options, &f->known, &f->junit)) {
+        verdict_add(&f->verdict, EXIT_INTERNAL, "output", "cannot save the finding of %s", path);
+        stop_with_error(f);
+    } else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) {
+        unlink(path);
+    }
 }
 
-static void handle_unreproduced(struct fuzzing *f) {
+static void handle_unreproduced(struct fuzzing *f, const char *path) {
     f->failed++;
-    f->code = exit_code_worse(f->code, EXIT_VIOLATED);
+    verdict_add(&f->verdict, EXIT_VIOLATED, "unreproduced",
+                "the fuzz target failed at %s, but its replay passed", path);
     if (!f->options->campaign.keep_going) f->is_stopping = true;
 }
 
@@ -199,24 +243,32 @@ static void handle_input(struct fuzzing *f, uint32_t index) {
     const struct fuzzer *fuzzer = &f->fuzzers[index];
     struct stat status;
     if (stat(fuzzer->finding, &status) == 0 && status.st_size == 0) {
-        output_remark("cannot replay %s: it is empty, perhaps because the disk is full; failed "
-                      "check: %s",
-                      fuzzer->finding,
-                      fuzzer->check < CHECK_COUNT ? check_table[fuzzer->check].name : "none");
-        stop_with_error(f, EXIT_INTERNAL);
+        verdict_add(&f->verdict, EXIT_INTERNAL, "output",
+                    "cannot replay %s: it is empty, perhaps because the disk is full; failed "
+                    "check: %s",
+                    fuzzer->finding,
+                    fuzzer->check < CHECK_COUNT ? check_table[fuzzer->check].name : "none");
+        stop_with_error(f);
         return;
     }
     enum fuzzer_target target = target_of(f, index);
     enum fuzz_replay replay =
         fuzz_finding_replay(&found, f->options, &f->known, target, fuzzer->finding);
     progress_line_clear(&f->line);
-    if (replay != FUZZ_REPLAY_FAILED)
+    if (replay == FUZZ_REPRODUCED || replay == FUZZ_NOT_REPRODUCED)
         fuzz_finding_compare(&found, replay, f->options, target, fuzzer);
     switch (replay) {
     case FUZZ_REPRODUCED: handle_finding(f, &found, fuzzer->finding); break;
-    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f); break;
+    case FUZZ_NOT_REPRODUCED: handle_unreproduced(f, fuzzer->finding); break;
+    case FUZZ_RULED_OUT:
+        f->earlier.undecided++;
+        corpus_remove_copies(f->corpus, fuzzer->finding);
+        break;
     case FUZZ_REPLAY_FAILED:
-        if (!interrupt_signal) stop_with_error(f, EXIT_INTERNAL);
+        if (interrupt_signal) break;
+        verdict_add(&f->verdict, EXIT_INTERNAL, "worker", "the failing input %s was not replayed",
+                    fuzzer->finding);
+        stop_with_error(f);
         break;
     }
     fuzz_finding_close(&found);
@@ -229,14 +281,16 @@ static void handle_exit(struct fuzzing *f, uint32_t index) {
         fuzzer->finding[0] = 0;
         if (!f->is_stopping && !interrupt_signal && seconds_left(f) > 0) start_fuzzer(f, index);
     } else if (fuzzer->process.state == SUBPROCESS_DIED && !interrupt_signal) {
-        progress_line_clear(&f->line);
+        const enum exit_code code =
+            fuzzer->process.exit_status == EXIT_USAGE ? EXIT_USAGE : EXIT_INTERNAL;
         if (fuzzer->process.signal != 0)
-            output_remark("the fuzz target was killed by %s",
-                          finding_signal_name(fuzzer->process.signal));
+            verdict_add(&f->verdict, code, "worker", "the fuzz target was killed by %s",
+                        finding_signal_name(fuzzer->process.signal));
         else
-            output_remark("the fuzz target exited with status %d: %s", fuzzer->process.exit_status,
-                          fuzzer->line[0] != 0 ? fuzzer->line : "no output");
-        stop_with_error(f, fuzzer->process.exit_status == EXIT_USAGE ? EXIT_USAGE : EXIT_INTERNAL);
+            verdict_add(&f->verdict, code, "worker", "the fuzz target exited with status %d: %s",
+                        fuzzer->process.exit_status,
+                        fuzzer->line[0] != 0 ? fuzzer->line : "no output");
+        stop_with_error(f);
     }
 }
 
@@ -259,7 +313,7 @@ static void read_last_output(struct fuzzing *f, uint32_t index) {
     for (bool has_more = fuzzer->output != NULL; has_more;) {
         has_more = fuzzer_poll(fuzzer);
         const bool is_wanted = f->failed == 0 || f->options->campaign.keep_going;
-        if (is_wanted && fuzzer->finding[0] != 0 && !interrupt_signal && f->errors == 0)
+        if (is_wanted && fuzzer->finding[0] != 0 && !interrupt_signal && !f->has_error)
             handle_input(f, index);
     }
 }
@@ -293,9 +347,9 @@ static bool has_time(const struct fuzzing *f) {
 static void run_fuzzers(struct fuzzing *f) {
     enum { POLL_US = 10 * 1000 };
     const struct campaign *c = &f->options->campaign;
-    /* Lists of actions cannot obey --set, because most settings govern timers and random faults. */
+    /* Most settings govern timers and random faults, which the bundled starts do not have. */
     const bool has_overrides = c->override_count + c->option_overrides.count > 0;
-    const uint32_t all = has_overrides ? c->workers : c->workers + 1;
+    const uint32_t all = has_overrides || is_near(f) ? c->workers : c->workers + 1;
     uint32_t wanted = c->workers;
     progress_line_begin(&f->line);
     while (!f->is_stopping && !interrupt_signal && has_time(f)) {
@@ -316,25 +370,26 @@ static void run_fuzzers(struct fuzzing *f) {
 /* Adds the reasons, other than findings, for which fuzzing does not pass. */
 static void check_result(struct fuzzing *f, uint32_t lost) {
     struct store_error error;
-    if (lost > 0 && !store_probe(f->corpus, &error)) {
-        output_remark("%s: %u input%s lost", error.text, lost, plural(lost));
-        stop_with_error(f, EXIT_INTERNAL);
-    }
+    struct verdict *v = &f->verdict;
+    const struct fuzzer_totals totals = count_totals(f);
+    if (lost > 0 && !store_probe(f->corpus, &error))
+        verdict_add(v, EXIT_INTERNAL, "output", "%s: %u input%s lost", error.text, lost,
+                    plural(lost));
     if (interrupt_signal) {
         output_remark("fuzzing was interrupted");
-        f->code = exit_code_worse(f->code, EXIT_INTERRUPTED);
+        verdict_add(v, EXIT_INTERRUPTED, "interrupted", "fuzzing was interrupted");
     }
-    if (f->code != EXIT_PASSED || count_totals(f).passed > 0) return;
-    output_remark("inconclusive: %s", f->known_runs > 0
-                                          ? "every run ended in a known finding"
-                                          : "no run was completed; try a longer --time");
-    stop_with_error(f, EXIT_UNREACHED);
+    if (v->code != EXIT_PASSED || totals.passed > 0) return;
+    verdict_add(v, EXIT_UNREACHED, "inconclusive", "inconclusive: %s",
+                f->started == 0     ? "every scenario was skipped, so nothing was tested"
+                : f->known_runs > 0 ? "every run ended in a known finding"
+                : totals.undecided > 0
+                    ? "every run was undecided, or broke a requirement of the node"
+                    : "no run was completed; try a longer --time");
 }
 
-static void print_summary(struct fuzzing *f, uint32_t lost) {
+static void print_settings(struct fuzzing *f, uint64_t inputs) {
     const struct campaign *c = &f->options->campaign;
-    struct fuzzer_totals totals = count_totals(f);
-    uint64_t inputs = count_inputs(f) > lost ? count_inputs(f) - lost : 0;
     if (f->failed > 0) putchar('\n');
     finding_table_sort(&f->groups);
     for (size_t i = 0; i < f->groups.count && f->failed > 1; i++) {
@@ -343,11 +398,15 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
     }
     struct output_buffer lines;
     FILE *out = output_buffer_begin(&lines);
-    fputs("node ", out);
+    fprintf(out, "seed %" PRIu64 ", node ", f->seed);
     output_printable(out, c->impl->name);
-    fprintf(out, ", %u", c->request.nodes_min);
-    if (c->request.nodes_max > c->request.nodes_min) fprintf(out, "..%u", c->request.nodes_max);
-    fprintf(out, " node%s", plural(c->request.nodes_max));
+    if (is_near(f)) {
+        fprintf(out, ", near %zu scenario%s", f->starts->fitting, plural(f->starts->fitting));
+    } else {
+        fprintf(out, ", %u", c->request.nodes_min);
+        if (c->request.nodes_max > c->request.nodes_min) fprintf(out, "..%u", c->request.nodes_max);
+        fprintf(out, " node%s", plural(c->request.nodes_max));
+    }
     for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
          set++)
         fprintf(out, ", %s=%s", set->field->name, setting_show(set->field, set->value));
@@ -360,14 +419,60 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
     summary_print_disabled(out, c->enabled);
     summary_print_known(out, &f->known, f->options->is_verbose);
     output_buffer_print(&lines, stdout);
-    last_line_print(&(struct last_line){.passed = totals.passed,
-                                        .failed = f->failed,
-                                        .known = f->known_runs,
-                                        .skipped = totals.undecided,
-                                        .errors = f->errors,
-                                        .is_interrupted = interrupt_signal != 0,
-                                        .steps = totals.steps,
-                                        .seconds = clock_seconds() - f->begin});
+}
+
+static void print_json(const struct fuzzing *f, const struct last_line *line, uint64_t inputs) {
+    const struct node_impl *impl = f->options->campaign.impl;
+    struct json_writer w = json_begin_line(stdout, "summary");
+    json_put_uint(&w, "runs", line->passed + line->failed + line->known + line->skipped);
+    json_put_uint(&w, "steps", line->steps);
+    json_put_uint(&w, "failures", line->failed);
+    json_put_uint(&w, "known", line->known);
+    json_put_uint(&w, "undecided", line->skipped);
+    json_put_bool(&w, "interrupted", line->is_interrupted);
+    json_put_double(&w, "seconds", line->seconds, 3);
+    json_put_string(&w, "node", impl->name);
+    json_put_string(&w, "build", node_build_id(impl));
+    json_put_uint(&w, "seed", f->seed);
+    json_put_uint(&w, "inputs", inputs);
+    json_put_string(&w, "corpus", f->corpus);
+    json_end_line(&w);
+}
+
+/* An input that was not reproduced counts as failed. */
+static uint64_t count_errors(const struct verdict *v) {
+    uint64_t count = 0;
+    for (size_t i = 0; i < v->notice_count; i++)
+        count += v->notices[i].code != EXIT_INTERRUPTED && v->notices[i].code != EXIT_VIOLATED;
+    return count;
+}
+
+static void print_summary(struct fuzzing *f, uint32_t lost) {
+    const struct common_options *o = f->options;
+    const struct fuzzer_totals totals = count_totals(f);
+    const uint64_t inputs = count_inputs(f) > lost ? count_inputs(f) - lost : 0;
+    const bool has_totals = f->verdict.code != EXIT_USAGE && !o->is_quiet;
+    const struct last_line line = {.passed = totals.passed,
+                                   .failed = f->failed,
+                                   .known = f->known_runs,
+                                   .skipped = totals.undecided,
+                                   .errors = count_errors(&f->verdict),
+                                   .is_interrupted = interrupt_signal != 0,
+                                   .steps = totals.steps,
+                                   .seconds = clock_seconds() - f->begin};
+    if (has_totals && o->format == OUTPUT_TEXT) print_settings(f, inputs);
+    summary_print(NULL, &f->verdict,
+                  &(struct summary_options){.format = o->format, .is_quiet = true});
+    if (has_totals && o->format == OUTPUT_TEXT) last_line_print(&line);
+    if (has_totals && o->format == OUTPUT_JSON) print_json(f, &line, inputs);
+}
+
+static void save_junit(struct fuzzing *f) {
+    struct store_error error;
+    junit_add_fuzzing(&f->junit, &f->known, count_totals(f).passed, clock_seconds() - f->begin);
+    junit_add_notices(&f->junit, &f->verdict);
+    if (!junit_end(&f->junit, f->options->junit, &error))
+        verdict_add(&f->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
 }
 
 static enum exit_code fuzz(struct fuzzing *f) {
@@ -375,21 +480,30 @@ static enum exit_code fuzz(struct fuzzing *f) {
     warn_without_counters(o->campaign.impl);
     f->seconds = o->campaign.seconds > 0 ? o->campaign.seconds : SECONDS_DEFAULT;
     f->begin = clock_seconds();
-    run_fuzzers(f);
+    const uint32_t drawn =
+        (uint32_t)XXH3_64bits_withSeed(&f->begin, sizeof f->begin, (uint64_t)getpid());
+    f->seed = f->random = o->has_seeds ? o->campaign.first : drawn;
+    if (o->junit != NULL) junit_begin(&f->junit, "fuzzing");
+    report_skipped(f);
+    if (!is_near(f) || f->starts->fitting > 0) run_fuzzers(f);
     uint32_t lost = corpus_clean(f->corpus);
     check_result(f, lost);
-    if (f->code != EXIT_USAGE && !o->is_quiet) print_summary(f, lost);
-    return f->code;
+    if (o->junit != NULL) save_junit(f);
+    print_summary(f, lost);
+    return f->verdict.code;
 }
 
-enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus) {
+enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus,
+                                const struct fuzz_starts *starts) {
     static struct fuzzing f;
     f.options = o;
+    f.starts = starts;
     if (!prepare_corpus(&f, corpus)) return EXIT_USAGE;
     interrupt_catch();
     if (!known_policy_load(o, &f.known)) return EXIT_USAGE;
     enum exit_code code = known_policy_verify(o, &f.known, o->campaign.impl);
     if (code == EXIT_PASSED) code = fuzz(&f);
+    verdict_free(&f.verdict);
     known_free(&f.known);
     finding_table_free(&f.groups);
     return code;

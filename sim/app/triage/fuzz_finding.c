@@ -1,5 +1,5 @@
-/* fuzz_finding.c - turns a failing plan into a saved run, and a failing list of actions into a
- * scenario. From there on both are treated like the finding of a campaign. */
+/* fuzz_finding.c - turns a failing plan into a saved run, and a scenario with edits into an
+ * ordinary one. From there on both are treated like the finding of a campaign. */
 #include "fuzz_finding.h"
 
 #include <errno.h>
@@ -9,9 +9,12 @@
 
 #include "app/output/failure_files.h"
 #include "base/common/store.h"
+#include "base/os/interrupt.h"
 #include "base/os/shared_memory.h"
 #include "repro_command.h"
 #include "run/scenario/scenario_file.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_print.h"
 #include "run/scenario/setup.h"
 #include "run_record.h"
 #include "search/campaign/harmless.h"
@@ -53,8 +56,42 @@ static bool replay_plan(struct fuzz_finding *f, bool *has_finding) {
     return replay.is_done;
 }
 
-static bool replay_actions(struct fuzz_finding *f, const struct common_options *o,
-                           bool *has_finding) {
+static bool open_start(struct fuzz_finding *f, const struct common_options *o) {
+    char *text;
+    size_t size;
+    if (!scenario_load_text(f->path, &f->file.scenario, &text, &size, stderr)) return false;
+    size = near_input_split(text, size, &f->edits);
+    const bool is_open = near_start_open(&f->start, text, size, &o->campaign, true);
+    free(text);
+    f->file.run = (struct shrink_input){.impl = o->campaign.impl,
+                                        .reference = shrink_reference_for(o->campaign.impl),
+                                        .scenario = &f->file.scenario,
+                                        .enabled = o->campaign.enabled,
+                                        .workers = o->shrink_workers};
+    return is_open;
+}
+
+static bool export_scenario(struct fuzz_finding *f, const struct common_options *o) {
+    static struct scenario_errors errors;
+    const struct ignored *ignored = &f->file.run.config.ignored;
+    char lines[IGNORED_MAX * (IGNORED_SIGNATURE_SIZE + sizeof "ignore ")], *text;
+    struct text t = text_begin(lines, sizeof lines);
+    ignored_print(ignored, "ignore ", "\n", &t);
+    if (!near_export(&f->start, &f->edits, &o->campaign, ignored, &f->exported)) return false;
+    const int size = asprintf(&text, "%s%s", lines, f->exported.text);
+    free(f->exported.text);
+    scenario_free(&f->file.scenario);
+    const bool is_read = scenario_parse(exit_if_null(size >= 0 ? text : NULL), (size_t)size,
+                                        &f->file.scenario, &errors);
+    free(text);
+    f->file.run.seed = setup_seed(&f->file.scenario);
+    errno = EINVAL;
+    return is_read ||
+           os_fail("line %u of its scenario: %s", errors.items[0].line, errors.items[0].text);
+}
+
+static bool replay_scenario(struct fuzz_finding *f, const struct common_options *o,
+                            bool *has_finding) {
     struct shrink_input *run = &f->file.run;
     struct stored_finding stored = {.scenario = &f->file.scenario,
                                     .impl = run->impl,
@@ -69,6 +106,19 @@ static bool replay_actions(struct fuzz_finding *f, const struct common_options *
     return true;
 }
 
+/* The scenario ends at the first violation, so it is written again after a harmless one. */
+static bool replay_actions(struct fuzz_finding *f, const struct common_options *o,
+                           bool *has_finding) {
+    struct ignored *ignored = &f->file.run.config.ignored;
+    uint32_t count;
+    ignored->count = 0;
+    do {
+        count = ignored->count;
+        if (!export_scenario(f, o) || !replay_scenario(f, o, has_finding)) return false;
+    } while (ignored->count > count);
+    return true;
+}
+
 enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common_options *o,
                                      const struct known_list *known, enum fuzzer_target target,
                                      const char *path) {
@@ -78,22 +128,26 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
     *f = (struct fuzz_finding){.path = path};
     tracing_begin(&f->tracing, o);
     bool is_plan = target == FUZZER_PLANS, has_finding = false;
-    bool is_open = is_plan
-                       ? run_file_open(&f->file, &named, path)
-                       : scenario_load(path, &f->file.scenario, stderr) &&
-                             run_file_use_scenario(&named, path, &f->file.scenario, &f->file.run);
+    bool is_open = is_plan ? run_file_open(&f->file, &named, path) : open_start(f, o);
     if (!is_open) return FUZZ_REPLAY_FAILED;
     f->file.run.known = known;
     if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, o, &has_finding))
-        return has_finding ? FUZZ_REPRODUCED : FUZZ_NOT_REPRODUCED;
+        return f->exported.is_ruled_out ? FUZZ_RULED_OUT
+               : has_finding            ? FUZZ_REPRODUCED
+                                        : FUZZ_NOT_REPRODUCED;
     os_error_print("replay %s", path);
     return FUZZ_REPLAY_FAILED;
 }
 
-void fuzz_finding_close(struct fuzz_finding *f) {
+static void free_trace(struct fuzz_finding *f) {
     struct trace_ring *ring = f->tracing.ring;
     if (ring != NULL) shared_memory_free(ring, trace_ring_size(ring->capacity));
+}
+
+void fuzz_finding_close(struct fuzz_finding *f) {
+    free_trace(f);
     run_record_free(f->record);
+    near_start_close(&f->start);
     run_file_close(&f->file);
 }
 
@@ -134,6 +188,7 @@ void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
     bool has_failed = replay == FUZZ_REPRODUCED, is_known = fuzzer->signature[0] != 0;
     const struct run_end end = finding_run_end(&f->finding, has_failed);
     if (has_failed && (!is_known || strcmp(end.signature, fuzzer->signature) == 0)) return;
+    if (o->format == OUTPUT_JSON) return;
     output_printable(stdout, f->path);
     fputs(": not reproduced: the fuzz target failed at this input", stdout);
     if (is_known) fputs(" with ", stdout);
@@ -142,6 +197,38 @@ void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
     else puts(", but its replay passed");
     output_lines(stdout, "the target's failure", fuzzer->failure);
     print_further_replays(&end, o, f->file.run.known, target, f->path);
+}
+
+/* ---- the edits that matter ---- */
+
+static bool fails_again(struct fuzz_finding *f, const struct common_options *o,
+                        const char *wanted) {
+    char signature[FINDING_SIGNATURE_MAX];
+    bool has_finding = false;
+    if (!replay_actions(f, o, &has_finding) || !has_finding || f->exported.is_ruled_out)
+        return false;
+    finding_signature(&f->finding, signature);
+    return strcmp(signature, wanted) == 0 && known_find(f->file.run.known, &f->finding) == NULL;
+}
+
+/* Each trial has a copy of the finding, so an interrupt loses nothing. */
+static void remove_needless_edits(struct fuzz_finding *f, const struct common_options *o) {
+    static struct fuzz_finding trial;
+    char signature[FINDING_SIGNATURE_MAX];
+    finding_signature(&f->finding, signature);
+    for (uint32_t i = f->edits.count; i-- > 0 && !interrupt_signal;) {
+        trial = *f;
+        trial.file.scenario = (struct scenario){0};
+        trial.file.run.scenario = &trial.file.scenario;
+        tracing_begin(&trial.tracing, o);
+        near_edits_remove(&trial.edits, i);
+        const bool is_needless = fails_again(&trial, o, signature);
+        struct fuzz_finding *discarded = is_needless ? f : &trial;
+        scenario_free(&discarded->file.scenario);
+        free_trace(discarded);
+        if (is_needless) *f = trial;
+        f->file.run.scenario = &f->file.scenario;
+    }
 }
 
 /* ---- saving ---- */
@@ -184,24 +271,19 @@ static bool save_run(const struct fuzz_finding *f, const char *origin, const cha
 static bool save_actions(const struct fuzz_finding *f, const char *path) {
     struct store store;
     struct store_error error;
-    FILE *from = fopen(f->path, "rb");
-    if (from == NULL) return output_fail("cannot read %s: %s", f->path, strerror(errno));
     FILE *to = store_open(&store, path, &error);
-    char ignored[IGNORED_MAX * (IGNORED_SIGNATURE_SIZE + sizeof "ignore ")];
-    struct text lines = text_begin(ignored, sizeof ignored);
-    ignored_print(&f->file.run.config.ignored, "ignore ", "\n", &lines);
-    if (to != NULL) fputs(ignored, to);
-    for (int byte; to != NULL && (byte = getc(from)) != EOF;) putc(byte, to);
-    bool is_saved = to != NULL && store_close(&store, to, !ferror(from), &error);
-    fclose(from);
+    if (to != NULL) scenario_print(&f->file.scenario, to);
+    bool is_saved = to != NULL && store_close(&store, to, true, &error);
     return is_saved || output_fail("%s", error.text);
 }
 
 /* ---- printing ---- */
 
 bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
-                         const struct known_list *known) {
+                         const struct known_list *known, struct junit *junit) {
     bool is_plan = f->record != NULL;
+    bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
+    if (can_shrink && !o->no_shrink) remove_needless_edits(f, o);
     char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
     struct finding_context about = {.node = o->campaign.impl->name,
                                     .is_verbose = o->is_verbose,
@@ -212,6 +294,10 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
                                     .description = &f->description,
                                     .known = known,
                                     .trace = tracing_of_finding(&f->tracing, o)};
+    if (f->start.path != 0) {
+        about.start = scenario_text(&f->start.scenario, f->start.path);
+        about.changes = f->exported.changes;
+    }
     bool is_saved = choose_path(f, o, path) &&
                     (is_plan ? save_run(f, about.origin, path) : save_actions(f, path));
     struct text again = text_begin(command, sizeof command);
@@ -223,12 +309,12 @@ bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
         about.again = again.is_cut ? NULL : command;
     }
     struct failure_files files = {0};
-    bool can_shrink = f->finding.result.violation.is_found || f->finding.kind == FINDING_ABORTED;
     if (is_saved && can_shrink && !o->no_shrink) {
         failure_files_shrink(&files, &f->file.run, o->program, path, &about);
         failure_files_report(&files, &f->file.run, o->program, path, &about);
     }
     finding_print(o->format, &f->finding, &about);
+    if (o->junit != NULL) junit_add_fuzzed(junit, &f->finding, &about);
     failure_files_free(&files);
     return is_saved;
 }

@@ -2,8 +2,10 @@
 #ifndef FUZZ_FINDING_H
 #define FUZZ_FINDING_H
 
+#include "app/output/junit.h"
 #include "run_file.h"
 #include "search/fuzzing/fuzzer.h"
+#include "search/fuzzing/near_export.h"
 #include "tracing.h"
 
 struct fuzz_finding {
@@ -11,7 +13,10 @@ struct fuzz_finding {
     /* Private. */
     const char *path; /* Borrowed. */
     struct run_file file;
-    struct choice_list *record; /* NULL for a list of actions. */
+    struct choice_list *record; /* NULL for a scenario with edits, which has the next three. */
+    struct near_start start;
+    struct near_edits edits;
+    struct near_export exported;
     struct description description;
     struct tracing tracing;
 };
@@ -19,6 +24,7 @@ struct fuzz_finding {
 enum fuzz_replay {
     FUZZ_REPRODUCED,
     FUZZ_NOT_REPRODUCED,
+    FUZZ_RULED_OUT,    /* The node has died of an action that its requirements rule out. */
     FUZZ_REPLAY_FAILED /* The cause was printed, unless it is an interrupt. */
 };
 
@@ -31,10 +37,10 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
 void fuzz_finding_compare(const struct fuzz_finding *f, enum fuzz_replay replay,
                           const struct common_options *o, enum fuzzer_target target,
                           const struct fuzzer *fuzzer);
-/* Saves a reproduced finding in the directory of --out, shrinks it, and prints it. Returns false,
- * after printing why, if it cannot be saved. */
+/* Saves a reproduced finding in the directory of --out, shrinks it, and prints it. With --junit, `junit`
+ * gets its case. Returns false, after printing why, if it cannot be saved. */
 bool fuzz_finding_report(struct fuzz_finding *f, const struct common_options *o,
-                         const struct known_list *known);
+                         const struct known_list *known, struct junit *junit);
 void fuzz_finding_close(struct fuzz_finding *f);
 
 #endif

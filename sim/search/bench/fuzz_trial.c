@@ -1,6 +1,7 @@
 /* fuzz_trial.c - starts, polls and stops the fuzzers of a trial. */
 #include "fuzz_trial.h"
 
+#include "search/fuzzing/near_corpus.h"
 #include <ftw.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -20,6 +21,8 @@ static int remove_entry(const char *path, const struct stat *status, int type, s
 
 static bool start_target(struct fuzz_trial *t, enum fuzzer_target target) {
     t->options.target = target;
+    if (target == FUZZER_ACTIONS && !near_corpus_add_bundled(t->directory, t->options.campaign))
+        return false;
     return fuzzer_start(&t->fuzzers[target], &t->options);
 }
 

@@ -3,6 +3,7 @@
  *     CORPUS/choices/   inputs of fuzz_cluster
  *     CORPUS/actions/   inputs of fuzz_actions
  *     CORPUS/failing/   inputs at which a fuzzer exited; no fuzzer reads them
+ *     CORPUS/near-HASH/ a corpus of its own for each set of scenarios that the user has named
  *
  * The first release kept the inputs of fuzz_cluster in CORPUS itself. */
 #ifndef CORPUS_H

@@ -11,6 +11,7 @@
 #include "base/os/clock.h"
 #include "base/os/executable.h"
 #include "input.h"
+#include "near_input.h"
 #include "search/campaign/exit_code.h"
 #include "search/campaign/known.h"
 
@@ -74,9 +75,11 @@ static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_optio
         "-timeout=0", "-report_slow_units=1000000000",
         /* Resolving the names of new functions would start llvm-symbolizer. */
         "-print_funcs=0"};
-    enum { BODY_SIZE_MAX = 3000 }; /* About 200 actions. */
+    enum { PLAN_SIZE_MAX = 3000 }; /* With its request. */
     for (size_t i = 0; i < sizeof fixed / sizeof fixed[0]; i++) add(a, "%s", fixed[i]);
-    add(a, "-max_len=%zu", BODY_SIZE_MAX + strlen(options->campaign->impl->name));
+    add(a, "-max_len=%zu",
+        options->target == FUZZER_ACTIONS ? NEAR_INPUT_MAX
+                                          : PLAN_SIZE_MAX + strlen(options->campaign->impl->name));
     add(a, "-seed=%u", options->seed);
 }
 
@@ -87,6 +90,7 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
     add(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
         if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+    if (options->has_named_starts) add(a, "--named");
     if (options->keeps_going) add(a, "--keep-going");
     if (options->target == FUZZER_ACTIONS) add(a, "--beside=%u", options->other_fuzzers);
     for (size_t i = 0; i < options->accepted_count; i++) {

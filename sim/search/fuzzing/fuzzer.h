@@ -22,7 +22,7 @@
 /* The fuzz targets find different bugs. */
 enum fuzzer_target {
     FUZZER_PLANS,   /* An input is the plan of a timed run. */
-    FUZZER_ACTIONS, /* An input is a list of actions. */
+    FUZZER_ACTIONS, /* An input is a scenario with edits. */
     FUZZER_TARGETS
 };
 
@@ -36,8 +36,9 @@ struct fuzzer_options {
     bool
         keeps_going; /* The fuzzer continues after any violation, and reports each signature once. */
     uint32_t
-        other_fuzzers; /* FUZZER_ACTIONS gets a share of the time of so many; 0: a whole CPU. */
-    uint32_t seed;     /* 0: libFuzzer picks one. */
+        other_fuzzers;     /* FUZZER_ACTIONS gets a share of the time of so many; 0: a whole CPU. */
+    bool has_named_starts; /* As in near_start.h. */
+    uint32_t seed;         /* 0: libFuzzer picks one. */
     /* The fuzzer continues after a violation that one of these accepts, and fuzzer_poll() passes the
      * index of the first such one to `on_accepted`. */
     const struct fuzzer_accepted {

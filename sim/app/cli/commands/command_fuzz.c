@@ -1,4 +1,9 @@
-/* command_fuzz.c - raftsim fuzz: checks the build and the settings, and starts the fuzzers. */
+/* command_fuzz.c - raftsim fuzz: checks the arguments, the build and the settings, and starts the fuzzers. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "app/cli/option_table.h"
+#include "app/output/project_note.h"
 #include "app/session/fuzz_session.h"
 #include "commands.h"
 #include "search/fuzzing/fuzzer.h"
@@ -17,11 +22,48 @@ static bool check_settings(const struct campaign *c) {
     return output_fail("--set: %s", problem);
 }
 
-enum exit_code command_fuzz(const struct options *o) {
-    if (!fuzzer_has_targets()) {
-        output_remark("this build has no fuzz targets; install the package, or run './dev fuzz' in "
-                      "a checkout");
-        return EXIT_USAGE;
+static bool is_given(const struct options *o, const char *name) {
+    for (size_t i = 0; i < o->given_count && i < OPTIONS_GIVEN_MAX; i++)
+        if (strcmp(o->given[i].row->name, name) == 0) return true;
+    return false;
+}
+
+/* Returns false after printing why. `paths` has room for all arguments. */
+static bool sort_arguments(const struct options *o, char **paths, size_t *count,
+                           const char **corpus) {
+    for (size_t i = 0; i < o->file_count; i++) {
+        if (fuzz_starts_are_meant(o->files[i])) paths[(*count)++] = o->files[i];
+        else if (*corpus == NULL) *corpus = o->files[i];
+        else
+            return output_fail(
+                "unexpected argument '%s': it is no scenario, and '%s' is already the corpus",
+                o->files[i], *corpus);
     }
-    return check_settings(&o->common.campaign) ? fuzz_session_run(&o->common, o->file) : EXIT_USAGE;
+    if (*count > 0 && is_given(o, "nodes"))
+        return output_fail(
+            "--nodes does not apply to scenarios, which have the statement 'cluster'");
+    return true;
+}
+
+static bool check_targets(void) {
+    return fuzzer_has_targets() || output_fail("this build has no fuzz targets; install the "
+                                               "package, or run './dev fuzz' in a checkout");
+}
+
+enum exit_code command_fuzz(const struct options *o) {
+    struct common_options common = o->common;
+    struct fuzz_starts starts = {0};
+    const char *corpus = NULL;
+    char **paths = (char **)exit_if_null(calloc(o->file_count + 1, sizeof *paths));
+    size_t count = 0;
+    common.has_node |= o->upgrade != NULL;
+    const bool is_ready = sort_arguments(o, paths, &count, &corpus) && check_targets() &&
+                          (count > 0 ? fuzz_starts_read(&common, paths, count, &starts)
+                                     : check_settings(&common.campaign));
+    if (is_ready && !o->common.has_node && strcmp(common.campaign.impl->name, "raft") == 0)
+        project_note_print(NULL);
+    const enum exit_code code = is_ready ? fuzz_session_run(&common, corpus, &starts) : EXIT_USAGE;
+    fuzz_starts_free(&starts);
+    free((void *)paths);
+    return code;
 }
