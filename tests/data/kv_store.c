@@ -94,6 +94,7 @@ static void notify(struct store *s) {
             struct host_kv_event e = {c->key, c->value[0] ? c->value : NULL, strlen(c->value),
                                       w->next};
             if (has("watch-wrong-key") && e.value == NULL) e.key = "k1";
+            if (has("no-event-revision")) e.revision = 0;
             if (has("watch-stops") && s->is_restarted) return;
             s->host->kv_event(s->host, w->id, &e);
         }
@@ -171,6 +172,8 @@ static void begin_watch(struct store *s, const struct host_kv_request *r) {
 
 static void lead(struct store *s, struct command c) {
     if (s->raft->role != HOST_LEADER) return;
+    for (uint32_t peer = 1; has("needs-all") && peer <= s->raft->sim.config.node_count; peer++)
+        if (peer != s->id && s->raft->match[peer] < s->raft->commit) return;
     c.is_decided = has("early-compare") && matches(s, &c);
     propose(s->raft, c.id, &c, sizeof c);
 }

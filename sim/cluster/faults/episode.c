@@ -436,7 +436,9 @@ void episode_observe(struct cluster *c) {
     struct episode *e = &c->episode;
     bool is_answer = false;
     for (uint32_t i = 0; i < c->record.fact_count; i++)
-        is_answer = is_answer || c->record.facts[i].type == FACT_ANSWER;
+        is_answer = is_answer || c->record.facts[i].type == FACT_ANSWER ||
+                    (c->record.facts[i].type == FACT_KV &&
+                     c->record.facts[i].u.operation == c->kv.last_write);
     e->has_answer = e->has_answer || (is_answer && c->record.node != e->leader);
     if (e->step->is_due(c)) schedule_again(c, 0, EVENT_FAULT, 0);
     else if (e->step->is_due == has_commits && c->record.node == e->leader &&

@@ -83,7 +83,7 @@ static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
                                const struct progress_point *now) {
     enum { GAP_ELECTIONS = 8 };
     const uint64_t gap_us = now->clock_us - w->executed.clock_us;
-    const uint64_t applied = c->processes[c->record.node].applied;
+    const uint64_t applied = c->processes[c->record.node].applied + c->kv.write_count;
     if (applied > w->executed_index) {
         w->executed_index = applied;
         w->executed = *now;

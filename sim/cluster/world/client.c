@@ -145,9 +145,15 @@ static void move_on_if_unanswered(struct cluster *c) {
     client->retry_us = c->clock_us + patience_us(c);
 }
 
-/* Returns true if the next request follows at once. */
+/* Returns true if the next request follows at once. Slow final reads are accompanied by a few puts, because
+ * a new leader may need an entry of its term (5.4.2, D 6.4). */
 static bool ask_store(struct cluster *c) {
-    if (c->clients[0].has_written) return kv_audit_next(c);
+    enum { PATIENCES = 3 };
+    if (c->clients[0].has_written) {
+        const uint64_t written_us = kv_at(&c->kv_history, c->kv.last_write)->ended.at_us;
+        if (kv_audit_next(c)) return true;
+        if (c->clock_us < written_us + PATIENCES * patience_us(c)) return false;
+    }
     move_on_if_unanswered(c);
     node_id target;
     return find_target(c, 0, &target) && kv_workload_next(c, target);
@@ -351,7 +357,7 @@ static void hear_read_end(struct cluster *c, node_id id, const struct node_read 
 static void hear_store(struct cluster *c, const struct fact *fact) {
     const struct kv_operation *o = kv_of_fact(c, fact);
     struct client *client = &c->clients[0];
-    if (c->kv.audit.put != 0) schedule_again(c, 0, EVENT_CLIENT, 0);
+    if (c->kv.audit.put != 0 && o->type != KV_PUT) schedule_again(c, 0, EVENT_CLIENT, 0);
     if (o->type < KV_LOCAL_GET && o->result >= KV_REFUSED && o->node == client->leader) {
         cluster_cover(c, COVERAGE_REFUSED);
         follow(c, client, (node_id)o->leader);

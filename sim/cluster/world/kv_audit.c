@@ -27,16 +27,18 @@ static bool may_be_written(const struct kv_history *h, uint32_t key) {
 static void next_key(struct cluster *c, struct audit_lane *lane) {
     const struct kv_history *h = &c->kv_history;
     uint32_t key = lane->key + 1;
-    while (key <= h->key_max && !may_be_written(h, key)) key++;
+    while (key <= c->kv.audit.key_max && !may_be_written(h, key)) key++;
     *lane = (struct audit_lane){.key = key};
-    if (key > h->key_max)
+    if (key > c->kv.audit.key_max)
         lane->step = node_has_kv(c->impl, KV_WATCH) ? AUDIT_WATCH_ALL : AUDIT_DONE;
     c->kv.audit.has_advanced = true;
 }
 
 void kv_audit_begin(struct cluster *c, kv_id put) {
-    c->kv.audit =
-        (struct kv_audit){.put = put, .reader = (node_id)kv_at(&c->kv_history, put)->node};
+    c->kv.audit = (struct kv_audit){.put = put,
+                                    .key_max = c->kv_history.key_max,
+                                    .reader = (node_id)kv_at(&c->kv_history, put)->node};
+    c->kv.workload.final_key = 0;
     FOR_EACH_NODE (id, cluster_ids(c)) next_key(c, &c->kv.audit.lanes[id]);
 }
 

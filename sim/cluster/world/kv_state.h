@@ -34,6 +34,7 @@ enum audit_step {
 struct kv_audit {
     kv_id last_before; /* The last operation before the final requests. */
     kv_id put;         /* The final put; 0: none has succeeded yet. */
+    uint32_t key_max;  /* Later puts go to higher keys, which are not read. */
     node_id reader;    /* It serves the gets that other nodes decline. */
     bool has_advanced; /* A node has finished a key since the deadline was last extended. */
     struct audit_lane {

@@ -73,7 +73,7 @@ void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
     fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
             levels[level].reveals);
     print_checks(out, "checks that are off:", checks_off(impl, level));
-    if (!node_traits(impl)->has_declarations) return;
+    if (!node_traits(impl)->has_declarations || node_is_store(impl)) return;
     if (!is_lowered && level < LEVEL_REPLICATION) {
         enum level next = level + 1;
         fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);
@@ -116,6 +116,7 @@ void guide_add_next(struct text *out, const struct node_impl *impl, enum level l
                     const char *propose) {
     if (!node_traits(impl)->has_declarations || level < node_level(impl)) return;
     if (wording_of(impl->name) == WORDING_LAB) return; /* A student declares nothing. */
+    if (node_is_store(impl)) return;                   /* It has no higher level. */
     if (level >= LEVEL_LOG && !(node_declarations(impl)->capabilities & proposal_capabilities())) {
         text_add(out, "find the flags that need no code: %s", propose);
         return;

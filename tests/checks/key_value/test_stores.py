@@ -1,0 +1,115 @@
+import pytest
+
+NODE = "--node ./kv_store.so"
+STORES = ["", "plain", "no-revisions"]
+STALL = "progress/not-applied/clients@"
+
+# The bug, the kind of store, its finding, and the mean number of seeds for that.
+BUGS = [
+    ("stale-get", "plain", "key-value/not-linearizable", 60),
+    ("early-compare", "no-revisions", "key-value/not-linearizable", 4),
+    ("snapshot-loses", "plain", "key-value/not-linearizable", 15),
+    ("cut-value", "plain", "key-value/never-written", 3),
+    ("false-refusal", "", "key-value/failed-write-seen", 4),
+    ("forwards-twice", "", "key-value/two-revisions", 4),
+    ("revision-order", "no-revisions", "key-value/revision-order", 3),
+    ("revision-back", "", "key-value/revision-goes-back", 3),
+    ("watch-wrong-key", "", "key-value/revision-reused", 5),
+    ("old-copy", "", "key-value/read-lacks-change", 3),
+    ("expires", "", "key-value/extra-delete", 5),
+    ("watch-goes-back", "", "key-value/watch-goes-back", 4),
+    ("watch-skips-snapshot", "", "key-value/watch-skips-change", 15),
+    ("watch-drops-tombstone", "", "key-value/watch-skips-change", 30),
+    ("early-progress", "", "key-value/watch-skips-change", 3),
+    ("bad-id", "", "contract/host-invalid-request", 2),
+    ("no-event-revision", "", "contract/host-no-revision", 2),
+    ("no-puts", "plain", STALL + "no-put", 2),
+    ("no-gets", "plain", STALL + "no-get", 2),
+    ("follower-hangs", "plain", STALL + "no-get", 2),
+    ("needs-all", "plain", STALL + "no-put", 10),
+    ("follower-skips", "no-revisions", STALL + "copy-differs", 6),
+    ("watch-stops", "", STALL + "watch-lags", 5),
+]
+
+
+@pytest.mark.parametrize("store", STORES)
+def test_a_correct_store_passes(sim, monkeypatch, store):
+    monkeypatch.setenv("STORE", store)
+    summary = sim.json(f"run {NODE} --seeds 1..100 --max-undecided 0 --warnings-as-errors").summary
+    assert all(operation["succeeded"] > 0 for operation in summary["operations"])
+    monkeypatch.setenv("SETUP_PHASE", "1")
+    sim.run(f"run {NODE} --seeds 101..115 --max-undecided 0 --check-determinism")
+
+
+@pytest.mark.parametrize("bug, store, signature, mean", BUGS)
+def test_a_wrong_store_fails(sim, monkeypatch, bug, store, signature, mean):
+    monkeypatch.setenv("STORE", store)
+    monkeypatch.setenv("BUG", bug)
+    finding = sim.search(NODE, signature, mean)
+    assert finding["check"] == "contract" or any("operation" in item for item in finding["evidence"])
+
+
+@pytest.mark.parametrize("bug", ["early-compare", "watch-goes-back"])
+def test_a_finding_shrinks_to_a_scenario(sim, monkeypatch, bug):
+    monkeypatch.setenv("BUG", bug)
+    sim.shrink(f"{NODE} --nodes 3 --steps 300", "key-value/*", 8)
+
+
+def test_json_has_the_cited_operations(sim, monkeypatch):
+    monkeypatch.setenv("BUG", "stale-get")
+    evidence = sim.json(f"replay deposed.scn {NODE}", 1).records("scenario")[0]["evidence"]
+    old, new, get = [item["operation"] for item in evidence if "operation" in item]
+    assert [(o["type"], o["key"], o["value"]) for o in (old, new, get)] == [("put", "k1", "v2"), ("put", "k1", "v4"), ("get", "k1", "v2")]
+    assert old["last_step"] < new["first_step"] < new["last_step"] < get["first_step"]
+
+
+@pytest.mark.parametrize("lines, problem", [
+    ("put n1 k1 v1; put n1 k2 v1", "each value can be written only once"),
+    ("watch n1 w1; watch n2 w1", "an earlier watch has that name"),
+    ("watch n1 w1; cancel n2 w1", "no such watch is open at the node"),
+    ("put n1 k999999 v1; load n1 1", "the run has too many operations, keys or values"),
+    ("put n1 k1 absent", "expected a value such as v1"),
+    ("get n1 k0", "expected a key such as k1"),
+    ("; ".join(["mode manual; timeout n1; settle"] + ["get n1 k1; settle"] * 257), "a key has more than 256 operations"),
+], ids=lambda text: text[:20])
+def test_a_wrong_statement_names_its_problem(sim, lines, problem):
+    (sim.work / "wrong.scn").write_text(lines.replace("; ", "\n") + "\n")
+    result = sim.run(f"replay wrong.scn {NODE}", None)
+    assert result.status != 0 and problem in result.text
+
+
+def test_a_scenario_says_what_the_node_lacks(sim):
+    assert "a key-value store" in sim.run("replay operations.scn --node hosted:raft", None).text
+    assert "watches" in sim.shell(f"STORE=plain raftsim replay operations.scn {NODE}", None).text
+
+
+@pytest.mark.parametrize("bug, operation, error", [("no-deletes", "delete", "is locked"), ("no-compaction", "compact", "permission denied")])
+def test_an_operation_that_never_succeeds_is_a_warning_also_in_shards(sim, monkeypatch, bug, operation, error):
+    monkeypatch.setenv("BUG", bug)
+    campaign = f"run {NODE} --seeds 1..30 --steps 400"
+    whole = sim.json(f"{campaign} --warnings-as-errors", 3)
+    for shard in (1, 2):
+        sim.run(f"{campaign} --shard {shard}/2 --format json >{shard}.json")
+    merged = sim.json("merge 1.json 2.json")
+    assert merged.summary["operations"] == whole.summary["operations"]
+    for notices in (whole.records("error"), merged.records("warning")):
+        assert any(notice["text"].startswith(f"{operation} never succeeded") and notice["text"].endswith(error) for notice in notices)
+
+
+def test_conformance_tests_use_puts_and_gets(sim, monkeypatch):
+    def answers(status):
+        return {test["name"]: test["answer"] for test in sim.json("check-node ./kv_store.so", status).records("situation")}
+
+    correct = answers(0)
+    assert {correct[name] for name in ("command", "behind", "restart", "read", "faults", "determinism")} == {"held"}
+    monkeypatch.setenv("BUG", "no-gets")
+    assert answers(1)["read"] != "held"
+
+
+def test_two_builds_of_a_store_are_mixed(sim):
+    sim.run(f"run {NODE} --upgrade {sim.build('kv_store', 'new.so')} --seeds 1..20")
+
+
+@pytest.mark.parametrize("benchmark", ["serial-writes", "serial-reads", "long-absence", "many-entries"])
+def test_a_store_runs_the_benchmarks(sim, benchmark):
+    assert "1 passed" in sim.run(f'replay "$ROOT/scenarios/recovery/{benchmark}.scn" {NODE}').text
