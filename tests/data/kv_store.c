@@ -46,7 +46,10 @@ struct store {
     } watches[WATCHES_MAX];
 };
 
-static const char *bug = "", *kind = "";
+#ifndef BUG
+#define BUG ""
+#endif
+static const char *bug = BUG, *kind = "";
 static bool has(const char *name) { return strcmp(bug, name) == 0; }
 static bool is_full_store(void) { return kind[0] == 0; }
 

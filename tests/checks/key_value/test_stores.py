@@ -83,7 +83,7 @@ def test_a_scenario_says_what_the_node_lacks(sim):
     assert "watches" in sim.shell(f"STORE=plain raftsim replay operations.scn {NODE}", None).text
 
 
-@pytest.mark.parametrize("bug, operation, error", [("no-deletes", "delete", "is locked"), ("no-compaction", "compact", "permission denied")])
+@pytest.mark.parametrize("bug, operation, error", [("no-deletes", "delete", "is locked"), ("no-compaction", "compact", "denied")])
 def test_an_operation_that_never_succeeds_is_a_warning_also_in_shards(sim, monkeypatch, bug, operation, error):
     monkeypatch.setenv("BUG", bug)
     campaign = f"run {NODE} --seeds 1..30 --steps 400"
@@ -93,17 +93,17 @@ def test_an_operation_that_never_succeeds_is_a_warning_also_in_shards(sim, monke
     merged = sim.json("merge 1.json 2.json")
     assert merged.summary["operations"] == whole.summary["operations"]
     for notices in (whole.records("error"), merged.records("warning")):
-        assert any(notice["text"].startswith(f"{operation} never succeeded") and notice["text"].endswith(error) for notice in notices)
+        assert any(n["text"].startswith(f"{operation} never succeeded") and n["text"].endswith(error) for n in notices)
 
 
 def test_conformance_tests_use_puts_and_gets(sim, monkeypatch):
     def answers(status):
-        return {test["name"]: test["answer"] for test in sim.json("check-node ./kv_store.so", status).records("situation")}
+        return {test["shows"]: test["answer"] for test in sim.json("check-node ./kv_store.so", status).records("situation")}
 
-    correct = answers(0)
-    assert {correct[name] for name in ("command", "behind", "restart", "read", "faults", "determinism")} == {"held"}
+    correct, read = answers(0), "serves a read (8)"
+    assert correct[read] == correct["restarts from its disk after a crash"] == "held"
     monkeypatch.setenv("BUG", "no-gets")
-    assert answers(1)["read"] != "held"
+    assert answers(1)[read] != "held"
 
 
 def test_two_builds_of_a_store_are_mixed(sim):

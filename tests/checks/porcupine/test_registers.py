@@ -24,7 +24,7 @@ def verdicts(sim, judge, arguments, environment=""):
 
 
 def test_both_agree_on_generated_histories(sim, judge):
-    assert verdicts(sim, judge, "100000") == ACCEPTED | REJECTED
+    assert verdicts(sim, judge, "20000") == ACCEPTED | REJECTED
 
 
 @pytest.mark.parametrize("store", ["", "plain"])

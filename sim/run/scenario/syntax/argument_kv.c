@@ -3,49 +3,67 @@
 
 #include <string.h>
 
-static bool read_numbered(struct reader *r, const struct argument *a, char letter, uint64_t *out) {
+static bool read_numbered(struct reader *r, const char *what, char letter, uint64_t *out) {
     reader_skip_blanks(r);
-    if (r->at[0] != letter || r->at[1] < '1' || r->at[1] > '9') return reader_expect(r, a->what);
+    if (r->at[0] != letter || r->at[1] < '1' || r->at[1] > '9') return reader_expect(r, what);
     r->at++;
-    return reader_number(r, KV_NUMBER_MAX, a->what, out);
+    return reader_number(r, KV_NUMBER_MAX, what, out);
 }
 
-static char letter_of(const struct argument *a) { return a->name[0] == 'W' ? 'w' : 'k'; }
-
-bool argument_read_key(struct reader *r, const struct argument *a, struct statement *s) {
+static bool read_nth(struct reader *r, const char *what, char letter, struct statement *s) {
     uint64_t number = 0;
-    const bool is_read = read_numbered(r, a, letter_of(a), &number);
+    const bool is_read = read_numbered(r, what, letter, &number);
     s->nth = (uint32_t)number;
     return is_read;
 }
 
-void argument_print_key(const struct scenario *scenario, const struct argument *a,
-                        const struct statement *s, struct text *out) {
-    (void)scenario;
-    text_add(out, "%c%u", letter_of(a), s->nth);
+bool argument_read_key(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_nth(r, "a key such as k1", 'k', s);
 }
 
-static bool is_count(const struct argument *a) {
-    return a->offset == offsetof(struct statement, count);
+void argument_print_key(const struct scenario *scenario, const struct argument *a,
+                        const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "k%u", s->nth);
+}
+
+bool argument_read_watch(struct reader *r, const struct argument *a, struct statement *s) {
+    (void)a;
+    return read_nth(r, "a watch such as w1", 'w', s);
+}
+
+void argument_print_watch(const struct scenario *scenario, const struct argument *a,
+                          const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    text_add(out, "w%u", s->nth);
 }
 
 bool argument_read_written(struct reader *r, const struct argument *a, struct statement *s) {
-    return read_numbered(r, a, 'v', is_count(a) ? &s->count : &s->count_max);
+    (void)a;
+    return read_numbered(r, "a value such as v1", 'v', &s->count);
+}
+
+void argument_print_written(const struct scenario *scenario, const struct argument *a,
+                            const struct statement *s, struct text *out) {
+    (void)scenario, (void)a;
+    kv_add_value(out, (uint32_t)s->count);
 }
 
 bool argument_read_stored(struct reader *r, const struct argument *a, struct statement *s) {
-    reader_skip_blanks(r);
-    return *r->at == 'a' ? reader_take(r, "absent") : argument_read_written(r, a, s);
+    (void)a;
+    return reader_take(r, "absent") || read_numbered(r, "a value such as v1", 'v', &s->count_max);
 }
 
 void argument_print_stored(const struct scenario *scenario, const struct argument *a,
                            const struct statement *s, struct text *out) {
-    (void)scenario;
-    kv_add_value(out, (uint32_t)(is_count(a) ? s->count : s->count_max));
+    (void)scenario, (void)a;
+    kv_add_value(out, (uint32_t)s->count_max);
 }
 
 bool argument_read_revision(struct reader *r, const struct argument *a, struct statement *s) {
-    static const char newest[] = "newest";
+    static const char newest[] = "newest", what[] = "a revision such as 7, newest or newest-2";
+    (void)a;
     reader_skip_blanks(r);
     s->word = REVISION_ABSOLUTE;
     if (strncmp(r->at, newest, strlen(newest)) == 0) {
@@ -54,8 +72,7 @@ bool argument_read_revision(struct reader *r, const struct argument *a, struct s
         if (*r->at != '+' && *r->at != '-') return true;
         r->at++;
     }
-    return *r->at == '0' ? reader_expect(r, a->what)
-                         : reader_number(r, INT64_MAX, a->what, &s->count);
+    return *r->at == '0' ? reader_expect(r, what) : reader_number(r, INT64_MAX, what, &s->count);
 }
 
 void argument_print_revision(const struct scenario *scenario, const struct argument *a,

@@ -2,14 +2,22 @@
 #ifndef ARGUMENT_KV_H
 #define ARGUMENT_KV_H
 
-#include "argument.h"
+#include "reader.h"
 
-/* A key such as k1, or a watch such as w1. */
+struct argument;
+
+/* In `nth`: a key such as k1, or a watch such as w1. */
 bool argument_read_key(struct reader *r, const struct argument *a, struct statement *s);
+bool argument_read_watch(struct reader *r, const struct argument *a, struct statement *s);
 void argument_print_key(const struct scenario *scenario, const struct argument *a,
                         const struct statement *s, struct text *out);
-/* A value such as v1; the second function also reads `absent`. */
+void argument_print_watch(const struct scenario *scenario, const struct argument *a,
+                          const struct statement *s, struct text *out);
+/* In `count`: a value such as v1. */
 bool argument_read_written(struct reader *r, const struct argument *a, struct statement *s);
+void argument_print_written(const struct scenario *scenario, const struct argument *a,
+                            const struct statement *s, struct text *out);
+/* In `count_max`: a value, or `absent`. */
 bool argument_read_stored(struct reader *r, const struct argument *a, struct statement *s);
 void argument_print_stored(const struct scenario *scenario, const struct argument *a,
                            const struct statement *s, struct text *out);

@@ -1,0 +1,67 @@
+/* test_kv_checker.c - histories on either side of a rule, which campaigns seldom produce. */
+#include <criterion/criterion.h>
+
+#include "check/clients/kv_checker.h"
+
+#define LEGAL MESSAGE_COUNT
+
+static struct kv_history history;
+static struct kv_checker checker;
+
+static kv_id begin(enum kv_type type, uint32_t value) {
+    const struct kv_request r = {.type = (uint8_t)type, .key = 1, .value = value};
+    return kv_history_begin(&history, 1, &r, (struct kv_moment){0});
+}
+
+static enum message_id observe(kv_id id) {
+    const struct kv_verdict *v = kv_checker_observe(&checker, &history, id, true);
+    cr_assert_null(v->limit);
+    return v->count > 0 ? v->message : LEGAL;
+}
+
+static enum message_id end(kv_id id, enum kv_result result, uint32_t value, uint64_t revision) {
+    const struct kv_reply r = {.result = result, .value = value, .revision = revision};
+    kv_history_end(&history, id, &r, (struct kv_moment){0});
+    return observe(id);
+}
+
+static enum message_id put(uint32_t value) { return end(begin(KV_PUT, value), KV_OK, 0, 0); }
+static enum message_id get(uint32_t value) { return end(begin(KV_GET, 0), KV_OK, value, 0); }
+
+static enum message_id report(kv_id watch, uint32_t value, uint64_t revision) {
+    const struct kv_reply r = {.result = KV_OK, .key = 1, .value = value, .revision = revision};
+    return observe(kv_history_report(&history, watch, &r, (struct kv_moment){0}));
+}
+
+Test(kv_checker, an_unknown_write_takes_effect_late_but_only_once) {
+    cr_assert(end(begin(KV_DELETE, 0), KV_UNKNOWN, 0, 0) == LEGAL);
+    cr_assert(put(1) == LEGAL && get(KV_ABSENT) == LEGAL && put(2) == LEGAL);
+    cr_assert(get(KV_ABSENT) == MESSAGE_KV_NOT_LINEARIZABLE);
+}
+
+Test(kv_checker, a_write_cannot_be_refused_after_it_was_seen) {
+    const kv_id write = begin(KV_PUT, 1);
+    cr_assert(end(begin(KV_LOCAL_GET, 0), KV_OK, 1, 0) == LEGAL && get(KV_ABSENT) == LEGAL);
+    cr_assert(end(write, KV_REFUSED, 0, 0) == MESSAGE_KV_FAILED_WRITE);
+}
+
+Test(kv_checker, many_concurrent_puts_are_decided) {
+    enum { COUNT = 100 };
+    for (uint32_t value = 1; value <= COUNT; value++) begin(KV_PUT, value);
+    for (kv_id id = 1; id <= COUNT; id++) cr_assert(end(id, KV_OK, 0, 0) == LEGAL);
+    cr_assert(get(1) == LEGAL);
+}
+
+Test(kv_checker, a_later_reply_shows_a_gap_but_not_before_the_first_event) {
+    for (uint32_t value = 1; value <= 4; value++) begin(KV_PUT, value);
+    const kv_id watch = begin(KV_WATCH, 0);
+    cr_assert(report(watch, 2, 20) == LEGAL && report(watch, 4, 40) == LEGAL);
+    cr_assert(end(1, KV_OK, 0, 10) == LEGAL);
+    cr_assert(end(3, KV_OK, 0, 30) == MESSAGE_KV_WATCH_GAP);
+}
+
+Test(kv_checker, a_watch_reports_a_change_only_once) {
+    const kv_id watch = begin(KV_WATCH, 0);
+    cr_assert(put(1) == LEGAL && report(watch, 1, 7) == LEGAL);
+    cr_assert(report(watch, 1, 7) == MESSAGE_KV_WATCH_ORDER);
+}
