@@ -17,7 +17,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "kv_operation.h"
+#include "base/common/kv/kv_operation.h"
 #include "observable.h"
 #include "variant.h"
 #include "violation_table.h"

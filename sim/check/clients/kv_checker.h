@@ -5,7 +5,7 @@
 #ifndef KV_CHECKER_H
 #define KV_CHECKER_H
 
-#include "base/common/kv_history.h"
+#include "base/common/kv/kv_history.h"
 #include "base/common/violation.h"
 #include "register.h"
 

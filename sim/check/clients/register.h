@@ -5,7 +5,7 @@
 #ifndef REGISTER_H
 #define REGISTER_H
 
-#include "base/common/kv_operation.h"
+#include "base/common/kv/kv_operation.h"
 
 enum { REGISTER_CALLS_MAX = 256, REGISTER_STATES_MAX = 1 << 17 };
 

@@ -2,7 +2,7 @@
 #include "kv_stall.h"
 
 #include "cluster/world/client.h"
-#include "cluster/world/kv_audit.h"
+#include "cluster/world/kv/kv_audit.h"
 
 /* An error says more than a request that is still pending. */
 static kv_id last_put(const struct cluster *c) {

@@ -5,9 +5,9 @@
 #include <string.h>
 
 #include "client_load.h"
-#include "kv_audit.h"
-#include "kv_requests.h"
-#include "kv_workload.h"
+#include "cluster/world/kv/kv_audit.h"
+#include "cluster/world/kv/kv_requests.h"
+#include "cluster/world/kv/kv_workload.h"
 #include "perform.h"
 #include "schedule.h"
 

@@ -4,11 +4,11 @@
 #include <assert.h>
 #include <string.h>
 
+#include "cluster/world/kv/kv_requests.h"
 #include "connection.h"
 #include "crash_point.h"
 #include "downtime.h"
 #include "guarantee.h"
-#include "kv_requests.h"
 #include "machine.h"
 #include "node/catalog/node_mixed.h"
 #include "process.h"

@@ -4,7 +4,7 @@
 #define KV_PAYLOAD_H
 
 #include "arena.h"
-#include "base/common/kv_history.h"
+#include "base/common/kv/kv_history.h"
 #include "payload.h"
 #include "raftsim/host.h"
 

@@ -9,12 +9,12 @@
 #include "check/describe/action_text.h"
 #include "check/describe/log_text.h"
 #include "cluster/liveness/liveness.h"
-#include "kv_commands.h"
-#include "kv_statement.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "packet_type.h"
 #include "player_alias.h"
+#include "run/scenario/kv/kv_commands.h"
+#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/syntax/argument.h"
 
 typedef unsigned long long ull; /* For printf. */

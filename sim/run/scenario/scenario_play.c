@@ -12,8 +12,6 @@
 #include "cluster/liveness/goal.h"
 #include "cluster/world/link_quality.h"
 #include "condition.h"
-#include "kv_commands.h"
-#include "kv_statement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
 #include "pending.h"
@@ -21,6 +19,8 @@
 #include "player_alias.h"
 #include "player_elect.h"
 #include "player_load.h"
+#include "run/scenario/kv/kv_commands.h"
+#include "run/scenario/kv/kv_statement.h"
 #include "scenario_print.h"
 
 /* ---- time ---- */

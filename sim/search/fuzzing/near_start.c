@@ -7,7 +7,7 @@
 #include "near_input.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
-#include "run/scenario/kv_statement.h"
+#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_parse.h"
 #include "search/campaign/exit_code.h"

@@ -5,7 +5,7 @@
 
 #include "outline.h"
 #include "raftsim/threaded.h"
-#include "run/scenario/kv_statement.h"
+#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/pending.h"
 #include "simplify.h"
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "run/scenario/kv_statement.h"
+#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/pending.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"

@@ -3,8 +3,8 @@
 
 #include <inttypes.h>
 
-#include "json_writer.h"
-#include "text.h"
+#include "base/common/json_writer.h"
+#include "base/common/text.h"
 
 const char *const kv_type_names[] = {"put",   "get",    "delete", "cas",     "local-get",
                                      "watch", "cancel", "event",  "progress"};

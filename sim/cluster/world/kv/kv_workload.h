@@ -3,7 +3,7 @@
 #ifndef KV_WORKLOAD_H
 #define KV_WORKLOAD_H
 
-#include "cluster.h"
+#include "cluster/world/cluster.h"
 
 /* Sends at most one request, often to that node. Returns true if the next one follows at once. */
 bool kv_workload_next(struct cluster *c, node_id leader);

@@ -4,7 +4,7 @@
 #ifndef KV_AUDIT_H
 #define KV_AUDIT_H
 
-#include "cluster.h"
+#include "cluster/world/cluster.h"
 
 void kv_audit_begin(struct cluster *c, kv_id put);
 /* Sends at most one request. Returns true if it has. */

@@ -4,7 +4,7 @@
 
 #include "base/common/text.h"
 #include "cluster/world/cluster.h"
-#include "scenario.h"
+#include "run/scenario/scenario.h"
 
 static inline bool statement_is_kv_request(const struct statement *s) {
     return s->form >= FORM_KV_PUT && s->form <= FORM_KV_CANCEL;

@@ -3,8 +3,8 @@
 #ifndef KV_HISTORY_H
 #define KV_HISTORY_H
 
+#include "base/common/sparse_array.h"
 #include "kv_operation.h"
-#include "sparse_array.h"
 
 enum { KV_OPERATIONS_MAX = 500 * 1000 };
 

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "text.h"
+#include "base/common/text.h"
 
 void kv_history_clear(struct kv_history *h) {
     *h = (struct kv_history){.operations = h->operations, .names = h->names};

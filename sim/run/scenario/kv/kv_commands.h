@@ -6,7 +6,7 @@
 #ifndef KV_COMMANDS_H
 #define KV_COMMANDS_H
 
-#include "player.h"
+#include "run/scenario/player.h"
 
 /* True if the statement is a request or a condition that this file must translate. */
 bool kv_commands_translates(const struct cluster *c, const struct statement *s);

@@ -3,7 +3,7 @@
 #ifndef KV_REQUESTS_H
 #define KV_REQUESTS_H
 
-#include "cluster.h"
+#include "cluster/world/cluster.h"
 
 /* The limit of open writes keeps the check of a key cheap. */
 enum { KV_OPEN_WRITES_MAX = 8 };

@@ -2,7 +2,7 @@
 #ifndef KV_STATE_H
 #define KV_STATE_H
 
-#include "base/common/kv_history.h"
+#include "base/common/kv/kv_history.h"
 #include "raftsim/node.h"
 
 enum { KV_KEYS = 3, KV_WATCHERS = 3 }; /* They are in use at one time. */

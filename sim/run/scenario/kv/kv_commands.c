@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "player_alias.h"
+#include "run/scenario/player_alias.h"
 
 bool kv_commands_translates(const struct cluster *c, const struct statement *s) {
     if (!node_is_store(c->impl) || (node_takes_commands(c->impl) && c->has_scripted_commands))
