@@ -1,6 +1,6 @@
 package main
 
-// This file transfers leadership, and replaces a member by a learner that is then promoted.
+// This file finds the leader, transfers leadership, and replaces a member by a learner that is then promoted.
 
 import (
 	"context"
@@ -8,12 +8,21 @@ import (
 	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"google.golang.org/grpc"
 
 	"raftsim/server"
 )
 
+// findLeader returns no term, because the server shows only that of its last applied entry.
+func findLeader(_ context.Context, c client) (name string, term uint64) {
+	if member := c.etcd.Server.Cluster().Member(c.etcd.Server.Leader()); member != nil {
+		name = member.Name
+	}
+	return name, 0
+}
+
 // findMember returns nil if that node is no member.
-func findMember(ctx context.Context, c client, name string, isLinearizable bool) (*pb.Member, error) {
+func findMember(ctx context.Context, c *grpc.ClientConn, name string, isLinearizable bool) (*pb.Member, error) {
 	list, err := pb.NewClusterClient(c).MemberList(ctx, &pb.MemberListRequest{Linearizable: isLinearizable})
 	for _, member := range list.GetMembers() {
 		if member.PeerURLs[0] == peerURL(name) {
@@ -24,9 +33,9 @@ func findMember(ctx context.Context, c client, name string, isLinearizable bool)
 }
 
 func transfer(ctx context.Context, c client, target string) error {
-	member, err := findMember(ctx, c, target, false)
+	member, err := findMember(ctx, c.conn, target, false)
 	if err == nil {
-		_, err = pb.NewMaintenanceClient(c).MoveLeader(ctx, &pb.MoveLeaderRequest{TargetID: member.GetID()})
+		_, err = pb.NewMaintenanceClient(c.conn).MoveLeader(ctx, &pb.MoveLeaderRequest{TargetID: member.GetID()})
 	}
 	return err
 }
@@ -34,7 +43,7 @@ func transfer(ctx context.Context, c client, target string) error {
 // A change does nothing if the member, which may be nil, shows that an earlier attempt has succeeded.
 type change func(ctx context.Context, cluster pb.ClusterClient, name string, member *pb.Member) error
 
-func remove(ctx context.Context, cluster pb.ClusterClient, _ string, member *pb.Member) (err error) {
+func removeMember(ctx context.Context, cluster pb.ClusterClient, _ string, member *pb.Member) (err error) {
 	if member != nil {
 		_, err = cluster.MemberRemove(ctx, &pb.MemberRemoveRequest{ID: member.ID})
 	}
@@ -66,7 +75,7 @@ func ask(ctx context.Context, node *server.Node, f change) error {
 	return f(ctx, pb.NewClusterClient(c), node.Name, member)
 }
 
-func leave(ctx context.Context, node *server.Node) error { return ask(ctx, node, remove) }
+func leave(ctx context.Context, node *server.Node) error { return ask(ctx, node, removeMember) }
 
 func insist(node *server.Node, f change) {
 	for ; ; time.Sleep(500 * time.Millisecond) {
