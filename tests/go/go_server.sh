@@ -49,6 +49,10 @@ exits 0 replay early.scn "$@" --trace
 sed '/restart n1/q' out >first-start
 lacks first-start 'compact begins'
 
+DRIVER=harsh-disk
+exits 0 replay disk.scn "$@" --trace
+prints 'hits data/store' 'has lost its term and vote permanently'
+
 DRIVER=dead-maintenance
 exits 0 run "$@" --seeds 1..10 --set compact=1
 prints 'warning: compact never succeeded' 'its commonest error: 404 Not Found'

@@ -1,0 +1,35 @@
+#!/bin/sh
+# go_server_campaigns.sh RAFTSIM - campaigns find the bugs of sdk/go/tests/server that imitate public reports, and shrink each to a
+# short scenario. The correct server passes with each kind of driver.
+# suite: full
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require go cc
+case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
+quick_go_builds
+
+cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/server" . && cp "$root/sdk/go/example/raft.go" server && cd server || exit 1
+go run raftsim/cmd/buildnode || { fail "the build"; exit 1; }
+set -- --node ./libnode.so
+
+exits 0 run "$@" --seeds 1..300
+for variant in HEARTBEATS=1 DRIVER=plain DRIVER=ordered DRIVER=disk-faults; do
+    command_exits 0 env "$variant" "$raftsim" run "$@" --seeds 1..100
+done
+
+export BUG
+while read -r BUG signature; do
+    rm -rf raftsim-out
+    expect 1 "$signature" run "$@" --seeds 1..3000 --no-shrink
+    exits 0 shrink raftsim-out/*.run "$@" -o short.scn
+    [ "$(grep -c '^at ' short.scn)" -le 30 ] || fail "the scenario of $BUG is long: $(cat short.scn)"
+    lacks short.scn 'mode manual'
+    exits 0 replay short.scn "$@"
+done <<'END'
+repeated-forward key-value/
+late-reply key-value/
+early-condition key-value/
+skipped-at-stop key-value/
+no-deadline progress/
+END
+finish
