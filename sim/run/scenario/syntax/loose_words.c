@@ -93,7 +93,8 @@ static size_t word_length(const char *at) {
         const char c = at[length];
         if (isalnum((unsigned char)c) || c == '%' || c == '/') continue;
         if (c == '-' && length > 0 && isalnum((unsigned char)at[length + 1])) continue;
-        if (c != '.' || !is_digit(at[0])) return length;
+        if (c != '.' || length == 0 || !(is_digit(at[0]) || is_digit(at[length + 1])))
+            return length;
     }
 }
 
