@@ -81,8 +81,9 @@ static void drop_spans(struct shrinker *k) {
     drop_all(k, 2, SIZE_MAX, !k->starts_forward);
 }
 
-/* Runs each of the cheap passes once. */
-static void simplify(struct shrinker *k) {
+/* Runs each of the cheap passes once. Returns true if that has added timers. Their packets leave in another
+ * order, which matters less before `settle` has replaced the deliveries. */
+static bool simplify(struct shrinker *k) {
     simplify_hosted(k);
     drop_schedules(k);
     simplify_timer_runs(k);
@@ -91,8 +92,10 @@ static void simplify(struct shrinker *k) {
     simplify_all_times(k);
     simplify_syncs(k);
     simplify_nodes(k);
+    const bool has_new_timers = simplify_has_few_overdue(k) && simplify_overdue_timers(k);
     simplify_deliveries(k);
     simplify_arguments(k);
+    return has_new_timers;
 }
 
 static void repeat_passes(struct shrinker *k) {
@@ -100,7 +103,7 @@ static void repeat_passes(struct shrinker *k) {
     do {
         before = weigh(&k->scenario);
         drop_spans(k);
-        simplify(k);
+        if (simplify(k)) before = SIZE_MAX;
         if (weigh(&k->scenario) == before) drop_pairs(k);
     } while (weigh(&k->scenario) < before && !shrink_is_over(k));
     simplify_times(k);

@@ -25,6 +25,8 @@ bool simplify_name_timer(struct shrinker *k, size_t position, size_t i);
 /* Gives a statement to each timer that fires only because time has passed, and lets no later candidate hide
  * one again. Returns true if the scenario has changed. */
 bool simplify_overdue_timers(struct shrinker *k);
+/* True if that takes only a few statements and replays. */
+bool simplify_has_few_overdue(const struct shrinker *k);
 /* Removes each long run of timers as a whole. */
 void simplify_timer_runs(struct shrinker *k);
 

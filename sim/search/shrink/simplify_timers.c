@@ -145,13 +145,17 @@ static bool state_first_timer(struct shrinker *k) {
     return false;
 }
 
+bool simplify_has_few_overdue(const struct shrinker *k) {
+    enum { FEW = 6 };
+    return count_overdue(k) <= FEW;
+}
+
 /* A few timers are worth their replays even after the budget is spent. */
 bool simplify_overdue_timers(struct shrinker *k) {
-    enum { FEW = 6 };
     const bool is_cancelled = k->trials.stops != NULL && *k->trials.stops;
     bool has_changed = false;
     if (shrink_is_long(k)) return false;
-    k->trials.is_ending = count_overdue(k) <= FEW && !is_cancelled;
+    k->trials.is_ending = simplify_has_few_overdue(k) && !is_cancelled;
     while (!shrink_is_over(k) && state_first_timer(k)) has_changed = true;
     k->trials.is_ending = false;
     k->overdue_max = count_overdue(k);
