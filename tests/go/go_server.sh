@@ -86,8 +86,11 @@ END
 # The scenarios and known findings of 0.7.0 name these findings as panics.
 { cat reads.scn; echo 'expect violation panic'; } >former.scn
 printf 'panic/panicked/server:-%s | known\n' the-stored-values-have-changed two-leaders-in-one-term >former.txt
-for BUG in compaction all-lead; do exits 0 replay former.scn "$@"; done
-exits 0 run "$@" --seeds 1..2 --nodes 3 --known former.txt --no-shrink
+for BUG in compaction all-lead; do
+    exits 0 replay former.scn "$@"
+    "$raftsim" run "$@" --seeds 1..4 --nodes 3 --set compact=1 --known former.txt --no-shrink --keep-going >out 2>err
+    prints ' x panic/panicked/server:-'
+done
 BUG=''
 cp "$root/sdk/go/tests/backtrace_test.go" ../raftsim/internal/backtrace
 command_exits 0 go test -vet=off raftsim/internal/backtrace
