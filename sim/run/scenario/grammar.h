@@ -102,10 +102,13 @@ enum form_kind {
          "duplicate n1 -> n2 all", "duplicate all packets on the link")                            \
     FORM(DROP_NEXT, DOES(DROP), "drop next SOURCE -> NODE [nth NTH]", "drop next n1 -> n2",        \
          "drop the next packet that leaves on the link, or the nth from now on")                   \
-    FORM(DUPLICATE_NEXT, DOES(DUPLICATE), "duplicate next SOURCE -> NODE [nth NTH]",               \
-         "duplicate next n1 -> n2", "duplicate that packet")                                       \
+    FORM(DUPLICATE_NEXT, DOES(DUPLICATE),                                                          \
+         "duplicate next SOURCE -> NODE [nth NTH] [latency TIME]", "duplicate next n1 -> n2",      \
+         "duplicate that packet; the copy has at least this latency")                              \
     FORM(DELAY_NEXT, ACTION, "delay next SOURCE -> NODE TIME [nth NTH]",                           \
          "delay next n1 -> n2 200ms", "give that packet at least this latency")                    \
+    FORM(DELAY_RESET, ACTION, "delay disconnect NODE until TIME", "delay disconnect n1 until 2s",  \
+         "let the node learn only then that a crash or a start has reset a connection")            \
     FORM(DELAY_LINK, ACTION, "delay SOURCE -> NODE until TIME", "delay n1 -> n2 until 2s",         \
          "let no packet that leaves on the link from now on arrive before this time")              \
     FORM(HOLD, ACTION, "hold SOURCE -> NODE", "hold n1 -> n2",                                     \

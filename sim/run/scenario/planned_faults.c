@@ -23,8 +23,11 @@ const char *planned_faults_add(struct planned_faults *planned, const struct clus
 /* Returns the slot of the fault's packet, or 0 if that has not left yet. */
 static uint32_t find_packet(struct planned_fault *f, const struct cluster *c) {
     const struct packet_name link = {f->source, f->target, 0, 1};
-    for (uint32_t slot; (slot = packet_find_after(c, &link, f->after)) != 0; f->nth--) {
-        if (f->nth == 1) return slot;
+    for (uint32_t slot; (slot = packet_find_after(c, &link, f->after)) != 0;) {
+        const bool counts =
+            f->form == FORM_DELAY_LINK || c->network.packets[slot].is_copy == f->is_of_copy;
+        if (counts && f->nth == 1) return slot;
+        f->nth -= counts;
         f->after = c->network.packets[slot].order;
     }
     return 0;
@@ -44,8 +47,13 @@ static void delay_packet(struct cluster *c, const struct packet *delayed, uint64
     }
 }
 
-/* Returns true once the fault has ended. A loss or a duplication then has its action in `out`. */
+/* Returns true once the fault has ended. A loss or a duplication puts its action into `out`. */
 static bool apply(struct planned_fault *f, struct cluster *c, struct action *out) {
+    if (f->form == FORM_DELAY_RESET) {
+        if (c->processes[f->target].resets != 0 && f->time_us > c->clock_us)
+            schedule_again(c, f->target, EVENT_DISCONNECT, f->time_us - c->clock_us);
+        return true;
+    }
     if (f->form == FORM_DELAY_LINK && f->time_us <= c->clock_us) return true;
     uint32_t slot;
     while ((slot = find_packet(f, c)) != 0 && f->form == FORM_DELAY_LINK) {
@@ -59,7 +67,11 @@ static bool apply(struct planned_fault *f, struct cluster *c, struct action *out
                                .slot = slot,
                                .source = f->source,
                                .node = f->target};
-    return true;
+    if (f->form != FORM_DUPLICATE_NEXT) return true;
+    f->form = FORM_DELAY_NEXT;
+    f->is_of_copy = true;
+    f->after = network_newest(&c->network);
+    return false;
 }
 
 bool planned_faults_take(struct planned_faults *planned, struct cluster *c, struct action *out) {

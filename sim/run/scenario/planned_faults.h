@@ -15,6 +15,7 @@ struct planned_faults {
     struct planned_fault {
         enum form form;
         node_id source, target;
+        bool is_of_copy; /* It waits for the copy that it has made. Other faults count no copies. */
         uint32_t
             nth; /* Among the packets of the link whose `order` (network.h) is above `after`. */
         uint64_t after;

@@ -392,6 +392,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_DROP_NEXT:
     case FORM_DUPLICATE_NEXT:
     case FORM_DELAY_NEXT:
+    case FORM_DELAY_RESET:
     case FORM_DELAY_LINK: return plan_fault(p, s);
     case FORM_HOLD: return hold_back(p, s);
     case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);

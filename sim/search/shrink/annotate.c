@@ -237,9 +237,8 @@ static void add_fault_summary(struct shrinker *k, uint32_t seen, bool is_minimal
     char words[600];
     struct text t = text_begin(words, sizeof words);
     /* A delay of mode timed is no action, so no observer has seen it. */
-    if (scenario_find(&k->scenario, FORM_DELAY_NEXT) != NULL ||
-        scenario_find(&k->scenario, FORM_DELAY_LINK) != NULL)
-        seen |= 1u << FAULT_DELAY;
+    for (enum form form = FORM_DELAY_NEXT; form <= FORM_DELAY_LINK; form++)
+        if (scenario_find(&k->scenario, form) != NULL) seen |= 1u << FAULT_DELAY;
     fault_summary_describe_removed(seen, k->original_faults, &t);
     add_comment(&k->scenario, position, words);
     t = text_begin(words, sizeof words);

@@ -22,6 +22,8 @@ struct recorded {
     const struct scenario *scenario; /* NULL: it is a run of a configuration. */
     struct play_options options;
     struct play_result played;
+    size_t liveness_statements;   /* The actions of the liveness phase in the last recording. */
+    struct choices first_choices; /* A run uses its choices up. */
     bool is_brief; /* If the plain ending fails, the exact one is taken without a replay. */
 };
 
@@ -96,6 +98,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     out->config = *config;
     out->events = c->events;
     out->has_ended_faults = recorder.liveness_from > 0;
+    r->liveness_statements = out->scenario.statement_count - recorder.liveness_from;
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
     else recorder_end(&recorder, c, v->is_found ? (int)v->check : -1);
     if (r->scenario != NULL && signature_involves_machine(&out->failure, c->impl))
@@ -176,18 +179,26 @@ static bool find_seed(struct simulator *s, struct recording *recording) {
     return false;
 }
 
+static void record_again(struct recorded *r, const char *title, const struct cluster_config *config,
+                         enum ending ending, struct recording *out) {
+    scenario_free(&out->scenario);
+    if (r->choices != NULL) *r->choices = r->first_choices;
+    record_once(r, title, config, ending, out);
+}
+
 /* Tries the endings until one has the failure of the run. Those that shrink best come first.
  *
  * A plain liveness phase draws its times anew, and may then reach its goals, so it gets a few other seeds. A run
  * that has stalled usually stays stalled with any times, so the next ending keeps the actions of that phase. The
- * exact ending repeats the phase, but depends on the times of the run.
+ * exact ending repeats the phase, but depends on the times of the run. It comes first for a violation so deep in
+ * that phase that its actions would hardly shrink.
  *
  * A seeded run checks a step only after a crash at that critical moment, and then probes the files of a
  * node that it would otherwise believe. A scenario does the same only for a crash within the step. */
 static void record(struct recorded *r, const char *title, const struct cluster_config *config,
                    struct recording *out) {
-    struct choices choices = {0};
-    if (r->choices != NULL) choices = *r->choices; /* They are used up. */
+    enum { DEEP_STATEMENTS = 5000 };
+    if (r->choices != NULL) r->first_choices = *r->choices;
     record_once(r, title, config, ENDING_PLAIN, out);
     /* The replay of a hang would take another minute. */
     if (!out->failure.is_found || out->failure.signal_number == SIGVTALRM) return;
@@ -197,13 +208,16 @@ static void record(struct recorded *r, const char *title, const struct cluster_c
         [ENDING_WITH_LIVENESS_ACTIONS] = has_liveness && !r->is_brief,
         [ENDING_EXACT] = c->is_liveness_phase && out->failure.signal_number == 0,
         [ENDING_CRASH_WITHIN_STEP] = !has_liveness && recorder_ends_in_crash(c)};
+    if (!has_liveness && applies[ENDING_EXACT] && r->liveness_statements > DEEP_STATEMENTS) {
+        record_again(r, title, config, ENDING_EXACT, out);
+        if (verify(r->simulator, out)) return;
+        record_again(r, title, config, ENDING_PLAIN, out);
+    }
     if (verify(r->simulator, out)) return;
     if (has_liveness && !r->is_brief && find_seed(r->simulator, out)) return;
     for (size_t ending = 0; ending < sizeof applies / sizeof applies[0]; ending++) {
         if (!applies[ending]) continue;
-        scenario_free(&out->scenario);
-        if (r->choices != NULL) *r->choices = choices;
-        record_once(r, title, config, (enum ending)ending, out);
+        record_again(r, title, config, (enum ending)ending, out);
         if ((has_liveness && r->is_brief) || verify(r->simulator, out)) return;
     }
     out->loses_failure = true;

@@ -222,7 +222,9 @@ static void close_gaps(struct shrinker *k, size_t variants) {
     const uint64_t unit_us = config_of(k)->election_us_min;
     for (size_t i = 1; i < k->scenario.statement_count; i++) {
         const struct statement *s = &k->scenario.statements[i];
-        if (s->clause != CLAUSE_AT || s[-1].clause != CLAUSE_AT) continue;
+        if (s->clause != CLAUSE_AT ||
+            (s[-1].clause != CLAUSE_AT && grammar_table[s[-1].form].kind != KIND_HEAD))
+            continue;
         for (uint64_t units = (s->clause_us - s[-1].clause_us) / unit_us; units > 0; units /= 2)
             if (shrink_search(k, edit_gap, &(struct gap){i, units * unit_us}, 0, variants) <
                 variants)

@@ -3,6 +3,7 @@
  *     in the recording                          in mode timed
  *     a packet arrives late, twice or never     delay next, duplicate next, drop next
  *     nothing arrives on a link for a time      delay SOURCE -> NODE until
+ *     a node learns late of a crash             delay disconnect NODE until
  *     a sync ends late                          sync NODE hang until
  *     a timer fires late                        pause NODE until
  *     a stall at the nth preemption point       a stall at that place in the code (stall_place.h)
@@ -14,9 +15,10 @@
 
 #include "run/scenario/scenario_play.h"
 
-/* Replays the recording and rewrites its actions, which are then no longer in the order of their times. Anything
- * that takes more than the shortest time of `config` is late. A removed statement gets FORM_NONE. */
-void timed_faults_state(struct simulator *simulator, const struct cluster_config *config,
+/* Replays the recording and rewrites its actions, which are then no longer in the order of their times. `config` is that of
+ * its run, and gets the times of the fastest packet and the fastest sync as its minima. All others are late. A removed
+ * statement gets FORM_NONE. */
+void timed_faults_state(struct simulator *simulator, struct cluster_config *config,
                         struct scenario *recording);
 
 #endif

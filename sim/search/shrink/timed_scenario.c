@@ -61,7 +61,8 @@ static void prepend(struct scenario *s, const char *line) {
     scenario_insert(s, 0, &added);
 }
 
-/* Fixed times keep a removed packet or sync from changing those of all later ones. */
+/* Fixed times keep a removed packet or sync from changing those of all later ones. A node that exits
+ * should wait for its `restart`. */
 static void add_head(struct scenario *s, const struct cluster_config *config) {
     char line[80];
     snprintf(line, sizeof line, "set sync-time %uus..%uus", config->sync_us_min,
@@ -70,6 +71,7 @@ static void add_head(struct scenario *s, const struct cluster_config *config) {
     snprintf(line, sizeof line, "set latency %uus..%uus", config->latency_us_min,
              config->latency_us_min);
     prepend(s, line);
+    prepend(s, "set down-max 60s");
     prepend(s, "seed 1");
 }
 
@@ -119,9 +121,10 @@ static void add_recovery(struct scenario *s, const struct node_impl *impl,
 
 bool timed_scenario_convert(struct simulator *simulator, const struct cluster_config *config,
                             struct scenario *recording) {
-    timed_faults_state(simulator, config, recording);
+    struct cluster_config fastest = *config;
+    timed_faults_state(simulator, &fastest, recording);
     const uint64_t end_us = select_statements(recording);
-    add_head(recording, config);
+    add_head(recording, &fastest);
     if (scenario_find(recording, FORM_LIVENESS) == NULL)
         add_recovery(recording, simulator->cluster->impl, config, end_us);
     else

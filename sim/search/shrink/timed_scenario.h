@@ -10,7 +10,7 @@
 
 #include "run/scenario/scenario_play.h"
 
-/* Changes the recording in place. `config` is that of its run, for the speed of the network and the disks. The
+/* Changes the recording in place. `config` is that of its run. The
  * last statement lets the cluster recover, and shows what it has lost. Returns false if that is not possible. */
 bool timed_scenario_convert(struct simulator *simulator, const struct cluster_config *config,
                             struct scenario *recording);

@@ -27,6 +27,7 @@ Test(planned_faults, change_when_packets_arrive) {
         {"drop next n2 -> n1", " 11 21 31"},
         {"drop next n1 -> n2\nend faults", " 11 21 31"},
         {"duplicate next n1 -> n2 nth 2", " 11 21 21 31"},
+        {"duplicate next n1 -> n2 latency 5ms\ndrop next n1 -> n2 nth 2", " 11 15 31"},
         {"delay next n1 -> n2 15ms", " 21 25 31"},
         {"set links tcp\ndelay next n1 -> n2 15ms", " 25 25 31"},
         {"delay n1 -> n2 until 28ms", " 28 28 31"},

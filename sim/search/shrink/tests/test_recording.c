@@ -84,9 +84,9 @@ static uint64_t hash_events(const struct scenario *s) {
 /* Two events of one node in the same microsecond may change their order, so a few seeds may differ. */
 Test(recording, keeps_the_time_of_each_event_in_mode_timed, .fini = end) {
     enum { SEEDS = 40 };
-    struct scenario s = parse(
-        "faults loss 10% delay 10%\nat 600ms propose n1 \"a\"\npropose n2 \"b\"\npropose n3 \"c\"\n"
-        "at 700ms crash n1\nat 900ms restart n1\nrun 1s\n");
+    struct scenario s = parse("faults loss 10% delay 10% duplicate 10%\nat 600ms propose n1 "
+                              "\"a\"\npropose n2 \"b\"\npropose n3 \"c\"\n"
+                              "at 700ms crash n1\nat 900ms restart n1\nrun 1s\n");
     int equal = 0;
     cr_assert(simulator_new(&simulator, node_find("hosted:RD01"), CHECK_ALL));
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
