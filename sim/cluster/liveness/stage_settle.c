@@ -7,6 +7,7 @@
 #include "cluster/world/active_members.h"
 #include "cluster/world/command.h"
 #include "cluster/world/schedule.h"
+#include "goal.h"
 #include "liveness.h"
 
 /* ---- the load ---- */
@@ -44,7 +45,7 @@ bool load_is_done(const struct cluster *c) {
 
 /* ---- settling ---- */
 
-static void count_unanswered(struct cluster *c) {
+void goal_count_unanswered(struct cluster *c) {
     struct unanswered *u = &c->goal.unanswered;
     if (c->clients[0].has_written) {
         *u = (struct unanswered){.number = c->clients[0].number};
@@ -102,7 +103,7 @@ static bool is_intervention_due(const struct cluster *c) {
 }
 
 void settle_observe(struct cluster *c) {
-    count_unanswered(c);
+    goal_count_unanswered(c);
     count_established(c);
     count_reelections(c);
     stage_observe_read(c);

@@ -54,3 +54,4 @@ def test_an_outage_prints_its_option_until_the_final_requests_fail(sim):
     assert "run with --ignore progress/not-converged" in sim.run(command, 3).out
     out = sim.run(f"{command} --ignore progress/not-converged", 3).out
     assert "the final requests must succeed" in out and "run with --ignore" not in out
+    assert "(waiting for replies)" in out
