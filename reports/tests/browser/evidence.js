@@ -224,9 +224,25 @@ async function readEarlierViolation(harness) {
   await harness.close(page, 'narrow');
 }
 
+// n2 refuses a command, and n3 logs markup instead of committing.
+/** @param {Harness} harness */
+async function readLoggedStall(harness) {
+  const library = templateWith(harness, 'logs', 'if (reply.accepted) commit_to(',
+    'if (n->sim.config.id == 3) raftsim_log(&n->sim, "<img src=x> removed");\n    else if (reply.accepted) commit_to(');
+  const file = writeScenario(harness, 'logs', 'set stall-limit 2\npropose n2 "x=1"\ntimeout n1\nsettle\nliveness\n');
+  const { page } = await firstScreen(harness, harness.report(file, '--node', library));
+  harness.check(/^observed: /.test(await visibleText(page, '#observation')), 'a stall shows what was observed');
+  harness.check(/n3: <img src=x> removed/.test(await page.locator('#log-lines').innerText()), 'and its log lines as text');
+  await page.keyboard.press('Home');
+  const event = await page.locator('#event').innerText();
+  harness.check(/n2 refuses "x=1"/.test(event) && !/no reply/.test(event), 'a refusal is a reply');
+  await harness.close(page, 'logged-stall');
+}
+
 /** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
-  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall])
+  for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall,
+    readLoggedStall])
     await read(harness);
 }

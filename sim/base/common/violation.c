@@ -204,8 +204,8 @@ struct evidence *violation_add_evidence(struct violation *v, uint64_t step, uint
     text_add_list(&t, format, arguments);
     va_end(arguments);
     text_mark_cut(&t, "...");
-    for (uint32_t i = 0; i < v->evidence_count && step == 0; i++)
-        if (v->evidence[i].step == 0 && strcmp(v->evidence[i].text, line) == 0) return NULL;
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (step == 0 && e->step == 0 && !e->is_fault && strcmp(e->text, line) == 0) return NULL;
     struct evidence *e = &v->evidence[v->evidence_count++];
     for (; e > v->evidence && is_later(e[-1].step, step); e--) *e = e[-1];
     *e = (struct evidence){.step = step, .node = node};

@@ -266,11 +266,14 @@ static void add_silence(struct text *t, const struct stall *s) {
     else text_add(t, "no packet to or from n%u has arrived since step %llu", lagging, (ull)step);
 }
 
-/* A node that sends requests of its own may still ignore its leader. Some designs never reply within the
- * event of a packet, so that is remarkable only if another follower does. */
+/* A node of a later term would depose the leader by a reply, but may send only requests of its own. Some
+ * designs never reply within the event of a packet, so the missing reply counts only if another node
+ * sends one. */
 static bool ignores_leader(const struct stall *s, node_id id) {
     const struct exchange *e = s->exchange;
     if (e->repliers[s->leader] == 0 || node_set_has(e->repliers[s->leader], id)) return false;
+    if (id == 0 || cluster_view(s->c, id)->term <= cluster_view(s->c, s->leader)->term)
+        return false;
     for (const struct exchange_kind *kind = e->kinds; kind < e->kinds + e->kind_count; kind++)
         if (is_in_cycle(s, kind) && kind->source == s->leader && kind->target == id) return true;
     return false;

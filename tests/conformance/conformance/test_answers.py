@@ -79,7 +79,7 @@ def test_an_ordinary_violation_is_no_nondeterminism(sim):
 
 
 def test_a_violation_that_only_random_faults_cause_is_not_named_after_determinism(sim):
-    out = sim.run("check-node ./fails_in_five.so", 1).out
+    out = sim.run("check-node ./fails_under_load.so", 1).out
     assert "FAIL  passes a run with random faults" in out and "FAIL  is deterministic" not in out
 
 

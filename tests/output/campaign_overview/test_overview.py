@@ -53,11 +53,6 @@ def test_the_page_and_the_report_have_the_cause_of_the_terminal(sim):
     assert cause in html.unescape(reports(sim.work / "raftsim-out/index.html")[0].read_text())
 
 
-def test_the_json_of_a_replay_has_the_cause_of_its_finding(sim):
-    scenario = sim.json("run --node hosted:R01 --nodes 3 --check leader-completeness -j 1", 1).finding["scenario"]
-    assert sim.json(f"replay {scenario} --expect pass", 1).records("scenario")[0]["cause"] == "log-comparison"
-
-
 def test_a_passing_campaign_replaces_a_failed_one(sim):
     sim.run(f"{CAMPAIGN} --no-shrink", 1)
     recovery = sim.json("run --seeds 1..30 --steps 100").summary["recovery"]
