@@ -13,7 +13,7 @@ static void plan_time(const struct cluster *c, struct move *m, uint32_t election
                       uint32_t writes) {
     m->end_us = c->clock_us + (uint64_t)elections * c->config.election_us_max;
     m->events = UINT32_MAX;
-    m->before = c->counts[COVERAGE_ACKNOWLEDGED];
+    m->before = c->acknowledged_count;
     m->writes = writes;
 }
 
@@ -75,8 +75,8 @@ static void discard_entries(struct cluster *c, node_id peer, node_id actor) {
  * writes of a long one give the snapshots time to finish. */
 void timed_observe(struct cluster *c, struct move *m) {
     const node_id id = c->record.node;
-    if (m->before == c->counts[COVERAGE_ACKNOWLEDGED]) return;
-    for (; m->before < c->counts[COVERAGE_ACKNOWLEDGED] && m->writes > 0; m->before++) {
+    if (m->before == c->acknowledged_count) return;
+    for (; m->before < c->acknowledged_count && m->writes > 0; m->before++) {
         if (--m->writes != WRITES_MIN || !m->is_hurried) continue;
         FOR_EACH_NODE (peer, m->group & group_running(c)) discard_entries(c, peer, m->actor);
     }

@@ -299,7 +299,7 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     uint32_t number = client_of(command);
     if (fact->u.applied.is_misdirected) return;
     if (fact->u.applied.verdict != NODE_EXPIRED && fact->u.applied.entry.type == NODE_COMMAND)
-        cluster_cover(c, COVERAGE_ACKNOWLEDGED);
+        cluster_count_acknowledged(c);
     c->answerer = fact->node;
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];

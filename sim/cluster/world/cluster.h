@@ -177,7 +177,8 @@ struct cluster {
 
     /* Clients (client.c) and the operator (operator.c). */
     struct client clients[CONFIG_CLIENTS_MAX + 1];
-    node_id answerer; /* The node that has acknowledged a command last. */
+    uint64_t acknowledged_count; /* Of writes. Only the adversary reads it. */
+    node_id answerer;            /* The node that has acknowledged a command last. */
     struct {
         struct action request; /* The membership change that it asks for. */
         uint32_t tries;        /* Remaining attempts to get it accepted; 0: there is no request. */
@@ -256,6 +257,10 @@ bool cluster_reserves_log(const struct cluster *c, node_id id);
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
     c->counts[event]++;
+}
+static inline void cluster_count_acknowledged(struct cluster *c) {
+    c->acknowledged_count++;
+    cluster_cover(c, COVERAGE_ACKNOWLEDGED);
 }
 /* Begins the circumstances of a run, whose configuration is set. */
 void cluster_begin_circumstances(struct cluster *c);

@@ -43,7 +43,7 @@ static void count(struct cluster *c, const struct kv_operation *o, const char *e
     if (error == NULL || error[0] == 0) error = kv_result_names[o->result];
     if (o->type != KV_WATCH || o->result != KV_OK)
         result_counts_note(&c->results, kv_type_names[o->type], o->result == KV_OK ? NULL : error);
-    if (kv_has_written(o)) cluster_cover(c, COVERAGE_ACKNOWLEDGED);
+    if (kv_has_written(o)) cluster_count_acknowledged(c);
     if (o->type == KV_GET && o->result == KV_OK) cluster_cover(c, COVERAGE_READ_SERVED);
 }
 
