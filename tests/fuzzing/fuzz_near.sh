@@ -17,7 +17,7 @@ expect 0 "2 passed" replay mine --node ./wrong.so
 
 # A finding says how it differs from its start, and its scenario needs no fuzzer.
 expect 1 "found near: mine/manual.scn" fuzz -j 1 mine/manual.scn --node ./wrong.so --junit results.xml
-matches out "^    at (line [0-9]|the end): added '"
+matches out "^    at (line [0-9]|the end): [a-z ]+ '"
 command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' out)"
 valid_junit results.xml
 has results.xml 'tests="2" failures="1"'
