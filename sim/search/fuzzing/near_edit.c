@@ -99,15 +99,25 @@ static void hold_back(struct near_run *r, uint32_t slot, uint64_t *random) {
         near_note(r, "delayed", &delivery);
 }
 
-/* In mode timed, a packet waits only for a node that is paused. */
+/* In mode timed, a packet in flight already has its time, so only a later one can be late. */
+static void make_next_late(struct near_run *r, enum form form, uint64_t *random) {
+    const struct cluster *c = r->cluster;
+    struct statement s = {.form = form, .source = draw_node(running(c), random)};
+    s.node = draw_node(cluster_ids(c) & ~node_bit(s.source), random);
+    s.time_us = draw_time(r, random) - near_written_us(r, c->clock_us);
+    if (s.source != 0 && s.node != 0) near_do(r, s);
+}
+
 static void edit_delay(struct near_run *r, uint64_t *random) {
     const struct cluster *c = r->cluster;
     const uint32_t slot = draw_packet(r, random);
     const node_id id = draw_node(running(c), random);
     if (c->is_manual && slot != 0) hold_back(r, slot, random);
-    if (!c->is_manual && id != 0)
+    if (c->is_manual || id == 0) return;
+    if (one_in(random, 3))
         near_do(
             r, (struct statement){.form = FORM_PAUSE, .node = id, .time_us = draw_time(r, random)});
+    else make_next_late(r, FORM_DELAY_NEXT, random);
 }
 
 static bool act_on_packet(struct near_run *r, enum form form, uint64_t *random) {
@@ -118,7 +128,8 @@ static bool act_on_packet(struct near_run *r, enum form form, uint64_t *random) 
 static void edit_duplicate(struct near_run *r, uint64_t *random) {
     const struct network *n = &r->cluster->network;
     const uint64_t newest = network_newest(n);
-    if (!act_on_packet(r, FORM_DUPLICATE, random) || !r->cluster->is_manual) return;
+    if (!r->cluster->is_manual) make_next_late(r, FORM_DUPLICATE_NEXT, random);
+    if (!r->cluster->is_manual || !act_on_packet(r, FORM_DUPLICATE, random)) return;
     const uint32_t copy = network_after(n, newest);
     if (copy != 0) hold_back(r, copy, random);
 }
@@ -350,15 +361,20 @@ static void edit_postpone(struct near_run *r, uint64_t *random) {
     defer(r, draw_due(r, random), without_time(*s));
 }
 
+/* Raft survives the loss of data only on some nodes, and the scenario's author has chosen them. */
+static bool may_lose_data(const struct statement *s) {
+    const struct action_row *row = &action_table[grammar_table[s->form].action];
+    return (row->needs_down && s->form != FORM_RESTART) || row->fails == FILES_LASTING_READ;
+}
+
 /* Repeats an earlier action, often at another node. That reaches the commands and faults that no other
- * edit knows. A read, a session and a recorded operation have a name that cannot be used twice, and the
- * same corruption of a second disk may destroy the last copy of an entry. */
+ * edit knows. A read, a session and a recorded operation have a name that cannot be used twice. */
 static void edit_repeat(struct near_run *r, uint64_t *random) {
     struct statement s = without_time(r->start->body[random_below(random, r->statement + 1)]);
     if (!is_action(&s) || r->cluster->config.lease_us > 0) return;
     if (s.value != 0 || client_history_recorded(scenario_text(&r->start->scenario, s.name)) != 0)
         return;
-    if (action_table[grammar_table[s.form].action].fault == FAULT_CORRUPTION) return;
+    if (may_lose_data(&s)) return;
     if (s.node != 0 && s.source == 0 && one_in(random, 2))
         s.node = draw_node(cluster_ids(r->cluster), random);
     near_do(r, s);

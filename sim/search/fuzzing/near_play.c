@@ -64,7 +64,7 @@ static void announce_requests(struct near_run *r) {
                                    .count = value < KV_NUMBER_MAX ? value : KV_NUMBER_MAX});
 }
 
-/* The player looks for the first clocks and for a set-up before it starts the nodes. */
+/* The player looks for the first clocks, a set-up and a late workload before it starts the nodes. */
 static void write_head(struct near_run *r) {
     struct near_start *start = r->start;
     start->scenario.statement_count = start->head_count;
@@ -73,7 +73,7 @@ static void write_head(struct near_run *r) {
     for (r->statement = 0; sets_first_clock(&start->body[r->statement]); r->statement++)
         scenario_add(&start->scenario, &start->body[r->statement]);
     for (uint32_t i = 0; i < start->body_count; i++)
-        if (statement_marks_setup(&start->body[i]))
+        if (statement_marks_setup(&start->body[i]) || start->body[i].form == FORM_FINALLY_WORKLOAD)
             scenario_add(&start->scenario, &(struct statement){.form = start->body[i].form,
                                                                .name = start->body[i].name});
     announce_requests(r);
@@ -169,6 +169,7 @@ static void play_action(struct near_run *r, const struct statement *written) {
     if (player_resolve(&r->player, &resolved) != NULL && !statement_is_let(s)) return;
     switch (s->form) {
     case FORM_NONE:
+    case FORM_FINALLY_WORKLOAD:
     case FORM_SETUP:
     case FORM_SETUP_END: return;
     case FORM_RUN: near_wait(r, after_us(r, s->time_us), NULL); return;

@@ -86,6 +86,8 @@ static const char *find_missing(const struct scenario *s, const struct node_impl
     if (scenario_find(s, FORM_WIPE) != NULL &&
         !(node_declarations(impl)->capabilities & HOST_WIPES))
         return "a node that survives wiped disks";
+    if (config.wipe_same_id != 0 || config.beyond_promise != 0)
+        return "faults that Raft does not survive";
     return requirement_missing(s, &(struct subject){.impl = impl, .observe = OBSERVE_ALL});
 }
 

@@ -92,6 +92,7 @@ Test(near, edited_runs_are_legal_and_replay) {
         MANUAL,
         TIMED,
         "set disk manual\n" MANUAL,
+        "set links tcp\nworkload rate 100/s clients 1\n" TIMED "finally workload\n",
         "spare n4\nset links tcp\nset ids once\nset voters-min 3\n" MANUAL,
         "set observe role\n" MANUAL "reconfigure {n2 n3}\nsettle\n",
         "set check-quorum on\nset lease 100ms\n" TIMED};
@@ -125,6 +126,7 @@ Test(near, an_unfair_start_does_not_fit) {
         bool is_named;
     } cases[] = {{"set check-quorum on\nset lease 100ms\n" MANUAL, true},
                  {"set check-quorum on\nset lease 100ms\n" TIMED "timeout n1\n", true},
+                 {"set wipe-same-id on\n" MANUAL, true},
                  {"set option unknown 1\n" MANUAL, true},
                  {MANUAL "outside n1 hung\n", false},
                  {"cluster 7\n" MANUAL, false},
