@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "node/catalog/nodes.h"
+#include "raftsim/host.h"
 #include "run/seed/profile.h"
 #include "run/seed/run.h"
+#include "run/seed/server_faults.h"
 
 static struct profile_request request(enum profile profile) {
     return (struct profile_request){.profile = profile,
@@ -44,6 +46,25 @@ Test(plan, any_bytes_give_a_valid_configuration) {
     }
 }
 
+static void ignore_fault(void *node, const struct host_tcp_fault *fault) {
+    (void)node, (void)fault;
+}
+
+/* Only a server gets this fault. */
+static uint32_t draw_silence(const struct profile_request *r, uint64_t seed,
+                             struct cluster_config config) {
+    static const struct host_impl host = {.version = HOST_VERSION_SERVER,
+                                          .capabilities = HOST_DISCONNECTS,
+                                          .tcp_fault = ignore_fault};
+    const struct node_impl server = {.host = &host};
+    struct choice_probabilities probabilities = {0};
+    struct plan plan;
+    profile_plan(r, seed, &plan);
+    server_faults_draw(&server, r, &plan, &config);
+    server_faults_draw_rates(&server, &plan, &config, &probabilities);
+    return probabilities.by_label[CHOICE_SILENCE];
+}
+
 /* Goal: every fault meets every feature. Method: each pair occurs among the seeds of `independent`. */
 Test(plan, every_fault_meets_every_feature) {
     enum { FEATURES = 8 };
@@ -53,6 +74,7 @@ Test(plan, every_fault_meets_every_feature) {
         struct cluster_config c;
         struct choice_probabilities probabilities;
         profile_draw(&r, seed, &c, &probabilities);
+        probabilities.by_label[CHOICE_SILENCE] = draw_silence(&r, seed, c);
         const bool features[FEATURES] = {c.lease_us > 0,
                                          c.links == LINKS_TCP,
                                          c.disk == DISK_FILES,
