@@ -38,7 +38,7 @@ lacks out applyCh
 expect 0 "Its heartbeat interval" explain undecided
 
 sed -n '1,/^|---/d; s/^| \([^|]*\) |.*/\1/p' "$root/docs/reference/glossary.md" | sed 's/; /\n/g' >words
-"$raftsim" list statements | sed -n '/^limits/q; s/^  \([a-z]\{1,\}\).*/\1/p' | sort -u >>words
+"$raftsim" list statements | sed -n '/^limits/q; s/^  \([a-z][a-z-]*\).*/\1/p' | sort -u >>words
 xargs -d '\n' -n 1 "$raftsim" explain <words >all || fail "a term or a statement has no explanation"
 lacks all ']('
 expect 0 "live quorum: " explain Live-Quorum

@@ -240,9 +240,22 @@ async function readLoggedStall(harness) {
 }
 
 /** @param {Harness} harness */
+async function readIntervals(harness) {
+  const { root, work } = harness, library = join(work, 'store.so'), includes = ['include', 'sdk/c/include', 'sdk/c/template'].map(path => `-I${root}/${path}`);
+  execFileSync('cc', ['-shared', '-fPIC', ...includes, '-DBUG="stale-get"', join(root, 'tests/data/kv_store.c'), '-o', library]);
+  const { page } = await firstScreen(harness, harness.report(join(root, 'tests/checks/key_value/deposed.scn'), '--node', library));
+  const text = await visibleText(page, '#intervals');
+  harness.check(/k1 v2 succeeds.*k1 v4 succeeds.*k1 returns v2/s.test(text), `a store's finding draws its operations: ${text}`);
+  const [old, newer, get] = await Promise.all([0, 1, 2].map(nth => page.locator('.interval').nth(nth).boundingBox()));
+  harness.check(old.x + old.width < newer.x && newer.x + newer.width < get.x, 'one after the other');
+  await harness.close(page, 'intervals');
+}
+
+/** @param {Harness} harness */
 export async function readHostedFailures(harness) {
   for (const observed of ['calls', 'role', 'log', 'all']) await readStaleCommit(harness, observed);
   for (const read of [readStaleRead, readPanic, readProbePanic, readForgottenVote, readDeletedEntry, readNotes, readSyncs, readEarlierViolation, readStall,
     readLoggedStall])
     await read(harness);
+  await readIntervals(harness);
 }

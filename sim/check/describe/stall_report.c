@@ -136,7 +136,8 @@ static void add_first_wait(struct text *t, const struct stall *s) {
     char lines[sizeof s->out->stuck];
     describe_goal(s->c, lines, sizeof lines);
     /* The node that a client asks is a detail of this moment. */
-    const char *ends = s->waiting_for == WAITING_CLIENTS ? ",\n" : "\n";
+    const char *ends =
+        s->waiting_for == WAITING_CLIENTS && !node_is_store(s->c->impl) ? ",\n" : "\n";
     text_add(t, "%.*s", (int)strcspn(lines, ends), lines);
 }
 
@@ -186,7 +187,7 @@ static void add_applied(struct text *t, const struct stall *s) {
         if (mark.index > highest.index || (mark.index == highest.index && mark.step < highest.step))
             highest = mark;
     }
-    if (highest.step > s->exchange->step) return;
+    if (highest.step > s->exchange->step || node_is_store(s->c->impl)) return;
     text_add(t, "; no node has applied an index beyond %llu",
              (ull)cluster_own_index(s->c, highest.index));
 }

@@ -153,8 +153,11 @@ static void end_reproducer(struct player *p, const struct statement *s) {
 
 /* Returns true if the expectation is met after each event until then. */
 static bool stays_met(struct player *p, const struct statement *s, uint64_t until_us) {
-    while (player_run_event(p, until_us))
+    while (player_run_event(p, until_us)) {
+        kv_commands_poll(p, s);
+        if (p->has_ended) break;
         if (condition_holds(p, s, NULL) == (s->clause == CLAUSE_REFUTE)) return false;
+    }
     return true;
 }
 

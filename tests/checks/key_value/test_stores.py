@@ -113,3 +113,9 @@ def test_two_builds_of_a_store_are_mixed(sim):
 @pytest.mark.parametrize("benchmark", ["serial-writes", "serial-reads", "long-absence", "many-entries"])
 def test_a_store_runs_the_benchmarks(sim, benchmark):
     assert "1 passed" in sim.run(f'replay "$ROOT/scenarios/recovery/{benchmark}.scn" {NODE}').text
+
+
+@pytest.mark.parametrize("fault, status", [("isolate n1", 0), ("cut n1 -> n2", 1)])
+def test_local_gets_show_a_commit_that_was_not_acknowledged(sim, fault, status):
+    (sim.work / "commit.scn").write_text(f'elect n1\nrun 100ms\n{fault}\npropose n2 "x"\nexpect not committed "x" for 60ms\n')
+    sim.run(f"replay commit.scn {NODE}", status)

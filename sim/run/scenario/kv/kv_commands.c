@@ -12,6 +12,7 @@ bool kv_commands_translates(const struct cluster *c, const struct statement *s) 
     case FORM_PROPOSE:
     case FORM_LOAD:
     case FORM_READ:
+    case FORM_COMMITTED:
     case FORM_ACKNOWLEDGED:
     case FORM_REFUSED:
     case FORM_READ_PENDING:
@@ -82,26 +83,44 @@ static node_id find_lacking(const struct player *p, const struct statement *s,
     return 0;
 }
 
+/* Returns false if the node cannot be asked, or was asked too recently. This poll began after `steps`. */
+static bool ask(struct player *p, node_id id, uint32_t key, uint64_t steps) {
+    enum { POLLS_PER_HEARTBEAT = 4 };
+    const struct cluster *c = p->simulator->cluster;
+    const struct kv_operation *get = last_local_get(c, id, key);
+    const bool is_pending = get != NULL && get->result == KV_PENDING;
+    const uint32_t wait_us =
+        is_pending ? c->config.election_us_max : c->config.heartbeat_us / POLLS_PER_HEARTBEAT;
+    if (get != NULL && c->clock_us <= get->begun.at_us + wait_us &&
+        (!c->is_manual || get->begun.step > steps))
+        return false;
+    struct action a = {.type = ACTION_KV, .node = id, .u.kv = {.type = KV_LOCAL_GET, .key = key}};
+    return !p->has_ended && cluster_listens(c, id) && player_act(p, &a) == ACTION_OK;
+}
+
+/* A client has seen the value, in the reply to its put or to a read. */
+static bool is_committed(const struct kv_history *h, const struct kv_operation *write) {
+    FOR_EACH_OF_KEY (id, h, write->key)
+        if (kv_at(h, id)->result == KV_OK && kv_at(h, id)->value == write->value) return true;
+    return false;
+}
+
 /* A node that answers at once is asked for one key after the other. */
 void kv_commands_poll(struct player *p, const struct statement *written) {
-    enum { POLLS_PER_HEARTBEAT = 4 };
     const struct cluster *c = p->simulator->cluster;
     const uint64_t steps = c->steps;
     struct statement s = *written;
-    const struct kv_operation *write = NULL;
-    if (!kv_commands_translates(c, &s) || player_resolve(p, &s) != NULL) return;
-    for (node_id id; !p->has_ended && (id = find_lacking(p, &s, &write)) != 0 && write != NULL;) {
-        const struct kv_operation *get = last_local_get(c, id, write->key);
-        const bool is_pending = get != NULL && get->result == KV_PENDING;
-        const uint32_t wait_us =
-            is_pending ? c->config.election_us_max : c->config.heartbeat_us / POLLS_PER_HEARTBEAT;
-        if (get != NULL && c->clock_us <= get->begun.at_us + wait_us &&
-            (!c->is_manual || get->begun.step > steps))
-            return;
-        struct action a = {
-            .type = ACTION_KV, .node = id, .u.kv = {.type = KV_LOCAL_GET, .key = write->key}};
-        if (!cluster_listens(c, id) || player_act(p, &a) != ACTION_OK) return;
+    if (!node_has_kv(c->impl, KV_LOCAL_GET) || !kv_commands_translates(c, &s) ||
+        player_resolve(p, &s) != NULL)
+        return;
+    const struct kv_operation *write = s.form == FORM_COMMITTED ? find(p, s.name) : NULL;
+    if (write != NULL && !is_committed(&c->kv_history, write)) {
+        const uint32_t key = write->key;
+        FOR_EACH_NODE (id, cluster_voters(c)) ask(p, id, key, steps);
     }
+    node_id id;
+    do id = find_lacking(p, &s, &write);
+    while (id != 0 && write != NULL && ask(p, id, write->key, steps));
 }
 
 /* ---- conditions ---- */
@@ -128,6 +147,7 @@ bool kv_commands_holds(const struct player *p, const struct statement *s, struct
     if (is != NULL && o == NULL) text_add(is, "no recent request has that name");
     if (o == NULL) return false;
     switch (s->form) {
+    case FORM_COMMITTED: return is_committed(&p->simulator->cluster->kv_history, o);
     case FORM_ACKNOWLEDGED: return o->result == KV_OK;
     case FORM_READ_PENDING: return o->result == KV_PENDING;
     case FORM_READ_NOTHING: return o->result == KV_OK && o->value == KV_ABSENT;

@@ -32,7 +32,8 @@ const char *kv_statement_missing(const struct statement *s, const struct node_im
     if (!node_takes_commands(impl)) {
         const bool needs_copies = s->form == FORM_APPLIED || s->form == FORM_CONVERGED;
         if (needs_copies && !node_has_kv(impl, KV_LOCAL_GET)) return names[KV_LOCAL_GET];
-        if (s->form == FORM_APPLIED_NONE || s->form == FORM_REPLY || s->form == FORM_REPLY_READ)
+        if (s->form == FORM_APPLIED_NONE || s->form == FORM_EXPIRED || s->form == FORM_REPLY ||
+            s->form == FORM_REPLY_READ)
             return "the host's state machine";
     }
     if (!statement_is_kv_request(s) && !statement_is_kv_condition(s)) return NULL;
