@@ -318,8 +318,8 @@ static bool require_noops(struct cluster *c) {
 static bool require_successes(struct cluster *c) {
     struct goal *g = &c->goal;
     /* Only the final reads show whether the nodes of a store have converged. */
-    const bool is_required =
-        c->config.final_requests != 0 || (c->is_scripted && c->kv_history.last != 0);
+    const bool is_of_store = c->kv_history.last != 0 || !node_takes_commands(c->impl);
+    const bool is_required = c->config.final_requests != 0 || (c->is_scripted && is_of_store);
     if (!is_required || goal_has_final_requests(g)) return false;
     g->no_election_us = g->read = g->noop_index = 0;
     g->unanswered = (struct unanswered){.number = c->clients[0].number};

@@ -119,3 +119,9 @@ def test_a_store_runs_the_benchmarks(sim, benchmark):
 def test_local_gets_show_a_commit_that_was_not_acknowledged(sim, fault, status):
     (sim.work / "commit.scn").write_text(f'elect n1\nrun 100ms\n{fault}\npropose n2 "x"\nexpect not committed "x" for 60ms\n')
     sim.run(f"replay commit.scn {NODE}", status)
+
+
+def test_the_liveness_phase_of_a_scenario_needs_a_put(sim):
+    (sim.work / "idle.scn").write_text("liveness\n")
+    sim.run(f"replay idle.scn {NODE}")
+    assert "no put succeeds" in sim.shell(f"BUG=no-puts raftsim replay idle.scn {NODE}", None).text
