@@ -88,6 +88,9 @@ static const char *find_missing(const struct scenario *s, const struct node_impl
         return "a node that survives wiped disks";
     if (config.wipe_same_id != 0 || config.beyond_promise != 0)
         return "faults that Raft does not survive";
+    /* Its author may have left out the votes and terms that a real history would have. */
+    if (scenario_find(s, FORM_START) != NULL)
+        return "a prepared disk (`start`), which edits would make unsafe";
     return requirement_missing(s, &(struct subject){.impl = impl, .observe = OBSERVE_ALL});
 }
 
@@ -98,9 +101,8 @@ static bool is_general(const struct scenario *s, const struct campaign *c) {
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
         const struct action_row *action = action_of(line);
-        if (line->form == FORM_START || line->form == FORM_OUTSIDE_HUNG ||
-            line->form == FORM_NODE_ONE || line->form == FORM_LOAD ||
-            action->fault == FAULT_CLOCK || action->opt_in != 0)
+        if (line->form == FORM_OUTSIDE_HUNG || line->form == FORM_NODE_ONE ||
+            line->form == FORM_LOAD || action->fault == FAULT_CLOCK || action->opt_in != 0)
             return false;
     }
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)

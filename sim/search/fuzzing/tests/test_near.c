@@ -121,12 +121,14 @@ Test(near, a_delayed_packet_survives_the_losses_of_the_start) {
 }
 
 Test(near, an_unfair_start_does_not_fit) {
+    campaign_set_node(&campaign, node_open("raft", &(struct node_problem){0}));
     const struct {
         const char *text;
         bool is_named;
     } cases[] = {{"set check-quorum on\nset lease 100ms\n" MANUAL, true},
                  {"set check-quorum on\nset lease 100ms\n" TIMED "timeout n1\n", true},
                  {"set wipe-same-id on\n" MANUAL, true},
+                 {"start n1 term 1 log 1/1\n" MANUAL, true},
                  {"set option unknown 1\n" MANUAL, true},
                  {MANUAL "outside n1 hung\n", false},
                  {"cluster 7\n" MANUAL, false},
