@@ -8,7 +8,7 @@
 #include "node/catalog/nodes.h"
 #include "run/scenario/enabled.h"
 #include "run/scenario/export.h"
-#include "run/scenario/packet_type.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/scenario_impl.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"

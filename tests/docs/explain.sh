@@ -22,7 +22,7 @@ expect 0 "Suspect first: The state file is truncated or overwritten in place" ex
 for text in Exemptions 6.5840; do lacks all "$text"; done
 
 # The text of a signature is shown only while that signature exists.
-sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/app/output/explanation_table.c" >explained
+sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/app/output/explain/explanation_table.c" >explained
 [ -s explained ] || fail "no signature has a text of its own"
 equal "$(grep -vxFf signatures.txt explained)" "" "texts without a signature"
 

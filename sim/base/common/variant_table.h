@@ -8,7 +8,7 @@
  * VARIANT(FAMILY, ID, name, meaning)
  *   name      Users store it, so it is never renamed. The first variant that applies is reported.
  *   meaning   What was observed. It is also printed alone, so it refers to no other row. The suspects
- *             for each variant are in sim/app/output/suspect_table.c.
+ *             for each variant are in sim/app/output/explain/suspect_table.c.
  *
  * USES(MESSAGE, FAMILY)
  *   The message has the variants of that family. A violation may have none, for example at a low level. */

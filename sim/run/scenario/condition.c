@@ -11,10 +11,10 @@
 #include "cluster/liveness/liveness.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
-#include "packet_type.h"
 #include "player_alias.h"
 #include "run/scenario/kv/kv_commands.h"
 #include "run/scenario/kv/kv_statement.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/syntax/argument.h"
 
 typedef unsigned long long ull; /* For printf. */

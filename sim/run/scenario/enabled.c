@@ -6,7 +6,7 @@
 
 #include "base/common/node_set.h"
 #include "node/catalog/node_mixed.h"
-#include "packet_type.h"
+#include "run/scenario/packets/packet_type.h"
 
 struct list {
     const struct player *player;

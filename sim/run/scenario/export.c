@@ -14,8 +14,8 @@
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
 #include "node/catalog/node_pair.h"
-#include "packet_type.h"
-#include "pending.h"
+#include "run/scenario/liveness/pending.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/syntax/argument.h"
 #include "scenario_parse.h"
 

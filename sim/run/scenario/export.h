@@ -5,7 +5,7 @@
 #define EXPORT_H
 
 #include "client_history.h"
-#include "liveness_script.h"
+#include "run/scenario/liveness/liveness_script.h"
 #include "scenario.h"
 
 struct recorder {

@@ -8,10 +8,10 @@
 #include "base/common/stall_place.h"
 #include "cluster/world/link_quality.h"
 #include "condition.h"
-#include "packet_origin.h"
 #include "player_alias.h"
 #include "run/scenario/kv/kv_commands.h"
 #include "run/scenario/kv/kv_statement.h"
+#include "run/scenario/packets/packet_origin.h"
 #include "variation.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),

@@ -2,8 +2,8 @@
 #ifndef PLAYER_ACTION_H
 #define PLAYER_ACTION_H
 
-#include "packet_type.h"
 #include "player.h"
+#include "run/scenario/packets/packet_type.h"
 
 /* The message for each status; NULL for ACTION_OK. */
 extern const char *const player_status_texts[ACTION_STATUS_COUNT];

@@ -14,13 +14,13 @@
 #include "condition.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
-#include "pending.h"
 #include "player_action.h"
 #include "player_alias.h"
 #include "player_elect.h"
 #include "player_load.h"
 #include "run/scenario/kv/kv_commands.h"
 #include "run/scenario/kv/kv_statement.h"
+#include "run/scenario/liveness/pending.h"
 #include "scenario_print.h"
 
 /* ---- time ---- */

@@ -8,7 +8,7 @@
 
 #include "base/common/text.h"
 #include "check/describe/action_text.h"
-#include "run/scenario/packet_type.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"

@@ -8,7 +8,7 @@
 
 #include "near_input.h"
 #include "near_start.h"
-#include "run/scenario/packet_type.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/player.h"
 
 /* What an edit has left for a later point: a packet that it holds back, or else a statement. */

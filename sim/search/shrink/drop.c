@@ -6,7 +6,7 @@
 #include "outline.h"
 #include "raftsim/threaded.h"
 #include "run/scenario/kv/kv_statement.h"
-#include "run/scenario/pending.h"
+#include "run/scenario/liveness/pending.h"
 #include "simplify.h"
 
 /* ---- kinds ---- */

@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "run/scenario/kv/kv_statement.h"
-#include "run/scenario/pending.h"
+#include "run/scenario/liveness/pending.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 #include "shrinker.h"

@@ -2,8 +2,8 @@
  * a word. */
 #include <unistd.h>
 
-#include "app/output/explanation_text.h"
-#include "app/output/explanation_words.h"
+#include "app/output/explain/explanation_text.h"
+#include "app/output/explain/explanation_words.h"
 #include "base/os/path.h"
 #include "commands.h"
 

@@ -6,7 +6,7 @@
 
 #include "app/cli/completion.h"
 #include "app/cli/manual.h"
-#include "app/output/explanation_words.h"
+#include "app/output/explain/explanation_words.h"
 #include "app/output/json_fields.h"
 #include "app/output/report/report_formats.h"
 #include "base/common/exemption.h"

@@ -1,5 +1,5 @@
 /* test_pending.c - the exact recording of any run repeats its liveness phase, action by action. */
-#include "run/scenario/pending.h"
+#include "run/scenario/liveness/pending.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>

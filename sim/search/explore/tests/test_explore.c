@@ -10,7 +10,7 @@
 #include "check/rules/stepped/check_checkpoint.h"
 #include "cluster/engine/engine.h"
 #include "node/catalog/nodes.h"
-#include "run/scenario/packet_type.h"
+#include "run/scenario/packets/packet_type.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 #include "search/explore/counterexample.h"

@@ -4,11 +4,11 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "app/output/explanation.h"
+#include "app/output/output.h"
 #include "base/common/exemption.h"
 #include "base/common/spelling.h"
 #include "check/rules/observables.h"
-#include "explanation.h"
-#include "output.h"
 
 /* What a name stands for. Each member is more specific than the one before it. */
 struct topic {

@@ -6,7 +6,7 @@
 #define PLANNED_FAULTS_H
 
 #include "cluster/world/cluster.h"
-#include "scenario.h"
+#include "run/scenario/scenario.h"
 
 enum { PLANNED_FAULTS_MAX = 256 };
 

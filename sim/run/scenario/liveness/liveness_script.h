@@ -5,7 +5,7 @@
 #define LIVENESS_SCRIPT_H
 
 #include "cluster/liveness/liveness.h"
-#include "scenario.h"
+#include "run/scenario/scenario.h"
 
 struct liveness_script {
     struct choices choices; /* First: the source is the script. */

@@ -3,7 +3,7 @@
 #define PACKET_ORIGIN_H
 
 #include "packet_type.h"
-#include "player.h"
+#include "run/scenario/player.h"
 
 /* The slot of a packet of that name, whose `nth` does not count, with that origin; 0: there is
  * none. REQUIRES: the player notes what was played. */

@@ -5,7 +5,7 @@
 #include "cluster/world/client.h"
 #include "cluster/world/command.h"
 #include "cluster/world/schedule.h"
-#include "player_alias.h"
+#include "run/scenario/player_alias.h"
 
 /* These are in the order of the argument EVENT. The liveness phase schedules all other events anew. */
 static const enum event_type node_events[] = {EVENT_TIMER, EVENT_SYNC, EVENT_COMPACT,

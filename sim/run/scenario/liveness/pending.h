@@ -6,7 +6,7 @@
 #ifndef PENDING_H
 #define PENDING_H
 
-#include "player.h"
+#include "run/scenario/player.h"
 
 static inline bool statement_is_pending(const struct statement *s) {
     return s->form >= FORM_DUE_PACKET && s->form <= FORM_CLIENT;

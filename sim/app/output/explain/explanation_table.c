@@ -2,7 +2,7 @@
  *
  * The rule of a check, its messages, variants and exemptions come from the tables of sim/base/common, and are
  * not repeated here. */
-#include "explanation.h"
+#include "app/output/explanation.h"
 
 /* clang-format off */
 

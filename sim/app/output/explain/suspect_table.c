@@ -1,7 +1,7 @@
 /* suspect_table.c - the mistakes to look for first, which `explain` prints for a message or a variant.
  *
  * They are guesses, so no finding prints them. A row must fit every message that has the variant. */
-#include "explanation.h"
+#include "app/output/explanation.h"
 
 /* clang-format off */
 
