@@ -36,14 +36,14 @@ expect_json 1 '[findings[] | .seed] == [range(1; 61)] and (findings | all(.kind 
 
 BUG=stall DEAF=100000
 expect_json 3 'finding | .artefact != null and (.trace | length) == 20' "$@" --seeds 1..5 --keep-going -j 2
-equal "$(logged end)" 6 "runs to the limit"
+equal "$(logged end)" 7 "runs to the limit"
 step=$(query finding.step) last=$(query 'finding.trace[-1]')
 expect_json 3 "finding | .step == $step and .trace[-1] == $last" replay raftsim-out/*-progress.run
 
-# The worker's run, its repetition, and one replay of the recorded actions.
+# The worker's run, its repetition, its command, and one replay of the recorded actions.
 : >log
 exits 3 "$@" --seed 1 --level 0 --out once
-equal "$(logged run)" 3 "executions"
+equal "$(logged run)" 4 "executions"
 
 # If the actions do not stall again, the search for others is short.
 BUG=seeded

@@ -53,6 +53,7 @@ for type in finding action error summary scenario held situation machine-test kn
         summary) printf '%s\n' level checks_off signatures_off faults_off ;;
         esac
         case $type in finding | scenario) echo logs ;; esac # tests/findings/finding_logs checks it.
+        case $type in finding | scenario) echo log_lines ;; esac # tests/findings/node_output checks it.
         # tests/fuzzing/fuzz_near.sh checks these.
         case $type in
         finding) printf '%s\n' start differences ;;

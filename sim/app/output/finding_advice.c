@@ -39,7 +39,18 @@ void advice_print_evidence(enum wording wording, const struct violation *v) {
 
 const char *advice_cause(const struct violation *v) { return cause_of(v).text; }
 
-void advice_print_log_lines(const char *lines) { output_lines(stdout, "last log lines", lines); }
+void advice_print_log_lines(enum wording wording, const char *lines) {
+    char reworded[OUTPUT_COMMAND_MAX], head[64];
+    struct text t = text_begin(reworded, sizeof reworded);
+    for (const char *line = lines; line != NULL && *line != 0;) {
+        const int length = (int)strcspn(line, "\n"), head_length = (int)strcspn(line, ":\n");
+        snprintf(head, sizeof head, "%.*s", head_length, line);
+        wording_add(&t, wording, head);
+        text_add(&t, "%.*s\n", length - head_length, line + head_length);
+        line += length + (line[length] != 0);
+    }
+    output_lines(stdout, "last log lines", reworded);
+}
 
 void advice_add_observation(struct text *t, const struct violation *v) {
     if (v->blocked_call[0] != 0) text_add(t, "observed: a task is blocked in %s", v->blocked_call);

@@ -13,8 +13,9 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
 
 /* Prints the evidence with its packets, as indented lines below the message. */
 void advice_print_evidence(enum wording wording, const struct violation *v);
-/* Prints the `log_lines` of a description, which may be NULL or empty. No wording changes them. */
-void advice_print_log_lines(const char *lines);
+/* Prints the `log_lines` of a description, which may be NULL or empty. The wording changes only the name
+ * of the node before each line. */
+void advice_print_log_lines(enum wording wording, const char *lines);
 /* Adds the line that says what the variant of a stall has observed, if there is one. */
 void advice_add_observation(struct text *t, const struct violation *v);
 #define CAUSE_LABEL "usual cause: "

@@ -203,7 +203,7 @@ static void print_shrunk_run(const struct finding_context *context,
         advice_print_lines(advice->wording, "waits for", d->waits_for);
     if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
         finding_print_backtrace(d->backtrace, context->is_verbose);
-    advice_print_log_lines(d->log_lines);
+    advice_print_log_lines(advice->wording, d->log_lines);
     advice_print_cause(advice, v);
     if (context->shrink_again == NULL)
         advice_print_creation_crash(advice->wording, &shrunk->circumstances);
@@ -216,7 +216,8 @@ static void print_violation(const struct finding *f, const struct finding_contex
                             const struct advice_context *advice) {
     advice_print_line(advice->wording, "  ", finding_describe(f).message);
     advice_print_evidence(advice->wording, &f->result.violation);
-    if (context->description != NULL) advice_print_log_lines(context->description->log_lines);
+    if (context->description != NULL)
+        advice_print_log_lines(advice->wording, context->description->log_lines);
     advice_print_cause(advice, &f->result.violation);
     advice_print_peer_names(advice->wording);
     if (context->description != NULL)

@@ -170,7 +170,7 @@ static void print_failure(const struct scenario_report *report) {
     scenario_explain(report, &t);
     advice_print_line(wording, "  ", line);
     if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
-    advice_print_log_lines(report->log_lines);
+    advice_print_log_lines(wording, report->log_lines);
     const struct advice_context advice = {
         .wording = wording, .signature = topic, .is_verbose = report->is_verbose};
     if (r->has_died || r->play.outcome == PLAY_VIOLATED) advice_print_cause(&advice, v);

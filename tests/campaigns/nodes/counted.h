@@ -26,8 +26,9 @@ static long count_runs(void) {
     return stat("log", &status) == 0 ? status.st_size / 4 : 0;
 }
 
-/* The log has the worker and the repetition with their ends, a replay, a dry run and a recording. */
-static bool is_seeded(long run) { return run < 7 && run != 4; }
+/* The log has the worker, the repetition and the command with their ends, a replay, a dry run and a
+ * recording. */
+static bool is_seeded(long run) { return run < 9 && run != 6; }
 
 static void begin(struct host *host, const struct host_config *config) {
     char name[32];

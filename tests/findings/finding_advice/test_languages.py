@@ -31,9 +31,9 @@ def test_a_finding_of_a_lab_names_peers_except_in_json(sim):
     assert re.search("n[1-4] voted", sim.json("replay raftsim-out/lab*.run", 1).finding["text"])
 
 
-def test_the_scenario_of_a_lab_names_peers_too(sim):
+def test_a_lab_names_peers_except_in_its_scenario(sim):
     options = "--node ./lab.so --nodes 3"
     seed = sim.search(options, "leader-completeness/vote-for-stale-log", mean=3)["seed"]
-    scenario = sim.run(f"run {options} --seed {seed}", 1).out.partition("shrunk scenario:")[2]
-    assert "peer 0" in scenario
-    assert not re.search(r"\bn[1-3]\b", scenario)
+    finding, _, rest = sim.run(f"run {options} --seed {seed}", 1).out.partition("in scenarios, traces and reports")
+    assert "peer " in finding and "peer " not in rest.split("shrunk scenario:")[1]
+    assert not re.search(r"\bn[1-3]\b", finding)
