@@ -162,15 +162,21 @@ static bool happens_by_itself(const struct statement *s, const struct process *b
     }
 }
 
-/* Moves what prepares the event of statement `i` ahead of its time. */
+/* Moves what prepares the event of statement `i` ahead of its time. Nothing can come between a restart and its first
+ * event, so a crash within that event follows it instead. */
 static void prepare_sooner(struct conversion *v, size_t i) {
     struct statement *all = v->recording->statements;
-    for (struct statement *s = all + v->nodes[all[i].node].unprepared; s < all + i; s++) {
+    const size_t first = v->nodes[all[i].node].unprepared;
+    const bool is_start = first > 0 && all[first - 1].form == FORM_RESTART &&
+                          all[first - 1].clause_us == all[i].clause_us;
+    for (struct statement *s = all + first; s < all + i; s++) {
         const bool prepares = s->form == FORM_STALL || s->form == FORM_SHUFFLE ||
                               s->form == FORM_CRASH_BEFORE ||
                               (s->form >= FORM_SYNC_FULL && s->form <= FORM_FAIL_FILE) ||
                               grammar_table[s->form].action == ACTION_TEAR_FILE;
-        if (prepares && s->node == all[i].node) s->clause_us = just_before(s->clause_us);
+        if (!prepares || s->node != all[i].node) continue;
+        if (!is_start) s->clause_us = just_before(s->clause_us);
+        else if (s->form == FORM_CRASH_BEFORE) s->form = FORM_CRASH;
     }
 }
 
