@@ -138,7 +138,7 @@ static void put_faults(struct json_writer *w, const struct tally *t) {
                 {"partitions", COVERAGE_HALVES, COVERAGE_ONE_WAY},
                 {"lost packets", COVERAGE_LOSS, COVERAGE_LOSS},
                 {"delayed packets", COVERAGE_DELAY, COVERAGE_DELAY},
-                {"duplicated packets", COVERAGE_DUPLICATE, COVERAGE_DUPLICATE},
+                {"duplicates", COVERAGE_DUPLICATE, COVERAGE_DUPLICATE},
                 {"lost writes", COVERAGE_WRITE_LOST, COVERAGE_WRITE_LOST},
                 {"failed writes", COVERAGE_WRITE_FAILED, COVERAGE_WRITE_FAILED},
                 {"hung disks", COVERAGE_HANG, COVERAGE_HANG},
