@@ -11,7 +11,10 @@ command_exits 0 "$root/tools/site/site.py" "$raftsim" site
 links 0 site
 cat out
 
-sed -n 's/^ *[0-9][0-9]* //p' "$root/tests/docs/budgets.txt" | sed 's/README\.md$/index.md/; s/md$/html/' | while read -r page; do
+PYTHONPATH=$root/tests/docs python3 -B -c 'from markdown import ROOT, all_pages
+for page in all_pages(ROOT): print(page.relative_to(ROOT))' >pages
+has pages docs/guide/1-install.md
+sed 's/README\.md$/index.md/; s/md$/html/' pages | while read -r page; do
     [ "$page" = index.html ] || has site/index.html "href=\"$page\""
 done
 has site/source/include/raftsim/host.h.html "HOST_VERSION"
