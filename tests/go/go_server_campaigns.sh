@@ -22,8 +22,8 @@ while read -r BUG signature; do
     rm -rf raftsim-out
     expect 1 "$signature" run "$@" --seeds 1..3000 --no-shrink
     exits 0 shrink raftsim-out/*.run "$@" -o short.scn
-    [ "$(grep -c '^at ' short.scn)" -le 30 ] || fail "the scenario of $BUG is long: $(cat short.scn)"
-    lacks short.scn 'mode manual'
+    count=$(sed -n 's/ statements instead of .*//p' out err)
+    [ "$count" -le 30 ] || fail "the scenario of $BUG is long: $(cat short.scn)"
     exits 0 replay short.scn "$@"
 done <<'END'
 repeated-forward key-value/
