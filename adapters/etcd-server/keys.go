@@ -61,7 +61,7 @@ func watch(ctx context.Context, c client, prefix string, from uint64, report fun
 		return err
 	}
 	go c.sendWatchRequests(stream, &pb.WatchCreateRequest{Key: []byte(prefix), RangeEnd: []byte(prefix + "~"), StartRevision: int64(from)})
-	for {
+	for isCreated := false; ; {
 		reply, err := stream.Recv()
 		switch {
 		case err != nil:
@@ -70,7 +70,9 @@ func watch(ctx context.Context, c client, prefix string, from uint64, report fun
 			return errors.New("the revision has been compacted")
 		case reply.Canceled:
 			return errors.New("the watch was cancelled: " + reply.CancelReason)
-		case len(reply.Events) == 0 && !reply.Created:
+		case reply.Created:
+			isCreated = true
+		case len(reply.Events) == 0 && isCreated: // A notification covers only the watches whose creation was confirmed.
 			report(server.Event{Revision: uint64(reply.Header.Revision)})
 		}
 		for _, e := range reply.Events {
