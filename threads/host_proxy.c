@@ -5,6 +5,7 @@
 
 #include "libc/libc_page_cache.h"
 #include "simulated_process.h"
+#include "sockets/socket_network.h"
 #include "thread_scheduler.h"
 
 static struct host *real, proxy;
@@ -70,6 +71,10 @@ FORWARD_RESULT(int, link, (const char *from, const char *to), (from, to))
 FORWARD_RESULT(int, msync, (int file, uint64_t start, uint64_t end), (file, start, end))
 FORWARD_RESULT(int, msync_async, (int file, uint64_t start, uint64_t end, uint64_t token),
                (file, start, end, token))
+FORWARD(kv_reply, (uint64_t request, const struct host_kv_result *result), (request, result))
+FORWARD(kv_event, (uint64_t request, const struct host_kv_event *event), (request, event))
+FORWARD(count_result, (const char *operation, const char *error), (operation, error))
+FORWARD_RESULT(uint64_t, reach_place, (const char *place), (place))
 /* clang-format on */
 
 static void exit_node(struct host *host) {
@@ -259,7 +264,11 @@ void proxy_start(struct host *host, bool has_synced) {
                           .msync = sync_pages,
                           .msync_async = sync_pages_async,
                           .directory_order = directory_order,
-                          .splits_writes = splits_writes};
+                          .splits_writes = splits_writes,
+                          .kv_reply = forward_kv_reply,
+                          .kv_event = forward_kv_event,
+                          .count_result = forward_count_result,
+                          .reach_place = forward_reach_place};
     runtime_host = &proxy;
     node_has_synced = has_synced;
     is_starting = true;
@@ -280,6 +289,11 @@ void proxy_begin_event(void) {
     proxy.wall_us = real->wall_us + lead_us;
     proxy.schedule = real->schedule;
     proxy.all_syncs_succeeded = real->all_syncs_succeeded;
+    proxy.has_rare_stalls = real->has_rare_stalls;
+    proxy.has_linux_tcp = real->has_linux_tcp;
+    if (proxy.have_faults_ended == real->have_faults_ended) return;
+    proxy.have_faults_ended = real->have_faults_ended;
+    network_review_timers();
 }
 
 void proxy_report_failure(void) {

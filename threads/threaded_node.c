@@ -7,6 +7,7 @@
 #include "coverage_hooks.h"
 #include "host_proxy.h"
 #include "simulated_process.h"
+#include "sockets/socket_network.h"
 #include "thread_scheduler.h"
 #include "thread_stacks.h"
 #include "threaded_status.h"
@@ -34,6 +35,10 @@ static void *start(struct host *host, const struct host_config *given) {
     config.impl = inner;
     runtime_is_tracing = config.is_tracing;
     config.is_tracing |= coverage_counts_blocks;
+    network_place = (struct network_place){.node = config.id,
+                                           .node_count = config.node_count,
+                                           .process_count = 1,
+                                           .election_us = config.election_min_us};
     proxy_start(host, inner->synced != NULL);
     simulated_process_call(call_start, NULL);
     scheduler_finish_computations(); /* The status of a start cannot wait for a later event. */
@@ -58,7 +63,9 @@ enum event_type {
     CHANGE,
     TRANSFER,
     DISCONNECTED,
-    SHUTDOWN
+    SHUTDOWN,
+    TCP_FAULT,
+    KV_REQUEST
 };
 
 struct event {
@@ -92,6 +99,8 @@ static void *event_main(void *unused) {
     case TRANSFER: inner->transfer(node, e->number, e->peer); break;
     case DISCONNECTED: inner->disconnected(node, e->peer); break;
     case SHUTDOWN: inner->shutdown(node); break;
+    case TCP_FAULT: inner->tcp_fault(node, bytes); break;
+    case KV_REQUEST: inner->kv_request(node, bytes); break;
     }
     return NULL;
 }
@@ -101,20 +110,23 @@ static void enter(void *process) {
     proxy_begin_event();
 }
 
-static void spawn_event(struct event event, const void *bytes) {
+/* Returns the thread's copy of the bytes, or NULL if the process has failed. */
+static void *spawn_event(struct event event, const void *bytes) {
     static const char names[][sizeof scheduler_current->name] = {
         [RECEIVE] = "receive",           [TIMER] = "timer",
         [PROPOSE] = "propose",           [SYNCED] = "synced",
         [COMPACT] = "compact",           [READ] = "read",
         [OPEN_SESSION] = "open_session", [CHANGE] = "change",
         [TRANSFER] = "transfer",         [DISCONNECTED] = "disconnected",
-        [SHUTDOWN] = "shutdown"};
+        [SHUTDOWN] = "shutdown",         [TCP_FAULT] = "tcp_fault",
+        [KV_REQUEST] = "kv_request"};
     struct thread *thread = scheduler_spawn(event_main, NULL, BYTES_OFFSET + event.size);
-    if (thread == NULL) return;
+    if (thread == NULL) return NULL;
     thread->is_detached = true;
     memcpy(thread->name, names[event.type], sizeof thread->name);
     *(struct event *)thread->extra = event;
     if (bytes != NULL) memcpy(thread->extra + BYTES_OFFSET, bytes, event.size);
+    return thread->extra + BYTES_OFFSET;
 }
 
 static void run(void) {
@@ -136,7 +148,10 @@ static void handle(void *process, struct event event, const void *bytes) {
 static void receive(void *process, uint32_t from, const void *bytes, size_t size) {
     simulated_process_enter(process);
     if (config.lease_us > 0 && proxy_is_within_start()) return;
-    handle(process, (struct event){.type = RECEIVE, .peer = from, .size = size}, bytes);
+    enter(process);
+    if (!network_receive(bytes, size))
+        spawn_event((struct event){.type = RECEIVE, .peer = from, .size = size}, bytes);
+    run();
 }
 
 static void timer(void *process, uint64_t id) {
@@ -183,7 +198,36 @@ static void transfer(void *process, uint64_t request, uint32_t target) {
 }
 
 static void disconnected(void *process, uint32_t peer) {
-    handle(process, (struct event){.type = DISCONNECTED, .peer = peer}, NULL);
+    enter(process);
+    network_apply_fault(&(struct host_tcp_fault){.type = HOST_TCP_RESET, .peer = peer});
+    spawn_event((struct event){.type = DISCONNECTED, .peer = peer}, NULL);
+    run();
+}
+
+static void tcp_fault(void *process, const struct host_tcp_fault *fault) {
+    enter(process);
+    network_apply_fault(fault);
+    spawn_event((struct event){.type = TCP_FAULT, .size = sizeof *fault}, fault);
+    run();
+}
+
+/* The strings follow the copy of the request. */
+static void kv_request(void *process, const struct host_kv_request *given) {
+    const size_t size =
+        sizeof *given + strlen(given->key) + strlen(given->value) + strlen(given->expected) + 3;
+    enter(process);
+    struct host_kv_request *copy =
+        spawn_event((struct event){.type = KV_REQUEST, .size = size}, NULL);
+    if (copy != NULL) {
+        char *key = (char *)(copy + 1), *value = stpcpy(key, given->key) + 1;
+        char *expected = stpcpy(value, given->value) + 1;
+        stpcpy(expected, given->expected);
+        *copy = *given;
+        copy->key = key;
+        copy->value = value;
+        copy->expected = expected;
+    }
+    run();
 }
 
 static void begin_shutdown(void *process) {
@@ -202,6 +246,25 @@ static void entry(void *process, uint64_t index, struct host_entry *out) {
     enter(process);
     threaded_status_read_entry(index, out);
     proxy_report_failure();
+}
+
+struct leadership {
+    uint32_t leader;
+    uint64_t *term;
+};
+
+static void *call_leader(void *argument) {
+    struct leadership *out = argument;
+    out->leader = inner->leader(node, out->term);
+    return NULL;
+}
+
+static uint32_t leader(void *process, uint64_t *term) {
+    struct leadership answer = {.term = term};
+    enter(process);
+    scheduler_observe(call_leader, &answer);
+    proxy_report_failure();
+    return answer.leader;
 }
 
 static void *call_stacks(void *out) {
@@ -228,10 +291,11 @@ static void copy_declaration(const struct host_impl *impl) {
     if (impl->capabilities & HOST_DISCONNECTS) outer.disconnected = impl->disconnected;
     if (impl->capabilities & HOST_SHUTDOWNS) outer.shutdown = impl->shutdown;
     if (impl->variations & HOST_FIRST_INDEX) outer.first_index = impl->first_index;
+    if (impl->version == HOST_VERSION_SERVER) outer = *impl;
 }
 
 const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
-    if (impl->version != HOST_VERSION && impl->version != HOST_VERSION_RUNTIME) return impl;
+    if (impl->version < HOST_VERSION || impl->version > HOST_VERSION_SERVER) return impl;
     inner = impl;
     copy_declaration(impl);
     outer.variations |= HOST_TASKS | HOST_DEFERRED_STATUS;
@@ -252,5 +316,8 @@ const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
     if (impl->transfer != NULL) outer.transfer = transfer;
     if (outer.disconnected != NULL) outer.disconnected = disconnected;
     if (outer.shutdown != NULL) outer.shutdown = begin_shutdown;
+    if (outer.tcp_fault != NULL) outer.tcp_fault = tcp_fault;
+    if (outer.kv_request != NULL) outer.kv_request = kv_request;
+    if (outer.leader != NULL) outer.leader = leader;
     return &outer;
 }

@@ -20,7 +20,7 @@ has simulated 'waited 62 s'
 CASE=relative
 simulate ./limits.so jump.scn
 has simulated 'waited 2 s'
-for CASE in sendto connect; do expect 1 "unsupported call: $CASE; a node has no network" replay printing.scn --node ./limits.so; done
+for CASE in sendto connect; do expect 1 "unsupported call: $CASE; the sockets of socketpair" replay printing.scn --node ./limits.so; done
 CASE=stdio
 expect 1 'unsupported call: stdio on a pipe or socket' replay printing.scn --node ./limits.so
 finish

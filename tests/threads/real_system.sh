@@ -25,11 +25,11 @@ for node in ./static.so ./shared.so; do
     equal "$(cat simulated)" "$(printf 'wrote a simulated file of the same name\nfinished')" "the output of $node"
     ATTEMPT=harmless
     simulate $node
-    has simulated '3, 1970-01-02 00:00:00 UTC, locale C, socket is absent'
+    has simulated '3, 1970-01-02 00:00:00 UTC, locale C, fork is absent'
 
-    for attempt in socket pointer syscall; do is_refused $attempt socket 'a node has no network'; done
+    for attempt in direct pointer syscall; do is_refused $attempt inotify_init1 'raftsim does not simulate it'; done
     prints exercise # The stack names the caller.
-    is_refused getaddrinfo getaddrinfo 'a node has no network'
+    is_refused getaddrinfo getaddrinfo 'a node cannot look up names'
     for call in fork system popen posix_spawnp; do is_refused $call $call 'a node cannot start a process'; done
     is_refused dlopen dlopen 'a node cannot load a library'
     for call in freopen glob mount; do is_refused $call $call 'raftsim does not simulate it'; done

@@ -5,6 +5,7 @@
 #include "libc_epoll.h"
 #include "libc_locks.h"
 #include "libc_result.h"
+#include "threads/sockets/socket_calls.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -174,6 +175,7 @@ REPLACES_ALSO(fcntl, fcntl64);
 static int count_readable(const struct description *d, int *out) {
     const struct channel_end *end = channel_end_of(d);
     if (end != NULL) *out = (int)channel_readable_size(end);
+    else if (socket_of(d) != NULL) *out = (int)socket_readable_size(socket_of(d));
     else if (d->kind != DESCRIPTION_FILE) return -ENOTTY;
     else *out = (int)(runtime_host->size(runtime_host, d->file) - (long)d->offset);
     return 0;

@@ -23,9 +23,8 @@ static bool is_among(const char *name, const char *list) {
 
 void imports_refuse(const char *name) {
     const char *advice = "raftsim does not simulate it, and a node must not reach the real system";
-    if (is_among(name, " socket sendto bind connect listen accept accept4 getaddrinfo getnameinfo"
-                       " gethostbyname gethostbyname_r getifaddrs "))
-        advice = "a node has no network of its own; send its packets with the host's send()";
+    if (is_among(name, " getaddrinfo getnameinfo gethostbyname gethostbyname_r getifaddrs "))
+        advice = "a node cannot look up names; node N has the address 192.0.2.N";
     else if (is_among(name, " fork vfork clone clone3 system popen daemon execl execlp execv execve"
                             " execvp posix_spawn posix_spawnp "))
         advice = "a node cannot start a process";

@@ -163,6 +163,8 @@ AFTER_STORES(apply, (uint64_t index, const void *command, size_t size, enum host
 AFTER_STORES(restore, (uint64_t index, const void *bytes, size_t size), (index, bytes, size))
 AFTER_STORES(reply, (uint64_t request, enum host_outcome outcome, uint64_t value),
              (request, outcome, value))
+AFTER_STORES(kv_reply, (uint64_t request, const struct host_kv_result *result), (request, result))
+AFTER_STORES(kv_event, (uint64_t request, const struct host_kv_event *event), (request, event))
 RESULT_AFTER_STORES(sync, (int file), (file))
 RESULT_AFTER_STORES(sync_async, (int file, uint64_t token), (file, token))
 RESULT_AFTER_STORES(sync_directory, (const char *path), (path))
@@ -233,6 +235,8 @@ static void create_cache(void) {
     host->apply = cached_apply;
     host->restore = cached_restore;
     host->reply = cached_reply;
+    host->kv_reply = cached_kv_reply;
+    host->kv_event = cached_kv_event;
     host->open = cached_open;
     host->close = cached_close;
     host->pread = cached_pread;

@@ -1,5 +1,5 @@
 /* libc_readiness.h - the descriptions for which a thread can wait: pipes, sockets, eventfd, timerfd
- * and epoll. Both ends of each are inside the node, and only its threads and its clocks change them.
+ * and epoll. Only the threads of the node, its clocks and its packets change them.
  *
  * All threads that wait for any of them share one queue. Each change wakes them, and they look again;
  * a node has too few such threads to gain from anything finer. */

@@ -148,8 +148,15 @@ static long call_on_waitable(long number, const union argument a[6]) {
         return recvfrom(d, a[1].at, a[2].size, a[3].number, (__SOCKADDR_ARG){a[4].at}, a[5].at);
     case SYS_sendmsg: return sendmsg(d, a[1].at, a[2].number);
     case SYS_recvmsg: return recvmsg(d, a[1].at, a[2].number);
-    case SYS_getsockname:
-    case SYS_getpeername: return getsockname(d, (__SOCKADDR_ARG){a[1].at}, a[2].at);
+    case SYS_sendmmsg: return sendmmsg(d, a[1].at, a[2].bits, a[3].number);
+    case SYS_socket: return socket(a[0].number, a[1].number, a[2].number);
+    case SYS_bind: return bind(d, (__CONST_SOCKADDR_ARG){a[1].at}, a[2].bits);
+    case SYS_listen: return listen(d, a[1].number);
+    case SYS_accept: return accept(d, (__SOCKADDR_ARG){a[1].at}, a[2].at);
+    case SYS_accept4: return accept4(d, (__SOCKADDR_ARG){a[1].at}, a[2].at, a[3].number);
+    case SYS_connect: return connect(d, (__CONST_SOCKADDR_ARG){a[1].at}, a[2].bits);
+    case SYS_getpeername: return getpeername(d, (__SOCKADDR_ARG){a[1].at}, a[2].at);
+    case SYS_getsockname: return getsockname(d, (__SOCKADDR_ARG){a[1].at}, a[2].at);
     case SYS_getsockopt: return getsockopt(d, a[1].number, a[2].number, a[3].at, a[4].at);
     case SYS_setsockopt: return setsockopt(d, a[1].number, a[2].number, a[3].at, a[4].bits);
     default: return OTHER_GROUP;

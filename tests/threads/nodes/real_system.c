@@ -14,6 +14,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/inotify.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -71,12 +72,12 @@ static void use_harmless_calls(void) {
     char text[100];
     qsort(numbers, 1000, sizeof numbers[0], compare);
     strftime(text, sizeof text, "%F %T %Z", localtime(&(time_t){86400}));
-    printf("%d, %s, locale %s, socket is %s\n", numbers[999], text, setlocale(LC_ALL, ""),
-           dlsym(RTLD_DEFAULT, "socket") == NULL ? "absent" : "present");
+    printf("%d, %s, locale %s, fork is %s\n", numbers[999], text, setlocale(LC_ALL, ""),
+           dlsym(RTLD_DEFAULT, "fork") == NULL ? "absent" : "present");
 }
 
 /* It is bound by a relocation of data, not of code. */
-int (*volatile create_socket)(int, int, int) = socket;
+int (*volatile watch_files)(int) = inotify_init1;
 
 __attribute__((constructor)) static void construct(void) {
     if (is_attempt("constructor-socket")) socket(AF_UNIX, SOCK_STREAM, 0);
@@ -89,9 +90,9 @@ void exercise(void) {
     char *command[] = {"touch", "spawned", NULL};
     if (is_attempt("files")) use_files(real);
     if (is_attempt("harmless")) use_harmless_calls();
-    if (is_attempt("socket")) socket(AF_UNIX, SOCK_STREAM, 0);
-    if (is_attempt("pointer")) create_socket(AF_UNIX, SOCK_STREAM, 0);
-    if (is_attempt("syscall")) syscall(SYS_socket, AF_UNIX, SOCK_STREAM, 0);
+    if (is_attempt("direct")) inotify_init1(0);
+    if (is_attempt("pointer")) watch_files(0);
+    if (is_attempt("syscall")) syscall(SYS_inotify_init1, 0);
     if (is_attempt("mount")) syscall(SYS_mount, NULL, NULL, NULL, 0, NULL);
     if (is_attempt("getaddrinfo")) getaddrinfo(NULL, "1", NULL, &(struct addrinfo *){NULL});
     if (is_attempt("fork") && fork() == 0) _exit(0);
