@@ -1,10 +1,7 @@
 /* spin_loops.c - finds loops that change nothing, by executing them one instruction at a time.
  *
  * A tick comes at no particular instruction, so a run would not repeat if the tick suspended a thread.
- * It only starts an examination, which has no effect unless the thread passes through the same
- * registers in several laps of a loop. Such a thread would never leave the loop by itself, so the
- * number of its laps does not matter. It is suspended at the head of the loop, a state that does not
- * depend on where the examination began: the first in the order of compare_to_head(). */
+ * It only starts an examination, which has no effect unless it proves that the thread spins. */
 #include "spin_loops.h"
 
 #ifdef __x86_64__
@@ -20,32 +17,20 @@
 #include "process_failure.h"
 #include "process_memory.h"
 #include "process_random.h"
+#include "spin_proof.h"
 #include "thread_scheduler.h"
 
 enum {
-    LAP_STEPS_MAX = 512,
-    /* A counter that stays in memory shows only in the flags. Its parity changes within three laps. */
-    EQUAL_LAPS = 4,
-    STEPS_MAX = (EQUAL_LAPS + 3) * LAP_STEPS_MAX,
     KNOWN_SLOTS = 4096,
     /* Of two pending signals, the one with the higher number interrupts the handler of the other,
      * and does not see the thread. That must not be the ordinary tick. */
     EXTRA_TICK_SIGNAL = SIGPWR,
-    REGISTERS = REG_RIP + 1,
-    TRAP_FLAG = 0x100,
-    ARITHMETIC_FLAGS = 0x8d5
+    TRAP_FLAG = 0x100
 };
 
 struct kernel_action {
     void (*handler)(int, siginfo_t *, void *);
     uint64_t flags, restorer, mask;
-};
-
-struct examination {
-    bool is_of_known_loop;
-    greg_t head[REGISTERS];
-    uint32_t steps, lap_steps, equal_laps;
-    uint64_t lap_hash, last_lap_hash;
 };
 
 /* It belongs to no process. */
@@ -55,8 +40,8 @@ static struct watch {
     volatile bool is_stepping;
     uint32_t steps_at_tick;
     struct kernel_action displaced; /* Of SIGTRAP. */
-    struct examination current;
-    greg_t lap[LAP_STEPS_MAX]; /* The addresses of the instructions since the head. */
+    struct spin_proof current;
+    bool is_of_known_loop;
     greg_t known[KNOWN_SLOTS]; /* A hash set of those in the loops that have been found. */
     uint32_t known_count;
     long timer_owner; /* A child inherits no timer. */
@@ -82,19 +67,18 @@ static void swap_action(int number, const struct kernel_action *wanted, struct k
     kernel_call(SYS_rt_sigaction, number, (long)wanted, (long)old, sizeof old->mask, 0, 0);
 }
 
-/* The instructions `syscall` and `pushf` would save the trap flag, which could return at any time. */
 static bool can_step(void *context) {
     if (!scheduler_is_interrupted(context) || scheduler_is_observing() || failure_has_occurred())
         return false;
-    const unsigned char *code = (const unsigned char *)registers_of(context)[REG_RIP];
-    return code[0] != 0x9c && (code[0] != 0x0f || code[1] != 0x05);
+    return spin_proof_can_step(registers_of(context));
 }
 
 /* The handler runs on the thread's own stack, so it can wait. It borrows the restorer of the tick,
  * whose system call is not trapped. */
 static void start_stepping(void *context, bool is_of_known_loop) {
     if (!can_step(context)) return;
-    watch->current = (struct examination){.is_of_known_loop = is_of_known_loop, .steps = 1};
+    watch->current = (struct spin_proof){.steps = 1};
+    watch->is_of_known_loop = is_of_known_loop;
     watch->steps_at_tick = 0;
     watch->progress = scheduler_progress();
     watch->is_stepping = true;
@@ -114,49 +98,11 @@ static void stop_stepping(void *context) {
 
 /* ---- laps ---- */
 
-/* The outermost frame comes first, so the head does not lie in a function that the loop calls. */
-static int compare_to_head(const greg_t *registers) {
-    const greg_t *head = watch->current.head;
-    if (registers[REG_RSP] != head[REG_RSP]) return registers[REG_RSP] > head[REG_RSP] ? -1 : 1;
-    if (registers[REG_RIP] != head[REG_RIP]) return registers[REG_RIP] < head[REG_RIP] ? -1 : 1;
-    for (int i = 0; i < REGISTERS; i++)
-        if (registers[i] != head[i]) return registers[i] < head[i] ? -1 : 1;
-    return 0;
-}
-
-static void hash_words(const void *words, size_t size) {
-    for (size_t i = 0; i < size / sizeof(uint64_t); i++) {
-        uint64_t state = watch->current.lap_hash ^ ((const uint64_t *)words)[i];
-        watch->current.lap_hash = random_step(&state);
-    }
-}
-
-static void add_step(const mcontext_t *machine) {
-    watch->lap[watch->current.lap_steps++] = machine->gregs[REG_RIP];
-    hash_words(machine->gregs, sizeof watch->current.head);
-    hash_words(&(greg_t){machine->gregs[REG_EFL] & ARITHMETIC_FLAGS}, sizeof(greg_t));
-    hash_words(machine->fpregs->_st, sizeof machine->fpregs->_st);
-    hash_words(machine->fpregs->_xmm, sizeof machine->fpregs->_xmm);
-}
-
-/* Returns true if the thread is at the head, after enough equal laps. */
-static bool completes_proof(const greg_t *registers) {
-    struct examination *e = &watch->current;
-    const int order = compare_to_head(registers);
-    if (order > 0) return false;
-    e->equal_laps = order < 0 ? 0 : e->lap_hash == e->last_lap_hash ? e->equal_laps + 1 : 1;
-    if (e->equal_laps == EQUAL_LAPS) return true;
-    memcpy(e->head, registers, sizeof e->head);
-    e->last_lap_hash = order < 0 ? 0 : e->lap_hash;
-    e->lap_hash = e->lap_steps = 0;
-    return false;
-}
-
 /* A loop that has spun once will spin again, and each time would cost three ordinary ticks. */
 static void remember_loop(void) {
     for (uint32_t i = 0; i < watch->current.lap_steps; i++) {
-        if (is_known(watch->lap[i]) || watch->known_count == KNOWN_SLOTS / 2) continue;
-        *slot_of(watch->lap[i]) = watch->lap[i];
+        if (is_known(watch->current.lap[i]) || watch->known_count == KNOWN_SLOTS / 2) continue;
+        *slot_of(watch->current.lap[i]) = watch->current.lap[i];
         watch->known_count++;
     }
 }
@@ -179,23 +125,21 @@ static void start_extra_ticks(void) {
 }
 
 static void on_step(int number, siginfo_t *info, void *context) {
-    struct examination *e = &watch->current;
     const greg_t *registers = registers_of(context);
     if (info->si_code != TRAP_TRACE) {
         stop_stepping(context);
         failure_on_signal(number, info, context);
     } else if (!can_step(context) || scheduler_progress() != watch->progress ||
-               ++e->steps > STEPS_MAX || e->lap_steps == LAP_STEPS_MAX ||
-               (e->is_of_known_loop && !is_known(registers[REG_RIP]))) {
+               spin_proof_has_failed(&watch->current) ||
+               (watch->is_of_known_loop && !is_known(registers[REG_RIP]))) {
         stop_stepping(context);
-    } else if (completes_proof(registers)) {
+    } else if (spin_proof_add(&watch->current, registers,
+                              ((ucontext_t *)context)->uc_mcontext.fpregs)) {
         remember_loop();
         start_extra_ticks();
         stop_stepping(context);
         scheduler_spin();
         start_stepping(context, true);
-    } else {
-        add_step(&((ucontext_t *)context)->uc_mcontext);
     }
 }
 

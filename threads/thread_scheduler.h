@@ -47,6 +47,7 @@ struct thread {
     struct wait wait;
     uint64_t waiting_since_us;
     bool has_timed_out, is_detached, is_in_deadlock;
+    bool is_interrupted; /* A signal is due. Only the threads of an executable get any. */
     int id;
     uint32_t quiet_depth;
     uint32_t polls; /* Since it last waited. */
@@ -131,6 +132,8 @@ static inline uint64_t scheduler_due_us(uint64_t deadline_us) {
 bool scheduler_wait(struct wait);
 /* Wakes up to `count` threads, the longest waiting first, and returns their number. */
 int scheduler_wake(const void *object, int count);
+/* Sets is_interrupted, and ends a sleep, or a wait for a futex or a descriptor. */
+void scheduler_interrupt(struct thread *);
 /* True if the schedule ends a wait for a condition or a futex before it begins. A caller that then
  * waits again, as it must, has changed nothing, so all other decisions stay the same. */
 bool scheduler_wakes_spuriously(void);

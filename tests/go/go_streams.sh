@@ -4,7 +4,7 @@
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
-require go cc
+require go cc jq
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 quick_go_builds
 
@@ -18,6 +18,14 @@ command_exits 0 env CASES=1 "$raftsim" replay one.scn --node ./node.so
 grep '^= ' err | diff linux - >&2 || fail "the results differ from those of Linux"
 prints 'address n2:7: the host is not a node of the cluster, such as n1 or 192.0.2.1' 'address 1:7: the host is not' \
     'address n0:7: the host is not' 'address n1: missing port' 'address n1:echo: invalid port'
+
+# The same cases run as an executable, which may exit if it is a setup.
+if [ "$(uname -m)" = x86_64 ]; then
+    printf '%s\n' 'setup = ./native' 'server = sleep infinity' 'client = sleep infinity' 'election-timeout = 1s' >native.server
+    printf 'cluster 1\nrun 20s\n' >long.scn
+    exits 0 replay long.scn --node native.server --trace --format json
+    query '.[].log[]?' | diff linux - >&2 || fail "the results of the executable differ from those of Linux"
+fi
 
 # probe CODE NAME TEXT...
 probe() {

@@ -57,6 +57,8 @@ $native_cc -w -DAS_PROGRAM "$nodes/event_calls.c" "$nodes/printing_node.c" -pthr
 prints_the_same events
 for script in durable_files real_system; do "$root/tests/threads/$script.sh" "$raftsim" || fail "$script.sh fails"; done
 
+rejects "executables need raftsim for Linux on x86-64" run --node "$root/examples/executables/etcd.server"
+
 sed -i 's/HAS_THREADED_RUNTIME=1/HAS_THREADED_RUNTIME=0/' build/build.ninja
 build
 rejects "needs glibc on x86-64 or AArch64" run --node ./posix.so

@@ -21,6 +21,7 @@ struct descriptor {
     struct descriptor *next;
 };
 static struct descriptor *descriptors;
+struct descriptor_range descriptor_range = {DESCRIPTOR_FIRST, DESCRIPTOR_LIMIT, "256 descriptors"};
 
 /* ---- descriptions ---- */
 
@@ -71,10 +72,11 @@ struct description *description_of(int descriptor) {
 
 /* Gives the description the first free number from `number` on. */
 static int add(struct description *d, int number, bool is_close_on_exec) {
-    const int limit = number == DESCRIPTOR_FIRST ? DESCRIPTOR_LIMIT : DESCRIPTOR_CHOSEN_LIMIT;
+    const int limit =
+        number == descriptor_range.first ? descriptor_range.limit : DESCRIPTOR_CHOSEN_LIMIT;
     struct descriptor **link = search(number);
     for (; *link != NULL && (*link)->number == number; number++) link = &(*link)->next;
-    if (number >= limit) return runtime_fail_at_limit(EMFILE, "256 descriptors");
+    if (number >= limit) return runtime_fail_at_limit(EMFILE, descriptor_range.words);
     struct descriptor *added = malloc(sizeof *added);
     if (added == NULL) return -ENOMEM;
     *added = (struct descriptor){number, is_close_on_exec, d, *link};
@@ -97,7 +99,7 @@ static int add_new(struct description contents, int first, bool is_close_on_exec
 }
 
 int descriptor_open(struct description contents, bool is_close_on_exec) {
-    return add_new(contents, DESCRIPTOR_FIRST, is_close_on_exec);
+    return add_new(contents, descriptor_range.first, is_close_on_exec);
 }
 
 __attribute__((constructor)) static void open_standard_descriptors(void) {
@@ -145,7 +147,8 @@ static int control(struct descriptor *descriptor, int command, void *argument) {
     case F_DUPFD:
     case F_DUPFD_CLOEXEC:
         if (value < 0 || value >= DESCRIPTOR_CHOSEN_LIMIT) return -EINVAL;
-        return add(d, value > DESCRIPTOR_FIRST ? value : DESCRIPTOR_FIRST, command != F_DUPFD);
+        return add(d, value > descriptor_range.first ? value : descriptor_range.first,
+                   command != F_DUPFD);
     case F_GETFD: return descriptor->is_close_on_exec ? FD_CLOEXEC : 0;
     case F_SETFD: descriptor->is_close_on_exec = (value & FD_CLOEXEC) != 0; return 0;
     case F_GETFL: return d->flags;

@@ -20,6 +20,12 @@ enum {
     DESCRIPTOR_CHOSEN_LIMIT = 1024
 };
 
+/* The numbers of new descriptors. An executable has a real process to itself, so its numbers start at 0. */
+extern struct descriptor_range {
+    int first, limit;
+    const char *words; /* For runtime_fail_at_limit(). */
+} descriptor_range;
+
 enum description_kind {
     DESCRIPTION_FILE,
     DESCRIPTION_DIRECTORY,

@@ -182,7 +182,7 @@ static int wait_until(int instance, struct epoll_event *out, int count_max, uint
     description_hold(d);
     const long count = readiness_await(try_harvest, &harvest, deadline_us);
     description_release(d);
-    return count > 0 ? (int)count : 0;
+    return count == -EAGAIN ? 0 : int_result(count);
 }
 
 REPLACES int epoll_wait(int instance, struct epoll_event *out, int count_max, int timeout_ms) {

@@ -124,7 +124,7 @@ REPLACES long sysconf(int name) {
     case _SC_NPROCESSORS_ONLN: return PROCESSORS;
     case _SC_PHYS_PAGES:
     case _SC_AVPHYS_PAGES: return get_phys_pages();
-    case _SC_OPEN_MAX: return DESCRIPTOR_LIMIT;
+    case _SC_OPEN_MAX: return descriptor_range.limit;
     case _SC_IOV_MAX: return IOV_MAX;
     case _SC_CLK_TCK: return 100;
     case _SC_HOST_NAME_MAX:
@@ -165,7 +165,7 @@ REPLACES int getdtablesize(void) { return (int)sysconf(_SC_OPEN_MAX); }
 REPLACES int getrlimit(__rlimit_resource_t resource, struct rlimit *out) {
     if ((unsigned)resource >= RLIM_NLIMITS) return int_result(-EINVAL);
     rlim_t limit = RLIM_INFINITY;
-    if (resource == RLIMIT_NOFILE) limit = DESCRIPTOR_LIMIT;
+    if (resource == RLIMIT_NOFILE) limit = (rlim_t)descriptor_range.limit;
     if (resource == RLIMIT_STACK) limit = THREADED_STACK_SIZE;
     *out = (struct rlimit){limit, limit};
     return 0;

@@ -37,6 +37,7 @@ long readiness_await(long (*attempt)(void *), void *argument, uint64_t deadline_
             if (!has_waited) scheduler_poll();
             return -EAGAIN;
         }
+        if (scheduler_current->is_interrupted) return -EINTR;
         scheduler_wait((struct wait){.reason = WAIT_DESCRIPTOR,
                                      .object = &any_change,
                                      .deadline_us = timers_first_deadline(deadline_us)});

@@ -36,15 +36,6 @@
 #include <time.h>
 #include <unistd.h>
 
-/* Both architectures are little-endian, so each member reads the low bytes of the register. */
-union argument {
-    long value;
-    int number;
-    unsigned bits;
-    size_t size;
-    void *at;
-};
-
 /* Each group of calls returns this for a number of another group. No call has this result. */
 #define OTHER_GROUP (-2L)
 
@@ -236,6 +227,10 @@ static long call_optional(long number, const union argument a[6]) {
     case SYS_lstat: return stat(a[0].at, a[1].at);
     case SYS_access: return access(a[0].at, a[1].number);
     case SYS_readlink: return readlink(a[0].at, a[1].at, a[2].size);
+    case SYS_chown:
+    case SYS_lchown:
+    case SYS_utime:
+    case SYS_utimes:
     case SYS_chmod: return chmod(a[0].at, a[1].bits);
     case SYS_mkdir: return mkdir(a[0].at, a[1].bits);
     case SYS_link: return link(a[0].at, a[1].at);
@@ -266,14 +261,19 @@ static long call_optional(long number, const union argument a[6]) {
 
 /* ---- all calls ---- */
 
-_Noreturn static void refuse(long number) {
+const char *system_call_name(long number) {
 #define NAMED(name) {SYS_##name, #name},
     static const struct {
         int number;
         char name[32];
     } names[] = {SYSTEM_CALL_NAMES};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (names[i].number == number) imports_refuse(names[i].name);
+        if (names[i].number == number) return names[i].name;
+    return NULL;
+}
+
+_Noreturn static void refuse(long number) {
+    if (system_call_name(number) != NULL) imports_refuse(system_call_name(number));
     char name[40];
     snprintf(name, sizeof name, "system call %ld", number);
     imports_refuse(name);

@@ -296,7 +296,7 @@ static bool check_no_stray_node(const char *command, int argc, char **argv) {
 
 static const char *needed_argument(const char *command) {
     static const char *const needs[][2] = {
-        {"new-node", "a language (c, cpp, rust, go, python or java) and a new directory"},
+        {"new-node", "a language (c, cpp, rust, go, python, java or server) and a new directory"},
         {"check-node", "a node, such as ./libnode.so"},
         {"check-machine", "a state machine, such as ./libstore.so"},
         {"explain", "a check or the signature of a finding, such as commit-quorum"}};

@@ -13,7 +13,8 @@ const struct command_row command_table[] = {
     {"new-node", command_new_node, "LANGUAGE DIR [--threads]", 2, 2, "Test your Raft",
      "create a project with a sample Raft and its test",
      "Create the directory DIR with a sample Raft, its test and a copy of the SDK. LANGUAGE is c,\n"
-     "cpp, rust, go, python or java. The sample passes all checks; replace it with your own Raft.\n",
+     "cpp, rust, go, python, java or server (an executable). The sample passes all checks; replace\n"
+"it with your own Raft.\n",
      "  raftsim new-node rust mine\n"
      "  raftsim new-node cpp --threads mine\n"},
     {"check-node", command_check_node, "LIBRARY [OPTION]...", 1, 1, NULL,

@@ -11,6 +11,7 @@
 #include "app/output/output.h"
 #include "base/common/exemption.h"
 #include "base/os/interrupt.h"
+#include "base/os/os_error.h"
 #include "command_line.h"
 #include "help.h"
 #include "node/catalog/build_id.h"
@@ -65,6 +66,7 @@ int main(int argc, char **argv) {
     if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
     enum exit_code code = run_command(&options);
+    if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
     if (fflush(stdout) != 0 || ferror(stdout)) {
         int why = errno;
         if (has_lost_reader()) end_by_signal(SIGPIPE);

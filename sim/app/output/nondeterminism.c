@@ -83,6 +83,9 @@ static const struct {
          "static fields, lazily initialised classes and singletons, ThreadLocal, pools, "
          "maps with identity hash codes; with threads, only those of enums, of the JDK and of "
          "the classes in raftsim.shared"},
+    [LANGUAGE_EXECUTABLE] = {"the instructions rdrand and rdseed, which raftsim can hide only if "
+                             "/proc/cpuinfo lists cpuid_fault",
+                             "a real file that has changed"},
 };
 
 void nondeterminism_add_causes(struct text *t, enum divergence_cause cause,

@@ -15,7 +15,7 @@ static const struct project {
     {"node.c", "./libnode.so", NULL},  {"node.cpp", "./libnode.so", NULL},
     {"node.go", "./libnode.so", NULL}, {"src/lib.rs", "target/debug/libnode.so", NULL},
     {"node.py", "./node.py", NULL},    {"src/main/java", "./node.sh", "target/classes"},
-    {"node.sh", "./node.sh", NULL},
+    {"node.sh", "./node.sh", NULL},    {"sample.server", "sample.server", NULL},
 };
 
 static bool is_before(struct timespec a, struct timespec b) {

@@ -144,6 +144,8 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     if (r->is_failed && r->error.number == ENOMEM)
         verdict_add(v, EXIT_INTERNAL, "worker", "a worker of raftsim is out of memory: %s",
                     r->error.operation);
+    else if (r->is_failed && r->error.number == OS_ERROR_DESCRIPTION)
+        verdict_add(v, EXIT_USAGE, "worker", "%s", r->error.operation);
     else if (r->is_failed && r->error.number == OS_ERROR_INTERNAL)
         verdict_add(v, EXIT_INTERNAL, "worker", "%s: %s", r->error.operation,
                     os_error_cause(&r->error));

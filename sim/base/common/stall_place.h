@@ -10,7 +10,8 @@
  *     file:rename (store.go:52) < store.save       a file call, with the line and the function that make it
  *
  * The node gets its hash as host.schedule.stall_point, and delays the next task that reaches it within the
- * shortest election timeout. Only the runtime of goroutines does so. No event of another one has that many points. */
+ * shortest election timeout. Only the runtimes of goroutines and executables do so. No event of another one has
+ * that many points. */
 #ifndef STALL_PLACE_H
 #define STALL_PLACE_H
 

@@ -11,6 +11,7 @@
 struct os_error os_error;
 
 const char *os_error_cause(const struct os_error *error) {
+    if (error->number == OS_ERROR_DESCRIPTION) return "check the description and its programs";
     if (error->number != OS_ERROR_INTERNAL) return strerror(error->number);
     return "internal error of raftsim's SDK, not a finding; please report it";
 }

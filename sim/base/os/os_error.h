@@ -13,11 +13,13 @@
 /* Contains no pointer, so that a child process can pass it to its parent. */
 struct os_error {
     char operation[160]; /* A system call, possibly with a path. A long one is truncated. */
-    int number;          /* An errno value, or OS_ERROR_INTERNAL. */
+    int number;          /* An errno value, or one of those below. */
 };
 
 /* An SDK has reported a fault of its own, which the operation describes. */
 enum { OS_ERROR_INTERNAL = -1 };
+/* A program of a server's description does not work, as the operation describes. */
+enum { OS_ERROR_DESCRIPTION = -2 };
 
 /* Returns the text of the number. */
 const char *os_error_cause(const struct os_error *error);

@@ -7,6 +7,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/os/path.h"
 #include "node_name.h"
 
 /* The first match counts: Go and Rust link code from a C compiler, and may link C++. */
@@ -50,6 +51,7 @@ static void *map_file(const char *path, size_t *size) {
 }
 
 enum node_language node_language_of_file(const char *path) {
+    if (path_has_suffix(path, SERVER_SUFFIX)) return LANGUAGE_EXECUTABLE;
     size_t size;
     void *bytes = map_file(path, &size);
     if (bytes == NULL) return LANGUAGE_UNKNOWN;
@@ -85,8 +87,12 @@ enum node_language node_language_of(const struct node_impl *impl) {
 }
 
 const char *node_language_name(enum node_language language) {
-    static const char *const names[LANGUAGE_COUNT] = {
-        [LANGUAGE_C] = "C",   [LANGUAGE_CPP] = "C++",       [LANGUAGE_RUST] = "Rust",
-        [LANGUAGE_GO] = "Go", [LANGUAGE_PYTHON] = "Python", [LANGUAGE_JAVA] = "Java"};
+    static const char *const names[LANGUAGE_COUNT] = {[LANGUAGE_C] = "C",
+                                                      [LANGUAGE_CPP] = "C++",
+                                                      [LANGUAGE_RUST] = "Rust",
+                                                      [LANGUAGE_GO] = "Go",
+                                                      [LANGUAGE_PYTHON] = "Python",
+                                                      [LANGUAGE_JAVA] = "Java",
+                                                      [LANGUAGE_EXECUTABLE] = "an executable"};
     return names[language];
 }

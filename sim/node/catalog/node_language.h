@@ -12,6 +12,7 @@ enum node_language {
     LANGUAGE_GO,
     LANGUAGE_PYTHON,
     LANGUAGE_JAVA,
+    LANGUAGE_EXECUTABLE, /* The programs of a server's description, in any language. */
     LANGUAGE_COUNT
 };
 

@@ -12,6 +12,7 @@
 #include "base/os/process_group.h"
 #include "build_id.h"
 #include "node/host/pipe.h"
+#include "node/server/server_node.h"
 #include "node_hosted.h"
 
 enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
@@ -30,7 +31,7 @@ enum { FIRST_LINE_MAX = 256 };
 /* Any file that cannot be a library counts, so that a faulty script gets the advice for a script. */
 bool program_is_meant(const char *path) {
     char magic[SELFMAG];
-    return process_group_can_run(path) ||
+    return path_has_suffix(path, SERVER_SUFFIX) || process_group_can_run(path) ||
            (!path_has_suffix(path, ".so") && path_peek(path, magic, SELFMAG) == SELFMAG &&
             memcmp(magic, ELFMAG, SELFMAG) != 0);
 }
@@ -69,6 +70,16 @@ static void explain_first_line(const char *first_line, struct node_problem *prob
     text_add(&t, "%s", cause);
 }
 
+static const struct node_impl *adopt(struct program *p, uint64_t hash,
+                                     struct node_problem *problem) {
+    const char *declared = node_hosted_make(p->host, &p->impl);
+    if (declared != NULL) return fail(problem, declared);
+    p->impl.name = p->name;
+    snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
+    program_count++;
+    return &p->impl;
+}
+
 static const struct node_impl *load(struct program *p, const char *path,
                                     struct node_problem *problem) {
     char reason[PIPE_PROBLEM_SIZE], first_line[FIRST_LINE_MAX + 1] = "";
@@ -77,6 +88,11 @@ static const struct node_impl *load(struct program *p, const char *path,
     snprintf(parts.node, sizeof parts.node, "%s", path);
     if (strlen(path) >= sizeof parts.node || !node_name_format(&parts, p->name))
         return fail(problem, "the path is too long");
+    if (path_has_suffix(path, SERVER_SUFFIX)) {
+        struct text t = text_begin(reason, sizeof reason);
+        p->host = server_open(path, &hash, &t);
+        return p->host != NULL ? adopt(p, hash, problem) : fail(problem, reason);
+    }
     size_t size = path_peek(path, first_line, FIRST_LINE_MAX);
     if (text_byte_order_mark(first_line, size) > 0)
         return fail(problem, "it starts with a byte order mark instead of #!; save it without one");
@@ -90,12 +106,7 @@ static const struct node_impl *load(struct program *p, const char *path,
         explain_first_line(first_line, problem);
         return NULL;
     }
-    const char *declared = node_hosted_make(p->host, &p->impl);
-    if (declared != NULL) return fail(problem, declared);
-    p->impl.name = p->name;
-    snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
-    program_count++;
-    return &p->impl;
+    return adopt(p, hash, problem);
 }
 
 const struct node_impl *program_open(const char *path, bool is_on_command_line,

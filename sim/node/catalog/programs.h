@@ -1,4 +1,5 @@
-/* programs.h - implementations that are executable files, which speak the pipe protocol.
+/* programs.h - implementations that are executable files, which speak the pipe protocol, or the
+ * descriptions of servers.
  *
  * A data file never starts a program. A scenario or a saved run may name one, but gets it only if
  * the command line has already opened the same file. */

@@ -1,6 +1,7 @@
 /* panic_limit.c - the kinds of panic that are limits of a runtime. */
 #include "panic_limit.h"
 
+#include <stdio.h>
 #include <string.h>
 
 const char *panic_limit_reason(const char *kind) {
@@ -13,5 +14,8 @@ const char *panic_limit_reason(const char *kind) {
     };
     for (size_t i = 0; i < sizeof limits / sizeof limits[0]; i++)
         if (strcmp(kind, limits[i].kind) == 0) return limits[i].reason;
-    return NULL;
+    static char reason[200];
+    if (strncmp(kind, PANIC_NOT_SIMULATED, strlen(PANIC_NOT_SIMULATED)) != 0) return NULL;
+    snprintf(reason, sizeof reason, "%s", kind + strlen(PANIC_NOT_SIMULATED));
+    return reason;
 }

@@ -35,7 +35,7 @@ bool shared_fail(struct shared_error *error, const char *format, ...) {
 bool shared_is_meant(const char *name) {
     static const char end[] = ".so";
     size_t length = strlen(name);
-    return strchr(name, '/') != NULL ||
+    return strchr(name, '/') != NULL || path_has_suffix(name, SERVER_SUFFIX) ||
            (length >= strlen(end) && strcmp(name + length - strlen(end), end) == 0);
 }
 

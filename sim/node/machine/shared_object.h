@@ -28,7 +28,9 @@ struct shared_error {
     char text[400]; /* The fault of the library, without its path. */
 };
 
-/* True if the name is that of a file: it has a '/', or ends in ".so". */
+#define SERVER_SUFFIX ".server" /* That of the description of an executable. */
+
+/* True if the name is that of a file: it has a '/', or ends in ".so" or SERVER_SUFFIX. */
 bool shared_is_meant(const char *name);
 /* True if the name is that of a file, and the file exists. */
 bool shared_exists(const char *name);

@@ -112,7 +112,8 @@ void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result 
     if (!result->has_other_bytes) return;
     verdict_add(v, EXIT_PASSED, "packet-bytes",
                 "two runs of a seed took the same steps, but the bytes of their packets differ; "
-                "unless that is only the padding of a struct, the node is nondeterministic");
+                "unless that is only the padding of a struct, the node is nondeterministic, as by "
+                "the instruction rdrand");
 }
 
 /* A correct node may need an exemption in every case, so this is never an error. */

@@ -96,7 +96,24 @@ static void run(void) {
     }
 }
 
-#ifdef AS_PROGRAM
+#ifdef AS_SERVER
+#include <netinet/in.h>
+
+static void send_packet(void) {
+    const struct sockaddr_in second_node = {AF_INET, htons(1), {htonl(0xc0000202)}};
+    sendto(socket(AF_INET, SOCK_DGRAM, 0), "", 1, 0, (const void *)&second_node,
+           sizeof second_node);
+}
+static void await_kill(void) {}
+
+int main(void) {
+    static char statements[1 << 14];
+    read(open("/project/statements", O_RDONLY), statements, sizeof statements - 1);
+    setenv("STATEMENTS", statements, 1);
+    run();
+    pause();
+}
+#elif defined(AS_PROGRAM)
 static void send_packet(void) {}
 static void await_kill(void) { raise(SIGKILL); }
 int main(void) { run(); }

@@ -26,7 +26,7 @@
 #include "base/os/path.h"
 #include "commands.h"
 
-static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java"};
+static const char *const languages[] = {"c", "cpp", "rust", "go", "python", "java", "server"};
 enum { LANGUAGE_COUNT = sizeof languages / sizeof languages[0] };
 
 /* ---- copying ---- */
@@ -209,6 +209,7 @@ enum exit_code command_new_node(const struct options *o) {
         print_commands(o->files[1], o->common.program, first_commands);
         return EXIT_PASSED;
     }
-    output_remark("unknown language '%s': expected c, cpp, rust, go, python or java", o->files[0]);
+    output_remark("unknown language '%s': expected c, cpp, rust, go, python, java or server",
+                  o->files[0]);
     return EXIT_USAGE;
 }

@@ -1,0 +1,43 @@
+"""Asks etcd's JSON gateway. It speaks HTTP/1.0 itself, because importing http.client takes longer than starting etcd."""
+from __future__ import annotations
+
+import json
+import socket
+from binascii import a2b_base64, b2a_base64
+
+from raftsim_client import Refused, serve
+
+
+def encode(text: str) -> str:
+    return b2a_base64(text.encode(), newline=False).decode()
+
+
+def call(method: str, **request: object) -> bytes:
+    body = json.dumps(request)
+    with socket.socket() as connection:
+        if connection.connect_ex(("127.0.0.1", 2379)) != 0:
+            raise Refused("etcd does not listen")
+        connection.settimeout(5)
+        connection.sendall(f"POST /v3/kv/{method} HTTP/1.0\r\nContent-Length: {len(body)}\r\n\r\n{body}".encode())
+        head, _, reply = connection.makefile("rb").read().partition(b"\r\n\r\n")
+    if not head.startswith(b"HTTP/1.0 200"):
+        raise OSError(reply.decode())
+    return reply
+
+
+def put(key: str, value: str) -> None:
+    call("put", key=encode(key), value=encode(value))
+
+
+def get(key: str, is_local: bool = False) -> bytes | None:
+    pairs = json.loads(call("range", key=encode(key), serializable=is_local)).get("kvs")
+    return a2b_base64(pairs[0]["value"]) if pairs else None
+
+
+def cas(key: str, expected: str | None, value: str) -> bool:
+    condition = {"target": "VERSION", "version": "0"} if expected is None else {"target": "VALUE", "value": encode(expected)}
+    change = {"request_put": {"key": encode(key), "value": encode(value)}}
+    return "succeeded" in json.loads(call("txn", compare=[{"key": encode(key), **condition}], success=[change]))
+
+
+serve(put, get, cas=cas, delete=lambda key: call("deleterange", key=encode(key)), local_get=lambda key: get(key, is_local=True))

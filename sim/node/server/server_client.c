@@ -1,0 +1,103 @@
+#include "server_client.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/parse.h"
+
+static struct client_request *find(struct server_client *c, uint32_t operation) {
+    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
+        if (r->operation == operation) return r;
+    return NULL;
+}
+
+static bool begin(struct server_client *c, uint32_t operation, uint64_t id, struct text *out) {
+    struct client_request *r = find(c, 0);
+    if (r == NULL) return false;
+    *r = (struct client_request){operation, ++c->last_number, id, c->host->now_us};
+    text_add(out, "%" PRIu64 " %s", r->number, description_operation_name(operation));
+    return true;
+}
+
+void server_client_request(struct server_client *c, const struct host_kv_request *request,
+                           struct text *out) {
+    if (!c->is_ready || !begin(c, request->type, request->id, out)) {
+        const struct host_kv_result refusal = {
+            HOST_REFUSED,
+            .error = c->is_ready ? "the client has too many open requests" : c->not_ready_reason};
+        c->host->kv_reply(c->host, request->id, &refusal);
+        return;
+    }
+    text_add(out, " %s", request->key);
+    if (request->type == HOST_KV_COMPARE_AND_SET)
+        text_add(out, " %s", request->expected[0] != 0 ? request->expected : "-");
+    text_add(out, "%s%s\n", request->value[0] != 0 ? " " : "", request->value);
+}
+
+/* The value is "NODE" or "NODE TERM". */
+static bool take_leader(struct server_client *c, const char *value) {
+    uint64_t leader = 0;
+    const char *rest = value != NULL ? parse_number(value, c->config->node_count, &leader) : "";
+    c->term = 0;
+    if (rest != NULL && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &c->term);
+    c->leader = rest != NULL ? (uint32_t)leader : 0;
+    return rest != NULL && *rest == 0;
+}
+
+static bool finish(struct server_client *c, struct client_request *r,
+                   struct host_kv_result result) {
+    const uint32_t operation = r->operation;
+    r->operation = 0;
+    if (result.is_mismatch && operation != HOST_KV_COMPARE_AND_SET) return false;
+    if (operation == CLIENT_READY || operation == CLIENT_LEADER)
+        c->host->count_result(c->host, description_operation_name(operation), result.error);
+    if (operation == CLIENT_LEADER) return take_leader(c, result.value);
+    if (operation == CLIENT_READY) {
+        c->is_ready = result.outcome == HOST_OK;
+        if (!c->is_ready)
+            snprintf(c->not_ready_reason, sizeof c->not_ready_reason, "ready: %s", result.error);
+        return true;
+    }
+    if (!(operation & (HOST_KV_GET | HOST_KV_LOCAL_GET))) result.value = NULL;
+    if (result.value != NULL) result.value_size = strlen(result.value);
+    if (result.outcome != HOST_OK && c->leader != c->config->id) result.leader = c->leader;
+    c->has_succeeded |= result.outcome == HOST_OK;
+    c->host->kv_reply(c->host, r->id, &result);
+    return true;
+}
+
+void server_client_poll(struct server_client *c, uint32_t operations, struct text *out) {
+    enum { PATIENCE_ELECTIONS = 5 };
+    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
+        if (r->operation != 0 &&
+            c->host->now_us - r->asked_us >= PATIENCE_ELECTIONS * c->config->election_min_us)
+            finish(c, r,
+                   (struct host_kv_result){HOST_UNKNOWN, .error = "the client has not answered"});
+    const uint32_t query = operations & (c->is_ready ? CLIENT_LEADER : CLIENT_READY);
+    if (query != 0 && find(c, query) == NULL && begin(c, query, 0, out)) text_add(out, "\n");
+}
+
+/* Sets `rest` to what follows the word, or to NULL if nothing does. */
+static bool starts_with(const char *text, const char *word, const char **rest) {
+    const size_t length = strlen(word);
+    if (strncmp(text, word, length) != 0 || (text[length] != 0 && text[length] != ' '))
+        return false;
+    *rest = text[length] != 0 ? text + length + 1 : NULL;
+    return true;
+}
+
+bool server_client_take_answer(struct server_client *c, const char *line) {
+    struct host_kv_result result = {.outcome = HOST_OK};
+    uint64_t number;
+    const char *text = parse_number(line, c->last_number, &number);
+    if (text == NULL) return false;
+    if (starts_with(text, " refused", &result.error)) result.outcome = HOST_REFUSED;
+    else if (starts_with(text, " unknown", &result.error)) result.outcome = HOST_UNKNOWN;
+    else if (strcmp(text, " mismatch") == 0) result.is_mismatch = true;
+    else if (!starts_with(text, " ok", &result.value)) return false;
+    if (result.outcome != HOST_OK && result.error == NULL) result.error = text + 1;
+    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
+        if (r->operation != 0 && r->number == number) return finish(c, r, result);
+    return true;
+}

@@ -1,0 +1,238 @@
+#include "server_description.h"
+
+#include <errno.h>
+#include <libgen.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/parse.h"
+
+#define BLANKS " \t\r"
+
+struct named_bit {
+    const char *name;
+    uint32_t bit;
+};
+
+static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
+                                              {"get", HOST_KV_GET},
+                                              {"delete", HOST_KV_DELETE},
+                                              {"cas", HOST_KV_COMPARE_AND_SET},
+                                              {"local-get", HOST_KV_LOCAL_GET},
+                                              {"ready", CLIENT_READY},
+                                              {"leader", CLIENT_LEADER},
+                                              {NULL, 0}};
+static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
+                                                {"no-crashes", HOST_NO_CRASHES},
+                                                {"two-voters", HOST_TWO_VOTERS},
+                                                {NULL, 0}};
+
+const char *description_operation_name(uint32_t operation) {
+    const struct named_bit *row = operations;
+    while (row->name != NULL && row->bit != operation) row++;
+    return row->name;
+}
+
+bool description_fail(struct text *problem, uint32_t line, const char *format, ...) {
+    va_list arguments;
+    va_start(arguments, format);
+    if (line > 0) text_add(problem, "line %u: ", line);
+    text_add_list(problem, format, arguments);
+    va_end(arguments);
+    return false;
+}
+
+bool description_next_word(const char **list, char *word, size_t size) {
+    *list += strspn(*list, BLANKS ",");
+    const size_t length = strcspn(*list, BLANKS ",");
+    snprintf(word, size, "%.*s", (int)length, *list);
+    *list += length;
+    return length > 0;
+}
+
+static const struct description_entry *find_in(const struct server_description *d,
+                                               const char *section, const char *key) {
+    for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++)
+        if (strcmp(e->section, section) == 0 && strcmp(e->key, key) == 0) return e;
+    return NULL;
+}
+
+const struct description_entry *description_find(const struct server_description *d,
+                                                 const char *key, uint32_t node) {
+    char section[16];
+    snprintf(section, sizeof section, "n%u", node);
+    const struct description_entry *own = find_in(d, section, key);
+    return own != NULL ? own : find_in(d, "", key);
+}
+
+/* ---- the syntax ---- */
+
+static char *trim(char *text) {
+    text += strspn(text, BLANKS);
+    for (size_t end = strlen(text); end > 0 && strchr(BLANKS, text[end - 1]) != NULL;)
+        text[--end] = 0;
+    return text;
+}
+
+static bool is_number(const char *text, uint64_t least, uint64_t most, uint64_t *out) {
+    const char *rest = parse_number(text, most, out);
+    return rest != NULL && *rest == 0 && *out >= least;
+}
+
+static bool is_section(const char *name) {
+    uint64_t node;
+    return strcmp(name, "options") == 0 || strcmp(name, "files") == 0 ||
+           strcmp(name, "templates") == 0 ||
+           (name[0] == 'n' && name[1] != '0' && is_number(name + 1, 1, HOST_NODE_MAX, &node));
+}
+
+/* An indented line continues a value, and is moved to its end. */
+static bool split_entries(struct server_description *d, char *rest, struct text *problem) {
+    const char *section = "";
+    char *value = NULL;
+    for (uint32_t number = 1; rest != NULL; number++) {
+        char *whole = strsep(&rest, "\n"), *line = trim(whole);
+        const size_t length = strlen(line);
+        if (length == 0 || line[0] == '#') continue;
+        if (line != whole && value != NULL) {
+            memmove(stpcpy(value + strlen(value), " "), line, length + 1);
+        } else if (line[0] == '[' && line[length - 1] == ']') {
+            line[length - 1] = 0;
+            section = line + 1;
+            value = NULL;
+            if (!is_section(section))
+                return description_fail(
+                    problem, number,
+                    "expected [options], [files], [templates] or a node such as [n1]");
+        } else {
+            const char *key = trim(strsep(&line, "="));
+            if (line == NULL) return description_fail(problem, number, "expected KEY = VALUE");
+            if (find_in(d, section, key) != NULL)
+                return description_fail(problem, number, "'%.60s' is given twice", key);
+            if (d->entry_count == DESCRIPTION_ENTRIES_MAX)
+                return description_fail(problem, number, "there are too many entries");
+            value = trim(line);
+            d->entries[d->entry_count++] = (struct description_entry){section, key, value, number};
+        }
+    }
+    return true;
+}
+
+/* ---- the values ---- */
+
+static bool read_set(const struct description_entry *e, const struct named_bit *rows, uint32_t *out,
+                     struct text *problem) {
+    char word[40];
+    for (const char *list = e->value; description_next_word(&list, word, sizeof word);) {
+        const struct named_bit *row = rows;
+        while (row->name != NULL && strcmp(row->name, word) != 0) row++;
+        *out |= row->bit;
+        if (row->name != NULL) continue;
+        description_fail(problem, e->line, "'%s' is none of", word);
+        for (row = rows; row->name != NULL; row++) text_add(problem, " %s", row->name);
+        return false;
+    }
+    return true;
+}
+
+static bool read_count(const struct description_entry *e, uint32_t most, uint32_t *out,
+                       struct text *problem) {
+    uint64_t count;
+    if (!is_number(e->value, 1, most, &count))
+        return description_fail(problem, e->line, "expected a number from 1 to %u", most);
+    *out = (uint32_t)count;
+    return true;
+}
+
+static bool read_timeout(const struct description_entry *e, struct host_impl *impl,
+                         struct text *problem) {
+    enum { LEAST_US = 10 * 1000, MOST_US = 30 * 1000 * 1000 };
+    static const struct unit units[] = {{"ms", 1000}, {"s", 1000 * 1000}, {NULL, 0}};
+    const char *rest = parse_quantity(e->value, units, MOST_US, &impl->election_min_us);
+    if (rest == NULL || *rest != 0 || impl->election_min_us < LEAST_US)
+        return description_fail(problem, e->line, "expected a time from 10ms to 30s");
+    impl->election_max_us = 2 * impl->election_min_us;
+    impl->heartbeat_us = impl->election_min_us / 10;
+    return true;
+}
+
+/* Nobody knows which nodes vote, so only a set of this size is sure to hold a majority of them. */
+static bool read_voters(const struct description_entry *e, struct host_impl *impl,
+                        struct text *problem) {
+    uint32_t voters = 0;
+    if (!read_count(e, HOST_NODE_MAX, &voters, problem)) return false;
+    for (uint32_t nodes = voters + 1; nodes <= HOST_NODE_MAX; nodes++)
+        impl->commit_quorum[nodes] = (uint8_t)(nodes - (voters - 1) / 2);
+    return true;
+}
+
+static bool read_option(const struct description_entry *e, struct host_impl *impl,
+                        struct text *problem) {
+    struct host_option *option = impl->options;
+    while (option < impl->options + HOST_OPTIONS_MAX && option->count > 0) option++;
+    if (option == impl->options + HOST_OPTIONS_MAX || strlen(e->key) >= sizeof option->name)
+        return description_fail(problem, e->line, "there may be %d options, with names of %d bytes",
+                                HOST_OPTIONS_MAX, HOST_OPTION_NAME_SIZE - 1);
+    stpcpy(option->name, e->key);
+    impl->capabilities |= HOST_OPTIONS;
+    char word[40];
+    bool is_valid = true;
+    for (const char *list = e->value; is_valid && description_next_word(&list, word, sizeof word);)
+        is_valid = option->count < HOST_OPTION_VALUES_MAX &&
+                   is_number(word, 0, UINT32_MAX, &option->values[option->count++]);
+    return (is_valid && option->count >= 2) ||
+           description_fail(problem, e->line, "expected 2 to %d numbers below 2^32",
+                            HOST_OPTION_VALUES_MAX);
+}
+
+/* Commands and files are checked when a launch is prepared. */
+static bool read_entry(struct server_description *d, const struct description_entry *e,
+                       struct text *problem) {
+    enum { PROCESSORS_MAX = 16 };
+    const char *key = e->key;
+    if (strcmp(e->section, "options") == 0) return read_option(e, &d->impl, problem);
+    if (strcmp(e->section, "files") == 0 || strcmp(e->section, "templates") == 0) return true;
+    if (strcmp(key, "server") == 0 || strcmp(key, "client") == 0 || strcmp(key, "setup") == 0)
+        return true;
+    if (e->section[0] != 0)
+        return description_fail(problem, e->line,
+                                "a node's section has only server, client and setup");
+    if (strcmp(key, "election-timeout") == 0) return read_timeout(e, &d->impl, problem);
+    if (strcmp(key, "operations") == 0) return read_set(e, operations, &d->operations, problem);
+    if (strcmp(key, "requires") == 0)
+        return read_set(e, requirements, &d->impl.requirements, problem);
+    if (strcmp(key, "processors") == 0)
+        return read_count(e, PROCESSORS_MAX, &d->processors, problem);
+    if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
+    return strcmp(key, "absent-calls") == 0 ||
+           description_fail(problem, e->line, "unknown key '%.60s'", key);
+}
+
+static bool read_text(const char *path, struct server_description *out, struct text *problem) {
+    char real[PATH_MAX];
+    FILE *file = realpath(path, real) != NULL ? fopen(path, "re") : NULL;
+    if (file == NULL) return description_fail(problem, 0, "cannot read it: %s", strerror(errno));
+    const size_t size = fread(out->text, 1, sizeof out->text, file);
+    const int error = ferror(file) ? errno : 0;
+    fclose(file);
+    if (error != 0) return description_fail(problem, 0, "cannot read it: %s", strerror(error));
+    if (size > DESCRIPTION_SIZE_MAX || strlen(out->text) != size)
+        return description_fail(problem, 0, "a description is at most 64 KiB of text in UTF-8");
+    stpcpy(out->directory, dirname(real));
+    return split_entries(out, out->text + text_byte_order_mark(out->text, size), problem);
+}
+
+bool description_read(const char *path, struct server_description *out, struct text *problem) {
+    static const char *const required[] = {"server", "client", "election-timeout"};
+    if (!read_text(path, out, problem)) return false;
+    out->operations = HOST_KV_PUT | HOST_KV_GET;
+    out->processors = 1;
+    for (uint32_t i = 0; i < out->entry_count; i++)
+        if (!read_entry(out, &out->entries[i], problem)) return false;
+    for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
+        if (find_in(out, "", required[i]) == NULL)
+            return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
+    out->impl.kv_types = out->operations & ~(uint32_t)(CLIENT_READY | CLIENT_LEADER);
+    return true;
+}

@@ -1,0 +1,41 @@
+/* server_description.h - reads the INI file that describes an executable server (docs/topics/executables.md). */
+#ifndef SERVER_DESCRIPTION_H
+#define SERVER_DESCRIPTION_H
+
+#include <limits.h>
+
+#include "base/common/text.h"
+#include "raftsim/host.h"
+
+enum { DESCRIPTION_SIZE_MAX = 64 << 10, DESCRIPTION_ENTRIES_MAX = 256 };
+
+/* The requests that a client may answer beside those of enum host_kv_type. */
+enum { CLIENT_READY = 1 << 16, CLIENT_LEADER = 1 << 17 };
+
+struct description_entry {
+    const char *section, *key, *value; /* The first section has an empty name. */
+    uint32_t line;
+};
+
+struct server_description {
+    char directory[PATH_MAX];
+    char text[DESCRIPTION_SIZE_MAX + 1]; /* The entries point into it. */
+    struct description_entry entries[DESCRIPTION_ENTRIES_MAX];
+    uint32_t entry_count;
+    uint32_t operations, processors;
+    struct host_impl impl; /* Only the declarations are filled in. */
+};
+
+/* REQUIRES: `out` is zeroed. */
+bool description_read(const char *path, struct server_description *out, struct text *problem);
+/* Returns the entry of that node's section, or else of the first one, or NULL. */
+const struct description_entry *description_find(const struct server_description *, const char *key,
+                                                 uint32_t node);
+const char *description_operation_name(uint32_t operation);
+/* Copies the next word of a list, and advances. Returns false at its end. */
+bool description_next_word(const char **list, char *word, size_t size);
+/* Describes a fault of that line, and returns false. */
+__attribute__((format(printf, 3, 4))) bool description_fail(struct text *problem, uint32_t line,
+                                                            const char *format, ...);
+
+#endif

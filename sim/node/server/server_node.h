@@ -1,0 +1,13 @@
+/* server_node.h - an implementation of host.h whose nodes each run an unchanged server and its client, as two
+ * simulated processes. To the rest of the simulator it is a key-value store of level 0. */
+#ifndef SERVER_NODE_H
+#define SERVER_NODE_H
+
+#include "base/common/text.h"
+#include "raftsim/host.h"
+
+/* Reads a description, and starts no program. The result is valid until the process ends, or NULL with a problem.
+ * `hash` identifies the description, and the programs and files that it names. */
+const struct host_impl *server_open(const char *path, uint64_t *hash, struct text *problem);
+
+#endif

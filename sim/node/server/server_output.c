@@ -1,0 +1,49 @@
+#include "server_output.h"
+
+#include <string.h>
+
+bool printed_line_add(struct printed_line *line, char byte) {
+    const bool is_text = byte != '\n' && byte != '\r' && byte != 0;
+    if (is_text && line->length < sizeof line->text - 1) line->text[line->length++] = byte;
+    line->text[line->length] = 0;
+    if (byte == '\n') line->length = 0;
+    return byte == '\n';
+}
+
+static bool is_fatal(const char *line) {
+    static const char *const signs[] = {"panic", "fatal", "assertion", "exception in"};
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
+        if (strcasestr(line, signs[i]) != NULL) return true;
+    return false;
+}
+
+void server_output_keep(struct server_output *o, const char *line, uint64_t now_us) {
+    enum { MOMENT_US = 100 * 1000 };
+    if (line[0] == 0) return;
+    stpcpy(o->lines[o->count++ % PRINTED_LINES_KEPT], line);
+    if (o->is_cause_fatal && now_us < o->time_us + MOMENT_US) return;
+    stpcpy(o->cause, line);
+    o->is_cause_fatal = is_fatal(line);
+    o->time_us = now_us;
+}
+
+void server_output_add_lines(const struct server_output *o, struct text *t) {
+    for (uint64_t i = o->count > PRINTED_LINES_KEPT ? o->count - PRINTED_LINES_KEPT : 0;
+         i < o->count; i++) {
+        text_add(t, "\n");
+        text_add_printable(t, o->lines[i % PRINTED_LINES_KEPT]);
+    }
+}
+
+/* Times, ids and addresses have digits. */
+void server_output_add_signature(const struct server_output *o, struct text *t) {
+    enum { WORDS_MAX = 10 };
+    static const char separators[] = " \t\"'|,:;=()[]{}";
+    const char *at = o->cause;
+    for (uint32_t count = 0; count < WORDS_MAX && *(at += strspn(at, separators)) != 0;) {
+        const size_t length = strcspn(at, separators);
+        if (length > 1 && strcspn(at, "0123456789") >= length)
+            text_add(t, "%s %.*s", count++ == 0 ? ":" : "", (int)length, at);
+        at += length;
+    }
+}

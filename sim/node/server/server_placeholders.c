@@ -1,0 +1,58 @@
+#include "server_placeholders.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+static bool is_name(const char *text, size_t length, const char *name) {
+    return strlen(name) == length && memcmp(text, name, length) == 0;
+}
+
+static bool find_number(const char *name, size_t length, const struct host_option *options,
+                        const struct host_config *config, uint64_t *out) {
+    *out = is_name(name, length, "id") ? config->id : config->node_count;
+    for (size_t i = 0; i < HOST_OPTIONS_MAX && options[i].count > 0; i++) {
+        if (!is_name(name, length, options[i].name)) continue;
+        *out = config->options[i];
+        return true;
+    }
+    return is_name(name, length, "id") || is_name(name, length, "count");
+}
+
+/* `list` is "SEPARATOR:TEXT}". Returns its closing brace, or NULL. */
+static const char *repeat(const char *list, uint32_t count, uint32_t omitted, struct text *out) {
+    const char *colon = list + strcspn(list, ":}"), *end = colon;
+    for (int depth = 0; *end != 0 && (*end != '}' || depth > 0); end++)
+        depth += (*end == '{') - (*end == '}');
+    if (*colon != ':' || *end == 0) return NULL;
+    for (uint32_t id = 1, done = 0; id <= count; id++) {
+        if (id == omitted) continue;
+        if (done > 0 && colon == list) text_add(out, ",");
+        if (done++ > 0) text_add_bytes(out, list, (size_t)(colon - list));
+        for (const char *at = colon + 1; at < end; at++)
+            if (*at == '#') text_add(out, "%u", id);
+            else text_add_bytes(out, at, 1);
+    }
+    return end;
+}
+
+const char *placeholders_expand(const char *pattern, const struct host_option *options,
+                                const struct host_config *config, struct text *out) {
+    const char *unknown = NULL;
+    for (const char *at = pattern; *at != 0; at++) {
+        const char *name = at + 1, *end = NULL;
+        const size_t length =
+            *at == '{' ? strspn(name, "abcdefghijklmnopqrstuvwxyz0123456789-") : 0;
+        const bool is_plain = length > 0 && name[length] == '}';
+        uint64_t number;
+        if (is_plain && find_number(name, length, options, config, &number)) {
+            text_add(out, "%" PRIu64, number);
+            end = name + length;
+        } else if (is_name(name, length, "each") || is_name(name, length, "others")) {
+            end = repeat(name + length, config->node_count, name[0] == 'o' ? config->id : 0, out);
+        }
+        if (end == NULL && is_plain && unknown == NULL) unknown = at;
+        if (end == NULL) text_add_bytes(out, at, 1);
+        else at = end;
+    }
+    return unknown;
+}

@@ -1,0 +1,26 @@
+# lib.sh - describes and runs the programs that test the mode for executables.
+# shellcheck shell=sh
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require jq
+[ "$(uname -m)" = x86_64 ] || skip 'executables need x86-64'
+programs=$root/tests/executables/programs
+printf '%s\n' 'cluster 1' 'run 3s' >wait.scn
+
+# program OUTPUT ARGUMENT... - compiles a program.
+program() { ${CC:-cc} -w -pthread -o "$@" || { fail "$1 does not build"; exit 1; }; }
+
+# describe COMMAND [LINE]... - writes the description test.server, whose client never answers.
+describe() {
+    printf '%s\n' "server = $1" 'client = ./probe wait' 'election-timeout = 1s' >test.server
+    shift
+    printf '%s\n' "$@" >>test.server
+}
+
+# simulate SCENARIO - replays a scenario, which passes, and writes what the programs print to the file `simulated`.
+simulate() {
+    exits 0 replay "$1" --node test.server --trace --format json
+    query '.[].log[]?' >simulated
+}
+
+program probe "$programs/probe.c"

@@ -1,0 +1,157 @@
+/* probe.c CASE [ARGUMENT]... - tries one thing that a server might do, prints the result, and waits. */
+#define _GNU_SOURCE
+#include <arpa/inet.h>
+#include <cpuid.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <linux/aio_abi.h>
+#include <netdb.h>
+#include <pthread.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/epoll.h>
+#include <sys/mman.h>
+#include <sys/random.h>
+#include <sys/signalfd.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <sys/un.h>
+#include <time.h>
+#include <unistd.h>
+
+#define SHOW(call) printf("%s: %s\n", #call, (long)(call) < 0 ? strerror(errno) : "done")
+
+static volatile int flag;
+
+static void *raise_flag(void *unused) {
+    usleep(1000);
+    flag = 1;
+    return NULL;
+}
+
+static void spin(int is_counting) {
+    pthread_t thread;
+    pthread_create(&thread, NULL, raise_flag, NULL);
+    for (long laps = 0; !flag;) laps += is_counting;
+    puts("the loop has ended");
+}
+
+static void print_sources_of_chance(void) {
+    struct timespec now;
+    unsigned random, a, b, c, d;
+    clock_gettime(CLOCK_REALTIME, &now);
+    printf("started at %ld.%09ld\n", now.tv_sec, now.tv_nsec);
+    getrandom(&random, sizeof random, 0);
+    printf("%p %p %p %d %u %llu\n", &now, malloc(1), printf, getpid(), random,
+           __builtin_ia32_rdtsc());
+    __cpuid(1, a, b, c, d);
+    puts(c & bit_RDRND ? "rdrand is visible" : "rdrand is hidden");
+    spin(0);
+}
+
+static void obey_rdrand(void) {
+    for (unsigned random;; usleep(1000 + random % 4000000)) {
+        __asm__ volatile("rdrand %0" : "=r"(random));
+        fsync(open(".", O_RDONLY));
+        close(3);
+    }
+}
+
+static void change_file(const char *path, const char *other) {
+    const int file = open(path, O_RDONLY);
+    SHOW(open(path, O_WRONLY | O_TRUNC));
+    SHOW(write(file, "x", 1));
+    SHOW(write(9, "x", 1));
+    SHOW(ftruncate(file, 0));
+    SHOW(mmap(NULL, 1, PROT_WRITE, MAP_SHARED, file, 0));
+    fchmod(file, 0);
+    chmod(path, 0);
+    truncate(path, 0);
+    link(path, other);
+    symlink(path, other);
+    rename(path, other);
+    creat(other, 0600);
+    mkdir(other, 0700);
+    SHOW(unlink(path));
+}
+
+static void reach_listeners(int tcp_port, int udp_port, const char *path) {
+    const struct sockaddr_in tcp = {AF_INET, htons(tcp_port), {htonl(INADDR_LOOPBACK)}};
+    const struct sockaddr_in udp = {AF_INET, htons(udp_port), {htonl(INADDR_LOOPBACK)}};
+    struct sockaddr_un local = {AF_UNIX};
+    strncpy(local.sun_path, path, sizeof local.sun_path - 1);
+    connect(socket(AF_INET, SOCK_STREAM, 0), &tcp, sizeof tcp);
+    connect(socket(AF_UNIX, SOCK_STREAM, 0), &local, sizeof local);
+    sendto(socket(AF_INET, SOCK_DGRAM, 0), "x", 1, 0, &udp, sizeof udp);
+    puts("tried all listeners");
+}
+
+static void note_signal(int number) { flag = number; }
+
+static void await_termination(const char *way) {
+    struct signalfd_siginfo info;
+    struct epoll_event event;
+    sigset_t set;
+    sigemptyset(&set);
+    sigaddset(&set, SIGTERM);
+    signal(SIGTERM, note_signal);
+    if (strcmp(way, "epoll") == 0) epoll_wait(epoll_create1(0), &event, 1, -1);
+    if (strcmp(way, "sleep") == 0) sleep(1000);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    if (strcmp(way, "sigwait") == 0) flag = sigwaitinfo(&set, NULL);
+    if (strcmp(way, "signalfd") == 0 && read(signalfd(-1, &set, 0), &info, sizeof info) > 0)
+        flag = info.ssi_signo;
+    printf("stops for signal %d\n", flag);
+    exit(0);
+}
+
+static void write_asynchronously(void) {
+    aio_context_t context = 0;
+    struct io_event event;
+    struct iocb request = {.aio_lio_opcode = IOCB_CMD_PWRITE,
+                           .aio_fildes = open("f", O_CREAT | O_WRONLY | O_DSYNC, 0600),
+                           .aio_buf = (long)"abc",
+                           .aio_nbytes = 3},
+                *requests = &request;
+    syscall(SYS_io_setup, 1, &context);
+    syscall(SYS_io_submit, context, 1, &requests);
+    syscall(SYS_io_getevents, context, 1, 1, &event, NULL);
+    printf("wrote %lld bytes\n", event.res);
+}
+
+static void print_file(const char *path) {
+    char text[200] = "";
+    read(open(path, O_RDONLY), text, sizeof text - 1);
+    puts(text);
+}
+
+static void write_nowhere(void) { *(volatile int *)8 = 1; }
+
+int main(int count, char **words) {
+#define IS(name) (strcmp(words[1], name) == 0)
+    setlinebuf(stdout);
+    for (int i = 2; IS("words") && i < count; i++) printf("<%s>\n", words[i]);
+    for (int i = 2; IS("cat") && i < count; i++) print_file(words[i]);
+    for (int i = 0; IS("idle") && i < 2000; i++) usleep(1000);
+    if (IS("idle")) puts("slept 2000 times");
+    if (IS("append"))
+        return write(open("f", O_CREAT | O_WRONLY | O_APPEND, 0600), "<set up>", 8) != 8;
+    if (IS("chance")) print_sources_of_chance();
+    if (IS("rdrand")) obey_rdrand();
+    if (IS("count")) spin(1);
+    if (IS("resolve")) puts(inet_ntoa(*(struct in_addr *)gethostbyname("n1")->h_addr));
+    if (IS("change")) change_file(words[2], words[3]);
+    if (IS("listeners")) reach_listeners(atoi(words[2]), atoi(words[3]), words[4]);
+    if (IS("stop")) await_termination(words[2]);
+    if (IS("aio")) write_asynchronously();
+    if (IS("fork")) SHOW(fork());
+    if (IS("crash")) write_nowhere();
+    if (IS("fail")) {
+        sleep(atoi(words[2]));
+        fprintf(stderr, "12:00 fatal: entry %d is missing\nlast words\n", getpid());
+        return 3;
+    }
+    while (getenv("ONCE") == NULL) pause();
+}

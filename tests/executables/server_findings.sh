@@ -1,0 +1,35 @@
+#!/bin/sh
+# server_findings.sh RAFTSIM - a bug of an executable is found, shrunk, kept and compared, and its correct twin passes.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+require python3
+
+exits 0 new-node server 'my server'
+expect 0 '1 passed' run --node 'my server/sample.server' --nodes 3 --seed 1 --steps 300
+
+program correct "$programs/store.c"
+program unsynced "$programs/store.c" -Dfsync=isatty
+program racing "$programs/store.c" -DRACE
+for name in correct unsynced racing; do
+    printf '%s\n' "server = ./$name" "client = ./$name client" 'election-timeout = 1s' >$name.server
+done
+
+expect 0 '4 passed' run --node correct.server --nodes 1 --seeds 1..4 --steps 300 --check-determinism -j 1
+lacks out 'bytes of their packets'
+cp correct.server next.server
+exits 0 run --node correct.server --upgrade next.server --nodes 1 --seeds 1..2 --steps 300 -j 1
+
+# No system call lies in the window of this race.
+printf '%s\n' 'cluster 1' 'run 1s' 'stall n1 250ms in "store_entry"' 'put n1 k1 v1' 'run 270ms' 'crash n1' 'restart n1' 'run 1s' 'get n1 k1' \
+    'run 1s' >race.scn
+exits 0 replay race.scn --node correct.server
+expect 1 'was delayed in store_entry' replay race.scn --node racing.server
+exits 0 keep race.scn --node racing.server
+
+exits 1 run --node unsynced.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1
+[ -s "$(echo raftsim-out/unsynced*.html)" ] || fail 'the finding has no report'
+expect 0 'reproduced the expected violation' replay raftsim-out/unsynced*.scn --node unsynced.server
+if is_full; then exits 1 run --node unsynced.server --base correct.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1; fi
+finish

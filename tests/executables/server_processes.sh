@@ -1,0 +1,48 @@
+#!/bin/sh
+# server_processes.sh RAFTSIM - a simulated process repeats exactly, gets signals, and is blamed only for its own failures.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+
+printf '%s\n' 'cluster 3' 'run 1s' >three.scn
+describe './probe chance'
+simulate three.scn
+has simulated 'the loop has ended'
+equal "$(grep '^started' simulated | sort -u | wc -l)" 3 'the number of different starting times'
+if grep -qw cpuid_fault /proc/cpuinfo; then has simulated 'rdrand is hidden'; fi
+mkdir another-directory && cp probe test.server three.scn another-directory
+(cd another-directory && simulate three.scn)
+cmp simulated another-directory/simulated || fail 'another process in another directory prints other values'
+
+if grep -qw rdrand /proc/cpuinfo; then
+    describe './probe rdrand'
+    expect 4 'the instructions rdrand and rdseed' run --node test.server --nodes 1 --seed 1 --set stall-limit=10 --check-determinism --no-shrink
+fi
+
+describe './probe resolve' && simulate wait.scn && has simulated 192.0.2.1
+describe './probe aio' && simulate wait.scn && has simulated 'wrote 3 bytes'
+
+# Idle timers keep their pace, but share their steps.
+describe './probe idle' && simulate wait.scn && has simulated 'slept 2000 times'
+holds 'length < 100'
+
+printf '%s\n' 'cluster 1' 'run 1s' 'shutdown n1' 'run 10ms' 'expect down n1' >stop.scn
+for way in epoll sleep sigwait signalfd; do
+    describe "./probe stop $way" && simulate stop.scn && has simulated 'stops for signal 15'
+done
+describe './probe wait' && simulate stop.scn
+
+describe './probe crash'
+expect 1 'SIGSEGV in write_nowhere' replay wait.scn --node test.server
+describe './probe fail 2'
+expect 1 'status 3: fatal entry is missing' replay wait.scn --node test.server
+prints 'last words'
+
+describe './probe fork'
+expect 3 'the server makes the unsupported call fork' run --node test.server --seeds 1..2
+describe './probe fork' 'absent-calls = fork' && simulate wait.scn && has simulated 'fork(): Function not implemented'
+if is_full; then
+    describe './probe count'
+    expect 3 'a loop that cannot be suspended' replay wait.scn --node test.server
+fi
+finish

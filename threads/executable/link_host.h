@@ -1,0 +1,28 @@
+/* link_host.h - a host whose calls go through the link to the node in raftsim's own process. */
+#ifndef LINK_HOST_H
+#define LINK_HOST_H
+
+#include "node/server/server_link.h"
+
+extern struct server_link *node_link;
+/* It has the calls that the simulated kernel makes. */
+extern struct host link_host;
+/* Counts the calls that others can notice: sends, output and file calls. */
+extern uint64_t link_effect_count;
+
+/* Maps the link, and waits for LINK_START. */
+void link_open(void);
+void link_post(struct link_call, const void *data);
+void link_post_text(struct link_call, const char *first, const char *second);
+/* Lets the node carry out the posted calls, and returns the result of the last one. */
+int64_t link_exchange(void);
+/* Ends the process with a call whose data is this text. */
+__attribute__((format(printf, 2, 3))) _Noreturn void link_end(struct link_call, const char *format,
+                                                              ...);
+
+#define link_not_simulated(...)                                                                    \
+    link_end((struct link_call){.operation = LINK_NOT_SIMULATED}, __VA_ARGS__)
+#define link_cannot_start(...)                                                                     \
+    link_end((struct link_call){.operation = LINK_CANNOT_START}, __VA_ARGS__)
+
+#endif

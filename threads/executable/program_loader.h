@@ -1,0 +1,22 @@
+/* program_loader.h - does the work of execve(), at fixed addresses. */
+#ifndef PROGRAM_LOADER_H
+#define PROGRAM_LOADER_H
+
+#include "processor.h"
+
+enum { WORDS_MAX = 1024 };
+
+struct word_list {
+    const char *words[WORDS_MAX];
+    size_t count;
+};
+
+struct program_command {
+    const char *path;
+    struct word_list arguments, variables;
+};
+
+/* Maps the program, its interpreter and its stack, and sets the registers of its first thread. */
+void program_load(const struct program_command *, struct registers *out);
+
+#endif

@@ -1,0 +1,18 @@
+/* program_symbols.h - the functions in the symbol tables of the program and its libraries, and breakpoints at
+ * those that take a lock. A lock without contention makes no system call, so only these reveal it. */
+#ifndef PROGRAM_SYMBOLS_H
+#define PROGRAM_SYMBOLS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* These addresses now hold code of this real file, or they may hold anything else. */
+void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset);
+void symbols_forget(uint64_t address, size_t size);
+const char *symbols_function_at(uint64_t address); /* NULL: it has no name. */
+
+void breakpoints_arm(bool are_armed);
+bool breakpoints_include(uint64_t address);
+
+#endif
