@@ -110,7 +110,7 @@ func (n *network) call(from *member, to int, method string, args, reply any) boo
 	if from.raft != nil {
 		n.id.observeVote(from.value, from.me, true)
 	}
-	if from.silence == 0 && !from.heard.IsZero() {
+	if from.silence == 0 && !from.heard.IsZero() && time.Now().After(from.heard) {
 		from.silence = time.Since(from.heard)
 	}
 	time.Sleep(trialLatency + time.Duration(to)*trialSkew)
@@ -151,7 +151,7 @@ func (n *network) connected() []*member {
 
 // leader returns the only leader of the connected peers, if all of them are in its term.
 func (n *network) leader() (leader *member) {
-	defer func(began time.Time) { n.isGetStateSlow = n.isGetStateSlow || time.Since(began) > 0 }(time.Now())
+	defer func(began time.Time) { n.isGetStateSlow = n.isGetStateSlow || time.Now().After(began) }(time.Now())
 	members := n.connected()
 	first, _ := members[0].GetState()
 	for _, m := range members {

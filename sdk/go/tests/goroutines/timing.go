@@ -18,6 +18,7 @@ func (n *node) Clocks() {
 	ticker, stopped := time.NewTicker(4*time.Millisecond), time.AfterFunc(time.Millisecond, func() { panic("stopped") })
 	defer ticker.Stop()
 	stopped.Stop()
+	time.NewTicker(time.Since(began)).Stop() // A period of 0 would panic.
 	time.AfterFunc(0, func() { log.Print("at once") })
 	time.AfterFunc(time.Hour, func() { log.Print("reset") }).Reset(5 * time.Millisecond)
 	ctx, cancel := context.WithTimeout(context.Background(), 10*time.Millisecond)
