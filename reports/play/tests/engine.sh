@@ -45,6 +45,7 @@ END
 [ -n "$wasm" ] || skip "this build has no engine"
 command -v node >/dev/null || skip "node is missing"
 chromium=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || skip "chromium is missing"
+[ "$(wc -c <"$wasm")" -le $((8 << 20)) ] || { echo "the engine exceeds the 8 MiB that Chromium compiles synchronously"; exit 1; }
 in_node
 in_chromium
 echo "the same digests in Node.js and Chromium"
