@@ -40,11 +40,11 @@ expect 1 "not the known finding" "$@" --known known
 
 # ---- a later bug in the same run ----
 
-# This leader counts its copy of an entry before it is durable. In few of those runs, a crash then loses the entry.
+# This leader counts its copy of an entry before it is durable. In one of 150 runs, a crash then loses the entry.
 early=commit-quorum/too-few-copies@not-synced lost=leader-completeness/elected-without-entry
 set -- run --node hosted:C15 --nodes 1 --check commit-quorum,leader-completeness
 echo 'commit-quorum/* | An early commit | | harmless' >known
-expect_json 1 "finding.signature == \"$lost\" and summary.continued > 0" "$@" --seeds 1..400 --known known
+expect_json 1 "finding.signature == \"$lost\" and summary.continued > 0" "$@" --seeds 1..1500 --known known
 seed=$(query finding.seed) step=$(query finding.step) again=$(query finding.again)
 saved=$(query finding.artefact) scenario=$(query finding.scenario)
 expect_json 1 "finding | .check == \"commit-quorum\" and .step < $step" "$@" --seed "$seed" --no-shrink --out first
