@@ -5,8 +5,8 @@ import pytest
 from support.simulator import Simulator
 
 
-def command_with_witness(sim: Simulator, options: str, check: str) -> str:
-    finding = sim.search(options, lambda found: found.get("check") == check and found.get("witness"), mean=30)
+def command_with_witness(sim: Simulator, options: str, check: str, mean: int = 30) -> str:
+    finding = sim.search(options, lambda found: found.get("check") == check and found.get("witness"), mean)
     return f"run {options} --seed {finding['seed']} --out shrunk"
 
 
@@ -30,7 +30,7 @@ def test_a_continuation_harms_only_the_wrong_node(sim: Simulator, options: str, 
 
 
 def test_a_safe_design_shows_no_harm(sim: Simulator) -> None:
-    command = command_with_witness(sim, "--node ./appoints.so --nodes 3", "election-safety")
+    command = command_with_witness(sim, "--node ./appoints.so --nodes 3", "election-safety", mean=1000)
     out = sim.run(command, 1).out
     assert "consequence: no harm was shown" in out
     assert "could now elect" not in out
