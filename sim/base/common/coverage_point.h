@@ -133,8 +133,6 @@
     ROW(MOVE_COMPACT_DONE, "move compact: compacted")                                               \
     ROW(MOVE_RESTART, "move restart")                                                               \
     ROW(MOVE_RESTART_DONE, "move restart: started")                                                 \
-    ROW(MOVE_BEHIND, "move leave behind")                                                           \
-    ROW(MOVE_BEHIND_DONE, "move leave behind: writes missed")                                       \
     ROW(SPLIT_CRASH, "crash between the writes for a packet")                                       \
     ROW(WARM_UP_AWAY, "follower down during a warm-up")                                             \
     /* States at the limits. */                                                                     \

@@ -224,7 +224,7 @@ static bool continue_move(struct cluster *c, struct move *m) {
         connect(c, m);
     } else if (may_retry(c, m)) {
         retry(c, m);
-    } else if (m->has_effect && !m->lingers && m->group != 0 && m->end_us == 0 &&
+    } else if (m->has_effect && !m->lingers && m->group != 0 &&
                adversary_chooses(c, CHOICE_LINGER, 0)) {
         m->lingers = true;
         allow_ticks(c, m);

@@ -286,7 +286,7 @@ const struct move_row move_table[MOVE_KIND_COUNT] = {
         .request = restart_request,
         .has_effect = restart_has_effect, .point = COVERAGE_MOVE_RESTART},
     [MOVE_LEAVE_BEHIND] = {.label = CHOICE_MOVE_LEAVE_BEHIND, .suits = leave_behind_suits,
-        .plan = leave_behind_plan, .has_effect = timed_has_effect, .point = COVERAGE_MOVE_BEHIND},
+        .plan = leave_behind_plan},
     [MOVE_CATCH_UP] = {.suits = wait_suits, .plan = catch_up_plan},
     [MOVE_OUTLAST] = {.suits = heartbeat_suits, .plan = outlast_plan},
     [MOVE_RELEASE] = {.suits = heartbeat_suits, .plan = release_plan},

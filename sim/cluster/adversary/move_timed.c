@@ -41,11 +41,6 @@ void catch_up_plan(struct cluster *c, struct move *m) {
     plan_time(c, m, ELECTIONS, WRITES);
 }
 
-bool timed_has_effect(const struct cluster *c, const struct move *m) {
-    (void)c;
-    return m->writes == 0;
-}
-
 static bool must_wait(struct cluster *c, struct event event) {
     if (event_type(event) != EVENT_PACKET) return event_type(event) == EVENT_FAULT;
     return network_packet(&c->network, event.item)->withheld != WITHHELD_NO;

@@ -14,8 +14,6 @@ void leave_behind_plan(struct cluster *c, struct move *m);
 /* The actor then hears all nodes again. */
 void catch_up_plan(struct cluster *c, struct move *m);
 
-/* True if the move has had all its writes. */
-bool timed_has_effect(const struct cluster *c, const struct move *m);
 /* Takes the next event from the queue. False: the move is over. */
 bool timed_take_event(struct cluster *c, struct move *m, struct event *out);
 /* Follows each step of a node. */
