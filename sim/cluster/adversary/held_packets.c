@@ -52,7 +52,7 @@ bool held_packets_choose(struct cluster *c, struct packet *p) {
 void held_packets_copy(struct cluster *c, uint32_t slot, enum withheld reason) {
     const uint64_t newest = network_newest(&c->network);
     if (action_perform(c, &(struct action){.type = ACTION_DUPLICATE, .slot = slot}) == ACTION_OK)
-        network_packet(&c->network, network_after(&c->network, newest))->withheld = reason;
+        network_packet(&c->network, network_after(&c->network, newest))->withheld = (uint8_t)reason;
 }
 
 static void lose(struct cluster *c, uint32_t position) {

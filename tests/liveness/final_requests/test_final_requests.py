@@ -53,7 +53,7 @@ def test_no_declaration_excuses_a_node(sim: Simulator, monkeypatch: pytest.Monke
 @pytest.mark.full
 @pytest.mark.parametrize("declaration", DECLARATIONS)
 @pytest.mark.parametrize("kind", ["session", "transfer", "change"])
-def test_nor_does_one_excuse_other_requests(sim: Simulator, monkeypatch: pytest.MonkeyPatch, node: str, kind: str, declaration: str) -> None:
+def test_none_excuses_other_requests(sim: Simulator, monkeypatch: pytest.MonkeyPatch, node: str, kind: str, declaration: str) -> None:
     for manner in MANNERS:
         monkeypatch.setenv("UNWILLING", f"{manner} {kind} {declaration} {'SESSIONS' if kind == 'session' else ''}")
         sim.search(node, finding_for(kind, manner), 20)
