@@ -96,10 +96,10 @@ void stream_dial(struct socket *s) {
 
 /* Returns the size of a first part that travels alone, or 0. */
 static size_t choose_split(const struct socket *s, size_t size) {
-    enum { ODDS = 8 };
+    enum { SPLIT_EVERY = 8 };
     if (is_local(s) || !runtime_host->splits_writes(runtime_host)) return 0;
     uint64_t state = s->stream.token + s->stream.written;
-    return random_step(&state) % ODDS == 0 ? random_step(&state) % size : 0;
+    return random_step(&state) % SPLIT_EVERY == 0 ? random_step(&state) % size : 0;
 }
 
 static void count_towards_silence(struct socket *s) {

@@ -19,7 +19,7 @@ static uint32_t count_visit(struct hosted *h, uint32_t place) {
     return UINT16_MAX;
 }
 
-/* The odds fall with the square of the visits, down to a floor that leaves each common place a chance. It is
+/* The probability falls with the square of the visits, down to a floor that leaves each common place a chance. It is
  * lower for the adversary, whose moves need a working cluster. A hash preselects the visits, so that a
  * place which only the first run of a process reaches shifts no choice. */
 static bool is_candidate(const struct cluster *c, uint32_t place, uint64_t visits) {
