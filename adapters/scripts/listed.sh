@@ -56,5 +56,4 @@ found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | w
 states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
 states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
 states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
-[ ! -f tables/rediscovered.tsv ] || states ../docs/evidence/rediscovery.md "seconds: $(found rediscovered.tsv 4) "
 exit $code

@@ -34,35 +34,21 @@ url=https://example.org dies='aborted/SIGABRT/*'
 
 # ---- hits ----
 
-results="my adapters/tables/rediscovered.tsv"
-printf 'before\n<!-- rediscovery -->\nold totals\n<!-- end of rediscovery -->\nafter\n' >page.md
-printf 'removed\ta\t1\tfound at seed 1\t1\t2\tgone\n' >"$results"
 rows "toy,1,3,$url/a,$dies,Fixed bug.,toy/dies.scn,-" "toy,1,2,$url/b,$dies,Bad fix,toy/dies.scn,-" \
     "toy,1,open,$url/c,$dies,Unread,toy/dies.scn,Another cause." "other,2,open,$url/d,$dies,Open,toy/dies.scn,-"
-rediscover 0 --page page.md
+rediscover 0
 prints "3 of 4 (75 %)" "gone with the fix: 1 of 2"
 matches table '^toy,Fixed bug,1,found at seed [0-9]+,[0-9]+\.[0-9],3,gone in 100 seeds$'
 matches table '^toy,Bad fix,.*,2,the scenario still fails$'
 matches table '^toy,Unread,1,missed \(seed [0-9]+ has the signature\),-,open,-$'
 equal "$(grep -c 'campaign on toy 1$' err)" 1 "the campaigns on a shared release"
-equal "$(cat page.md)" "$(printf 'before\n<!-- rediscovery -->\n\n%s\n\n<!-- end of rediscovery -->\nafter' "$(tail -n 1 out)")" "the page"
-equal "$(sed 1d "$results")" "$(sed '$d' out)" "the results"
 
-# The results keep the rows of other libraries.
-rediscover 0 --page page.md other
+# A name selects the rows of one library.
+rediscover 0 other
 prints "1 of 1 (100 %)"
-has page.md "3 of 4 (75 %)"
-has "$results" "Bad fix"
 
-cp "$results" before.tsv
-echo toy >>"$results"
-rediscover 2 --page page.md other
-prints "rediscovered.tsv: expected 7 columns"
-cp before.tsv "$results"
+# ---- misses ----
 
-# ---- misses; another limit leaves the page and the results alone ----
-
-cp page.md before.md
 rows "toy,1,3,$url/a,-,Unseen,toy/survives.scn,It is harmless." "toy,3,1,$url/b,-,Reversed,toy/survives.scn,It is harmless."
 rediscover 1
 matches table '^toy,Unseen,1,missed: no check reports it,-,3,the scenario passes$'
@@ -74,12 +60,10 @@ echo '--profile none # A comment.' >"my adapters/toy/rediscovery-options"
 rediscover 1 --seconds 0.2
 prints "--profile 'none'" "error: the campaign on 1 fails with status 2"
 echo '--set client=0' >"my adapters/toy/rediscovery-options"
-rediscover 0 --page page.md --seconds 0.2
+rediscover 0 --seconds 0.2
 rm "my adapters/toy/rediscovery-options"
 prints "Found within 0.2 CPU seconds: 0 of 1 (0 %)"
 matches table '^toy,Absent,1,missed in [0-9,]+ seeds,'
-cmp page.md before.md || fail "the page was rewritten"
-cmp "$results" before.tsv || fail "the results were rewritten"
 
 # ---- errors do not stop the other rows ----
 
@@ -113,8 +97,6 @@ malformed " has no rows"
 rows "$good"
 rediscover 2 other
 prints "has no rows of 'other'"
-rediscover 2 --page "my adapters/tables/bugs.tsv"
-prints "lacks the lines"
 
 # The project's own rows are valid: the unknown name is the first error.
 command_exits 2 "$root/tools/benchmarks/rediscover.py" --raftsim "$raftsim" none

@@ -8,7 +8,7 @@ does not show its bug, and 2 for invalid arguments or rows.
 Each campaign is `raftsim run --node NODE --keep-going --no-shrink -j 1` from seed 1. No option depends on a bug, but
 adapters/NAME/rediscovery-options can add options for all releases of a library. "Found" means that a finding has the signature of the
 bug's scenario. "Gone" means that the fixed release shows that signature neither in the scenario nor in five times the seeds, at least
-100, within the same CPU limit. The result of each bug goes to adapters/tables/rediscovered.tsv.
+100, within the same CPU limit.
 """
 
 import argparse
@@ -30,11 +30,8 @@ from benchmark_lib import Failure, adopt_orphans, build_adapter, tree_seconds
 SECONDS = 60.0
 # The fixed release gets this multiple of the seeds that the affected one needed, but at least the minimum.
 SEEDS_FACTOR, SEEDS_MIN = 5, 100
-BEGIN, END = "<!-- rediscovery -->", "<!-- end of rediscovery -->"
-RESULTS = "rediscovered.tsv"  # It is beside the data file.
-RESULTS_COMMENT = "# The results for the bugs of published.tsv, which has the reasons of the misses. `./dev rediscover` writes this file.\n"
 HEAD = ["library", "bug", "affected", "campaign", "CPU s", "fixed", "with the fix"]
-FOUND, GONE = "found at seed", "gone"
+GONE = "gone"
 
 
 def reject(message: str) -> NoReturn:
@@ -207,7 +204,7 @@ def search(library: Library, version: str, rows: list[Row]) -> None:
         elif row.bug.pattern == "-":
             row.campaign = "missed: no check reports it"
         elif hit and row.bug.reason == "-":
-            row.seed, row.campaign, row.seconds = hit[0], f"{FOUND} {hit[0]}", f"{hit[1]:.1f}"
+            row.seed, row.campaign, row.seconds = hit[0], f"found at seed {hit[0]}", f"{hit[1]:.1f}"
         else:
             # Nobody has seen that a finding of a known miss shows this bug, and not another with its signature.
             row.campaign = f"missed (seed {hit[0]} has the signature)" if hit else f"missed in {campaign.runs:,} seeds"
@@ -256,45 +253,16 @@ def cells_of(row: Row) -> list[str]:
     return [bug.adapter, bug.description.rstrip("."), bug.affected, row.campaign, row.seconds or "-", bug.fixed, row.fix or "-"]
 
 
-def format_table(table: list[list[str]]) -> str:
-    return "".join("\t".join(cells) + "\n" for cells in [HEAD, *table])
+def format_table(rows: list[Row]) -> str:
+    return "".join("\t".join(cells) + "\n" for cells in [HEAD, *map(cells_of, rows)])
 
 
-def format_totals(table: list[list[str]], seconds: float) -> str:
-    """The totals come from the text of the rows, because the results keep the rows of the libraries that were not run."""
-    found = [cells for cells in table if cells[3].startswith(FOUND)]
-    fixed = [cells for cells in found if cells[5] != "open"]
-    gone = [cells for cells in fixed if cells[6].startswith(GONE)]
-    return (f"Found within {seconds:g} CPU seconds: {len(found)} of {len(table)} ({100 * len(found) // len(table)} %). "
+def format_totals(rows: list[Row], seconds: float) -> str:
+    found = [row for row in rows if row.seed]
+    fixed = [row for row in found if row.bug.fixed != "open"]
+    gone = [row for row in fixed if row.fix.startswith(GONE)]
+    return (f"Found within {seconds:g} CPU seconds: {len(found)} of {len(rows)} ({100 * len(found) // len(rows)} %). "
             f"Of those that a release has fixed, gone with the fix: {len(gone)} of {len(fixed)}.")
-
-
-def read_results(path: Path, adapters: set[str]) -> list[list[str]]:
-    """Returns the stored rows of these adapters."""
-    try:
-        lines = path.read_text(encoding="utf-8").splitlines() if path.exists() else []
-    except (OSError, UnicodeError) as error:
-        reject(f"cannot read {path}: {error}")
-    table = [cells for cells in (line.split("\t") for line in lines) if cells[0] in adapters]
-    if any(len(cells) != len(HEAD) for cells in table):
-        reject(f"{path}: expected {len(HEAD)} columns that are separated by tabs")
-    return table
-
-
-def split_page(page: Path) -> tuple[str, str]:
-    try:
-        parts = re.fullmatch(f"(.*?{BEGIN}\n).*({END}.*)", page.read_text(encoding="utf-8"), re.DOTALL)
-    except (OSError, UnicodeError) as error:
-        reject(f"cannot read {page}: {error}")
-    if parts is None:
-        reject(f"{page} lacks the lines '{BEGIN}' and '{END}'")
-    return parts[1], parts[2]
-
-
-def store(page: Path, results: Path, table: list[list[str]]) -> None:
-    results.write_text(RESULTS_COMMENT + format_table(sorted(table, key=lambda cells: cells[0])), encoding="utf-8")
-    before, after = split_page(page)
-    page.write_text(f"{before}\n{format_totals(table, SECONDS)}\n\n{after}", encoding="utf-8")
 
 
 def main() -> int:
@@ -304,31 +272,23 @@ def main() -> int:
     parser.add_argument("--seconds", type=float, default=SECONDS, help="limit each campaign to this CPU time (default 60)")
     parser.add_argument("--raftsim", type=Path, default=root / "build/raftsim", metavar="PROGRAM", help="use this build")
     parser.add_argument("--data", type=Path, default=root / "adapters/tables/published.tsv", metavar="FILE", help="read the bugs from FILE")
-    parser.add_argument("--page", type=Path, metavar="FILE",
-                        help=f"write the totals to FILE and the rows to {RESULTS}, unless --seconds changes the limit")
     arguments = parser.parse_intermixed_args()
     if not arguments.seconds > 0:
         reject("--seconds: expected a positive number")
     if not os.access(arguments.raftsim, os.X_OK):
         reject(f"{arguments.raftsim} is not a program")
-    bugs, directory = read_bugs(arguments.data), arguments.data.parent.resolve()
+    bugs = read_bugs(arguments.data)
     listed = sorted({bug.adapter for bug in bugs})
     names = sorted(set(arguments.adapters)) or listed
     if not listed or not set(names) <= set(listed):
         reject(f"{arguments.data} has no rows" + "".join(f" of '{name}'" for name in names if name not in listed))
-    if arguments.page:
-        split_page(arguments.page)
-    kept = read_results(directory / RESULTS, set(listed) - set(names))
 
     adopt_orphans()
     rows: list[Row] = []
     for name in names:
         library = Library(arguments.raftsim.resolve(), adapters_of(arguments.data), name, arguments.seconds)
         rows += measure(library, [bug for bug in bugs if bug.adapter == name])
-    table = [cells_of(row) for row in rows]
-    print(f"{format_table(table)}\n{format_totals(table, arguments.seconds)}")
-    if arguments.page and arguments.seconds == SECONDS:
-        store(arguments.page, directory / RESULTS, kept + table)
+    print(f"{format_table(rows)}\n{format_totals(rows, arguments.seconds)}")
     return 1 if any(row.has_failed for row in rows) else 0
 
 
