@@ -233,13 +233,18 @@ static const char *act(struct player *p, const struct statement *written) {
     }
 }
 
+/* A pause that ends with its instant also holds back the events that are already due, such as the rest of a start. */
+static bool pauses_instant(const struct statement *s) {
+    return s->form == FORM_PAUSE && s->clause == CLAUSE_AT && s->time_us == s->clause_us + 1;
+}
+
 /* False: that time has already passed. */
 static bool pass_time(struct player *p, const struct statement *s) {
     if (s->clause != CLAUSE_AT && s->clause != CLAUSE_AFTER) return true;
     uint64_t until_us =
         s->clause == CLAUSE_AT ? player_us(p, s->clause_us) : after(p, s->clause_us);
     if (until_us < now_us(p)) return false;
-    player_run(p, until_us);
+    if (until_us > now_us(p) || !pauses_instant(s)) player_run(p, until_us);
     return true;
 }
 
@@ -338,7 +343,7 @@ static struct wall_skews first_skews(const struct player *p) {
         const struct statement *s = &p->scenario->statements[i];
         if (is_head(s)) continue;
         if (s->clause != CLAUSE_AT || s->clause_us != 0) break;
-        if (s->form == FORM_CLOCK_SLOW) continue;
+        if (s->form == FORM_CLOCK_SLOW || pauses_instant(s)) continue;
         if (s->form != FORM_WALL_FORWARD && s->form != FORM_WALL_BACK) break;
         if (s->node > NODE_MAX) break;
         uint64_t size_us = player_us(p, s->time_us);

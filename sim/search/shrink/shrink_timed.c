@@ -30,7 +30,8 @@ static bool is_removable(const struct shrinker *k, const struct statement *s) {
 }
 
 static uint32_t place_of(const struct shrinker *k, const struct statement *stall) {
-    return stall_place_hash(scenario_text(&k->scenario, stall->name));
+    return stall_place_hash(
+        scenario_text(&k->scenario, stall->name != 0 ? stall->name : stall->value));
 }
 
 /* ---- the beginning ---- */
@@ -85,6 +86,7 @@ static size_t edit_tail(struct shrinker *k, const void *context, size_t index) {
     const size_t cut = f->end - ((f->end - f->first) >> (TAIL_HALVINGS - index % TAIL_HALVINGS));
     if (cut == f->first) return 0;
     shrink_copy(k);
+    timed_loosen(k, f->first);
     skip_span(k, f->first, cut);
     timed_swap_nodes(k, f->first, k->played[f->first].leader, k->played[cut].leader);
     return timed_vary(k, f->first, index / TAIL_HALVINGS);
@@ -103,7 +105,7 @@ static bool is_noise(const struct shrinker *k, const struct statement *s) {
     const uint64_t long_us = config_of(k)->election_us_min / 2;
     if (timed_has_end(s)) return s->time_us < s->clause_us + long_us;
     if (s->form == FORM_STALL) return s->time_us < long_us;
-    return s->form == FORM_SHUFFLE || statement_plans_fault(s);
+    return s->form == FORM_SHUFFLE || timed_is_event(s) || statement_plans_fault(s);
 }
 
 /* Noise can keep a run from its failure. So the variants lack most kinds of it, and the stalls at most places. */
@@ -124,6 +126,7 @@ static size_t edit_at_random(struct shrinker *k, const void *context, size_t var
     const struct fault_phase *f = context;
     uint64_t random = variant;
     shrink_copy(k);
+    if (variant != 0) timed_loosen(k, 0);
     if (variant % WHOLE_ONE_IN != 0 && f->first < f->end) {
         skip_span(k, f->first, f->first + random_below(&random, f->end - f->first));
         timed_swap_nodes(
@@ -137,6 +140,29 @@ static size_t edit_at_random(struct shrinker *k, const void *context, size_t var
 bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end) {
     const struct fault_phase f = find_fault_phase(k);
     return shrink_search(k, edit_at_random, &f, first, end) < end;
+}
+
+static bool is_noisy(const struct shrinker *k) {
+    enum { NOISE_MAX = 100 };
+    size_t count = 0;
+    for (size_t i = 0; i < k->scenario.statement_count; i++)
+        count += is_noise(k, &k->scenario.statements[i]);
+    return count > NOISE_MAX;
+}
+
+static size_t edit_thinly(struct shrinker *k, const void *context, size_t index) {
+    return edit_at_random(k, context, 2 * index + 1);
+}
+
+/* A failure that needs the exact times of a long run hardly shrinks. A variant that also fails seldom needs them. */
+static void leave_exact_run(struct shrinker *k, size_t variants) {
+    enum { TRIES = 12 };
+    while (is_noisy(k)) {
+        const struct fault_phase f = find_fault_phase(k);
+        const size_t before = k->scenario.statement_count;
+        shrink_search(k, edit_thinly, &f, before, before + TRIES * variants);
+        if (k->scenario.statement_count == before) return;
+    }
 }
 
 /* ---- removals ---- */
@@ -255,6 +281,11 @@ static void round_times(struct shrinker *k) {
 static void omit_lines(struct shrinker *k) {
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         if (k->scenario.statements[i].form != FORM_STALL) continue;
+        if (k->scenario.statements[i].value != 0) {
+            shrink_copy(k);
+            timed_name_place(&k->candidate[i]);
+            if (!shrink_try_copy(k)) continue;
+        }
         const char *place = scenario_text(&k->scenario, k->scenario.statements[i].name);
         const char *open = strstr(place, " ("), *close = strchr(place, ')');
         if (open == NULL || close == NULL) continue;
@@ -273,6 +304,7 @@ static void remove_coarsely(struct shrinker *k, size_t variants) {
     enum { PARTS_MAX = 8 };
     remove_beginning(k, variants);
     remove_everywhere(k, (struct omission){.selection = OF_NOISE}, 2 * variants);
+    leave_exact_run(k, variants);
     for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
         remove_everywhere(k, (struct omission){.selection = OF_FORM, .key = form}, variants);
     for (size_t parts = 2; parts <= PARTS_MAX; parts *= 2)

@@ -6,6 +6,7 @@
 #include "base/common/stall_place.h"
 #include "node/machine/shared_object.h"
 #include "search/campaign/crash_trap.h"
+#include "timed_deliveries.h"
 
 /* A statement follows the events that are due at its time. So one that prepares such an event comes a microsecond
  * before it. */
@@ -13,8 +14,9 @@ static uint64_t just_before(uint64_t us) { return us > 0 ? us - 1 : 0; }
 
 struct departure {
     uint64_t at_us;
-    uint32_t nth; /* Among the packets that have left on the link at that time; 0: it is a copy. */
-    size_t duplication; /* For a copy: 1 + the position of its added statement; 0: it has none. */
+    uint32_t
+        nth; /* Among the packets that have left on the link at that time. A copy has that of its original. */
+    size_t duplication; /* For a copy: 1 + the position of its added statement. */
 };
 
 struct conversion {
@@ -24,6 +26,7 @@ struct conversion {
     struct scenario *recording;
     /* The new statements, and the places of stalls. The player borrows the arrays of the recording. */
     struct scenario added;
+    struct statement *playing;
     struct departure copy; /* Of the last duplication. */
     uint64_t fastest_packet_us, fastest_sync_us;
     struct departure packets[NETWORK_PACKETS_MAX + 1]; /* By slot. */
@@ -33,16 +36,25 @@ struct conversion {
         uint64_t held_from_us, held_until_us; /* Its last statement `delay ... until`. */
     } links[NODE_MAX + 1][NODE_MAX + 1];
     struct node_times {
-        uint64_t stepped_us, syncs_from_us;
-        uint64_t reset_us;       /* Since then it has had a reset to learn of. */
-        struct statement *stall; /* The last one. It keeps its place in `value`. */
-        size_t unprepared;       /* The statement after its last step. */
+        uint64_t stepped_us, started_us, syncs_from_us;
+        uint64_t reset_us;    /* Since then it has had a reset to learn of. */
+        uint64_t affected_us; /* The time of the last statement that its events may depend on. */
+        uint64_t ordered_until_us; /* Until then, its events keep their statements. */
+        uint32_t start_line;       /* That of its last `restart`, or 0. */
+        struct statement *stall;   /* The last one. It keeps its place in `value`. */
+        struct statement *event;   /* The last one that happens by itself, and its recorded form. */
+        enum form event_form;
+        size_t unprepared; /* The statement after its last step. */
     } nodes[NODE_MAX + 1];
 };
+
+/* The odd lines remain for statements that must directly follow another. */
+static uint32_t line_of(size_t position) { return 2 * ((uint32_t)position + 1); }
 
 static void add_at(struct conversion *v, uint64_t at_us, struct statement s) {
     s.clause = CLAUSE_AT;
     s.clause_us = at_us;
+    if (s.line == 0) s.line = line_of(v->recording->statement_count + v->added.statement_count);
     scenario_add(&v->added, &s);
 }
 
@@ -72,12 +84,15 @@ static void plan_fault(struct conversion *v, enum form form, uint32_t slot, cons
                        uint64_t now_us) {
     const struct departure left = v->packets[slot];
     const uint64_t flight_us = now_us - left.at_us;
-    if (form == FORM_DUPLICATE_NEXT)
-        v->copy =
-            (struct departure){left.at_us, 0, left.nth != 0 ? v->added.statement_count + 1 : 0};
-    else if (left.duplication != 0 && !v->added.has_failed)
-        v->added.statements[left.duplication - 1].time_us = flight_us;
-    if (left.nth == 0) return;
+    if (v->added.has_failed) return;
+    if (form == FORM_DUPLICATE_NEXT) {
+        v->copy = (struct departure){left.at_us, left.nth, v->added.statement_count + 1};
+    } else if (left.duplication != 0) {
+        struct statement *duplication = &v->added.statements[left.duplication - 1];
+        duplication->time_us = flight_us;
+        if (form == FORM_DROP_NEXT) duplication->form = FORM_NONE;
+        return;
+    }
     add_at(v, just_before(left.at_us),
            (struct statement){.form = form,
                               .source = p->source,
@@ -112,14 +127,24 @@ static void delay_packets_in_flight(struct conversion *v, const struct network *
         state_arrival(v, slot, &n->packets[slot], until_us);
 }
 
+/* No pause holds back a packet for a node that is down. If it must wait for its statement, it is therefore late. */
+static void note_delivery(struct conversion *v, const struct cluster *c, uint32_t slot,
+                          const struct packet *p) {
+    struct node_times *node = &v->nodes[p->target];
+    const uint64_t now_us = c->clock_us, flight_us = now_us - v->packets[slot].at_us;
+    note_time(&v->fastest_packet_us, flight_us);
+    if (v->playing->form == FORM_DELIVER) v->playing->count = timed_deliveries_hash(p);
+    if (flight_us == 0) node->affected_us = now_us;
+    const bool was_down = !c->processes[p->target].is_alive || node->started_us == now_us;
+    state_arrival(v, slot, p, now_us + (was_down && node->affected_us == now_us));
+}
+
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     struct conversion *v = (struct conversion *)self;
     const struct action *a = p->action;
-    if (a->type == ACTION_DELIVER)
-        note_time(&v->fastest_packet_us, c->clock_us - v->packets[a->slot].at_us);
     if (a->type == ACTION_SYNC)
         note_time(&v->fastest_sync_us, c->clock_us - v->nodes[a->node].syncs_from_us);
-    if (a->type == ACTION_DELIVER) state_arrival(v, a->slot, p->packet, c->clock_us);
+    if (a->type == ACTION_DELIVER) note_delivery(v, c, a->slot, p->packet);
     if (a->type == ACTION_DROP) plan_fault(v, FORM_DROP_NEXT, a->slot, p->packet, c->clock_us);
     if (a->type == ACTION_DUPLICATE)
         plan_fault(v, FORM_DUPLICATE_NEXT, a->slot, p->packet, c->clock_us);
@@ -138,22 +163,39 @@ static void state_slow_sync(struct conversion *v, node_id id, uint64_t until_us)
     add_at(v, from_us, (struct statement){.form = FORM_SYNC_HANG, .node = id, .time_us = until_us});
 }
 
+/* A pause around this instant keeps the node's events from happening by themselves, so that their statements decide
+ * the order. Without its statement, each event is only a microsecond late. */
+static void state_order(struct conversion *v, node_id id, uint64_t now_us) {
+    struct node_times *node = &v->nodes[id];
+    if (node->ordered_until_us > now_us) return;
+    node->ordered_until_us = now_us + 1;
+    const bool starts = node->started_us == now_us;
+    add_at(v, starts ? now_us : just_before(now_us),
+           (struct statement){.form = FORM_PAUSE,
+                              .node = id,
+                              .time_us = node->ordered_until_us,
+                              .line = starts ? node->start_line + 1 : 0});
+    if (node->event != NULL && node->event->clause_us == now_us)
+        node->event->form = node->event_form;
+}
+
+/* Holds back the timer of the node, its snapshot, or the rest of its event, until that time. */
 static void state_pause(struct conversion *v, node_id id, const struct process *before,
                         uint64_t now_us) {
-    uint64_t from_us = before->timer != NODE_TIMER_KEEP ? just_before(before->timer_at_us) : now_us;
-    if (before->has_more || from_us < v->nodes[id].stepped_us) from_us = v->nodes[id].stepped_us;
-    if (now_us > from_us + 1)
-        add_at(v, from_us, (struct statement){.form = FORM_PAUSE, .node = id, .time_us = now_us});
+    const uint64_t stepped_us = v->nodes[id].stepped_us;
+    uint64_t due_us = before->timer != NODE_TIMER_KEEP ? before->timer_at_us : now_us;
+    if (before->has_more || before->is_compacting || due_us < stepped_us) due_us = stepped_us;
+    if (due_us >= now_us) return;
+    if (due_us == stepped_us) state_order(v, id, stepped_us);
+    add_at(v, due_us == stepped_us ? due_us : just_before(due_us),
+           (struct statement){.form = FORM_PAUSE, .node = id, .time_us = now_us});
 }
 
 static bool happens_by_itself(const struct statement *s, const struct process *before,
                               uint32_t pending) {
     switch (s->form) {
     case FORM_DELIVER:
-    case FORM_DROP:
-    case FORM_DUPLICATE:
-    case FORM_CONTINUE:
-    case FORM_SNAPSHOT_BEGIN: return true;
+    case FORM_CONTINUE: return true;
     case FORM_SYNC: return s->count == 0 || s->count == pending;
     case FORM_TIMER: return before->timer_at_us <= s->clause_us;
     case FORM_SNAPSHOT: return before->is_compacting;
@@ -162,22 +204,68 @@ static bool happens_by_itself(const struct statement *s, const struct process *b
     }
 }
 
-/* Moves what prepares the event of statement `i` ahead of its time. Nothing can come between a restart and its first
- * event, so a crash within that event follows it instead. */
-static void prepare_sooner(struct conversion *v, size_t i) {
-    struct statement *all = v->recording->statements;
-    const size_t first = v->nodes[all[i].node].unprepared;
-    const bool is_start = first > 0 && all[first - 1].form == FORM_RESTART &&
-                          all[first - 1].clause_us == all[i].clause_us;
-    for (struct statement *s = all + first; s < all + i; s++) {
-        const bool prepares = s->form == FORM_STALL || s->form == FORM_SHUFFLE ||
-                              s->form == FORM_CRASH_BEFORE ||
-                              (s->form >= FORM_SYNC_FULL && s->form <= FORM_FAIL_FILE) ||
-                              grammar_table[s->form].action == ACTION_TEAR_FILE;
-        if (!prepares || s->node != all[i].node) continue;
-        if (!is_start) s->clause_us = just_before(s->clause_us);
-        else if (s->form == FORM_CRASH_BEFORE) s->form = FORM_CRASH;
-    }
+/* Other statements of the conversion have the effect of such a one. */
+static bool is_replaced(const struct statement *s) {
+    return s->form == FORM_DROP || s->form == FORM_DUPLICATE || s->form == FORM_SYNC_HANG ||
+           s->form == FORM_SNAPSHOT_BEGIN;
+}
+
+static bool prepares_event(const struct statement *s) {
+    return s->form == FORM_STALL || s->form == FORM_SHUFFLE || s->form == FORM_CRASH_BEFORE ||
+           (s->form >= FORM_SYNC_FULL && s->form <= FORM_FAIL_FILE) ||
+           grammar_table[s->form].action == ACTION_TEAR_FILE;
+}
+
+/* Removes the statement of an event, and moves what prepares that event ahead of its time. */
+static void leave_to_cluster(struct conversion *v, struct statement *event) {
+    struct node_times *node = &v->nodes[event->node];
+    for (struct statement *s = v->recording->statements + node->unprepared; s < event; s++)
+        if (prepares_event(s) && s->node == event->node && s->clause_us == event->clause_us)
+            s->clause_us = just_before(s->clause_us);
+    node->event = event;
+    node->event_form = event->form;
+    event->form = FORM_NONE;
+}
+
+/* True if the statement comes before another event of the node that is already due. */
+static bool overtakes(const struct statement *s, const struct process *before) {
+    const bool has_timer = before->timer != NODE_TIMER_KEEP && before->timer_at_us <= s->clause_us;
+    return (has_timer && s->form != FORM_TIMER) || (before->has_more && s->form != FORM_CONTINUE) ||
+           (before->is_compacting && s->form != FORM_SNAPSHOT) ||
+           (s->form == FORM_DISCONNECT && before->resets & ~node_bit(s->source));
+}
+
+/* ---- statements ---- */
+
+static void state_slow_reset(struct conversion *v, node_id id, uint64_t until_us) {
+    add_at(v, v->nodes[id].reset_us,
+           (struct statement){.form = FORM_DELAY_RESET, .node = id, .time_us = until_us});
+}
+
+/* The statement has been played, and was an event, a crash or a start of that node. */
+static void convert_event(struct conversion *v, struct statement *s, node_id id,
+                          const struct process *before, bool is_automatic) {
+    const struct cluster *c = v->simulator->cluster;
+    const uint64_t now_us = c->clock_us;
+    const bool is_alive = c->processes[id].is_alive;
+    struct node_times *node = &v->nodes[id];
+    const bool was_syncing = before->is_alive && before->is_syncing;
+    const bool ends_sync = s->form == FORM_SYNC || s->form == FORM_SYNC_FAIL;
+    if (was_syncing && (ends_sync || !is_alive))
+        state_slow_sync(v, id, now_us + !(ends_sync && is_automatic));
+    if (!was_syncing || ends_sync) node->syncs_from_us = now_us;
+    if (before->resets != 0 && (s->form == FORM_DISCONNECT || !is_alive))
+        state_slow_reset(v, id, now_us + !(s->form == FORM_DISCONNECT && is_automatic));
+    if (s->form == FORM_DISCONNECT) node->reset_us = now_us;
+    if (s->form == FORM_RESTART)
+        *node = (struct node_times){
+            .started_us = now_us, .syncs_from_us = now_us, .start_line = s->line};
+    const bool follows = is_automatic && node->affected_us == now_us;
+    if (before->is_alive) state_pause(v, id, before, now_us);
+    if (before->is_alive && (follows || overtakes(s, before))) state_order(v, id, now_us);
+    if (is_automatic && !follows && node->ordered_until_us <= now_us) leave_to_cluster(v, s);
+    node->stepped_us = now_us;
+    node->unprepared = (size_t)(s - v->recording->statements) + 1;
 }
 
 static void convert_statement(struct conversion *v, struct player *player, size_t i) {
@@ -185,31 +273,37 @@ static void convert_statement(struct conversion *v, struct player *player, size_
     struct statement *s = &v->recording->statements[i];
     const node_id id =
         s->form == FORM_TRANSFER || s->form == FORM_RECONFIGURE ? s->source : s->node;
-    const struct process before = c->processes[id], *after = &c->processes[id];
+    const struct process before = c->processes[id];
     const uint64_t order = network_newest(&c->network), steps = c->steps;
-    struct node_times *node = &v->nodes[id];
-    if (s->form == FORM_STALL) node->stall = s;
+    if (s->form == FORM_STALL) v->nodes[id].stall = s;
     const bool is_automatic = happens_by_itself(s, &before, c->disks[id].pending);
     if (s->form == FORM_DROP_ALL) delay_packets_in_flight(v, &c->network, s->clause_us + 1);
     FOR_EACH_NODE (other, cluster_ids(c))
         if (c->processes[other].resets == 0) v->nodes[other].reset_us = s->clause_us;
+    v->playing = s;
     scenario_play_to(player, i + 1);
     note_departures(v, c, order, s->form == FORM_DUPLICATE);
-    if (id == 0) return;
-    const bool was_syncing = before.is_alive && before.is_syncing;
-    if (was_syncing && (s->form == FORM_SYNC || !after->is_alive))
-        state_slow_sync(v, id, c->clock_us + !(s->form == FORM_SYNC && is_automatic));
-    if (!was_syncing || s->form == FORM_SYNC) node->syncs_from_us = c->clock_us;
-    if (is_automatic && s->form == FORM_DISCONNECT)
-        add_at(v, node->reset_us,
-               (struct statement){.form = FORM_DELAY_RESET, .node = id, .time_us = c->clock_us});
-    if (s->form == FORM_DISCONNECT) node->reset_us = c->clock_us;
-    if (is_automatic) s->form = FORM_NONE;
-    if (c->steps == steps && before.is_alive == after->is_alive) return;
-    if (s->form == FORM_NONE) prepare_sooner(v, i);
-    if (before.is_alive) state_pause(v, id, &before, c->clock_us);
-    node->stepped_us = c->clock_us;
-    node->unprepared = i + 1;
+    if (is_replaced(s)) s->form = FORM_NONE;
+    if (s->form == FORM_NONE || prepares_event(s)) return;
+    const bool starts_or_ends = before.is_alive != c->processes[id].is_alive;
+    const bool affects_all = id == 0 || starts_or_ends || s->form == FORM_HEAL_LINK;
+    if (id != 0 && (is_automatic || starts_or_ends || c->steps != steps))
+        convert_event(v, s, id, &before, is_automatic);
+    FOR_EACH_NODE (other, affects_all ? cluster_ids(c) : node_bit(id))
+        v->nodes[other].affected_us = c->clock_us;
+}
+
+/* What has not happened by the end of the recording must wait until then. */
+static void delay_pending_events(struct conversion *v, const struct cluster *c) {
+    const uint64_t until_us = c->clock_us + 1;
+    delay_packets_in_flight(v, &c->network, until_us);
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        const struct process *p = &c->processes[id];
+        if (!p->is_alive) continue;
+        if (p->is_syncing) state_slow_sync(v, id, until_us);
+        if (p->resets != 0) state_slow_reset(v, id, until_us);
+        state_pause(v, id, p, until_us);
+    }
 }
 
 static void replay(void *context) {
@@ -222,17 +316,16 @@ static void replay(void *context) {
     scenario_play_begin(&player, v->simulator, s, &options, &result);
     for (size_t i = 0; i < s->statement_count && s->statements[i].form != FORM_LIVENESS; i++)
         convert_statement(v, &player, i);
-    delay_packets_in_flight(v, &c->network, c->clock_us + 1);
+    delay_pending_events(v, c);
 }
 
 /* Only the runtime of goroutines knows places. There, a stall that has delayed none is removed. */
-static void name_place(const struct conversion *v, struct statement *stall) {
+static void note_place(const struct conversion *v, struct statement *stall) {
     const char *place = scenario_text(&v->added, stall->value);
     stall->value = 0;
     if (stall->name != 0 || !shared_runtime_handles_faults()) return;
-    stall->nth = 0;
     if (place[0] == 0) stall->form = FORM_NONE;
-    else stall->name = scenario_add_text(v->recording, place, strlen(place));
+    else stall->value = scenario_add_text(v->recording, place, strlen(place));
 }
 
 static bool is_fault(const struct statement *s, const struct cluster_config *config) {
@@ -251,6 +344,8 @@ void timed_faults_state(struct simulator *simulator, struct cluster_config *conf
                             .recording = recording,
                             .fastest_packet_us = UINT64_MAX,
                             .fastest_sync_us = UINT64_MAX};
+    for (size_t i = 0; i < recording->statement_count; i++)
+        recording->statements[i].line = line_of(i);
     scenario_begin(&v.added);
     simulator->cluster->observer = &v.observer;
     crash_trap_play_unforked(simulator, replay, &v, 0, &crash);
@@ -259,7 +354,7 @@ void timed_faults_state(struct simulator *simulator, struct cluster_config *conf
         config->latency_us_min = (uint32_t)v.fastest_packet_us;
     if (v.fastest_sync_us < config->heartbeat_us) config->sync_us_min = (uint32_t)v.fastest_sync_us;
     for (size_t i = 0; i < recording->statement_count; i++)
-        if (recording->statements[i].form == FORM_STALL) name_place(&v, &recording->statements[i]);
+        if (recording->statements[i].form == FORM_STALL) note_place(&v, &recording->statements[i]);
     for (size_t i = 0; i < v.added.statement_count; i++)
         if (is_fault(&v.added.statements[i], config))
             scenario_add(recording, &v.added.statements[i]);

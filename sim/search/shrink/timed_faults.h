@@ -6,16 +6,18 @@
  *     a node learns late of a crash             delay disconnect NODE until
  *     a sync ends late                          sync NODE hang until
  *     a timer fires late                        pause NODE until
- *     a stall at the nth preemption point       a stall at that place in the code (stall_place.h)
+ *     a node has several events at one instant  a pause around that instant, and their statements
  *
  * An early timer, a snapshot that was not due and a reset without a crash keep their statements. All other
- * events of the nodes lose theirs, because they happen by themselves. */
+ * events of the nodes lose theirs, because they happen by themselves. A stall at the nth preemption point gets
+ * the place of that point (stall_place.h) as its `value`, for timed_name_place(). */
 #ifndef TIMED_FAULTS_H
 #define TIMED_FAULTS_H
 
 #include "run/scenario/scenario_play.h"
 
-/* Replays the recording and rewrites its actions, which are then no longer in the order of their times. `config` is that of
+/* Replays the recording and rewrites its actions, which are then no longer in the order of their times.
+ * Their `line` orders those of one instant. `config` is that of
  * its run, and gets the times of the fastest packet and the fastest sync as its minima. All others are late. A removed
  * statement gets FORM_NONE. */
 void timed_faults_state(struct simulator *simulator, struct cluster_config *config,

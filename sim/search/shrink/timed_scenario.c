@@ -10,6 +10,7 @@
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 #include "shrinker.h"
+#include "timed_deliveries.h"
 #include "timed_faults.h"
 
 static bool sets(const struct scenario *s, const struct statement *line, const char *name) {
@@ -33,7 +34,8 @@ static uint64_t rank_of(const struct statement *s) {
 static int compare_statements(const void *first, const void *second) {
     const struct statement *a = first, *b = second;
     if (rank_of(a) != rank_of(b)) return rank_of(a) < rank_of(b) ? -1 : 1;
-    return a->line < b->line ? -1 : a->line > b->line;
+    if (a->line == b->line) return a->node - b->node;
+    return a->line < b->line ? -1 : 1;
 }
 
 /* Returns the time of the last statement. */
@@ -45,7 +47,6 @@ static uint64_t select_statements(struct scenario *s) {
         if (line.clause == CLAUSE_AT && line.clause_us > end_us) end_us = line.clause_us;
         if (line.form == FORM_LIVENESS) line.clause = CLAUSE_AT;
         if (line.form == FORM_LIVENESS) line.clause_us = end_us;
-        line.line = count; /* It makes the sort stable. */
         if (is_kept(s, &line)) s->statements[count++] = line;
     }
     s->statement_count = count;
@@ -130,7 +131,9 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
     else
         scenario_insert(recording, recording->statement_count - 1,
                         &(struct statement){.form = FORM_FINALLY_WORKLOAD});
-    return end_us > 0 && !recording->has_failed;
+    if (end_us == 0 || recording->has_failed) return false;
+    timed_deliveries_rename(simulator, recording);
+    return true;
 }
 
 /* The passes need fixed times and nodes, and a last action that lets time pass. */

@@ -3,8 +3,8 @@
  * A recording names each packet, timer and sync. On connections, the removal of one request shifts all later
  * segments, and with tasks the numbers of all preemption points, so hardly any statement can go. In mode
  * timed those events happen by themselves, and each fault has a statement (timed_faults.h). The statements
- * then no longer depend on each other. But events of the same instant may have another order than in the
- * recording, so the run need not fail. */
+ * then no longer depend on each other. Until the liveness phase, each node has the same events at the same
+ * times as in the recording. */
 #ifndef TIMED_SCENARIO_H
 #define TIMED_SCENARIO_H
 

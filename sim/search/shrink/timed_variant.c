@@ -42,11 +42,28 @@ void timed_swap_nodes(struct shrinker *k, size_t first, node_id a, node_id b) {
     }
 }
 
+void timed_name_place(struct statement *stall) {
+    if (stall->value == 0) return;
+    stall->name = stall->value;
+    stall->value = stall->nth = 0;
+}
+
+void timed_loosen(struct shrinker *k, size_t first) {
+    uint64_t resume_us[NODE_MAX + 1] = {0};
+    for (struct statement *s = k->candidate + first; s < k->candidate + k->scenario.statement_count;
+         s++) {
+        if (s->form == FORM_STALL) timed_name_place(s);
+        if (s->form == FORM_PAUSE) resume_us[s->node] = s->time_us;
+        if (timed_is_event(s) && s->clause_us + 1 == resume_us[s->node]) s->form = FORM_REMOVED;
+    }
+}
+
 /* A crash must often fall between two ticks or syncs, so each moves by up to a heartbeat interval, and takes the
  * statements up to the next one with it. So does the first statement. Another seed may change the first leader, so
  * only some variants have one. */
 size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
     enum { HALVINGS = 6, SEEDS = 1000, RESEEDED_ONE_IN = 4 };
+    if (variant != 0) timed_loosen(k, first);
     const size_t count = shrink_close_gaps(k, k->scenario.statement_count);
     const int64_t heartbeat_us = k->simulator->cluster->config.heartbeat_us;
     uint64_t random = (uint64_t)variant << 32 | count, last_us = 0;

@@ -11,19 +11,30 @@ static inline bool timed_is_crash(const struct statement *s) {
     return s->form == FORM_CRASH || s->form == FORM_CRASH_BEFORE || s->form == FORM_STOP ||
            s->form == FORM_SYNC_FAIL || s->form == FORM_SHUTDOWN;
 }
+/* True for a statement whose event would also happen by itself, but later. */
+static inline bool timed_is_event(const struct statement *s) {
+    return s->form == FORM_DELIVER || s->form == FORM_CONTINUE || s->form == FORM_SYNC ||
+           s->form == FORM_TIMER;
+}
 /* True for a fault that ends at the time `time_us`. */
 bool timed_has_end(const struct statement *s);
 /* Gives the statement that time. A fault that ends by itself keeps its length. */
 void timed_move(struct statement *s, uint64_t at_us);
 
-/* The next two edit a copy of the scenario (shrink_copy()), from the statement `first` on. This one takes the
+/* Lets a stall name its place instead of the number of its preemption point. It may then hit an earlier task. */
+void timed_name_place(struct statement *stall);
+
+/* The next three edit a copy of the scenario (shrink_copy()), from the statement `first` on. This one takes the
  * time before `until_us` out of it. */
 void timed_skip(struct shrinker *k, size_t first, uint64_t saved_us, uint64_t until_us);
 /* It does nothing if a node is 0. */
 void timed_swap_nodes(struct shrinker *k, size_t first, node_id a, node_id b);
+/* It removes what only fits the exact times of the recording: the order of simultaneous events, and the numbers of
+ * preemption points. */
+void timed_loosen(struct shrinker *k, size_t first);
 
-/* Closes the gaps of that copy, and returns its length. Each variant but 0 also moves the statements from
- * `first` on slightly. The run before that statement stays as it is. */
+/* Closes the gaps of that copy, and returns its length. Each variant but 0 also loosens the statements from
+ * `first` on, and moves them slightly. The run before that statement stays as it is. */
 size_t timed_vary(struct shrinker *k, size_t first, size_t variant);
 
 #endif

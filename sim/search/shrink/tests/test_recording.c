@@ -11,6 +11,7 @@
 #include "node/catalog/nodes.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
+#include "run/seed/profile.h"
 #include "search/shrink/timed_scenario.h"
 
 static struct simulator simulator;
@@ -58,46 +59,55 @@ Test(recording, says_if_it_loses_the_failure, .fini = end) {
 
 /* ---- mode timed ---- */
 
-enum { COMPARED_US = 1500 * 1000 };
-static uint64_t event_sum;
+static uint64_t compared_us, node_hashes[NODE_MAX + 1];
 
 static void add_event(struct observer *self, const struct cluster *c, const struct performed *p) {
-    const struct action *a = p->action;
     (void)self;
-    if (c->clock_us < COMPARED_US &&
-        (a->type == ACTION_DELIVER || a->type == ACTION_SYNC || a->type == ACTION_TIMER))
-        event_sum += hash_words(0, (uint64_t[]){c->clock_us, a->type, a->node, a->source}, 4);
+    for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
+        if (f->type != FACT_STEP || c->clock_us >= compared_us) continue;
+        const struct node_view *v = cluster_view(c, f->node);
+        uint64_t words[] = {c->clock_us, p->action->type, p->action->source,
+                            v->term,     v->last,         v->commit};
+        node_hashes[f->node] =
+            hash_words(node_hashes[f->node], words, sizeof words / sizeof words[0]);
+    }
 }
 
 static uint64_t hash_events(const struct scenario *s) {
     static struct player player;
     struct observer observer = {.observe = add_event};
     struct play_result result;
-    event_sum = 0;
+    memset(node_hashes, 0, sizeof node_hashes);
     simulator.cluster->observer = &observer;
     scenario_play(&player, &simulator, s, &(struct play_options){.seed = 1, .is_lenient = true},
                   &result);
     simulator.cluster->observer = NULL;
-    return event_sum;
+    return hash_words(0, node_hashes, NODE_MAX + 1);
 }
 
-/* Two events of one node in the same microsecond may change their order, so a few seeds may differ. */
-Test(recording, keeps_the_time_of_each_event_in_mode_timed, .fini = end) {
-    enum { SEEDS = 40 };
-    struct scenario s = parse("faults loss 10% delay 10% duplicate 10%\nat 600ms propose n1 "
-                              "\"a\"\npropose n2 \"b\"\npropose n3 \"c\"\n"
-                              "at 700ms crash n1\nat 900ms restart n1\nrun 1s\n");
-    int equal = 0;
-    cr_assert(simulator_new(&simulator, node_find("hosted:RD01"), CHECK_ALL));
+Test(recording, keeps_the_time_and_order_of_events_in_mode_timed, .fini = end) {
+    enum { SEEDS = 65 };
+    cr_assert(simulator_new(&simulator, node_find("hosted:RD01"), 0));
+    const struct profile_request request = {.profile = PROFILE_MIXED,
+                                            .nodes_min = 1,
+                                            .nodes_max = 5,
+                                            .steps = 400,
+                                            .has_node_seed = true,
+                                            .log_max = simulator.cluster->impl->log_max};
     for (uint64_t seed = 1; seed <= SEEDS; seed++) {
-        recording_of_scenario(&simulator, &s, seed, &recorded);
+        struct cluster_config config;
+        struct choice_probabilities probabilities;
+        struct choices choices;
+        profile_draw(&request, seed, &config, &probabilities);
+        choices_random(&choices, seed, &probabilities, NULL);
+        recording_of_run(&simulator, &config, &choices, "A run", &recorded);
+        const struct statement *end = scenario_find(&recorded.scenario, FORM_END_FAULTS);
+        compared_us = end != NULL ? end->clause_us : simulator.cluster->clock_us;
         const uint64_t manual = hash_events(&recorded.scenario);
         cr_assert(timed_scenario_convert(&simulator, &recorded.config, &recorded.scenario));
-        equal += hash_events(&recorded.scenario) == manual;
+        cr_expect_eq(hash_events(&recorded.scenario), manual, "seed %d", (int)seed);
         scenario_free(&recorded.scenario);
     }
-    cr_expect_geq(equal, SEEDS * 9 / 10, "%d seeds", equal);
-    scenario_free(&s);
 }
 
 Test(recording, states_other_faults_in_mode_timed, .fini = end) {
