@@ -1,9 +1,9 @@
 /* libc_descriptors.c - the table of descriptors, and the calls that work on any of them. */
 #include "libc_descriptors.h"
 
-#include "libc_channels.h"
 #include "libc_epoll.h"
 #include "libc_locks.h"
+#include "libc_readiness.h"
 #include "libc_result.h"
 #include "threads/sockets/socket_calls.h"
 
@@ -154,7 +154,7 @@ static int control(struct descriptor *descriptor, int command, void *argument) {
     case F_GETFL: return d->flags;
     case F_SETFL: d->flags = (d->flags & ~changeable) | (value & changeable); return 0;
     case F_GETPIPE_SZ:
-    case F_SETPIPE_SZ: return channel_control_pipe(d, command, value);
+    case F_SETPIPE_SZ: return socket_control_pipe(socket_of(d), command, value);
     case F_GETLK:
     case F_SETLK:
     case F_SETLKW:
@@ -176,9 +176,7 @@ REPLACES int fcntl(int descriptor, int command, ...) {
 REPLACES_ALSO(fcntl, fcntl64);
 
 static int count_readable(const struct description *d, int *out) {
-    const struct channel_end *end = channel_end_of(d);
-    if (end != NULL) *out = (int)channel_readable_size(end);
-    else if (socket_of(d) != NULL) *out = (int)socket_readable_size(socket_of(d));
+    if (socket_of(d) != NULL) *out = (int)socket_readable_size(socket_of(d));
     else if (d->kind != DESCRIPTION_FILE) return -ENOTTY;
     else *out = (int)(runtime_host->size(runtime_host, d->file) - (long)d->offset);
     return 0;

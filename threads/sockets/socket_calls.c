@@ -1,4 +1,4 @@
-/* socket_calls.c - gives sockets their descriptors, and lets threads wait for them. */
+/* socket_calls.c - gives sockets their descriptors, and connects them. */
 #include "socket_calls.h"
 
 #include <fcntl.h>
@@ -6,87 +6,10 @@
 #include <sys/stat.h>
 
 #include "socket_state.h"
-#include "threads/libc/libc_channels.h"
 #include "threads/libc/libc_result.h"
-#include "threads/process_clocks.h"
-
-static uint64_t deadline_of(const struct socket *s, int flags, struct timeval timeout) {
-    if ((flags & MSG_DONTWAIT) || readiness_deadline(s->description) == 0) return 0;
-    if (!timerisset(&timeout)) return DEADLINE_NEVER;
-    return clocks_deadline_after(&(struct timespec){timeout.tv_sec, timeout.tv_usec * 1000});
-}
-
-/* ---- transfers ---- */
-
-struct transfer {
-    struct socket *socket;
-    struct msghdr header;
-    const char *source;
-    char *target;
-    size_t size, done;
-    int flags;
-};
-
-static long run(long (*attempt)(void *), struct transfer *t, struct timeval timeout) {
-    const long result = readiness_await(attempt, t, deadline_of(t->socket, t->flags, timeout));
-    return t->done > 0 ? (long)t->done : result;
-}
-
-static long try_send(void *argument) {
-    struct transfer *t = argument;
-    const long sent = t->socket->type == SOCK_DGRAM
-                          ? datagram_write(t->socket, &t->header, t->source, t->size)
-                          : stream_write(t->socket, t->source + t->done, t->size - t->done);
-    network_flush();
-    if (sent < 0) return sent;
-    t->done += (size_t)sent;
-    return t->done == t->size ? 0 : -EAGAIN;
-}
-
-long socket_send(struct socket *s, const struct msghdr *header, const void *bytes, size_t size,
-                 int flags) {
-    struct transfer t = {s, *header, .source = bytes, .size = size, .flags = flags};
-    return run(try_send, &t, s->options.send_timeout);
-}
-
-static long try_receive(void *argument) {
-    struct transfer *t = argument;
-    const bool is_peek = t->flags & MSG_PEEK;
-    if (t->socket->type == SOCK_DGRAM)
-        return datagram_read(t->socket, &t->header, t->target, t->size, is_peek);
-    t->header.msg_namelen = 0;
-    for (;;) {
-        const long size = stream_read(t->socket, t->target + t->done, t->size - t->done, is_peek);
-        network_flush();
-        if (size <= 0) return size;
-        t->done += (size_t)size;
-        if (t->done == t->size || is_peek || !(t->flags & MSG_WAITALL)) return 0;
-    }
-}
-
-long socket_receive(struct socket *s, struct msghdr *header, void *bytes, size_t size, int flags) {
-    struct transfer t = {s, *header, .target = bytes, .size = size, .flags = flags};
-    if (flags & MSG_ERRQUEUE) return -EAGAIN;
-    const long result = run(try_receive, &t, s->options.receive_timeout);
-    if (result >= 0) header->msg_namelen = t.header.msg_namelen;
-    return result;
-}
-
-size_t socket_readable_size(const struct socket *s) {
-    return s->type == SOCK_DGRAM ? datagram_next_size(s) : s->input.size;
-}
+#include "threads/thread_scheduler.h"
 
 /* ---- descriptions ---- */
-
-static long read_socket(struct description *d, void *bytes, size_t size) {
-    if (size == 0) return 0;
-    const long result = socket_receive(socket_of(d), &(struct msghdr){0}, bytes, size, 0);
-    return result > (long)size ? (long)size : result;
-}
-
-static long write_socket(struct description *d, const void *bytes, size_t size) {
-    return socket_send(socket_of(d), &(struct msghdr){0}, bytes, size, 0);
-}
 
 static struct socket *first_unaccepted(const struct socket *listener) {
     struct socket *s = sockets;
@@ -100,15 +23,24 @@ static uint32_t events_of(const struct description *d) {
     const uint32_t events = (s->error != 0 ? POLLERR : 0U) | (s->input.size > 0 ? READY_IN : 0U) |
                             (has_ended ? READY_IN | POLLRDHUP : 0U) |
                             (has_ended && s->is_output_shut ? POLLHUP : 0U);
-    if (s->type == SOCK_DGRAM) return events | READY_OUT;
+    if (s->type == SOCK_DGRAM && s->phase != SOCKET_PAIRED) return events | READY_OUT;
     switch (s->phase) {
     case SOCKET_FRESH: return READY_OUT | POLLHUP;
     case SOCKET_LISTENING: return first_unaccepted(s) != NULL ? READY_IN : 0;
     case SOCKET_DIALING: return 0;
     case SOCKET_OPEN: return events | (stream_has_room(s) || s->is_output_shut ? READY_OUT : 0U);
+    case SOCKET_PAIRED:
+        return events | (pair_has_room(s->pair.other) ? READY_OUT | POLLWRBAND : 0U);
     case SOCKET_ENDED: break;
     }
     return events | READY_IN | READY_OUT | POLLRDHUP | POLLHUP;
+}
+
+static uint32_t pipe_events(const struct description *d) {
+    const struct socket *s = socket_of(d), *other = s->pair.other;
+    if (description_is_readable(d))
+        return (s->input.size > 0 ? READY_IN : 0U) | (other == NULL ? POLLHUP : 0U);
+    return (pair_has_room(other) ? READY_OUT : 0U) | (other == NULL ? POLLERR : 0U);
 }
 
 static void stop_listening(struct socket *listener) {
@@ -124,25 +56,36 @@ static void close_socket(const struct description *d) {
     if (s == NULL) return; /* It got no descriptor. */
     s->description = NULL;
     if (s->phase == SOCKET_LISTENING) stop_listening(s);
-    if (s->type == SOCK_STREAM) stream_close(s);
+    if (s->pair.other != NULL) pair_separate(s);
+    if (stream_is_active(s)) stream_close(s);
     else socket_free(s);
     network_flush();
 }
 
-static const struct waitable socket_type = {S_IFSOCK | 0777, read_socket, write_socket, events_of,
+static const struct waitable socket_type = {S_IFSOCK | 0777, socket_read, socket_write, events_of,
                                             close_socket};
+static const struct waitable pipe_type = {S_IFIFO | 0600, socket_read, socket_write, pipe_events,
+                                          close_socket};
 
 struct socket *socket_of(const struct description *d) {
-    struct socket **state = (struct socket **)readiness_state(d, &socket_type);
-    return state != NULL ? *state : NULL;
+    if (d == NULL || (d->waitable != &socket_type && d->waitable != &pipe_type)) return NULL;
+    return *(struct socket **)d->state;
 }
 
 static int give_descriptor(struct socket *s, int flags) {
-    const int descriptor = readiness_open(&socket_type, sizeof(struct socket *), O_RDWR | flags);
+    const struct waitable *type = socket_is_pipe(s) ? &pipe_type : &socket_type;
+    const int descriptor = readiness_open(type, sizeof(struct socket *), flags);
     if (descriptor < 0) return descriptor;
     s->listener = NULL;
     s->description = description_of(descriptor);
     *(struct socket **)s->description->state = s;
+    return descriptor;
+}
+
+int socket_open(int family, int type, int flags) {
+    struct socket *s = socket_new(family, type);
+    const int descriptor = give_descriptor(s, flags);
+    if (descriptor < 0) socket_free(s);
     return descriptor;
 }
 
@@ -157,31 +100,32 @@ REPLACES int socket(int family, int type, int protocol) {
     if (type != SOCK_STREAM && type != SOCK_DGRAM) return int_result(-ESOCKTNOSUPPORT);
     if (protocol != 0 && protocol != (type == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP))
         return int_result(-EPROTONOSUPPORT);
-    struct socket *s = socket_new(family, type);
-    const int descriptor = give_descriptor(s, flags);
-    if (descriptor < 0) socket_free(s);
-    return int_result(descriptor);
+    return int_result(socket_open(family, type, O_RDWR | flags));
 }
 
-/* Sets errno if the result is NULL. */
-static struct socket *find_socket(int descriptor, const char *call) {
+struct socket *socket_find(int descriptor) {
     const struct description *d = description_of(descriptor);
-    const struct channel_end *end = channel_end_of(d);
-    if (end != NULL && end->type != CHANNEL_PIPE)
+    if (readiness_state(d, &socket_type) != NULL) return socket_of(d);
+    return null_result(d == NULL ? -EBADF : -ENOTSOCK);
+}
+
+static struct socket *find_unpaired(int descriptor, const char *call) {
+    struct socket *s = socket_find(descriptor);
+    if (s != NULL && s->phase == SOCKET_PAIRED)
         runtime_unsupported(call, "the sockets of socketpair() have no addresses");
-    return socket_of(d) != NULL ? socket_of(d) : null_result(d == NULL ? -EBADF : -ENOTSOCK);
+    return s;
 }
 
 /* ---- connections ---- */
 
 REPLACES int bind(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t size) {
-    struct socket *s = find_socket(descriptor, "bind");
+    struct socket *s = find_unpaired(descriptor, "bind");
     return s != NULL ? int_result(address_bind(s, ADDRESS_OF(address), size)) : -1;
 }
 
 REPLACES int listen(int descriptor, int backlog) {
     (void)backlog;
-    struct socket *s = find_socket(descriptor, "listen");
+    struct socket *s = find_unpaired(descriptor, "listen");
     if (s == NULL) return -1;
     if (s->type != SOCK_STREAM) return int_result(-EOPNOTSUPP);
     if (s->phase != SOCKET_FRESH) return int_result(s->phase == SOCKET_LISTENING ? 0 : -EINVAL);
@@ -199,19 +143,18 @@ static long try_accept(void *argument) {
 }
 
 REPLACES int accept4(int descriptor, __SOCKADDR_ARG address, socklen_t *size, int flags) {
-    struct socket *listener = find_socket(descriptor, "accept");
+    struct socket *listener = find_unpaired(descriptor, "accept");
     if (listener == NULL) return -1;
     if (flags & ~(SOCK_CLOEXEC | SOCK_NONBLOCK)) return int_result(-EINVAL);
-    struct description *d = description_of(descriptor);
-    description_hold(d);
+    description_hold(listener->description);
     long result = readiness_await(try_accept, listener,
-                                  deadline_of(listener, 0, listener->options.receive_timeout));
+                                  socket_deadline(listener, 0, listener->options.receive_timeout));
     if (result == 0) {
         struct socket *s = first_unaccepted(listener);
         address_report(s, s->peer, ADDRESS_OF(address), size);
-        result = give_descriptor(s, flags);
+        result = give_descriptor(s, O_RDWR | flags);
     }
-    description_release(d);
+    description_release(listener->description);
     return int_result(result);
 }
 
@@ -228,20 +171,20 @@ static long try_connect(void *argument) {
 }
 
 /* A Unix socket gets its answer within the event, so it waits even with O_NONBLOCK. */
-static long dial(struct description *d, struct socket *s) {
+static long dial(struct socket *s) {
     const uint64_t deadline_us =
-        s->family == AF_UNIX ? DEADLINE_NEVER : deadline_of(s, 0, s->options.send_timeout);
+        s->family == AF_UNIX ? DEADLINE_NEVER : socket_deadline(s, 0, s->options.send_timeout);
     stream_dial(s);
     network_flush();
     if (deadline_us == 0) return -EINPROGRESS;
-    description_hold(d);
+    description_hold(s->description);
     const long result = readiness_await(try_connect, s, deadline_us);
-    description_release(d);
+    description_release(s->description);
     return result == -EAGAIN ? -EINPROGRESS : result;
 }
 
 REPLACES int connect(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t size) {
-    struct socket *s = find_socket(descriptor, "connect");
+    struct socket *s = find_unpaired(descriptor, "connect");
     struct segment route;
     if (s == NULL) return -1;
     if (s->family == AF_NETLINK) return 0;
@@ -252,25 +195,45 @@ REPLACES int connect(int descriptor, __CONST_SOCKADDR_ARG address, socklen_t siz
     if (error < 0) return int_result(error);
     s->local = route.source;
     s->peer = route.target;
-    if (s->type == SOCK_STREAM) return int_result(dial(description_of(descriptor), s));
+    if (s->type == SOCK_STREAM) return int_result(dial(s));
     s->phase = SOCKET_OPEN;
     return 0;
 }
 
-int socket_shut_down(struct socket *s, bool is_input, bool is_output) {
-    const bool is_connected = s->phase == SOCKET_OPEN || s->phase == SOCKET_LISTENING;
-    if (s->phase == SOCKET_LISTENING && is_input) stop_listening(s);
-    if (s->phase == SOCKET_DIALING) stream_abort(s);
-    if (s->type == SOCK_DGRAM) s->is_output_shut |= is_output;
-    else if (s->phase == SOCKET_OPEN && is_output) stream_finish(s);
-    if (s->type == SOCK_DGRAM || s->phase == SOCKET_OPEN) s->is_input_shut |= is_input;
-    socket_announce(s, UINT32_MAX);
-    network_flush();
-    return is_connected ? 0 : -ENOTCONN;
+static bool has_peer(const struct socket *s) {
+    return s->phase == SOCKET_OPEN || s->phase == SOCKET_PAIRED;
 }
 
-int socket_name(const struct socket *s, bool is_of_peer, struct sockaddr *out, socklen_t *size) {
-    if (is_of_peer && s->phase != SOCKET_OPEN) return -ENOTCONN;
-    address_report(s, is_of_peer ? s->peer : s->local, out, size);
+REPLACES int shutdown(int descriptor, int how) {
+    struct socket *s = socket_find(descriptor);
+    if (s == NULL) return -1;
+    if (how != SHUT_RD && how != SHUT_WR && how != SHUT_RDWR) return int_result(-EINVAL);
+    const bool is_input = how != SHUT_WR, is_output = how != SHUT_RD;
+    const bool is_connected = has_peer(s) || s->phase == SOCKET_LISTENING;
+    if (s->phase == SOCKET_LISTENING && is_input) stop_listening(s);
+    if (s->phase == SOCKET_DIALING) stream_abort(s);
+    if (stream_is_active(s) && is_output) stream_finish(s);
+    if (s->type == SOCK_DGRAM || has_peer(s)) {
+        s->is_input_shut |= is_input;
+        s->is_output_shut |= is_output;
+    }
+    socket_announce(s, UINT32_MAX);
+    pair_shut_other_end(s, is_input, is_output);
+    network_flush();
+    return int_result(is_connected ? 0 : -ENOTCONN);
+}
+
+REPLACES int getsockname(int descriptor, __SOCKADDR_ARG address, socklen_t *size) {
+    const struct socket *s = socket_find(descriptor);
+    if (s == NULL) return -1;
+    address_report(s, s->local, ADDRESS_OF(address), size);
+    return 0;
+}
+
+REPLACES int getpeername(int descriptor, __SOCKADDR_ARG address, socklen_t *size) {
+    const struct socket *s = socket_find(descriptor);
+    if (s == NULL) return -1;
+    if (!has_peer(s)) return int_result(-ENOTCONN);
+    address_report(s, s->peer, ADDRESS_OF(address), size);
     return 0;
 }

@@ -18,7 +18,7 @@ static void reply(struct socket *s, uint32_t sequence, uint16_t type, const void
     } message = {
         .header = {(uint32_t)(sizeof message.header + size), type, NLM_F_MULTI, sequence, 0}};
     memcpy(message.body, body, size);
-    datagram_deliver(s, (struct endpoint){0}, &message, message.header.nlmsg_len);
+    socket_deliver(s, (struct endpoint){0}, &message, message.header.nlmsg_len);
 }
 
 static void list_interface(struct socket *s, uint32_t sequence, enum interface index) {

@@ -1,12 +1,12 @@
 /* socket_options.c - getsockopt() and setsockopt(). An option that is not listed here is accepted, has
  * no effect, and reads as 0. */
-#include <errno.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <string.h>
+#include <unistd.h>
 
-#include "socket_calls.h"
 #include "socket_state.h"
+#include "threads/libc/libc_result.h"
 
 #define FIELD(name) offsetof(struct socket_options, name), sizeof sockets->options.name
 
@@ -42,30 +42,47 @@ static int computed_option(struct socket *s, int option) {
     case SO_ERROR: return socket_take_error(s);
     case SO_ACCEPTCONN: return s->phase == SOCKET_LISTENING;
     case SO_SNDBUF:
-    case SO_RCVBUF: return s->type == SOCK_STREAM ? STREAM_CAPACITY / 2 : DATAGRAMS_CAPACITY;
+    case SO_RCVBUF:
+        return s->type == SOCK_STREAM && s->family == AF_INET ? STREAM_CAPACITY / 2
+                                                              : DATAGRAMS_CAPACITY;
     default: return 0;
     }
 }
 
-int socket_get_option(struct socket *s, int level, int option, void *out, socklen_t *size) {
-    const struct stored_option *stored = find_stored(level, option);
-    const int number = level == SOL_SOCKET ? computed_option(s, option) : 0;
-    const socklen_t whole = stored != NULL ? stored->size : sizeof number;
+static int report(const void *value, socklen_t value_size, void *out, socklen_t *size) {
     memset(out, 0, *size);
-    if (*size > whole) *size = whole;
-    if (stored != NULL) memcpy(out, (char *)&s->options + stored->offset, *size);
-    else memcpy(out, &number, *size);
+    if (*size > value_size) *size = value_size;
+    memcpy(out, value, *size);
     return 0;
 }
 
-int socket_set_option(struct socket *s, int level, int option, const void *value, socklen_t size) {
+REPLACES int getsockopt(int descriptor, int level, int option, void *out, socklen_t *size) {
+    struct socket *s = socket_find(descriptor);
+    if (s == NULL) return -1;
+    if (s->family == AF_UNIX && level != SOL_SOCKET) return int_result(-EOPNOTSUPP);
     const struct stored_option *stored = find_stored(level, option);
-    struct socket_options wanted = s->options;
+    const struct ucred peer = {getpid(), getuid(), getgid()};
+    if (stored != NULL)
+        return report((char *)&s->options + stored->offset, stored->size, out, size);
+    if (level == SOL_SOCKET && option == SO_PEERCRED) return report(&peer, sizeof peer, out, size);
+    const int number = level == SOL_SOCKET ? computed_option(s, option) : 0;
+    return report(&number, sizeof number, out, size);
+}
+
+static bool is_valid(struct timeval timeout) { return (uint64_t)timeout.tv_usec < 1000000; }
+
+REPLACES int setsockopt(int descriptor, int level, int option, const void *value, socklen_t size) {
+    struct socket *s = socket_find(descriptor);
+    if (s == NULL) return -1;
+    if (s->family == AF_UNIX && level != SOL_SOCKET) return int_result(-EOPNOTSUPP);
+    const struct stored_option *stored = find_stored(level, option);
+    struct socket_options o = s->options;
     if (stored == NULL) return 0;
-    if (size < stored->size) return -EINVAL;
-    memcpy((char *)&wanted + stored->offset, value, stored->size);
-    if (wanted.idle_s < 1 || wanted.probe_interval_s < 1 || wanted.probe_count < 1) return -EINVAL;
-    s->options = wanted;
+    if (size < stored->size) return int_result(-EINVAL);
+    memcpy((char *)&o + stored->offset, value, stored->size);
+    if (o.idle_s < 1 || o.probe_interval_s < 1 || o.probe_count < 1) return int_result(-EINVAL);
+    if (!is_valid(o.receive_timeout) || !is_valid(o.send_timeout)) return int_result(-EDOM);
+    s->options = o;
     network_review_timers();
     return 0;
 }

@@ -1,4 +1,4 @@
-/* socket_state.h - the sockets of socket(), as the files of this directory share them.
+/* socket_state.h - sockets and pipes, as the files of this directory share them. An error is a negated errno.
  *
  * A Unix socket is one of the loopback network, whose port is a hash of its name. So there is one
  * implementation of streams and one of datagrams. */
@@ -9,11 +9,14 @@
 #include <sys/time.h>
 #include <sys/un.h>
 
+#include "socket_calls.h"
 #include "socket_network.h"
 #include "threads/libc/libc_readiness.h"
 
 #define NODE_NETWORK 0xc0000200U /* 192.0.2.0 */
 #define UNIX_PORT_FLAG 0x80000000U
+/* With _GNU_SOURCE, glibc declares each address as a union of pointers. */
+#define ADDRESS_OF(argument) ((argument).__sockaddr__)
 
 /* The bytes that a stream may have written and its peer not yet read, as with the buffers of Linux. */
 enum { STREAM_CAPACITY = 4 << 20, DATAGRAMS_CAPACITY = 208 << 10, DATAGRAM_MAX = 65507 };
@@ -27,7 +30,14 @@ struct byte_queue {
     size_t start, size, room;
 };
 
-enum socket_phase { SOCKET_FRESH, SOCKET_LISTENING, SOCKET_DIALING, SOCKET_OPEN, SOCKET_ENDED };
+enum socket_phase {
+    SOCKET_FRESH,
+    SOCKET_LISTENING,
+    SOCKET_DIALING,
+    SOCKET_OPEN,
+    SOCKET_ENDED,
+    SOCKET_PAIRED
+};
 
 /* Positions count the bytes of one direction. Its end takes one more position. */
 struct stream {
@@ -40,8 +50,7 @@ struct stream {
     uint64_t heard_us, unanswered_since_us;
     uint64_t silent_until_us; /* Until then it loses all segments. */
     struct {
-        uint32_t
-            nth; /* It falls silent if it is the nth connection to be written; 0: it does not. */
+        uint32_t nth; /* It falls silent as the nth connection to be written; 0: it does not. */
         uint64_t expiry_us, until_us;
     } planned_silence;
 };
@@ -58,7 +67,7 @@ struct socket {
     enum socket_phase phase;
     /* A connection has a listener until it is accepted, and then a description. It outlives that
      * until its peer has all bytes. */
-    const struct description *description;
+    struct description *description;
     const struct socket *listener;
     struct endpoint local, peer;
     struct sockaddr_un name; /* That to which a Unix socket is bound or connected. */
@@ -67,6 +76,10 @@ struct socket {
     bool is_input_shut, is_output_shut;
     int error; /* It is reported once. */
     struct stream stream;
+    struct pair {
+        struct socket *other; /* NULL after it has been closed. */
+        size_t unread, capacity;
+    } pair;
     struct socket_options options;
     struct socket *next;
 };
@@ -100,10 +113,23 @@ void socket_free(struct socket *);
 struct socket *socket_bound_to(int type, struct endpoint target);
 void socket_announce(const struct socket *, uint32_t events);
 int socket_take_error(struct socket *);
+static inline bool socket_is_pipe(const struct socket *s) { return s->family == AF_UNSPEC; }
 
 void queue_add(struct byte_queue *, const void *bytes, size_t size);
 void queue_drop(struct byte_queue *, size_t size);
 static inline char *queue_front(const struct byte_queue *q) { return q->memory + q->start; }
+
+/* ---- socket_calls.c ---- */
+
+int socket_open(int family, int type, int flags); /* `flags` are those of open(). */
+struct socket *socket_find(int descriptor);       /* Sets errno if the result is NULL. */
+
+/* ---- socket_transfers.c ---- */
+
+uint64_t socket_deadline(const struct socket *, int flags, struct timeval timeout);
+void socket_deliver(struct socket *, struct endpoint source, const void *bytes, size_t size);
+long socket_read(struct description *, void *bytes, size_t size);
+long socket_write(struct description *, const void *bytes, size_t size);
 
 /* ---- socket_addresses.c ---- */
 
@@ -126,7 +152,7 @@ void network_flush(void);
 bool stream_is_active(const struct socket *); /* It dials, or is open. */
 void stream_dial(struct socket *);
 long stream_write(struct socket *, const char *bytes, size_t size);
-long stream_read(struct socket *, char *bytes, size_t size, bool is_peek);
+void stream_consume(struct socket *, size_t size); /* So many bytes of its input were read. */
 bool stream_has_room(const struct socket *);
 void stream_finish(struct socket *);
 /* These three may free the socket. */
@@ -138,11 +164,15 @@ void stream_receive(const struct segment *, const char *bytes, size_t size);
 /* ---- socket_datagrams.c; nothing here blocks ---- */
 
 long datagram_write(struct socket *, const struct msghdr *, const char *bytes, size_t size);
-/* Returns the size of the whole datagram, and sets the name in the header. */
-long datagram_read(struct socket *, struct msghdr *, char *bytes, size_t size, bool is_peek);
-size_t datagram_next_size(const struct socket *);
-void datagram_deliver(struct socket *, struct endpoint source, const void *bytes, size_t size);
 void datagram_receive(const struct segment *, const char *bytes, size_t size);
+
+/* ---- socket_pairs.c; nothing here blocks ---- */
+
+bool pair_has_room(const struct socket *reader);
+long pair_write(struct socket *, const char *bytes, size_t wanted);
+void pair_consume(struct socket *, size_t size);
+void pair_shut_other_end(const struct socket *, bool is_input, bool is_output);
+void pair_separate(const struct socket *);
 
 /* ---- socket_netlink.c ---- */
 

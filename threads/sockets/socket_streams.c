@@ -183,21 +183,11 @@ void stream_apply_fault(struct socket *s, const struct host_tcp_fault *fault) {
 
 /* ---- receiving ---- */
 
-long stream_read(struct socket *s, char *bytes, size_t size, bool is_peek) {
+void stream_consume(struct socket *s, size_t size) {
     struct stream *t = &s->stream;
-    if (s->phase == SOCKET_FRESH || s->phase == SOCKET_LISTENING) return -ENOTCONN;
-    if (s->input.size == 0) {
-        if (t->has_ended || s->is_input_shut) return 0;
-        return s->phase == SOCKET_ENDED ? -socket_take_error(s) : -EAGAIN;
-    }
-    size = MIN(size, s->input.size);
-    memcpy(bytes, queue_front(&s->input), size);
-    if (is_peek) return (long)size;
-    queue_drop(&s->input, size);
     t->consumed += size;
     if (s->phase == SOCKET_OPEN && t->consumed - t->reported_consumed >= STREAM_CAPACITY / 4)
         transmit_control(s, SEGMENT_ACK);
-    return (long)size;
 }
 
 static struct socket *find(const struct segment *g) {
@@ -263,10 +253,9 @@ static void take_data(struct socket *s, const struct segment *g, const char *byt
     }
     const uint64_t known = t->received - g->position;
     if (known < size && !t->has_ended) {
-        queue_add(&s->input, bytes + known, size - known);
         t->received += size - known;
         t->has_reported_gap = false;
-        socket_announce(s, READY_IN);
+        socket_deliver(s, g->source, bytes + known, size - known);
     } else if (g->kind == SEGMENT_CLOSE && known == 0) {
         t->received++;
         t->has_ended = true;
