@@ -2,6 +2,7 @@
 #include <assert.h>
 
 #include "dialect.h"
+#include "node/host/host_flags.h"
 
 /* ---- items that have passed all layers ---- */
 
@@ -180,7 +181,7 @@ static void handle(struct wrapper *w, struct item event) {
 
 static void *start(struct host *host, const struct host_config *config) {
     static const struct hooks no_hooks;
-    const struct combination *c = (const struct combination *)config->impl;
+    const struct combination *c = host_container(config);
     struct wrapper *w = calloc(1, sizeof *w + c->count * sizeof w->layers[0]);
     if (w == NULL) abort();
     w->inner = inner_host;

@@ -45,6 +45,7 @@ A=1|||line 1: the command names no program
 ./probe|colour = red||line 4: unknown key 'colour'
 ./probe|client = ./probe||line 4: 'client' is given twice
 ./probe|operations = scan||line 4: 'scan' is none of put get
+./probe|allows = repeated-writes|operations = cas|cas has no reliable result
 ./probe|voters = 0||line 4: expected a number from 1 to 63
 ./probe|[n64]||line 4: expected [options]
 ./probe|[options]|size = 1|line 5: expected 2 to 8 numbers

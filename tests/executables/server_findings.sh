@@ -28,6 +28,14 @@ exits 0 replay race.scn --node correct.server
 expect 1 'was delayed in store_entry' replay race.scn --node racing.server
 exits 0 keep race.scn --node racing.server
 
+printf '%s\n' 'server = ./correct' 'client = python3 -S /project/retrying.py' 'election-timeout = 1s' >retrying.server
+cp "$programs/retrying.py" .
+# The scenario's times are scaled to the election timeout, so each of these pauses lasts 0.6 s.
+printf '%s\nrun 90ms\n' 'cluster 1' 'put n1 k1 v1' 'get n1 k1' 'put n1 k1 v2' 'get n1 k1' 'get n1 k1' >retry.scn
+expect 1 'no order of the operations' replay retry.scn --node retrying.server
+echo 'allows = repeated-writes' >>retrying.server
+exits 0 replay retry.scn --node retrying.server
+
 exits 1 run --node unsynced.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1
 [ -s "$(echo raftsim-out/unsynced*.html)" ] || fail 'the finding has no report'
 expect 0 'reproduced the expected violation' replay raftsim-out/unsynced*.scn --node unsynced.server

@@ -38,6 +38,15 @@ describe './probe fail 2'
 expect 1 'status 3: fatal entry is missing' replay wait.scn --node test.server
 prints 'last words'
 
+# The hash of a finding covers the files that were read, even if the description does not name them, and no others.
+hash_of_inputs() {
+    expect 1 'the real files that were read have the hash' replay wait.scn --node test.server
+    grep 'real files' out >>hashes
+}
+describe './probe crash //project/input'
+for file in input unread input; do echo more >>$file && hash_of_inputs; done
+equal "$(uniq -c hashes | awk '{ printf "%s ", $1 }')" '2 1 ' 'the numbers of equal hashes'
+
 describe './probe fork'
 expect 3 'the server makes the unsupported call fork' run --node test.server --seeds 1..2
 describe './probe fork' 'absent-calls = fork' && simulate wait.scn && has simulated 'fork(): Function not implemented'

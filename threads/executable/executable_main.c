@@ -124,10 +124,9 @@ int main(void) {
         const bool was_idle = node_link->event == LINK_WAKE && link_effect_count == effects_before;
         rest_us = was_idle ? MIN(8 * rest_us, rest_max_us) : rest_min_us;
         wake_us = MAX(scheduler_next_deadline(), UPTIME_US + node_link->now_us + rest_us);
-        link_post((struct link_call){LINK_IDLE, .number = wake_us == DEADLINE_NEVER
-                                                              ? LINK_NEVER
-                                                              : wake_us - UPTIME_US},
-                  "");
+        link_post(
+            CALL(LINK_IDLE, .number = wake_us == DEADLINE_NEVER ? LINK_NEVER : wake_us - UPTIME_US),
+            "");
         link_exchange();
     }
 }

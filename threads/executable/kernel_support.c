@@ -25,7 +25,7 @@ bool runtime_is_tracing;
 /* ---- failures, each of which ends the process at once ---- */
 
 void threaded_panic(const char *kind, const char *message) {
-    link_post_text((struct link_call){.operation = LINK_PANIC}, kind, message);
+    link_post_text(CALL(LINK_PANIC), kind, message);
     for (;;) link_exchange();
 }
 
@@ -50,7 +50,7 @@ void imports_refuse(const char *name) {
 }
 
 int runtime_fail_at_limit(int error, const char *limit) {
-    link_post_text((struct link_call){.operation = LINK_LIMIT}, limit, "");
+    link_post_text(CALL(LINK_LIMIT), limit, "");
     return -error;
 }
 

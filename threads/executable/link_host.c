@@ -8,8 +8,6 @@
 
 #include "real_call.h"
 
-#define CALL(...) ((struct link_call){.operation = __VA_ARGS__})
-
 struct server_link *node_link;
 uint64_t link_effect_count;
 
@@ -40,8 +38,7 @@ static char *append(struct link_call call) {
         link_exchange();
     char *data = mempcpy(node_link->calls + node_link->calls_size, &call, sizeof call);
     node_link->calls_size += link_call_size(call.size);
-    link_effect_count +=
-        call.operation != LINK_LOG && call.operation != LINK_IDLE && call.operation != LINK_BUSY;
+    link_effect_count += call.operation < LINK_LOG || call.operation > LINK_BUSY;
     data[call.size] = 0;
     return data;
 }

@@ -4,6 +4,8 @@
 
 #include "node/server/server_link.h"
 
+#define CALL(...) ((struct link_call){.operation = __VA_ARGS__})
+
 extern struct server_link *node_link;
 /* It has the calls that the simulated kernel makes. */
 extern struct host link_host;
@@ -20,9 +22,7 @@ int64_t link_exchange(void);
 __attribute__((format(printf, 2, 3))) _Noreturn void link_end(struct link_call, const char *format,
                                                               ...);
 
-#define link_not_simulated(...)                                                                    \
-    link_end((struct link_call){.operation = LINK_NOT_SIMULATED}, __VA_ARGS__)
-#define link_cannot_start(...)                                                                     \
-    link_end((struct link_call){.operation = LINK_CANNOT_START}, __VA_ARGS__)
+#define link_not_simulated(...) link_end(CALL(LINK_NOT_SIMULATED), __VA_ARGS__)
+#define link_cannot_start(...) link_end(CALL(LINK_CANNOT_START), __VA_ARGS__)
 
 #endif

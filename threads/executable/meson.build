@@ -16,10 +16,13 @@ executable_runtime = executable('raftsim_process',
   'program_symbols.c',
   'program_threads.c',
   'system_files.c',
+  '../../sim/base/os/elf_symbol.c',
   objects: threaded_runtime.extract_objects(kernel_sources),
   include_directories: [public_include, source_include],
   # Handlers of signals start with the thread pointer of the program, through which a stack protector would read.
-  c_args: [runtime_c_args, '-fPIE', '-fno-stack-protector', '-fcf-protection=none'],
+  c_args: [runtime_c_args, '-fno-stack-protector', '-fcf-protection=none'],
+  pie: true,
+  # ./dev build links with -no-pie, which cancels an earlier -pie.
   link_args: [uninstrumented, '-pie', '-Wl,-z,now', '-Wl,--version-script=' + meson.current_source_dir() / 'private.map'],
   link_depends: 'private.map',
   override_options: runtime_options + (is_quick ? ['optimization=0'] : []))

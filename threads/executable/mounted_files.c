@@ -1,6 +1,5 @@
 #include "mounted_files.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +9,7 @@
 #include <sys/vfs.h>
 #include <unistd.h>
 
+#include "link_host.h"
 #include "program_calls.h"
 #include "threads/libc/libc_readiness.h"
 
@@ -23,8 +23,6 @@ static struct mount {
 struct mounted_file {
     int real;
     struct stat status;
-    struct dirent *entries; /* Of a directory, once it has been read. */
-    size_t entry_count;
     char path[];
 };
 
@@ -50,7 +48,6 @@ static uint32_t events_of(const struct description *d) {
 static void close_file(const struct description *d) {
     const struct mounted_file *f = d->state;
     if (f->real > 0) REAL(close, f->real);
-    free(f->entries);
 }
 
 static const struct waitable file_type = {S_IFREG, read_file, NULL, events_of, close_file};
@@ -77,46 +74,31 @@ static int compare_names(const void *a, const void *b) {
     return strcmp(((const struct dirent *)a)->d_name, ((const struct dirent *)b)->d_name);
 }
 
-static long add_entry(struct mounted_file *f, const struct dirent *real) {
-    if (strcmp(real->d_name, "raftsim-out") == 0) return 0; /* It appears during a campaign. */
-    struct dirent *entries = realloc(f->entries, (f->entry_count + 1) * sizeof *entries);
-    if (entries == NULL) return -ENOMEM;
-    f->entries = entries;
-    struct dirent *entry = memset(&entries[f->entry_count++], 0, sizeof *entry);
+static void add_entry(struct description *d, const struct dirent *real) {
+    if (strcmp(real->d_name, "raftsim-out") == 0) return; /* It appears during a campaign. */
+    void *grown = realloc(d->listing, sizeof *d->listing + (d->listing->count + 1) * sizeof *real);
+    if (grown == NULL) link_not_simulated("has no memory to list a directory");
+    d->listing = grown;
+    struct dirent *entry = memset(&d->listing->entries[d->listing->count++], 0, sizeof *entry);
     entry->d_ino = 1;
     entry->d_reclen = real->d_reclen;
     entry->d_type = real->d_type == DT_LNK ? DT_UNKNOWN : real->d_type;
     stpcpy(entry->d_name, real->d_name);
-    return 0;
 }
 
 /* The real order depends on the machine. */
-static long read_entries(struct mounted_file *f) {
+static void provide_listing(struct description *d, const struct mounted_file *f) {
     struct dirent buffer[64];
-    long size;
-    while ((size = REAL(getdents64, f->real, buffer, sizeof buffer)) > 0)
+    if (d->listing != NULL || !S_ISDIR(f->status.st_mode)) return;
+    d->listing = runtime_allocate(sizeof *d->listing);
+    for (long size; (size = REAL(getdents64, f->real, buffer, sizeof buffer)) > 0;)
         for (long at = 0; at < size;) {
             const struct dirent *entry = (const struct dirent *)((char *)buffer + at);
-            if (add_entry(f, entry) < 0) return -ENOMEM;
+            add_entry(d, entry);
             at += entry->d_reclen;
         }
-    if (f->entries != NULL) qsort(f->entries, f->entry_count, sizeof *f->entries, compare_names);
-    return size;
-}
-
-static long list(struct description *d, char *out, size_t size) {
-    struct mounted_file *f = d->state;
-    const long error = f->entries == NULL ? read_entries(f) : 0;
-    if (error < 0) return error;
-    size_t used = 0;
-    for (; d->offset < f->entry_count; d->offset++) {
-        struct dirent *entry = &f->entries[d->offset];
-        if (entry->d_reclen > size - used) return used > 0 ? (long)used : -EINVAL;
-        entry->d_off = (off_t)d->offset + 1;
-        memcpy(out + used, entry, entry->d_reclen);
-        used += entry->d_reclen;
-    }
-    return (long)used;
+    qsort(d->listing->entries, d->listing->count, sizeof buffer[0], compare_names);
+    for (size_t i = 0; i < d->listing->count; i++) d->listing->entries[i].d_off = (off_t)i + 1;
 }
 
 static long call_on_file(long number, const union argument a[6]) {
@@ -125,7 +107,7 @@ static long call_on_file(long number, const union argument a[6]) {
     switch (number) {
     case SYS_pread64: return REAL(pread64, f->real, a[1].at, a[2].size, a[3].value);
     case SYS_lseek: return seek(description_of(a[0].number), a[1].value, a[2].number);
-    case SYS_getdents64: return list(description_of(a[0].number), a[1].at, a[2].size);
+    case SYS_getdents64: provide_listing(description_of(a[0].number), f); return CALL_DECLINED;
     default: *(struct stat *)a[number == SYS_fstat ? 1 : 2].at = f->status; return 0;
     }
 }
@@ -215,6 +197,7 @@ static long open_name(int directory, const char *name, int flags) {
     const long real =
         at.mount->kind == MOUNT_TEXT ? open_text(at.mount->source) : REAL(open, at.real, O_RDONLY);
     if (real < 0) return real;
+    if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
     const int descriptor =
         readiness_open(&file_type, sizeof(struct mounted_file) + strlen(at.path) + 1, flags);
     struct mounted_file *f = file_of(descriptor);

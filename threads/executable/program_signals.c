@@ -100,8 +100,7 @@ struct frame {
 
 _Noreturn static void die(int number, const char *function) {
     page_cache_write_back();
-    link_end((struct link_call){LINK_KILLED, .number = (uint64_t)number}, "%s",
-             function != NULL ? function : "");
+    link_end(CALL(LINK_KILLED, .number = (uint64_t)number), "%s", function != NULL ? function : "");
 }
 
 static bool is_on_signal_stack(const struct task *task) {

@@ -1,11 +1,11 @@
 #include "program_symbols.h"
 
-#include <elf.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include "base/os/elf_symbol.h"
 #include "program_memory.h"
 #include "real_call.h"
 
@@ -13,14 +13,13 @@ enum { BREAKPOINTS_MAX = 8 /* In one file. */, BREAKPOINT_INSTRUCTION = 0xcc, NA
 
 static struct code {
     uint64_t address, size, offset;
-    const char *file;
-    size_t file_size;
+    struct elf_image file;
     /* These are found when they are first needed. */
     bool is_examined;
+    const Elf64_Ehdr *header;
     const Elf64_Shdr *sections;
-    const Elf64_Sym *symbols;
-    const char *names;
-    size_t section_count, symbol_count, names_size, breakpoint_count;
+    struct elf_table table;
+    size_t breakpoint_count;
     uint64_t breakpoints[BREAKPOINTS_MAX];
     struct code *next;
 } *codes;
@@ -34,36 +33,10 @@ static bool are_all_armed, is_any_armed;
 
 /* ---- symbol tables ---- */
 
-static const void *part_of(const struct code *c, uint64_t offset, uint64_t size) {
-    return offset <= c->file_size && size <= c->file_size - offset ? c->file + offset : NULL;
-}
-
-/* A full table includes the dynamic one, and is longer. */
-static void find_table(struct code *c) {
-    const Elf64_Ehdr *header = part_of(c, 0, sizeof *header);
-    if (header == NULL || memcmp(header, ELFMAG, SELFMAG) != 0) return;
-    c->sections = part_of(c, header->e_shoff, header->e_shnum * sizeof *c->sections);
-    c->section_count = c->sections != NULL ? header->e_shnum : 0;
-    for (size_t i = 0; i < c->section_count; i++) {
-        const Elf64_Shdr *table = &c->sections[i];
-        if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
-        if (table->sh_link >= c->section_count) continue;
-        const Elf64_Shdr *strings = &c->sections[table->sh_link];
-        const Elf64_Sym *symbols = part_of(c, table->sh_offset, table->sh_size);
-        const char *names = part_of(c, strings->sh_offset, strings->sh_size);
-        const size_t count = table->sh_size / sizeof *symbols;
-        if (symbols == NULL || names == NULL || count < c->symbol_count) continue;
-        c->symbols = symbols;
-        c->symbol_count = count;
-        c->names = names;
-        c->names_size = strings->sh_size;
-    }
-}
-
 /* Returns 0 unless the symbol is a function within the code. */
 static uint64_t address_of(const struct code *c, const Elf64_Sym *s) {
-    if (ELF64_ST_TYPE(s->st_info) != STT_FUNC || s->st_name >= c->names_size) return 0;
-    if (s->st_shndx == SHN_UNDEF || s->st_shndx >= c->section_count) return 0;
+    if (ELF64_ST_TYPE(s->st_info) != STT_FUNC) return 0;
+    if (s->st_shndx == SHN_UNDEF || s->st_shndx >= c->header->e_shnum) return 0;
     const Elf64_Shdr *section = &c->sections[s->st_shndx];
     const uint64_t within = s->st_value - section->sh_addr + section->sh_offset - c->offset;
     return within < c->size ? c->address + within : 0;
@@ -81,10 +54,13 @@ static bool takes_lock(const char *name) {
 static void examine(struct code *c) {
     if (c->is_examined) return;
     c->is_examined = true;
-    find_table(c);
-    for (size_t i = 0; i < c->symbol_count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
-        const uint64_t address = address_of(c, &c->symbols[i]);
-        if (address == 0 || !takes_lock(c->names + c->symbols[i].st_name)) continue;
+    c->sections = elf_sections(&c->file, &c->header);
+    struct elf_table table; /* A full table includes the dynamic one, and is longer. */
+    for (size_t next = 0; elf_next_table(&c->file, &next, &table);)
+        if (table.count > c->table.count) c->table = table;
+    for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
+        const uint64_t address = address_of(c, &c->table.symbols[i]);
+        if (address == 0 || !takes_lock(elf_name_of(&c->table, &c->table.symbols[i]))) continue;
         if (REAL(mprotect, address - address % PAGE_BYTES, PAGE_BYTES,
                  PROT_READ | PROT_WRITE | PROT_EXEC) == 0)
             c->breakpoints[c->breakpoint_count++] = address;
@@ -103,9 +79,9 @@ const char *symbols_function_at(uint64_t address) {
     if (known->address == address) return known->name;
     *known = (struct named_address){address, NULL};
     const struct code *c = code_at(address);
-    for (size_t i = 0; c != NULL && i < c->symbol_count && known->name == NULL; i++)
-        if (address - address_of(c, &c->symbols[i]) < c->symbols[i].st_size)
-            known->name = c->names + c->symbols[i].st_name;
+    for (size_t i = 0; c != NULL && i < c->table.count && known->name == NULL; i++)
+        if (address - address_of(c, &c->table.symbols[i]) < c->table.symbols[i].st_size)
+            known->name = elf_name_of(&c->table, &c->table.symbols[i]);
     return known->name;
 }
 
@@ -117,7 +93,7 @@ void breakpoints_arm(bool are_armed) {
     for (struct code *c = codes; c != NULL; c = c->next) {
         examine(c);
         for (size_t i = 0; i < c->breakpoint_count; i++) {
-            const char original = c->file[c->breakpoints[i] - c->address + c->offset];
+            const char original = c->file.bytes[c->breakpoints[i] - c->address + c->offset];
             *(uint8_t *)c->breakpoints[i] = are_armed ? BREAKPOINT_INSTRUCTION : (uint8_t)original;
         }
     }
@@ -137,7 +113,7 @@ void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) 
     const long file = REAL(mmap, 0, file_size, PROT_READ, MAP_PRIVATE, real_file);
     if (file < 0) return;
     struct code *c = runtime_allocate(sizeof *c);
-    *c = (struct code){address, size, offset, (const char *)file, (size_t)file_size, .next = codes};
+    *c = (struct code){address, size, offset, {(char *)file, (size_t)file_size}, .next = codes};
     codes = c;
     are_all_armed = false;
 }
@@ -151,7 +127,7 @@ void symbols_forget(uint64_t address, size_t size) {
         breakpoints_arm(false);
         memset(cache, 0, sizeof cache);
         *link = c->next;
-        REAL(munmap, c->file, c->file_size);
+        REAL(munmap, c->file.bytes, c->file.size);
         free(c);
     }
 }

@@ -57,7 +57,7 @@ static siginfo_t run_until_trap(struct registers *registers, bool has_spun) {
     for (uint32_t ticks = 1; trap == NULL; ticks++) {
         trap = processor_run(registers);
         if (trap->si_signo != TICK_SIGNAL) break;
-        link_post((struct link_call){.operation = LINK_BUSY}, "");
+        link_post(CALL(LINK_BUSY), "");
         link_exchange();
         if (ticks == TICKS_MAX)
             link_not_simulated(
@@ -145,7 +145,7 @@ static long clone_task(const struct task *parent, const union argument a[6]) {
 _Noreturn static void exit_process(int status) {
     page_cache_write_back();
     if (node_link->role == LINK_SETUP) sync();
-    link_end((struct link_call){LINK_EXIT, .number = (uint8_t)status}, "%s", "");
+    link_end(CALL(LINK_EXIT, .number = (uint8_t)status), "%s", "");
 }
 
 _Noreturn static void exit_task(struct task *task, int status) {

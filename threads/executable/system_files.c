@@ -22,7 +22,7 @@ static struct description *input_writer;
 
 static long write_output(struct description *d, const void *bytes, size_t size) {
     size = MIN(size, LINK_DATA_MAX);
-    link_post((struct link_call){LINK_OUTPUT, *(int *)d->state, .size = size}, bytes);
+    link_post(CALL(LINK_OUTPUT, *(int *)d->state, .size = size), bytes);
     return (long)size;
 }
 

@@ -9,6 +9,8 @@
 
 #include "libc_paths.h"
 
+#include <dirent.h>
+
 enum {
     /* New descriptors start above those of raftsim. If one reaches the real kernel in spite of all
      * checks, it gets EBADF there. */
@@ -34,6 +36,11 @@ enum description_kind {
     DESCRIPTION_RANDOM,
     DESCRIPTION_LOG,     /* Standard output and standard error. */
     DESCRIPTION_WAITABLE /* libc_readiness.h */
+};
+
+struct listing {
+    size_t count;
+    struct dirent entries[];
 };
 
 struct description {

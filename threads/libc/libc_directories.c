@@ -6,17 +6,11 @@
 #include "libc_result.h"
 #include "threads/process_random.h"
 
-#include <dirent.h>
 #include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
-
-struct listing {
-    size_t count;
-    struct dirent entries[];
-};
 
 struct __dirstream {
     int descriptor;
@@ -85,8 +79,11 @@ static int read_entry(int descriptor, struct dirent **out) {
     struct description *d = description_of(descriptor);
     *out = NULL;
     if (d == NULL) return -EBADF;
-    if (d->kind != DESCRIPTION_DIRECTORY) return -ENOTDIR;
-    const int error = d->listing == NULL || d->offset == 0 ? list(descriptor, d) : 0;
+    const bool is_on_disk =
+        d->kind == DESCRIPTION_DIRECTORY; /* A mounted one brings its listing. */
+    if (!is_on_disk && d->listing == NULL) return -ENOTDIR;
+    const int error =
+        is_on_disk && (d->listing == NULL || d->offset == 0) ? list(descriptor, d) : 0;
     if (error == 0 && d->offset < d->listing->count) *out = &d->listing->entries[d->offset++];
     return error;
 }
@@ -97,7 +94,7 @@ REPLACES ssize_t getdents64(int descriptor, void *out, size_t size) {
         const int error = read_entry(descriptor, &entry);
         if (entry == NULL) return long_result(error < 0 ? error : (long)used);
         if (entry->d_reclen > size - used) {
-            lseek(descriptor, -1, SEEK_CUR);
+            description_of(descriptor)->offset--;
             return long_result(used > 0 ? (long)used : -EINVAL);
         }
         memcpy((char *)out + used, entry, entry->d_reclen);

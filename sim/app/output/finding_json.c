@@ -10,7 +10,7 @@
 
 /* Writes how the process died, and the call of a node that was in progress. */
 static void put_crash(struct json_writer *w, const struct finding *f) {
-    json_put_string(w, "signal", f->signal != 0 ? finding_signal_name(f->signal) : NULL);
+    json_put_string(w, "signal", f->signal != 0 ? crash_signal_name(f->signal) : NULL);
     if (f->kind == FINDING_ABORTED && f->signal == 0) json_put_raw(w, "exit", "%d", f->exit_status);
     json_put_uint(w, "at_node", f->place.node);
     json_put_string(w, "at_event", f->place.node != 0 ? finding_event_name(&f->place) : NULL);

@@ -41,8 +41,7 @@ static void add_place(struct text *t, const struct cluster_place *place) {
 }
 
 static void describe_death(struct text *t, const struct finding *f) {
-    if (f->signal != 0)
-        text_add(t, "the process was killed by %s ", finding_signal_name(f->signal));
+    if (f->signal != 0) text_add(t, "the process was killed by %s ", crash_signal_name(f->signal));
     else text_add(t, "the process exited with status %d ", f->exit_status);
     add_place(t, &f->place);
     char function[CRASH_SITE_MAX];
@@ -86,7 +85,7 @@ struct finding_text finding_describe(const struct finding *finding) {
     if (finding->result.violation.is_found)
         text_add(&o, " %s", check_table[finding->result.violation.check].name);
     else if (finding->kind == FINDING_ABORTED && finding->signal != 0)
-        text_add(&o, " %s", finding_signal_name(finding->signal));
+        text_add(&o, " %s", crash_signal_name(finding->signal));
     else if (finding->kind == FINDING_ABORTED) text_add(&o, " exit %d", finding->exit_status);
     return out;
 }

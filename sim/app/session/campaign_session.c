@@ -31,7 +31,7 @@ static void on_killed(void *context, uint64_t seed, int signal_number) {
     progress_line_clear(&((struct run_session *)context)->line);
     fprintf(stderr,
             "raftsim: seed %" PRIu64 ": its worker was killed externally by %s; restarting it\n",
-            seed, finding_signal_name(signal_number));
+            seed, crash_signal_name(signal_number));
 }
 
 /* The seconds that the campaign will still take; negative: unknown. */

@@ -285,7 +285,7 @@ static void handle_exit(struct fuzzing *f, uint32_t index) {
             fuzzer->process.exit_status == EXIT_USAGE ? EXIT_USAGE : EXIT_INTERNAL;
         if (fuzzer->process.signal != 0)
             verdict_add(&f->verdict, code, "worker", "the fuzz target was killed by %s",
-                        finding_signal_name(fuzzer->process.signal));
+                        crash_signal_name(fuzzer->process.signal));
         else
             verdict_add(&f->verdict, code, "worker", "the fuzz target exited with status %d: %s",
                         fuzzer->process.exit_status,

@@ -80,5 +80,7 @@ typedef uint64_t observable_set;
 #define SEES_WATCHES OBSERVABLE(39)
 /* The leader of a term, by its role or because a node names it. */
 #define SEES_LEADERS OBSERVABLE(40)
+/* As a store, it executes each write at most once. */
+#define SEES_SINGLE_WRITES OBSERVABLE(41)
 
 #endif

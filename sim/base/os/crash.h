@@ -25,4 +25,7 @@ void crash_catch(void);
  * a corrupt stack faults again. In that case the nested call resumes the outer one. */
 void crash_record(const void *context);
 
+/* Returns a name such as "SIGKILL", which is valid until the next call. */
+const char *crash_signal_name(int signal_number);
+
 #endif

@@ -3,27 +3,21 @@
 #include "elf_symbol.h"
 
 #include <fcntl.h>
-#include <link.h>
 #include <stdalign.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
-struct image {
-    char *bytes;
-    size_t size;
-};
-
 /* NULL: the range is not within the file, or is misaligned. */
-static const void *range_at(const struct image *image, uint64_t offset, uint64_t size,
+static const void *range_at(const struct elf_image *image, uint64_t offset, uint64_t size,
                             size_t alignment) {
     bool is_inside = offset <= image->size && size <= image->size - offset;
     return is_inside && offset % alignment == 0 ? image->bytes + offset : NULL;
 }
 
 /* Returns false if the file is unreadable or empty. */
-static bool map_image(const char *path, struct image *out) {
+static bool map_image(const char *path, struct elf_image *out) {
     struct stat status;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return false;
@@ -33,32 +27,22 @@ static bool map_image(const char *path, struct image *out) {
     return out->bytes != MAP_FAILED;
 }
 
-struct table {
-    const ElfW(Sym) * symbols;
-    size_t count;
-    const char *names; /* The last one is terminated. */
-    size_t names_size;
-    bool is_dynamic;
-};
-
-/* Returns NULL if the file has no valid table of sections. */
-static const ElfW(Shdr) * sections_of(const struct image *image, const ElfW(Ehdr) * *header) {
+const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) * *header) {
     *header = range_at(image, 0, sizeof **header, 1);
     if (*header == NULL || memcmp((*header)->e_ident, ELFMAG, SELFMAG) != 0) return NULL;
     return range_at(image, (*header)->e_shoff, (*header)->e_shnum * sizeof(ElfW(Shdr)),
                     alignof(ElfW(Shdr)));
 }
 
-/* Finds the first valid symbol table from the section `*next` on. */
-static bool next_table(const struct image *image, size_t *next, struct table *out) {
+bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out) {
     const ElfW(Ehdr) * header;
-    const ElfW(Shdr) *sections = sections_of(image, &header);
+    const ElfW(Shdr) *sections = elf_sections(image, &header);
     while (sections != NULL && *next < header->e_shnum) {
         const ElfW(Shdr) *table = &sections[(*next)++];
         if (table->sh_type != SHT_SYMTAB && table->sh_type != SHT_DYNSYM) continue;
         if (table->sh_link >= header->e_shnum) continue;
         const ElfW(Shdr) *strings = &sections[table->sh_link];
-        *out = (struct table){
+        *out = (struct elf_table){
             .symbols = range_at(image, table->sh_offset, table->sh_size, alignof(ElfW(Sym))),
             .count = table->sh_size / sizeof out->symbols[0],
             .names = range_at(image, strings->sh_offset, strings->sh_size, 1),
@@ -70,29 +54,29 @@ static bool next_table(const struct image *image, size_t *next, struct table *ou
     return false;
 }
 
-static const char *name_of(const struct table *table, const ElfW(Sym) * symbol) {
+const char *elf_name_of(const struct elf_table *table, const ElfW(Sym) * symbol) {
     return symbol->st_name < table->names_size ? table->names + symbol->st_name : "";
 }
 
 /* Of several names for one function, the longest is taken: a sanitizer defines both "memcpy" and
  * "__interceptor_memcpy", and only the second shows whose function it is. */
-static const char *function_at(const struct table *table, uintptr_t address) {
+static const char *function_at(const struct elf_table *table, uintptr_t address) {
     const char *best = "";
     for (size_t i = 0; i < table->count; i++) {
         const ElfW(Sym) *symbol = &table->symbols[i];
         if (address - symbol->st_value >= symbol->st_size) continue;
         if (ELF64_ST_TYPE(symbol->st_info) != STT_FUNC) continue;
-        if (strlen(name_of(table, symbol)) > strlen(best)) best = name_of(table, symbol);
+        if (strlen(elf_name_of(table, symbol)) > strlen(best)) best = elf_name_of(table, symbol);
     }
     return best;
 }
 
 bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t size) {
-    struct image image;
-    struct table table;
+    struct elf_image image;
+    struct elf_table table;
     const char *found = "";
     if (!map_image(path, &image)) return false;
-    for (size_t next = 0; found[0] == 0 && next_table(&image, &next, &table);)
+    for (size_t next = 0; found[0] == 0 && elf_next_table(&image, &next, &table);)
         found = function_at(&table, address);
     const bool is_found = found[0] != 0;
     if (is_found) {
@@ -105,14 +89,14 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
 }
 
 uintptr_t elf_symbol_address(const char *path, const char *name) {
-    struct image image;
-    struct table table;
+    struct elf_image image;
+    struct elf_table table;
     uintptr_t address = 0;
     if (!map_image(path, &image)) return 0;
-    for (size_t next = 0; address == 0 && next_table(&image, &next, &table);)
+    for (size_t next = 0; address == 0 && elf_next_table(&image, &next, &table);)
         for (const ElfW(Sym) *s = table.symbols; s < table.symbols + table.count && address == 0;
              s++)
-            if (s->st_shndx != SHN_UNDEF && strcmp(name_of(&table, s), name) == 0)
+            if (s->st_shndx != SHN_UNDEF && strcmp(elf_name_of(&table, s), name) == 0)
                 address = s->st_value;
     munmap(image.bytes, image.size);
     return address;
@@ -120,14 +104,14 @@ uintptr_t elf_symbol_address(const char *path, const char *name) {
 
 static bool has_dynamic_symbol(const char *path, const char *name, size_t compared,
                                bool is_defined) {
-    struct image image;
-    struct table table;
+    struct elf_image image;
+    struct elf_table table;
     bool is_found = false;
     if (!map_image(path, &image)) return false;
-    for (size_t next = 0; next_table(&image, &next, &table);)
+    for (size_t next = 0; elf_next_table(&image, &next, &table);)
         for (size_t i = 0; table.is_dynamic && i < table.count && !is_found; i++)
             is_found = (table.symbols[i].st_shndx != SHN_UNDEF) == is_defined &&
-                       strncmp(name_of(&table, &table.symbols[i]), name, compared) == 0;
+                       strncmp(elf_name_of(&table, &table.symbols[i]), name, compared) == 0;
     munmap(image.bytes, image.size);
     return is_found;
 }
@@ -140,9 +124,9 @@ bool elf_symbol_is_imported(const char *path, const char *prefix) {
     return has_dynamic_symbol(path, prefix, strlen(prefix), false);
 }
 
-static const ElfW(Shdr) * section_named(const struct image *image, const char *name) {
+static const ElfW(Shdr) * section_named(const struct elf_image *image, const char *name) {
     const ElfW(Ehdr) * header;
-    const ElfW(Shdr) *sections = sections_of(image, &header);
+    const ElfW(Shdr) *sections = elf_sections(image, &header);
     if (sections == NULL || header->e_shstrndx >= header->e_shnum) return NULL;
     const size_t size = strlen(name) + 1;
     for (const ElfW(Shdr) *s = sections; s < sections + header->e_shnum; s++) {
@@ -154,7 +138,7 @@ static const ElfW(Shdr) * section_named(const struct image *image, const char *n
 }
 
 bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size) {
-    struct image image;
+    struct elf_image image;
     if (!map_image(path, &image)) return false;
     const ElfW(Shdr) *section = section_named(&image, name);
     if (section != NULL) {
@@ -166,7 +150,7 @@ bool elf_section_find(const char *path, const char *name, uintptr_t *address, si
 }
 
 /* The dynamic linker has its own messages for files of other formats and word sizes. */
-static bool is_truncated(const struct image *image) {
+static bool is_truncated(const struct elf_image *image) {
     const ElfW(Ehdr) *header = range_at(image, 0, sizeof *header, 1);
     if (header == NULL || memcmp(header->e_ident, ELFMAG, SELFMAG) != 0) return false;
     if (header->e_phentsize != sizeof(ElfW(Phdr))) return false;
@@ -179,7 +163,7 @@ static bool is_truncated(const struct image *image) {
 }
 
 bool elf_is_truncated(const char *path) {
-    struct image image;
+    struct elf_image image;
     if (!map_image(path, &image)) return false;
     const bool is_short = is_truncated(&image);
     munmap(image.bytes, image.size);

@@ -3,6 +3,7 @@
 #ifndef ELF_SYMBOL_H
 #define ELF_SYMBOL_H
 
+#include <link.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -26,5 +27,26 @@ bool elf_section_find(const char *path, const char *name, uintptr_t *address, si
 /* True for an ELF file that ends within a segment or a table of headers. The dynamic linker does not
  * check that, and dies of SIGBUS. */
 bool elf_is_truncated(const char *path);
+
+/* ---- a file that the caller has mapped ---- */
+
+struct elf_image {
+    char *bytes;
+    size_t size;
+};
+
+struct elf_table {
+    const ElfW(Sym) * symbols;
+    size_t count;
+    const char *names; /* The last one is terminated. */
+    size_t names_size;
+    bool is_dynamic;
+};
+
+/* Finds the first valid symbol table from the section `*next` on. */
+bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out);
+const char *elf_name_of(const struct elf_table *table, const ElfW(Sym) * symbol);
+/* Returns NULL if the file has no valid table of sections. */
+const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) * *header);
 
 #endif

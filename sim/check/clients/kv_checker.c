@@ -103,6 +103,7 @@ static enum register_verdict search_order(const struct reply *r, bool has_revisi
     }
     s->count = (uint32_t)(s->calls + REGISTER_CALLS_MAX - first);
     memmove(s->calls, first, s->count * sizeof call);
+    s->allows_repeats = r->k->allows_repeats;
     return register_check(s);
 }
 

@@ -25,6 +25,7 @@ struct kv_checker {
     struct sparse_array changes;
     struct sparse_array deletions;     /* By key: the number of its deletes among those changes. */
     struct sparse_array first_reports; /* By watch. */
+    bool allows_repeats;               /* The caller may set it; see register_search. */
     struct register_search *search;
     struct kv_verdict verdict;
 };

@@ -47,7 +47,7 @@ static struct bounds bounds_of(const struct register_search *s,
         if (is_done(state, i) || c->is_optional) continue;
         if (c->ended < b.deadline) b.deadline = c->ended;
         if (c->revision != 0 && c->revision < b.revision_max) b.revision_max = c->revision;
-        if (state->value == KV_ABSENT || !needs(c, state->value)) continue;
+        if (s->allows_repeats || state->value == KV_ABSENT || !needs(c, state->value)) continue;
         b.must_keep = true;
         b.keeper = i;
     }
@@ -92,7 +92,7 @@ static uint32_t class_of(const struct register_search *s, const struct register_
 }
 
 /* An optional write that is overwritten unseen could as well be left out, so only a read or a swap may
- * follow it. Each level of the recursion takes one call. */
+ * follow it. That also holds for one that will be repeated. So the recursion keeps taking calls. */
 /* NOLINTNEXTLINE(misc-no-recursion) */
 static enum register_verdict search(struct register_search *s, struct register_state state,
                                     bool follows_optional) {
@@ -112,9 +112,11 @@ static enum register_verdict search(struct register_search *s, struct register_s
         if (tried & class) continue;
         tried |= class;
         struct register_state next = state;
-        set_done(&next, i);
         next.value = c->value;
-        const enum register_verdict verdict = search(s, next, c->is_optional);
+        const bool may_repeat = s->allows_repeats && c->effect == REGISTER_WRITE;
+        enum register_verdict verdict = may_repeat ? search(s, next, true) : REGISTER_NO_ORDER;
+        set_done(&next, i);
+        if (verdict == REGISTER_NO_ORDER) verdict = search(s, next, c->is_optional);
         if (verdict != REGISTER_NO_ORDER) return verdict;
     }
     if (++s->state_count > REGISTER_STATES_MAX) return REGISTER_TOO_HARD;

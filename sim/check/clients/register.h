@@ -36,6 +36,7 @@ struct register_state {
 struct register_search {
     uint32_t count;
     struct register_call calls[REGISTER_CALLS_MAX];
+    bool allows_repeats; /* A REGISTER_WRITE may take effect several times until it has ended. */
     uint32_t number, state_count;
     struct register_state cache[2 * REGISTER_STATES_MAX];
 };

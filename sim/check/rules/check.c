@@ -12,6 +12,7 @@
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/stepped/stepped_observe.h"
 #include "dispatch.h"
+#include "node/host/real_inputs.h"
 #include "node/machine/replicas.h"
 #include "observables.h"
 #include "rules.h"
@@ -67,6 +68,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     uint64_t terms = k->term_max < CHECK_TERMS_MAX ? k->term_max + 1 : CHECK_TERMS_MAX;
     memset(k->leaders, 0, terms * sizeof k->leaders[0]);
     limit_forget();
+    real_inputs_forget();
     k->found = (struct findings){.enabled = enabled, .ignored = config->ignored};
     k->own_exemptions = (struct exemption_counts){0};
     k->exemptions = &k->own_exemptions;

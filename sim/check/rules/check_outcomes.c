@@ -83,6 +83,7 @@ void check_outcomes_store(struct checks *k, const struct observation *o) {
     if (kv_history_is_full(h))
         findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
     if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
+    k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
     const struct kv_verdict *verdict =
         kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));
     if (verdict->count > 0) kv_report_verdict(k, verdict);

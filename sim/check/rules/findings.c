@@ -5,6 +5,7 @@
 #include <stddef.h>
 
 #include "base/common/limit.h"
+#include "node/host/real_inputs.h"
 
 /* Returns where a violation belongs, or NULL if it is not recorded. */
 static struct violation *claim_result(struct findings *f, enum check_id check) {
@@ -67,6 +68,7 @@ void findings_add(struct findings *f, const struct violation *violation) {
     *slot = *violation;
     slot->step = f->step;
     limit_append(slot->text, sizeof slot->text, limit_noted());
+    real_inputs_cite(slot);
 }
 
 void findings_report(struct findings *f, enum message_id message) {
@@ -75,6 +77,7 @@ void findings_report(struct findings *f, enum message_id message) {
     if (slot == NULL) return;
     *slot = violation_make(message, f->step, &f->arguments);
     limit_append(slot->text, sizeof slot->text, limit_noted());
+    real_inputs_cite(slot);
 }
 
 void check_variant(struct findings *f, enum variant_id variant) {

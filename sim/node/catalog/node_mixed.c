@@ -125,7 +125,8 @@ static const struct mixture *find_mixture(const struct node_impl *impl) {
 static void add_impl(struct node_impl *all, const struct node_impl *one) {
     const uint32_t any = NODE_RELAYS_HEARTBEATS | NODE_LOGS_WITHOUT_LIMIT | NODE_STORES_MEMBERS |
                          NODE_NEEDS_TCP | NODE_NEEDS_NEW_IDS | NODE_NEEDS_TWO_VOTERS |
-                         NODE_NEEDS_EQUAL_OPTIONS | NODE_NEEDS_SECTORS | NODE_IS_MUTANT;
+                         NODE_NEEDS_EQUAL_OPTIONS | NODE_NEEDS_SECTORS | NODE_IS_MUTANT |
+                         NODE_REPEATS_WRITES;
     all->supports = (all->supports & one->supports) | ((all->supports | one->supports) & any);
     if (one->size > all->size) all->size = one->size;
     if (one->log_max < all->log_max) all->log_max = one->log_max;

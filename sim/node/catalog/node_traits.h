@@ -8,6 +8,9 @@
 #include "raftsim/host.h"
 #include "raftsim/node.h"
 
+/* A bit of node_impl.supports: the store may execute a write several times before it answers. */
+#define NODE_REPEATS_WRITES (UINT32_C(1) << 31)
+
 struct node_traits {
     const char *write_noun; /* What traces call an element of the queue of its disk. */
     /* It stores its state in files whose format is unknown, so no scenario can prepare its disk.

@@ -14,6 +14,7 @@
 #include "node/host/pipe.h"
 #include "node/server/server_node.h"
 #include "node_hosted.h"
+#include "node_traits.h"
 
 enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
 
@@ -70,10 +71,11 @@ static void explain_first_line(const char *first_line, struct node_problem *prob
     text_add(&t, "%s", cause);
 }
 
-static const struct node_impl *adopt(struct program *p, uint64_t hash,
+static const struct node_impl *adopt(struct program *p, uint64_t hash, uint32_t supports,
                                      struct node_problem *problem) {
     const char *declared = node_hosted_make(p->host, &p->impl);
     if (declared != NULL) return fail(problem, declared);
+    p->impl.supports |= supports;
     p->impl.name = p->name;
     snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
     program_count++;
@@ -90,8 +92,10 @@ static const struct node_impl *load(struct program *p, const char *path,
         return fail(problem, "the path is too long");
     if (path_has_suffix(path, SERVER_SUFFIX)) {
         struct text t = text_begin(reason, sizeof reason);
-        p->host = server_open(path, &hash, &t);
-        return p->host != NULL ? adopt(p, hash, problem) : fail(problem, reason);
+        const struct server_description *d = server_open(path, &t);
+        if (d == NULL) return fail(problem, reason);
+        p->host = &d->impl;
+        return adopt(p, d->hash, d->repeats_writes ? NODE_REPEATS_WRITES : 0, problem);
     }
     size_t size = path_peek(path, first_line, FIRST_LINE_MAX);
     if (text_byte_order_mark(first_line, size) > 0)
@@ -106,7 +110,7 @@ static const struct node_impl *load(struct program *p, const char *path,
         explain_first_line(first_line, problem);
         return NULL;
     }
-    return adopt(p, hash, problem);
+    return adopt(p, hash, 0, problem);
 }
 
 const struct node_impl *program_open(const char *path, bool is_on_command_line,

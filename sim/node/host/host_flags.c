@@ -168,6 +168,9 @@ const struct host_flag host_flags[] = {
                          "lower bound, and raftsim infers the rest from what the node applies."),
     {0}};
 
+struct host_impl host_copy;
+const struct host_impl *host_copy_source;
+
 const struct host_flag *host_flag_find(enum host_flag_kind kind, uint32_t bit) {
     const struct host_flag *flag = host_flags;
     while (flag->kind != kind || flag->bit != bit) flag++;

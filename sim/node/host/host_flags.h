@@ -48,4 +48,12 @@ uint32_t host_flags_all(enum host_flag_kind kind);
 /* Returns the capabilities that mix in this way. */
 uint32_t host_flags_mixing(enum host_flag_mixing mixing);
 
+/* check-node tries other flags in a copy of a node's declaration. */
+extern struct host_impl host_copy;
+extern const struct host_impl *host_copy_source;
+/* Leads from config.impl to the struct whose first member is the node's own declaration. */
+static inline void *host_container(const struct host_config *config) {
+    return (void *)(uintptr_t)(config->impl == &host_copy ? host_copy_source : config->impl);
+}
+
 #endif

@@ -17,6 +17,7 @@
 #include "host_flags.h"
 #include "pipe_calls.h"
 #include "pipe_child.h"
+#include "real_inputs.h"
 
 enum { PROTOCOL_VERSION = 1 };
 
@@ -245,8 +246,7 @@ static void put_config(struct pipe_buffer *b, const struct host_config *c) {
 }
 
 static void *start(struct host *host, const struct host_config *config) {
-    struct program *p; /* pipe_open() has allocated it, so it is not really const. */
-    memcpy((void *)&p, (const void *)&config->impl, sizeof(struct program *));
+    struct program *p = host_container(config);
     struct node *n = shortage_realloc(NULL, sizeof *n, "start a node");
     if (!p->child.group.is_running || p->is_in_event) start_program(p);
     *n = (struct node){.program = p,
@@ -367,16 +367,6 @@ static void entry(void *node, uint64_t index, struct host_entry *out) {
 
 /* ---- opening ---- */
 
-static bool hash_file(const char *path, uint64_t *hash) {
-    char bytes[1 << 14];
-    ssize_t size = -1;
-    int file = open(path, O_RDONLY | O_CLOEXEC);
-    while (file >= 0 && (size = read(file, bytes, sizeof bytes)) > 0)
-        *hash = XXH3_64bits_withSeed(bytes, (size_t)size, *hash);
-    if (file >= 0) close(file);
-    return size == 0;
-}
-
 /* Returns NULL, or the problem. */
 static const char *open_program(struct program *p, const char *path, uint64_t *hash) {
     p->impl = (struct host_impl){.version = HOST_VERSION,
@@ -401,7 +391,7 @@ static const char *open_program(struct program *p, const char *path, uint64_t *h
     if (!start_program(p)) return p->child.failure.text;
     process_group_stop(&p->child.group); /* Nodes usually run in forked processes. */
     *hash = p->hello_hash;
-    return hash_file(path, hash) ? NULL : strerror(errno);
+    return real_input_hash(path, hash) ? NULL : strerror(errno);
 }
 
 const struct host_impl *pipe_open(const char *path, uint64_t *hash,

@@ -27,6 +27,7 @@ static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_
                                                 {"no-crashes", HOST_NO_CRASHES},
                                                 {"two-voters", HOST_TWO_VOTERS},
                                                 {NULL, 0}};
+static const struct named_bit allowances[] = {{"repeated-writes", true}, {NULL, 0}};
 
 const char *description_operation_name(uint32_t operation) {
     const struct named_bit *row = operations;
@@ -202,6 +203,7 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "operations") == 0) return read_set(e, operations, &d->operations, problem);
     if (strcmp(key, "requires") == 0)
         return read_set(e, requirements, &d->impl.requirements, problem);
+    if (strcmp(key, "allows") == 0) return read_set(e, allowances, &d->repeats_writes, problem);
     if (strcmp(key, "processors") == 0)
         return read_count(e, PROCESSORS_MAX, &d->processors, problem);
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
@@ -233,6 +235,8 @@ bool description_read(const char *path, struct server_description *out, struct t
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
         if (find_in(out, "", required[i]) == NULL)
             return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
+    if (out->repeats_writes && (out->operations & HOST_KV_COMPARE_AND_SET))
+        return description_fail(problem, 0, "with repeated-writes, cas has no reliable result");
     out->impl.kv_types = out->operations & ~(uint32_t)(CLIENT_READY | CLIENT_LEADER);
     return true;
 }

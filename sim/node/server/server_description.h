@@ -18,12 +18,13 @@ struct description_entry {
 };
 
 struct server_description {
+    struct host_impl impl; /* First, so that config.impl leads here. */
     char directory[PATH_MAX];
     char text[DESCRIPTION_SIZE_MAX + 1]; /* The entries point into it. */
     struct description_entry entries[DESCRIPTION_ENTRIES_MAX];
     uint32_t entry_count;
-    uint32_t operations, processors;
-    struct host_impl impl; /* Only the declarations are filled in. */
+    uint32_t operations, processors, repeats_writes;
+    uint64_t hash; /* Of its text, and of the programs and files that it names. */
 };
 
 /* REQUIRES: `out` is zeroed. */

@@ -10,6 +10,7 @@
 #include "base/common/hash.h"
 #include "base/common/shortage.h"
 #include "base/os/path.h"
+#include "node/host/real_inputs.h"
 #include "server_placeholders.h"
 
 #define PROJECT "/project"
@@ -48,14 +49,7 @@ static void add(struct launch *l, enum link_setting setting, const char *first,
 /* ---- real files ---- */
 
 static void hash_file(const struct launch *l, const char *path) {
-    char block[64 << 10];
-    FILE *file = l->hash != NULL ? fopen(path, "re") : NULL;
-    if (file == NULL) return;
-    for (size_t size = sizeof block; size == sizeof block;) {
-        size = fread(block, 1, sizeof block, file);
-        *l->hash = XXH3_64bits_withSeed(block, size, *l->hash);
-    }
-    fclose(file);
+    if (l->hash != NULL) real_input_hash(path, l->hash);
 }
 
 /* Returns the rest of the path, from its slash on, or NULL. */

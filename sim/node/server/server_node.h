@@ -3,11 +3,9 @@
 #ifndef SERVER_NODE_H
 #define SERVER_NODE_H
 
-#include "base/common/text.h"
-#include "raftsim/host.h"
+#include "server_description.h"
 
-/* Reads a description, and starts no program. The result is valid until the process ends, or NULL with a problem.
- * `hash` identifies the description, and the programs and files that it names. */
-const struct host_impl *server_open(const char *path, uint64_t *hash, struct text *problem);
+/* Reads a description, and starts no program. The result is valid until the process ends, or NULL with a problem. */
+const struct server_description *server_open(const char *path, struct text *problem);
 
 #endif

@@ -81,24 +81,6 @@ bool finding_signal_is_external(int signal_number) {
     }
 }
 
-const char *finding_signal_name(int signal_number) {
-    static const struct {
-        int number;
-        const char *name;
-    } names[] = {
-        {SIGABRT, "SIGABRT"}, {SIGALRM, "SIGALRM"}, {SIGBUS, "SIGBUS"},   {SIGFPE, "SIGFPE"},
-        {SIGHUP, "SIGHUP"},   {SIGILL, "SIGILL"},   {SIGINT, "SIGINT"},   {SIGKILL, "SIGKILL"},
-        {SIGPIPE, "SIGPIPE"}, {SIGQUIT, "SIGQUIT"}, {SIGSEGV, "SIGSEGV"}, {SIGSYS, "SIGSYS"},
-        {SIGTERM, "SIGTERM"}, {SIGTRAP, "SIGTRAP"}, {SIGUSR1, "SIGUSR1"}, {SIGUSR2, "SIGUSR2"},
-        {SIGXCPU, "SIGXCPU"}, {SIGXFSZ, "SIGXFSZ"},
-    };
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
-        if (names[i].number == signal_number) return names[i].name;
-    static char other[24];
-    snprintf(other, sizeof other, "signal %d", signal_number);
-    return other;
-}
-
 const struct violation *finding_violation(const struct finding *finding) {
     static const struct violation none;
     return finding->kind == FINDING_NONDETERMINISTIC ? &none : &finding->result.violation;
@@ -112,7 +94,7 @@ void finding_signature(const struct finding *f, char signature[FINDING_SIGNATURE
     }
     text_add(&t, "%s", finding_kind_name(f->kind));
     if (f->kind != FINDING_ABORTED) return;
-    if (f->signal != 0) text_add(&t, "/%s", finding_signal_name(f->signal));
+    if (f->signal != 0) text_add(&t, "/%s", crash_signal_name(f->signal));
     else text_add(&t, "/exit-%d", f->exit_status);
     if (f->site[0] != 0) text_add(&t, "/%s", f->site);
 }

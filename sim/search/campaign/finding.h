@@ -80,8 +80,6 @@ const struct violation *finding_violation(const struct finding *finding);
 /* Writes the key by which findings are grouped: the signature of a violation, "aborted/SIGNAL/SITE"
  * for a crash, or else the kind of the finding. */
 void finding_signature(const struct finding *finding, char signature[FINDING_SIGNATURE_MAX]);
-/* Returns a name such as "SIGKILL", which is valid until the next call. */
-const char *finding_signal_name(int signal_number);
 
 /* Returns true for a signal that a process rarely causes itself, such as one from kill(1) or from
  * the out-of-memory killer. */

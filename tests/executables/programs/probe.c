@@ -133,7 +133,7 @@ int main(int count, char **words) {
 #define IS(name) (strcmp(words[1], name) == 0)
     setlinebuf(stdout);
     for (int i = 2; IS("words") && i < count; i++) printf("<%s>\n", words[i]);
-    for (int i = 2; IS("cat") && i < count; i++) print_file(words[i]);
+    for (int i = 2; (IS("cat") || IS("crash")) && i < count; i++) print_file(words[i]);
     for (int i = 0; IS("idle") && i < 2000; i++) usleep(1000);
     if (IS("idle")) puts("slept 2000 times");
     if (IS("append"))

@@ -39,6 +39,23 @@ Test(kv_checker, an_unknown_write_takes_effect_late_but_only_once) {
     cr_assert(get(KV_ABSENT) == MESSAGE_KV_NOT_LINEARIZABLE);
 }
 
+static enum message_id execute_write_twice(void) {
+    const kv_id write = begin(KV_PUT, 1);
+    cr_assert(get(1) == LEGAL && put(2) == LEGAL && get(2) == LEGAL);
+    cr_assert(end(write, KV_OK, 0, 0) == LEGAL);
+    return get(1);
+}
+
+Test(kv_checker, a_write_must_not_repeat) {
+    cr_assert(execute_write_twice() == MESSAGE_KV_NOT_LINEARIZABLE);
+}
+
+Test(kv_checker, a_store_that_may_repeat_a_write_does_so_only_until_it_answers) {
+    checker.allows_repeats = true;
+    cr_assert(execute_write_twice() == LEGAL && put(3) == LEGAL);
+    cr_assert(get(1) == MESSAGE_KV_NOT_LINEARIZABLE);
+}
+
 Test(kv_checker, a_write_cannot_be_refused_after_it_was_seen) {
     const kv_id write = begin(KV_PUT, 1);
     cr_assert(end(begin(KV_LOCAL_GET, 0), KV_OK, 1, 0) == LEGAL && get(KV_ABSENT) == LEGAL);

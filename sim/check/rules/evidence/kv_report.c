@@ -38,8 +38,9 @@ void kv_report_verdict(struct checks *k, const struct kv_verdict *verdict) {
     }
     check_fail(&k->found, verdict->message, .node = kv_at(h, verdict->cited[0])->node,
                .entry = texts[0], .other_entry = verdict->count > 1 ? texts[1] : NULL);
-    const uint32_t shown =
-        verdict->count <= EVIDENCE_OF_RULE_MAX ? verdict->count : EVIDENCE_OF_RULE_MAX - 1;
+    if (k->found.latest == NULL) return;
+    const uint32_t room = EVIDENCE_OF_RULE_MAX - k->found.latest->evidence_count;
+    const uint32_t shown = verdict->count <= room ? verdict->count : room - 1;
     cite_in_order(k, verdict->cited, shown);
     if (shown < verdict->count)
         check_cite(&k->found, 0, 0, "%u more operations are not shown", verdict->count - shown);

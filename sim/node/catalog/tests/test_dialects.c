@@ -3,6 +3,7 @@
 #include <criterion/criterion.h>
 
 #include "node/catalog/node_name.h"
+#include "node/catalog/node_redeclared.h"
 #include "node/catalog/nodes.h"
 #include "node/host/instance.h"
 
@@ -18,8 +19,8 @@ Test(dialects, belong_to_the_node_in_a_name) {
 }
 
 /* The node is a sole voter that leads by the end of its start. */
-static uint64_t own_match(const char *name) {
-    const struct host_impl *impl = node_find(name)->host;
+static uint64_t own_match(const struct node_impl *node) {
+    const struct host_impl *impl = node->host;
     struct instance *in = instances_new(1);
     in->config = (struct host_config){.impl = impl,
                                       .id = 1,
@@ -38,6 +39,13 @@ static uint64_t own_match(const char *name) {
 }
 
 Test(dialects, stale_matches_include_that_of_the_leader) {
-    cr_expect_eq(own_match("hosted:raft+sole-voter-start+never-syncs"), 0);
-    cr_expect_eq(own_match("hosted:raft+sole-voter-start+never-syncs+stale-matches"), 1);
+    cr_expect_eq(own_match(node_find("hosted:raft+sole-voter-start+never-syncs")), 0);
+    cr_expect_eq(own_match(node_find("hosted:raft+sole-voter-start+never-syncs+stale-matches")), 1);
+}
+
+/* Programs and servers find their state through config.impl in the same way. */
+Test(dialects, remain_when_other_flags_are_tried) {
+    const struct node_impl *node =
+        node_find("hosted:raft+sole-voter-start+never-syncs+stale-matches");
+    cr_expect_eq(own_match(node_redeclare(node, host_flags_of(node->host))), 1);
 }
