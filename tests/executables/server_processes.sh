@@ -26,6 +26,11 @@ describe './probe aio' && simulate wait.scn && has simulated 'wrote 3 bytes'
 describe './probe idle' && simulate wait.scn && has simulated 'slept 2000 times'
 holds 'length < 100'
 
+# Retries without a pause reach their timeout in a bounded number of steps, even on a fast network.
+printf '%s\n' 'cluster 2' 'set latency 10us..10us' 'run 300ms' >fast.scn
+describe './probe retry {others:192.0.2.#}' && simulate fast.scn && has simulated 'the time is up'
+holds 'length < 5000'
+
 printf '%s\n' 'cluster 1' 'run 1s' 'shutdown n1' 'run 10ms' 'expect down n1' >stop.scn
 for way in epoll sleep sigwait signalfd; do
     describe "./probe stop $way" && simulate stop.scn && has simulated 'stops for signal 15'

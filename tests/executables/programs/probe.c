@@ -88,6 +88,18 @@ static void reach_listeners(int tcp_port, int udp_port, const char *path) {
     puts("tried all listeners");
 }
 
+/* Two nodes answer each other without a pause, for one second. */
+static void retry(const char *peer) {
+    const struct sockaddr_in own = {AF_INET, htons(7000)};
+    const struct sockaddr_in other = {AF_INET, htons(7000), {inet_addr(peer)}};
+    const int network = socket(AF_INET, SOCK_DGRAM, 0);
+    bind(network, &own, sizeof own);
+    usleep(10000);
+    for (const time_t end = time(NULL) + 1; time(NULL) < end; recv(network, NULL, 0, 0))
+        sendto(network, "x", 1, 0, &other, sizeof other);
+    puts("the time is up");
+}
+
 static void note_signal(int number) { flag = number; }
 
 static void await_termination(const char *way) {
@@ -144,6 +156,7 @@ int main(int count, char **words) {
     if (IS("resolve")) puts(inet_ntoa(*(struct in_addr *)gethostbyname("n1")->h_addr));
     if (IS("change")) change_file(words[2], words[3]);
     if (IS("listeners")) reach_listeners(atoi(words[2]), atoi(words[3]), words[4]);
+    if (IS("retry")) retry(words[2]);
     if (IS("stop")) await_termination(words[2]);
     if (IS("aio")) write_asynchronously();
     if (IS("fork")) SHOW(fork());
