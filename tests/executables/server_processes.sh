@@ -42,6 +42,17 @@ expect 1 'SIGSEGV in write_nowhere' replay wait.scn --node test.server
 describe './probe fail 2'
 expect 1 'status 3: fatal entry is missing' replay wait.scn --node test.server
 prints 'last words'
+describe "ONCE=1 ./probe words 'no key in /info' '[INFO] stopping' level=debug"
+expect 2 'status 0: <no key in /info>' replay wait.scn --node test.server
+
+# A server may need its client before any request, for example to be unsealed.
+describe './probe wait' '[n1]' 'client = ./probe fail 0'
+expect 2 'the client exits' replay wait.scn --node test.server
+
+describe './probe alarm 0' && simulate wait.scn && has simulated '0 s were left'
+describe './probe timer 0' && simulate wait.scn && has simulated ': done'
+describe './probe alarm 1' && expect 3 'unsupported call alarm' replay wait.scn --node test.server
+describe './probe timer 1' && expect 3 'unsupported call setitimer' replay wait.scn --node test.server
 
 # The hash of a finding covers the files that were read, even if the description does not name them, and no others.
 hash_of_inputs() {

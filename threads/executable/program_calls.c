@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/prctl.h>
+#include <sys/time.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -88,6 +89,12 @@ static long identity_call(long number, const union argument a[6]) {
     case SYS_times:
         return report_zeros(a[0].at, sizeof(struct tms)) +
                (long)(runtime_host->now_us / US_PER_TICK);
+    /* These timers cannot be armed, but servers disarm them as a precaution. */
+    case SYS_alarm: return a[0].number == 0 ? 0 : CALL_DECLINED;
+    case SYS_setitimer:
+        if (a[1].at != NULL && timerisset(&((struct itimerval *)a[1].at)->it_value))
+            return CALL_DECLINED;
+        return report_zeros(a[2].at, sizeof(struct itimerval));
     case SYS_getpriority: return NORMAL_PRIORITY;
     case SYS_getgroups:
     case SYS_setpgid:

@@ -10,20 +10,26 @@ bool printed_line_add(struct printed_line *line, char byte) {
     return byte == '\n';
 }
 
-static bool is_fatal(const char *line) {
-    static const char *const signs[] = {"panic", "fatal", "assertion", "exception in"};
-    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++)
-        if (strcasestr(line, signs[i]) != NULL) return true;
-    return false;
+static enum line_severity severity_of(const char *line) {
+    static const char *const fatal[] = {"panic", "fatal", "assertion", "exception in"};
+    static const char *const routine[] = {"INFO",  "[INF]", "=info",  "\"info\"",
+                                          "DEBUG", "[DBG]", "=debug", "\"debug\""};
+    for (size_t i = 0; i < sizeof fatal / sizeof fatal[0]; i++)
+        if (strcasestr(line, fatal[i]) != NULL) return LINE_FATAL;
+    for (size_t i = 0; i < sizeof routine / sizeof routine[0]; i++)
+        if (strstr(line, routine[i]) != NULL) return LINE_ROUTINE;
+    return LINE_OTHER;
 }
 
 void server_output_keep(struct server_output *o, const char *line, uint64_t now_us) {
     enum { MOMENT_US = 100 * 1000 };
     if (line[0] == 0) return;
     stpcpy(o->lines[o->count++ % PRINTED_LINES_KEPT], line);
-    if (o->is_cause_fatal && now_us < o->time_us + MOMENT_US) return;
+    const enum line_severity severity = severity_of(line);
+    if ((o->severity == LINE_FATAL || o->severity > severity) && now_us < o->time_us + MOMENT_US)
+        return;
     stpcpy(o->cause, line);
-    o->is_cause_fatal = is_fatal(line);
+    o->severity = severity;
     o->time_us = now_us;
 }
 

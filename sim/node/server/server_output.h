@@ -19,9 +19,9 @@ struct printed_line {
 struct server_output {
     char lines[PRINTED_LINES_KEPT][PRINTED_LINE_SIZE];
     uint64_t count;
-    /* The last line, unless one that reads like a fatal error came a moment before it. */
+    /* The last line, unless a fatal or more severe one came a moment before it. */
     char cause[PRINTED_LINE_SIZE];
-    bool is_cause_fatal;
+    enum line_severity { LINE_ROUTINE, LINE_OTHER, LINE_FATAL } severity;
     uint64_t time_us;
 };
 

@@ -17,6 +17,7 @@
 #include <sys/signalfd.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
+#include <sys/time.h>
 #include <sys/un.h>
 #include <time.h>
 #include <unistd.h>
@@ -159,6 +160,9 @@ int main(int count, char **words) {
     if (IS("retry")) retry(words[2]);
     if (IS("stop")) await_termination(words[2]);
     if (IS("aio")) write_asynchronously();
+    if (IS("alarm")) printf("%u s were left\n", alarm(atoi(words[2])));
+    if (IS("timer"))
+        SHOW(setitimer(ITIMER_REAL, &(struct itimerval){.it_value.tv_usec = atoi(words[2])}, NULL));
     if (IS("fork")) SHOW(fork());
     if (IS("crash")) write_nowhere();
     if (IS("fail")) {
