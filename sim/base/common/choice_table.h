@@ -410,7 +410,9 @@ struct choice_row {
     /* The length of a stall at a rare place, as a number of doublings (there is none). */         \
     ROW(RARE_STALL, "rare-stall", PARAMETER, .percent = 100, .is_scripted = true)                  \
     /* The eighths of that stall after which its node crashes (it does not). */                    \
-    ROW(STALL_CRASH, "stall-crash", DISTURBANCE)
+    ROW(STALL_CRASH, "stall-crash", DISTURBANCE)                                                   \
+    /* 1: the adversary cuts a new leader off, and lets the previous one be elected again. */      \
+    ROW(COMEBACK, "comeback", PARAMETER, .percent = 60)
 
 #define CHOICE_ID(label, ...) CHOICE_##label,
 enum choice_label { CHOICE_ROWS(CHOICE_ID) CHOICE_LABEL_COUNT };

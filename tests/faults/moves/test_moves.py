@@ -28,7 +28,7 @@ def test_a_run_is_deterministic_and_ends_with_the_liveness_phase(sim):
 
 
 @pytest.mark.parametrize("options", ["--node raft", "--node hosted:raft", "--node hosted:raft+tasks --set links=tcp",
-                                     "--node hosted:raft --level 0"])
+                                     "--node hosted:raft --level 0", "--node hosted:raft --level 1"])
 def test_its_actions_lead_a_scenario_to_the_same_state(sim, options):
     for seed in range(1, 4):
         sim.run(f"{ADVERSARY} {options} --seed {seed} --export run.scn")
@@ -37,7 +37,7 @@ def test_its_actions_lead_a_scenario_to_the_same_state(sim, options):
 
 @pytest.mark.parametrize("options", ["--nodes 1", "--nodes 2", "--nodes 40", "--steps 0", "--set client=0", "--set warm-up=20",
                                      "--node hosted:raft+no-storage", "--node naive"])
-@pytest.mark.parametrize("level", ["", "--level 0"])
+@pytest.mark.parametrize("level", ["", "--level 0", "--level 1"])
 def test_a_run_passes_even_if_few_moves_are_possible(sim, options, level):
     sim.run(f"{ADVERSARY} {options} {level} --seeds 1..5")
 
