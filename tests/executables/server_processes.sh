@@ -46,8 +46,11 @@ describe "ONCE=1 ./probe words 'no key in /info' '[INFO] stopping' level=debug"
 expect 2 'status 0: <no key in /info>' replay wait.scn --node test.server
 
 # A server may need its client before any request, for example to be unsealed.
-describe './probe wait' '[n1]' 'client = ./probe fail 0'
-expect 2 'the client exits' replay wait.scn --node test.server
+describe './probe dial 127.0.0.1' '[n1]' 'client = ./probe echo' && simulate wait.scn && has simulated '127.0.0.1: echo'
+describe './probe wait' '[n1]' 'client = ./probe echo' '[n2]' 'server = ./probe dial 192.0.2.1'
+simulate three.scn && has simulated '192.0.2.1: echo'
+describe './probe dial 127.0.0.1' && simulate wait.scn && has simulated 'Connection refused'
+describe './probe wait' 'setup = ./probe dial 127.0.0.1' && simulate wait.scn && has simulated 'Connection refused'
 
 describe './probe alarm 0' && simulate wait.scn && has simulated '0 s were left'
 describe './probe timer 0' && simulate wait.scn && has simulated ': done'

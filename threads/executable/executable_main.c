@@ -61,7 +61,7 @@ static void start_kernel(void) {
     network_place = (struct network_place){.node = node_link->node,
                                            .node_count = node_link->node_count,
                                            .process = node_link->role == LINK_CLIENT,
-                                           .process_count = 2,
+                                           .process_count = node_link->role == LINK_SETUP ? 1 : 2,
                                            .election_us = node_link->election_us};
     random_start(node_link->seed);
     scheduler_start();

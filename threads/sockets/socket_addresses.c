@@ -96,7 +96,7 @@ int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size)
     return 0;
 }
 
-/* Only process 0 gets connections from other processes. */
+/* Connections from other processes go to process 0 first. */
 static uint32_t process_of(int type, struct endpoint target) {
     if (address_node(target.address) == network_place.node && socket_bound_to(type, target) != NULL)
         return network_place.process;

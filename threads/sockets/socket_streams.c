@@ -217,6 +217,14 @@ static struct socket *admit(const struct segment *g) {
     return s;
 }
 
+/* The next process of the node may listen on that TCP port. */
+static bool pass_on(struct segment g) {
+    if (g.kind != SEGMENT_OPEN || g.target.port > UINT16_MAX) return false;
+    if (++g.target.process == network_place.process_count) return false;
+    network_send(g, NULL, 0);
+    return true;
+}
+
 /* A closed socket is forgotten early, but a local peer needs no answer to the end of its stream. */
 static void reject(const struct segment *g) {
     if (g->kind == SEGMENT_RESET || g->kind == SEGMENT_ACK) return;
@@ -268,7 +276,7 @@ void stream_receive(const struct segment *g, const char *bytes, size_t size) {
     struct socket *s = find(g);
     if (s == NULL && g->kind == SEGMENT_OPEN) s = admit(g);
     if (s == NULL) {
-        reject(g);
+        if (!pass_on(*g)) reject(g);
         return;
     }
     if (now_us() < s->stream.silent_until_us) return;
@@ -279,6 +287,7 @@ void stream_receive(const struct segment *g, const char *bytes, size_t size) {
     if (s->phase == SOCKET_DIALING) {
         s->phase = SOCKET_OPEN;
         s->stream.peer_token = g->source_token;
+        s->peer.process = g->source.process;
         socket_announce(s, READY_OUT);
     }
     take_acknowledgement(s, g);

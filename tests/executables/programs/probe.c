@@ -101,6 +101,25 @@ static void retry(const char *peer) {
     puts("the time is up");
 }
 
+static void echo_once(void) {
+    const struct sockaddr_in address = {AF_INET, htons(99)};
+    const int listener = socket(AF_INET, SOCK_STREAM, 0);
+    char text[8];
+    bind(listener, &address, sizeof address);
+    listen(listener, 1);
+    const int peer = accept(listener, NULL, NULL);
+    write(peer, text, read(peer, text, sizeof text));
+}
+
+static void dial(const char *host) {
+    const struct sockaddr_in address = {AF_INET, htons(99), {inet_addr(host)}};
+    const int peer = socket(AF_INET, SOCK_STREAM, 0);
+    char text[8] = "";
+    usleep(100 * 1000);
+    if (connect(peer, &address, sizeof address) < 0) perror(host);
+    else if (write(peer, "echo", 4) == read(peer, text, 4)) printf("%s: %s\n", host, text);
+}
+
 static void note_signal(int number) { flag = number; }
 
 static void await_termination(const char *way) {
@@ -158,6 +177,8 @@ int main(int count, char **words) {
     if (IS("change")) change_file(words[2], words[3]);
     if (IS("listeners")) reach_listeners(atoi(words[2]), atoi(words[3]), words[4]);
     if (IS("retry")) retry(words[2]);
+    if (IS("echo")) echo_once();
+    if (IS("dial")) dial(words[2]);
     if (IS("stop")) await_termination(words[2]);
     if (IS("aio")) write_asynchronously();
     if (IS("alarm")) printf("%u s were left\n", alarm(atoi(words[2])));
