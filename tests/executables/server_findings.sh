@@ -12,7 +12,8 @@ expect 0 '1 passed' run --node 'my server/sample.server' --nodes 3 --seed 1 --st
 program correct "$programs/store.c"
 program unsynced "$programs/store.c" -Dfsync=isatty
 program racing "$programs/store.c" -DRACE
-for name in correct unsynced racing; do
+program ticking "$programs/store.c" -DTICKS
+for name in correct unsynced racing ticking; do
     printf '%s\n' "server = ./$name" "client = ./$name client" 'election-timeout = 1s' >$name.server
 done
 
@@ -20,6 +21,16 @@ expect 0 '4 passed' run --node correct.server --nodes 1 --seeds 1..4 --steps 300
 lacks out 'bytes of their packets'
 cp correct.server next.server
 exits 0 run --node correct.server --upgrade next.server --nodes 1 --seeds 1..2 --steps 300 -j 1
+
+# The timers of a thread that wakes every millisecond do not use up the steps of a seed.
+count_writes() {
+    exits 0 run --node "$1" --nodes 1 --seeds 1..4 --steps 300 --profile calm -j 1
+    writes=$(sed -n 's/^achieved: \([0-9]*\) writes.*/\1/p' out)
+}
+count_writes correct.server
+usual=$writes
+count_writes ticking.server
+[ $((4 * writes)) -gt $((3 * usual)) ] || fail "idle timers leave only $writes of $usual writes"
 
 # No system call lies in the window of this race.
 printf '%s\n' 'cluster 1' 'run 1s' 'stall n1 250ms in "store_entry"' 'put n1 k1 v1' 'run 270ms' 'crash n1' 'restart n1' 'run 1s' 'get n1 k1' \

@@ -29,6 +29,8 @@ works() {
     raftsim new-node python mine >/dev/null
     [ -z "$(find mine -name '*.pyc')" ]
     (cd mine && pytest -q)
+    raftsim new-node server sample >/dev/null
+    [ "$(uname -m)" != x86_64 ] || raftsim run --node sample/sample.server --nodes 3 --seed 1 --steps 300 --quiet
     cd
 }
 SCRIPT

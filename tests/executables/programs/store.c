@@ -63,6 +63,10 @@ static void *write_checkpoints(void *unused) {
     }
 }
 
+static void *tick(void *unused) {
+    for (;;) usleep(1000);
+}
+
 static void recover(void) {
     struct entry entry;
     read(open("state", O_RDONLY), &state, sizeof state);
@@ -77,6 +81,9 @@ static void serve(int listener) {
     pthread_t thread;
     recover();
     pthread_create(&thread, NULL, write_checkpoints, NULL);
+#ifdef TICKS
+    pthread_create(&thread, NULL, tick, NULL);
+#endif
     for (;;) {
         const int client = accept(listener, NULL, NULL);
         char line[200] = "", number[32];
