@@ -9,6 +9,11 @@ require python3
 exits 0 new-node server 'my server'
 expect 0 '1 passed' run --node 'my server/sample.server' --nodes 3 --seed 1 --steps 300
 
+# No node stays away after the faults if it may be the only voter.
+sed -i '1i voters = 1' 'my server/sample.server'
+exits 0 run --node 'my server/sample.server' --nodes 3 --seeds 1..3 --steps 20 --coverage -j 1
+grep -q 'nodes left out  *never' out || fail 'a node is left out of the liveness phase'
+
 program correct "$programs/store.c"
 program unsynced "$programs/store.c" -Dfsync=isatty
 program racing "$programs/store.c" -DRACE
@@ -46,6 +51,8 @@ printf '%s\nrun 90ms\n' 'cluster 1' 'put n1 k1 v1' 'get n1 k1' 'put n1 k1 v2' 'g
 expect 1 'no order of the operations' replay retry.scn --node retrying.server
 echo 'allows = repeated-writes' >>retrying.server
 exits 0 replay retry.scn --node retrying.server
+exits 0 run --node retrying.server --nodes 1 --seed 1 --steps 20
+lacks out 'never exercised'
 
 exits 1 run --node unsynced.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1
 [ -s "$(echo raftsim-out/unsynced*.html)" ] || fail 'the finding has no report'

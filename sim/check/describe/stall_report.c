@@ -358,6 +358,16 @@ static void cite_configurations(const struct stall *s) {
     }
 }
 
+/* A store may change its voters unseen, and then rightly waits for these nodes. */
+static void cite_outsiders(const struct stall *s) {
+    const node_set outside = cluster_ids(s->c) & ~s->c->live_quorum;
+    if (!node_is_store(s->c->impl) || outside == 0) return;
+    struct text t = cite(s->out, 0, 0);
+    text_add(&t, "the cluster must work without ");
+    add_nodes(&t, outside);
+    text_add(&t, ", because raftsim takes the other nodes for a majority of the voters");
+}
+
 static void cite_term(const struct stall *s) {
     const struct exchange *e = s->exchange;
     if (s->c->level < LEVEL_ROLE || exchange_term(s->c) <= e->term) return;
@@ -418,6 +428,7 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
     out->lagging = waits_for_clients(&s) ? 0 : find_lagging(&s);
     out->stuck[0] = out->cycle[0] = 0;
     out->evidence_count = 0;
+    cite_outsiders(&s);
     if (full != NULL) {
         struct text t = cite(out, 0, 0);
         text_add(&t, "the run ends before the limit of a stall: %s", full);

@@ -55,6 +55,12 @@ def test_a_finding_shrinks_to_a_scenario(sim, monkeypatch, bug):
     sim.shrink(f"{NODE} --nodes 3 --steps 300", "key-value/*", 8)
 
 
+def test_a_stall_names_the_nodes_that_are_left_out(sim, monkeypatch):
+    monkeypatch.setenv("STORE", "plain")
+    monkeypatch.setenv("BUG", "needs-all")
+    assert "the cluster must work without n" in str(sim.search(NODE, STALL + "no-put", 10)["evidence"])
+
+
 def test_json_has_the_cited_operations(sim, monkeypatch):
     monkeypatch.setenv("BUG", "stale-get")
     evidence = sim.json(f"replay deposed.scn {NODE}", 1).records("scenario")[0]["evidence"]
