@@ -37,6 +37,10 @@ usual=$writes
 count_writes ticking.server
 [ $((4 * writes)) -gt $((3 * usual)) ] || fail "idle timers leave only $writes of $usual writes"
 
+# Starts are slow, so the faults end after 66 of them. These seeds would otherwise have over 100 each.
+exits 0 run --node correct.server --nodes 1 --seeds 1..2 --steps 3200 --profile crashy -j 1
+[ "$(sed -n 's/^achieved: .* \([0-9]*\) crashes.*/\1/p' out)" -le 150 ] || fail 'the seeds have too many crashes'
+
 # No system call lies in the window of this race.
 printf '%s\n' 'cluster 1' 'run 1s' 'stall n1 250ms in "store_entry"' 'put n1 k1 v1' 'run 270ms' 'crash n1' 'restart n1' 'run 1s' 'get n1 k1' \
     'run 1s' >race.scn

@@ -11,6 +11,7 @@
 #include "node_dialect.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
+#include "node_traits.h"
 #include "programs.h"
 
 const struct node_impl *mutant_hosted(const struct mutant *mutant) {
@@ -136,4 +137,8 @@ const char *node_build_id(const struct node_impl *impl) {
     if (build != NULL) return build;
     const struct mutant *mutant = mutant_find(impl->name);
     return mutant != NULL ? mutant->build : build_id;
+}
+
+bool node_loads_programs(const struct node_impl *impl) {
+    return node_is_store(impl) && program_build(node_build(impl, 0)) != NULL;
 }
