@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures the default shrinking of real findings (docs/evidence/benchmarks.md), and prints a table.
+"""Measures the default shrinking of real findings, and prints a table.
 
 Nodes are built below the current directory. The exit status is 0 even for long scenarios, 1 if a node does not build, no seed
 gives a signature or a shrunk scenario does not reproduce it, and 2 for invalid arguments or rows.

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Tests whether a library's known findings hide new bugs (docs/evidence/benchmarks.md), on mechanical mutants of its Go source.
+"""Tests whether a library's known findings hide new bugs, on mechanical mutants of its Go source.
 
 The seed orders the mutants. One is real if a campaign without known findings shows a signature significantly more often than it does for
 the unchanged library. The first COUNT real mutants then get the maintainers' job. The exit status is 0 even if that job stays green, 1 if

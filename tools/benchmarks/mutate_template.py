@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs the default campaign on mechanical mutants of the Rust template (docs/evidence/benchmarks.md).
+"""Runs the default campaign on mechanical mutants of the Rust template.
 
 Each mutant differs from the template in one line: a comparison is flipped, a statement is dropped, or a number is off by one. The seed
 orders the candidates, and the first COUNT that compile are the sample. The exit status is 0 even if mutants survive, 1 if a tool fails or
