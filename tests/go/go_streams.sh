@@ -42,6 +42,8 @@ probe 0 addresses '192.0.2.2:1: connect: connection refused' '192.0.2.1 reaches 
     '127.0.0.1:3: connect: connection refused' 'lookup example.invalid: no such host' '192.0.2.3:80: connect: no route to host'
 probe 0 finalizers 'finalizers that have run: 0'
 probe 0 mux 'node 1 serves n1 init once' 'node 2 serves n2 init once'
+probe 0 shutdown closed:
+equal "$(grep -c -F 'closed: [0 1 2 3 4 5 6 7 8 9 10 11]' err)" 4 "the servers that close their oldest connection first"
 probe 0 pool 'node 2 gets a new object' 'node 2 then gets its own'
 probe 0 private 'node 1 has 11' 'node 2 has 12'
 probe 0 weak 'the target lives: true'

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -42,6 +43,26 @@ func collect() {
 	}
 }
 
+// shutdown has more connections than a small map holds, and prints the order in which a server closes them.
+func shutdown(raftsim.ID) {
+	for _, stop := range []func(*http.Server) error{
+		(*http.Server).Close, func(s *http.Server) error { return s.Shutdown(context.Background()) },
+	} {
+		server := new(http.Server)
+		go server.Serve(raftsim.Get(net.Listen("tcp", ":80")))
+		var order []int
+		for i := range 12 {
+			conn := raftsim.Get(net.Dial("tcp", "localhost:80"))
+			io.WriteString(conn, "GET / HTTP/1.1\r\nHost: n\r\n\r\n")
+			go func() { io.ReadAll(conn); order = append(order, i) }()
+		}
+		time.Sleep(time.Second)
+		raftsim.Must(stop(server))
+		time.Sleep(time.Second)
+		fmt.Println("closed:", order)
+	}
+}
+
 // socketProbes run at the start of each of two nodes, in a goroutine.
 var socketProbes = map[string]func(id raftsim.ID){
 	"nettest": func(id raftsim.ID) {
@@ -50,6 +71,7 @@ var socketProbes = map[string]func(id raftsim.ID){
 		}
 	},
 	"addresses": addresses,
+	"shutdown":  shutdown,
 	"pool": func(id raftsim.ID) {
 		fmt.Println("node", id, "gets", pool.Get())
 		pool.Put(errors.New("its own"))

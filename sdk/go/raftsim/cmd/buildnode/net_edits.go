@@ -49,6 +49,15 @@ var muxEdits = []edit{
 	first(server, "func (mux *ServeMux) ServeHTTP(", "mux = mux.simOwn()"),
 }
 
+// A server keeps its connections in a map of pointers, whose order would depend on addresses.
+var shutdownEdits = []edit{
+	{server, "type conn struct", end, "\nsimNumber int }"},
+	{server, "type Server struct", end, "\nsimAccepted int }"},
+	{server, "func (s *Server) trackConn(", "s.activeConn[c] = struct{}{}", "@; s.simAccepted++; c.simNumber = s.simAccepted"},
+	{server, "func (s *Server) Close(", "c := range s.activeConn", "_, c := range s.simConnections()"},
+	{server, "func (s *Server) closeIdleConns(", "c := range s.activeConn", "_, c := range s.simConnections()"},
+}
+
 // The real resolver would use shared goroutines or the C library. A name has no records but its address.
 var resolverEdits = []edit{
 	{"net/lookup.go", "func (r *Resolver) lookupIPAddr(", "trace, _ := ctx.Value(", "return simLookup(host); @"},

@@ -1,8 +1,13 @@
-// The overlay adds this file to package net/http. It gives each incarnation its own DefaultServeMux.
+// The overlay adds this file to package net/http. It gives each incarnation its own DefaultServeMux, and
+// orders the connections of a server.
 
 package http
 
-import "runtime"
+import (
+	"maps"
+	"runtime"
+	"slices"
+)
 
 type simRoute struct {
 	pattern string
@@ -41,4 +46,9 @@ func (mux *ServeMux) simOwnFor(pattern string, handler Handler) *ServeMux {
 		simSharedRoutes = append(simSharedRoutes, simRoute{pattern, handler})
 	}
 	return mux.simOwn()
+}
+
+// simConnections returns the open connections, the oldest first.
+func (s *Server) simConnections() []*conn {
+	return slices.SortedFunc(maps.Keys(s.activeConn), func(a, b *conn) int { return a.simNumber - b.simNumber })
 }
