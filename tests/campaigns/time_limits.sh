@@ -81,6 +81,10 @@ for FROM in 3 4; do
     stops TERM "$@" --seeds 1..1000 -j 1
     prints "the wrong seed" "4 passed, 1 failed" "saved run:"
 done
+rm -r run-*
+FROM=3
+expect 1 "the wrong seed" "$@" --time 1s -j 1 --no-shrink
+prints "the run was not written as a scenario, because of the time limit"
 unset SLOW WRONG FROM HANGS
 
 # A program that never answers is killed with its worker.

@@ -4,6 +4,7 @@
 #include <inttypes.h>
 
 #include "base/common/store.h"
+#include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "node/catalog/programs.h"
 #include "output.h"
@@ -58,6 +59,8 @@ static void print_problem(const struct shrink_result *r) {
     const char *assertion = r->state->progress.crash.assertion;
     if (r->has_died) /* The best text so far remains valid. */
         output_remark("the shrinker crashed: %s", assertion[0] != 0 ? assertion : "unknown cause");
+    else if (r->text == NULL && r->is_interrupted && !interrupt_is_external())
+        output_remark("the run was not written as a scenario, because of the time limit");
     else if (r->text == NULL && r->is_interrupted)
         output_remark("shrinking was interrupted before it had a scenario");
     else if (r->text == NULL && r->is_late)
