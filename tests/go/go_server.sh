@@ -110,7 +110,7 @@ has short.scn 'in "Server.yield'
 exits 0 replay short.scn "$@"
 
 if is_full; then
-    expect 1 "server.go:$(grep -n 'A checkpoint before this line' server.go | cut -d : -f 1)" run "$@" --nodes 3 --seeds 1..5000
+    expect 1 "store.go:$(grep -n 'A checkpoint before this line' store.go | cut -d : -f 1)" run "$@" --nodes 3 --seeds 1..5000
 fi
 
 # The unedited driver and server of 0.7.0 work with the current SDK.
