@@ -9,6 +9,6 @@ use_table c
 judges_project c
 
 # The next change does not add that bug, so it passes.
-pull_request 0 c_stale_vote_reordered
+pull_request 0 apply_patch c_stale_vote_reordered
 prints "seeds 100..149" " 0 new, 0 undecided, 0 fixed, "
 finish

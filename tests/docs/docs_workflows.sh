@@ -22,7 +22,7 @@ PATH=$work/usr/bin:$PATH
 export GOTOOLCHAIN=local
 
 use_block jobs:
-judges_project go node.go isUpToDate
+judges_project go
 has out "  leader-completeness/"
 cd "$work" || exit 1
 
@@ -30,9 +30,9 @@ use_block 'adapters build'
 cp -R "$(cd "$root/adapters/etcd-raft" && go mod download go.etcd.io/raft/v3 && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" library
 chmod -R u+w library
 cd library || exit 1
-pull_request 0 raft.go 's/r.electionElapsed >= r.randomizedElectionTimeout/r.electionElapsed > r.randomizedElectionTimeout/'
+pull_request 0 sed -i 's/r.electionElapsed >= r.randomizedElectionTimeout/r.electionElapsed > r.randomizedElectionTimeout/' raft.go
 prints " 0 new, " " passed, 0 failed"
 # The library votes twice in a term.
-pull_request 1 raft.go 's/canVote := /&m.GetType() == pb.MsgVote || /'
+pull_request 1 sed -i 's/canVote := /&m.GetType() == pb.MsgVote || /' raft.go
 prints "violation " " new, "
 finish

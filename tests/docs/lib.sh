@@ -20,12 +20,14 @@ use_table() {
     BUILD=$(echo "$_row" | cut -d '|' -f 4 | xargs) NODE_FILE=$(echo "$_row" | cut -d '|' -f 5 | xargs)
 }
 
-# pull_request CODE PATCH - commits that patch, and runs the job.
+# pull_request CODE COMMAND... - commits what the command changes, and runs the job.
 pull_request() {
+    _job_code=$1
+    shift
     [ -d .git ] || { git init --quiet && git add . && git commit --quiet --message base; }
-    apply_patch "$2"
-    git commit --quiet --all --message change
-    command_exits "$1" env BUILD="$BUILD" NODE_FILE="$NODE_FILE" RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$work/job.sh"
+    "$@"
+    git commit --quiet --all --message change || fail "$* changes nothing"
+    command_exits "$_job_code" env BUILD="$BUILD" NODE_FILE="$NODE_FILE" RUNNER_TEMP="$(mktemp -d -p "$work")" sh -e "$work/job.sh"
 }
 
 # judges_project LANGUAGE - in a new project, the job fails the change nodes/LANGUAGE_stale_vote.patch.
@@ -33,7 +35,7 @@ pull_request() {
 judges_project() {
     exits 0 new-node "$1" "$work/$1"
     cd "$work/$1" || exit 1
-    pull_request 1 "$1_stale_vote"
+    pull_request 1 apply_patch "$1_stale_vote"
     prints "violation leader-completeness" " 1 new, "
 }
 
