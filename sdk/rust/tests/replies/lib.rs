@@ -16,7 +16,8 @@ fn block_on<T>(future: impl Future<Output = T> + Send) -> T {
     struct Signal(mpsc::SyncSender<()>);
     impl Wake for Signal {
         fn wake(self: Arc<Self>) {
-            self.0.send(()).expect("only the last waker is used");
+            // A poll may already have seen the result, and then nobody listens.
+            let _ = self.0.send(());
         }
     }
     let mut future = Box::pin(future);
@@ -30,7 +31,7 @@ fn block_on<T>(future: impl Future<Output = T> + Send) -> T {
             (Poll::Ready(result), _) => return result,
             (Poll::Pending, _outdated) => match poll() {
                 (Poll::Ready(result), _) => return result,
-                (Poll::Pending, woken) => woken.recv().unwrap(),
+                (Poll::Pending, woken) => woken.recv().expect("the last waker is used"),
             },
         }
     }
