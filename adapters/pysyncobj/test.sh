@@ -23,10 +23,17 @@ $is_full || exit 0
 
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --profile calm --seeds 1..2 --check-determinism
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..200 --nodes 5 --no-shrink --max-undecided 3
-# The second bug needs a leader that is elected again, although its successor refuses to transfer leadership to it.
-for bug in 'A repeated batch deletes committed entries$' 'A reply of an earlier term'; do
-    grep "^known: .*: $bug" out || fail "the campaign has not found: $bug"
-done
+
+# finds REASON SIGNATURE OPTION... - without the entries that have this reason, a campaign fails with the signature.
+finds() {
+    grep -vF "| $1" "$here/known.txt" | sed 's,findings/[a-z-]*\.scn,,' >others.txt
+    signature=$2
+    shift 2
+    expect 1 "$signature" run --node "$node" --known others.txt --seeds 1..3000 --no-shrink --max-undecided 3 "$@"
+}
+finds 'A repeated batch deletes committed entries' 'explain log-retention/committed-entry-deleted@at-truncation' --set batch-max=1
+# This bug needs a leader that is elected again, although its successor refuses to transfer leadership to it.
+finds 'A reply of an earlier term' @never-stored --nodes 5
 injected_bug_is_found 1..500 refuses-at-leader-change acknowledged/refused-but-executed
 
 # Half of four voters commit. That has the signature of a known finding, but not its conditions.
