@@ -82,8 +82,8 @@ for FROM in 3 4; do
     prints "the wrong seed" "4 passed, 1 failed" "saved run:"
 done
 rm -r run-*
-FROM=3
-expect 1 "the wrong seed" "$@" --time 1s -j 1 --no-shrink
+FROM=4
+expect 1 "the wrong seed" "$@" --time 1s -j 1
 prints "the run was not written as a scenario, because of the time limit"
 unset SLOW WRONG FROM HANGS
 
