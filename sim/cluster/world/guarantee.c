@@ -163,7 +163,7 @@ const char *guarantees_rule_out(guarantee_set set) {
         [GUARANTEE_ALWAYS_PRE_VOTE] = "a node without pre-vote",
         [GUARANTEE_SAFE_WIPES] = "a wipe that is not safe",
         [GUARANTEE_NO_CREATION_CRASH] = "a crash during a first start",
-        [GUARANTEE_SETUP_PHASE] = "a fault before the first write",
+        [GUARANTEE_SETUP_PHASE] = "a fault before the first write is seen at every voter",
         [GUARANTEE_SOME_VOTER] = "a configuration without voters",
         [GUARANTEE_WORKING_VOTERS] = "a configuration that can elect no leader",
         [GUARANTEE_PENDING_READS] = "a repetition of a read that has ended"};

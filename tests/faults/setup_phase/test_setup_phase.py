@@ -10,7 +10,8 @@ def test_random_faults_wait(sim):
 
 
 def test_a_scenario_with_an_early_crash_is_skipped(sim):
-    assert "needs a fault before the first write" in sim.run("replay early.scn random.scn --node ./spared.so").text
+    text = sim.run("replay early.scn random.scn --node ./spared.so").text
+    assert "needs a fault before the first write is seen at every voter" in text
 
 
 def test_a_stall_says_that_the_phase_has_not_ended(sim):
