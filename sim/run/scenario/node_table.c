@@ -35,7 +35,7 @@ static void add_cuts(struct text *out, const struct cluster *c, node_id id) {
 }
 
 static void add_number(struct text *out, int width, bool is_known, uint64_t number) {
-    if (is_known) text_add(out, "%*llu", width, (ull)number);
+    if (is_known) text_add(out, " %*llu", width - 1, (ull)number);
     else text_add(out, "%*s", width, "-");
 }
 
