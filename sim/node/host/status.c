@@ -6,6 +6,7 @@
 void status_reset(struct status *r, const struct host_config *config) {
     r->view = (struct node_view){0};
     r->members = (struct node_members){.voters = config->voters};
+    r->compacted_members = (struct node_members){0};
     r->changed_from = r->vote_written = r->skipped_index = 0;
     r->has_reported = r->has_written = false;
     r->deferred_count = 0;
@@ -143,9 +144,21 @@ static uint64_t find_change(const struct status *r, const struct reader *reader,
     return index < same ? index : same + 1;
 }
 
+/* The log of the last report is a prefix of the new snapshot up to any entry that has the snapshot's
+ * term, because one leader wrote both. Otherwise the snapshot may have replaced that log. */
+static struct node_members find_compacted_members(const struct status *r) {
+    uint64_t index = r->given.base < r->view.last ? r->given.base : r->view.last;
+    if (index > r->view.commit && status_entry(r, index)->term == r->given.base_term)
+        for (; index > r->view.commit; index--)
+            if (status_entry(r, index)->type == NODE_MEMBERS)
+                return status_entry(r, index)->members;
+    return (struct node_members){0};
+}
+
 static void update_log(struct status *r, const struct reader *reader, bool has_written) {
     const struct host_status *s = &r->given;
     uint64_t from = find_change(r, reader, has_written);
+    r->compacted_members = find_compacted_members(r);
     if (s->base > r->view.last || s->base < r->skipped_index) {
         r->skipped_index = s->base;
         r->skipped_written = reader->calls->recorded;

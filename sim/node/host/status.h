@@ -7,6 +7,9 @@
 struct status {
     struct node_view view;
     struct node_members members;
+    /* The last configuration that the last update showed as both committed and compacted. It has no
+     * voters if there was none. */
+    struct node_members compacted_members;
     uint64_t match[NODE_MAX + 1], next[NODE_MAX + 1];
     uint64_t changed_from; /* The first entry that the last update changed; 0: none. */
     /* The last file operation of the event in which the term or vote, or an entry, first appeared. */

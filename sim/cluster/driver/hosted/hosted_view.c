@@ -11,6 +11,8 @@ static void note_commit(struct cluster *c, const struct status *r) {
     if (v->commit <= c->reports.commit_max) return;
     bool has_later = false;
     uint64_t base = v->snapshot.index;
+    if (base > c->reports.commit_max && r->compacted_members.voters != 0)
+        c->reports.committed_members = r->compacted_members;
     for (uint64_t i = (c->reports.commit_max > base ? c->reports.commit_max : base) + 1;
          i <= v->last; i++) {
         const struct node_entry *e = status_entry(r, i);
