@@ -157,6 +157,9 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
         out->figure = figure;
         out->seed = worst_seed(node, figure);
     }
+    const bool has_recovery =
+        out->node.unrecovered < out->node.runs || out->base.unrecovered < out->base.runs;
+    if (!has_recovery && !out->is_worse) out->needs = exit_if_null(strdup("a build that recovers"));
 }
 
 /* ---- all of them ---- */

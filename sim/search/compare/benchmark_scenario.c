@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/setting.h"
+#include "node/catalog/node_traits.h"
 #include "run/scenario/scenario_parse.h"
 
 /* Servers usually run with both extensions. Of the campaign's settings, only switches apply, because the times
@@ -21,6 +22,18 @@ static void add_settings(const struct campaign *c, struct text *t) {
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         text_add(t, "set option %s %u\n", c->option_overrides.items[i].name,
                  c->option_overrides.items[i].value);
+}
+
+/* A node with a setup phase gets a write before any fault. For a store, the phase ends four
+ * election timeouts later. */
+static void add_statements(const struct node_impl *impl, const char *statements, struct text *t) {
+    static const char election[] = "elect n1\n";
+    const char *rest = strstr(statements, election) + strlen(election);
+    text_add(t, "%.*s", (int)(rest - statements), statements);
+    if (node_requires(impl, HOST_SETUP_PHASE))
+        text_add(t, "run 200ms\npropose n1 \"first=1\"\nexpect acknowledged \"first=1\" within 2s\n"
+                    "run 1500ms\n");
+    text_add(t, "%s", rest);
 }
 
 /* A fixed wait would always end in the same phase of a node's timers and back-off, and a harmless change
@@ -43,7 +56,7 @@ bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed,
     const char *title = benchmark_texts[index].text, *assumes = strchr(title, '\n') + 1;
     text_add(&t, "%.*sseed %" PRIu64 "\ncheck panic\n", (int)(assumes - title), title, seed);
     add_settings(c, &t);
-    text_add(&t, "%s", strchr(assumes, '\n') + 1);
+    add_statements(c->impl, strchr(assumes, '\n') + 1, &t);
     if (t.is_cut || !scenario_parse(text, t.length, out, &errors)) return false;
     stretch_waits(out, seed);
     return true;

@@ -46,9 +46,10 @@ def test_the_warning_has_both_figures_and_a_command(sim):
     assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
 
 
-def test_less_than_a_doubling_is_noticed(sim):
+@pytest.mark.parametrize("level", [1, 2])
+def test_less_than_a_doubling_is_noticed(sim, level):
     sim.build("late_elections", "old.so", "-UTIMEOUTS -DTIMEOUTS=1")
-    out = sim.run(job("late_elections", "old")).out
+    out = sim.run(f"{job('late_elections', 'old')} --level {level}").out
     assert "warning: the recovery benchmark failover takes" in out
     assert re.search(r" worse.*; largest ratio 1\.[3-9]\d \(time of failover\)", out)
 
@@ -62,6 +63,14 @@ def test_a_run_that_never_recovers_counts_at_its_limit(sim):
     assert snapshot["node"]["unrecovered"] == snapshot["node"]["runs"]
     assert snapshot["node"]["time_us"] == 30_000_000
     sim.shell(snapshot["again"], 1)
+
+
+def test_a_benchmark_that_neither_build_finishes_is_skipped(sim):
+    assert re.search(r"snapshot +needs a build that recovers", sim.run(f"{job('refuses_snapshot', 'refuses_snapshot')} -v").out)
+
+
+def test_a_benchmark_waits_for_the_setup_phase(sim):
+    assert "1 passed" in sim.shell(benchmarks(sim.json(job("slow_repair_after_setup", "template")))["conflicting-tail"]["again"]).out
 
 
 @pytest.mark.parametrize("node, signature, options", [
