@@ -50,8 +50,8 @@ for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
     grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
 done
 
-# found TABLE COLUMN - prints "N of M", where M counts the bugs that have a verdict.
-found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | cut -f "$2" | grep -cE '^(found|indirect|missed)')"; }
+# found TABLE COLUMN - prints "N of M", where M counts all bugs.
+found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
 
 states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
 states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
