@@ -18,18 +18,18 @@ for variant in HEARTBEATS=1 DRIVER=plain DRIVER=ordered DRIVER=disk-faults; do
 done
 
 export BUG
-while read -r BUG signature; do
+while read -r BUG code signature; do
     rm -rf raftsim-out
-    expect 1 "$signature" run "$@" --seeds 1..3000 --no-shrink
+    expect "$code" "$signature" run "$@" --seeds 1..3000 --no-shrink
     exits 0 shrink raftsim-out/*.run "$@" -o short.scn
     count=$(sed -n 's/ statements instead of .*//p' out err)
     [ "$count" -le 30 ] || fail "the scenario of $BUG is long: $(cat short.scn)"
     exits 0 replay short.scn "$@"
 done <<'END'
-repeated-forward key-value/
-late-reply key-value/
-early-condition key-value/
-skipped-at-stop key-value/
-no-deadline progress/
+repeated-forward 1 key-value/
+late-reply 1 key-value/
+early-condition 1 key-value/
+skipped-at-stop 1 key-value/
+no-deadline 3 progress/
 END
 finish
