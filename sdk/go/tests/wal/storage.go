@@ -32,6 +32,11 @@ func openStorage() (s *storage, records [][]byte, err error) {
 	}
 	segmentSize, err := strconv.Atoi(os.Getenv("SEGMENT_SIZE"))
 	must(err)
+	// The library acts on metadata that a process crash has left unsynced. After a power loss, it would create a segment that exists.
+	if f, err := os.Open(directory + "/wal-meta.db"); err == nil {
+		must(f.Sync())
+		must(f.Close())
+	}
 	w, err := wal.Open(directory, wal.WithSegmentSize(segmentSize), wal.WithLogger(hclog.NewNullLogger()),
 		wal.WithSegmentFiler(segment.NewFiler(directory, files)))
 	must(err)
