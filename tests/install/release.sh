@@ -88,7 +88,7 @@ SCRIPT
 
 # The runtime for threads replaces functions of Debian 13's glibc, which is newer than the one that it was built with.
 inside user "tar -xzf /opt/dist/*-$(uname -m).tar.gz -C /usr/local --strip-components=1"
-install_packages user 'g++ jq make pkgconf'
+install_packages user 'g++ jq make patch pkgconf'
 cp -R include raft sdk meson_options.txt "$work/user/opt/" # tests/lib.sh recognizes the root by that file.
 as_user user <<'SCRIPT'
 for test in threads_c threads_failures file_calls real_system; do /opt/tests/threads/$test.sh /usr/local/bin/raftsim; done
