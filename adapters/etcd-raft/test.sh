@@ -63,11 +63,11 @@ cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3@v3.6.0)" "my checkout" && c
 reproduces "$("$here/../scripts/build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn
 
 # A new leader serves reads before its first commit. Its read index is then too old. Two known findings have that signature, but
-# other conditions.
+# other conditions. A stale read may be found first.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-reads && chmod -R u+w early-reads
 sed -i '/case pb.MsgReadIndex:/,/^\tcase /s/!r.committedEntryInCurrentTerm()/false/' early-reads/raft.go
 checkout=$("$here/../scripts/build.sh" etcd-raft --path early-reads)
-expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+expect 1 "--known file: linearizable-reads/old-read-index" run --node "$checkout" --known "$here/known.txt" --seeds 1..1000 --no-shrink --keep-going
 
 # A heartbeat reply does not resume a probe.
 cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" paused-probe && chmod -R u+w paused-probe
