@@ -190,7 +190,7 @@ fails() {
     expect 1 "$_expected" lab part -j 1 --seeds 1..1000 --no-shrink
 }
 rm -rf part && solution part 2022 event-loop refused-snapshots half-quorum
-expect 1 "only 2 of 4 voters" lab part -j 1 --nodes 4 --seeds 1..1000 --no-shrink
+expect 1 "without a quorum: of 4 voters" lab part -j 1 --nodes 4 --seeds 1..1000 --no-shrink
 fails vote-once/vote-changed 2025 early-own-vote reuses-term
 # Without a field for the vote, the RPCs show these bugs.
 fails "it answers a request from before this election" 2025 hidden-own-vote stale-vote
