@@ -70,7 +70,9 @@ for directory in "$here"/findings/*/; do
     done
 done
 oldest=$(build_version 1.1.0)
-expect 0 ' passed, 0 failed' run --node "$oldest" --profile calm --seeds 1..5 --check contract,progress,state-machine-safety
+echo 'progress/*@snapshots-repeat-over-log | This known finding needs no fault | when trailing-logs=0, install' >oldest.txt
+expect 0 ' passed, 0 failed' run --node "$oldest" --known oldest.txt --profile calm --seeds 1..5 --no-shrink \
+    --check contract,progress,state-machine-safety
 
 # A checkout has the findings of its release.
 library=$(cd "$here" && go list -m -f '{{.Dir}}' github.com/hashicorp/raft)
