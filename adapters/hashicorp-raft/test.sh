@@ -94,7 +94,7 @@ finds() {
     expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
     cat "$library/$3" >"my checkout@1/$3"
 }
-finds 1 leader-completeness/vote-for-stale-log raft.go 's/lastIdx > req.LastLogIndex/false \&\& &/'
+finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/lastIdx > req.LastLogIndex/false \&\& &/'
 finds 1 panic/ raft.go 's/n != req.Size/false/' # This needs a snapshot stream that ends early.
 # These need a read at a deposed leader, an election just after an installation, and a rejection within a pipeline.
 finds 1 linearizable-reads/stale-read@earlier-term replication.go 's/s.notifyAll(resp.Success)/s.notifyAll(true)/'

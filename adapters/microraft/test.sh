@@ -13,7 +13,7 @@ expect 0 '2 passed' run --node "$node" --seeds 1..2 --check-determinism
 ! java -cp "$node.d/*" "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoLeaders|lostCommit): ' out)" -eq 2 ] || fail "Reproduce.java: $(cat out)"
 campaign_passes 1..50
-injected_bug_is_found 1..500 local-reads linearizable-reads/stale-read
+injected_bug_is_found 1..500 local-reads linearizable-reads/stale-read all,-read-quorum # That check may warn of it first.
 older_findings_reproduce
 ! "$here/build.sh" old --version 0.4 2>out || fail "0.4 was built"
 grep -F 'MicroRaft 0.4 is not supported' out || fail "$(cat out)"
