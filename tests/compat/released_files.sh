@@ -12,7 +12,7 @@ for file in "$released"/*/continue; do
     expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 done
 
-for release in ab5d47ce dabf38cc 2429cd91 5884eeef; do
+for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047; do
     expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
@@ -23,16 +23,18 @@ done
 
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
-    case $base in */5884eeef/*) old=4 ;; *) old=1 ;; esac
+    case $base in */5884eeef/* | */e3e6a047/*) old=4 ;; *) old=1 ;; esac
     expect 0 "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"
 done
 
-# This campaign has found the bug of P03.
-mkdir campaign && cp "$released/5884eeef/campaign.summary" campaign
-exits 0 report campaign
-has campaign/index.html "promise-durable/"
+# These campaigns have found the bug of P03.
+for file in "$released"/*/campaign.summary; do
+    rm -rf campaign && mkdir campaign && cp "$file" campaign
+    exits 0 report campaign
+    has campaign/index.html "promise-durable/"
+done
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.
@@ -41,7 +43,7 @@ expect_json 1 '.[0] | .statement == "expect violation commit-quorum" and .steps 
 
 # Saved runs without actions and inputs of the fuzzer name their build. They may end differently now, which is exit code 3.
 for file in "$released"/*/*.run "$released"/*/input; do
-    case $file in */0.2.0/* | */2ea235f/* | */f0943179/*.run | */ab5d47ce/* | */dabf38cc/* | */2429cd91/* | */5884eeef/*) continue ;; esac
+    case $file in */51d4a56/* | */f9b74b4/* | */input) ;; *) continue ;; esac
     "$raftsim" replay "$file" >out 2>err
     status=$?
     [ $status -eq 1 ] || [ $status -eq 3 ] || fail "replay $file: exit $status"

@@ -1,0 +1,61 @@
+#!/bin/sh
+# released_servers.sh RAFTSIM - the stores, executables and Go servers of 0.8.0 still work, and their findings still reproduce.
+#
+# For each bug, released/e3e6a047/servers has the saved run, the shrunk scenario and the test that `keep` has saved.
+# suite: all
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+require python3 go cc
+[ "$(uname -m)" = x86_64 ] || skip 'executables need x86-64'
+quick_go_builds
+released=$root/tests/compat/released/e3e6a047
+for archive in libraries executables projects; do tar -xzf "$released/$archive.tar.gz"; done
+
+# stays_red NAME NODE SIGNATURE - the kept test fails with its signature.
+stays_red() { expect 1 "$3" replay "$released/servers/$1-kept.scn" --node "$2" --format json; }
+
+# reproduces NAME NODE SIGNATURE - so do the saved run and the shrunk scenario.
+reproduces() {
+    stays_red "$@"
+    expect 1 "$3" replay "$released/servers/$1.run" --node "$2" --format json
+    expect 0 'reproduced the expected violation' replay "$released/servers/$1.scn" --node "$2"
+}
+
+# opens NAME NODE - these two files repeat one run, which depends on the version of the server's runtime.
+opens() {
+    for file in "$1.run" "$1.scn"; do
+        "$raftsim" replay "$released/servers/$file" --node "$2" >out 2>err
+        case $? in 0 | 1 | 3) ;; *) fail "$file does not open: $(cat err)" ;; esac
+    done
+}
+
+${CC:-cc} -shared -fPIC -w -Iinclude -Isdk/c/include -Isdk/c/template tests/data/kv_store.c -o kv_store.so
+exits 0 run --node ./kv_store.so --seeds 1..20
+exits 0 replay "$released/servers/stale-get-kept.scn" "$released/servers/watch-skips-snapshot-kept.scn" --node ./kv_store.so
+export STORE=plain BUG=stale-get
+reproduces stale-get ./kv_store.so key-value/not-linearizable
+STORE='' BUG=watch-skips-snapshot
+reproduces watch-skips-snapshot ./kv_store.so key-value/watch-skips-change
+
+${CC:-cc} -w -pthread -Dfsync=isatty tests/executables/programs/store.c -o unsynced
+printf '%s\n' 'server = ./unsynced' 'client = ./unsynced client' 'election-timeout = 1s' >unsynced.server
+reproduces unsynced unsynced.server key-value/not-linearizable
+
+# The project of `new-node server` has a description, and a client that uses raftsim_client.
+expect 0 '1 passed' run --node server/sample.server --nodes 3 --seed 1 --steps 300
+apply_patch local_read --directory server
+stays_red local-read server/sample.server key-value/not-linearizable
+opens local-read server/sample.server
+
+# The driver works with the current SDK, and with that of its release.
+for sdk in "$root/sdk/go/raftsim" $(is_full && echo "$work/go/raftsim"); do
+    cd "$work" && rm -rf driver && mkdir driver && cd driver || exit 1
+    cp -R "$sdk" . && tar -xzf "$released/server.tar.gz" && cd server || exit 1
+    command_exits 0 go run raftsim/cmd/buildnode
+    BUG=''
+    exits 0 run --node ./libnode.so --seeds 1..3
+    BUG=late-reply
+    stays_red late-reply ./libnode.so key-value/revision-goes-back
+    opens late-reply ./libnode.so
+done
+finish
