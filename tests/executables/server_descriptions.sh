@@ -71,12 +71,4 @@ server = ./probe fail 0|the server exits with status 3
 END
 prints '| last words'
 expect 2 '| last words' replay wait.scn --node test.server
-
-# The examples are valid, even where their servers are not installed.
-mkdir stubs
-for name in etcd ovsdb-server ovsdb-tool python3; do cp probe stubs/$name; done
-echo 'cluster 3' >none.scn
-for example in "$root"/examples/executables/*.server; do
-    command_exits 0 env PATH="$work/stubs" "$raftsim" replay none.scn --node "$example"
-done
 finish

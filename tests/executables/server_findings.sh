@@ -9,6 +9,14 @@ require python3
 exits 0 new-node server 'my server'
 expect 0 '1 passed' run --node 'my server/sample.server' --nodes 3 --seed 1 --steps 300
 
+# Each injected bug of the template fails its scenario on three nodes. Without the bug, that scenario passes.
+for scenario in "$root"/tests/executables/bugs/*.scn; do
+    rm -rf wrong && cp -R 'my server' wrong
+    patch --quiet --strip=1 --directory=wrong --input="${scenario%.scn}.patch" || fail "the patch of $scenario does not apply"
+    exits 0 replay "$scenario" --node 'my server/sample.server'
+    expect 1 'violation key-value' replay "$scenario" --node wrong/sample.server
+done
+
 # No node stays away after the faults if it may be the only voter.
 sed -i '1i voters = 1' 'my server/sample.server'
 exits 0 run --node 'my server/sample.server' --nodes 3 --seeds 1..3 --steps 20 --coverage -j 1

@@ -31,11 +31,28 @@ printf '%s\n' 'cluster 2' 'set latency 10us..10us' 'run 300ms' >fast.scn
 describe './probe retry {others:192.0.2.#}' && simulate fast.scn && has simulated 'the time is up'
 holds 'length < 5000'
 
-printf '%s\n' 'cluster 1' 'run 1s' 'shutdown n1' 'run 10ms' 'expect down n1' >stop.scn
+printf '%s\n' 'node test.server' 'cluster 1' 'run 1s' 'shutdown n1' 'run 10ms' 'expect down n1' >stop.scn
 for way in epoll sleep sigwait signalfd; do
     describe "./probe stop $way" && simulate stop.scn && has simulated 'stops for signal 15'
 done
 describe './probe wait' && simulate stop.scn
+describe './probe stop sleep 143' && simulate stop.scn
+describe './probe stop sleep 3' && expect 1 'exits with status 3' replay stop.scn --node test.server
+describe './probe stop sleep -1' && expect 1 'exits with SIGABRT' replay stop.scn --node test.server
+
+# Each answer of a client is the result of its request.
+for result in ok refused unknown; do
+    printf '%s\n' 'cluster 1' 'run 100ms' 'put n1 k1 v1' "expect result n1 k1 $result within 100ms" >result.scn
+    describe './probe wait' '[n1]' "client = ./probe answer $result" && simulate result.scn
+done
+
+# Only keep-alives find a dead peer, and they leave a live one alone.
+printf '%s\n' 'cluster 2' 'run 1s' 'run 1s' >live.scn
+printf '%s\n' 'cluster 2' 'run 1s' 'isolate n1' 'run 1s' >dead.scn
+describe './probe echo' '[n2]' 'server = ./probe silent 192.0.2.1 1'
+simulate live.scn && has simulated 'address): done' && lacks simulated 'read('
+simulate dead.scn && has simulated 'Connection timed out'
+describe './probe echo' '[n2]' 'server = ./probe silent 192.0.2.1 0' && simulate dead.scn && lacks simulated 'read('
 
 describe './probe crash'
 expect 1 'SIGSEGV in write_nowhere' replay wait.scn --node test.server

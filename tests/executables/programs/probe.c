@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <linux/aio_abi.h>
 #include <netdb.h>
+#include <netinet/tcp.h>
 #include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
@@ -120,9 +121,22 @@ static void dial(const char *host) {
     else if (write(peer, "echo", 4) == read(peer, text, 4)) printf("%s: %s\n", host, text);
 }
 
+/* The peer accepts the connection, and then says nothing. */
+static void await_silent_peer(const char *host, int keeps_alive) {
+    const struct sockaddr_in address = {AF_INET, htons(99), {inet_addr(host)}};
+    const int peer = socket(AF_INET, SOCK_STREAM, 0), one = 1;
+    setsockopt(peer, SOL_SOCKET, SO_KEEPALIVE, &keeps_alive, sizeof keeps_alive);
+    setsockopt(peer, IPPROTO_TCP, TCP_KEEPIDLE, &one, sizeof one);
+    setsockopt(peer, IPPROTO_TCP, TCP_KEEPINTVL, &one, sizeof one);
+    setsockopt(peer, IPPROTO_TCP, TCP_KEEPCNT, &one, sizeof one);
+    usleep(100 * 1000);
+    SHOW(connect(peer, &address, sizeof address));
+    SHOW(read(peer, &(char){0}, 1));
+}
+
 static void note_signal(int number) { flag = number; }
 
-static void await_termination(const char *way) {
+static void await_termination(const char *way, int status) {
     struct signalfd_siginfo info;
     struct epoll_event event;
     sigset_t set;
@@ -136,7 +150,8 @@ static void await_termination(const char *way) {
     if (strcmp(way, "signalfd") == 0 && read(signalfd(-1, &set, 0), &info, sizeof info) > 0)
         flag = info.ssi_signo;
     printf("stops for signal %d\n", flag);
-    exit(0);
+    if (status < 0) abort();
+    exit(status);
 }
 
 static void write_asynchronously(void) {
@@ -179,7 +194,10 @@ int main(int count, char **words) {
     if (IS("retry")) retry(words[2]);
     if (IS("echo")) echo_once();
     if (IS("dial")) dial(words[2]);
-    if (IS("stop")) await_termination(words[2]);
+    if (IS("stop")) await_termination(words[2], count > 3 ? atoi(words[3]) : 0);
+    if (IS("silent")) await_silent_peer(words[2], atoi(words[3]));
+    for (char line[200]; IS("answer") && fgets(line, sizeof line, stdin) != NULL;)
+        printf("%d %s\n", atoi(line), words[2]);
     if (IS("aio")) write_asynchronously();
     if (IS("alarm")) printf("%u s were left\n", alarm(atoi(words[2])));
     if (IS("timer"))

@@ -29,6 +29,12 @@ def test_a_continuation_harms_only_the_wrong_node(sim: Simulator, options: str, 
     sim.run("replay continued.scn --node hosted:raft --expect pass")
 
 
+def test_a_continuation_lets_a_lease_end_before_it_forces_an_election(sim: Simulator) -> None:
+    finding = sim.json(command_with_witness(sim, "--node hosted:C15 --level 2 --nodes 3", "commit-quorum"), 1).finding
+    added = finding["continuation"].split("The continuation begins here.")[1]
+    assert any(line.startswith("after ") for line in added.splitlines())
+
+
 def test_a_safe_design_shows_no_harm(sim: Simulator) -> None:
     command = command_with_witness(sim, "--node ./appoints.so --nodes 3", "election-safety", mean=1000)
     out = sim.run(command, 1).out

@@ -82,3 +82,24 @@ Test(kv_checker, a_watch_reports_a_change_only_once) {
     cr_assert(put(1) == LEGAL && report(watch, 1, 7) == LEGAL);
     cr_assert(report(watch, 1, 7) == MESSAGE_KV_WATCH_ORDER);
 }
+
+Test(kv_checker, a_local_get_must_not_return_the_value_of_another_key) {
+    const struct kv_request other = {.type = KV_LOCAL_GET, .key = 2};
+    cr_assert(put(1) == LEGAL && end(begin(KV_LOCAL_GET, 0), KV_OK, 1, 0) == LEGAL);
+    const kv_id read = kv_history_begin(&history, 1, &other, (struct kv_moment){0});
+    cr_assert(end(read, KV_OK, 1, 0) == MESSAGE_KV_UNWRITTEN);
+}
+
+static enum message_id find_absent(uint64_t store_revision) {
+    const struct kv_reply r = {.result = KV_OK, .store_revision = store_revision};
+    const kv_id read = begin(KV_LOCAL_GET, 0);
+    kv_history_end(&history, read, &r, (struct kv_moment){0});
+    return observe(read);
+}
+
+Test(kv_checker, a_key_is_absent_only_before_its_put_or_after_a_possible_delete) {
+    cr_assert(end(begin(KV_PUT, 1), KV_OK, 0, 5) == LEGAL && find_absent(4) == LEGAL);
+    cr_assert(find_absent(5) == MESSAGE_KV_MISSING_CHANGE);
+    begin(KV_DELETE, 0);
+    cr_assert(find_absent(6) == LEGAL);
+}

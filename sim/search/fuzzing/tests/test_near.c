@@ -120,6 +120,19 @@ Test(near, a_delayed_packet_survives_the_losses_of_the_start) {
                               "at the end: added 'deliver n1 -> n2 vote'\n");
 }
 
+static bool edit_fires_a_timer(const char *settings) {
+    char start[200];
+    snprintf(start, sizeof start, "%srun 1s\nrun 1s\n", settings);
+    set_input(start, "\n# fuzz edit 1 0 timer 1");
+    const struct scenario *s = play_input();
+    return scenario_find(s, FORM_TIMEOUT) != NULL || scenario_find(s, FORM_HEARTBEAT) != NULL;
+}
+
+Test(near, no_timer_fires_early_under_a_lease) {
+    cr_assert(edit_fires_a_timer("set check-quorum on\n"));
+    cr_assert_not(edit_fires_a_timer("set check-quorum on\nset lease 100ms\n"));
+}
+
 Test(near, an_unfair_start_does_not_fit) {
     campaign_set_node(&campaign, node_open("raft", &(struct node_problem){0}));
     const struct {
