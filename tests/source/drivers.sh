@@ -17,10 +17,10 @@ node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 #include "([a-z_/]*/)?(instance|calls|status|hosted(_[a-z]*)?|replies|stepped_[a-z]*|applier|[a-z]*_disk)\.h"'
 
 # branches TREE - prints each such line. A state machine has a field `host` of its own, and observables.c derives from the kind what
-# the checks can see. The dialects and the executable servers are nodes, and have a host.
+# the checks can see. The dialects and the executable servers are nodes, and have a host, as sim/linux does.
 branches() {
     (cd "$1" && grep -rnE --include='*.[ch]' --exclude-dir=tests -e "$ways" sim reports fuzz |
-        grep -vE '^sim/(cluster/driver|node/host|node/catalog)/|^fuzz/dialects/|^sim/node/server/|^sim/node/machine/directory\.c:' |
+        grep -vE '^sim/(cluster/driver|node/host|node/catalog)/|^fuzz/dialects/|^sim/linux/|^sim/node/server/|^sim/node/machine/directory\.c:' |
         grep -vE '^sim/check/rules/observables\.c:|[/"](check_disk|(hosted|stepped)_(log|observe))\.h"$') || true
 }
 

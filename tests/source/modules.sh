@@ -10,7 +10,7 @@ export LC_ALL=C
 
 # includes - prints each quoted include outside of tests as FILE LINE HEADER. HEADER starts at the root, or with "?" if it is not found.
 includes() {
-    find sim reports threads fuzz raft include '(' -name tests -o -name corpus ')' -prune -o -name '*.[ch]' -print | sort | xargs awk -F'"' '
+    find sim reports fuzz raft include '(' -name tests -o -name corpus ')' -prune -o -name '*.[ch]' -print | sort | xargs awk -F'"' '
         BEGIN { for (i = 1; i < ARGC; i++) exists[ARGV[i]] }
         /^# *include "/ && FILENAME !~ /^(raft|include)\// && $2 !~ /^(raftsim|raft\/tests)\// {
             beside = FILENAME
@@ -20,7 +20,7 @@ includes() {
 }
 
 # An include from another directory names it, without "..". The build generates the two exceptions.
-unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|libc/system_call_names)\.h$'; }
+unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|system_call_names)\.h$'; }
 
 # No include goes up in sim/layers. A file belongs to the module with the longest path.
 upward() {
@@ -33,18 +33,22 @@ upward() {
         level_of($1) == 0 || level_of($3) > level_of($1)' sim/layers -
 }
 
-# Only the core's adapter, its dialects and its fuzz targets see raft/. Nothing else in the program sees threads/ or fuzz/.
+# Only the core's adapter, its dialects and its fuzz targets see raft/. Nothing else in the program sees fuzz/ or sim/linux, and
+# the two users of the simulated kernel do not see each other.
 private() {
-    includes | grep -E '^(sim|reports)/.* (raft|threads|fuzz)/|^threads/.* raft/' |
+    includes | grep -v '^sim/linux/' | grep ' sim/linux/'
+    includes | grep '^sim/linux/process/.* sim/linux/library/'
+    includes | grep -E '^(sim|reports)/.* (raft|fuzz)/' |
         grep -vE '^sim/node/catalog/(node_raft|raft_[a-z]*)\.[ch] [0-9]+ raft/'
 }
 
-# No files include each other in a cycle, where a .c file and its header count as one.
-cycles() { includes | grep '^sim/' | sed -E 's/\.[ch] [0-9]+ / /; s/\.h$//' | { tsort >/dev/null; } 2>&1; }
+# No files include each other in a cycle, where a .c file and its header count as one. As in Linux, the descriptors of sim/linux
+# and their kinds know each other.
+cycles() { includes | grep '^sim/' | grep -v '^sim/linux/' | sed -E 's/\.[ch] [0-9]+ / /; s/\.h$//' | { tsort >/dev/null; } 2>&1; }
 
 # No directory has more than 60 source files.
 crowded() {
-    find adapters examples fuzz include raft reports sim tests threads '(' -name node_modules -o -name released ')' -prune -o \
+    find adapters examples fuzz include raft reports sim tests '(' -name node_modules -o -name released ')' -prune -o \
         '(' -name '*.[ch]' -o -name '*.js' -o -name '*.sh' ')' -printf '%h\n' | sort | uniq -c | awk '$1 > 60'
 }
 
@@ -76,7 +80,7 @@ for rule in unqualified upward private cycles crowded namesakes from_examples co
     [ -z "$found" ] || { printf 'FAILED: the rule %s of %s:\n%s\n' "$rule" "$0" "$found"; exit 1; }
 done
 
-tar -c --exclude=tests --exclude=corpus sim reports threads fuzz raft include | tar -x -C "$work"
+tar -c --exclude=tests --exclude=corpus sim reports fuzz raft include | tar -x -C "$work"
 cd "$work"
 mkdir adapters examples tests
 
@@ -97,6 +101,9 @@ finds upward sim/check/clients/client_checker.c '#include "node/host/status.h"'
 finds upward reports/page.c '#include "check/rules/check.h"'
 finds upward sim/app/unlisted/file.c '#include "base/common/text.h"'
 finds private sim/check/rules/check.c '#include "raft/raft.h"'
+finds upward sim/linux/kernel/kernel.c '#include "linux/library/process_heap.h"'
+finds private sim/linux/process/processor.c '#include "linux/library/process_heap.h"'
+finds private sim/node/catalog/nodes.c '#include "linux/kernel/kernel.h"'
 finds namesakes sim/base/os/text.c '' text.c
 finds from_examples sim/base/os/path.c '#include "examples/server/files.h"'
 finds from_examples sim/base/os/meson.build "module_sources += files('../../../examples/server/client.c')"

@@ -1,4 +1,4 @@
-# lib.sh - builds the nodes that test the runtime of threads/. These tests do not run in the build with sanitizers: the runtime and
+# lib.sh - builds the nodes that test the runtime of sim/linux/library. These tests do not run in the build with sanitizers: the runtime and
 # its nodes have a C library of their own, and their heaps and stacks are unknown to a sanitizer.
 # shellcheck shell=sh
 # shellcheck source=tests/lib.sh

@@ -17,7 +17,7 @@ else
     LINT_CACHE=$cache/$({
         for tool in "$tidy" shellcheck flake8 mypy node cargo-clippy javac; do "$tool" --version; done
         go version
-        find .clang-tidy adapters examples fuzz raft reports sdk sim tests threads -name .clang-tidy | sort | xargs cat
+        find .clang-tidy adapters examples fuzz raft reports sdk sim tests -name .clang-tidy | sort | xargs cat
     } 2>&1 | sha256sum | cut -c 1-16)
 fi
 export LINT_CACHE
@@ -49,7 +49,7 @@ clang_tidy() {
 # Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
 # the analyzer's paths, and the sanitizers run the one that is taken.
 lint_c() {
-    sources '*.c' raft reports sim threads fuzz examples/server tests/checks/porcupine tests/support |
+    sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support |
         jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
             --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
             | max_by([contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]) // error("the build lacks \($file)")

@@ -1,4 +1,4 @@
-/* threaded_entry.h - the interface between the program and the runtime of threads/, which has a C
+/* threaded_entry.h - the interface between the program and the runtime of sim/linux, which has a C
  * library of its own and sees none of the program's symbols. Both are built together. */
 #ifndef THREADED_ENTRY_H
 #define THREADED_ENTRY_H

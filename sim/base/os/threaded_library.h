@@ -1,6 +1,6 @@
 /* threaded_library.h - loads a library of raftsim/threaded.h.
  *
- * The program contains the runtime of threads/ as the bytes of a shared library. That becomes the
+ * The program contains the runtime of sim/linux as the bytes of a shared library. That becomes the
  * first object of a new namespace of the dynamic linker, so its functions replace those of the C
  * library for the library under test and all its dependencies, and for nobody else. */
 #ifndef THREADED_LIBRARY_H

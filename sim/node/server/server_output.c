@@ -41,7 +41,7 @@ void server_output_add_lines(const struct server_output *o, struct text *t) {
     }
 }
 
-/* Times, ids and addresses have digits. */
+/* Skip words with digits, because they differ between runs. */
 void server_output_add_signature(const struct server_output *o, struct text *t) {
     enum { WORDS_MAX = 10 };
     static const char separators[] = " \t\"'|,:;=()[]{}";

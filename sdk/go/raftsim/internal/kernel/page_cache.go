@@ -3,7 +3,7 @@ package kernel
 // All mappings of a file share a file in real memory, so the real kernel provides their overlaps, their
 // protection, and SIGBUS beyond the end. Writes and new sizes are copied to that memory. Its changed pages
 // go to the simulated disk before each call with an effect, so a crash finds all earlier stores there as
-// unsynced writes. The threaded mode does the same, in threads/libc/libc_page_cache.c.
+// unsynced writes. The threaded mode does the same, in sim/linux/kernel/files/page_cache.c.
 
 import (
 	"bytes"

@@ -9,7 +9,7 @@ import jdk.internal.util.ArraysSupport;
 
 /**
  * The memory that all mappings of a file share. The real kernel thus provides their overlaps, their
- * protection, and the fault beyond the end, as for threads/libc/libc_page_cache.c.
+ * protection, and the fault beyond the end, as for sim/linux/kernel/files/page_cache.c.
  */
 final class CachedFile {
     private static final int PAGE = 4096;

@@ -1,0 +1,51 @@
+/* kernel_hooks.h - all that the kernel asks of its user, which is sim/linux/library or sim/linux/process. */
+#ifndef KERNEL_HOOKS_H
+#define KERNEL_HOOKS_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+struct thread;
+
+struct kernel_hooks {
+    /* These end the process, and do not return. `advice` is NULL for a call that is not simulated at all. */
+    void (*panic)(const char *kind, const char *message, bool is_deadlock);
+    void (*unsupported)(const char *call, const char *advice);
+    void (*shortage)(const char *purpose); /* The real machine lacks memory. */
+    void (*exit)(int status);
+    /* This is like panic(), but may return if the caller is no thread of the process. */
+    void (*fail)(const char *kind, const char *message, bool is_deadlock);
+    long (*kill)(int process, int signal); /* An error is a negated errno. */
+    void (*note_limit)(const char *limit);
+
+    void *(*try_allocate)(size_t size); /* This is malloc(), but a full heap gives NULL. */
+    const char *full_heap;              /* The message for that case. */
+    char *(*stack)(uint32_t index);     /* The lowest address of THREADED_STACK_SIZE bytes. */
+    /* The zeroed pages for mmap(). Without free addresses, the first two return NULL. */
+    void *(*take_pages)(size_t size);
+    void *(*take_pages_at)(void *at, size_t size); /* It may be NULL. */
+    void (*release_pages)(void *at, size_t size);
+    void (*zero_pages)(void *at, size_t size);
+    void (*replace_pages)(void *at, size_t size); /* It also removes the mapping of a file. */
+
+    /* The others may be NULL. They serve a C library whose threads share one real thread. */
+    bool (*has_failed)(void);
+    void (*begin_thread)(void), (*end_thread)(void); /* The thread calls these itself. */
+    void (*enter_thread)(struct thread *), (*leave_thread)(struct thread *);
+    void (*enter_host)(void), (*leave_host)(void); /* raftsim's own code runs between these. */
+    bool (*trap_calls)(bool is_on); /* Traps real system calls, and returns the previous state. */
+    const char *(*function_of)(struct thread *); /* The innermost one, or NULL. */
+    void (*log_stall)(uint64_t duration_us);
+    void (*note_switches)(uint64_t switches, uint64_t locks);   /* The totals after an event. */
+    void (*note_early_clock)(void), (*note_early_random)(void); /* There is no kernel_host yet. */
+    void (*note_error_output)(const void *bytes, size_t size);
+    bool (*note_range_sync)(int file); /* It returns false if nothing else will report the call. */
+};
+
+extern const struct kernel_hooks kernel_hooks;
+
+#define CALL_HOOK(name, arguments)                                                                 \
+    (kernel_hooks.name != NULL ? kernel_hooks.name arguments : (void)0)
+
+#endif

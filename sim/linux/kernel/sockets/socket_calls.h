@@ -1,0 +1,13 @@
+/* socket_calls.h - what fcntl() and ioctl() need of sockets and pipes. */
+#ifndef SOCKET_CALLS_H
+#define SOCKET_CALLS_H
+
+#include "linux/kernel/files/descriptors.h"
+
+/* NULL: the description is NULL, or of another type. */
+struct socket *socket_of(const struct description *);
+size_t socket_readable_size(const struct socket *); /* FIONREAD */
+/* F_GETPIPE_SZ and F_SETPIPE_SZ. The socket may be NULL. */
+int socket_control_pipe(struct socket *, int command, int size);
+
+#endif

@@ -1,0 +1,49 @@
+/* coverage_hooks.c - the functions that -fsanitize-coverage makes a library call. */
+#include "coverage_hooks.h"
+
+#include <string.h>
+
+#include "linux/kernel/threads/scheduler.h"
+#include "process_image.h"
+#include "process_memory.h"
+#include "runtime_objects.h"
+#include "runtime_services.h"
+
+/* ---- trace-pc: preemption between basic blocks ---- */
+
+REPLACES void __sanitizer_cov_trace_pc(void);
+REPLACES void __sanitizer_cov_trace_pc(void) {
+    struct thread *self = scheduler_current;
+    if (self->quiet_depth > 0 || self->ignores_blocks) return;
+    if (self->blocks_left > 0) self->blocks_left--;
+    else scheduler_end_gap();
+}
+
+bool coverage_counts_blocks;
+
+void coverage_scan(void) {
+    static const char name[] = "__sanitizer_cov_trace_pc";
+    for (const struct runtime_object *o = runtime_objects;
+         o < runtime_objects + runtime_object_count; o++)
+        if (!o->is_runtime && memmem(runtime_object_table(o, DT_STRTAB),
+                                     runtime_object_value(o, DT_STRSZ), name, sizeof name) != NULL)
+            coverage_counts_blocks = true;
+}
+
+/* ---- counters for `raftsim fuzz` ----
+ *
+ * The library cannot see the program's hooks. All processes share the counters, so the fuzzer finds
+ * them where it looks. */
+
+REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end);
+REPLACES void __sanitizer_cov_8bit_counters_init(char *begin, char *end) {
+    if (memory_current != NULL) return; /* A process repeats the constructors. */
+    image_exclude(begin, (size_t)(end - begin));
+    if (runtime_services->add_counters != NULL) runtime_services->add_counters(begin, end);
+}
+
+REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end);
+REPLACES void __sanitizer_cov_pcs_init(const uintptr_t *begin, const uintptr_t *end) {
+    if (memory_current != NULL) return;
+    if (runtime_services->add_counted_code != NULL) runtime_services->add_counted_code(begin, end);
+}

@@ -1,0 +1,272 @@
+#include "mounted_files.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include "link_host.h"
+#include "linux/kernel/events/readiness.h"
+#include "linux/kernel/system_calls.h"
+#include "process_hooks.h"
+
+static struct mount {
+    enum mount_kind kind;
+    const char *path, *source;
+    struct mount *next;
+} *mounts;
+
+/* An open read-only file from a mount. */
+struct mounted_file {
+    int real;
+    struct stat status;
+    char path[];
+};
+
+void mount_add(enum mount_kind kind, const char *path, const char *source) {
+    struct mount *m = process_allocate(sizeof *m);
+    *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), mounts};
+    mounts = m;
+}
+
+/* ---- open files ---- */
+
+static long read_file(struct description *d, void *bytes, size_t size) {
+    const long result = REAL(pread64, mounted_file_descriptor(d), bytes, size, d->offset);
+    if (result > 0) d->offset += (uint64_t)result;
+    return result;
+}
+
+static uint32_t events_of(const struct description *d) {
+    (void)d;
+    return READY_IN;
+}
+
+static void close_file(const struct description *d) {
+    const struct mounted_file *f = d->state;
+    if (f->real > 0) REAL(close, f->real);
+}
+
+static const struct waitable file_type = {S_IFREG, read_file, NULL, events_of, close_file};
+
+static struct mounted_file *file_of(int descriptor) {
+    return readiness_state(description_of(descriptor), &file_type);
+}
+
+int mounted_file_descriptor(const struct description *d) {
+    const struct mounted_file *f = readiness_state(d, &file_type);
+    return f != NULL ? f->real : -1;
+}
+
+long mounted_read(int descriptor, void *bytes, size_t size, long offset) {
+    const struct mounted_file *f = file_of(descriptor);
+    if (f == NULL) return from_libc(pread(descriptor, bytes, size, offset));
+    return REAL(pread64, f->real, bytes, size, offset);
+}
+
+long mounted_fstat(int descriptor, struct stat *out) {
+    if (file_of(descriptor) == NULL) return from_libc(fstat(descriptor, out));
+    *out = file_of(descriptor)->status;
+    return 0;
+}
+
+long mounted_seek(int descriptor, long offset, int whence) {
+    struct description *d = description_of(descriptor);
+    const struct mounted_file *f = file_of(descriptor);
+    if (f == NULL) return from_libc(lseek(descriptor, offset, whence));
+    if (whence == SEEK_CUR) offset += (long)d->offset;
+    if (whence == SEEK_END) offset += f->status.st_size;
+    if (whence < SEEK_SET || whence > SEEK_END || offset < 0) return -EINVAL;
+    d->offset = (uint64_t)offset;
+    return offset;
+}
+
+static int compare_names(const void *a, const void *b) {
+    return strcmp(((const struct dirent *)a)->d_name, ((const struct dirent *)b)->d_name);
+}
+
+static void add_entry(struct description *d, const struct dirent *real) {
+    if (strcmp(real->d_name, "raftsim-out") == 0) return; /* It appears during a campaign. */
+    void *grown = realloc(d->listing, sizeof *d->listing + (d->listing->count + 1) * sizeof *real);
+    if (grown == NULL) link_not_simulated("has no memory to list a directory");
+    d->listing = grown;
+    struct dirent *entry = memset(&d->listing->entries[d->listing->count++], 0, sizeof *entry);
+    entry->d_ino = 1;
+    entry->d_reclen = real->d_reclen;
+    entry->d_type = real->d_type == DT_LNK ? DT_UNKNOWN : real->d_type;
+    stpcpy(entry->d_name, real->d_name);
+}
+
+/* The real order depends on the machine. */
+void mounted_provide_listing(int descriptor) {
+    struct description *d = description_of(descriptor);
+    const struct mounted_file *f = file_of(descriptor);
+    struct dirent buffer[64];
+    if (f == NULL || d->listing != NULL || !S_ISDIR(f->status.st_mode)) return;
+    d->listing = process_allocate(sizeof *d->listing);
+    for (long size; (size = REAL(getdents64, f->real, buffer, sizeof buffer)) > 0;)
+        for (long at = 0; at < size;) {
+            const struct dirent *entry = (const struct dirent *)((char *)buffer + at);
+            add_entry(d, entry);
+            at += entry->d_reclen;
+        }
+    qsort(d->listing->entries, d->listing->count, sizeof buffer[0], compare_names);
+    for (size_t i = 0; i < d->listing->count; i++) d->listing->entries[i].d_off = (off_t)i + 1;
+}
+
+/* ---- paths ---- */
+
+struct location {
+    const struct mount *mount; /* NULL: it is on the disk. */
+    const char *link_target;   /* NULL: it is no link. */
+    char path[PATH_MAX];       /* It is absolute, and empty for the root. */
+    char real[2 * PATH_MAX];
+};
+
+static bool is_within(const char *path, const char *directory) {
+    const size_t length = strlen(directory);
+    return strncmp(path, directory, length) == 0 && (path[length] == 0 || path[length] == '/');
+}
+
+static bool append_components(char path[PATH_MAX], const char *name) {
+    size_t length = strlen(path);
+    if (length + strlen(name) + 2 > PATH_MAX) return false;
+    for (size_t size; *(name += strspn(name, "/")) != 0; name += size) {
+        size = strcspn(name, "/");
+        if (size > 2 || strncmp(name, "..", size) != 0)
+            length += (size_t)sprintf(path + length, "/%.*s", (int)size, name);
+        else if (size == 2 && length > 0) length = (size_t)(strrchr(path, '/') - path);
+        path[length] = 0;
+    }
+    return true;
+}
+
+/* Returns true if a mount covers the name. The working directory is always on the disk. */
+static bool locate(int directory, const char *name, struct location *out) {
+    const struct mounted_file *base = file_of(directory);
+    out->mount = NULL;
+    out->link_target = NULL;
+    out->path[0] = 0;
+    if (name == NULL || (name[0] != '/' && base == NULL)) return false;
+    if (name[0] != '/') stpcpy(out->path, base->path);
+    if (!append_components(out->path, name)) return false;
+    const struct mount *m = mounts;
+    while (m != NULL && !is_within(out->path, m->path)) m = m->next;
+    if (m == NULL) return false;
+    out->mount = m;
+    if (m->kind == MOUNT_REAL)
+        snprintf(out->real, sizeof out->real, "%s%s", m->source, out->path + strlen(m->path));
+    if (m->kind != MOUNT_LINK) return true;
+    locate(AT_FDCWD, m->source, out);
+    out->link_target = m->source;
+    return out->mount != NULL;
+}
+
+/* Interpreters compare the times of sources with those in their caches, and the dynamic linker compares inodes.
+ * Opening a device or a FIFO could have an effect, so those are absent. */
+static long stat_location(const struct location *at, struct stat *out) {
+    struct stat real = {
+        .st_mode = S_IFREG, .st_size = (off_t)strlen(at->mount->source), .st_ino = 1};
+    const long error = at->mount->kind == MOUNT_REAL ? REAL(stat, at->real, &real) : 0;
+    if (error < 0) return error;
+    if (!S_ISREG(real.st_mode) && !S_ISDIR(real.st_mode)) return -ENOENT;
+    *out = (struct stat){.st_dev = real.st_dev,
+                         .st_ino = real.st_ino,
+                         .st_mode = real.st_mode | S_IRUSR,
+                         .st_nlink = 1,
+                         .st_uid = getuid(),
+                         .st_blksize = 4096};
+    if (S_ISDIR(real.st_mode)) return 0;
+    out->st_size = real.st_size;
+    out->st_mtime = real.st_mtime;
+    return 0;
+}
+
+static long open_text(const char *text) {
+    const long file = REAL(memfd_create, "raftsim-text");
+    if (file >= 0) REAL(write, file, text, strlen(text));
+    return file;
+}
+
+long mounted_open(int directory, const char *name, int flags) {
+    struct location at;
+    struct stat status;
+    if (!locate(directory, name, &at)) return from_libc(openat(directory, name, flags));
+    if (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) return -EROFS;
+    const long error = stat_location(&at, &status);
+    if (error < 0) return error;
+    if ((flags & O_DIRECTORY) && !S_ISDIR(status.st_mode)) return -ENOTDIR;
+    const long real =
+        at.mount->kind == MOUNT_TEXT ? open_text(at.mount->source) : REAL(open, at.real, O_RDONLY);
+    if (real < 0) return real;
+    if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
+    const int descriptor =
+        readiness_open(&file_type, sizeof(struct mounted_file) + strlen(at.path) + 1, flags);
+    struct mounted_file *f = file_of(descriptor);
+    if (f == NULL) {
+        REAL(close, real);
+        return descriptor;
+    }
+    f->real = (int)real;
+    f->status = status;
+    stpcpy(f->path, at.path);
+    return descriptor;
+}
+
+/* /tmp and the directories above a mount exist, although the disk may lack them. */
+static bool is_implied_directory(const char *path) {
+    if (path[0] == 0) return false;
+    const struct mount *m = mounts;
+    while (m != NULL && !is_within(m->path, path)) m = m->next;
+    return (m != NULL || strcmp(path, "/tmp") == 0) && access(path, F_OK) != 0;
+}
+
+/* This result of stat_name() leaves a name to the disk. */
+enum { ON_DISK = 1 };
+
+static long stat_name(int directory, const char *name, struct stat *out) {
+    struct location at;
+    if (locate(directory, name, &at)) return stat_location(&at, out);
+    return is_implied_directory(at.path) ? stat("/" PATH_TEMPORARY, out) : ON_DISK;
+}
+
+long mounted_stat(int directory, const char *name, struct stat *out, int flags) {
+    const bool is_empty = name == NULL || name[0] == 0;
+    if (is_empty && file_of(directory) != NULL) return mounted_fstat(directory, out);
+    const long result = is_empty ? ON_DISK : stat_name(directory, name, out);
+    return result == ON_DISK ? from_libc(fstatat(directory, name, out, flags)) : result;
+}
+
+long mounted_access(int directory, const char *name, int mode) {
+    const long result = stat_name(directory, name, &(struct stat){0});
+    return result == ON_DISK ? from_libc(faccessat(directory, name, mode, 0)) : result;
+}
+
+long mounted_statfs(const char *name, struct statfs *out) {
+    statfs("/", out);
+    return mounted_access(AT_FDCWD, name, F_OK);
+}
+
+long mounted_read_link(int directory, const char *name, char *out, size_t size) {
+    struct location at;
+    if (!locate(directory, name, &at) || at.link_target == NULL) {
+        const long error = mounted_access(directory, name, F_OK);
+        return error < 0 ? error : -EINVAL;
+    }
+    size = MIN(size, strlen(at.link_target));
+    memcpy(out, at.link_target, size);
+    return (long)size;
+}
+
+bool mounted_covers(int directory, const char *name) {
+    struct location at;
+    return locate(directory, name, &at);
+}
+
+long mounted_chdir(const char *name) {
+    if (!mounted_covers(AT_FDCWD, name)) return from_libc(chdir(name));
+    kernel_unsupported("chdir", "the working directory must be on the simulated disk");
+}

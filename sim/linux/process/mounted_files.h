@@ -1,0 +1,37 @@
+/* mounted_files.h - the root of a program is the node's disk. A mount covers one path of it with a real file or
+ * directory, or with a given text, all of which are read-only. Linux follows the symbolic links below a mount,
+ * so the program sees none. */
+#ifndef MOUNTED_FILES_H
+#define MOUNTED_FILES_H
+
+#include "linux/kernel/files/descriptors.h"
+
+#include <sys/stat.h>
+#include <sys/vfs.h>
+
+enum mount_kind {
+    MOUNT_REAL,
+    MOUNT_TEXT,
+    MOUNT_LINK /* Only readlink() tells it from its target. */
+};
+
+/* `source` is the real path, the text or the target. A later mount covers an earlier one. */
+void mount_add(enum mount_kind, const char *path, const char *source);
+/* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
+int mounted_file_descriptor(const struct description *);
+bool mounted_covers(int directory, const char *name);
+
+/* These system calls pass to the kernel unless a mount covers their file. Any other call goes to the disk, and
+ * finds no mounted file there. */
+long mounted_open(int directory, const char *name, int flags);
+long mounted_stat(int directory, const char *name, struct stat *out, int flags);
+long mounted_access(int directory, const char *name, int mode);
+long mounted_statfs(const char *name, struct statfs *out);
+long mounted_read_link(int directory, const char *name, char *out, size_t size);
+long mounted_chdir(const char *name);
+long mounted_read(int descriptor, void *bytes, size_t size, long offset);
+long mounted_seek(int descriptor, long offset, int whence);
+long mounted_fstat(int descriptor, struct stat *out);
+void mounted_provide_listing(int descriptor); /* It precedes getdents64(). */
+
+#endif

@@ -1,0 +1,107 @@
+#include "program_calls.h"
+
+#include <fcntl.h>
+#include <sched.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/prctl.h>
+#include <sys/time.h>
+#include <sys/times.h>
+#include <sys/utsname.h>
+#include <unistd.h>
+
+#include "asynchronous_io.h"
+#include "link_host.h"
+#include "linux/kernel/identity.h"
+#include "mounted_files.h"
+#include "program_memory.h"
+#include "program_signals.h"
+#include "program_threads.h"
+
+enum { CALLS_MAX = 512 };
+/* The kernel has none of the calls that Linux has gained from 5.1 on, such as clone3 and io_uring. Programs
+ * still expect that. */
+enum { FIRST_RECENT_CALL = 424 };
+
+static bool is_absent[CALLS_MAX];
+
+void program_calls_remove(const char *name) {
+    for (long number = 0; number < CALLS_MAX; number++) {
+        const char *known = system_call_name(number);
+        if (known == NULL || strcmp(known, name) != 0) continue;
+        is_absent[number] = true;
+        return;
+    }
+    link_cannot_start("absent-calls names '%s', which is no system call", name);
+}
+
+/* ---- the process ---- */
+
+enum { US_PER_TICK = 10000, NORMAL_PRIORITY = 20 };
+
+static long program_describe_machine(struct utsname *out) {
+    uname(out);
+    strcpy(out->machine, "x86_64");
+    snprintf(out->nodename, sizeof out->nodename, "n%u", node_link->node);
+    return 0;
+}
+
+static long program_control(int option, char *text) {
+    char *name = scheduler_current->name;
+    switch (option) {
+    case PR_SET_NAME: snprintf(name, sizeof scheduler_current->name, "%.15s", text); return 0;
+    case PR_GET_NAME: memcpy(text, name, sizeof scheduler_current->name); return 0;
+    case PR_SET_DUMPABLE:
+    case PR_SET_PDEATHSIG:
+    case PR_SET_TIMERSLACK:
+    case PR_SET_THP_DISABLE: return 0;
+    default: return -EINVAL;
+    }
+}
+
+static long program_report_ids(uid_t *real, uid_t *effective, uid_t *saved) {
+    *real = *effective = *saved = IDENTITY_USER;
+    return 0;
+}
+
+static long program_report_processors(size_t size, long *out) {
+    if (size < sizeof *out) return -EINVAL;
+    *out = (1L << node_link->processors) - 1;
+    return sizeof *out;
+}
+
+/* These timers cannot be armed, but servers disarm them as a precaution. */
+static long program_alarm(int seconds) { return seconds == 0 ? 0 : system_call_refuse(SYS_alarm); }
+
+static long program_set_timer(const struct itimerval *wanted, struct itimerval *old) {
+    if (wanted != NULL && timerisset(&wanted->it_value)) return system_call_refuse(SYS_setitimer);
+    return zeros(old, sizeof *old);
+}
+
+/* ---- the table ---- */
+
+#define KERNEL system_call_serve(number, a)
+#define UNMOUNTED(directory, name) (mounted_covers(directory, name) ? -EROFS : KERNEL)
+
+long program_call(long number, const union argument a[6]) {
+    if (number == SYS_vfork || (number == SYS_clone && !(L(0) & CLONE_THREAD))) number = SYS_fork;
+    if (number < 0 || number >= FIRST_RECENT_CALL || is_absent[number]) return -ENOSYS;
+    switch (number) { /* NOLINTBEGIN(bugprone-branch-clone) */
+#define ANY(name, stall, kernel, handler)                                                          \
+    case SYS_##name: return handler;
+#include "linux/system_call_table.h"
+    default: return UNSUPPORTED;
+    } /* NOLINTEND(bugprone-branch-clone) */
+}
+
+bool program_call_may_stall(long number) {
+    static const enum {
+        RUN,
+        STALL
+    } stalls[CALLS_MAX] = {
+#define ANY(name, stall, kernel, handler) [SYS_##name] = stall,
+#include "linux/system_call_table.h"
+    };
+    return number >= 0 && number < CALLS_MAX && stalls[number] == STALL;
+}

@@ -1,0 +1,12 @@
+/* program_calls.h - serves the system calls of an executable, with the last column of linux/system_call_table.h. */
+#ifndef PROGRAM_CALLS_H
+#define PROGRAM_CALLS_H
+
+#include "linux/kernel/system_calls.h"
+
+long program_call(long number, const union argument a[6]); /* An error is a negated errno. */
+bool program_call_may_stall(long number);
+/* Makes the call of that name fail with ENOSYS. "fork" stands for all ways to start a process. */
+void program_calls_remove(const char *name);
+
+#endif

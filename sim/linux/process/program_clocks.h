@@ -1,0 +1,16 @@
+/* program_clocks.h - a vDSO, through which the program reads the simulated clocks without a system call. Each
+ * reading advances them a little, so a program that waits for a later time gets there. */
+#ifndef PROGRAM_CLOCKS_H
+#define PROGRAM_CLOCKS_H
+
+#include <stdint.h>
+
+uint64_t program_clocks_map(void); /* Returns the address of the vDSO. */
+/* Moves both clocks of kernel_host forward, unless they are already past that monotonic time. */
+void program_clocks_advance(uint64_t now_us);
+/* These precede and follow the program's code. */
+void program_clocks_publish(void);
+void program_clocks_collect(void);
+uint64_t program_clocks_cycles(void); /* For RDTSC. */
+
+#endif

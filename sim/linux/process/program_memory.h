@@ -1,0 +1,43 @@
+/* program_memory.h - the addresses of a program, which are the same in every run.
+ *
+ * The program has two areas, in which Linux puts nothing by itself, whatever its limit of the stack and its
+ * randomization. The runtime and its C library lie outside of them. */
+#ifndef PROGRAM_MEMORY_H
+#define PROGRAM_MEMORY_H
+
+#include "linux/kernel/system_calls.h"
+
+#define TIB (UINT64_C(1) << 40)
+#define LOW_AREA_END (4 * TIB) /* It holds what the program places itself. */
+#define HIGH_AREA (60 * TIB)
+#define HIGH_AREA_END (84 * TIB)
+#define PROGRAM_STACK_TOP (HIGH_AREA + TIB)
+
+enum { PAGE_BYTES = 4096, PROGRAM_STACK_SIZE = 8 << 20 };
+
+static inline bool is_program_address(uint64_t address) {
+    return address < LOW_AREA_END || (address >= HIGH_AREA && address < HIGH_AREA_END);
+}
+
+static inline uint64_t round_to_pages(uint64_t size) {
+    return (size + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+}
+
+/* The program's mmap(). `descriptor` is a simulated one. Returns the address or a negated errno. */
+long memory_map(uint64_t address, size_t size, int protection, int flags, int descriptor,
+                uint64_t offset);
+long memory_move_break(uint64_t wanted);
+/* True if the program may change the range directly, with the four calls below. The kernel has all others. */
+bool memory_is_plain(uint64_t address, size_t size);
+long memory_unmap(uint64_t address, size_t size);
+long memory_protect(uint64_t address, size_t size, int protection);
+long memory_advise(void *at, size_t size, int advice);
+long memory_remap(const union argument a[6]);
+
+/* These are hooks of the kernel. */
+char *memory_stack(uint32_t index);
+void *memory_take_pages(size_t size);
+void memory_replace_pages(void *at, size_t size);
+void memory_release_pages(void *at, size_t size);
+
+#endif

@@ -1,0 +1,133 @@
+#include "program_symbols.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <unistd.h>
+
+#include "base/os/elf_symbol.h"
+#include "process_hooks.h"
+#include "program_memory.h"
+
+enum { BREAKPOINTS_MAX = 8 /* In one file. */, BREAKPOINT_INSTRUCTION = 0xcc, NAMES_CACHED = 509 };
+
+static struct code {
+    uint64_t address, size, offset;
+    struct elf_image file;
+    /* These are found when they are first needed. */
+    bool is_examined;
+    const Elf64_Ehdr *header;
+    const Elf64_Shdr *sections;
+    struct elf_table table;
+    size_t breakpoint_count;
+    uint64_t breakpoints[BREAKPOINTS_MAX];
+    struct code *next;
+} *codes;
+
+static struct named_address {
+    uint64_t address;
+    const char *name;
+} cache[NAMES_CACHED];
+
+static bool are_all_armed, is_any_armed;
+
+/* ---- symbol tables ---- */
+
+/* Returns 0 unless the symbol is a function within the code. */
+static uint64_t address_of(const struct code *c, const Elf64_Sym *s) {
+    if (ELF64_ST_TYPE(s->st_info) != STT_FUNC) return 0;
+    if (s->st_shndx == SHN_UNDEF || s->st_shndx >= c->header->e_shnum) return 0;
+    const Elf64_Shdr *section = &c->sections[s->st_shndx];
+    const uint64_t within = s->st_value - section->sh_addr + section->sh_offset - c->offset;
+    return within < c->size ? c->address + within : 0;
+}
+
+/* Go inlines Mutex.Lock, and Rust all of its locks. */
+static bool takes_lock(const char *name) {
+    static const char *const locks[] = {"pthread_mutex_lock", "pthread_rwlock_rdlock",
+                                        "pthread_rwlock_wrlock", "sync.(*RWMutex).Lock"};
+    for (size_t i = 0; i < sizeof locks / sizeof locks[0]; i++)
+        if (name[0] == locks[i][0] && strcmp(name, locks[i]) == 0) return true;
+    return false;
+}
+
+static void examine(struct code *c) {
+    if (c->is_examined) return;
+    c->is_examined = true;
+    c->sections = elf_sections(&c->file, &c->header);
+    struct elf_table table; /* A full table includes the dynamic one, and is longer. */
+    for (size_t next = 0; elf_next_table(&c->file, &next, &table);)
+        if (table.count > c->table.count) c->table = table;
+    for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
+        const uint64_t address = address_of(c, &c->table.symbols[i]);
+        if (address == 0 || !takes_lock(elf_name_of(&c->table, &c->table.symbols[i]))) continue;
+        if (REAL(mprotect, address - address % PAGE_BYTES, PAGE_BYTES,
+                 PROT_READ | PROT_WRITE | PROT_EXEC) == 0)
+            c->breakpoints[c->breakpoint_count++] = address;
+    }
+}
+
+static struct code *code_at(uint64_t address) {
+    struct code *c = codes;
+    while (c != NULL && address - c->address >= c->size) c = c->next;
+    if (c != NULL) examine(c);
+    return c;
+}
+
+const char *symbols_function_at(uint64_t address) {
+    struct named_address *known = &cache[address % NAMES_CACHED];
+    if (known->address == address) return known->name;
+    *known = (struct named_address){address, NULL};
+    const struct code *c = code_at(address);
+    for (size_t i = 0; c != NULL && i < c->table.count && known->name == NULL; i++)
+        if (address - address_of(c, &c->table.symbols[i]) < c->table.symbols[i].st_size)
+            known->name = elf_name_of(&c->table, &c->table.symbols[i]);
+    return known->name;
+}
+
+/* ---- breakpoints ---- */
+
+void breakpoints_arm(bool are_armed) {
+    if (are_armed ? are_all_armed : !is_any_armed) return;
+    are_all_armed = is_any_armed = are_armed;
+    for (struct code *c = codes; c != NULL; c = c->next) {
+        examine(c);
+        for (size_t i = 0; i < c->breakpoint_count; i++) {
+            const char original = c->file.bytes[c->breakpoints[i] - c->address + c->offset];
+            *(uint8_t *)c->breakpoints[i] = are_armed ? BREAKPOINT_INSTRUCTION : (uint8_t)original;
+        }
+    }
+}
+
+bool breakpoints_include(uint64_t address) {
+    const struct code *c = code_at(address);
+    for (size_t i = 0; c != NULL && i < c->breakpoint_count; i++)
+        if (c->breakpoints[i] == address) return true;
+    return false;
+}
+
+/* ---- mappings ---- */
+
+void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) {
+    const long file_size = REAL(lseek, real_file, 0, SEEK_END);
+    const long file = REAL(mmap, 0, file_size, PROT_READ, MAP_PRIVATE, real_file);
+    if (file < 0) return;
+    struct code *c = process_allocate(sizeof *c);
+    *c = (struct code){address, size, offset, {(char *)file, (size_t)file_size}, .next = codes};
+    codes = c;
+    are_all_armed = false;
+}
+
+void symbols_forget(uint64_t address, size_t size) {
+    for (struct code **link = &codes, *c; (c = *link) != NULL;) {
+        if (c->address >= address + size || address >= c->address + c->size) {
+            link = &c->next;
+            continue;
+        }
+        breakpoints_arm(false);
+        memset(cache, 0, sizeof cache);
+        *link = c->next;
+        REAL(munmap, c->file.bytes, c->file.size);
+        free(c);
+    }
+}

@@ -1,0 +1,88 @@
+#include "system_files.h"
+
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <sys/param.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "link_host.h"
+#include "linux/kernel/events/readiness.h"
+#include "linux/kernel/identity.h"
+#include "mounted_files.h"
+#include "program_memory.h"
+
+enum { TEXT_SIZE = 2048 };
+
+/* ---- the standard streams; the state of an output is its number ---- */
+
+static struct description *input_writer;
+
+static long write_output(struct description *d, const void *bytes, size_t size) {
+    size = MIN(size, LINK_DATA_MAX);
+    link_post(CALL(LINK_OUTPUT, *(int *)d->state, .size = size), bytes);
+    return (long)size;
+}
+
+static uint32_t output_events(const struct description *d) {
+    (void)d;
+    return READY_OUT;
+}
+
+static const struct waitable output_type = {
+    .mode = S_IFIFO | 0600, .write = write_output, .events = output_events};
+
+static void open_streams(void) {
+    int ends[2];
+    for (int number = STDIN_FILENO; number <= STDERR_FILENO; number++) close(number);
+    if (pipe(ends) != 0) link_cannot_start("cannot create its input");
+    input_writer = description_of(ends[1]);
+    input_writer->flags |= O_NONBLOCK;
+    description_hold(input_writer);
+    close(ends[1]);
+    for (int number = STDOUT_FILENO; number <= STDERR_FILENO; number++)
+        *(int *)description_of(readiness_open(&output_type, sizeof number, O_WRONLY))->state =
+            number;
+}
+
+/* A request that finds the pipe full is lost as a whole, and its result stays unknown. */
+void system_files_add_input(const void *bytes, size_t size) {
+    input_writer->waitable->write(input_writer, bytes, size);
+}
+
+/* ---- texts ---- */
+
+__attribute__((format(printf, 2, 3))) static void invent(const char *path, const char *format,
+                                                         ...) {
+    char text[TEXT_SIZE];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(text, sizeof text, format, arguments);
+    va_end(arguments);
+    mount_add(MOUNT_TEXT, path, text);
+}
+
+void system_files_create(void) {
+    enum { MEMORY_KB = THREADED_HEAP_SIZE / 1024 };
+    char nodes[TEXT_SIZE] = "", *end = nodes;
+    for (uint32_t id = 1; id <= node_link->node_count; id++)
+        end += sprintf(end, "192.0.2.%u n%u\n", id, id);
+    invent("/etc/hosts", "127.0.0.1 localhost\n%s", nodes);
+    invent("/etc/hostname", "n%u\n", node_link->node);
+    invent("/etc/machine-id", "%032x\n", node_link->node);
+    invent("/etc/nsswitch.conf", "hosts: files\npasswd: files\ngroup: files\n");
+    invent("/etc/resolv.conf", "nameserver 127.0.0.1\n");
+    invent("/etc/passwd", "raftsim:x:%d:%d::/:/bin/sh\n", IDENTITY_USER, IDENTITY_USER);
+    invent("/etc/group", "raftsim:x:%d:\n", IDENTITY_USER);
+    invent("/proc/sys/kernel/hostname", "n%u\n", node_link->node);
+    invent("/proc/meminfo", "MemTotal: %d kB\nMemFree: %d kB\nMemAvailable: %d kB\n", MEMORY_KB,
+           MEMORY_KB, MEMORY_KB);
+    /* pthread_getattr_np() looks for the first stack there. */
+    invent("/proc/self/maps", "%" PRIx64 "-%" PRIx64 " rw-p 00000000 00:00 0 [stack]\n",
+           PROGRAM_STACK_TOP - PROGRAM_STACK_SIZE, PROGRAM_STACK_TOP);
+    invent("/sys/devices/system/cpu/online", "0-%u\n", node_link->processors - 1);
+    invent("/sys/devices/system/cpu/possible", "0-%u\n", node_link->processors - 1);
+    open_streams();
+}
