@@ -524,6 +524,8 @@ struct node_impl {
     const struct node_format *format;
     /* Set by the simulator for a node of host.h. */
     const struct host_impl *host;
+    /* Set by the simulator when it loads the node. */
+    const struct node_facts *facts;
 };
 
 /* The symbol that `raftsim run --node ./libmine.so` loads. The library's path becomes the node's

@@ -41,10 +41,22 @@ class Engine {
 
   // Calls a function that takes a text. Throws the answer if that says what is wrong.
   give(name, text) {
+    this.requireMutants(text);
     const bytes = new TextEncoder().encode(text + '\0');
     const place = this.calls.engine_input(bytes.length) >>> 0;
     new Uint8Array(this.calls.memory.buffer, place, bytes.length).set(bytes);
     if (!this.calls[name]()) throw new Error(this.answer());
+  }
+
+  // Throws if the text names a mutant that was left out of this page, whose first function then traps.
+  requireMutants(text) {
+    for (const [name, id] of text.replace(/#.*|".*"/g, '').matchAll(/mutant:(\w+)/g)) {
+      try {
+        this.calls['begin_' + id.padEnd(8, '_')]?.();
+      } catch {
+        throw new Error(`this page lacks ${name}; write a page for it with raftsim report --play`);
+      }
+    }
   }
 
   // Calls a function that answers.

@@ -2,6 +2,7 @@
 #include "play_page.h"
 
 #include "base/common/json_writer.h"
+#include "engine_cut.h"
 #include "reports/packed.h"
 #include "reports/page.h"
 #include "reports/page_template.h"
@@ -16,7 +17,7 @@ bool play_page_write(FILE *out, const char *title, const char *scenario) {
     json_put_string(&(struct json_writer){.file = out, .is_in_html = true}, NULL, scenario);
     rest = page_write_until(out, rest, "@engine@");
     if (!packed_begin(&packed, out)) return false;
-    packed_add(&packed, play_engine, play_engine_size);
+    engine_cut(&packed, play_engine, play_engine_size, scenario);
     packed_end(&packed);
     fputs(rest, out);
     return true;

@@ -22,11 +22,12 @@ includes() {
 # An include from another directory names it, without "..". The build generates the two exceptions.
 unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|system_call_names)\.h$'; }
 
-# No include goes up in sim/layers. A file belongs to the module with the longest path.
+# No include goes up in sim/layers. A file belongs to the module with the longest path. sim/compat serves two of them.
 upward() {
     includes | awk '
         NR == FNR { level[$1] = FNR; next }
         function level_of(path) {
+            if (path ~ /^sim\/compat\//) return level[path ~ /older_release/ ? "sim/run/scenario" : "sim/base/common"]
             while (sub(/\/[^\/]*$/, "", path)) if (path in level) return level[path]
             return 0
         }

@@ -1,9 +1,9 @@
 #!/bin/sh
-# engine.sh GOLDEN [ENGINE_WASM] - nothing that decides a run depends on the machine: the digests of the named seeds
+# engine.sh GOLDEN RAFTSIM [ENGINE_WASM] - nothing that decides a run depends on the machine: the digests of the named seeds
 # (tests/digests/digests.sh) are the same in WebAssembly, in Node.js and in Chromium. And the page's view of a run
 # (session.js) is tested. Exit code 77: skipped.
 set -eu
-golden=$1 wasm=${2:-}
+golden=$1 raftsim=$2 wasm=${3:-}
 tests=$(dirname "$0")
 play=$tests/..
 work=$(mktemp -d)
@@ -23,11 +23,26 @@ END
     node "$work/session.js" "$wasm"
 }
 
+# A page has the mutant of its scenario, and names any other as missing.
+cut_for_page() {
+    printf 'node mutant:C01\nrun 1s\n' >"$work/one.scn"
+    "$raftsim" report --play "$work/one.scn" -o "$work/one.html" >/dev/null
+    sed -n 's/.*id="engine">\([^<]*\)<.*/\1/p' "$work/one.html" | base64 -d | gunzip >"$work/page.wasm"
+    [ "$(wc -c <"$work/page.wasm")" -le $((4 << 20)) ] || { echo "the engine of a page has more than 4 MiB"; exit 1; }
+    cat "$play/engine.js" - >"$work/cut.js" <<'END'
+const assert = require('assert'), engine = new Engine(require('fs').readFileSync(process.argv[2]));
+const digest = name => engine.digest(`1 swarm 3..3 ${name}`);
+assert.strictEqual(digest('mutant:C01'), new Engine(require('fs').readFileSync(process.argv[3])).digest('1 swarm 3..3 mutant:C01'));
+assert.throws(() => digest('mutant:C05'), /this page lacks mutant:C05/);
+END
+    node "$work/cut.js" "$work/page.wasm" "$wasm"
+}
+
 in_chromium() {
     {
         echo '<!doctype html><title>digests</title><pre id="result">nothing ran</pre><script>'
         cat "$play/engine.js" "$tests/compare_digests.js"
-        printf 'const packed = "%s";\n' "$(base64 -w 0 "$wasm")"
+        printf 'const packed = "%s";\n' "$(base64 -w 0 "$work/page.wasm")"
         # shellcheck disable=SC2016 # JavaScript
         printf 'const golden = `%s`;\n' "$(cat "$golden")"
         cat <<'END'
@@ -45,7 +60,7 @@ END
 [ -n "$wasm" ] || skip "this build has no engine"
 command -v node >/dev/null || skip "node is missing"
 chromium=$(command -v chromium || command -v chromium-browser || command -v google-chrome) || skip "chromium is missing"
-[ "$(wc -c <"$wasm")" -le $((8 << 20)) ] || { echo "the engine exceeds the 8 MiB that Chromium compiles synchronously"; exit 1; }
+cut_for_page
 in_node
 in_chromium
 echo "the same digests in Node.js and Chromium"

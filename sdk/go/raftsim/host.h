@@ -21,6 +21,7 @@ extern "C" {
 enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
 enum { HOST_VERSION_RUNTIME = 2 }; /* The version of a node that makes the calls for runtimes. */
 enum { HOST_VERSION_SERVER = 3 };  /* It may also use the calls and members for servers. */
+enum { HOST_VERSION_EXTENDED = 4 }; /* Its host_impl also has the members from more_capabilities on. */
 
 /* A part of the node's own configuration, such as a limit or a mode, that campaigns draw by seed. All
  * nodes of a run get the same value, also after restarts. Every combination must be valid. */
@@ -454,6 +455,9 @@ struct host_impl {
     uint32_t (*leader)(void *node, uint64_t *term);
     /* With HOST_DISCONNECTS, a node that has this function gets it instead of disconnected(). */
     void (*tcp_fault)(void *node, const struct host_tcp_fault *);
+
+    /* These need HOST_VERSION_EXTENDED. */
+    uint64_t more_capabilities; /* For flags beyond the 32 of `capabilities`. None is defined. */
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -109,7 +109,7 @@ static bool set_override(struct options *o, const char *value) {
     if (given.is_disk_manual)
         fputs("raftsim: warning: --set disk=manual has no effect outside manual mode\n", stderr);
     for (field = config_fields; field < config_fields + CONFIG_FIELD_COUNT; field++)
-        if (given.assigned & config_bit(field))
+        if (config_get(&given.assigned, field))
             add_override(&o->common.campaign, field, config_get(&given.config, field));
     return true;
 }

@@ -2,7 +2,7 @@
 #include "summary_json.h"
 
 #include "base/common/json_writer.h"
-#include "base/common/spelling.h"
+#include "compat/released_names.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
 #include "output.h"

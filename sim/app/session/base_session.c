@@ -10,7 +10,7 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
-#include "node/catalog/node_cost.h"
+#include "node/catalog/node_facts.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_print.h"
 #include "search/campaign/job.h"
@@ -50,7 +50,7 @@ static void count_work(struct comparer *c, const struct compared *row, uint64_t 
 }
 
 static void count_steps(struct comparer *c, const struct compared *row, uint64_t steps) {
-    count_work(c, row, steps * node_event_cost_us(c->paired->campaign->impl));
+    count_work(c, row, steps * node_facts(c->paired->campaign->impl)->event_cost_us);
 }
 
 /* Besides the shrinker's replays, the seed has run to its verdict, to be saved, and twice for its recording. */

@@ -101,7 +101,7 @@ static void set_kept(struct scenario *s, const char *signature, uint32_t seeds) 
     char plain[FINDING_SIGNATURE_MAX];
     struct text t = text_begin(plain, sizeof plain);
     for (; *signature != 0; signature++) text_add(&t, "%c", *signature == '"' ? '\'' : *signature);
-    struct statement line = {.form = FORM_KEPT, .nth = seeds > 1 ? seeds : 0};
+    struct statement line = {.form = FORM_KEPT, .seeds = seeds > 1 ? seeds : 0};
     line.name = scenario_add_text(s, plain, t.length);
     line.value = scenario_add_text(s, build_version, strlen(build_version));
     scenario_remove(s, FORM_KEPT);

@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "spelling.h"
+#include "compat/released_names.h"
 
 #define CHOICE_ROW(label, word, ...) {.name = (word), .kind = CHOICE_KIND_##__VA_ARGS__},
 const struct choice_row choice_table[CHOICE_LABEL_COUNT] = {CHOICE_ROWS(CHOICE_ROW)};
@@ -50,8 +50,8 @@ static void set_probability(struct choices *c, uint32_t label, uint32_t probabil
     assert(label < CHOICE_LABEL_COUNT);
     uint64_t bit = (uint64_t)1 << label % 64;
     c->u.random.probabilities.by_label[label] = probability;
-    c->defaults[label / 64] &= ~bit;
-    if (probability == CHOICE_NEVER && c->record == NULL) c->defaults[label / 64] |= bit;
+    c->asked[label / 64] |= bit;
+    if (probability == CHOICE_NEVER && c->record == NULL) c->asked[label / 64] &= ~bit;
 }
 
 void choices_random(struct choices *c, uint64_t seed,
@@ -97,6 +97,7 @@ static uint32_t next_replay(struct choices *c, enum choice_label label, uint16_t
 
 void choices_replay(struct choices *c, const struct choice *items, size_t count) {
     *c = (struct choices){.next = next_replay};
+    choice_ask_all(c);
     c->u.replay.items = items;
     c->u.replay.count = count;
     for (size_t i = 0; i < count; i++) assert(items[i].value < items[i].bound);
@@ -125,6 +126,7 @@ static uint32_t next_bytes(struct choices *c, enum choice_label label, uint16_t 
 
 void choices_bytes(struct choices *c, const uint8_t *data, size_t size) {
     *c = (struct choices){.next = next_bytes};
+    choice_ask_all(c);
     c->u.bytes.data = data;
     c->u.bytes.size = size;
 }

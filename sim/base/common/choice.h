@@ -59,14 +59,12 @@ struct choice_probabilities {
     struct choice_phase phases[CHOICE_PHASES_MAX]; /* They are entered in this order. */
 };
 
-enum { CHOICE_LABELS_MAX = 192 };
-static_assert((int)CHOICE_LABEL_COUNT <= (int)CHOICE_LABELS_MAX, "a set of labels is three words");
+enum { CHOICE_WORDS = (CHOICE_LABEL_COUNT + 63) / 64 }; /* Of a set of labels. */
 
 /* A source of answers. It is a plain value; the arrays that it points to must outlive it. */
 struct choices {
     uint32_t (*next)(struct choices *, enum choice_label, uint16_t subject, uint32_t bound);
-    /* Bit i: label i takes its default answer, and the source is not asked. */
-    uint64_t defaults[CHOICE_LABELS_MAX / 64];
+    uint64_t asked[CHOICE_WORDS];     /* The other labels have the answer 0. */
     uint32_t phases_left, phase_step; /* Random: the phases to come; the step of the first one. */
     uint32_t step_origin;             /* Random: the step from which the phases count. */
     bool is_exhausted; /* Replay, bytes: the source has run out; its answers are 0. */
@@ -89,20 +87,17 @@ struct choices {
 };
 
 /* The initialiser of a source whose every answer is 0. */
-#define CHOICES_NONE                                                                               \
-    {                                                                                              \
-        .defaults = { UINT64_MAX, UINT64_MAX, UINT64_MAX }                                         \
-    }
+#define CHOICES_NONE {0}
 
 /* From here on every answer is 0. */
 static inline void choice_end_faults(struct choices *c) {
-    c->defaults[0] = c->defaults[1] = c->defaults[2] = UINT64_MAX;
+    for (int i = 0; i < CHOICE_WORDS; i++) c->asked[i] = 0;
     c->phases_left = 0;
 }
 
 /* Undoes choice_end_faults(): the source is asked about every label. */
 static inline void choice_ask_all(struct choices *c) {
-    c->defaults[0] = c->defaults[1] = c->defaults[2] = 0;
+    for (int i = 0; i < CHOICE_WORDS; i++) c->asked[i] = UINT64_MAX;
 }
 
 /* Lets the remaining phases count from `steps`, because the source was not asked until then. */
@@ -119,18 +114,19 @@ static inline void choices_reach(struct choices *c, uint64_t steps) {
  * recorded. For a constant list, this compiles to a comparison for each word that it uses. */
 static inline bool choices_are_off(const struct choices *c, const enum choice_label *labels,
                                    size_t count) {
-    uint64_t set[CHOICE_LABELS_MAX / 64] = {0};
+    uint64_t set[CHOICE_WORDS] = {0}, asked = 0;
 #pragma GCC unroll 16
     for (size_t i = 0; i < count; i++) set[labels[i] / 64] |= (uint64_t)1 << labels[i] % 64;
-    return (set[0] & ~c->defaults[0]) == 0 && (set[1] & ~c->defaults[1]) == 0 &&
-           (set[2] & ~c->defaults[2]) == 0;
+#pragma GCC unroll 16
+    for (int i = 0; i < CHOICE_WORDS; i++) asked |= set[i] & c->asked[i];
+    return asked == 0;
 }
 
 /* Answers in [0, bound). If only one answer is possible, the source is not asked and nothing is
  * recorded. */
 static inline uint32_t choice_take(struct choices *c, enum choice_label label, uint16_t subject,
                                    uint32_t bound) {
-    if (bound <= 1 || (c->defaults[label / 64] >> label % 64 & 1)) return 0;
+    if (bound <= 1 || !(c->asked[label / 64] >> label % 64 & 1)) return 0;
     uint32_t value = c->next(c, label, subject, bound);
     if (c->record != NULL) {
         if (c->record->count < c->record->capacity)

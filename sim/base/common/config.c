@@ -5,9 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "spelling.h"
-
-static_assert(CONFIG_FIELD_COUNT <= 64, "config_bit() needs a bit for each field");
+#include "compat/released_names.h"
 
 enum { MS = 1000 };
 

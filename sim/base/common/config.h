@@ -84,11 +84,6 @@ const struct config_field *config_end(const struct config_field *range, size_t e
 uint32_t config_get(const struct cluster_config *config, const struct config_field *field);
 void config_set(struct cluster_config *config, const struct config_field *field, uint32_t value);
 
-/* Returns the bit that stands for the field in a set of fields. */
-static inline uint64_t config_bit(const struct config_field *field) {
-    return (uint64_t)1 << field->offset / sizeof(uint32_t);
-}
-
 /* Returns NULL if the configuration is valid. Otherwise it returns the reason, which is valid until
  * the next call. */
 const char *config_problem(const struct cluster_config *config);

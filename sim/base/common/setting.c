@@ -73,7 +73,7 @@ static bool parse_value(const struct config_field *field, const char *text, uint
 
 static void assign(const struct config_field *field, uint32_t value, struct settings *out) {
     config_set(&out->config, field, value);
-    out->assigned |= config_bit(field);
+    config_set(&out->assigned, field, 1);
 }
 
 static bool apply_times(const struct config_field *range, const char *text, struct settings *out) {

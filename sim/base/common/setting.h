@@ -15,8 +15,8 @@
 
 struct settings {
     struct cluster_config config;
-    uint64_t assigned;   /* The config_bit() of each field that setting_apply() has set. */
-    bool is_disk_manual; /* In manual mode, writes become durable only by `sync`. */
+    struct cluster_config assigned; /* It has 1 in each field that setting_apply() has set. */
+    bool is_disk_manual;            /* In manual mode, writes become durable only by `sync`. */
 };
 
 /* Returns what a scenario starts from: three nodes, no options, no random faults, no clients. */

@@ -89,7 +89,7 @@ static bool make_call(const struct reply *r, kv_id id, bool has_revisions,
     if (o->type == KV_GET) out->effect = REGISTER_READ;
     else if (o->type != KV_CAS) out->effect = REGISTER_WRITE;
     else out->effect = is_open || o->result == KV_OK ? REGISTER_SWAP : REGISTER_MISMATCH;
-    if (has_revisions && out->effect <= REGISTER_SWAP) out->revision = revision_of(r, id);
+    if (has_revisions && register_step(KV_ABSENT, out).writes) out->revision = revision_of(r, id);
     return true;
 }
 

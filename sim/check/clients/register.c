@@ -5,19 +5,19 @@
 
 #include "base/common/hash.h"
 
-static bool writes(const struct register_call *c) { return c->effect <= REGISTER_SWAP; }
-
-static bool needs(const struct register_call *c, uint32_t value) {
-    return (c->effect == REGISTER_SWAP || c->effect == REGISTER_READ) && c->expected == value;
-}
+static bool writes(const struct register_call *c) { return register_step(KV_ABSENT, c).writes; }
 
 static bool accepts(const struct register_call *c, uint32_t value) {
-    return c->effect == REGISTER_WRITE ||
-           (c->expected == value) == (c->effect != REGISTER_MISMATCH);
+    return register_step(value, c).is_legal;
 }
 
+/* True if the call tells this value from its neighbour, and thus from any other. */
 static bool mentions(const struct register_call *c, uint32_t value) {
-    return c->effect != REGISTER_WRITE && c->expected == value;
+    return c->expected == value && accepts(c, value) != accepts(c, value + 1);
+}
+
+static bool needs(const struct register_call *c, uint32_t value) {
+    return mentions(c, value) && accepts(c, value);
 }
 
 /* ---- the search ---- */
@@ -104,7 +104,8 @@ static enum register_verdict search(struct register_search *s, struct register_s
     uint32_t tried = 0;
     for (uint32_t i = 0; i < s->count && s->calls[i].begun < b.deadline; i++) {
         const struct register_call *c = &s->calls[i];
-        if (is_done(&state, i) || !writes(c) || !accepts(c, state.value)) continue;
+        const struct register_step step = register_step(state.value, c);
+        if (is_done(&state, i) || !step.writes || !step.is_legal) continue;
         if ((needs_swap && c->effect != REGISTER_SWAP) || (b.must_keep && i != b.keeper)) continue;
         if (c->revision != 0 && (c->revision <= b.revision_above || c->revision > b.revision_max))
             continue;
@@ -112,7 +113,7 @@ static enum register_verdict search(struct register_search *s, struct register_s
         if (tried & class) continue;
         tried |= class;
         struct register_state next = state;
-        next.value = c->value;
+        next.value = step.value;
         const bool may_repeat = s->allows_repeats && c->effect == REGISTER_WRITE;
         enum register_verdict verdict = may_repeat ? search(s, next, true) : REGISTER_NO_ORDER;
         set_done(&next, i);

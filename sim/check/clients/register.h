@@ -5,26 +5,9 @@
 #ifndef REGISTER_H
 #define REGISTER_H
 
-#include "base/common/kv/kv_operation.h"
+#include "register_model.h"
 
 enum { REGISTER_CALLS_MAX = 256, REGISTER_STATES_MAX = 1 << 17 };
-
-enum register_effect {
-    REGISTER_WRITE,   /* It sets `value`, which may be KV_ABSENT. */
-    REGISTER_SWAP,    /* It finds `expected`, and sets `value`. */
-    REGISTER_READ,    /* It finds `expected`. */
-    REGISTER_MISMATCH /* It finds anything else. */
-};
-
-struct register_call {
-    kv_id id;
-    enum register_effect effect;
-    uint32_t value, expected;
-    /* It may take effect at any time after it has begun, or never. Such a read says nothing. */
-    bool is_optional;
-    uint64_t begun, ended;
-    uint64_t revision; /* The writes that have one take effect in that order. */
-};
 
 struct register_state {
     uint64_t done[REGISTER_CALLS_MAX / 64]; /* Bit i: call i has taken effect. */

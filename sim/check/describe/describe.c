@@ -7,9 +7,8 @@
 #include "base/common/text.h"
 #include "cluster/liveness/goal.h"
 #include "cluster/liveness/liveness.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/probe.h"
-#include "kv_stall.h"
 
 typedef unsigned long long ull;
 
@@ -201,27 +200,9 @@ struct wait_context {
 };
 
 static void wait_for_clients(struct wait_context *s, struct text *t) {
-    static const char *const asks[] = {[CLIENT_IDLE] = "has not retried",
-                                       [CLIENT_SESSION] = "has no reply to its session request",
-                                       [CLIENT_COMMAND] = "has no reply to a command",
-                                       [CLIENT_READ] = "has no reply to a read",
-                                       [CLIENT_OVERTAKEN] = "has no reply to a command"};
     if (client_all_are_done(s->c)) return;
-    const struct kv_stall store = kv_stall_find(s->c);
-    if (store.wait != KV_WAITS_NOT) {
-        s->waits |= 1u << WAIT_CLIENT;
-        kv_stall_describe(s->c, &store, t);
-        return;
-    }
-    for (uint32_t i = 0; i <= client_last(s->c); i++) {
-        const struct client *client = &s->c->clients[i];
-        if (client_is_done(s->c, i)) continue;
-        /* Client 0 sends one command after the other, without waiting for any. */
-        const char *own = client->has_written ? "has had no read served" : asks[CLIENT_COMMAND];
-        ADD_WAIT(s, t, WAIT_CLIENT, "client %u %s", i, i == 0 ? own : asks[client->wait]);
-        if (client->leader != 0) text_add(t, ", it asks n%u", client->leader);
-        text_add(t, "\n");
-    }
+    s->waits |= 1u << WAIT_CLIENT;
+    s->c->workload->describe_wait(s->c, t);
 }
 
 static bool is_log_full(const struct cluster *c, node_id id) {

@@ -5,6 +5,7 @@
 
 #include "base/common/text.h"
 #include "cluster/liveness/liveness.h"
+#include "cluster/workload/workload.h"
 #include "describe.h"
 
 typedef unsigned long long ull;
@@ -136,9 +137,9 @@ static void add_first_wait(struct text *t, const struct stall *s) {
     char lines[sizeof s->out->stuck];
     describe_goal(s->c, lines, sizeof lines);
     /* The node that a client asks is a detail of this moment. */
-    const char *ends =
-        s->waiting_for == WAITING_CLIENTS && !node_is_store(s->c->impl) ? ",\n" : "\n";
-    text_add(t, "%.*s", (int)strcspn(lines, ends), lines);
+    const size_t line_size = strcspn(lines, "\n");
+    const char *asks = memmem(lines, line_size, ", it asks n", strlen(", it asks n"));
+    text_add(t, "%.*s", (int)(asks != NULL ? (size_t)(asks - lines) : line_size), lines);
 }
 
 static void add_candidates(struct text *t, const struct stall *s) {
@@ -187,7 +188,7 @@ static void add_applied(struct text *t, const struct stall *s) {
         if (mark.index > highest.index || (mark.index == highest.index && mark.step < highest.step))
             highest = mark;
     }
-    if (highest.step > s->exchange->step || node_is_store(s->c->impl)) return;
+    if (highest.step > s->exchange->step || !s->c->workload->shows_progress) return;
     text_add(t, "; no node has applied an index beyond %llu",
              (ull)cluster_own_index(s->c, highest.index));
 }
@@ -361,7 +362,7 @@ static void cite_configurations(const struct stall *s) {
 /* A store may change its voters unseen, and then rightly waits for these nodes. */
 static void cite_outsiders(const struct stall *s) {
     const node_set outside = cluster_ids(s->c) & ~s->c->live_quorum;
-    if (!node_is_store(s->c->impl) || outside == 0) return;
+    if (!node_facts(s->c->impl)->may_hide_members || outside == 0) return;
     struct text t = cite(s->out, 0, 0);
     text_add(&t, "the cluster must work without ");
     add_nodes(&t, outside);

@@ -1,6 +1,7 @@
 /* observables.c - the only place in the checks that knows the levels and the kinds of nodes. */
 #include "observables.h"
 
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_traits.h"
 
 static observable_set of_level(enum level level) {
@@ -53,7 +54,7 @@ static observable_set of_variations(const struct node_impl *impl) {
     if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
     if (!(impl->supports & NODE_HAS_STORE)) set |= SEES_VOLATILE_MACHINE;
     if (!(impl->supports & NODE_STORES_MEMBERS)) set |= SEES_PROMPT_MEMBERS;
-    if (!(impl->supports & NODE_REPEATS_WRITES)) set |= SEES_SINGLE_WRITES;
+    if (!node_facts(impl)->repeats_writes) set |= SEES_SINGLE_WRITES;
     if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS;
     if (executes_once(impl)) set |= SEES_SINGLE_EXECUTION | SEES_REPETITIONS;
     if (!(variations & HOST_TASKS)) set |= SEES_WHOLE_EVENTS;

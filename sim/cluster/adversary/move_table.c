@@ -3,7 +3,8 @@
 
 #include "cluster/faults/fault.h"
 #include "cluster/faults/operator.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
+#include "cluster/workload/command_clients.h"
 #include "cluster/world/connection.h"
 #include "cluster/world/perform.h"
 #include "group.h"
@@ -86,7 +87,7 @@ static void plan_request(struct cluster *c, struct move *m) {
 }
 
 static void ask(struct cluster *c, enum action_type type, node_id id) {
-    client_send(c, type, may_ask(c, id) ? id : 0);
+    c->workload->send(c, type, may_ask(c, id) ? id : 0);
 }
 
 static bool write_suits(const struct cluster *c, node_id id) {

@@ -2,7 +2,7 @@
 #include "move_timed.h"
 
 #include "cluster/faults/fault.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/connection.h"
 #include "group.h"
 

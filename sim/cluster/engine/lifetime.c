@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <stdlib.h>
 
+#include "cluster/workload/workload.h"
 #include "cluster/world/probe.h"
 #include "node/catalog/node_mixed.h"
 
@@ -21,6 +22,8 @@ struct cluster *cluster_new(const struct node_impl *impl) {
     assert(impl->log_max >= NODE_LOG_MIN && impl->log_max <= NODE_LOG_MAX);
     c->impl = impl;
     c->driver = driver_of(impl);
+    c->workload =
+        node_facts(impl)->workload == WORKLOAD_KEY_VALUE ? &key_value_workload : &command_workload;
     c->level = LEVEL_NODE_H;
     for (node_id id = 1; id <= NODE_MAX; id++) c->log_max[id] = node_log_max(impl, id);
     c->stride = stride_of(impl->size);

@@ -2,7 +2,7 @@
  * because a step record has room for only one step of a node. */
 #include "episode.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
 #include "cluster/world/wipe.h"
@@ -118,7 +118,7 @@ static void note_calm(struct cluster *c) {
 }
 
 static void request(struct cluster *c, enum action_type type, node_id id) {
-    client_send(c, type, cluster_listens(c, id) ? id : 0);
+    c->workload->send(c, type, cluster_listens(c, id) ? id : 0);
 }
 
 static void read_at_leader(struct cluster *c) { request(c, ACTION_READ, c->episode.leader); }

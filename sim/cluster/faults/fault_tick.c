@@ -3,8 +3,8 @@
 
 #include <assert.h>
 
+#include "cluster/workload/client.h"
 #include "cluster/world/active_members.h"
-#include "cluster/world/client.h"
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
 #include "isolation.h"
@@ -62,7 +62,7 @@ static void reset(struct cluster *c) {
 
 /* Returns true if such a fault takes the whole tick. */
 static bool disturb_tcp(struct cluster *c) {
-    if (!host_has_tcp(node_declarations(c->impl))) return false;
+    if (!node_facts(c->impl)->has_tcp) return false;
     if (c->long_outage.node != 0) {
         fault_continue_outage(c);
         return true;

@@ -1,7 +1,7 @@
 /* isolation.c - chooses what happens during a long isolation. */
 #include "isolation.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
 #include "fault.h"
 #include "operator.h"

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
 #include "fault.h"

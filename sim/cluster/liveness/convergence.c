@@ -1,7 +1,7 @@
 /* convergence.c - decides whether the live quorum has converged. */
 #include "liveness.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 
 /* In a run with membership changes, nodes report their configurations, even if a setting limits the
  * checks to level 0. */

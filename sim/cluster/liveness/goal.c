@@ -6,7 +6,7 @@
 #include <assert.h>
 
 #include "cluster/faults/fault.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/schedule.h"
 #include "liveness.h"
 #include "stage.h"
@@ -19,7 +19,7 @@
  * starves under load catches up as soon as the writes stop. A store does not show how far a node is. */
 static void choose_workload(struct cluster *c) {
     struct goal *g = &c->goal;
-    if (c->config.client_us == 0 || node_is_store(c->impl)) return;
+    if (c->config.client_us == 0 || !c->workload->shows_progress) return;
     if (c->config.liveness_load != 0) {
         FOR_EACH_NODE (id, cluster_ids(c))
             if (liveness_progress(c, id) >= g->load_index)

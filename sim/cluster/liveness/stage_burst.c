@@ -2,7 +2,7 @@
  * burst arrive at the same instant, one with each tick. */
 #include "stage.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/guarantee.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
@@ -63,7 +63,7 @@ static void send_request(struct cluster *c, enum action_type type, node_id id) {
     if ((type == ACTION_PROPOSE || type == ACTION_RECONFIGURE) && !burst_has_room(c, id)) return;
     if (type == ACTION_PROPOSE || type == ACTION_READ) {
         if (type == ACTION_READ ? stage_has_reads(c) : cluster_has_clients(c))
-            client_send(c, type, id);
+            c->workload->send(c, type, id);
     } else if (c->goal.stage == GOAL_ROUND && c->goal.agenda.has_bursts) {
         struct action a = {.type = type, .node = id};
         if (type == ACTION_TRANSFER ? make_transfer(c, &a) : make_change(c, &a))

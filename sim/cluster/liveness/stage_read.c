@@ -4,7 +4,7 @@
 
 #include <assert.h>
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/schedule.h"
 
 bool stage_has_reads(const struct cluster *c) {
@@ -18,7 +18,7 @@ void stage_send_read(struct cluster *c) {
     const node_id id = node_set_first(g->unread);
     g->unread &= ~node_bit(id);
     if (g->unread != 0) schedule_event(c, 0, EVENT_OPERATOR, c->config.latency_us_max);
-    client_send(c, ACTION_READ, id);
+    c->workload->send(c, ACTION_READ, id);
     if (g->stage != GOAL_STAY) g->read = command_of(0, c->clients[0].number);
 }
 

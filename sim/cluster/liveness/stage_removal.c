@@ -13,7 +13,7 @@
 #include "stage.h"
 
 #include "cluster/faults/fault.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/guarantee.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
@@ -180,7 +180,7 @@ static void load_tick(struct cluster *c) {
             fault_stop(c, r->voter);
     } else if (needs_command(c)) {
         r->loaded_last = cluster_view(c, r->voter)->last;
-        client_send(c, ACTION_PROPOSE, r->voter);
+        c->workload->send(c, ACTION_PROPOSE, r->voter);
     }
 }
 

@@ -1,7 +1,7 @@
 /* stage_transfer.c - the three stages of a leadership transfer (D 3.10). */
 #include "stage.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/schedule.h"
 #include "liveness.h"
@@ -76,7 +76,7 @@ void transfer_tick(struct cluster *c) {
     struct goal *g = &c->goal;
     if (g->transfer.proposals_left == 0 || cluster_view(c, g->leader)->role != NODE_LEADER) return;
     if (--g->transfer.proposals_left > 0) schedule_proposal(c);
-    client_send(c, ACTION_PROPOSE, g->leader);
+    c->workload->send(c, ACTION_PROPOSE, g->leader);
 }
 
 bool transfer_is_done(const struct cluster *c) {

@@ -1,7 +1,7 @@
 /* stall.c - follows the progress of the liveness phase. */
 #include "stall.h"
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "goal.h"
 #include "liveness.h"
 
@@ -37,7 +37,7 @@ static bool has_node_advanced(struct stall_watch *w, const struct cluster *c, no
 
 static bool is_client_served(struct stall_watch *w, const struct cluster *c) {
     uint32_t served = 0;
-    for (uint32_t i = 0; i <= client_last(c); i++) served += client_is_done(c, i);
+    for (uint32_t i = 0; i <= client_last(c); i++) served += c->workload->is_done(c, i);
     if (served <= w->served_clients) return false;
     w->served_clients = served;
     return true;

@@ -21,10 +21,11 @@
 #include "circumstances.h"
 #include "client_state.h"
 #include "cluster/driver/driver.h"
-#include "cluster/world/kv/kv_state.h"
 #include "fault_state.h"
 #include "goal_state.h"
+#include "kv_state.h"
 #include "network.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_traits.h"
 #include "process_state.h"
 #include "request_state.h"
@@ -127,6 +128,7 @@ struct cluster {
     /* For the life of the cluster (lifetime.c). */
     const struct node_impl *impl;
     const struct driver *driver;
+    const struct workload *workload;
     void *driver_state;
     struct probes *probes; /* A cache, which even a const cluster may fill (probe.h). */
     unsigned char *memory; /* The memory of the nodes, `stride` bytes each. */
@@ -303,6 +305,10 @@ static inline bool cluster_listens(const struct cluster *c, node_id id) {
 /* True if packets have labels, which the nodes need not format otherwise. */
 static inline bool cluster_is_tracing(const struct cluster *c) {
     return c->observer != NULL || c->is_scripted;
+}
+
+static inline bool cluster_supports(const struct cluster *c, enum node_support feature) {
+    return (c->impl->supports & (uint32_t)feature) != 0;
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {

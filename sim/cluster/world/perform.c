@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "cluster/world/kv/kv_requests.h"
+#include "cluster/world/kv_requests.h"
 #include "connection.h"
 #include "crash_point.h"
 #include "downtime.h"

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "compat/released_host.h"
 #include "coverage_hooks.h"
 #include "linux/kernel/files/page_cache.h"
 #include "linux/kernel/host_proxy.h"
@@ -297,22 +298,10 @@ static const char *stacks(void *process) {
 
 /* ---- the declaration ---- */
 
-/* A library that was built with an older host.h lacks the members that it does not declare. */
-static void copy_declaration(const struct host_impl *impl) {
-    memcpy(&outer, impl, offsetof(struct host_impl, options));
-    if (impl->capabilities & HOST_OPTIONS)
-        memcpy(outer.options, impl->options, sizeof outer.options);
-    if (impl->variations & HOST_STALL_POINTS) outer.stall_points = impl->stall_points;
-    if (impl->capabilities & HOST_DISCONNECTS) outer.disconnected = impl->disconnected;
-    if (impl->capabilities & HOST_SHUTDOWNS) outer.shutdown = impl->shutdown;
-    if (impl->variations & HOST_FIRST_INDEX) outer.first_index = impl->first_index;
-    if (impl->version == HOST_VERSION_SERVER) outer = *impl;
-}
-
 const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
-    if (impl->version < HOST_VERSION || impl->version > HOST_VERSION_SERVER) return impl;
+    if (!host_has_known_version(impl)) return impl;
     inner = impl;
-    copy_declaration(impl);
+    host_copy_declaration(&outer, impl);
     outer.variations |= HOST_TASKS | HOST_DEFERRED_STATUS;
     outer.capabilities |= HOST_EXTENDED_FILES;
     outer.stop = stop;

@@ -24,10 +24,6 @@ uint32_t declared_option_position(const struct host_option *option, uint64_t val
  * default instead of a value that only another one declares. */
 uint32_t declared_option_value(const struct host_option *option, const struct option_values *list);
 
-/* A node of level 0 cannot report its members. By the option `replace-member` it declares that it changes them
- * by itself, in the runs in which that is not 0. Returns NULL if it does not. */
-const struct host_option *declared_replacement(const struct node_impl *impl);
-
 /* Appends its values, as in "64|1". */
 void declared_option_print_values(const struct host_option *option, struct text *out);
 /* Appends all options with their values, as in "batch=64|1, lease-reads=0|1". */

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "build_id.h"
+#include "node_facts.h"
 #include "node_hosted.h"
 #include "node_pair.h"
 
@@ -95,6 +96,8 @@ static void take_impl(struct library *l) {
     else memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
     l->impl.name = l->name;
     l->impl.is_strict = true;
+    const enum node_runtime runtime = l->object.is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
+    node_facts_fill(&l->impl, (struct node_facts){.runtime = runtime, .has_library = true});
     if (is_hosted(l)) return;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
     if (l->impl.verdict == NULL) l->impl.verdict = execute_always;
@@ -131,11 +134,6 @@ void libraries_renew(void) {
     for (size_t i = 0; i < library_count; i++)
         if (shared_renew(&libraries[i].object)) take_impl(&libraries[i]);
     node_pairs_renew();
-}
-
-/* A hosted node may be a program, but a mixed cluster of programs may contain a library, too. */
-bool library_may_be_called(const struct node_impl *impl) {
-    return impl->is_strict && (impl->host == NULL || library_count > 0);
 }
 
 bool library_is_threaded(const struct host_impl *host) {

@@ -14,8 +14,6 @@ const struct node_impl *library_open(const char *path, struct shared_error *erro
  * that would not work (shared_object.h) are loaded again. The same implementations then have other
  * functions, which know no node that was started before. */
 void libraries_renew(void);
-/* True if a run of this node may call code of a shared library in this process. */
-bool library_may_be_called(const struct node_impl *impl);
 /* True if the node is that of a library with threaded.h. */
 bool library_is_threaded(const struct host_impl *host);
 /* The id of this build, followed by a hash of the library's bytes. NULL: the implementation is none

@@ -4,6 +4,7 @@
 #include "declared_options.h"
 #include "node/host/host_flags.h"
 #include "node/host/instance.h"
+#include "node_facts.h"
 #include "node_traits.h"
 
 /* ---- reports ---- */
@@ -58,7 +59,8 @@ size_t node_hosted_command_size(const struct node_impl *impl, const struct clust
 static bool has_unknown_flag(const struct host_impl *h) {
     return (h->capabilities & ~host_flags_all(FLAG_CAPABILITY)) ||
            (h->requirements & ~host_flags_all(FLAG_REQUIREMENT)) ||
-           (h->variations & ~host_flags_all(FLAG_VARIATION));
+           (h->variations & ~host_flags_all(FLAG_VARIATION)) ||
+           (h->version >= HOST_VERSION_EXTENDED && h->more_capabilities != 0);
 }
 
 static uint32_t supports_of(const struct host_impl *h) {
@@ -143,8 +145,8 @@ static const char *check_quorums(const struct host_impl *h) {
 }
 
 const char *node_hosted_make(const struct host_impl *host, struct node_impl *out) {
-    if (host->version < HOST_VERSION || host->version > HOST_VERSION_SERVER)
-        return "it was built for another version of raftsim/host.h; this raftsim has 1 to 3";
+    if (!host_has_known_version(host))
+        return "it was built for another version of raftsim/host.h; this raftsim has 1 to 4";
     if (host->level > 3) return "it declares a level above 3";
     if (has_unknown_flag(host))
         return "it declares an unknown capability, requirement or variation";
@@ -173,5 +175,6 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
                               .describe = envelope_describe,
                               .is_strict = true,
                               .host = host};
+    if (problem == NULL) node_facts_fill(out, (struct node_facts){.runtime = RUNTIME_BUILT_IN});
     return problem;
 }

@@ -11,6 +11,7 @@
 #include <string.h>
 
 #include "node/host/host_flags.h"
+#include "node_facts.h"
 #include "node_redeclared.h"
 #include "node_traits.h"
 #include "raftsim/host.h"
@@ -125,8 +126,7 @@ static const struct mixture *find_mixture(const struct node_impl *impl) {
 static void add_impl(struct node_impl *all, const struct node_impl *one) {
     const uint32_t any = NODE_RELAYS_HEARTBEATS | NODE_LOGS_WITHOUT_LIMIT | NODE_STORES_MEMBERS |
                          NODE_NEEDS_TCP | NODE_NEEDS_NEW_IDS | NODE_NEEDS_TWO_VOTERS |
-                         NODE_NEEDS_EQUAL_OPTIONS | NODE_NEEDS_SECTORS | NODE_IS_MUTANT |
-                         NODE_REPEATS_WRITES;
+                         NODE_NEEDS_EQUAL_OPTIONS | NODE_NEEDS_SECTORS | NODE_IS_MUTANT;
     all->supports = (all->supports & one->supports) | ((all->supports | one->supports) & any);
     if (one->size > all->size) all->size = one->size;
     if (one->log_max < all->log_max) all->log_max = one->log_max;
@@ -135,6 +135,11 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
     if (one->save == NULL) all->save = NULL;
     if (one->save == NULL) all->load = NULL;
     all->is_strict |= one->is_strict;
+    struct node_facts facts = *node_facts(all);
+    if (node_facts(one)->runtime > facts.runtime) facts.runtime = node_facts(one)->runtime;
+    facts.has_library |= node_facts(one)->has_library;
+    facts.repeats_writes |= node_facts(one)->repeats_writes;
+    node_facts_fill(all, facts);
 }
 
 static void forward_calls(struct node_impl *impl) {
@@ -171,8 +176,8 @@ static bool have_same_interface(const struct node_impl *a, const struct node_imp
     if (a->host == NULL || b->host == NULL) return a->host == b->host;
     if (node_index_origin(a) != node_index_origin(b)) return false;
     if (host_kv_types(a->host) != host_kv_types(b->host)) return false;
-    if (node_is_store(a) && (a->host->kv_value_max != b->host->kv_value_max ||
-                             node_takes_commands(a) != node_takes_commands(b)))
+    if (host_kv_types(a->host) != 0 && (a->host->kv_value_max != b->host->kv_value_max ||
+                                        node_takes_commands(a) != node_takes_commands(b)))
         return false;
     struct host_impl second;
     memcpy(&second, b->host, offsetof(struct host_impl, start));

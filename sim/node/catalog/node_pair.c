@@ -4,6 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "node_facts.h"
+
 enum { PAIRS_MAX = 32 };
 static struct node_pair pairs[PAIRS_MAX];
 static size_t pair_count;
@@ -31,6 +33,10 @@ const struct machine_impl *node_model(const struct node_impl *impl) {
 static const struct node_impl *renew_pair(struct node_pair *pair, const struct node_impl *node) {
     pair->impl = *node;
     pair->impl.name = pair->name;
+    struct node_facts facts = *node_facts(node);
+    const struct shared_object *library = machine_library(pair->machine);
+    if (library != NULL) facts.machine_runtime = library->is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
+    node_facts_fill(&pair->impl, facts);
     return &pair->impl;
 }
 

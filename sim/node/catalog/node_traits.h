@@ -5,11 +5,8 @@
 #define NODE_TRAITS_H
 
 #include "base/common/violation.h"
-#include "raftsim/host.h"
+#include "compat/released_host.h"
 #include "raftsim/node.h"
-
-/* A bit of node_impl.supports: the store may execute a write several times before it answers. */
-#define NODE_REPEATS_WRITES (UINT32_C(1) << 31)
 
 struct node_traits {
     const char *write_noun; /* What traces call an element of the queue of its disk. */
@@ -59,40 +56,23 @@ static inline bool node_requires(const struct node_impl *impl, uint32_t any) {
 /* True if the node reports no roles, but names its leader. */
 static inline bool node_names_leader(const struct node_impl *impl) {
     const struct host_impl *host = node_declarations(impl);
-    return host->version >= HOST_VERSION_SERVER && host->level == 0 && host->leader != NULL;
-}
-
-/* True if the node's runtime carries TCP over its packets, and takes the faults of that. */
-static inline bool host_has_tcp(const struct host_impl *host) {
-    return host->version >= HOST_VERSION_SERVER && (host->capabilities & HOST_DISCONNECTS) &&
-           host->tcp_fault != NULL;
+    return host_names_leader(host);
 }
 
 static inline bool node_may_crash(const struct node_impl *impl) {
     return !node_requires(impl, HOST_NO_CRASHES);
 }
 
-/* A node of an older version lacks the member. */
-static inline uint32_t host_kv_types(const struct host_impl *host) {
-    return host->version >= HOST_VERSION_SERVER ? host->kv_types : 0;
-}
-
-/* True if clients use it as a key-value store. */
-static inline bool node_is_store(const struct node_impl *impl) {
-    return impl->host != NULL && host_kv_types(impl->host) != 0;
-}
-
 static inline bool node_has_kv(const struct node_impl *impl, enum kv_type type) {
-    return node_is_store(impl) &&
-           (impl->host->kv_types >> (type == KV_CANCEL ? KV_WATCH : type) & 1);
+    return host_kv_types(node_declarations(impl)) >> (type == KV_CANCEL ? KV_WATCH : type) & 1;
 }
 
 static inline bool node_takes_commands(const struct node_impl *impl) {
-    return !node_is_store(impl) || impl->host->propose != NULL;
+    return impl->host == NULL || impl->host->propose != NULL;
 }
 
 static inline bool node_serves_reads(const struct node_impl *impl) {
-    return (impl->supports & NODE_HAS_READS) != 0 || node_is_store(impl);
+    return (impl->supports & NODE_HAS_READS) != 0 || node_has_kv(impl, KV_GET);
 }
 
 static inline bool node_has_tasks(const struct node_impl *impl) {

@@ -138,7 +138,3 @@ const char *node_build_id(const struct node_impl *impl) {
     const struct mutant *mutant = mutant_find(impl->name);
     return mutant != NULL ? mutant->build : build_id;
 }
-
-bool node_loads_programs(const struct node_impl *impl) {
-    return node_is_store(impl) && program_build(node_build(impl, 0)) != NULL;
-}

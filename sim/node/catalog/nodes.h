@@ -42,7 +42,5 @@ const struct node_impl *node_open_argument(const char *name, struct node_problem
 
 /* The id of the build for runs of that node: two builds with the same id give the same digests. */
 const char *node_build_id(const struct node_impl *impl);
-/* True if each start of a node loads whole programs, which takes as long as hundreds of steps. */
-bool node_loads_programs(const struct node_impl *impl);
 
 #endif

@@ -13,6 +13,7 @@
 #include "build_id.h"
 #include "node/host/pipe.h"
 #include "node/server/server_node.h"
+#include "node_facts.h"
 #include "node_hosted.h"
 #include "node_traits.h"
 
@@ -71,11 +72,11 @@ static void explain_first_line(const char *first_line, struct node_problem *prob
     text_add(&t, "%s", cause);
 }
 
-static const struct node_impl *adopt(struct program *p, uint64_t hash, uint32_t supports,
+static const struct node_impl *adopt(struct program *p, uint64_t hash, struct node_facts facts,
                                      struct node_problem *problem) {
     const char *declared = node_hosted_make(p->host, &p->impl);
     if (declared != NULL) return fail(problem, declared);
-    p->impl.supports |= supports;
+    node_facts_fill(&p->impl, facts);
     p->impl.name = p->name;
     snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
     program_count++;
@@ -95,7 +96,10 @@ static const struct node_impl *load(struct program *p, const char *path,
         const struct server_description *d = server_open(path, &t);
         if (d == NULL) return fail(problem, reason);
         p->host = &d->impl;
-        return adopt(p, d->hash, d->repeats_writes ? NODE_REPEATS_WRITES : 0, problem);
+        return adopt(
+            p, d->hash,
+            (struct node_facts){.runtime = RUNTIME_EXECUTABLE, .repeats_writes = d->repeats_writes},
+            problem);
     }
     size_t size = path_peek(path, first_line, FIRST_LINE_MAX);
     if (text_byte_order_mark(first_line, size) > 0)
@@ -110,7 +114,7 @@ static const struct node_impl *load(struct program *p, const char *path,
         explain_first_line(first_line, problem);
         return NULL;
     }
-    return adopt(p, hash, 0, problem);
+    return adopt(p, hash, (struct node_facts){.runtime = RUNTIME_PIPE}, problem);
 }
 
 const struct node_impl *program_open(const char *path, bool is_on_command_line,
@@ -133,8 +137,6 @@ const char *program_build(const struct node_impl *impl) {
         if (&programs[i].impl == impl) return programs[i].build;
     return NULL;
 }
-
-bool programs_are_open(void) { return program_count > 0; }
 
 static size_t fixed_count = SIZE_MAX;
 

@@ -17,8 +17,6 @@ const struct node_impl *program_open(const char *path, bool is_on_command_line,
                                      struct node_problem *problem);
 /* The id of this build, followed by a hash of the program. NULL: the implementation is not one. */
 const char *program_build(const struct node_impl *impl);
-/* True if the command line names a program. */
-bool programs_are_open(void);
 /* Adds " --node PATH" if the command line names a program, because a command that replays a file
  * needs that option too. */
 void program_add_option(struct text *command);

@@ -119,20 +119,20 @@ const struct machine_impl *machine_open_model(const char *name, struct shared_er
     return open_name(name, true, error);
 }
 
-uint64_t machine_hash(const struct machine_impl *impl) {
+const struct shared_object *machine_library(const struct machine_impl *impl) {
     for (size_t i = 0; i < library_count; i++)
-        if (&libraries[i].impl == impl) return libraries[i].object.hash;
-    return 0;
+        if (&libraries[i].impl == impl) return &libraries[i].object;
+    return NULL;
+}
+
+uint64_t machine_hash(const struct machine_impl *impl) {
+    return machine_library(impl) != NULL ? machine_library(impl)->hash : 0;
 }
 
 bool machine_is_threaded(const struct machine_impl *impl) {
-    for (size_t i = 0; i < library_count; i++)
-        if (&libraries[i].impl == impl) return libraries[i].object.is_threaded;
-    return false;
+    return machine_library(impl) != NULL && machine_library(impl)->is_threaded;
 }
 
 bool machine_is_forkable_library(const struct machine_impl *impl) {
-    for (size_t i = 0; i < library_count; i++)
-        if (&libraries[i].impl == impl) return libraries[i].object.copy_count == 0;
-    return false;
+    return machine_library(impl) != NULL && machine_library(impl)->copy_count == 0;
 }

@@ -26,5 +26,7 @@ bool machine_is_forkable_library(const struct machine_impl *impl);
 bool machine_is_threaded(const struct machine_impl *impl);
 /* A hash of the library's bytes; 0: the machine is one of this program. */
 uint64_t machine_hash(const struct machine_impl *impl);
+/* Returns NULL for a built-in machine. */
+const struct shared_object *machine_library(const struct machine_impl *impl);
 
 #endif

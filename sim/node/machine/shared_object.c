@@ -225,7 +225,8 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     bool has_runtime = count_threads() != threads;
     gcov_register(handle, has_runtime);
     if (!has_runtime) return true;
-    if (fault_handler() != handler) runtime_handles_faults = true;
+    out->is_go = fault_handler() != handler;
+    runtime_handles_faults |= out->is_go;
     note_original(path, out->hash);
     return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));

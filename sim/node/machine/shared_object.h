@@ -16,6 +16,7 @@ struct shared_object {
     const void *symbol; /* What it exports, */
     const char *name;   /* under this name. */
     bool is_threaded;   /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
+    bool is_go;         /* It has a runtime that handles SIGSEGV. */
     /* A library with a runtime of its own, as one in Go has it, starts threads when it is loaded. A
      * process that is forked has none of them, and the runtime would wait for them for ever: the
      * process loads the library again. As the same file would not be loaded twice, these files in

@@ -154,7 +154,7 @@ static const char *propose_named(struct client_history *l, const struct scenario
     if (!is_new && command->session == 0) command->command += CLIENT_HISTORY_COMMANDS_MAX;
     if (statement->value != 0 && session == NULL) return "the session was never opened";
     const char *problem =
-        session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->count);
+        session == NULL ? NULL : propose_in_session(l, session, command, is_new, statement->serial);
     if (problem != NULL) return problem;
     if (is_new) l->command_count++;
     out->u.request.command = command->command;
@@ -178,7 +178,7 @@ const char *client_history_propose(struct client_history *l, const struct scenar
     out->u.request.command = recorded;
     out->u.request.session = client_history_recorded_session(l, scenario_text(s, statement->value));
     if (statement->value != 0 && out->u.request.session == 0) return "the session is not open yet";
-    out->u.request.serial = statement->count;
+    out->u.request.serial = statement->serial;
     return is_in_order(l, out) ? NULL : "a client repeats only its last command, in its session";
 }
 

@@ -56,8 +56,8 @@ static bool is_role(const struct query *q) {
 
 static bool is_term(const struct query *q) {
     SAY(q, "n%u is in term %llu", q->node, (ull)view_of(q)->term);
-    if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->count;
-    if (q->statement->form == FORM_TERM_LEAST) return view_of(q)->term >= q->statement->count;
+    if (q->statement->form == FORM_TERM) return view_of(q)->term == q->statement->term;
+    if (q->statement->form == FORM_TERM_LEAST) return view_of(q)->term >= q->statement->term;
     const node_id other = q->statement->source;
     if (!q->cluster->processes[other].is_alive) {
         SAY(q, ", and n%u is down", other);
@@ -77,7 +77,7 @@ static bool is_vote(const struct query *q) {
 /* ---- logs ---- */
 
 static bool is_commit(const struct query *q) {
-    uint64_t commit = view_of(q)->commit, wanted = q->statement->count;
+    uint64_t commit = view_of(q)->commit, wanted = q->statement->index;
     SAY(q, "n%u has commit index %llu", q->node, (ull)commit);
     if (q->statement->form == FORM_COMMIT && commit > wanted) return false;
     return cluster_commit_bound(q->cluster, q->node) >= wanted;
@@ -200,7 +200,7 @@ static bool is_log_of(const struct query *q) {
 
 static bool is_snapshot(const struct query *q) {
     SAY(q, "the snapshot of n%u ends at %llu", q->node, (ull)view_of(q)->snapshot.index);
-    return view_of(q)->snapshot.index == q->statement->count;
+    return view_of(q)->snapshot.index == q->statement->index;
 }
 
 static bool has_writes(const struct query *q) {
@@ -223,7 +223,7 @@ static bool is_progress(const struct query *q) {
     struct node_progress is = q->cluster->impl->progress(node, peer);
     SAY(q, "n%u knows that n%u holds its log up to %llu, and sends %llu next", q->node, peer,
         (ull)is.match, (ull)is.next);
-    return q->statement->count == (q->statement->form == FORM_MATCH ? is.match : is.next);
+    return q->statement->index == (q->statement->form == FORM_MATCH ? is.match : is.next);
 }
 
 /* ---- clients ---- */
@@ -479,13 +479,6 @@ static bool has_converged(const struct query *q) {
 
 /* ---- all of them ---- */
 
-/* Conditions about the memory of a node do not hold while it is down. */
-static bool needs_memory(enum form form) {
-    return form != FORM_WAITING && form != FORM_ALIVE && form != FORM_DOWN &&
-           form != FORM_LOST_DISK && form != FORM_KV_RESULT && form != FORM_KV_RETURNED &&
-           form != FORM_LEADER;
-}
-
 static bool answer(const struct query *q) {
     if (kv_commands_translates(q->cluster, q->statement))
         return kv_commands_holds(q->player, q->statement, q->is);
@@ -558,8 +551,8 @@ bool condition_holds(const struct player *p, const struct statement *written, st
         SAY(&q, "%s", problem);
         return false;
     }
-    const bool is_down =
-        s.node != 0 && needs_memory(s.form) && !q.cluster->processes[s.node].is_alive;
+    const bool is_down = s.node != 0 && !statement_has(&s, TRAIT_ALSO_DOWN) &&
+                         !q.cluster->processes[s.node].is_alive;
     if (is_down) SAY(&q, "n%u is down", s.node);
     const bool holds = !is_down && answer(&q);
     say_alias(&q, written->node, s.node);

@@ -100,7 +100,7 @@ static void add_corruption(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
     if (!l->cluster->disk_driver->has_records) return;
     if (disk->entry_count == 0 || !(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
-    add_one(l, (struct statement){.form = FORM_CORRUPT, .node = id, .count = disk_last(disk)});
+    add_one(l, (struct statement){.form = FORM_CORRUPT, .node = id, .index = disk_last(disk)});
 }
 
 /* Each number of pending writes may survive. */

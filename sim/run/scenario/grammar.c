@@ -8,6 +8,8 @@
 #define DOES(type) .kind = KIND_ACTION, .action = ACTION_##type
 #define ACTION DOES(TYPE_COUNT)
 
-#define GRAMMAR_ROW(name, kind_fields, words, sample, ...)                                         \
+#define FORM(name, kind_fields, words, sample, ...)                                                \
     [FORM_##name] = {kind_fields, .pattern = (words), .example = (sample), .meaning = __VA_ARGS__},
-const struct grammar_row grammar_table[FORM_COUNT] = {GRAMMAR_FORMS(GRAMMAR_ROW)};
+const struct grammar_row grammar_table[FORM_COUNT] = {
+#include "form_table.h"
+};

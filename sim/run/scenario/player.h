@@ -14,7 +14,7 @@
 #include "check/describe/performed_text.h"
 #include "client_history.h"
 #include "cluster/world/guarantee.h"
-#include "older_release.h"
+#include "compat/older_release.h"
 #include "played.h"
 #include "run/scenario/liveness/liveness_script.h"
 #include "run/scenario/packets/planned_faults.h"

@@ -60,9 +60,9 @@ static const char *check_timer(const struct player *p, enum form form, node_id i
 
 static void set_corruption(const struct statement *s, struct action *a) {
     a->nth = s->nth;
-    if (s->form == FORM_CORRUPT) a->u.index = s->count;
+    if (s->form == FORM_CORRUPT) a->u.index = s->index;
     if (s->form == FORM_CORRUPT_SECTOR) a->u.sector.bit = (uint32_t)s->count;
-    if (s->form == FORM_CORRUPT_PLACE) a->u.sector.from = (uint32_t)s->count;
+    if (s->form == FORM_CORRUPT_PLACE) a->u.sector.from = (uint32_t)s->sector;
     if (s->form == FORM_CORRUPT_FOREIGN) a->u.sector.is_foreign = true;
 }
 
@@ -78,7 +78,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     if (s->form == FORM_TIMEOUT || s->form == FORM_HEARTBEAT)
         return check_timer(p, s->form, a->node);
     if (s->form == FORM_SYNC) return set_sync(p, s, a);
-    if (s->form == FORM_SHUFFLE && s->count > UINT32_MAX) return "the seed must be below 2^32";
+    if (s->form == FORM_SHUFFLE && s->seed > UINT32_MAX) return "the seed must be below 2^32";
     switch (action_table[a->type].operand) {
     case OPERAND_NONE: return NULL;
     case OPERAND_PACKET: return set_packet(p, s, a);
@@ -102,7 +102,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->u.crash.kept = (uint32_t)s->count;
         return NULL;
     case OPERAND_RATE:
-        a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->count : (int32_t)s->count;
+        a->u.slow = s->form == FORM_CLOCK_FAST ? -(int32_t)s->per_mille : (int32_t)s->per_mille;
         return NULL;
     case OPERAND_JUMP: a->u.jump_us = player_us(p, s->time_us); return NULL;
     case OPERAND_STALL:
@@ -129,7 +129,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_CORRUPTION: set_corruption(s, a); return NULL;
     case OPERAND_TEAR:
         a->nth = s->nth;
-        a->u.tear.sector = s->count < UINT32_MAX ? (uint32_t)s->count : UINT32_MAX;
+        a->u.tear.sector = s->sector < UINT32_MAX ? (uint32_t)s->sector : UINT32_MAX;
         a->u.tear.kind = s->form == FORM_TEAR_END    ? FILES_TEAR_END
                          : s->form == FORM_TEAR_KILL ? FILES_TEAR_KILL
                          : s->has_option             ? FILES_TEAR_GARBAGE
@@ -308,11 +308,11 @@ static uint32_t latency_us(const struct player *p, uint64_t written_us) {
 
 static void set_quality(struct player *p, const struct statement *s, node_set from, node_set to) {
     struct cluster *c = p->simulator->cluster;
-    if (s->form < FORM_LATENCY) link_quality_set_loss(c, from, to, (uint32_t)s->count);
+    if (s->form < FORM_LATENCY) link_quality_set_loss(c, from, to, (uint32_t)s->share);
     else
         link_quality_set_latency(
             c, from, to,
-            (struct latency_range){latency_us(p, s->count), latency_us(p, s->count_max)});
+            (struct latency_range){latency_us(p, s->least_us), latency_us(p, s->most_us)});
 }
 
 static const char *do_quality(struct player *p, const struct statement *s) {
@@ -376,7 +376,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
         return player_status_texts[ACTION_UNSUPPORTED];
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
-    if (statement_sets_link_quality(s)) return do_quality(p, s);
+    if (statement_has(s, TRAIT_LINK_QUALITY)) return do_quality(p, s);
     switch (s->form) {
     case FORM_LET:
     case FORM_LET_SET: player_let(p, s); return NULL;

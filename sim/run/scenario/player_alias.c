@@ -87,7 +87,7 @@ static void resolve_set(struct resolver *r, node_set *ids, alias_set aliases) {
 static const char *resolve_aliases(const struct player *p, struct statement *s) {
     struct resolver r = {.player = p, .cluster = p->simulator->cluster};
     for (uint32_t i = 0; i < p->scenario->name_count; i++) r.named |= p->named[i];
-    if (statement_is_let(s)) r.taken = r.named;
+    if (statement_has(s, TRAIT_LET)) r.taken = r.named;
     for (r.pass = PASS_FIXED; r.pass < PASS_COUNT && r.problem == NULL; r.pass++) {
         resolve_node(&r, &s->source);
         resolve_node(&r, &s->node);

@@ -57,23 +57,14 @@ static const char *missing_effect(const struct statement *s, const struct node_i
 /* ---- what a node rules out ---- */
 
 static const char *ruled_out_by_host(const struct statement *s, const struct node_impl *impl) {
+    if (statement_has(s, TRAIT_CRASH) && !node_may_crash(impl)) return "crashes";
+    if (statement_has(s, TRAIT_SYNCS) && node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
+        return "synced writes";
     switch (s->form) {
     case FORM_START: return "a prepared disk (`start`)";
     case FORM_NEXT: return impl->supports & NODE_HAS_NEXT ? NULL : "next indexes";
     case FORM_CORRUPT: return "a known place of an entry in the files";
     case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
-    case FORM_CRASH:
-    case FORM_CRASH_BEFORE:
-    case FORM_TEAR_KILL:
-    case FORM_SHUTDOWN:
-    case FORM_STOP: return node_may_crash(impl) ? NULL : "crashes";
-    case FORM_TEAR_FILE:
-    case FORM_TEAR_END:
-    case FORM_FAIL_SYNC:
-    case FORM_SYNC_HANG:
-    case FORM_SYNC_FULL:
-    case FORM_SYNC_FAIL:
-        return node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? "synced writes" : NULL;
     default: return NULL;
     }
 }
@@ -87,15 +78,14 @@ static bool fails_file_call(const struct statement *s) {
 /* The statement would break a promise that raftsim makes to the node. */
 static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
     bool has_one_voter =
-        (s->form == FORM_CLUSTER && s->count == 1) ||
+        (s->form == FORM_CLUSTER && s->size == 1) ||
         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1 && s->set_aliases == 0);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
     if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
     if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
-    if (s->form == FORM_SILENCE && !host_has_tcp(node_declarations(impl))) return "simulated TCP";
+    if (s->form == FORM_SILENCE && !node_facts(impl)->has_tcp) return "simulated TCP";
     if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
-    bool is_schedule = s->form == FORM_SHUFFLE || s->form == FORM_STALL;
-    if (is_schedule && !node_has_tasks(impl)) return "concurrent tasks";
+    if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
     if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
     if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
         return "the files of host.h";
@@ -126,39 +116,11 @@ static enum level level_of_check(enum check_id check, const struct node_impl *im
 static enum level level_of_form(const struct statement *s, const struct node_impl *impl) {
     switch (s->form) {
     case FORM_VIOLATION: return level_of_check(s->word - 1, impl);
-    case FORM_LOST_DISK: return LEVEL_NODE_H;
-    case FORM_NEXT:
-    case FORM_MATCH: return LEVEL_REPLICATION;
-    case FORM_FINALLY_REMOVE:
-    case FORM_COMMIT_LEAST:
-    case FORM_COMMIT:
-    case FORM_LAST:
-    case FORM_LOG_SAME:
-    case FORM_LOG_HAS:
-    case FORM_LOG_EMPTY:
-    case FORM_LOG:
-    case FORM_SNAPSHOT_AT:
-    case FORM_LOST:
-    case FORM_CONFIG_JOINT:
-    case FORM_CONFIG:
-    case FORM_LEARNERS:
-    case FORM_ADD_LEARNER: /* These four start from the node's present configuration. */
-    case FORM_ADD:
-    case FORM_PROMOTE:
-    case FORM_REMOVE: return LEVEL_LOG;
     case FORM_LEADER_ANY:
     case FORM_LEADER_NONE:
     case FORM_LEADER: return level_of_leader(impl);
-    case FORM_ROLE:
-    case FORM_TERM_SAME:
-    case FORM_TERM_LEAST:
-    case FORM_TERM:
-    case FORM_FINALLY_SLOW:
-    case FORM_FINALLY_ROUND:
-    case FORM_VOTE_NONE:
-    case FORM_VOTE: return LEVEL_ROLE;
     case FORM_RECONFIGURE: return s->source == 0 ? level_of_leader(impl) : LEVEL_CALLS;
-    default: return LEVEL_CALLS;
+    default: return grammar_table[s->form].level;
     }
 }
 
@@ -250,7 +212,7 @@ const char *requirement_of_setup(const struct scenario *s, const struct play_res
     if (!is_unmet(result)) return NULL;
     for (size_t i = result->statement + 1; i-- > 0;) {
         const struct statement *mark = &s->statements[i];
-        if (statement_marks_setup(mark))
+        if (statement_has(mark, TRAIT_SETUP_MARK))
             return mark->form == FORM_SETUP ? scenario_text(s, mark->name) : NULL;
     }
     return NULL;
@@ -266,7 +228,7 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
     /* The Go SDK of 0.7.0 declares large quorums for such a node, which does not need them. */
-    if (declared_replacement(node->impl) != NULL) return setup;
+    if (node_facts(node->impl)->replacement != NULL) return setup;
     return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
 }
 

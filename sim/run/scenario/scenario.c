@@ -83,12 +83,8 @@ const struct statement *scenario_find(const struct scenario *s, enum form form) 
 }
 
 bool statement_needs_time(const struct statement *s) {
-    bool is_of_time = s->form == FORM_RUN || s->form == FORM_FAULTS ||
-                      s->form == FORM_FAULTS_SWARM || s->form == FORM_PAUSE ||
-                      s->form == FORM_RESUME || statement_sets_link_quality(s) ||
-                      statement_plans_fault(s) || s->hold_us != 0;
     bool is_waiting = s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_UNTIL;
-    return is_of_time || (is_waiting && s->clause_us != 0);
+    return statement_has(s, TRAIT_TIMED) || s->hold_us != 0 || (is_waiting && s->clause_us != 0);
 }
 
 void scenario_add_name(struct scenario *s, const struct statement *let) {

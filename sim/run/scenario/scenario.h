@@ -78,8 +78,18 @@ struct statement {
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
     bool has_option; /* A word such as `joint` or `garbage`, which may be left out. */
-    uint32_t nth;
-    uint64_t count, count_max;
+    /* The operands of one union never occur in the same form. Each has the name of its meaning. */
+    union {
+        uint32_t nth, key, watch, seeds;
+    };
+    union {
+        uint64_t count, seed, term, index, sector, serial, client, per_mille, share, option_value;
+        uint64_t size, least_us, written, revision;
+        uint64_t packet_hash; /* Of a recorded delivery; no file has it. */
+    };
+    union {
+        uint64_t size_max, most_us, rate, stored;
+    };
     uint64_t time_us;
     node_set set, other;
     alias_set set_aliases, other_aliases; /* Further members of those sets. */
@@ -135,20 +145,9 @@ static inline const struct scenario_item *scenario_items(const struct scenario *
 }
 /* The first statement of that form; NULL: there is none. */
 const struct statement *scenario_find(const struct scenario *s, enum form form);
-static inline bool statement_marks_setup(const struct statement *s) {
-    return s->form == FORM_SETUP || s->form == FORM_SETUP_END;
-}
-static inline bool statement_sets_link_quality(const struct statement *s) {
-    return s->form >= FORM_LOSS && s->form <= FORM_LATENCY_BOTH_WAYS;
-}
-static inline bool statement_is_ending(const struct statement *s) {
-    return s->form == FORM_VIOLATION || s->form == FORM_DEATH || s->form == FORM_NO_VIOLATION;
-}
-static inline bool statement_plans_fault(const struct statement *s) {
-    return s->form >= FORM_DROP_NEXT && s->form <= FORM_DELAY_LINK;
-}
-static inline bool statement_is_let(const struct statement *s) {
-    return s->form == FORM_LET || s->form == FORM_LET_SET;
+/* True if its form has any of these traits. */
+static inline bool statement_has(const struct statement *s, uint32_t traits) {
+    return s->form < FORM_COUNT && (grammar_table[s->form].traits & traits) != 0;
 }
 /* True if it needs time to pass by itself, as in mode timed. */
 bool statement_needs_time(const struct statement *s);

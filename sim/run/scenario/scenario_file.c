@@ -99,7 +99,7 @@ static const char *problem_of(const char *text, size_t size) {
 static void warn_of_masks(const char *path, const struct scenario *s, FILE *out) {
     struct cluster_config config = setup_read(s, 1).settings.config;
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
-    if (cluster != NULL) config.nodes = (uint32_t)cluster->count_max;
+    if (cluster != NULL) config.nodes = (uint32_t)cluster->size_max;
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         if (line->form != FORM_SET) continue;

@@ -172,7 +172,7 @@ struct parser {
 /* A command may also be in a log from the start. Only there does a recorded one count as named. */
 static void note_names(struct parser *p, const struct statement *s) {
     struct scenario *scenario = p->scenario;
-    if (statement_is_let(s)) scenario_add_name(scenario, s);
+    if (statement_has(s, TRAIT_LET)) scenario_add_name(scenario, s);
     if (s->form == FORM_OPEN) name_set_add(&p->sessions, scenario, s->value);
     if (s->form == FORM_READ) name_set_add(&p->reads, scenario, s->value);
     if (s->form == FORM_PROPOSE && scenario_text(scenario, s->name)[0] == '"')
@@ -256,8 +256,8 @@ static bool check_cluster(struct parser *p, const struct statement *s) {
     if (p->settings.config.spares > 0 || p->started != 0)
         return reader_complain(r, r->line, "'cluster' comes before 'spare' and 'start'");
     p->has_cluster = true;
-    p->settings.config.nodes = (uint32_t)s->count;
-    r->node_count = (node_id)s->count;
+    p->settings.config.nodes = (uint32_t)s->size;
+    r->node_count = (node_id)s->size;
     return true;
 }
 
@@ -296,7 +296,7 @@ static bool check_setting(struct parser *p, const struct statement *s) {
 
 static bool check_option(struct parser *p, const struct statement *s) {
     const char *problem = option_values_set(&p->settings.config.options,
-                                            scenario_text(p->scenario, s->name), s->count);
+                                            scenario_text(p->scenario, s->name), s->option_value);
     return problem == NULL || reader_complain(&p->reader, p->reader.line, "%s", problem);
 }
 
@@ -320,7 +320,7 @@ static void rewrite_node_counts(const struct parser *p, struct statement *s) {
     uint32_t voters = p->settings.config.nodes, spares = given.config.spares;
     if (given.config.nodes > 0) {
         s->form = FORM_CLUSTER;
-        s->count = s->count_max = given.config.nodes;
+        s->size = s->size_max = given.config.nodes;
     } else if (spares > 0 && p->settings.config.spares == 0 &&
                voters + spares <= CONFIG_NODES_MAX) {
         s->form = FORM_SPARE;
@@ -344,7 +344,7 @@ static bool check_start(struct parser *p, const struct statement *s) {
                                    (unsigned)index);
         if (items[i].term < term)
             return reader_complain(r, r->line, "the terms of a log must not decrease");
-        if (items[i].term > s->count)
+        if (items[i].term > s->term)
             return reader_complain(r, r->line, "an entry has a term above that of the node");
         index = items[i].index_last + 1;
         term = items[i].term;
@@ -392,7 +392,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
     p->has_action = p->has_action || !is_head;
-    if (statement_is_ending(s)) p->end = s->form;
+    if (statement_has(s, TRAIT_ENDING)) p->end = s->form;
     if (p->end != FORM_NONE && s->hold_us != 0)
         return reader_complain(
             r, r->line,
@@ -580,7 +580,7 @@ bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_e
     reader_begin(&r, s, line);
     if (read_statement(&r, &statement)) {
         scenario_add(s, &statement);
-        if (statement_is_let(&statement)) scenario_add_name(s, &statement);
+        if (statement_has(&statement, TRAIT_LET)) scenario_add_name(s, &statement);
         return true;
     }
     char repaired[SCENARIO_LINE_MAX + 1];

@@ -263,7 +263,7 @@ static void play(struct player *p, const struct statement *s) {
         fail(p, PLAY_IMPOSSIBLE, "that time has already passed");
         return;
     }
-    if (p->has_ended || s->form == FORM_NONE || statement_marks_setup(s)) return;
+    if (p->has_ended || s->form == FORM_NONE || statement_has(s, TRAIT_SETUP_MARK)) return;
     const char *problem = act(p, s);
     if (problem == NULL) return;
     /* A line that is passed over takes no time, either: the rest is the same without it. */
@@ -304,7 +304,7 @@ static void fill_disk(struct player *p, const struct statement *s) {
         fail(p, PLAY_IMPOSSIBLE, "a scenario cannot write the files of a node of host.h");
         return;
     }
-    cluster_fill(c, s->node, s->count, s->source, entries, count);
+    cluster_fill(c, s->node, s->term, s->source, entries, count);
     player_observe(p);
 }
 
@@ -312,7 +312,7 @@ static void check_option(struct player *p, const struct statement *s) {
     char problem[sizeof p->result->text];
     struct text t = text_begin(problem, sizeof problem);
     const char *name = scenario_text(p->scenario, s->name);
-    if (declared_options_accept(p->simulator->cluster->impl, name, s->count, &t)) return;
+    if (declared_options_accept(p->simulator->cluster->impl, name, s->option_value, &t)) return;
     p->result->statement = p->next - 1;
     fail(p, PLAY_IMPOSSIBLE, problem);
 }

@@ -45,13 +45,13 @@ static void leave_to_lines(struct choice_probabilities *probabilities) {
 static void set_workload(const struct statement *s, struct cluster_config *config) {
     /* The time between two commands of a client is drawn from one to two times `client_us`. */
     enum { TWO_THIRDS_US = 2000000 / 3 };
-    config->client_us = (uint32_t)(TWO_THIRDS_US / s->count_max);
+    config->client_us = (uint32_t)(TWO_THIRDS_US / s->rate);
     config->clients = (uint32_t)s->count;
 }
 
 static uint32_t draw_size(const struct statement *s, uint64_t seed) {
     uint64_t random = seed ^ 0x73697a65u; /* A stream of its own. */
-    return (uint32_t)(s->count + random_next(&random) % (s->count_max - s->count + 1));
+    return (uint32_t)(s->size + random_next(&random) % (s->size_max - s->size + 1));
 }
 
 static void apply_setting(const struct scenario *scenario, const struct statement *s,
@@ -73,7 +73,7 @@ static void read_line(const struct scenario *scenario, const struct statement *s
     case FORM_SET:
     case FORM_SET_NODE: apply_setting(scenario, s, &out->settings); return;
     case FORM_SET_OPTION:
-        option_values_set(&config->options, scenario_text(scenario, s->name), s->count);
+        option_values_set(&config->options, scenario_text(scenario, s->name), s->option_value);
         return;
     case FORM_IGNORE: ignored_parse(&config->ignored, scenario_text(scenario, s->value)); return;
     case FORM_FAULTS_SWARM: draw_swarm(config, out->seed, &out->probabilities); return;
@@ -93,17 +93,17 @@ struct setup setup_read(const struct scenario *s, uint64_t seed) {
 
 uint64_t setup_seed(const struct scenario *s) {
     const struct statement *seed = scenario_find(s, FORM_SEED);
-    return seed != NULL ? seed->count : 1;
+    return seed != NULL ? seed->seed : 1;
 }
 
 uint64_t setup_last_seed(const struct scenario *s) {
     const struct statement *kept = scenario_find(s, FORM_KEPT);
-    return setup_seed(s) + (kept != NULL && kept->nth > 0 ? kept->nth - 1 : 0);
+    return setup_seed(s) + (kept != NULL && kept->seeds > 0 ? kept->seeds - 1 : 0);
 }
 
 bool setup_is_open(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
-    bool has_range = cluster != NULL && cluster->count != cluster->count_max;
+    bool has_range = cluster != NULL && cluster->size != cluster->size_max;
     return has_range || scenario_find(s, FORM_MANUAL) == NULL ||
            scenario_find(s, FORM_KEPT) != NULL;
 }

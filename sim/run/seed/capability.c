@@ -35,8 +35,7 @@ const struct declared_fault declared_faults[] = {{HOST_FILE_ERRORS, "file errors
 
 uint32_t capability_declared(const struct node_impl *impl) {
     uint32_t declared = node_declarations(impl)->capabilities;
-    return (impl->supports & ~NODE_REPEATS_WRITES) |
-           (declared & HOST_SNAPSHOTS ? CAPABILITY_SNAPSHOTS : 0) |
+    return impl->supports | (declared & HOST_SNAPSHOTS ? CAPABILITY_SNAPSHOTS : 0) |
            (declared & HOST_RECOVERY ? NODE_HAS_RECOVERY : 0);
 }
 

@@ -4,9 +4,10 @@
 
 #include "base/common/config.h"
 
-/* `set` has the config_bit() of each field that the user has set; the other fields still equal
+/* `set` has 1 in each field that the user has set; the other fields still equal
  * `drawn`, and change where they conflict with a set one. Conflicts between set fields remain, for
  * config_problem() to report. */
-void config_fit(struct cluster_config *config, const struct cluster_config *drawn, uint64_t set);
+void config_fit(struct cluster_config *config, const struct cluster_config *drawn,
+                const struct cluster_config *set);
 
 #endif

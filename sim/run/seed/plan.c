@@ -187,7 +187,7 @@ static void apply_settings(const struct plan *plan, const struct plan_limits *li
         c->election_us_max = c->election_us_min + (drawn.election_us_max - drawn.election_us_min);
     if (plan->settings[INDEX(snapshot)] == 0) c->snapshot = drawn.snapshot / drawn.chunk * c->chunk;
     const struct cluster_config turned = *c;
-    config_fit(c, &turned, 0);
+    config_fit(c, &turned, &(struct cluster_config){0});
 }
 
 void plan_apply(const struct plan *plan, const struct plan_limits *limits,

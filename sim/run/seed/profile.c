@@ -6,7 +6,7 @@
 
 enum { SPARES_MAX = 3 };
 
-/* Each doubling from the least length on is equally likely. A fixed length takes as many numbers from
+/* The length is log-uniform. A fixed length takes as many numbers from
  * the stream as a range, so a seed is the same run where it is fixed to its length. */
 static uint32_t draw_steps(struct draw *d) {
     const uint32_t most = d->request->steps;

@@ -15,9 +15,9 @@
 #include <zlib.h>
 
 #include "base/common/setting.h"
-#include "base/common/spelling.h"
 #include "base/common/store.h"
 #include "base/common/text.h"
+#include "compat/released_names.h"
 #include "profile.h"
 
 static const char magic_run[] = "raftsim-run ";

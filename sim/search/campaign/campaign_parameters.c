@@ -109,12 +109,12 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     needs_draw_faults(campaign->impl, plan->seed, corrupts, config);
     server_faults_draw(campaign->impl, &request, plan, config);
     const struct cluster_config drawn = *config;
-    uint64_t set = 0;
+    struct cluster_config set = {0};
     for (uint32_t i = 0; i < campaign->override_count; i++) {
         config_set(config, campaign->overrides[i].field, campaign->overrides[i].value);
-        set |= config_bit(campaign->overrides[i].field);
+        config_set(&set, campaign->overrides[i].field, 1);
     }
-    config_fit(config, &drawn, set);
+    config_fit(config, &drawn, &set);
     needs_apply(campaign->impl, config);
     add_required_voters(config);
     declared_options_draw(campaign->impl, plan->seed, &plan->settings[PLAN_OPTIONS_FIRST],

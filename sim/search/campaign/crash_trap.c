@@ -177,7 +177,7 @@ int crash_trap_play(struct simulator *s, void (*work)(void *context), void *cont
     const struct node_impl *impl = c->impl;
     /* A node that is a separate program cannot harm this process, and a dry run would have to start
      * it again. */
-    bool has_library = library_may_be_called(impl);
+    const bool has_library = node_facts(impl)->has_library;
     if (!has_library && !machine_is_forkable_library(node_machine(impl)))
         return crash_trap_play_unforked(s, work, context, seconds, crash);
     struct crash dry_run_crash = {0};

@@ -269,12 +269,6 @@ bool known_has_signature(const struct known_list *list, const char *signature) {
     return false;
 }
 
-bool known_lacks_conditions(const struct known_list *list, const struct finding *finding) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(finding, signature);
-    return known_has_signature(list, signature) && known_find(list, finding) == NULL;
-}
-
 void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out) {
     for (size_t i = 0; list != NULL && i < list->count; i++) {

@@ -76,8 +76,6 @@ struct known_entry *known_find_harmless(const struct known_list *list,
                                         const struct finding *finding);
 /* True if the pattern of an entry matches, whatever its conditions. */
 bool known_has_signature(const struct known_list *list, const char *signature);
-/* True if no entry accepts the finding, but one has its signature. */
-bool known_lacks_conditions(const struct known_list *list, const struct finding *finding);
 /* Adds a line for each entry whose pattern matches, with the condition that the run does not meet. */
 void known_explain(const struct known_list *list, const char *signature,
                    const struct circumstances *run, struct text *out);

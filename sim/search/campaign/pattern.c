@@ -4,8 +4,8 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/common/driver_verdict.h"
 #include "base/common/text.h"
+#include "compat/driver_verdict.h"
 #include "finding.h"
 
 /* Only the last `*` is ever retried, so the time is at most the product of the lengths. */

@@ -27,8 +27,8 @@ struct variation {
 };
 
 static bool is_action(const struct statement *s) {
-    return s->form != FORM_NONE && s->form != FORM_LIVENESS && !statement_marks_setup(s) &&
-           grammar_table[s->form].kind == KIND_ACTION;
+    return s->form != FORM_NONE && s->form != FORM_LIVENESS &&
+           !statement_has(s, TRAIT_SETUP_MARK) && grammar_table[s->form].kind == KIND_ACTION;
 }
 
 /* Returns a statement that gives the nodes other random numbers, and their tasks another order. */

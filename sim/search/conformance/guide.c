@@ -67,13 +67,18 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
     print_list(out, "not declared, so not tested:", names, (UINT64_C(1) << count) - 1);
 }
 
+/* The levels and features above level 0 are those of commands. */
+static bool can_reveal_more(const struct node_impl *impl) {
+    return node_traits(impl)->has_declarations && node_facts(impl)->workload == WORKLOAD_COMMANDS;
+}
+
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
     if (level == LEVEL_NODE_H) return;
     bool is_lowered = level < node_level(impl);
     fprintf(out, "level %d%s: the checks see %s\n", (int)level, is_lowered ? " (lowered)" : "",
             levels[level].reveals);
     print_checks(out, "checks that are off:", checks_off(impl, level));
-    if (!node_traits(impl)->has_declarations || node_is_store(impl)) return;
+    if (!can_reveal_more(impl)) return;
     if (!is_lowered && level < LEVEL_REPLICATION) {
         enum level next = level + 1;
         fprintf(out, "  for level %d: %s\n", (int)next, levels[next].needs);
@@ -114,9 +119,8 @@ static bool add_feature(struct text *out, const struct node_impl *impl) {
 /* Level 2 comes first, because most checks and some features need it. Then comes what costs no code. */
 void guide_add_next(struct text *out, const struct node_impl *impl, enum level level,
                     const char *propose) {
-    if (!node_traits(impl)->has_declarations || level < node_level(impl)) return;
+    if (!can_reveal_more(impl) || level < node_level(impl)) return;
     if (wording_of(impl->name) == WORDING_LAB) return; /* A student declares nothing. */
-    if (node_is_store(impl)) return;                   /* It has no higher level. */
     if (level >= LEVEL_LOG && !(node_declarations(impl)->capabilities & proposal_capabilities())) {
         text_add(out, "find the flags that need no code: %s", propose);
         return;

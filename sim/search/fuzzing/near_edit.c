@@ -264,11 +264,11 @@ __attribute__((format(printf, 2, 0))) static text_id new_name(struct near_run *r
 
 static bool request(struct near_run *r, node_id id, bool is_write, uint64_t *random) {
     struct statement s = {.form = is_write ? FORM_PROPOSE : FORM_READ, .node = id};
-    if (node_is_store(r->cluster->impl) && !r->start->has_commands) {
+    if (node_has_kv(r->cluster->impl, KV_PUT) && !r->start->has_commands) {
         s.form = is_write ? FORM_KV_PUT : FORM_KV_GET;
-        s.nth = 1 + random_below(random, r->start->key_max);
-        if (is_write) s.count = r->start->value_max + ++r->name_count;
-        if (r->name_count > NEAR_VALUES_MAX || s.count > KV_NUMBER_MAX) return false;
+        s.key = 1 + random_below(random, r->start->key_max);
+        if (is_write) s.written = r->start->value_max + ++r->name_count;
+        if (r->name_count > NEAR_VALUES_MAX || s.written > KV_NUMBER_MAX) return false;
     } else if (is_write) {
         s.name = new_name(r, "\"x=%u\"");
     } else {

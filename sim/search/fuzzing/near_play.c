@@ -18,7 +18,7 @@ static void add_seeds(struct near_run *r) {
     uint64_t seed = r->start->seed;
     for (uint32_t i = 0; i < r->edits->count; i++)
         if (r->edits->items[i].kind == NEAR_RESEED) seed = 1 + r->edits->items[i].random % SEEDS;
-    scenario_add(s, &(struct statement){.form = FORM_SEED, .count = seed});
+    scenario_add(s, &(struct statement){.form = FORM_SEED, .seed = seed});
     if (seed == r->start->seed) return;
     if (r->changes != NULL)
         text_add(r->changes, "with the random numbers of seed %" PRIu64 "\n", seed);
@@ -44,7 +44,7 @@ static void announce_requests(struct near_run *r) {
     enum { PASSED_US = 100 };
     const struct near_start *start = r->start;
     struct scenario *s = &r->start->scenario;
-    const bool is_store = node_is_store(r->cluster->impl);
+    const bool is_store = node_has_kv(r->cluster->impl, KV_PUT);
     const bool hides_changes =
         start->has_changes && setup_read(s, 0).settings.config.observe != OBSERVE_ALL;
     if (!is_store && !hides_changes) return;
@@ -56,12 +56,12 @@ static void announce_requests(struct near_run *r) {
         announce(s, (struct statement){.form = FORM_LOAD, .node = 1, .count = 1});
     for (const struct statement *line = start->body; line < start->body + start->body_count; line++)
         if (line->form == FORM_KV_WATCH || line->form == FORM_KV_CANCEL)
-            announce(s, (struct statement){.form = line->form, .node = 1, .nth = line->nth});
+            announce(s, (struct statement){.form = line->form, .node = 1, .watch = line->watch});
     const uint32_t value = start->value_max + NEAR_VALUES_MAX;
     announce(s, (struct statement){.form = FORM_KV_PUT,
                                    .node = 1,
-                                   .nth = start->key_max,
-                                   .count = value < KV_NUMBER_MAX ? value : KV_NUMBER_MAX});
+                                   .key = start->key_max,
+                                   .written = value < KV_NUMBER_MAX ? value : KV_NUMBER_MAX});
 }
 
 /* The player looks for the first clocks, a set-up and a late workload before it starts the nodes. */
@@ -73,7 +73,8 @@ static void write_head(struct near_run *r) {
     for (r->statement = 0; sets_first_clock(&start->body[r->statement]); r->statement++)
         scenario_add(&start->scenario, &start->body[r->statement]);
     for (uint32_t i = 0; i < start->body_count; i++)
-        if (statement_marks_setup(&start->body[i]) || start->body[i].form == FORM_FINALLY_WORKLOAD)
+        if (statement_has(&start->body[i], TRAIT_SETUP_MARK) ||
+            start->body[i].form == FORM_FINALLY_WORKLOAD)
             scenario_add(&start->scenario, &(struct statement){.form = start->body[i].form,
                                                                .name = start->body[i].name});
     announce_requests(r);
@@ -166,7 +167,7 @@ static void play_packets(struct near_run *r, const struct statement *s, enum for
 static void play_action(struct near_run *r, const struct statement *written) {
     struct statement resolved = *written;
     const struct statement *s = &resolved;
-    if (player_resolve(&r->player, &resolved) != NULL && !statement_is_let(s)) return;
+    if (player_resolve(&r->player, &resolved) != NULL && !statement_has(s, TRAIT_LET)) return;
     switch (s->form) {
     case FORM_NONE:
     case FORM_FINALLY_WORKLOAD:

@@ -33,7 +33,7 @@ static void add_settings(struct scenario *s, const struct campaign *c) {
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         scenario_add(s, &(struct statement){.form = FORM_SET_OPTION,
                                             .name = add_text(s, c->option_overrides.items[i].name),
-                                            .count = c->option_overrides.items[i].value});
+                                            .option_value = c->option_overrides.items[i].value});
 }
 
 static text_id add_path(struct scenario *s, const char *text, size_t size) {
@@ -147,7 +147,7 @@ static void survey_requests(struct near_start *start) {
         start->has_commands |=
             s->form == FORM_PROPOSE || s->form == FORM_LOAD || s->form == FORM_READ;
         start->has_changes |= s->form == FORM_RECONFIGURE;
-        if (!statement_is_kv_request(s)) continue;
+        if (!statement_has(s, TRAIT_KV_REQUEST)) continue;
         const struct kv_request r = kv_statement_request(s);
         if (r.key > start->key_max) start->key_max = r.key;
         if (r.value > start->value_max) start->value_max = r.value;

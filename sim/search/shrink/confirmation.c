@@ -273,16 +273,15 @@ bool confirmation_search(struct shrinker *k, const struct scenario *shrunk, stru
     struct continuation p = make_plan(k, warning, &r.scenario);
     const bool has_outcomes = keep_only_outcomes(&r.scenario);
     drop_repeated_times(&r.scenario);
-    /* No candidate is longer than the shrinker's scenario, so idle statements make room. */
-    const size_t room = 48 + 2 * (size_t)node_set_count(p.all);
-    for (size_t i = 0; i < room; i++)
-        scenario_add(&r.scenario, &(struct statement){.form = FORM_HEAL});
     shrink_begin(k, k->simulator, k->reference, &r.scenario, NULL, budget);
-    if (has_outcomes && !k->scenario.has_failed && k->candidate != NULL && k->played != NULL) {
+    p.recorded = k->scenario.statement_count;
+    const size_t written_max = 48 + 2 * (size_t)node_set_count(p.all);
+    bool has_room = !k->scenario.has_failed && k->candidate != NULL && k->played != NULL;
+    for (size_t i = 0; has_room && i < written_max; i++) has_room = shrink_grow(k);
+    if (has_outcomes && has_room) {
         k->failure = (struct signature){.is_found = true, .is_any_outcome = true, .known = known};
         k->original_faults = 0;
         k->counts_packets = k->shows_elections = false;
-        p.recorded = k->scenario.statement_count - room;
         p.read = find_read(&k->scenario, warning);
         warning->confirmation = try_variants(k, &p) ? CONFIRMED : CONFIRMATION_FAILED;
     }

@@ -28,7 +28,7 @@ void drop_maintenance(struct shrinker *k) {
     bool has_changed = false;
     shrink_copy(k);
     for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
-        bool is_finally = s->form >= FORM_FINALLY_SLOW && s->form <= FORM_FINALLY_BURSTS;
+        bool is_finally = statement_has(s, TRAIT_STAGE);
         bool has_stages = s->form == FORM_LIVENESS &&
                           (s->has_option || s->node != 0 || s->source != 0 || s->count != 0);
         if (is_finally) s->form = FORM_REMOVED;
@@ -58,9 +58,7 @@ static void halve_selected(struct shrinker *k, bool (*is_selected)(const struct 
     halve_selected(k, is_selected, first, first + (end - first) / 2);
 }
 
-static bool is_schedule(const struct statement *s) {
-    return s->form == FORM_SHUFFLE || s->form == FORM_STALL;
-}
+static bool is_schedule(const struct statement *s) { return statement_has(s, TRAIT_SCHEDULE); }
 
 /* Most schedules of tasks have no effect, but each span of a recording has one that does. */
 void drop_schedules(struct shrinker *k) {
@@ -69,7 +67,7 @@ void drop_schedules(struct shrinker *k) {
 
 static bool is_setting(const struct statement *s) {
     return s->form == FORM_SET || s->form == FORM_SET_NODE || s->form == FORM_SET_OPTION ||
-           statement_is_pending(s);
+           statement_has(s, TRAIT_PENDING);
 }
 
 void drop_settings(struct shrinker *k) {
@@ -84,7 +82,7 @@ static size_t without_refused(struct shrinker *k, const void *context, size_t in
     for (size_t i = 0; i + 1 < count; i++) {
         enum form form = k->candidate[i].form;
         bool is_request = form == FORM_PROPOSE || form == FORM_READ || form == FORM_OPEN ||
-                          statement_has_key(&k->candidate[i]);
+                          statement_has(&k->candidate[i], TRAIT_KEY);
         if (k->played[i].is_refused || (index == 0 && is_request && !k->played[i].has_led))
             k->candidate[i].form = FORM_REMOVED;
     }

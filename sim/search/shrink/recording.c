@@ -166,12 +166,12 @@ static bool find_seed(struct simulator *s, struct recording *recording) {
     enum { SEEDS_MAX = 8, HOSTED_EVENTS_MAX = 300000 };
     uint64_t events = 0;
     struct scenario *scenario = &recording->scenario;
-    struct statement seed = {.form = FORM_SEED, .count = setup_seed(scenario)};
+    struct statement seed = {.form = FORM_SEED, .seed = setup_seed(scenario)};
     scenario_insert(scenario, 0, &seed);
     if (scenario->has_failed) return false;
-    while (scenario->statements[0].count < SEEDS_MAX && events < HOSTED_EVENTS_MAX) {
+    while (scenario->statements[0].seed < SEEDS_MAX && events < HOSTED_EVENTS_MAX) {
         struct play_result played;
-        scenario->statements[0].count++;
+        scenario->statements[0].seed++;
         vary_wall_jumps(recording);
         if (reproduces(s, recording, &played)) return true;
         if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;

@@ -74,7 +74,7 @@ static bool is_named_from(const struct scenario *s, size_t first, node_id id) {
 /* The first spare of the candidate is a voter from the start. */
 static void promote_spare(struct shrinker *k, const struct shape *shape) {
     for (struct statement *s = k->candidate; s < k->candidate + shape->first; s++) {
-        if (s->form == FORM_CLUSTER) s->count_max = ++s->count;
+        if (s->form == FORM_CLUSTER) s->size_max = ++s->size;
         if (s->form != FORM_SPARE) continue;
         s->set &= ~node_bit((node_id)(shape->voters + 1));
         if (s->set == 0) s->form = FORM_REMOVED;

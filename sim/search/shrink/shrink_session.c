@@ -13,7 +13,7 @@
 #include "base/os/clock.h"
 #include "confirmation.h"
 #include "expansion.h"
-#include "node/catalog/node_cost.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
 #include "recording.h"
 #include "restructure.h"
@@ -123,7 +123,7 @@ static void give_up_if_stuck(struct session *a, struct budget b) {
         a->halved.work = b.spent;
     }
     if (!a->may_give_up || !shrink_is_long(k) || has_short_result(a)) return;
-    const uint64_t stall_work = k->liveness_events * node_event_cost_us(a->input->impl);
+    const uint64_t stall_work = k->liveness_events * node_facts(a->input->impl)->event_cost_us;
     if (b.spent - a->halved.work >
         (b.limit != 0 ? b.limit : SHRINK_BUDGET) / BUDGET_SHARES + STALL_REPLAYS * stall_work)
         k->trials.has_given_up = true;
@@ -213,7 +213,7 @@ static bool may_improve(const struct session *a, struct budget b) {
     if (trials_are_over(&a->shrinker.trials, b)) return false;
     if (b.limit == 0 || b.spent < QUICK_WORK || a->best.statement_count == 0) return true;
     bool is_readable = shrink_length(&a->best) <= READABLE_STATEMENTS;
-    return b.spent < b.limit / 3 && !(is_readable && node_is_external(a->input->impl));
+    return b.spent < b.limit / 3 && !(is_readable && node_facts(a->input->impl)->is_external);
 }
 
 /* Shrinks the recording, and takes its scenario. The result is recorded and shrunk again, as long as it
@@ -362,8 +362,7 @@ static bool has_timed_result(const struct session *a) {
 static void search_all(struct session *a, struct recording *recorded, bool has_other_runs) {
     enum { FEW_VARIANTS = 64, VARIANTS_MAX = 400 };
     const struct node_impl *impl = a->input->impl;
-    const bool is_timed_first =
-        node_has_tasks(impl) && (node_starts_slowly(impl) || node_is_store(impl));
+    const bool is_timed_first = node_has_tasks(impl) && node_facts(impl)->starts_slowly;
     if (is_timed_first) search_timed(a, 0, FEW_VARIANTS);
     if (has_timed_result(a) || (is_timed_first && is_stopped(a))) {
         scenario_free(&recorded->scenario);
@@ -507,7 +506,7 @@ static void shrink_input(struct session *a, struct recording *recorded) {
     }
     a->failure = recorded->failure;
     a->failure.known = input->known;
-    t->worker_count = node_is_external(input->impl) ? input->workers : 0;
+    t->worker_count = node_facts(input->impl)->is_external ? input->workers : 0;
     enum { EVENT_BYTES = 32 << 10 }; /* So much of a snapshot costs about as much as an event. */
     a->budget =
         (struct budget){.limit = input->budget / (1 + input->config.snapshot / EVENT_BYTES)};

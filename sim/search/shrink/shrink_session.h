@@ -32,7 +32,7 @@ struct shrink_input {
     bool confirms_witness; /* The result is continued (confirmation.h). */
     bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
     bool is_explained;     /* The recording gets comments at its key events. */
-    bool has_released_spelling; /* The recording becomes part of a saved run (spelling.h). */
+    bool has_released_spelling; /* The recording becomes part of a saved run (released_names.h). */
 };
 
 enum {

@@ -15,11 +15,6 @@ static const struct cluster_config *config_of(const struct shrinker *k) {
     return &k->simulator->cluster->config;
 }
 
-static bool is_request(const struct statement *s) {
-    return s->form == FORM_PROPOSE || s->form == FORM_READ || s->form == FORM_READ_AGAIN ||
-           statement_is_kv_request(s);
-}
-
 /* The last statement is the time in which the failure shows. A workload that began sooner would use the numbers of
  * the recorded requests. */
 static bool is_removable(const struct shrinker *k, const struct statement *s) {
@@ -105,7 +100,7 @@ static bool is_noise(const struct shrinker *k, const struct statement *s) {
     const uint64_t long_us = config_of(k)->election_us_min / 2;
     if (timed_has_end(s)) return s->time_us < s->clause_us + long_us;
     if (s->form == FORM_STALL) return s->time_us < long_us;
-    return s->form == FORM_SHUFFLE || timed_is_event(s) || statement_plans_fault(s);
+    return s->form == FORM_SHUFFLE || timed_is_event(s) || statement_has(s, TRAIT_PLANNED_FAULT);
 }
 
 /* Noise can keep a run from its failure. So the variants lack most kinds of it, and the stalls at most places. */
@@ -131,7 +126,7 @@ static size_t edit_at_random(struct shrinker *k, const void *context, size_t var
         skip_span(k, f->first, f->first + random_below(&random, f->end - f->first));
         timed_swap_nodes(
             k, f->first, k->played[f->first].leader,
-            (node_id)(1 + random_below(&random, scenario_find(&k->scenario, FORM_CLUSTER)->count)));
+            (node_id)(1 + random_below(&random, scenario_find(&k->scenario, FORM_CLUSTER)->size)));
     }
     if (variant % 2 == 1) thin_out(k, variant);
     return timed_vary(k, 0, variant);
@@ -181,10 +176,11 @@ static bool is_selected(const struct shrinker *k, const struct omission *r, size
     if (r->selection == OF_PLACES)
         return s->form == FORM_STALL && place_of(k, s) % r->key_count == r->key;
     if (r->selection == OF_KEYS)
-        return statement_has_key(s) && s->nth % r->key_count == r->key &&
+        return statement_has(s, TRAIT_KEY) && s->key % r->key_count == r->key &&
                !k->played[position].is_in_setup;
     if (r->selection == OF_FORM)
-        return s->form == r->key && !(is_request(s) && k->played[position].is_in_setup);
+        return s->form == r->key &&
+               !(statement_has(s, TRAIT_REQUEST) && k->played[position].is_in_setup);
     return true;
 }
 

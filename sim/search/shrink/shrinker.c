@@ -218,7 +218,7 @@ static uint64_t hash_statements(const struct statement *statements, size_t count
                             (uint64_t)s->item_first << 32 | s->item_count,
                             s->clause_us,
                             s->count,
-                            s->count_max,
+                            s->size_max,
                             s->time_us,
                             s->set,
                             s->other};
@@ -372,8 +372,7 @@ bool shrink_try_copy(struct shrinker *k) {
 }
 
 bool shrink_is_frame(const struct statement *s) {
-    return grammar_table[s->form].kind == KIND_HEAD ||
-           (s->form >= FORM_OUTSIDE_LINKED && s->form <= FORM_LIVENESS);
+    return grammar_table[s->form].kind == KIND_HEAD || statement_has(s, TRAIT_LIVENESS);
 }
 
 bool shrink_is_setting(const struct shrinker *k, const struct statement *s, const char *name) {
@@ -396,7 +395,7 @@ static void drop_annotations(struct scenario *s) {
         statement.line = 0;
         statement.has_comment = false;
         statement.comment = 0;
-        if (is_line && !is_expectation && !is_title && !statement_marks_setup(&statement))
+        if (is_line && !is_expectation && !is_title && !statement_has(&statement, TRAIT_SETUP_MARK))
             s->statements[kept++] = statement;
     }
     s->statement_count = kept;

@@ -51,9 +51,9 @@ int signature_trap(const struct signature *expected, struct simulator *s,
                    struct crash *crash) {
     const struct node_impl *impl = s->cluster->impl;
     bool is_violation = expected->is_found && expected->signal_number == 0;
-    bool is_go = shared_runtime_handles_faults();
-    if (is_violation && (!impl->is_strict || node_has_tasks(impl) || is_go))
-        return crash_trap_play_unforked(s, work, context, is_go ? 0 : seconds, crash);
+    bool has_fault_handler = shared_runtime_handles_faults();
+    if (is_violation && (!impl->is_strict || node_has_tasks(impl) || has_fault_handler))
+        return crash_trap_play_unforked(s, work, context, has_fault_handler ? 0 : seconds, crash);
     return crash_trap_play(s, work, context, seconds, crash);
 }
 

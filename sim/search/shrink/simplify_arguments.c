@@ -22,7 +22,7 @@ static void omit_restart(struct statement *s) { s->source = 0; }
 
 static void omit_session(struct statement *s) {
     s->value = 0;
-    s->count = 0; /* The serial number. */
+    s->serial = 0; /* The serial number. */
 }
 
 static void make_kill(struct statement *s) {
@@ -174,7 +174,7 @@ static void lower_option(struct shrinker *k, size_t i) {
     const struct statement s = k->scenario.statements[i];
     const struct host_option *option =
         declared_option_find(k->simulator->cluster->impl, scenario_text(&k->scenario, s.name));
-    uint32_t position = option != NULL ? declared_option_position(option, s.count) : 0;
+    uint32_t position = option != NULL ? declared_option_position(option, s.option_value) : 0;
     for (uint32_t earlier = 1; earlier < position; earlier++) {
         shrink_copy(k);
         k->candidate[i].count = option->values[earlier];
@@ -184,7 +184,7 @@ static void lower_option(struct shrinker *k, size_t i) {
 
 static bool try_rate(struct shrinker *k, size_t i, uint64_t rate) {
     shrink_copy(k);
-    k->candidate[i].count_max = rate;
+    k->candidate[i].rate = rate;
     return shrink_try_copy(k);
 }
 
@@ -197,6 +197,6 @@ void simplify_numbers(struct shrinker *k) {
         if (s.form == FORM_SET) round_setting(k, i);
         if (s.form == FORM_SET_OPTION) lower_option(k, i);
         if (s.form == FORM_WORKLOAD && !try_rate(k, i, USUAL_RATE))
-            try_rate(k, i, round_number(s.count_max));
+            try_rate(k, i, round_number(s.rate));
     }
 }

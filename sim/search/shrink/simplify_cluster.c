@@ -20,8 +20,8 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
     bool had_set = s->set != 0, had_other = s->other != 0;
     if (s->node == removed || s->source == removed || s->ticked == removed) return false;
     if (s->form == FORM_CLUSTER) {
-        s->count -= is_voter;
-        s->count_max = s->count;
+        s->size -= is_voter;
+        s->size_max = s->size;
         return true;
     }
     s->node = renumber_node(s->node, removed);

@@ -35,15 +35,12 @@ static enum form name_of_timer(const struct shrinker *k, size_t i) {
     return played->is_idle && !played->has_crashed ? FORM_REMOVED : FORM_TIMER;
 }
 
-static bool is_schedule(const struct statement *s) {
-    return s->form == FORM_SHUFFLE || s->form == FORM_STALL;
-}
-
 /* The schedule of a removed tick would otherwise apply to the node's next event. */
 bool simplify_name_timer(struct shrinker *k, size_t position, size_t i) {
     struct statement *timer = &k->candidate[position];
     timer->form = name_of_timer(k, i);
-    for (struct statement *s = timer - 1; timer->form == FORM_REMOVED && is_schedule(s); s--)
+    for (struct statement *s = timer - 1;
+         timer->form == FORM_REMOVED && statement_has(s, TRAIT_SCHEDULE); s--)
         if (s->node == timer->node) s->form = FORM_REMOVED;
     return timer->form != FORM_TIMER;
 }

@@ -16,7 +16,7 @@ static void rename_packet(const struct cluster *c, struct statement *s) {
         if (found != NULL && event.due_us > c->clock_us + 1) break;
         if (event.key != event_key(EVENT_PACKET, s->node)) continue;
         const struct packet *p = &c->network.packets[event.item];
-        if (p->source != s->source || timed_deliveries_hash(p) != s->count) continue;
+        if (p->source != s->source || timed_deliveries_hash(p) != s->packet_hash) continue;
         if (found == NULL || p->order < found->order) found = p;
     }
     if (found == NULL) return;
@@ -50,5 +50,5 @@ void timed_deliveries_rename(struct simulator *simulator, struct scenario *s) {
     struct crash crash;
     crash_trap_play_unforked(simulator, replay, &(struct renaming){simulator, s}, 0, &crash);
     for (size_t i = 0; i < s->statement_count; i++)
-        if (s->statements[i].form == FORM_DELIVER) s->statements[i].count = 0;
+        if (s->statements[i].form == FORM_DELIVER) s->statements[i].packet_hash = 0;
 }

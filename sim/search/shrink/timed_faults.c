@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "base/common/stall_place.h"
-#include "node/machine/shared_object.h"
 #include "search/campaign/crash_trap.h"
 #include "timed_deliveries.h"
 
@@ -133,7 +132,7 @@ static void note_delivery(struct conversion *v, const struct cluster *c, uint32_
     struct node_times *node = &v->nodes[p->target];
     const uint64_t now_us = c->clock_us, flight_us = now_us - v->packets[slot].at_us;
     note_time(&v->fastest_packet_us, flight_us);
-    if (v->playing->form == FORM_DELIVER) v->playing->count = timed_deliveries_hash(p);
+    if (v->playing->form == FORM_DELIVER) v->playing->packet_hash = timed_deliveries_hash(p);
     if (flight_us == 0) node->affected_us = now_us;
     const bool was_down = !c->processes[p->target].is_alive || node->started_us == now_us;
     state_arrival(v, slot, p, now_us + (was_down && node->affected_us == now_us));
@@ -210,17 +209,12 @@ static bool is_replaced(const struct statement *s) {
            s->form == FORM_SNAPSHOT_BEGIN;
 }
 
-static bool prepares_event(const struct statement *s) {
-    return s->form == FORM_STALL || s->form == FORM_SHUFFLE || s->form == FORM_CRASH_BEFORE ||
-           (s->form >= FORM_SYNC_FULL && s->form <= FORM_FAIL_FILE) ||
-           grammar_table[s->form].action == ACTION_TEAR_FILE;
-}
-
 /* Removes the statement of an event, and moves what prepares that event ahead of its time. */
 static void leave_to_cluster(struct conversion *v, struct statement *event) {
     struct node_times *node = &v->nodes[event->node];
     for (struct statement *s = v->recording->statements + node->unprepared; s < event; s++)
-        if (prepares_event(s) && s->node == event->node && s->clause_us == event->clause_us)
+        if (statement_has(s, TRAIT_PREPARATION) && s->node == event->node &&
+            s->clause_us == event->clause_us)
             s->clause_us = just_before(s->clause_us);
     node->event = event;
     node->event_form = event->form;
@@ -284,7 +278,7 @@ static void convert_statement(struct conversion *v, struct player *player, size_
     scenario_play_to(player, i + 1);
     note_departures(v, c, order, s->form == FORM_DUPLICATE);
     if (is_replaced(s)) s->form = FORM_NONE;
-    if (s->form == FORM_NONE || prepares_event(s)) return;
+    if (s->form == FORM_NONE || statement_has(s, TRAIT_PREPARATION)) return;
     const bool starts_or_ends = before.is_alive != c->processes[id].is_alive;
     const bool affects_all = id == 0 || starts_or_ends || s->form == FORM_HEAL_LINK;
     if (id != 0 && (is_automatic || starts_or_ends || c->steps != steps))
@@ -323,7 +317,7 @@ static void replay(void *context) {
 static void note_place(const struct conversion *v, struct statement *stall) {
     const char *place = scenario_text(&v->added, stall->value);
     stall->value = 0;
-    if (stall->name != 0 || !shared_runtime_handles_faults()) return;
+    if (stall->name != 0 || !node_facts(v->simulator->cluster->impl)->names_stall_places) return;
     if (place[0] == 0) stall->form = FORM_NONE;
     else stall->value = scenario_add_text(v->recording, place, strlen(place));
 }

@@ -22,7 +22,7 @@ static bool is_kept(const struct scenario *s, const struct statement *line) {
         return strcmp(scenario_text(s, line->value), "manual") != 0 && !sets(s, line, "latency") &&
                !sets(s, line, "sync-time");
     return line->form != FORM_NONE && line->form != FORM_MANUAL && line->form != FORM_SEED &&
-           !statement_is_pending(line) && grammar_table[line->form].kind != KIND_CONDITION;
+           !statement_has(line, TRAIT_PENDING) && grammar_table[line->form].kind != KIND_CONDITION;
 }
 
 /* Only the head and what describes the liveness phase have no time. */
@@ -99,9 +99,9 @@ static void add_gets(struct scenario *s, const struct cluster_config *config, ui
     uint32_t keys[KEYS_MAX], count = 0;
     for (size_t i = s->statement_count; i-- > 0 && count < KEYS_MAX;) {
         const struct statement *line = &s->statements[i];
-        bool is_new = statement_has_key(line);
-        for (uint32_t j = 0; j < count; j++) is_new = is_new && keys[j] != line->nth;
-        if (is_new) keys[count++] = line->nth;
+        bool is_new = statement_has(line, TRAIT_KEY);
+        for (uint32_t j = 0; j < count; j++) is_new = is_new && keys[j] != line->key;
+        if (is_new) keys[count++] = line->key;
     }
     for (uint32_t i = 0; i < count; i++)
         for (node_id id = 1; id <= config->nodes; id++)
@@ -140,13 +140,14 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
 static bool is_converted(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     bool has_ended = false;
-    if (!shrink_is_timed(s) || cluster == NULL || cluster->count != cluster->count_max)
-        return false;
+    if (!shrink_is_timed(s) || cluster == NULL || cluster->size != cluster->size_max) return false;
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
-        if (statement_is_ending(line) || (line->form == FORM_NONE && line->clause == CLAUSE_PLAIN))
+        if (statement_has(line, TRAIT_ENDING) ||
+            (line->form == FORM_NONE && line->clause == CLAUSE_PLAIN))
             continue;
-        if (has_ended || statement_aliases(s, line) != 0 || statement_is_let(line)) return false;
+        if (has_ended || statement_aliases(s, line) != 0 || statement_has(line, TRAIT_LET))
+            return false;
         if (line->form == FORM_FAULTS || line->form == FORM_FAULTS_SWARM || line->form == FORM_KEPT)
             return false;
         has_ended = line->form == FORM_RUN || line->form == FORM_LIVENESS;

@@ -75,7 +75,7 @@ size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
             continue;
         }
         if (s->form == FORM_SEED && (variant + 1) % RESEEDED_ONE_IN == 0)
-            s->count = 1 + random_below(&random, SEEDS);
+            s->seed = 1 + random_below(&random, SEEDS);
         if (s->clause != CLAUSE_AT) continue;
         if (timed_is_crash(s)) {
             const int64_t most_us = heartbeat_us >> random_below(&random, HALVINGS);

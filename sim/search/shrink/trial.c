@@ -10,7 +10,7 @@
 #include "base/common/limit.h"
 #include "base/common/shortage.h"
 #include "base/os/clock.h"
-#include "node/catalog/node_cost.h"
+#include "node/catalog/node_facts.h"
 #include "search/campaign/crash_trap.h"
 
 enum { HANG_SECONDS = 5 };
@@ -27,9 +27,9 @@ void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
-    steps += node_starts_slowly(impl) ? SLOW_START_STEPS : START_STEPS;
+    steps += node_facts(impl)->starts_slowly ? SLOW_START_STEPS : START_STEPS;
     t->replays++;
-    budget->spent += steps * node_event_cost_us(impl);
+    budget->spent += steps * node_facts(impl)->event_cost_us;
     if (t->progress != NULL) t->progress(t->context, *budget);
 }
 
@@ -212,7 +212,8 @@ static void search_in_workers(struct search *s, size_t trial_size) {
     enum { US_PER_SECOND = 1000000, SILENT_EVENTS = 100 * 1024 };
     struct trials *t = s->trials;
     const uint32_t workers = t->worker_count < WORKERS_MAX ? t->worker_count : WORKERS_MAX;
-    const uint32_t silent_us = SILENT_EVENTS * node_event_cost_us(t->simulator->cluster->impl);
+    const uint32_t silent_us =
+        SILENT_EVENTS * node_facts(t->simulator->cluster->impl)->event_cost_us;
     const struct worker_pool pool = {.workers = workers,
                                      .tasks_max = workers * TRIALS_PER_WORKER,
                                      .hang_seconds = HANG_SECONDS + silent_us / US_PER_SECOND,

@@ -2,7 +2,7 @@
 #include "witness_seeds.h"
 
 #include "base/common/hash.h"
-#include "node/catalog/node_cost.h"
+#include "node/catalog/node_facts.h"
 #include "short_runs.h"
 
 struct search {
@@ -31,7 +31,7 @@ static bool accept_seed(void *context, const struct trial *trial) {
 /* About three seconds, but no more than some 700 seeds of a fast node. */
 static uint64_t choose_work(const struct node_impl *impl) {
     enum { WORK_MAX = 3 * 1000 * 1000, EVENTS_MAX = 1000 * 1000 };
-    const uint64_t of_events = (uint64_t)EVENTS_MAX * node_event_cost_us(impl);
+    const uint64_t of_events = (uint64_t)EVENTS_MAX * node_facts(impl)->event_cost_us;
     return of_events < WORK_MAX ? of_events : WORK_MAX;
 }
 

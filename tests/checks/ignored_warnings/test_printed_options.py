@@ -36,7 +36,7 @@ def test_a_stepped_node_is_undecided_instead(sim):
     assert "only with --level 3" in result.text
 
 
-def test_a_scenario_that_loses_track_stays_undecided_under_an_unrelated_option(sim):
+def test_ignoring_another_rule_keeps_an_unseen_log_undecided(sim):
     replay = "replay hides_entries.scn --node ./hides_entries.so"
     for option in ("", "--ignore pre-vote/vote-refused", "--ignore progress/no-leader", "--ignore log-matching/logs-differ"):
         assert "undecided: a snapshot of more unseen entries" in sim.run(f"{replay} {option}", 3).out

@@ -47,6 +47,6 @@ def test_a_requirement_is_broken_unless_the_node_declares_it(sim, monkeypatch, n
 
 @pytest.mark.parametrize("name, setting, value",
                          [("ORDERED_LINKS", "links", "tcp"), ("FRESH_IDS", "ids", "once"), ("TWO_VOTERS", "voters-min", "2")])
-def test_a_setting_gives_the_same_guarantee_and_stays_in_the_scenario(sim, monkeypatch, name, setting, value):
+def test_shrinking_respects_and_keeps_a_setting(sim, monkeypatch, name, setting, value):
     monkeypatch.setenv("WATCH", str(REQUIREMENTS[name]))
     assert f"set {setting} {value}" in shrink_legally(sim, monkeypatch, f"--node ./watchful.so -j 1 --set {setting}={value}")

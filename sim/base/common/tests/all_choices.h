@@ -30,6 +30,7 @@ static inline uint32_t all_choices_answer(struct choices *source, enum choice_la
 static inline void all_choices_begin(struct all_choices *all, uint32_t depth_max) {
     assert(depth_max >= 1 && depth_max <= ALL_CHOICES_DEPTH_MAX);
     *all = (struct all_choices){.source.next = all_choices_answer, .depth_max = depth_max};
+    choice_ask_all(&all->source);
 }
 
 /* Prepares the next sequence. False: the last run had the last one. */

@@ -218,6 +218,7 @@ Test(choice, one_answer_is_no_choice) {
     struct choice items[4];
     struct choice_list list = {.items = items, .capacity = 4};
     struct choices c = {.next = next_counted, .record = &list};
+    choice_ask_all(&c);
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++)
         for (uint32_t bound = 0; bound <= 1; bound++)
             cr_assert(choice_take(&c, (enum choice_label)label, 7, bound) == 0);
@@ -237,7 +238,8 @@ Test(choice, liveness_and_default_labels_are_not_asked) {
     for (uint32_t label = 0; label < CHOICE_LABEL_COUNT; label++) {
         cr_assert(choice_take(&liveness, (enum choice_label)label, 0, 9) == 0, "label %u", label);
         struct choices c = {.next = next_counted};
-        c.defaults[label / 64] = (uint64_t)1 << label % 64;
+        choice_ask_all(&c);
+        c.asked[label / 64] ^= (uint64_t)1 << label % 64;
         for (uint32_t other = 0; other < CHOICE_LABEL_COUNT; other++)
             cr_assert(choice_take(&c, (enum choice_label)other, 0, 9) == (other == label ? 0 : 8));
     }

@@ -8,6 +8,13 @@
 
 static char problem[200];
 
+static uint32_t count_assigned(const struct settings *s) {
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++)
+        count += config_get(&s->assigned, &config_fields[i]);
+    return count;
+}
+
 static bool apply(const char *name, const char *value, struct settings *out) {
     struct text t = text_begin(problem, sizeof problem);
     bool is_valid = setting_apply(config_find(name), 0, value, out, &t);
@@ -45,7 +52,7 @@ Test(setting, values_have_their_meaning_and_one_printed_form) {
         struct settings s = setting_defaults();
         cr_assert(apply(cases[i].name, cases[i].given, &s), "%s", problem);
         cr_expect_eq(config_get(&s.config, field), cases[i].value, "%s", cases[i].given);
-        cr_expect_eq(s.assigned, config_bit(field));
+        cr_expect(count_assigned(&s) == 1 && config_get(&s.assigned, field));
         cr_expect_str_eq(setting_show(field, cases[i].value), cases[i].printed);
     }
 }
@@ -58,7 +65,7 @@ static void expect_rejected(const char *name, const char *value) {
     setting_print_valid(config_find(name), &t);
     cr_expect(!apply(name, value, &s), "%s=%s", name, value);
     cr_expect(strstr(problem, name) != NULL && strstr(problem, valid) != NULL, "%s", problem);
-    cr_expect(s.assigned == 0 && memcmp(&s.config, &before.config, sizeof s.config) == 0);
+    cr_expect(count_assigned(&s) == 0 && memcmp(&s.config, &before.config, sizeof s.config) == 0);
 }
 
 Test(setting, malformed_values_are_rejected_by_every_setting) {
@@ -124,5 +131,5 @@ Test(setting, a_range_sets_both_ends) {
     cr_expect(s.config.latency_us_min == 1 && s.config.latency_us_max == 2000);
     cr_expect(s.config.sync_us_min == 3000 && s.config.sync_us_max == 3000);
     cr_expect(s.config.election_us_min == 1000000 && s.config.election_us_max == 1000001);
-    cr_expect_eq(__builtin_popcountll(s.assigned), 6);
+    cr_expect_eq(count_assigned(&s), 6);
 }

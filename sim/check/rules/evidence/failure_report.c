@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/common/driver_verdict.h"
 #include "base/common/text.h"
 #include "check/describe/node_text.h"
+#include "compat/driver_verdict.h"
 #include "history_cite.h"
 #include "node/host/panic_limit.h"
 

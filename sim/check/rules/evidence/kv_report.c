@@ -3,7 +3,8 @@
 
 #include <inttypes.h>
 
-#include "check/describe/kv_stall.h"
+#include "cluster/workload/client.h"
+#include "cluster/workload/key_value/kv_stall.h"
 
 static void cite(struct checks *k, kv_id id) {
     const struct kv_operation *o = kv_at(&k->cluster->kv_history, id);
@@ -47,11 +48,12 @@ void kv_report_verdict(struct checks *k, const struct kv_verdict *verdict) {
 }
 
 void kv_report_stall(struct checks *k) {
+    if (k->cluster->workload != &key_value_workload || client_all_are_done(k->cluster)) return;
     const struct kv_stall stall = kv_stall_find(k->cluster);
     static const enum variant_id variants[] = {[KV_WAITS_FOR_PUT] = VARIANT_STALL_PUT,
                                                [KV_WAITS_FOR_GET] = VARIANT_STALL_GET,
                                                [KV_WAITS_FOR_COPY] = VARIANT_STALL_COPY,
                                                [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH};
-    if (stall.wait != KV_WAITS_NOT) check_variant(&k->found, variants[stall.wait]);
+    check_variant(&k->found, variants[stall.wait]);
     cite_in_order(k, stall.cited, KV_STALL_CITED);
 }

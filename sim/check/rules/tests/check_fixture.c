@@ -54,6 +54,7 @@ void world_reset(struct world *w, uint32_t node_count, check_set enabled) {
         .wipe_same_id = 1, /* A node may lose its disk before it restarts. */
     };
     w->choices = (struct choices){.next = answer};
+    choice_ask_all(&w->choices);
     memset(w->answers, 0, sizeof w->answers);
     w->answers[CHOICE_LOSS] = 1; /* The scenarios need packets to leave, not to arrive. */
     w->ignored = 0;

@@ -1,7 +1,7 @@
 /* test_check_client.c - the checks of what clients saw (variants.h). */
 #include <criterion/criterion.h>
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "variants.h"
 
 /* n1, the leader of term 1, commits the entry at `index` and applies it with that verdict. */

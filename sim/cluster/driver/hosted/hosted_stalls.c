@@ -30,8 +30,7 @@ static bool is_candidate(const struct cluster *c, uint32_t place, uint64_t visit
     return (hash_words(0, words, sizeof words / sizeof words[0]) >> 32) % one_in == 0;
 }
 
-/* A crash within the stall keeps what other tasks have stored of a change that is half done. One soon after
- * it shows what the race has left on the disk. */
+/* Crash during or just after the stall, while the disk holds a partial update. */
 static void aim_crash(struct cluster *c, node_id id, uint64_t stall_us) {
     enum { PARTS = 8, PARTS_AFTER = 4 };
     const uint32_t parts = choice_take(c->choices, CHOICE_STALL_CRASH, id, 1 + PARTS + PARTS_AFTER);

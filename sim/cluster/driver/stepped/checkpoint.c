@@ -6,7 +6,7 @@
 #include <string.h>
 
 #include "checkpoint_network.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/log_members.h"
 #include "cluster/world/node_options.h"
 #include "contract.h"

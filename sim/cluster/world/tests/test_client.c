@@ -4,7 +4,7 @@
 #include <criterion/criterion.h>
 #include <stdio.h>
 
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "node/catalog/nodes.h"
 #include "world_fixture.h"
 

@@ -109,6 +109,7 @@ void begin_run(struct cluster_config config) {
     outside = 0;
     heard_count = 0;
     forced_choices = (struct choices){.next = next_forced};
+    choice_ask_all(&forced_choices);
     cluster_reset(world, &config, &forced_choices);
 }
 

@@ -6,23 +6,8 @@
 #include "run/scenario/player_alias.h"
 
 bool kv_commands_translates(const struct cluster *c, const struct statement *s) {
-    if (!node_is_store(c->impl) || (node_takes_commands(c->impl) && c->has_scripted_commands))
-        return false;
-    switch (s->form) {
-    case FORM_PROPOSE:
-    case FORM_LOAD:
-    case FORM_READ:
-    case FORM_COMMITTED:
-    case FORM_ACKNOWLEDGED:
-    case FORM_REFUSED:
-    case FORM_READ_PENDING:
-    case FORM_READ_REFUSED:
-    case FORM_READ_NOTHING:
-    case FORM_READ_VALUE:
-    case FORM_APPLIED:
-    case FORM_CONVERGED: return true;
-    default: return false;
-    }
+    return statement_has(s, TRAIT_AS_KV) && node_has_kv(c->impl, KV_PUT) &&
+           !(node_takes_commands(c->impl) && c->has_scripted_commands);
 }
 
 /* Returns NULL if no recent request has that name. */

@@ -7,17 +7,17 @@ static_assert(FORM_KV_CANCEL - FORM_KV_PUT == KV_CANCEL,
               "the forms are in the order of enum kv_type");
 
 struct kv_request kv_statement_request(const struct statement *s) {
-    struct kv_request r = {.type = (uint8_t)(s->form - FORM_KV_PUT), .key = s->nth};
-    if (kv_sets_value(r.type)) r.value = (uint32_t)s->count;
-    if (r.type == KV_CAS) r.expected = (uint32_t)s->count_max;
+    struct kv_request r = {.type = (uint8_t)(s->form - FORM_KV_PUT), .key = s->key};
+    if (kv_sets_value(r.type)) r.value = (uint32_t)s->written;
+    if (r.type == KV_CAS) r.expected = (uint32_t)s->stored;
     if (r.type == KV_WATCH) r.start = argument_revision(s);
     r.is_relative = s->word > REVISION_ABSOLUTE;
     return r;
 }
 
 void kv_statement_reserve(const struct scenario *scenario, struct cluster *c) {
-    for (size_t i = 0; node_is_store(c->impl) && i < scenario->statement_count; i++) {
-        if (!statement_is_kv_request(&scenario->statements[i])) continue;
+    for (size_t i = 0; node_has_kv(c->impl, KV_PUT) && i < scenario->statement_count; i++) {
+        if (!statement_has(&scenario->statements[i], TRAIT_KV_REQUEST)) continue;
         const struct kv_request r = kv_statement_request(&scenario->statements[i]);
         kv_history_reserve(&c->kv_history, &r);
     }
@@ -36,34 +36,34 @@ const char *kv_statement_missing(const struct statement *s, const struct node_im
             s->form == FORM_REPLY_READ)
             return "the host's state machine";
     }
-    if (!statement_is_kv_request(s) && !statement_is_kv_condition(s)) return NULL;
-    if (!node_is_store(impl)) return "a key-value store";
-    if (!statement_is_kv_request(s)) return NULL;
+    if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return NULL;
+    if (!node_has_kv(impl, KV_PUT)) return "a key-value store";
+    if (!statement_has(s, TRAIT_KV_REQUEST)) return NULL;
     const enum kv_type type = kv_statement_request(s).type;
     return node_has_kv(impl, type) ? NULL : names[type];
 }
 
 static bool has_reported(const struct kv_history *h, const struct statement *s, struct text *is) {
-    const struct kv_names watch = kv_names(h, s->nth);
+    const struct kv_names watch = kv_names(h, s->watch);
     kv_id id = watch.last_report;
-    while (id != 0 && (kv_at(h, id)->type != KV_EVENT || kv_at(h, id)->value != s->count_max))
+    while (id != 0 && (kv_at(h, id)->type != KV_EVENT || kv_at(h, id)->value != s->stored))
         id = kv_at(h, id)->previous;
     const kv_id shown = id != 0 ? id : watch.last_report != 0 ? watch.last_report : watch.watch;
     if (is != NULL && shown != 0) kv_add_operation(is, kv_at(h, shown));
-    if (is != NULL && shown == 0) text_add(is, "there is no watch w%u", s->nth);
+    if (is != NULL && shown == 0) text_add(is, "there is no watch w%u", s->watch);
     return id != 0;
 }
 
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is) {
     if (s->form == FORM_KV_WATCHED) return has_reported(h, s, is);
-    FOR_EACH_OF_KEY (request, h, s->nth) {
+    FOR_EACH_OF_KEY (request, h, s->key) {
         const struct kv_operation *o = kv_at(h, request);
         if (o->node != id) continue;
         if (is != NULL) kv_add_operation(is, o);
         if (s->form == FORM_KV_RESULT) return o->result + 1 == s->word;
-        return kv_is_read(o->type) && o->result == KV_OK && o->value == s->count_max;
+        return kv_is_read(o->type) && o->result == KV_OK && o->value == s->stored;
     }
-    if (is != NULL) text_add(is, "n%u has had no request for k%u", id, s->nth);
+    if (is != NULL) text_add(is, "n%u has had no request for k%u", id, s->key);
     return false;
 }

@@ -36,6 +36,7 @@ static uint32_t next(struct choices *choices, enum choice_label label, uint16_t 
 
 void liveness_script_begin(struct liveness_script *s, const struct cluster *c) {
     *s = (struct liveness_script){.choices.next = next, .cluster = c};
+    choice_ask_all(&s->choices);
 }
 
 /* ---- the statements `finally` ---- */

@@ -2,7 +2,7 @@
 #include "pending.h"
 
 #include "cluster/engine/engine.h"
-#include "cluster/world/client.h"
+#include "cluster/workload/client.h"
 #include "cluster/world/command.h"
 #include "cluster/world/schedule.h"
 #include "run/scenario/player_alias.h"
@@ -25,7 +25,7 @@ static void write_client(const struct cluster *c, const struct client_history *h
     const struct client *client = &c->clients[number];
     struct statement s = {.form = FORM_CLIENT,
                           .name = add_operation(out, command_of(number, client->number + 1)),
-                          .count = client->serial,
+                          .serial = client->serial,
                           .word = (uint8_t)client->wait,
                           .time_us = client->retry_us};
     for (uint32_t i = 0; i < history->opened_count; i++)
@@ -45,7 +45,7 @@ static struct statement statement_of(const struct cluster *c, struct event event
     if (event_type(event) == EVENT_CLIENT) {
         const struct client *client = &c->clients[event.item];
         return (struct statement){.form = FORM_DUE_CLIENT,
-                                  .count = event.item,
+                                  .client = event.item,
                                   .node = client->leader,
                                   .source = client->turn != client->leader ? client->turn : 0,
                                   .has_option = client->is_named};
@@ -108,12 +108,12 @@ static void restore_event(struct player *p, const struct statement *s, const uin
         move_timer(c, id, timers_us[id], delay_us);
     } else if (s->form == FORM_DUE) {
         move_event(c, id, node_events[s->word - 1], 0, delay_us);
-    } else if (s->count <= client_last(c)) {
-        struct client *client = &c->clients[s->count];
+    } else if (s->client <= client_last(c)) {
+        struct client *client = &c->clients[s->client];
         client->leader = id;
         client->turn = source != 0 ? source : id;
         client->is_named = s->has_option;
-        move_event(c, 0, EVENT_CLIENT, (uint32_t)s->count, delay_us);
+        move_event(c, 0, EVENT_CLIENT, (uint32_t)s->client, delay_us);
     }
 }
 
@@ -130,7 +130,7 @@ static void restore_client(struct player *p, const struct statement *s) {
     const uint64_t retry_us = player_us(p, s->time_us), last_us = c->clock_us + c->config.retry_us;
     client->number = number_of(next) - 1;
     client->session = session;
-    client->serial = s->count;
+    client->serial = s->serial;
     client->wait = (enum client_wait)s->word;
     client->retry_us = retry_us < last_us ? retry_us : last_us;
 }
@@ -163,7 +163,7 @@ void pending_release(struct player *p) {
     continue_numbers(p);
     for (size_t i = 0; i < p->next; i++) {
         struct statement s = p->scenario->statements[i];
-        if (!statement_is_pending(&s) || player_resolve(p, &s) != NULL) continue;
+        if (!statement_has(&s, TRAIT_PENDING) || player_resolve(p, &s) != NULL) continue;
         if (s.form == FORM_CLIENT) restore_client(p, &s);
         else restore_event(p, &s, timers_us);
     }

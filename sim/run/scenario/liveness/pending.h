@@ -8,10 +8,6 @@
 
 #include "run/scenario/player.h"
 
-static inline bool statement_is_pending(const struct statement *s) {
-    return s->form >= FORM_DUE_PACKET && s->form <= FORM_CLIENT;
-}
-
 /* Adds the statements for the present state. `history` has observed the run. */
 void pending_write(const struct cluster *c, const struct client_history *history,
                    struct scenario *out);

@@ -160,13 +160,13 @@ static void print_nth(const struct scenario *scenario, const struct argument *a,
 static bool read_size(struct reader *r, const struct argument *a, struct statement *s) {
     reader_skip_blanks(r);
     const char *begin = r->at;
-    if (!reader_number(r, NODE_MAX, a->what, &s->count)) return false;
-    s->count_max = s->count;
+    if (!reader_number(r, NODE_MAX, a->what, &s->size)) return false;
+    s->size_max = s->size;
     if (strncmp(r->at, "..", 2) == 0) {
         r->at += 2;
-        if (!reader_number(r, NODE_MAX, a->what, &s->count_max)) return false;
+        if (!reader_number(r, NODE_MAX, a->what, &s->size_max)) return false;
     }
-    if (s->count >= 1 && s->count <= s->count_max) return true;
+    if (s->size >= 1 && s->size <= s->size_max) return true;
     r->at = begin;
     return reader_expect(r, a->what);
 }
@@ -174,8 +174,8 @@ static bool read_size(struct reader *r, const struct argument *a, struct stateme
 static void print_size(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    text_add(out, "%llu", (ull)s->count);
-    if (s->count_max != s->count) text_add(out, "..%llu", (ull)s->count_max);
+    text_add(out, "%llu", (ull)s->size);
+    if (s->size_max != s->size) text_add(out, "..%llu", (ull)s->size_max);
 }
 
 /* "100/s" */
@@ -183,7 +183,7 @@ static bool read_rate(struct reader *r, const struct argument *a, struct stateme
     enum { RATE_MAX = 10000 };
     reader_skip_blanks(r);
     const char *begin = r->at;
-    bool is_rate = reader_number(r, RATE_MAX, a->what, &s->count_max) && s->count_max > 0;
+    bool is_rate = reader_number(r, RATE_MAX, a->what, &s->rate) && s->rate > 0;
     if (is_rate && strncmp(r->at, "/s", 2) == 0) {
         r->at += 2;
         return true;
@@ -195,7 +195,7 @@ static bool read_rate(struct reader *r, const struct argument *a, struct stateme
 static void print_rate(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    text_add(out, "%llu/s", (ull)s->count_max);
+    text_add(out, "%llu/s", (ull)s->rate);
 }
 
 bool argument_read_time(struct reader *r, uint64_t *out) {
@@ -230,28 +230,28 @@ static bool read_times(struct reader *r, const struct argument *a, struct statem
     (void)a;
     reader_skip_blanks(r);
     const char *begin = r->at;
-    if (!argument_read_time(r, &s->count)) return false;
-    s->count_max = s->count;
+    if (!argument_read_time(r, &s->least_us)) return false;
+    s->most_us = s->least_us;
     if (strncmp(r->at, "..", 2) == 0) {
         r->at += 2;
-        if (!argument_read_time(r, &s->count_max)) return false;
+        if (!argument_read_time(r, &s->most_us)) return false;
     }
-    if (s->count > s->count_max) return reader_complain(r, begin, "the shorter time comes first");
-    return s->count_max <= CONFIG_TIME_MAX_US || reader_complain(r, begin, "the time is above 60s");
+    if (s->least_us > s->most_us) return reader_complain(r, begin, "the shorter time comes first");
+    return s->most_us <= CONFIG_TIME_MAX_US || reader_complain(r, begin, "the time is above 60s");
 }
 
 static void print_times(const struct scenario *scenario, const struct argument *a,
                         const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    setting_print_time(s->count, out);
-    if (s->count_max == s->count) return;
+    setting_print_time(s->least_us, out);
+    if (s->most_us == s->least_us) return;
     text_add(out, "..");
-    setting_print_time(s->count_max, out);
+    setting_print_time(s->most_us, out);
 }
 
 static bool read_percent(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return argument_read_percent(r, &s->count);
+    return argument_read_percent(r, &s->share);
 }
 
 static void print_percent(const struct scenario *scenario, const struct argument *a,
@@ -391,15 +391,15 @@ const struct argument argument_table[] = {
      is_set_long},
     {"NTH", offsetof(struct statement, nth), "a number from 1 on", NULL, read_nth, print_nth,
      is_set_word},
-    {"SIZE", offsetof(struct statement, count), "a number of nodes such as 5 or 3..7", NULL,
+    {"SIZE", offsetof(struct statement, size), "a number of nodes such as 5 or 3..7", NULL,
      read_size, print_size, is_set_long},
-    {"RATE", offsetof(struct statement, count_max), "a rate such as 100/s", NULL, read_rate,
-     print_rate, is_set_long},
+    {"RATE", offsetof(struct statement, rate), "a rate such as 100/s", NULL, read_rate, print_rate,
+     is_set_long},
     {"TIME", offsetof(struct statement, time_us), "a time such as 50ms", NULL, read_time,
      print_time, is_set_long},
-    {"TIMES", offsetof(struct statement, count), "a time, or a range such as 20ms..50ms", NULL,
+    {"TIMES", offsetof(struct statement, least_us), "a time, or a range such as 20ms..50ms", NULL,
      read_times, print_times, is_set_long},
-    {"PERCENT", offsetof(struct statement, count), "a probability such as 20%", NULL, read_percent,
+    {"PERCENT", offsetof(struct statement, share), "a probability such as 20%", NULL, read_percent,
      print_percent, is_set_long},
     {"TYPE", offsetof(struct statement, word), "a type of packet such as append", argument_types,
      read_word, print_word, is_set_byte},
@@ -445,13 +445,13 @@ const struct argument argument_table[] = {
      NULL, read_value, print_text, is_set_word},
     {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,
      is_set_word},
-    {"KEY", offsetof(struct statement, nth), "a key such as k1", NULL, argument_read_key,
+    {"KEY", offsetof(struct statement, key), "a key such as k1", NULL, argument_read_key,
      argument_print_key, is_set_word},
-    {"WATCH", offsetof(struct statement, nth), "a watch such as w1", NULL, argument_read_watch,
+    {"WATCH", offsetof(struct statement, watch), "a watch such as w1", NULL, argument_read_watch,
      argument_print_watch, is_set_word},
-    {"WRITTEN", offsetof(struct statement, count), "a value such as v1", NULL,
+    {"WRITTEN", offsetof(struct statement, written), "a value such as v1", NULL,
      argument_read_written, argument_print_written, is_set_long},
-    {"STORED", offsetof(struct statement, count_max), "a value such as v1 or absent", NULL,
+    {"STORED", offsetof(struct statement, stored), "a value such as v1 or absent", NULL,
      argument_read_stored, argument_print_stored, is_set_long},
     {"REVISION", offsetof(struct statement, word), "a revision such as 7, newest or newest-2", NULL,
      argument_read_revision, argument_print_revision, is_set_byte},

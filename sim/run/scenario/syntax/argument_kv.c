@@ -25,7 +25,7 @@ bool argument_read_key(struct reader *r, const struct argument *a, struct statem
 void argument_print_key(const struct scenario *scenario, const struct argument *a,
                         const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    text_add(out, "k%u", s->nth);
+    text_add(out, "k%u", s->key);
 }
 
 bool argument_read_watch(struct reader *r, const struct argument *a, struct statement *s) {
@@ -36,29 +36,29 @@ bool argument_read_watch(struct reader *r, const struct argument *a, struct stat
 void argument_print_watch(const struct scenario *scenario, const struct argument *a,
                           const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    text_add(out, "w%u", s->nth);
+    text_add(out, "w%u", s->watch);
 }
 
 bool argument_read_written(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return read_numbered(r, "a value such as v1", 'v', &s->count);
+    return read_numbered(r, "a value such as v1", 'v', &s->written);
 }
 
 void argument_print_written(const struct scenario *scenario, const struct argument *a,
                             const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    kv_add_value(out, (uint32_t)s->count);
+    kv_add_value(out, (uint32_t)s->written);
 }
 
 bool argument_read_stored(struct reader *r, const struct argument *a, struct statement *s) {
     (void)a;
-    return reader_take(r, "absent") || read_numbered(r, "a value such as v1", 'v', &s->count_max);
+    return reader_take(r, "absent") || read_numbered(r, "a value such as v1", 'v', &s->stored);
 }
 
 void argument_print_stored(const struct scenario *scenario, const struct argument *a,
                            const struct statement *s, struct text *out) {
     (void)scenario, (void)a;
-    kv_add_value(out, (uint32_t)s->count_max);
+    kv_add_value(out, (uint32_t)s->stored);
 }
 
 bool argument_read_revision(struct reader *r, const struct argument *a, struct statement *s) {
@@ -72,7 +72,7 @@ bool argument_read_revision(struct reader *r, const struct argument *a, struct s
         if (*r->at != '+' && *r->at != '-') return true;
         r->at++;
     }
-    return *r->at == '0' ? reader_expect(r, what) : reader_number(r, INT64_MAX, what, &s->count);
+    return *r->at == '0' ? reader_expect(r, what) : reader_number(r, INT64_MAX, what, &s->revision);
 }
 
 void argument_print_revision(const struct scenario *scenario, const struct argument *a,

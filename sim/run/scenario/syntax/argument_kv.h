@@ -17,7 +17,7 @@ void argument_print_watch(const struct scenario *scenario, const struct argument
 bool argument_read_written(struct reader *r, const struct argument *a, struct statement *s);
 void argument_print_written(const struct scenario *scenario, const struct argument *a,
                             const struct statement *s, struct text *out);
-/* In `count_max`: a value, or `absent`. */
+/* In `stored`: a value, or `absent`. */
 bool argument_read_stored(struct reader *r, const struct argument *a, struct statement *s);
 void argument_print_stored(const struct scenario *scenario, const struct argument *a,
                            const struct statement *s, struct text *out);
@@ -28,7 +28,7 @@ void argument_print_revision(const struct scenario *scenario, const struct argum
                              const struct statement *s, struct text *out);
 
 static inline int64_t argument_revision(const struct statement *s) {
-    return s->word == REVISION_BEFORE_NEWEST ? -(int64_t)s->count : (int64_t)s->count;
+    return s->word == REVISION_BEFORE_NEWEST ? -(int64_t)s->revision : (int64_t)s->revision;
 }
 
 #endif

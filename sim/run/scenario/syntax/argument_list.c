@@ -8,7 +8,7 @@
 
 #include "argument_node.h"
 #include "base/common/choice_table.h"
-#include "base/common/spelling.h"
+#include "compat/released_names.h"
 
 typedef unsigned long long ull; /* For printf. */
 

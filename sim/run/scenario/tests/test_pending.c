@@ -109,4 +109,6 @@ Test(pending, of_a_stepped_node) { expect_repeats("raft", 60); }
 Test(pending, of_a_node_without_sessions) { expect_repeats("naive", 60); }
 /* Most seeds of these mutants pass, and the others fail in the liveness phase. */
 Test(pending, of_a_hosted_node_that_fails_transfers) { expect_repeats("hosted:T05", 60); }
-Test(pending, of_a_hosted_node_that_stalls) { expect_repeats("hosted:L05", 60); }
+Test(pending, a_recording_replays_the_liveness_phase_of_a_stall) {
+    expect_repeats("hosted:L05", 60);
+}

@@ -34,7 +34,7 @@ static bool is_same(const struct scenario *s, const struct statement *a, const s
         a->form == b->form && a->clause == b->clause && a->clause_us == b->clause_us &&
         a->has_comment == b->has_comment && a->node == b->node && a->source == b->source &&
         a->word == b->word && a->has_option == b->has_option && a->nth == b->nth &&
-        a->count == b->count && a->count_max == b->count_max && a->time_us == b->time_us &&
+        a->count == b->count && a->size_max == b->size_max && a->time_us == b->time_us &&
         a->set == b->set && a->other == b->other && a->set_aliases == b->set_aliases &&
         a->other_aliases == b->other_aliases && a->hold_us == b->hold_us &&
         a->ticked == b->ticked && a->item_count == b->item_count;
@@ -170,17 +170,17 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("OTHER") || IS("TO")) out->other = draw_set(), out->other_aliases = draw_roles();
     else if (IS("LABEL")) out->name = scenario_add_text(s, "old-leader", 10);
     else if (IS("PERCENT")) out->count = below(101);
-    else if (IS("TIMES")) out->count = below(99999), out->count_max = out->count + below(2) * 1000;
+    else if (IS("TIMES")) out->count = below(99999), out->size_max = out->count + below(2) * 1000;
     else if (IS("NODES"))
         out->set = node_bit((node_id)(1 + below(NODE_MAX))) | (draw_set() & ~1ull);
     else if (IS("COUNT")) out->count = below(3) == 0 ? below(UINT64_MAX / 2) : 1 + below(9);
     else if (IS("NTH")) out->nth = (uint32_t)(1 + below(UINT16_MAX));
     else if (IS("KEY") || IS("WATCH")) out->nth = (uint32_t)(1 + below(KV_NUMBER_MAX));
     else if (IS("WRITTEN")) out->count = 1 + below(KV_NUMBER_MAX);
-    else if (IS("STORED")) out->count_max = below(3);
+    else if (IS("STORED")) out->size_max = below(3);
     else if (IS("REVISION")) out->word = (uint8_t)(1 + below(3)), out->count = 1 + below(INT64_MAX);
-    else if (IS("SIZE")) out->count = 1 + below(9), out->count_max = out->count + below(9);
-    else if (IS("RATE")) out->count_max = 1 + below(10000);
+    else if (IS("SIZE")) out->count = 1 + below(9), out->size_max = out->count + below(9);
+    else if (IS("RATE")) out->size_max = 1 + below(10000);
     else if (IS("TIME")) out->time_us = draw_time();
     else if (IS("CHECK")) out->word = (uint8_t)(1 + below(CHECK_COUNT));
     else if (a->words != NULL) out->word = draw_word(a->words);

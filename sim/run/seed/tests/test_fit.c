@@ -22,6 +22,13 @@ static struct cluster_config draw(enum profile profile, uint64_t seed) {
     return config;
 }
 
+static const struct cluster_config *only(const struct config_field *field) {
+    static struct cluster_config set;
+    set = (struct cluster_config){0};
+    config_set(&set, field, 1);
+    return &set;
+}
+
 /* Goal: a setting changes only what does not go with it. Method: a field is set to what was drawn. */
 Test(fit, what_goes_together_stays) {
     for (uint32_t p = 0; p < PROFILE_COUNT; p++)
@@ -29,7 +36,7 @@ Test(fit, what_goes_together_stays) {
             for (uint32_t i = 0; i < CONFIG_FIELD_COUNT; i++) {
                 const struct cluster_config drawn = draw((enum profile)p, seed);
                 struct cluster_config config = drawn;
-                config_fit(&config, &drawn, config_bit(&config_fields[i]));
+                config_fit(&config, &drawn, only(&config_fields[i]));
                 cr_assert_eq(memcmp(&config, &drawn, sizeof config), 0, "%s, seed %u",
                              profile_table[p].name, (unsigned)seed);
             }
@@ -48,7 +55,7 @@ Test(fit, any_field_can_be_set) {
             for (uint64_t value = least; value <= most; value += value / 2 + 1) {
                 struct cluster_config config = drawn;
                 config_set(&config, f, (uint32_t)value);
-                config_fit(&config, &drawn, config_bit(f));
+                config_fit(&config, &drawn, only(f));
                 cr_assert_null(config_problem(&config), "%s is %u: %s", f->name, (unsigned)value,
                                config_problem(&config));
                 cr_assert_eq(config_get(&config, f), value, "%s", f->name);
@@ -66,7 +73,7 @@ Test(fit, settings_keep_their_values) {
     for (uint32_t i = 0; i < 1000000; i++) {
         const struct cluster_config drawn = configs[i % 1000];
         struct cluster_config config = drawn;
-        uint64_t set = 0;
+        struct cluster_config set = {0};
         for (int k = 0; k < 2; k++) {
             const struct config_field *f =
                 &config_fields[random_next(&random) % CONFIG_FIELD_COUNT];
@@ -74,17 +81,16 @@ Test(fit, settings_keep_their_values) {
                      value = now / 8 * (uint32_t)(random_next(&random) % 32);
             if (value < f->min || value > f->max) continue;
             config_set(&config, f, value);
-            set |= config_bit(f);
+            config_set(&set, f, 1);
         }
         struct cluster_config fit = config;
-        config_fit(&fit, &drawn, set);
+        config_fit(&fit, &drawn, &set);
         for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++)
-            if (set & config_bit(&config_fields[k]))
+            if (config_get(&set, &config_fields[k]))
                 cr_assert_eq(config_get(&fit, &config_fields[k]),
                              config_get(&config, &config_fields[k]), "%s", config_fields[k].name);
         if (config_problem(&config) != NULL) continue;
-        cr_assert_null(config_problem(&fit), "%s: %llx", config_problem(&fit),
-                       (unsigned long long)set);
+        cr_assert_null(config_problem(&fit), "%s", config_problem(&fit));
         valid++;
     }
     cr_assert_gt(valid, 100000);
@@ -111,7 +117,7 @@ Test(fit, correct_nodes_give_no_false_positive) {
             struct run_result result;
             choices_random(&choices, seed, &probabilities, NULL);
             config_set(&config, field, settings[i].value);
-            config_fit(&config, &drawn, config_bit(field));
+            config_fit(&config, &drawn, only(field));
             run_execute(&s, &config, &choices, &result);
             cr_expect(result.outcome == RUN_PASSED || result.outcome == RUN_UNDECIDED,
                       "%s %u, seed %u: %s", field->name, settings[i].value, (unsigned)seed,
@@ -127,7 +133,6 @@ Test(fit, contradictions_stay) {
     struct cluster_config config = drawn;
     config.lease_us = 1000;
     config.check_quorum = 0;
-    config_fit(&config, &drawn,
-               config_bit(config_find("lease")) | config_bit(config_find("check-quorum")));
+    config_fit(&config, &drawn, &(struct cluster_config){.lease_us = 1, .check_quorum = 1});
     cr_assert_str_eq(config_problem(&config), "lease needs check-quorum on all nodes");
 }

@@ -56,7 +56,8 @@ static uint32_t draw_silence(const struct profile_request *r, uint64_t seed,
     static const struct host_impl host = {.version = HOST_VERSION_SERVER,
                                           .capabilities = HOST_DISCONNECTS,
                                           .tcp_fault = ignore_fault};
-    const struct node_impl server = {.host = &host};
+    struct node_impl server = {.host = &host};
+    node_facts_fill(&server, (struct node_facts){0});
     struct choice_probabilities probabilities = {0};
     struct plan plan;
     profile_plan(r, seed, &plan);

@@ -3,7 +3,7 @@
 #ifndef DRIVER_VERDICT_H
 #define DRIVER_VERDICT_H
 
-#include "violation.h"
+#include "base/common/violation.h"
 
 /* The kind with which 0.7.0 has reported MESSAGE_TWO_LEADERS for a server. */
 #define DRIVER_TWO_LEADERS "server: two leaders in one term"

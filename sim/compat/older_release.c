@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "check_list.h"
+#include "run/scenario/check_list.h"
 
 enum release { RELEASE_0_6 = 6, RELEASE_0_7, RELEASE_0_8 };
 

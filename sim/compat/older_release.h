@@ -8,8 +8,8 @@
 #ifndef OLDER_RELEASE_H
 #define OLDER_RELEASE_H
 
+#include "run/scenario/scenario.h"
 #include "run/seed/run.h"
-#include "scenario.h"
 
 struct older_release {
     /* It may end at a commit or an acknowledgement that has had no effect yet. */

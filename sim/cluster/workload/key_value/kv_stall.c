@@ -1,20 +1,17 @@
 /* kv_stall.c - finds the request that the final reads cannot get past. */
 #include "kv_stall.h"
 
-#include "cluster/world/client.h"
-#include "cluster/world/kv/kv_audit.h"
+#include "kv_audit.h"
 
 /* An error says more than a request that is still pending. */
 static kv_id last_put(const struct cluster *c) {
-    FOR_EACH_OF_KEY (id, &c->kv_history, c->kv.workload.final_key)
+    FOR_EACH_OF_KEY (id, &c->kv_history, c->kv.contention.final_key)
         if (kv_at(&c->kv_history, id)->result >= KV_REFUSED) return id;
-    return kv_names(&c->kv_history, c->kv.workload.final_key).last_request;
+    return kv_names(&c->kv_history, c->kv.contention.final_key).last_request;
 }
 
 struct kv_stall kv_stall_find(const struct cluster *c) {
     const struct kv_history *h = &c->kv_history;
-    if (!node_is_store(c->impl) || !c->is_liveness_phase || client_all_are_done(c))
-        return (struct kv_stall){0};
     if (c->kv.audit.put == 0 || kv_audit_unfinished(c) == 0)
         return (struct kv_stall){KV_WAITS_FOR_PUT, 0, {last_put(c)}};
     const node_id id = node_set_first(kv_audit_unfinished(c));
@@ -30,7 +27,8 @@ struct kv_stall kv_stall_find(const struct cluster *c) {
     return (struct kv_stall){KV_WAITS_FOR_COPY, id, {failed, kv_audit_reference(c, lane->key)}};
 }
 
-void kv_stall_describe(const struct cluster *c, const struct kv_stall *s, struct text *t) {
+void kv_stall_describe(const struct cluster *c, struct text *t) {
+    const struct kv_stall found = kv_stall_find(c), *s = &found;
     const struct audit_lane *lane = &c->kv.audit.lanes[s->node];
     if (s->wait == KV_WAITS_FOR_PUT) text_add(t, "no put succeeds");
     else if (s->wait == KV_WAITS_FOR_WATCH)
@@ -38,7 +36,8 @@ void kv_stall_describe(const struct cluster *c, const struct kv_stall *s, struct
     else if (s->wait == KV_WAITS_FOR_COPY) text_add(t, "n%u does not catch up", s->node);
     else if (lane->step == AUDIT_GET) text_add(t, "n%u neither serves nor refuses a get", s->node);
     else text_add(t, "no node serves a get");
-    for (int i = 0; i <= (s->wait == KV_WAITS_FOR_COPY) && s->cited[i] != 0; i++) {
+    const int cited_count = s->wait == KV_WAITS_FOR_COPY ? 2 : 1;
+    for (int i = 0; i < cited_count && s->cited[i] != 0; i++) {
         text_add(t, i == 0 ? ": " : ", but ");
         kv_add_operation(t, kv_at(&c->kv_history, s->cited[i]));
     }

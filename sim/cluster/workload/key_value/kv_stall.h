@@ -5,13 +5,7 @@
 #include "base/common/text.h"
 #include "cluster/world/cluster.h"
 
-enum kv_wait {
-    KV_WAITS_NOT,
-    KV_WAITS_FOR_PUT,
-    KV_WAITS_FOR_GET,
-    KV_WAITS_FOR_COPY,
-    KV_WAITS_FOR_WATCH
-};
+enum kv_wait { KV_WAITS_FOR_PUT, KV_WAITS_FOR_GET, KV_WAITS_FOR_COPY, KV_WAITS_FOR_WATCH };
 
 enum { KV_STALL_CITED = 3 };
 struct kv_stall {
@@ -20,8 +14,9 @@ struct kv_stall {
     kv_id cited[KV_STALL_CITED]; /* The operations that show it; each may be 0. */
 };
 
+/* Both REQUIRE that the clients wait. */
 struct kv_stall kv_stall_find(const struct cluster *c);
-/* Adds one line with its newline. REQUIRES: the clients wait. */
-void kv_stall_describe(const struct cluster *c, const struct kv_stall *s, struct text *t);
+/* Adds one line with its newline. */
+void kv_stall_describe(const struct cluster *c, struct text *t);
 
 #endif

@@ -7,8 +7,8 @@
 
 enum { KV_KEYS = 3, KV_WATCHERS = 3 }; /* They are in use at one time. */
 
-/* kv_workload.c */
-struct kv_workload {
+/* kv_contention.c */
+struct kv_contention {
     uint32_t keys[KV_KEYS];
     uint32_t slot;      /* The key of the last request. */
     uint32_t rivals;    /* The requests for it that have been sent at this instant. */
@@ -50,7 +50,7 @@ struct kv_clients {
     kv_id first_write, last_write; /* Of those that have succeeded. */
     uint64_t write_count;
     kv_id crashed_at[NODE_MAX + 1]; /* No operation up to this one is pending at the node. */
-    struct kv_workload workload;
+    struct kv_contention contention;
     struct kv_audit audit;
 };
 

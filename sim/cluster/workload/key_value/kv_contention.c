@@ -1,8 +1,8 @@
-/* kv_workload.c - chooses keys, operations and watches. */
-#include "kv_workload.h"
+/* kv_contention.c - chooses keys, operations and watches. */
+#include "kv_contention.h"
 
+#include "cluster/world/kv_requests.h"
 #include "cluster/world/perform.h"
-#include "kv_requests.h"
 
 static uint32_t choose(struct cluster *c, enum choice_label label, uint32_t bound) {
     return choice_take(c->choices, label, 0, bound);
@@ -57,8 +57,8 @@ static uint32_t seen_value(const struct kv_history *h, uint32_t key, bool is_out
     return KV_ABSENT;
 }
 
-void kv_workload_send(struct cluster *c, enum kv_type type, node_id id) {
-    struct kv_workload *w = &c->kv.workload;
+void kv_contention_send(struct cluster *c, enum kv_type type, node_id id) {
+    struct kv_contention *w = &c->kv.contention;
     uint32_t *key = c->is_liveness_phase ? &w->final_key : &w->keys[w->slot];
     for (int i = 0; i < KV_KEYS && !c->is_liveness_phase && c->kv.last_write != 0; i++)
         if (w->keys[i] == kv_at(&c->kv_history, c->kv.last_write)->key) key = &w->keys[i];
@@ -103,7 +103,7 @@ static bool resume_watch(struct cluster *c, struct kv_watcher *w, node_id id) {
 static bool change_watch(struct cluster *c, node_id id) {
     enum { FROM_NOW = 100, FROM_FIRST };
     static const int starts[] = {1, 0, -1, -2, -4, -8, -16, 3, 8, FROM_NOW, FROM_FIRST};
-    struct kv_watcher *w = &c->kv.workload.watchers[choose(c, CHOICE_KV_KEY, KV_WATCHERS)];
+    struct kv_watcher *w = &c->kv.contention.watchers[choose(c, CHOICE_KV_KEY, KV_WATCHERS)];
     if (w->watch == 0) {
         const int start = starts[choose(c, CHOICE_KV_START, sizeof starts / sizeof starts[0])];
         if (start >= FROM_NOW) return begin_watch(c, w, id, start == FROM_FIRST, false);
@@ -152,7 +152,7 @@ static void ask_awaited_voter(struct cluster *c) {
 }
 
 static bool contend(struct cluster *c, node_id id) {
-    struct kv_workload *w = &c->kv.workload;
+    struct kv_contention *w = &c->kv.contention;
     if (w->rivals == 0) w->slot = choose(c, CHOICE_KV_KEY, KV_KEYS);
     struct kv_request r = {.key = use_key(c, &w->keys[w->slot])};
     const enum kind kind = choose_kind(c, r.key);
@@ -163,10 +163,10 @@ static bool contend(struct cluster *c, node_id id) {
     return send(c, id, r) && choose(c, CHOICE_KV_RIVAL, 2) != 0;
 }
 
-bool kv_workload_next(struct cluster *c, node_id leader) {
-    struct kv_workload *w = &c->kv.workload;
+bool kv_contention_next(struct cluster *c, node_id leader) {
+    struct kv_contention *w = &c->kv.contention;
     if (c->is_liveness_phase || (c->setup_awaits != 0 && c->kv.first_write == 0)) {
-        kv_workload_send(c, KV_PUT, leader);
+        kv_contention_send(c, KV_PUT, leader);
         return false;
     }
     if (c->setup_awaits != 0) {

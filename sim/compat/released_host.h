@@ -1,0 +1,47 @@
+/* released_host.h - reads a declaration of any version of host.h. An older one lacks the later members. */
+#ifndef RELEASED_HOST_H
+#define RELEASED_HOST_H
+
+#include <string.h>
+
+#include "raftsim/host.h"
+
+/* With this option, the Go SDK says that its driver replaces a member. */
+#define RELEASED_REPLACEMENT_OPTION "replace-member"
+
+static inline bool host_has_known_version(const struct host_impl *host) {
+    return host->version >= HOST_VERSION && host->version <= HOST_VERSION_EXTENDED;
+}
+
+static inline bool host_is_server(const struct host_impl *host) {
+    return host->version >= HOST_VERSION_SERVER;
+}
+
+static inline uint32_t host_kv_types(const struct host_impl *host) {
+    return host_is_server(host) ? host->kv_types : 0;
+}
+
+static inline bool host_names_leader(const struct host_impl *host) {
+    return host_is_server(host) && host->level == 0 && host->leader != NULL;
+}
+
+static inline bool host_has_tcp(const struct host_impl *host) {
+    return host_is_server(host) && (host->capabilities & HOST_DISCONNECTS) &&
+           host->tcp_fault != NULL;
+}
+
+/* The members that `from` lacks are 0 in the copy. */
+static inline void host_copy_declaration(struct host_impl *to, const struct host_impl *from) {
+    memset(to, 0, sizeof *to);
+    memcpy(to, from,
+           from->version >= HOST_VERSION_EXTENDED ? sizeof *to
+           : host_is_server(from)                 ? offsetof(struct host_impl, more_capabilities)
+                                                  : offsetof(struct host_impl, options));
+    if (from->capabilities & HOST_OPTIONS) memcpy(to->options, from->options, sizeof to->options);
+    if (from->variations & HOST_STALL_POINTS) to->stall_points = from->stall_points;
+    if (from->capabilities & HOST_DISCONNECTS) to->disconnected = from->disconnected;
+    if (from->capabilities & HOST_SHUTDOWNS) to->shutdown = from->shutdown;
+    if (from->variations & HOST_FIRST_INDEX) to->first_index = from->first_index;
+}
+
+#endif
