@@ -83,8 +83,3 @@ const struct node_impl *program_open(const char *path, bool is_on_command_line,
     (void)path, (void)is_on_command_line, (void)problem;
     return NULL;
 }
-
-const char *program_build(const struct node_impl *impl) {
-    (void)impl;
-    return NULL;
-}

@@ -12,7 +12,6 @@
 #include "node/catalog/nodes.h"
 #include "node/catalog/programs.h"
 #include "search/campaign/exit_code.h"
-#include "search/campaign/known.h"
 
 void finding_print_known(const char *indent, const struct finding_known *known) {
     struct output_buffer unmet;

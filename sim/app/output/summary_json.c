@@ -5,7 +5,6 @@
 #include "compat/released_names.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_traits.h"
-#include "output.h"
 #include "search/campaign/known.h"
 #include "search/campaign/results_json.h"
 #include "search/compare/differential_json.h"

@@ -1,7 +1,6 @@
 /* node_check.c - accepts known findings, and reports progress and an untested node. */
 #include "node_check.h"
 
-#include "app/output/scenario_report.h"
 #include "app/output/summary_output.h"
 
 struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl) {

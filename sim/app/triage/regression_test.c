@@ -8,7 +8,6 @@
 #include <sys/stat.h>
 
 #include "app/output/finding_output.h"
-#include "app/output/scenario_report.h"
 #include "app/output/shrink_output.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"

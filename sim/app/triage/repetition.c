@@ -11,7 +11,6 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "node/catalog/nodes.h"
-#include "node/catalog/programs.h"
 #include "node/machine/shared_object.h"
 #include "repro_command.h"
 #include "run/seed/saved_run.h"
@@ -161,7 +160,8 @@ static void add_command(const void *context, const char *program, const struct s
 static bool passes_as_command(const struct repetition *r, struct run_end *out) {
     const struct campaign *c = &r->options->campaign;
     if (r->finding.kind == FINDING_HUNG || r->finding.kind == FINDING_UNDECIDED) return false;
-    if (!shared_is_meant(c->impl->name) || program_build(c->impl) != NULL) return false;
+    if (!shared_is_meant(c->impl->name) || node_facts(c->impl)->runtime >= RUNTIME_PIPE)
+        return false;
     const struct trial_subject subject = {
         .impl = c->impl, .earlier = &c->after, .add_command = add_command, .context = r};
     return trial_process_passes(&subject, out);

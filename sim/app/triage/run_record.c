@@ -10,7 +10,6 @@
 #include "run/scenario/check_list.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
-#include "run/scenario/setup.h"
 
 /* ---- choices ---- */
 

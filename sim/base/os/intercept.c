@@ -5,7 +5,6 @@
 #include <stdatomic.h>
 #include <string.h>
 #include <sys/random.h>
-#include <sys/select.h>
 
 #include "base/common/choice.h"
 #include "base/common/simulated_libc.h"

@@ -6,7 +6,6 @@
 #include "check/describe/stall_report.h"
 #include "check/rules/evidence/goal_report.h"
 #include "cluster/liveness/liveness.h"
-#include "cluster/workload/client.h"
 #include "cluster/workload/command_clients.h"
 #include "election_start.h"
 

@@ -3,7 +3,6 @@
 
 #include <stdlib.h>
 
-#include "linux/kernel/files/page_cache.h"
 #include "linux/kernel/sockets/socket_network.h"
 #include "linux/kernel/threads/scheduler.h"
 
@@ -35,52 +34,52 @@ static uint64_t wake_deadline_us = DEADLINE_NEVER;
 #define HOST struct host *host
 
 /* clang-format off */
-FORWARD(send, (HOST, uint32_t to, const void *bytes, size_t size, const char *label,
-               const struct host_promise *promise), (host, to, bytes, size, label, promise))
-FORWARD(set_timer, (HOST, uint64_t timer, uint64_t delay_us), (host, timer, delay_us))
-FORWARD(cancel_timer, (HOST, uint64_t timer), (host, timer))
-FORWARD(apply, (HOST, uint64_t index, const void *command, size_t size, enum host_verdict verdict),
-        (host, index, command, size, verdict))
-FORWARD_RESULT(const void *, snapshot, (HOST, size_t *size), (host, size))
-FORWARD(restore, (HOST, uint64_t index, const void *bytes, size_t size), (host, index, bytes, size))
-FORWARD(reply, (HOST, uint64_t request, enum host_outcome outcome, uint64_t value),
-        (host, request, outcome, value))
-FORWARD(log, (HOST, const char *text), (host, text))
-FORWARD_RESULT(int, open, (HOST, const char *path, uint32_t flags), (host, path, flags))
-FORWARD_RESULT(int, close, (HOST, int file), (host, file))
-FORWARD_RESULT(int64_t, pread, (HOST, int file, void *bytes, size_t size, uint64_t offset),
-               (host, file, bytes, size, offset))
-FORWARD_RESULT(int64_t, pwrite, (HOST, int file, const void *bytes, size_t size, uint64_t offset),
-               (host, file, bytes, size, offset))
-FORWARD_RESULT(int64_t, size, (HOST, int file), (host, file))
-FORWARD_RESULT(int, truncate, (HOST, int file, uint64_t size), (host, file, size))
-FORWARD_RESULT(int, allocate, (HOST, int file, uint64_t size), (host, file, size))
-FORWARD_RESULT(int, sync, (HOST, int file), (host, file))
-FORWARD_RESULT(int, sync_async, (HOST, int file, uint64_t token), (host, file, token))
-FORWARD_RESULT(int, sync_directory, (HOST, const char *path), (host, path))
-FORWARD_RESULT(int, sync_directory_async, (HOST, const char *path, uint64_t token), (host, path, token))
-FORWARD_RESULT(int, rename, (HOST, const char *from, const char *to), (host, from, to))
-FORWARD_RESULT(int, unlink, (HOST, const char *path), (host, path))
-FORWARD_RESULT(int, mkdir, (HOST, const char *path), (host, path))
-FORWARD_RESULT(int, list, (HOST, const char *path, uint32_t nth, char *name, size_t size),
-               (host, path, nth, name, size))
-FORWARD_RESULT(int, lock, (HOST, int file), (host, file))
-FORWARD_RESULT(int, stat, (HOST, const char *path, struct host_stat *out), (host, path, out))
-FORWARD_RESULT(int, fstat, (HOST, int file, struct host_stat *out), (host, file, out))
-FORWARD_RESULT(int, link, (HOST, const char *from, const char *to), (host, from, to))
-FORWARD_RESULT(int, msync, (HOST, int file, uint64_t start, uint64_t end), (host, file, start, end))
-FORWARD_RESULT(int, msync_async, (HOST, int file, uint64_t start, uint64_t end, uint64_t token),
-               (host, file, start, end, token))
-FORWARD(kv_reply, (HOST, uint64_t request, const struct host_kv_result *result), (host, request, result))
-FORWARD(kv_event, (HOST, uint64_t request, const struct host_kv_event *event), (host, request, event))
-FORWARD(count_result, (HOST, const char *operation, const char *error), (host, operation, error))
-FORWARD_RESULT(uint64_t, reach_place, (HOST, const char *place), (host, place))
-FORWARD(exit, (HOST), (host))
-FORWARD(begin_stores, (HOST), (host))
-FORWARD(end_stores, (HOST), (host))
-FORWARD_RESULT(uint32_t, directory_order, (HOST), (host))
-FORWARD_RESULT(bool, splits_writes, (HOST), (host))
+#define FORWARDED(CALL, RESULT) \
+    CALL(send, (HOST, uint32_t to, const void *bytes, size_t size, const char *label, const struct host_promise *promise), \
+         (host, to, bytes, size, label, promise)) \
+    CALL(set_timer, (HOST, uint64_t timer, uint64_t delay_us), (host, timer, delay_us)) \
+    CALL(cancel_timer, (HOST, uint64_t timer), (host, timer)) \
+    CALL(apply, (HOST, uint64_t index, const void *command, size_t size, enum host_verdict verdict), \
+         (host, index, command, size, verdict)) \
+    RESULT(const void *, snapshot, (HOST, size_t *size), (host, size)) \
+    CALL(restore, (HOST, uint64_t index, const void *bytes, size_t size), (host, index, bytes, size)) \
+    CALL(reply, (HOST, uint64_t request, enum host_outcome outcome, uint64_t value), (host, request, outcome, value)) \
+    CALL(log, (HOST, const char *text), (host, text)) \
+    RESULT(int, open, (HOST, const char *path, uint32_t flags), (host, path, flags)) \
+    RESULT(int, close, (HOST, int file), (host, file)) \
+    RESULT(int64_t, pread, (HOST, int file, void *bytes, size_t size, uint64_t offset), \
+         (host, file, bytes, size, offset)) \
+    RESULT(int64_t, pwrite, (HOST, int file, const void *bytes, size_t size, uint64_t offset), \
+         (host, file, bytes, size, offset)) \
+    RESULT(int64_t, size, (HOST, int file), (host, file)) \
+    RESULT(int, truncate, (HOST, int file, uint64_t size), (host, file, size)) \
+    RESULT(int, allocate, (HOST, int file, uint64_t size), (host, file, size)) \
+    RESULT(int, sync, (HOST, int file), (host, file)) \
+    RESULT(int, sync_async, (HOST, int file, uint64_t token), (host, file, token)) \
+    RESULT(int, sync_directory, (HOST, const char *path), (host, path)) \
+    RESULT(int, sync_directory_async, (HOST, const char *path, uint64_t token), (host, path, token)) \
+    RESULT(int, rename, (HOST, const char *from, const char *to), (host, from, to)) \
+    RESULT(int, unlink, (HOST, const char *path), (host, path)) \
+    RESULT(int, mkdir, (HOST, const char *path), (host, path)) \
+    RESULT(int, list, (HOST, const char *path, uint32_t nth, char *name, size_t size), (host, path, nth, name, size)) \
+    RESULT(int, lock, (HOST, int file), (host, file)) \
+    RESULT(int, stat, (HOST, const char *path, struct host_stat *out), (host, path, out)) \
+    RESULT(int, fstat, (HOST, int file, struct host_stat *out), (host, file, out)) \
+    RESULT(int, link, (HOST, const char *from, const char *to), (host, from, to)) \
+    RESULT(int, msync, (HOST, int file, uint64_t start, uint64_t end), (host, file, start, end)) \
+    RESULT(int, msync_async, (HOST, int file, uint64_t start, uint64_t end, uint64_t token), \
+         (host, file, start, end, token)) \
+    CALL(kv_reply, (HOST, uint64_t request, const struct host_kv_result *result), (host, request, result)) \
+    CALL(kv_event, (HOST, uint64_t request, const struct host_kv_event *event), (host, request, event)) \
+    CALL(count_result, (HOST, const char *operation, const char *error), (host, operation, error)) \
+    RESULT(uint64_t, reach_place, (HOST, const char *place), (host, place)) \
+    CALL(exit, (HOST), (host)) \
+    CALL(begin_stores, (HOST), (host)) \
+    CALL(end_stores, (HOST), (host)) \
+    RESULT(uint32_t, directory_order, (HOST), (host)) \
+    RESULT(bool, splits_writes, (HOST), (host))
 /* clang-format on */
+FORWARDED(FORWARD, FORWARD_RESULT)
 
 static void panic(struct host *host, const char *kind, const char *text) {
     (void)host;
@@ -199,45 +198,17 @@ bool proxy_complete_syncs(uint64_t token, uint64_t *node_token) {
 
 void proxy_start(struct host *host, bool has_synced) {
     real = host;
-    proxy = (struct host){.send = forward_send,
-                          .set_timer = set_timer,
-                          .cancel_timer = cancel_timer,
-                          .apply = forward_apply,
-                          .snapshot = forward_snapshot,
-                          .restore = forward_restore,
-                          .reply = forward_reply,
-                          .log = forward_log,
-                          .panic = panic,
-                          .exit = forward_exit,
-                          .open = forward_open,
-                          .close = forward_close,
-                          .pread = forward_pread,
-                          .pwrite = forward_pwrite,
-                          .size = forward_size,
-                          .truncate = forward_truncate,
-                          .allocate = forward_allocate,
-                          .sync = sync_file,
-                          .sync_async = sync_async,
-                          .sync_directory = sync_directory,
-                          .sync_directory_async = sync_directory_async,
-                          .rename = forward_rename,
-                          .unlink = forward_unlink,
-                          .mkdir = forward_mkdir,
-                          .list = forward_list,
-                          .lock = forward_lock,
-                          .stat = forward_stat,
-                          .fstat = forward_fstat,
-                          .link = forward_link,
-                          .begin_stores = forward_begin_stores,
-                          .end_stores = forward_end_stores,
-                          .msync = sync_pages,
-                          .msync_async = sync_pages_async,
-                          .directory_order = forward_directory_order,
-                          .splits_writes = forward_splits_writes,
-                          .kv_reply = forward_kv_reply,
-                          .kv_event = forward_kv_event,
-                          .count_result = forward_count_result,
-                          .reach_place = forward_reach_place};
+#define MEMBER(name, ...) .name = forward_##name,
+#define TYPED_MEMBER(type, ...) MEMBER(__VA_ARGS__)
+    proxy = (struct host){FORWARDED(MEMBER, TYPED_MEMBER).panic = panic};
+    proxy.set_timer = set_timer;
+    proxy.cancel_timer = cancel_timer;
+    proxy.sync = sync_file;
+    proxy.sync_async = sync_async;
+    proxy.sync_directory = sync_directory;
+    proxy.sync_directory_async = sync_directory_async;
+    proxy.msync = sync_pages;
+    proxy.msync_async = sync_pages_async;
     kernel_host = &proxy;
     node_has_synced = has_synced;
     is_starting = true;

@@ -6,8 +6,6 @@
 #include "random_bytes.h"
 #include "system_call_names.h"
 
-#include <dirent.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <sched.h>
 #include <signal.h>
@@ -19,7 +17,6 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
-#include <sys/select.h>
 #include <sys/sendfile.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -30,7 +27,6 @@
 #include <sys/utsname.h>
 #include <sys/vfs.h>
 #include <time.h>
-#include <unistd.h>
 #include <utime.h>
 
 /* With _GNU_SOURCE, glibc declares each address of a socket as a union of pointers. */

@@ -1,7 +1,6 @@
 /* environment.c - a node sees raftsim's environment, except for the variables that name real
  * files or the habits of the machine's user. Its time zone is UTC, and its locale "C". */
 #include "linux/kernel/files/paths.h"
-#include "process_memory.h"
 
 #include <string.h>
 #include <time.h>

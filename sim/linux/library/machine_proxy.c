@@ -3,7 +3,6 @@
 #include "machine_proxy.h"
 
 #include <string.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "linux/kernel/random_bytes.h"

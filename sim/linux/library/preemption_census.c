@@ -4,7 +4,6 @@
 
 #include <stdatomic.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 
 #include "coverage_hooks.h"
 #include "linux/kernel/kernel.h"

@@ -1,11 +1,9 @@
 /* process_memory.c - maps the parts of an address space when they are first used. */
 #include "process_memory.h"
 
-#include <errno.h>
 #include <malloc.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 #include "process_constructors.h"

@@ -10,7 +10,6 @@
 #include "inline_calls.h"
 #include "linux/kernel/threads/scheduler.h"
 #include "process_constructors.h"
-#include "process_memory.h"
 #include "runtime_objects.h"
 #include "runtime_services.h"
 

@@ -4,7 +4,6 @@
 
 #include <signal.h>
 #include <stdlib.h>
-#include <sys/syscall.h>
 
 #include "linux/kernel/threads/scheduler.h"
 #include "machine_proxy.h"

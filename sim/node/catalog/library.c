@@ -97,7 +97,8 @@ static void take_impl(struct library *l) {
     l->impl.name = l->name;
     l->impl.is_strict = true;
     const enum node_runtime runtime = l->object.is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
-    node_facts_fill(&l->impl, (struct node_facts){.runtime = runtime, .has_library = true});
+    node_facts_fill(
+        &l->impl, (struct node_facts){.runtime = runtime, .build = l->build, .has_library = true});
     if (is_hosted(l)) return;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
     if (l->impl.verdict == NULL) l->impl.verdict = execute_always;
@@ -140,10 +141,4 @@ bool library_is_threaded(const struct host_impl *host) {
     for (size_t i = 0; i < library_count; i++)
         if (libraries[i].impl.host == host) return libraries[i].object.is_threaded;
     return false;
-}
-
-const char *library_build(const struct node_impl *impl) {
-    for (size_t i = 0; i < library_count; i++)
-        if (&libraries[i].impl == impl) return libraries[i].build;
-    return NULL;
 }

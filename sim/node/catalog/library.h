@@ -16,8 +16,5 @@ const struct node_impl *library_open(const char *path, struct shared_error *erro
 void libraries_renew(void);
 /* True if the node is that of a library with threaded.h. */
 bool library_is_threaded(const struct host_impl *host);
-/* The id of this build, followed by a hash of the library's bytes. NULL: the implementation is none
- * of a library. */
-const char *library_build(const struct node_impl *impl);
 
 #endif

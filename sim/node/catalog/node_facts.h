@@ -14,8 +14,10 @@ enum node_runtime {
 };
 
 struct node_facts {
-    /* The loader sets these. */
+    /* The loader sets these five. */
     enum node_runtime runtime, machine_runtime;
+    const char
+        *build; /* The id of this build, and a hash of the node's file; NULL: it has no file. */
     bool has_library;    /* Some node of the cluster is a shared library. */
     bool repeats_writes; /* The store may execute a write several times before it answers. */
 

@@ -9,9 +9,9 @@
 #include "build_id.h"
 #include "library.h"
 #include "node_dialect.h"
+#include "node_facts.h"
 #include "node_hosted.h"
 #include "node_mixed.h"
-#include "node_traits.h"
 #include "programs.h"
 
 const struct node_impl *mutant_hosted(const struct mutant *mutant) {
@@ -132,9 +132,7 @@ const char *node_build_id(const struct node_impl *impl) {
         return pair->build;
     }
     if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);
-    const char *build = library_build(impl);
-    if (build == NULL) build = program_build(impl);
-    if (build != NULL) return build;
+    if (node_facts(impl)->build != NULL) return node_facts(impl)->build;
     const struct mutant *mutant = mutant_find(impl->name);
     return mutant != NULL ? mutant->build : build_id;
 }

@@ -15,7 +15,6 @@
 #include "node/server/server_node.h"
 #include "node_facts.h"
 #include "node_hosted.h"
-#include "node_traits.h"
 
 enum { PROGRAMS_MAX = 8 }; /* --node and --upgrade name two, unless they are repeated. */
 
@@ -76,6 +75,7 @@ static const struct node_impl *adopt(struct program *p, uint64_t hash, struct no
                                      struct node_problem *problem) {
     const char *declared = node_hosted_make(p->host, &p->impl);
     if (declared != NULL) return fail(problem, declared);
+    facts.build = p->build;
     node_facts_fill(&p->impl, facts);
     p->impl.name = p->name;
     snprintf(p->build, sizeof p->build, "%s-%016" PRIx64, build_id, hash);
@@ -130,12 +130,6 @@ const struct node_impl *program_open(const char *path, bool is_on_command_line,
     if (program_count == PROGRAMS_MAX) return fail(problem, "too many programs are open");
     programs[program_count].file = file;
     return load(&programs[program_count], path, problem);
-}
-
-const char *program_build(const struct node_impl *impl) {
-    for (size_t i = 0; i < program_count; i++)
-        if (&programs[i].impl == impl) return programs[i].build;
-    return NULL;
 }
 
 static size_t fixed_count = SIZE_MAX;

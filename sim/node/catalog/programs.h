@@ -15,8 +15,6 @@ bool program_is_meant(const char *path);
  * open. NULL: `problem` has the reason, and the program's output has gone to stderr. */
 const struct node_impl *program_open(const char *path, bool is_on_command_line,
                                      struct node_problem *problem);
-/* The id of this build, followed by a hash of the program. NULL: the implementation is not one. */
-const char *program_build(const struct node_impl *impl);
 /* Adds " --node PATH" if the command line names a program, because a command that replays a file
  * needs that option too. */
 void program_add_option(struct text *command);

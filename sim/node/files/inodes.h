@@ -164,8 +164,6 @@ void undecided_describe(const struct files *f, const struct undecided *u, struct
 /* Numbers the operation, records it, and applies it to the current image. Returns 0, or a negated
  * errno after no change. */
 int journal_add(struct files *f, struct file_operation operation, const void *data);
-/* The number of operations up to `issued`. */
-uint32_t journal_issued(const struct files *f, uint64_t issued);
 /* Undoes the operations after the one with this number. */
 void journal_undo(struct files *f, uint64_t last);
 /* Undoes the newest operation, which is a write, except for its first `size` bytes. */

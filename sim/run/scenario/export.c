@@ -10,7 +10,6 @@
 #include "base/common/setting.h"
 #include "base/common/violation.h"
 #include "check/describe/action_text.h"
-#include "cluster/workload/client.h"
 #include "cluster/workload/command_clients.h"
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"

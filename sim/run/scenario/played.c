@@ -1,8 +1,6 @@
 /* played.c - attributes the steps of a cluster to statements. */
 #include "played.h"
 
-#include "base/common/node_set.h"
-
 void played_begin(struct played_log *log, const struct cluster *c, const struct statement *s,
                   struct played *out) {
     node_id id = s->form == FORM_RECONFIGURE ? s->source : s->node;

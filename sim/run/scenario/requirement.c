@@ -6,7 +6,6 @@
 #include "base/common/node_set.h"
 #include "check/rules/observables.h"
 #include "check_list.h"
-#include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
 #include "run/scenario/kv/kv_statement.h"

@@ -21,7 +21,6 @@
 #include "run/scenario/kv/kv_commands.h"
 #include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/liveness/pending.h"
-#include "scenario_print.h"
 
 /* ---- time ---- */
 

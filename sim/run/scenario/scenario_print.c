@@ -9,7 +9,6 @@
 #include "base/common/setting.h"
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"
-#include "scenario_parse.h"
 
 /* ---- a statement ---- */
 

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/common/node_set.h"
-#include "node/catalog/node_mixed.h"
 #include "run/seed/profile.h"
 
 /* ---- faults ---- */

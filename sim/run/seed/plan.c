@@ -72,7 +72,7 @@ static struct knob rate_knob(uint32_t label) {
     return (struct knob){100 - on, range->levels[zeros], range->levels[CHOICE_LEVELS - 1], false};
 }
 
-bool plan_has_rate(uint32_t label) { return rate_knob(label).high != 0; }
+static bool plan_has_rate(uint32_t label) { return rate_knob(label).high != 0; }
 
 /* The no-ops of leaders that fall in series would merely use up a small log, after which no bounded
  * log can make progress (check_goal.c). */
@@ -140,7 +140,7 @@ static const struct knob setting_knobs[SETTING_KNOBS] = {
     [INDEX(liveness_load)] = {75, 1, 1, true},
 };
 
-bool plan_has_setting(uint32_t index) {
+static bool plan_has_setting(uint32_t index) {
     return index < SETTING_KNOBS && setting_knobs[index].high != 0;
 }
 

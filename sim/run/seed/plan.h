@@ -44,10 +44,6 @@ struct plan_limits {
     uint32_t nodes_min, nodes_max, spares_max, log_max;
 };
 
-/* Whether that byte of `settings`, or of `rates`, has an effect. */
-bool plan_has_setting(uint32_t index);
-bool plan_has_rate(uint32_t label);
-
 /* Gives every knob a random value other than 0. */
 void plan_draw_knobs(struct plan *plan, uint64_t *random);
 /* Appends a phase with a random seed and `change_count` random changes.

@@ -5,7 +5,6 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "cluster/engine/engine.h"
-#include "search/campaign/campaign.h"
 
 /* ---- one search ---- */
 

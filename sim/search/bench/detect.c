@@ -26,7 +26,8 @@ static const char *describe_os_error(void) {
     return text;
 }
 
-uint32_t detect_trial_count(const struct detection *d, uint32_t row) {
+/* Returns the number of trials of a row. The model checker is deterministic, so it gets one. */
+static uint32_t detect_trial_count(const struct detection *d, uint32_t row) {
     return d->rows[row].method == METHOD_EXPLORE ? 1 : d->trials;
 }
 

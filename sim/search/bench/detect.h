@@ -32,9 +32,6 @@ static inline struct detect_sample *detect_sample_at(const struct detection *d, 
     return &d->samples[(row * d->trials + trial) * ORACLE_COUNT + oracle];
 }
 
-/* Returns the number of trials of a row. The model checker is deterministic, so it gets one. */
-uint32_t detect_trial_count(const struct detection *d, uint32_t row);
-
 /* Returns NULL, or an error message. Stops early if interrupt_signal is set. */
 const char *detect_run(const struct detection *detection);
 

@@ -10,7 +10,6 @@
 #include "base/common/simulated_libc.h"
 #include "base/os/shared_memory.h"
 #include "base/os/threaded_library.h"
-#include "node/catalog/library.h"
 #include "node/catalog/node_pair.h"
 #include "node/machine/shared_object.h"
 #include "supervisor.h"

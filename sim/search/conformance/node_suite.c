@@ -11,7 +11,6 @@
 #include "base/common/store.h"
 #include "base/os/os_error.h"
 #include "node/catalog/needs.h"
-#include "node/catalog/programs.h"
 #include "other_setups.h"
 #include "run/scenario/scenario_parse.h"
 #include "search/campaign/exit_code.h"
@@ -128,7 +127,7 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
     out->verdict = NODE_TEST_UNSUPPORTED;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
-    if (is_test(out, "memory") && program_build(node->impl) != NULL)
+    if (is_test(out, "memory") && node_facts(node->impl)->runtime >= RUNTIME_PIPE)
         out->missing = "a node in a shared library"; /* Its heap is in another process. */
     if (out->missing != NULL) return true;
     out->job = (struct job){.scenario = &out->scenario,

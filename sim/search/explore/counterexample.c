@@ -12,7 +12,6 @@
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"
-#include "run/scenario/syntax/argument.h"
 
 struct finding counterexample_finding(const struct explorer *x, const struct cluster_place *place,
                                       const struct crash *crash) {

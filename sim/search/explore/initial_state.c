@@ -5,7 +5,6 @@
 #include <signal.h>
 
 #include "base/common/text.h"
-#include "node/catalog/nodes.h"
 #include "run/scenario/check_list.h"
 #include "run/scenario/scenario_parse.h"
 #include "search/campaign/crash_trap.h"

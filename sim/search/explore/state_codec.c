@@ -6,7 +6,6 @@
 #include <string.h>
 
 #include "check/rules/stepped/check_checkpoint.h"
-#include "cluster/engine/engine.h"
 
 /* ---- packets ---- */
 

@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "node/catalog/needs.h"
 #include "run/scenario/condition.h"
 
 /* ---- drawing ---- */

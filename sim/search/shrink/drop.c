@@ -5,8 +5,6 @@
 
 #include "outline.h"
 #include "raftsim/threaded.h"
-#include "run/scenario/kv/kv_statement.h"
-#include "run/scenario/liveness/pending.h"
 #include "simplify.h"
 
 /* ---- kinds ---- */

@@ -7,7 +7,6 @@
 #include "base/os/interrupt.h"
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
-#include "search/campaign/campaign.h"
 
 struct shrink_driver {
     struct shrink_input input;

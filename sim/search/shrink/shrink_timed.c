@@ -6,7 +6,6 @@
 #include "annotate.h"
 #include "base/common/stall_place.h"
 #include "drop.h"
-#include "run/scenario/kv/kv_statement.h"
 #include "shrink.h"
 #include "simplify.h"
 #include "timed_variant.h"

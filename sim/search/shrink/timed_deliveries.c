@@ -2,7 +2,6 @@
 #include "timed_deliveries.h"
 
 #include "base/common/hash.h"
-#include "cluster/world/schedule.h"
 #include "run/scenario/packets/packet_type.h"
 #include "search/campaign/crash_trap.h"
 

@@ -5,8 +5,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "run/scenario/kv/kv_statement.h"
-#include "run/scenario/liveness/pending.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 #include "shrinker.h"

@@ -9,7 +9,6 @@
 
 #include "app/output/output.h"
 #include "base/common/embedded_text.h"
-#include "base/common/node_set.h"
 #include "base/common/store.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
@@ -112,7 +111,7 @@ static void set_replay(const char *program, const char *file, struct view *view)
 static void add_options(const struct html_report *r, struct view *view) {
     size_t length = strlen(view->replay);
     struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
-    bool needs_node = r->run.has_node && program_build(r->run.run.impl) == NULL;
+    bool needs_node = r->run.has_node && node_facts(r->run.run.impl)->runtime < RUNTIME_PIPE;
     if (needs_node) text_add(&replay, " --node ");
     if (needs_node) text_add_quoted(&replay, r->run.run.impl->name);
     if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);

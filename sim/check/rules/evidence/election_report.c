@@ -2,10 +2,8 @@
 #include "election_report.h"
 
 #include "base/common/clue.h"
-#include "check/rules/durable.h"
 #include "check/rules/election_quorum.h"
 #include "check/rules/hosted/unseen.h"
-#include "check/rules/leaders.h"
 #include "consequence.h"
 #include "durable_gap.h"
 #include "history_cite.h"

@@ -3,7 +3,6 @@
 
 #include "history_cite.h"
 #include "node/machine/reopen.h"
-#include "node/machine/replicas.h"
 #include "provenance.h"
 
 typedef unsigned long long ull; /* For printf. */

@@ -13,7 +13,6 @@
 #include "check/rules/shadow_members.h"
 #include "cluster/liveness/liveness.h"
 #include "history_cite.h"
-#include "raftsim/host.h"
 
 static bool is_recent(const struct stall_report *stall, uint64_t step) {
     return step > stall->middle_step;

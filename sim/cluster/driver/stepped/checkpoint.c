@@ -7,7 +7,6 @@
 
 #include "checkpoint_network.h"
 #include "cluster/workload/client.h"
-#include "cluster/world/log_members.h"
 #include "cluster/world/node_options.h"
 #include "contract.h"
 #include "format_disk.h"

@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/syscall.h>
 #include <unistd.h>
 
 /* No file is larger. Stores such as LMDB map terabytes, but must not touch what lies beyond the end

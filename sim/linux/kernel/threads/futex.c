@@ -4,7 +4,6 @@
 #include <linux/futex.h>
 
 #include "clocks.h"
-#include "linux/kernel/random_bytes.h"
 
 static long futex_wait(const uint32_t *word, uint32_t expected, uint64_t deadline_us) {
     if (*word == expected && !clocks_has_passed(deadline_us) && scheduler_wakes_spuriously())
