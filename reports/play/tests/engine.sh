@@ -28,7 +28,9 @@ cut_for_page() {
     printf 'node mutant:C01\nrun 1s\n' >"$work/one.scn"
     "$raftsim" report --play "$work/one.scn" -o "$work/one.html" >/dev/null
     sed -n 's/.*id="engine">\([^<]*\)<.*/\1/p' "$work/one.html" | base64 -d | gunzip >"$work/page.wasm"
-    [ "$(wc -c <"$work/page.wasm")" -le $((4 << 20)) ] || { echo "the engine of a page has more than 4 MiB"; exit 1; }
+    size=$(wc -c <"$work/page.wasm")
+    [ "$size" -le $((8 << 20)) ] || { echo "the engine exceeds the 8 MiB that Chromium compiles synchronously"; exit 1; }
+    [ "$size" -lt "$(wc -c <"$wasm")" ] || { echo "the page has all mutants"; exit 1; }
     cat "$play/engine.js" - >"$work/cut.js" <<'END'
 const assert = require('assert'), engine = new Engine(require('fs').readFileSync(process.argv[2]));
 const digest = name => engine.digest(`1 swarm 3..3 ${name}`);

@@ -21,7 +21,9 @@ extern "C" {
 enum { HOST_VERSION = 1, HOST_NODE_MAX = 63, HOST_BYTES_MAX = 1 << 20 /* A packet or command. */ };
 enum { HOST_VERSION_RUNTIME = 2 }; /* The version of a node that makes the calls for runtimes. */
 enum { HOST_VERSION_SERVER = 3 };  /* It may also use the calls and members for servers. */
-enum { HOST_VERSION_EXTENDED = 4 }; /* Its host_impl also has the members from more_capabilities on. */
+enum {
+    HOST_VERSION_EXTENDED = 4
+}; /* Its host_impl also has the members from more_capabilities on. */
 
 /* A part of the node's own configuration, such as a limit or a mode, that campaigns draw by seed. All
  * nodes of a run get the same value, also after restarts. Every combination must be valid. */

@@ -29,6 +29,13 @@ struct comparer {
 
 /* ---- the budget ---- */
 
+/* An examination runs both builds, so the slower one sets its price. */
+static uint32_t price_of_work(const struct comparer *c) {
+    const uint32_t own_us = node_facts(c->paired->campaign->impl)->event_cost_us;
+    const uint32_t base_us = node_facts(c->paired->base_campaign->impl)->event_cost_us;
+    return base_us > own_us ? base_us / own_us : 1;
+}
+
 /* Signatures with low confidence get only the first quarter of the budget that they share.
  * One that is certain to fail the job does not depend on it. A budget of 0 means no examination. */
 static struct shrink_effort effort_for(const struct comparer *c, const struct compared *row) {
@@ -40,13 +47,13 @@ static struct shrink_effort effort_for(const struct comparer *c, const struct co
     const uint64_t limit = confidence == CONFIDENCE_LOW ? SHARED_BUDGET / 4 : SHARED_BUDGET;
     const uint64_t work = differential_is_about_safety(row) ? c->safety_work : c->other_work;
     const uint64_t left = limit > work ? limit - work : 0;
-    return (struct shrink_effort){left < SHRINK_BUDGET ? left : SHRINK_BUDGET,
+    return (struct shrink_effort){(left < SHRINK_BUDGET ? left : SHRINK_BUDGET) / price_of_work(c),
                                   .is_impatient = confidence == CONFIDENCE_LOW};
 }
 
 static void count_work(struct comparer *c, const struct compared *row, uint64_t work) {
-    if (differential_is_about_safety(row)) c->safety_work += work;
-    else c->other_work += work;
+    if (differential_is_about_safety(row)) c->safety_work += work * price_of_work(c);
+    else c->other_work += work * price_of_work(c);
 }
 
 static void count_steps(struct comparer *c, const struct compared *row, uint64_t steps) {

@@ -100,7 +100,7 @@ bool program_call_may_stall(long number) {
         RUN,
         STALL
     } stalls[CALLS_MAX] = {
-#define ANY(name, stall, kernel, handler) [SYS_##name] = stall,
+#define ANY(name, stall, kernel, handler) [SYS_##name] = (stall),
 #include "linux/system_call_table.h"
     };
     return number >= 0 && number < CALLS_MAX && stalls[number] == STALL;

@@ -39,7 +39,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->event_cost_us = event_cost_us(impl, slowest);
     if (host->level == 0) f->replacement = declared_option_find(impl, RELEASED_REPLACEMENT_OPTION);
     impl->facts = records;
-    /* NOLINTNEXTLINE(bugprone-suspicious-memory-comparison): The padding is 0. */
+    /* NOLINTNEXTLINE(*-memory-comparison,cert-exp42-c,cert-flp37-c): The padding is 0. */
     while (memcmp(impl->facts, f, sizeof *f) != 0) impl->facts++;
     count += impl->facts == f;
 }

@@ -190,6 +190,7 @@ static struct node_impl faulty_node(void (*step)(void *, const struct node_event
     struct node_impl impl = *raft;
     impl.step = step;
     impl.is_strict = true;
+    node_facts_fill(&impl, (struct node_facts){.has_library = true});
     return impl;
 }
 
