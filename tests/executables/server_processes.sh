@@ -83,6 +83,9 @@ describe './probe crash //project/input'
 for file in input unread input; do echo more >>$file && hash_of_inputs; done
 equal "$(uniq -c hashes | awk '{ printf "%s ", $1 }')" '2 1 ' 'the numbers of equal hashes'
 
+# A process ends with its last thread.
+describe './probe leave' && expect 2 'exits with status 5' replay wait.scn --node test.server
+
 describe './probe fork'
 expect 3 'the server makes the unsupported call fork' run --node test.server --seeds 1..2
 describe './probe fork' 'absent-calls = fork' && simulate wait.scn && has simulated 'fork(): Function not implemented'

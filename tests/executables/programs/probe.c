@@ -202,6 +202,7 @@ int main(int count, char **words) {
     if (IS("alarm")) printf("%u s were left\n", alarm(atoi(words[2])));
     if (IS("timer"))
         SHOW(setitimer(ITIMER_REAL, &(struct itimerval){.it_value.tv_usec = atoi(words[2])}, NULL));
+    if (IS("leave")) syscall(SYS_exit, 5);
     if (IS("fork")) SHOW(fork());
     if (IS("crash")) write_nowhere();
     if (IS("fail")) {
