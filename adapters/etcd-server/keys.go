@@ -71,7 +71,9 @@ func watch(ctx context.Context, c client, prefix string, from uint64, report fun
 		case reply.Canceled:
 			return errors.New("the watch was cancelled: " + reply.CancelReason)
 		case reply.Created:
-			isCreated = true
+			if isCreated = true; from == 0 { // Such a watch begins after the revision of this reply.
+				report(server.Event{Revision: uint64(reply.Header.Revision)})
+			}
 		case len(reply.Events) == 0 && isCreated: // A notification covers only the watches whose creation was confirmed.
 			report(server.Event{Revision: uint64(reply.Header.Revision)})
 		}

@@ -119,12 +119,14 @@ enum host_kv_type {
     HOST_KV_WATCH = 32,
     /* It ends the watch with the same id, if that still runs, and gets no reply. A store that has
      * watches gets this type without declaring it. */
-    HOST_KV_CANCEL = 64
+    HOST_KV_CANCEL = 64,
+    /* It performs the operation of kv_calls that `key` names. It needs no declaration either. */
+    HOST_KV_CALL = 128
 };
 
 /* Keys and values consist of a-z and 0-9. Each key starts with 'k', and each written value is unique.
  * A string that the type does not use is empty. Clients ask any node, and never repeat a request. */
-enum { HOST_KV_VALUE_MIN = 8, HOST_KV_VALUE_MAX = 1 << 16 };
+enum { HOST_KV_VALUE_MIN = 8, HOST_KV_VALUE_MAX = 1 << 16, HOST_KV_CALLS_MAX = 8 };
 struct host_kv_request {
     uint64_t id; /* Below 2^53. */
     enum host_kv_type type;
@@ -438,8 +440,8 @@ struct host_impl {
      * again. A peer's crash or start is always reported, and other losses only sometimes. */
     void (*disconnected)(void *node, uint32_t peer);
     /* HOST_SHUTDOWNS: the operator stops the node cleanly. It calls exit() in this or a later event,
-     * and gets events as usual until then. It is killed after four election timeouts, or when the
-     * faults end. Unsynced writes may still be lost. */
+     * and gets events as usual until then. During faults, it is killed after four election timeouts. After them,
+     * it must exit, even if it is cut off. Unsynced writes may still be lost. */
     void (*shutdown)(void *node);
     /* HOST_FIRST_INDEX: the index of the first entry of a new cluster, from 1 to 2^52. An empty log
      * then has base = last = commit = first_index - 1, and base_term = 0. State machines get the same
@@ -460,6 +462,9 @@ struct host_impl {
 
     /* These need HOST_VERSION_EXTENDED. */
     uint64_t more_capabilities; /* For flags beyond the 32 of `capabilities`. None is defined. */
+    /* A store's own operations, such as "compact", with names as for options. Clients call them during faults,
+     * but one that has the name of an option only if that is not 0. None may change a key that starts with 'k'. */
+    char kv_calls[HOST_KV_CALLS_MAX][HOST_OPTION_NAME_SIZE];
 };
 
 extern __attribute__((visibility("default"))) const struct host_impl raftsim_host;

@@ -10,6 +10,7 @@ static const struct verdict {
                 {"server: two values have one position", MESSAGE_POSITION_SHARED},
                 {"server: a value is corrupt", MESSAGE_VALUE_CORRUPT},
                 {"server: a linearizable read lacks a value", MESSAGE_READ_LACKS_VALUE},
+                {DRIVER_ASSERTION, MESSAGE_KV_ASSERTION},
                 {0}};
 
 enum message_id driver_verdict_message(const char *kind) {

@@ -8,6 +8,9 @@
 /* The kind with which 0.7.0 has reported MESSAGE_TWO_LEADERS for a server. */
 #define DRIVER_TWO_LEADERS "server: two leaders in one term"
 
+/* The kind with which any client reports a violation of its own. */
+#define DRIVER_ASSERTION "server: an assertion of the client fails"
+
 /* Returns the message for that kind of a panic, which is MESSAGE_PANICKED for all others. */
 enum message_id driver_verdict_message(const char *kind);
 /* Adds the signature that 0.7.0 had for this one. False: it has not changed. */

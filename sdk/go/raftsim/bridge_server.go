@@ -5,12 +5,16 @@ package raftsim
 // #include "bridge.h"
 import "C"
 
-import "raftsim/internal/serving"
+import (
+	"unsafe"
+
+	"raftsim/internal/serving"
+)
 
 var _ = map[bool]struct{}{false: {}, serving.Put == C.HOST_KV_PUT && serving.Get == C.HOST_KV_GET &&
 	serving.Delete == C.HOST_KV_DELETE && serving.CompareAndSet == C.HOST_KV_COMPARE_AND_SET &&
 	serving.LocalGet == C.HOST_KV_LOCAL_GET && serving.Watch == C.HOST_KV_WATCH && serving.Cancel == C.HOST_KV_CANCEL &&
-	serving.ValueMin == C.HOST_KV_VALUE_MIN && serving.ValueMax == C.HOST_KV_VALUE_MAX: {}}
+	serving.Call == C.HOST_KV_CALL && serving.ValueMin == C.HOST_KV_VALUE_MIN && serving.ValueMax == C.HOST_KV_VALUE_MAX: {}}
 
 func init() {
 	serving.CallsOf = func(host any) serving.Calls { return host.(*Host).c }
@@ -18,6 +22,10 @@ func init() {
 
 func exportServer(d *serving.Declaration) {
 	C.bridge_export_server(C.uint32_t(d.Types), C.uint32_t(d.ValueMax), C.bool(d.HasPropose), C.bool(d.HasLeader))
+	for _, name := range d.Calls {
+		bytes := append([]byte(name), 0)
+		C.bridge_export_call((*C.char)(unsafe.Pointer(&bytes[0])))
+	}
 }
 
 //export raftsimRequest

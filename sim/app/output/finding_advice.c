@@ -90,7 +90,7 @@ static void print_half_done(enum wording wording, const struct violation *v) {
 /* A rule may reject a design that is safe for a reason which raftsim does not know. */
 void advice_add_way_out(struct text *t, const struct violation *v) {
     if (!ignored_allows(v->message) || v->confirmation == CONFIRMED) return;
-    const bool is_of_store = v->variant >= VARIANT_STALL_PUT && v->variant <= VARIANT_STALL_WATCH;
+    const bool is_of_store = v->variant >= VARIANT_STALL_PUT && v->variant <= VARIANT_STALL_WRITE;
     if (v->is_final || is_of_store) {
         text_add(t, "even with --ignore, the final requests must succeed");
         return;

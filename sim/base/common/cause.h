@@ -22,7 +22,7 @@ struct cause {
     uint64_t step;              /* The step that delivered the event; 0: there is none. */
     uint64_t now_us;            /* The node's own clock, with its jumps to early timers. */
     /* These are as in the packet (network.h), and undefined without one. */
-    bool has_promise, is_duplicate;
+    bool has_promise, is_duplicate, is_of_timer;
     uint64_t order, led_term, answered_term, sent_step;
 };
 

@@ -413,7 +413,51 @@ struct choice_row {
     /* The eighths of that stall after which its node crashes (it does not). */ \
     ROW(STALL_CRASH, "stall-crash", DISTURBANCE) \
     /* 1: the adversary cuts a new leader off, and lets the previous one be elected again. */ \
-    ROW(COMEBACK, "comeback", PARAMETER, .percent = 60)
+    ROW(COMEBACK, "comeback", PARAMETER, .percent = 60) \
+    /* 1: the adversary makes rounds instead of moves. */ \
+    ROW(LEADER_ROUNDS, "leader-rounds", PARAMETER) \
+    /* One of the nodes that suit a part in a round (the first). */ \
+    ROW(ROUND_NODE, "round-node", PARAMETER, .is_uniform = true) \
+    /* 1: the leader stays connected. */ \
+    ROW(ROUND_KEEP, "round-keep", PARAMETER) \
+    /* 1: no further node is cut off, although a quorum would remain. */ \
+    ROW(ROUND_SLACK, "round-slack", PARAMETER, .percent = 25) \
+    /* 1: those that are cut off still hear the others. */ \
+    ROW(ROUND_MUTE, "round-mute", PARAMETER) \
+    /* 1: the nodes that return keep their connections. */ \
+    ROW(ROUND_OLD_LINKS, "round-old-links", PARAMETER) \
+    /* 1: all nodes crash. */ \
+    ROW(ROUND_OUTAGE, "round-outage", PARAMETER) \
+    /* 1: one node does. */ \
+    ROW(ROUND_CRASH, "round-crash", PARAMETER) \
+    /* 1: a crash loses all that is unsynced. */ \
+    ROW(ROUND_LOSS, "round-loss", PARAMETER, .percent = 50) \
+    /* 1: the old leader is paused. */ \
+    ROW(ROUND_PAUSE, "round-pause", PARAMETER) \
+    /* 1: it gets a further write. */ \
+    ROW(ROUND_TAIL, "round-tail", PARAMETER) \
+    /* 1: a leader gets a request as it is cut off, or within its election. */ \
+    ROW(ROUND_POKE, "round-poke", PARAMETER) \
+    /* 1: the new leader gets the last read of the round, instead of the old one. */ \
+    ROW(ROUND_NEW_READ, "round-new-read", PARAMETER, .percent = 40) \
+    /* 1: the round ends within an election or a repair. */ \
+    ROW(ROUND_EARLY_END, "round-early-end", PARAMETER) \
+    /* How often the range of its steps until then is doubled (never). */ \
+    ROW(ROUND_FUSE_RANGE, "round-fuse-range", PARAMETER, .is_uniform = true) \
+    /* The number of those steps (one). */ \
+    ROW(ROUND_FUSE, "round-fuse", PARAMETER, .is_uniform = true) \
+    /* The watcher that acts (the first). */ \
+    ROW(KV_WATCHER, "kv-watcher", PARAMETER, .is_uniform = true) \
+    /* 1: a put of the adversary has a new key. */ \
+    ROW(KV_NEW_KEY, "kv-new-key", PARAMETER) \
+    /* 1: its read is a local get of the newest key. */ \
+    ROW(KV_PEEK, "kv-peek", PARAMETER, .percent = 25) \
+    /* 1: a request stays with one key, however often that has been used. */ \
+    ROW(KV_HOT, "kv-hot", PARAMETER) \
+    /* Which of its own operations a client calls (none). */ \
+    ROW(KV_CALL, "kv-call", PARAMETER) \
+    /* The node that is shut down as the faults end (none). */ \
+    ROW(FINAL_SHUTDOWN, "final-shutdown", PARAMETER, .percent = 30, .is_scripted = true)
 /* clang-format on */
 
 #define CHOICE_ID(label, ...) CHOICE_##label,

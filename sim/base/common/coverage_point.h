@@ -151,7 +151,8 @@
     ROW(TRY_PRE_VOTE, "election timeout with pre-vote") \
     ROW(TRY_CHECK_QUORUM, "leader cut off with check-quorum") \
     ROW(TRY_SNAPSHOT, "node asked for a snapshot") \
-    ROW(TRY_RECOVERY, "recovering node hears a leader")
+    ROW(TRY_RECOVERY, "recovering node hears a leader") \
+    ROW(SHUTDOWN_KILLED, "shutdown had to be killed")
 /* clang-format on */
 
 #define COVERAGE_POINT_ID(point, name) COVERAGE_##point,

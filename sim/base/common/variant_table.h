@@ -51,6 +51,7 @@ VARIANT(STALL, PUT, "no-put", "no put of a key-value store succeeds") \
 VARIANT(STALL, GET, "no-get", "no node of a store serves a get, or one neither serves nor refuses it") \
 VARIANT(STALL, COPY, "copy-differs", "the local gets of a node fail, or never agree with a linearizable get") \
 VARIANT(STALL, WATCH, "watch-lags", "a watch neither reports the last put nor ends") \
+VARIANT(STALL, WRITE, "write-fails", "a put of a new key succeeds, but a put of an old key, a delete or a compare-and-set never does") \
 \
 USES(TWO_LEADERS, LEADERS) \
 VARIANT(LEADERS, DOUBLE_VOTE, "double-vote", "a node has voted for both leaders") \

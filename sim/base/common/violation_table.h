@@ -630,7 +630,9 @@ MESSAGE(KEY_VALUE, KV_EXTRA_DELETE, "extra-delete", OUTCOME, 0, \
 MESSAGE(KEY_VALUE, KV_WATCH_ORDER, "watch-goes-back", OUTCOME, 0, \
     "~{node}{entry}, although the watch was already past that revision") \
 MESSAGE(KEY_VALUE, KV_WATCH_GAP, "watch-skips-change", OUTCOME, 0, \
-    "~{node}{entry}, but has skipped an earlier change: {other_entry}")
+    "~{node}{entry}, but has skipped an earlier change: {other_entry}") \
+MESSAGE(KEY_VALUE, KV_ASSERTION, "client-assertion", OUTCOME, 0, \
+    "the client of {node} reports a violation: {reason}")
 /* clang-format on */
 
 #endif

@@ -73,6 +73,15 @@ static uint64_t revision_of(const struct reply *r, kv_id write) {
 
 /* ---- the order of a key ---- */
 
+/* A local get or a watch may run ahead of the linearizable gets, but not beyond the final put. Returns the one
+ * that has shown the value of this write before that put, or 0. */
+static kv_id early_sighting(const struct reply *r, const struct kv_operation *o) {
+    const kv_id first =
+        kv_sets_value(o->type) && kv_is_open(o) ? *number_at(&r->k->sightings, o->value) : 0;
+    if (first == 0 || r->h->final_put == 0 || kv_at(r->h, first)->type == KV_GET) return 0;
+    return kv_at(r->h, first)->ended.tick < kv_at(r->h, r->h->final_put)->begun.tick ? first : 0;
+}
+
 /* Returns false if the operation says nothing about the order. */
 static bool make_call(const struct reply *r, kv_id id, bool has_revisions,
                       struct register_call *out) {
@@ -86,6 +95,10 @@ static bool make_call(const struct reply *r, kv_id id, bool has_revisions,
                                   .is_optional = is_open,
                                   .begun = o->begun.tick,
                                   .ended = is_open ? UINT64_MAX : o->ended.tick};
+    if (early_sighting(r, o) != 0) {
+        out->is_optional = false;
+        out->ended = kv_at(r->h, r->h->final_put)->ended.tick;
+    }
     if (o->type == KV_GET) out->effect = REGISTER_READ;
     else if (o->type != KV_CAS) out->effect = REGISTER_WRITE;
     else out->effect = is_open || o->result == KV_OK ? REGISTER_SWAP : REGISTER_MISMATCH;
@@ -93,13 +106,28 @@ static bool make_call(const struct reply *r, kv_id id, bool has_revisions,
     return true;
 }
 
+/* The calls before a window matter only for the values that they may have left. Such a write becomes optional,
+ * which allows more orders. One that has ended before the window hides the writes before it. */
+static bool may_reach_window(struct register_call *call, uint64_t window, uint64_t *hidden_before) {
+    if (!register_step(KV_ABSENT, call).writes || call->ended < *hidden_before) return false;
+    if (call->ended < window && call->begun > *hidden_before) *hidden_before = call->begun;
+    *call = (struct register_call){
+        call->id,           REGISTER_WRITE, call->value, .is_optional = true, .begun = call->begun,
+        .ended = UINT64_MAX};
+    return true;
+}
+
 static enum register_verdict search_order(const struct reply *r, bool has_revisions) {
+    enum { WINDOW_CALLS = REGISTER_CALLS_MAX - 32 };
     struct register_search *s = r->k->search;
     struct register_call call, *first = s->calls + REGISTER_CALLS_MAX;
+    uint64_t window = 0, hidden_before = 0;
     FOR_EACH_OF_KEY (id, r->h, r->o->key) {
         if (!make_call(r, id, has_revisions, &call)) continue;
+        if (window != 0 && !may_reach_window(&call, window, &hidden_before)) continue;
         if (first == s->calls) return REGISTER_TOO_HARD;
         *--first = call;
+        if (first == s->calls + REGISTER_CALLS_MAX - WINDOW_CALLS) window = call.begun;
     }
     s->count = (uint32_t)(s->calls + REGISTER_CALLS_MAX - first);
     memmove(s->calls, first, s->count * sizeof call);
@@ -112,8 +140,7 @@ static void check_order(const struct reply *r) {
     if (r->k->search == NULL) r->k->search = calloc(1, sizeof *r->k->search);
     if (r->k->search == NULL) shortage_exit("check the history of a key");
     const enum register_verdict verdict = search_order(r, true);
-    if (verdict == REGISTER_TOO_HARD)
-        v->limit = "a key has more than 256 operations, or too many concurrent ones";
+    if (verdict == REGISTER_TOO_HARD) v->limit = "a key has too many concurrent operations";
     if (verdict != REGISTER_NO_ORDER) return;
     const bool needs_revisions = search_order(r, false) != REGISTER_NO_ORDER;
     if (needs_revisions) {
@@ -127,6 +154,7 @@ static void check_order(const struct reply *r) {
         const struct register_call *call = &r->k->search->calls[i];
         cite(v, call->id);
         if (call->revision != 0) cite(v, witness_of(r, call->id));
+        if (!call->is_optional) cite(v, early_sighting(r, kv_at(r->h, call->id)));
     }
 }
 
@@ -252,7 +280,7 @@ const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct k
     k->verdict.count = 0;
     k->verdict.limit = NULL;
     if (o->key == KV_GARBAGE) FAIL(&r, UNWRITTEN, id);
-    if (o->key == KV_GARBAGE || o->result == KV_UNKNOWN) return &k->verdict;
+    if (o->key == KV_GARBAGE || o->result == KV_UNKNOWN || o->type == KV_CALL) return &k->verdict;
     if (o->value != KV_ABSENT) check_value(&r);
     if (o->key != 0 && k->verdict.count == 0) check_order(&r);
     if (o->store_revision != 0) check_store_revision(&r);

@@ -8,6 +8,7 @@
 #include "cluster/liveness/goal.h"
 #include "cluster/liveness/liveness.h"
 #include "cluster/workload/client.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/probe.h"
 
 typedef unsigned long long ull;
@@ -184,7 +185,8 @@ enum wait {
     WAIT_APPLY,
     WAIT_RECOVERY,
     WAIT_REMOVAL,
-    WAIT_CLIENT
+    WAIT_CLIENT,
+    WAIT_EXIT
 };
 
 /* Adds text to a line of that kind. */
@@ -203,6 +205,11 @@ static void wait_for_clients(struct wait_context *s, struct text *t) {
     if (client_all_are_done(s->c)) return;
     s->waits |= 1u << WAIT_CLIENT;
     s->c->workload->describe_wait(s->c, t);
+}
+
+static void wait_for_exit(struct wait_context *s, struct text *t) {
+    const node_id id = liveness_find_shutdown(s->c);
+    if (id != 0) ADD_WAIT(s, t, WAIT_EXIT, "n%u does not exit after its shutdown\n", id);
 }
 
 static bool is_log_full(const struct cluster *c, node_id id) {
@@ -389,10 +396,15 @@ static const struct {
     void (*add)(struct wait_context *, struct text *);
     enum waiting_for kind;
 } waits[] = {
-    {wait_for_leader, WAITING_ELECTION},           {wait_for_transfer, WAITING_TRANSFER},
-    {wait_for_members, WAITING_MEMBERSHIP_CHANGE}, {wait_for_proposal, WAITING_COUNT},
-    {wait_for_replies, WAITING_REPLIES},           {wait_for_nodes, WAITING_REPLICATION},
-    {wait_for_clients, WAITING_CLIENTS},           {wait_for_removal, WAITING_MEMBERSHIP_CHANGE},
+    {wait_for_exit, WAITING_SHUTDOWN},
+    {wait_for_leader, WAITING_ELECTION},
+    {wait_for_transfer, WAITING_TRANSFER},
+    {wait_for_members, WAITING_MEMBERSHIP_CHANGE},
+    {wait_for_proposal, WAITING_COUNT},
+    {wait_for_replies, WAITING_REPLIES},
+    {wait_for_nodes, WAITING_REPLICATION},
+    {wait_for_clients, WAITING_CLIENTS},
+    {wait_for_removal, WAITING_MEMBERSHIP_CHANGE},
 };
 enum { WAIT_COUNT = sizeof waits / sizeof waits[0] };
 
@@ -418,6 +430,7 @@ const char *describe_waiting_for(const struct cluster *c) {
                                                      [WAITING_REPLIES] = "replies",
                                                      [WAITING_REPLICATION] = "replication",
                                                      [WAITING_CLIENTS] = "clients",
+                                                     [WAITING_SHUTDOWN] = "shutdown",
                                                      [WAITING_QUIESCENCE] = "quiescence"};
     return names[describe_waiting(c)];
 }
@@ -474,7 +487,7 @@ static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
 void describe_stall(const struct cluster *c, struct description *out) {
     describe_cluster(c, out);
     struct text t = text_begin(out->backtrace, sizeof out->backtrace);
-    node_id first = cluster_presumed_leader(c, cluster_ids(c));
+    node_id first = leader_presumed(c, cluster_ids(c));
     if (first == 0) first = liveness_newest_log(c);
     add_stacks(&t, c, first);
     for (node_id id = 1; id <= cluster_count(c); id++)

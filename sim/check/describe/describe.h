@@ -40,6 +40,7 @@ enum waiting_for {
     WAITING_REPLICATION,
     WAITING_CLIENTS,
     WAITING_QUIESCENCE,
+    WAITING_SHUTDOWN,
     WAITING_COUNT
 };
 enum waiting_for describe_waiting(const struct cluster *c);

@@ -6,6 +6,7 @@
 #include "cluster/world/view_change.h"
 #include "group.h"
 #include "held_packets.h"
+#include "leader_round.h"
 #include "move_choice.h"
 #include "move_table.h"
 #include "move_timed.h"
@@ -25,6 +26,9 @@ void adversary_begin(struct cluster *c) {
                                                .group = cluster_ids(c),
                                                .events = NODE_EVENTS_MAX * cluster_count(c)}};
     c->adversary.preferred = group_choose_node(c, cluster_voters(c));
+    c->adversary.has_rounds =
+        cluster_has_clients(c) && adversary_chooses(c, CHOICE_LEADER_ROUNDS, 0);
+    if (c->adversary.has_rounds) leader_round_begin_first(c);
 }
 
 /* ---- the beginning and the end of a move ---- */
@@ -158,6 +162,7 @@ static bool take_timer(struct cluster *c, struct move *m, struct event *out) {
 }
 
 struct event adversary_take_event(struct cluster *c) {
+    if (c->adversary.has_rounds) return leader_round_take_event(c);
     struct move *m = &c->adversary.move;
     struct event event;
     const bool goes_on = m->events > 0 && !repeated_reply_is_due(m);
@@ -174,6 +179,7 @@ static bool may_mislead(const struct cluster *c, const struct packet *p) {
 }
 
 void adversary_before(struct cluster *c, struct event event) {
+    if (c->adversary.has_rounds) return;
     split_crash_before(c, event);
     if (event_type(event) != EVENT_PACKET) return;
     if (may_mislead(c, network_packet(&c->network, event.item)))
@@ -236,9 +242,12 @@ static bool continue_move(struct cluster *c, struct move *m) {
 
 void adversary_act(struct cluster *c) {
     struct move *m = &c->adversary.move;
-    if (continue_move(c, m)) return;
-    end_move(c, m);
-    begin_move(c);
+    if (c->adversary.has_rounds) {
+        leader_round_act(c);
+    } else if (!continue_move(c, m)) {
+        end_move(c, m);
+        begin_move(c);
+    }
 }
 
 /* ---- the steps of the nodes ---- */
@@ -295,7 +304,7 @@ static bool track_leaders(struct cluster *c, node_id id, uint32_t changes) {
     return true;
 }
 
-void adversary_observe(struct cluster *c, enum event_type type) {
+static void observe_move(struct cluster *c, enum event_type type) {
     struct move *m = &c->adversary.move;
     const node_id id = c->record.node;
     const uint32_t changes = find_changes(c);
@@ -312,4 +321,9 @@ void adversary_observe(struct cluster *c, enum event_type type) {
     if (m->has_begun && c->driver->sent(c) > 0) note_packets(c, m, id);
     if (id == m->actor && c->effects.read_count > 0) m->has_ended_read = true;
     if (changes != 0 || is_first_reply) choose_interruption(c, id, changes, is_first_reply);
+}
+
+void adversary_observe(struct cluster *c, enum event_type type) {
+    if (c->adversary.has_rounds) leader_round_observe(c, type);
+    else observe_move(c, type);
 }

@@ -9,6 +9,7 @@
  *     move_table.c    has the stimulus, the group and the intended effect of each kind of move
  *     adversary.c     chooses the next event of the move, and ends it
  *     held_packets.c, repeated_reply.c and split_crash.c have the faults that any move may include
+ *     leader_round.c  replaces the moves in some seeds of a node that hides its log
  *
  * Events are only delayed, and none happens early. An unlimited `slack` allows the same orders, so the
  * checks need not know of the adversary. */

@@ -1,6 +1,7 @@
 /* repeated_reply.c - copies a reply, and counts those that overtake it. */
 #include "repeated_reply.h"
 
+#include "cluster/world/transport.h"
 #include "group.h"
 #include "held_packets.h"
 
@@ -16,8 +17,7 @@ void repeated_reply_choose(struct cluster *c, uint32_t slot) {
     const struct packet *p = network_packet(&c->network, slot);
     const node_id id = p->source;
     if (r->source == id && r->replies > 0) r->replies--;
-    if (r->source != 0 || p->is_copy || c->config.links == LINKS_TCP || !is_of_catch_up(c, p))
-        return;
+    if (r->source != 0 || p->is_copy || transport_is_ordered(c, p) || !is_of_catch_up(c, p)) return;
     if (!adversary_chooses(c, CHOICE_REPEAT_REPLY, id)) return;
     held_packets_copy(c, slot, WITHHELD_REPEATED);
     *r = (struct repeated_reply){

@@ -21,6 +21,9 @@ const struct step_record *cluster_step(struct cluster *c);
 
 /* fault_keep_follower_away() between two events. The checks must observe the record. */
 const struct step_record *cluster_remove_follower(struct cluster *c);
+const struct step_record *cluster_crash_leader(struct cluster *c);
+/* May begin a shutdown, whose end the liveness phase then requires. */
+const struct step_record *cluster_shut_down_last(struct cluster *c);
 
 /* Calls one of these two while every choice has its default: there is no fault, and clients only write. */
 typedef const struct step_record *cluster_act(struct cluster *c);

@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "cluster/world/sectors.h"
 
@@ -73,7 +74,7 @@ void fault_stop(struct cluster *c, node_id id) {
 }
 
 void fault_keep_follower_away(struct cluster *c) {
-    const node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    const node_id leader = leader_presumed(c, cluster_ids(c));
     if (leader == 0) return;
     const struct node_members m = cluster_members(c, leader);
     FOR_EACH_NODE (id, m.voters & cluster_electors(c) & ~node_bit(leader)) {

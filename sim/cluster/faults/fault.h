@@ -90,7 +90,9 @@ void fault_shut_down_catching_up(struct cluster *c, node_id id);
 void fault_roll(struct cluster *c);
 /* Handles EVENT_SHUTDOWN: the node gets shutdown(), or is killed because it has not exited. */
 void fault_shutdown_is_due(struct cluster *c, node_id id);
-/* Kills the nodes that are still shutting down as the faults end. */
+/* Returns the node that is shut down as the faults end, or 0. */
+node_id fault_choose_last_shutdown(struct cluster *c);
+/* From now on, no shutdown begins, and none is cut short. */
 void fault_end_shutdowns(struct cluster *c);
 
 /* ---- wiped_disk.c ---- */

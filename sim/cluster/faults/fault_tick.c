@@ -7,6 +7,7 @@
 #include "cluster/world/active_members.h"
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "isolation.h"
 #include "node/catalog/node_mixed.h"
 
@@ -18,7 +19,7 @@ static node_id choose_node(struct cluster *c, enum choice_label label, uint16_t 
 
 /* Faults that hit the newest leader find more bugs than those that hit any node. */
 static node_id aim(struct cluster *c, node_id chosen) {
-    node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    node_id leader = leader_presumed(c, cluster_ids(c));
     if (leader == 0 || choice_take(c->choices, CHOICE_VICTIM, chosen, 2) == 0) return chosen;
     return leader;
 }

@@ -3,6 +3,7 @@
 
 #include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "fault.h"
 #include "operator.h"
 
@@ -28,7 +29,7 @@ static void begin(struct cluster *c, node_id id, node_id leader) {
 
 static void choose_node(struct cluster *c) {
     node_id id = (node_id)choice_take(c->choices, CHOICE_ISOLATION, 0, cluster_count(c) + 1);
-    node_id leader = id != 0 ? cluster_presumed_leader(c, cluster_ids(c)) : 0;
+    node_id leader = id != 0 ? leader_presumed(c, cluster_ids(c)) : 0;
     if (leader == 0 || cluster_count(c) == 1) return;
     if (choice_take(c->choices, CHOICE_VICTIM, id, 2) != 0) id = leader;
     if (c->processes[id].is_alive) begin(c, id, leader);
@@ -37,7 +38,7 @@ static void choose_node(struct cluster *c) {
 /* Most nodes read their files only for a follower that has fallen behind, as the isolated one does. */
 static void spoil_file(struct cluster *c, node_id isolated) {
     if (!fault_has_lasting_errors(c)) return;
-    node_id leader = cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(isolated));
+    node_id leader = leader_presumed(c, cluster_ids(c) & ~node_bit(isolated));
     if (leader != 0 && choice_take(c->choices, CHOICE_UNREADABLE, leader, 2) != 0)
         action_perform(c, &(struct action){.type = ACTION_FAIL_FILE, .node = leader, .nth = 1});
 }

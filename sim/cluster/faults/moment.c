@@ -5,6 +5,7 @@
 
 #include "cluster/workload/client.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "fault.h"
 #include "isolation.h"
@@ -131,7 +132,7 @@ static node_id other_node(struct cluster *c, enum moment moment, node_id id) {
     switch (moment) {
     case MOMENT_OFFICE:
     case MOMENT_INSTALL:
-    case MOMENT_SYNCED: return cluster_presumed_leader(c, cluster_ids(c) & ~node_bit(id));
+    case MOMENT_SYNCED: return leader_presumed(c, cluster_ids(c) & ~node_bit(id));
     case MOMENT_TRANSFER: return cluster_view(c, id)->transfer;
     case MOMENT_CHANGE: return newcomer(c, id);
     case MOMENT_MINORITY:

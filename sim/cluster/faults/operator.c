@@ -6,6 +6,7 @@
 #include "cluster/world/active_members.h"
 #include "cluster/world/guarantee.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "fault.h"
 
@@ -83,7 +84,7 @@ static node_id choose_leader(struct cluster *c) {
     FOR_EACH_NODE (id, cluster_ids(c))
         if (cluster_listens(c, id) && cluster_backlog(c, id) == 0) listening |= node_bit(id);
     if (chosen != 0) return node_set_has(listening, (node_id)chosen) ? (node_id)chosen : 0;
-    return cluster_presumed_leader(c, listening);
+    return leader_presumed(c, listening);
 }
 
 /* An operator never asks for a configuration that could elect nobody now, nor for one that breaks a

@@ -47,13 +47,31 @@ void fault_roll(struct cluster *c) {
     if (may_shut_down(c, next)) request_shutdown(c, next, 0);
 }
 
+/* A node that was paused, or waits for its disk, is not to blame. */
 void fault_shutdown_is_due(struct cluster *c, node_id id) {
-    if (c->processes[id].shutdown == SHUTDOWN_BEGUN) fault_crash(c, id);
-    else action_perform(c, &(struct action){.type = ACTION_SHUTDOWN, .node = id});
+    if (c->processes[id].shutdown != SHUTDOWN_BEGUN) {
+        action_perform(c, &(struct action){.type = ACTION_SHUTDOWN, .node = id});
+        return;
+    }
+    if (c->disks[id].pending == 0 && c->processes[id].resume_us == 0 &&
+        !cluster_may_have_delayed_task(c, id))
+        cluster_cover(c, COVERAGE_SHUTDOWN_KILLED);
+    fault_crash(c, id);
 }
 
-/* Such a node could exit at any later time, even while the liveness phase forbids elections. */
+/* A node that has restarted may not have found its cluster yet, which is when shutdowns hang. */
+node_id fault_choose_last_shutdown(struct cluster *c) {
+    node_id id = (node_id)choice_take(c->choices, CHOICE_FINAL_SHUTDOWN, 0, cluster_count(c) + 1);
+    FOR_EACH_NODE (
+        other, id != 0 && choice_take(c->choices, CHOICE_VICTIM, id, 2) != 0 ? cluster_ids(c) : 0)
+        if (c->processes[other].start_count > c->processes[id].start_count) id = other;
+    return id != 0 && may_shut_down(c, id) && cluster_listens(c, id) ? id : 0;
+}
+
 void fault_end_shutdowns(struct cluster *c) {
-    FOR_EACH_NODE (id, cluster_ids(c))
-        if (c->processes[id].shutdown != SHUTDOWN_NONE) fault_crash(c, id);
+    FOR_EACH_NODE (id, cluster_ids(c)) {
+        if (c->processes[id].shutdown == SHUTDOWN_DUE) fault_crash(c, id);
+        if (c->processes[id].shutdown == SHUTDOWN_BEGUN)
+            queue_remove(&c->queue, event_key(EVENT_SHUTDOWN, id));
+    }
 }

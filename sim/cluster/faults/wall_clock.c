@@ -4,6 +4,7 @@
 
 #include "base/common/hash.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 
 static uint64_t wall_random(const struct cluster *c, node_id id) {
     uint64_t words[] = {c->config.node_seed, c->clock_us, id, ACTION_WALL};
@@ -26,7 +27,7 @@ void fault_move_wall(struct cluster *c) {
     if (c->config.wall_jump_us == 0) return;
     uint64_t random = wall_random(c, 0);
     if (random_next(&random) % TICKS_PER_JUMP != 0) return;
-    node_id id = cluster_presumed_leader(c, cluster_ids(c));
+    node_id id = leader_presumed(c, cluster_ids(c));
     if (id == 0 || random_next(&random) % 2 == 0)
         id = (node_id)(1 + random_next(&random) % cluster_count(c));
     jump_wall(c, id, &random);

@@ -118,8 +118,15 @@ node_id liveness_newest_log(const struct cluster *c) {
     return newest;
 }
 
+node_id liveness_find_shutdown(const struct cluster *c) {
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (c->processes[id].shutdown == SHUTDOWN_BEGUN && c->processes[id].hung_us != UINT64_MAX)
+            return id;
+    return 0;
+}
+
 bool liveness_has_converged(const struct cluster *c) {
-    if (!client_all_are_done(c)) return false;
+    if (!client_all_are_done(c) || liveness_find_shutdown(c) != 0) return false;
     if (cluster_hides_writes(c) && !have_same_state(c)) return false;
     if (c->level < LEVEL_LOG && !c->has_changed) return true;
     node_id leader = cluster_leader(c, c->live_quorum);

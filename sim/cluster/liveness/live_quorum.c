@@ -38,6 +38,8 @@ static void choose_live_quorum(struct cluster *c) {
     FOR_EACH_NODE (id, c->live_quorum) {
         node_set others = c->live_quorum & ~node_bit(id);
         bool is_left_out = choice_take(c->choices, CHOICE_LIVE_QUORUM, id, 2) != 0;
+        if (c->processes[id].shutdown == SHUTDOWN_BEGUN) /* It must exit even if it is alone. */
+            is_left_out |= choice_take(c->choices, CHOICE_SHUTDOWN, id, 2) != 0;
         if (is_left_out && can_progress(c, others)) c->live_quorum = others;
     }
     /* If corruption has left no quorum, a correct Raft elects nobody, and only safety is checked. */

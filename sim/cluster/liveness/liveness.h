@@ -96,5 +96,7 @@ bool liveness_can_widen(const struct cluster *c);
  * or shuts down that node, or admits it to the live quorum. */
 bool liveness_is_blocked(const struct cluster *c);
 void liveness_unblock(struct cluster *c);
+/* Returns a node that has yet to exit after its shutdown, although its disk works; 0: there is none. */
+node_id liveness_find_shutdown(const struct cluster *c);
 
 #endif

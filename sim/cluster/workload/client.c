@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 
 bool client_all_are_done(const struct cluster *c) {
@@ -60,7 +61,7 @@ void client_redirect_all(struct cluster *c, node_id leader) {
 
 void client_begin_final_requests(struct cluster *c) {
     struct event events[CONFIG_CLIENTS_MAX + 1];
-    const node_id leader = cluster_presumed_leader(c, c->live_quorum);
+    const node_id leader = leader_presumed(c, c->live_quorum);
     c->goal.final =
         (struct final_requests){.first = c->clients[0].number + 1, .begun_us = c->clock_us};
     c->workload->begin_final_requests(c);

@@ -8,6 +8,7 @@
 
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "routing.h"
 #include "workload.h"
 
@@ -186,7 +187,7 @@ static void hear_answer(struct cluster *c, const struct fact *fact) {
     if (fact->u.applied.is_misdirected) return;
     if (fact->u.applied.verdict != NODE_EXPIRED && fact->u.applied.entry.type == NODE_COMMAND)
         cluster_count_acknowledged(c);
-    c->answerer = fact->node;
+    leader_note_write(c, fact->node);
     if (number > CONFIG_CLIENTS_MAX) return; /* A node made it up. */
     struct client *client = &c->clients[number];
     bool is_awaited = client->wait != CLIENT_IDLE && client->wait != CLIENT_READ;

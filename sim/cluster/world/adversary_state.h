@@ -69,9 +69,31 @@ struct move {
     uint64_t timers_us[NODE_MAX + 1];
 };
 
+enum { ROUND_REQUESTS_MAX = 16 };
+
+/* The present round (leader_round.h). */
+struct leader_round {
+    node_set away;       /* These are cut off from the others. */
+    node_id old_leader;  /* The node that led when the round began. */
+    node_id last_writer; /* The connected node that has used its disk last. */
+    node_id asked;       /* The one that has got the last write. */
+    uint32_t writes;     /* The acknowledgements that end the round; 0: it is over. */
+    uint32_t fuse;       /* The steps of an election or a repair that end it earlier; 0: none do. */
+    bool has_work;       /* Such work has begun. */
+    bool must_pause;     /* The old leader is paused after its next timer. */
+    uint64_t acknowledged, write_us, end_us;
+    uint32_t request_count;
+    struct round_request {
+        node_id node;
+        bool is_write;
+    } requests[ROUND_REQUESTS_MAX]; /* The last one is sent first. */
+};
+
 struct adversary {
-    bool is_active; /* Otherwise the other fields are unused. */
-    bool has_ended; /* It has chosen to end the fault phase early. */
+    bool is_active;  /* Otherwise the other fields are unused. */
+    bool has_ended;  /* It has chosen to end the fault phase early. */
+    bool has_rounds; /* It makes these instead of moves. */
+    struct leader_round round;
     struct move move;
     /* Most bugs need several rare events on one node, so moves and groups often choose this one. */
     node_id preferred;

@@ -38,23 +38,6 @@ node_id cluster_leader(const struct cluster *c, node_set among) {
     return leader;
 }
 
-/* Without terms, the node that has named itself last is the newest leader. */
-static node_id newest_named_leader(const struct cluster *c, node_set among) {
-    struct named_leader newest = {0};
-    FOR_EACH_NODE (id, among & cluster_ids(c)) {
-        const struct named_leader *n = &c->processes[id].named;
-        if (!c->processes[id].is_alive || n->id != id) continue;
-        if (n->term != newest.term ? n->term > newest.term : n->step >= newest.step) newest = *n;
-    }
-    return newest.id;
-}
-
-node_id cluster_presumed_leader(const struct cluster *c, node_set among) {
-    if (c->level >= LEVEL_ROLE) return cluster_leader(c, among);
-    if (node_names_leader(c->impl)) return newest_named_leader(c, among);
-    return (among >> c->answerer & 1) && c->processes[c->answerer].is_alive ? c->answerer : 0;
-}
-
 bool cluster_reserves_log(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     if (c->is_liveness_phase || v->snapshot.index != 0 || v->last < c->log_max[id] / 4 * 3)

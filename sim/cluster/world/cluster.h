@@ -163,6 +163,8 @@ struct cluster {
      * bit 0 an acknowledgement. */
     node_set setup_awaits;
 
+    bool is_warming_up; /* A store then gets only new keys. */
+
     /* The liveness phase (sim/cluster/liveness). */
     bool is_liveness_phase;
     node_set live_quorum; /* The nodes that must make progress. */
@@ -180,7 +182,6 @@ struct cluster {
     /* Clients (client.c) and the operator (operator.c). */
     struct client clients[CONFIG_CLIENTS_MAX + 1];
     uint64_t acknowledged_count; /* Of writes. Only the adversary reads it. */
-    node_id answerer;            /* The node that has acknowledged a command last. */
     struct {
         struct action request; /* The membership change that it asks for. */
         uint32_t tries;        /* Remaining attempts to get it accepted; 0: there is no request. */
@@ -235,9 +236,6 @@ void cluster_stop(struct cluster *c);
 /* The live leader of the newest term among those nodes; 0: none of them leads. */
 node_id cluster_leader(const struct cluster *c, node_set among);
 
-/* The node among those that faults and requests aim at as the leader. If the nodes reveal neither
- * their roles nor their leader, it is the one that has acknowledged a command last. 0: there is none. */
-node_id cluster_presumed_leader(const struct cluster *c, node_set among);
 /* The number of events that the node has not finished, including one that blocks it. */
 static inline uint32_t cluster_backlog(const struct cluster *c, node_id id) {
     return c->processes[id].is_alive ? c->processes[id].backlog : 0;

@@ -22,6 +22,8 @@ struct packet {
     node_id source, target;
     bool is_late;           /* The adversary has withheld it, and then released it. */
     bool is_copy;           /* network_copy() has made it. */
+    bool is_of_timer;       /* Its source has sent it at a timer. */
+    bool is_segment;        /* It belongs to a TCP connection of an executable. */
     bool has_promise;       /* The packet makes the promise `promise`. */
     struct promise promise; /* The promise, as asked when the packet was sent. */
     uint64_t led_term;      /* The term that the source led when it sent the packet; 0: none. */

@@ -136,7 +136,7 @@ static enum action_status silence(struct cluster *c, const struct action *a) {
         c, a->node, (struct host_tcp_fault){HOST_TCP_SILENCE, a->source, a->nth, a->u.silence_us});
 }
 
-/* Like a service manager, the operator kills a node that takes too long. That is no finding, because
+/* Like a service manager, the operator kills a node that takes too long. That is only a warning, because
  * the node may be waiting for a disk or a peer. The time allows for a leadership transfer. */
 static enum action_status shut_down(struct cluster *c, node_id id) {
     enum { GRACE_ELECTIONS = 4 };

@@ -56,6 +56,8 @@ struct process {
     struct node_view view;
     struct named_leader named;
     uint64_t
+        leads_us; /* At level 0: until when its traffic looks like a leader's (presumed_leader.h). */
+    uint64_t
         overdue_step;  /* The last one in which its timers have fired in another event; 0: none. */
     bool has_started;  /* The event of its start is over. */
     bool has_more;     /* It has asked for a step on NODE_CONTINUE. */

@@ -6,6 +6,7 @@
 
 #include "connection.h"
 #include "link_quality.h"
+#include "presumed_leader.h"
 #include "schedule.h"
 
 /* ---- connections ----
@@ -13,7 +14,8 @@
  * With links=tcp, packets from one node to another travel as TCP carries them: in order, and once.
  * A packet that takes long holds up those behind it. What is lost is always the rest of a
  * connection: the packet that leaves as the connection breaks, or all that is in flight when a
- * packet finds the link cut or its target down. The next packet goes by a new connection. */
+ * packet finds the link cut or its target down. The next packet goes by a new connection.
+ * The segments of an executable always travel so. */
 
 /* The place in the queue of the last packet on the way to `target`; `source` 0: from any node. The
  * result is queue.count if there is none. */
@@ -21,14 +23,15 @@ static uint32_t find_last(const struct cluster *c, node_id source, node_id targe
     for (uint32_t position = c->queue.count; position-- > 0;) {
         struct event event = queue_at(&c->queue, position);
         if (event.key != event_key(EVENT_PACKET, target)) continue;
-        if (source == 0 || c->network.packets[event.item].source == source) return position;
+        const struct packet *p = &c->network.packets[event.item];
+        if ((source == 0 || p->source == source) && transport_is_ordered(c, p)) return position;
     }
     return c->queue.count;
 }
 
 /* The packet arrives no sooner than those before it. */
 static uint64_t wait_in_line(const struct cluster *c, const struct packet *p, uint64_t delay_us) {
-    if (c->config.links != LINKS_TCP) return delay_us;
+    if (!transport_is_ordered(c, p)) return delay_us;
     uint32_t last = find_last(c, p->source, p->target);
     if (last == c->queue.count) return delay_us;
     uint64_t due_us = queue_at(&c->queue, last).due_us;
@@ -38,11 +41,13 @@ static uint64_t wait_in_line(const struct cluster *c, const struct packet *p, ui
 uint32_t transport_next(struct cluster *c, uint32_t slot) {
     const struct packet *packets = c->network.packets;
     uint32_t oldest = slot, place = 0;
-    if (c->config.links != LINKS_TCP) return slot;
+    if (!transport_is_ordered(c, &packets[slot])) return slot;
     for (uint32_t position = 0; position < c->queue.count; position++) {
         struct event event = queue_at(&c->queue, position);
         if (event.key != event_key(EVENT_PACKET, packets[slot].target)) continue;
-        if (packets[event.item].source != packets[slot].source) continue;
+        if (packets[event.item].source != packets[slot].source ||
+            !transport_is_ordered(c, &packets[event.item]))
+            continue;
         if (packets[event.item].order > packets[oldest].order) continue;
         oldest = event.item;
         place = position;
@@ -124,7 +129,7 @@ static void leave(struct cluster *c, uint32_t slot) {
         return;
     }
     schedule_arrival(c, slot);
-    if (c->config.links == LINKS_TCP) return;
+    if (transport_is_ordered(c, p)) return;
     if (choice_take(c->choices, CHOICE_DUPLICATE, link, 2) != 0) duplicate(c, slot);
 }
 
@@ -217,14 +222,18 @@ static void note_contact(struct cluster *c, struct packet *p) {
     const struct node_view *v = cluster_view(c, p->source);
     if (v->role == NODE_LEADER) p->led_term = v->term;
     struct cause *cause = &c->record.cause;
+    p->is_of_timer = cause->event == NODE_TIMEOUT;
     if (cause->source != p->target) return;
+    if (c->level == LEVEL_CALLS && cause->is_of_timer && !cause->has_reply)
+        leader_note_answer(c, p->target);
     cause->has_reply = true;
     if (v->role == NODE_FOLLOWER && cause->led_term == v->term) p->answered_term = v->term;
 }
 
 /* Most steps send, so the small functions that this one calls are compiled into it. */
 __attribute__((flatten)) bool transport_send(struct cluster *c, node_id id,
-                                             const struct node_packet *packet, uint32_t size) {
+                                             const struct node_packet *packet, uint32_t size,
+                                             bool is_segment) {
     if (connection_is_watched(c, id)) connection_send(c, id, packet->target);
     uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, size);
     if (slot == 0) { /* The network is full. */
@@ -236,6 +245,7 @@ __attribute__((flatten)) bool transport_send(struct cluster *c, node_id id,
         network_free(&c->network, slot);
         return false;
     }
+    p->is_segment = is_segment;
     note_prevote(c, id, p);
     note_contact(c, p);
     write_steps(c, p);
@@ -261,7 +271,7 @@ void transport_schedule(struct cluster *c) {
 
 /* Connections to `target` break: all that is in flight is lost. `source` 0: those of all nodes. */
 static void disconnect(struct cluster *c, node_id source, node_id target) {
-    if (c->config.links != LINKS_TCP) return;
+    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return;
     for (uint32_t last; (last = find_last(c, source, target)) < c->queue.count;) {
         uint32_t slot = queue_take(&c->queue, last).item;
         cluster_cover(c, COVERAGE_LOSS);
@@ -289,6 +299,7 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
     c->record.received = p->has_promise ? &p->promise : NULL;
     c->record.cause.has_promise = p->has_promise;
     c->record.cause.is_duplicate = p->is_copy;
+    c->record.cause.is_of_timer = p->is_of_timer;
     c->record.cause.order = p->order;
     c->record.cause.led_term = p->led_term;
     c->record.cause.answered_term = p->answered_term;

@@ -9,7 +9,8 @@
 
 /* The node sends the packet: it leaves at once, or is held back until the write that it names is
  * durable. `size` exceeds packet->size for a large packet of a hosted node. False: the promise of the packet breaks the contract. */
-bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet, uint32_t size);
+bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet, uint32_t size,
+                    bool is_segment);
 /* False: a field of the promise has a value that the interface does not allow, as `out` says. */
 bool transport_is_valid_promise(const struct cluster *c, const struct promise *p,
                                 struct contract_breach *out);
@@ -33,5 +34,8 @@ bool transport_duplicate(struct cluster *c, uint32_t slot);
 void transport_schedule(struct cluster *c);
 /* From now on, packets carry stamps (cluster.h). */
 void transport_begin_stamps(struct cluster *c);
+static inline bool transport_is_ordered(const struct cluster *c, const struct packet *p) {
+    return c->config.links == LINKS_TCP || p->is_segment;
+}
 
 #endif

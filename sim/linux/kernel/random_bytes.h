@@ -7,6 +7,7 @@
 
 void random_start(uint64_t seed);
 void random_bytes(void *bytes, size_t size);
+extern uint64_t random_byte_count; /* It has given out so many. */
 
 /* SplitMix64. */
 static inline uint64_t random_step(uint64_t *state) {

@@ -104,6 +104,10 @@ static const char *check_store(const struct host_impl *h) {
     if (types == 0) return NULL;
     if ((types & required) != required || types >= 2 * HOST_KV_CANCEL)
         return "its kv_types must have put and get, and no unknown type";
+    for (uint32_t i = 0; host_kv_call(h, i) != NULL; i++)
+        if (!option_name_is_valid(host_kv_call(h, i)))
+            return "each of its own operations needs a name of up to 39 of a-z, 0-9 and '-' that "
+                   "starts with a letter";
     if (!h->kv_request) return "it declares kv_types, but has no kv_request";
     if (h->level != 0 || (h->capabilities & HOST_SESSIONS))
         return "it is a key-value store, which must have level 0 and no sessions";

@@ -67,6 +67,13 @@ static inline bool node_has_kv(const struct node_impl *impl, enum kv_type type) 
     return host_kv_types(node_declarations(impl)) >> (type == KV_CANCEL ? KV_WATCH : type) & 1;
 }
 
+static inline bool node_has_call(const struct node_impl *impl, const char *name) {
+    const char *own;
+    for (uint32_t i = 0; (own = host_kv_call(node_declarations(impl), i)) != NULL; i++)
+        if (strcmp(own, name) == 0) return true;
+    return false;
+}
+
 static inline bool node_takes_commands(const struct node_impl *impl) {
     return impl->host == NULL || impl->host->propose != NULL;
 }

@@ -98,7 +98,9 @@ static const struct node_impl *load(struct program *p, const char *path,
         p->host = &d->impl;
         return adopt(
             p, d->hash,
-            (struct node_facts){.runtime = RUNTIME_EXECUTABLE, .repeats_writes = d->repeats_writes},
+            (struct node_facts){.runtime = RUNTIME_EXECUTABLE,
+                                .is_segment = server_is_segment,
+                                .repeats_writes = (d->allowances & ALLOWS_REPEATED_WRITES) != 0},
             problem);
     }
     size_t size = path_peek(path, first_line, FIRST_LINE_MAX);

@@ -42,7 +42,7 @@ struct host_kv_request kv_payload_request(const struct payload_sizes *sizes,
     snprintf(bytes, NAME_SIZE, "k%.0u", o->key);
     return (struct host_kv_request){.id = o->type == KV_CANCEL ? kv_names(h, o->watch).watch : id,
                                     .type = (enum host_kv_type)(1 << o->type),
-                                    .key = bytes,
+                                    .key = o->type == KV_CALL ? o->name : bytes,
                                     .value = put_value(sizes, o->value, bytes + NAME_SIZE),
                                     .expected =
                                         put_value(sizes, o->expected, bytes + NAME_SIZE + room),

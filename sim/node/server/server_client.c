@@ -5,31 +5,46 @@
 #include <string.h>
 
 #include "base/common/parse.h"
+#include "compat/driver_verdict.h"
 
-static struct client_request *find(struct server_client *c, uint32_t operation) {
-    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
-        if (r->operation == operation) return r;
-    return NULL;
+struct client_request {
+    uint32_t operation; /* 0: it has been answered. */
+    uint64_t id, asked_us;
+    char name[HOST_OPTION_NAME_SIZE];
+};
+
+static struct client_request *request_at(struct server_client *c, uint64_t number) {
+    return sparse_array_at(&c->requests, (uint32_t)number, sizeof(struct client_request));
 }
 
-static bool begin(struct server_client *c, uint32_t operation, uint64_t id, struct text *out) {
-    struct client_request *r = find(c, 0);
-    if (r == NULL) return false;
-    *r = (struct client_request){operation, ++c->last_number, id, c->host->now_us};
-    text_add(out, "%" PRIu64 " %s", r->number, description_operation_name(operation));
+static uint32_t count_open(struct server_client *c, uint32_t operations) {
+    uint32_t count = 0;
+    for (uint64_t number = c->expired_number + 1; number <= c->last_number; number++)
+        count += (request_at(c, number)->operation & operations) != 0;
+    return count;
+}
+
+static bool begin(struct server_client *c, uint32_t operation, const char *name, uint64_t id,
+                  struct text *out) {
+    enum { OPEN_MAX = 32 };
+    if (count_open(c, UINT32_MAX) == OPEN_MAX) return false;
+    struct client_request *r = request_at(c, ++c->last_number);
+    *r = (struct client_request){operation, id, .asked_us = c->host->now_us};
+    stpcpy(r->name, operation == HOST_KV_CALL ? name : description_operation_name(operation));
+    text_add(out, "%" PRIu64 " %s", c->last_number, r->name);
     return true;
 }
 
 void server_client_request(struct server_client *c, const struct host_kv_request *request,
                            struct text *out) {
-    if (!c->is_ready || !begin(c, request->type, request->id, out)) {
+    if (!c->is_ready || !begin(c, request->type, request->key, request->id, out)) {
         const struct host_kv_result refusal = {
             HOST_REFUSED,
             .error = c->is_ready ? "the client has too many open requests" : c->not_ready_reason};
         c->host->kv_reply(c->host, request->id, &refusal);
         return;
     }
-    text_add(out, " %s", request->key);
+    if (request->type != HOST_KV_CALL) text_add(out, " %s", request->key);
     if (request->type == HOST_KV_COMPARE_AND_SET)
         text_add(out, " %s", request->expected[0] != 0 ? request->expected : "-");
     text_add(out, "%s%s\n", request->value[0] != 0 ? " " : "", request->value);
@@ -51,10 +66,10 @@ static bool finish(struct server_client *c, struct client_request *r,
     r->operation = 0;
     if (result.is_mismatch && operation != HOST_KV_COMPARE_AND_SET) return false;
     if (operation == CLIENT_READY || operation == CLIENT_LEADER)
-        c->host->count_result(c->host, description_operation_name(operation), result.error);
+        c->host->count_result(c->host, r->name, result.error);
     if (operation == CLIENT_LEADER) return take_leader(c, result.value);
     if (operation == CLIENT_READY) {
-        c->is_ready = result.outcome == HOST_OK;
+        c->is_ready |= result.outcome == HOST_OK;
         if (!c->is_ready)
             snprintf(c->not_ready_reason, sizeof c->not_ready_reason, "ready: %s", result.error);
         return true;
@@ -69,13 +84,18 @@ static bool finish(struct server_client *c, struct client_request *r,
 
 void server_client_poll(struct server_client *c, uint32_t operations, struct text *out) {
     enum { PATIENCE_ELECTIONS = 5 };
-    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
-        if (r->operation != 0 &&
-            c->host->now_us - r->asked_us >= PATIENCE_ELECTIONS * c->config->election_min_us)
-            finish(c, r,
-                   (struct host_kv_result){HOST_UNKNOWN, .error = "the client has not answered"});
+    for (; c->expired_number < c->last_number; c->expired_number++) {
+        struct client_request *r = request_at(c, c->expired_number + 1);
+        if (r->operation == 0) continue;
+        if (c->host->now_us - r->asked_us < PATIENCE_ELECTIONS * c->config->election_min_us) break;
+        c->host->count_result(c->host, r->name, "the client has not answered");
+        if (r->operation != CLIENT_LEADER) continue;
+        r->operation = 0; /* Its answer would be outdated. */
+        c->leader = 0;
+    }
     const uint32_t query = operations & (c->is_ready ? CLIENT_LEADER : CLIENT_READY);
-    if (query != 0 && find(c, query) == NULL && begin(c, query, 0, out)) text_add(out, "\n");
+    if (query != 0 && count_open(c, query) == 0 && begin(c, query, NULL, 0, out))
+        text_add(out, "\n");
 }
 
 /* Sets `rest` to what follows the word, or to NULL if nothing does. */
@@ -91,13 +111,19 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
     struct host_kv_result result = {.outcome = HOST_OK};
     uint64_t number;
     const char *text = parse_number(line, c->last_number, &number);
-    if (text == NULL) return false;
+    if (text == NULL || number == 0) return false;
+    struct client_request *r = request_at(c, number);
+    if (starts_with(text, " violation", &result.error)) {
+        char reason[400];
+        snprintf(reason, sizeof reason, "%s: %s", r->name,
+                 result.error != NULL ? result.error : "no reason is given");
+        c->host->panic(c->host, DRIVER_ASSERTION, reason);
+        return true;
+    }
     if (starts_with(text, " refused", &result.error)) result.outcome = HOST_REFUSED;
     else if (starts_with(text, " unknown", &result.error)) result.outcome = HOST_UNKNOWN;
     else if (strcmp(text, " mismatch") == 0) result.is_mismatch = true;
     else if (!starts_with(text, " ok", &result.value)) return false;
     if (result.outcome != HOST_OK && result.error == NULL) result.error = text + 1;
-    for (struct client_request *r = c->requests; r < c->requests + CLIENT_REQUESTS_MAX; r++)
-        if (r->operation != 0 && r->number == number) return finish(c, r, result);
-    return true;
+    return r->operation == 0 || finish(c, r, result);
 }

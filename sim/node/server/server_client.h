@@ -2,17 +2,14 @@
 #ifndef SERVER_CLIENT_H
 #define SERVER_CLIENT_H
 
+#include "base/common/sparse_array.h"
 #include "server_description.h"
-
-enum { CLIENT_REQUESTS_MAX = 32 };
 
 struct server_client {
     struct host *host;
     const struct host_config *config;
-    struct client_request {
-        uint32_t operation; /* 0: the slot is free. */
-        uint64_t number, id, asked_us;
-    } requests[CLIENT_REQUESTS_MAX];
+    struct sparse_array requests; /* By number. Even the latest answer is checked. */
+    uint64_t expired_number;      /* The requests up to this one no longer count as open. */
     uint64_t last_number;
     bool is_ready, has_succeeded;
     char not_ready_reason[200];
@@ -23,7 +20,7 @@ struct server_client {
 /* These two write the line for the client, or none if it is not to be asked. */
 void server_client_request(struct server_client *, const struct host_kv_request *,
                            struct text *out);
-/* It also gives up the requests that have taken too long. */
+/* It also stops waiting for the requests that have taken too long. */
 void server_client_poll(struct server_client *, uint32_t operations, struct text *out);
 /* Returns false if the line is no answer. */
 bool server_client_take_answer(struct server_client *, const char *line);

@@ -27,7 +27,8 @@ static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_
                                                 {"no-crashes", HOST_NO_CRASHES},
                                                 {"two-voters", HOST_TWO_VOTERS},
                                                 {NULL, 0}};
-static const struct named_bit allowances[] = {{"repeated-writes", true}, {NULL, 0}};
+static const struct named_bit allowances[] = {
+    {"repeated-writes", ALLOWS_REPEATED_WRITES}, {"early-faults", ALLOWS_EARLY_FAULTS}, {NULL, 0}};
 
 const char *description_operation_name(uint32_t operation) {
     const struct named_bit *row = operations;
@@ -187,6 +188,23 @@ static bool read_option(const struct description_entry *e, struct host_impl *imp
                             HOST_OPTION_VALUES_MAX);
 }
 
+static bool read_calls(const struct description_entry *e, struct host_impl *impl,
+                       struct text *problem) {
+    char word[HOST_OPTION_NAME_SIZE + 1];
+    uint32_t count = 0;
+    for (const char *list = e->value; description_next_word(&list, word, sizeof word); count++) {
+        if (count == HOST_KV_CALLS_MAX || strlen(word) >= HOST_OPTION_NAME_SIZE)
+            return description_fail(problem, e->line,
+                                    "there may be %d operations, with names of %d bytes",
+                                    HOST_KV_CALLS_MAX, HOST_OPTION_NAME_SIZE - 1);
+        for (const struct named_bit *row = operations; row->name != NULL; row++)
+            if (strcmp(row->name, word) == 0)
+                return description_fail(problem, e->line, "'%s' belongs under operations", word);
+        stpcpy(impl->kv_calls[count], word);
+    }
+    return true;
+}
+
 /* Commands and files are checked when a launch is prepared. */
 static bool read_entry(struct server_description *d, const struct description_entry *e,
                        struct text *problem) {
@@ -201,9 +219,10 @@ static bool read_entry(struct server_description *d, const struct description_en
                                 "a node's section has only server, client and setup");
     if (strcmp(key, "election-timeout") == 0) return read_timeout(e, &d->impl, problem);
     if (strcmp(key, "operations") == 0) return read_set(e, operations, &d->operations, problem);
+    if (strcmp(key, "own-operations") == 0) return read_calls(e, &d->impl, problem);
     if (strcmp(key, "requires") == 0)
         return read_set(e, requirements, &d->impl.requirements, problem);
-    if (strcmp(key, "allows") == 0) return read_set(e, allowances, &d->repeats_writes, problem);
+    if (strcmp(key, "allows") == 0) return read_set(e, allowances, &d->allowances, problem);
     if (strcmp(key, "processors") == 0)
         return read_count(e, PROCESSORS_MAX, &d->processors, problem);
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
@@ -235,7 +254,7 @@ bool description_read(const char *path, struct server_description *out, struct t
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)
         if (find_in(out, "", required[i]) == NULL)
             return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
-    if (out->repeats_writes && (out->operations & HOST_KV_COMPARE_AND_SET))
+    if ((out->allowances & ALLOWS_REPEATED_WRITES) && (out->operations & HOST_KV_COMPARE_AND_SET))
         return description_fail(problem, 0, "with repeated-writes, cas has no reliable result");
     out->impl.kv_types = out->operations & ~(uint32_t)(CLIENT_READY | CLIENT_LEADER);
     return true;

@@ -12,6 +12,8 @@ enum { DESCRIPTION_SIZE_MAX = 64 << 10, DESCRIPTION_ENTRIES_MAX = 256 };
 /* The requests that a client may answer beside those of enum host_kv_type. */
 enum { CLIENT_READY = 1 << 16, CLIENT_LEADER = 1 << 17 };
 
+enum { ALLOWS_REPEATED_WRITES = 1, ALLOWS_EARLY_FAULTS = 2 };
+
 struct description_entry {
     const char *section, *key, *value; /* The first section has an empty name. */
     uint32_t line;
@@ -23,7 +25,7 @@ struct server_description {
     char text[DESCRIPTION_SIZE_MAX + 1]; /* The entries point into it. */
     struct description_entry entries[DESCRIPTION_ENTRIES_MAX];
     uint32_t entry_count;
-    uint32_t operations, processors, repeats_writes;
+    uint32_t operations, processors, allowances;
     uint64_t hash; /* Of its text, and of the programs and files that it names. */
 };
 

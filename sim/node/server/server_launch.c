@@ -249,3 +249,14 @@ bool launch_check(const struct server_description *d, uint64_t *hash, struct tex
     free(out);
     return is_valid;
 }
+
+void launch_fill_link(struct server_link *link, const struct server_description *d,
+                      enum link_role role, const struct host_config *config) {
+    link->role = role;
+    link->node = config->id;
+    link->node_count = config->node_count;
+    link->processors = d->processors;
+    link->seed = hash_apply(config->seed, 0, role);
+    link->election_us = config->election_min_us;
+    link->is_tracing = config->is_tracing;
+}

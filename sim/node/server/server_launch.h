@@ -14,6 +14,9 @@ const char *launch_role_name(enum link_role);
 /* Fills at most LINK_DATA_MAX bytes, and returns their number, or 0 with a problem. */
 size_t launch_prepare(const struct server_description *, enum link_role, const struct host_config *,
                       char *out, struct text *problem);
+/* Sets the members that never change. */
+void launch_fill_link(struct server_link *, const struct server_description *, enum link_role,
+                      const struct host_config *);
 /* Tries all commands. `hash` then identifies the description, and the programs and files that it names. */
 bool launch_check(const struct server_description *, uint64_t *hash, struct text *problem);
 

@@ -7,5 +7,6 @@
 
 /* Reads a description, and starts no program. The result is valid until the process ends, or NULL with a problem. */
 const struct server_description *server_open(const char *path, struct text *problem);
+bool server_is_segment(const void *packet);
 
 #endif

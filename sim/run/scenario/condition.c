@@ -9,6 +9,7 @@
 #include "check/describe/action_text.h"
 #include "check/describe/log_text.h"
 #include "cluster/liveness/liveness.h"
+#include "cluster/world/presumed_leader.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "player_alias.h"
@@ -40,7 +41,7 @@ static const struct node_view *view_of(const struct query *q) {
 /* ---- leaders, terms and votes ---- */
 
 static bool is_leader(const struct query *q) {
-    node_id leader = cluster_presumed_leader(q->cluster, cluster_ids(q->cluster));
+    node_id leader = leader_reported(q->cluster, cluster_ids(q->cluster));
     if (leader == 0) SAY(q, "no live node leads");
     else if (q->cluster->level < LEVEL_ROLE) SAY(q, "n%u leads", leader);
     else SAY(q, "n%u leads term %llu", leader, (ull)cluster_view(q->cluster, leader)->term);

@@ -14,6 +14,7 @@
 #include "cluster/world/command.h"
 #include "cluster/world/perform.h"
 #include "node/catalog/node_pair.h"
+#include "node/machine/shared_object.h"
 #include "run/scenario/liveness/pending.h"
 #include "run/scenario/packets/packet_type.h"
 #include "run/scenario/syntax/argument.h"
@@ -215,6 +216,8 @@ void recorder_begin(struct recorder *r, struct scenario *out, const char *title,
     if (strcmp(node, "raft") != 0) add_line(out, "node %s", node);
     add_line(out, "mode manual");
     add_settings(out, config);
+    if (strstr(node, SERVER_SUFFIX) != NULL && config->links != LINKS_TCP)
+        add_line(out, "set links datagrams");
     add_line(out, "%s", "");
 }
 

@@ -111,6 +111,8 @@ FORM(KV_WATCH, DOES(KV), "watch NODE WATCH [from REVISION]", "watch n2 w1 from n
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(KV_CANCEL, DOES(KV), "cancel NODE WATCH", "cancel n2 w1", "end the watch",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+FORM(KV_CALL, DOES(KV), "call NODE OPERATION", "call n1 compact", "begin one of the store's own operations",
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(SYNC_HANG, DOES(HANG), "sync NODE hang [until TIME]", "sync n1 hang", "hang the disk: no write completes",
      .traits = TRAIT_SYNCS)
 FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME] [free NTH]", "disk n1 full until 2s",

@@ -1,5 +1,6 @@
 /* played.c - attributes the steps of a cluster to statements. */
 #include "played.h"
+#include "cluster/world/presumed_leader.h"
 
 void played_begin(struct played_log *log, const struct cluster *c, const struct statement *s,
                   struct played *out) {
@@ -8,7 +9,7 @@ void played_begin(struct played_log *log, const struct cluster *c, const struct 
     log->steps = c->steps;
     log->idle_steps = c->idle_steps;
     out->since = network_newest(&c->network);
-    out->leader = cluster_presumed_leader(c, cluster_ids(c));
+    out->leader = leader_presumed(c, cluster_ids(c));
     out->is_in_setup = c->setup_awaits != 0;
     if (id == 0 || id > cluster_count(c)) return;
     out->has_led =

@@ -7,6 +7,8 @@
 #include "base/common/node_set.h"
 #include "base/common/stall_place.h"
 #include "cluster/world/link_quality.h"
+#include "cluster/world/presumed_leader.h"
+#include "cluster/world/transport.h"
 #include "condition.h"
 #include "player_alias.h"
 #include "run/scenario/kv/kv_commands.h"
@@ -89,7 +91,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
         a->nth = s->nth;
         return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
-    case OPERAND_KV: a->u.kv = kv_statement_request(s); return NULL;
+    case OPERAND_KV: a->u.kv = kv_statement_request(p->scenario, s); return NULL;
     case OPERAND_MEMBERS:
         a->u.wanted.voters = s->set;
         a->u.wanted.learners = s->other;
@@ -148,7 +150,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
 /* The node that is asked for a configuration: the leader, unless the statement names one. */
 static node_id asked_node(const struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
-    return s->source != 0 ? s->source : cluster_presumed_leader(c, cluster_ids(c));
+    return s->source != 0 ? s->source : leader_presumed(c, cluster_ids(c));
 }
 
 static const char *do_action(struct player *p, const struct statement *s) {
@@ -199,7 +201,7 @@ static bool is_held(const struct player *p, const struct packet *packet) {
     const struct cluster *c = p->simulator->cluster;
     const struct packet_name link = {packet->source, packet->target, 0, 1};
     uint64_t held = p->held[packet->source][packet->target];
-    if (packet->order <= held || held == 0 || c->config.links != LINKS_TCP)
+    if (packet->order <= held || held == 0 || !transport_is_ordered(c, packet))
         return packet->order <= held;
     return c->network.packets[packet_find(c, &link)].order <= held;
 }

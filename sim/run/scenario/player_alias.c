@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/node_set.h"
+#include "cluster/world/presumed_leader.h"
 
 enum pass { PASS_FIXED, PASS_CHOSEN, PASS_REST, PASS_COUNT };
 
@@ -47,7 +48,7 @@ static node_set choose(struct resolver *r, node_id role, node_id leader) {
 
 static node_set nodes_of(struct resolver *r, node_id alias) {
     const node_set all = cluster_ids(r->cluster);
-    const node_id leader = cluster_presumed_leader(r->cluster, all);
+    const node_id leader = leader_presumed(r->cluster, all);
     switch (alias) {
     case SCENARIO_LEADER:
         if (leader == 0) r->problem = "there is no leader";

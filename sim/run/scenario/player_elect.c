@@ -3,6 +3,7 @@
 #include "player_elect.h"
 
 #include "base/common/node_set.h"
+#include "cluster/world/presumed_leader.h"
 #include "condition.h"
 #include "player_action.h"
 
@@ -55,9 +56,7 @@ static void await_votes(struct player *p, const struct statement *leads) {
 
 /* ---- nodes that only name their leader ---- */
 
-static node_id named_leader(const struct cluster *c) {
-    return cluster_presumed_leader(c, cluster_ids(c));
-}
+static node_id named_leader(const struct cluster *c) { return leader_reported(c, cluster_ids(c)); }
 
 static void await_name(struct player *p, node_id id, uint64_t time_us) {
     const struct cluster *c = p->simulator->cluster;

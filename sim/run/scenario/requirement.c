@@ -181,7 +181,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
-        if (missing == NULL) missing = kv_statement_missing(line, impl);
+        if (missing == NULL) missing = kv_statement_missing(s, line, impl);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
         if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;
@@ -234,6 +234,12 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
 const char *requirement_broken(const struct scenario *s, const struct subject *node,
                                const struct play_result *result) {
     if (result->broken == 0 || is_written_for(s, node)) return NULL;
+    /* An executable has a setup phase without asking for one, so that excuses only scenarios for any Raft. */
+    if (result->broken == guarantee_bit(GUARANTEE_SETUP_PHASE) && !node->must_be_tested &&
+        node_facts(node->impl)->runtime == RUNTIME_EXECUTABLE &&
+        scenario_find(s, FORM_REFERENCE) == NULL && scenario_find(s, FORM_COVERS) == NULL &&
+        scenario_find(s, FORM_FOUND) == NULL)
+        return NULL;
     return guarantees_rule_out(result->broken);
 }
 

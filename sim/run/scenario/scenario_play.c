@@ -359,6 +359,9 @@ static void begin(struct player *p) {
     bool has_node_seed = impl->is_strict || node_has_machine(impl);
     if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
         config->node_seed = (uint32_t)p->setup.seed;
+    /* Up to 0.8.0, the datagrams of an executable were never reordered, and its scenarios do not say so. */
+    if (node_facts(impl)->is_segment != NULL && !p->setup.settings.assigned.links)
+        config->links = LINKS_TCP;
     check_set listed = check_list_read(p->scenario);
     /* The lines `check` of a known bug select its symptoms, and must not hide a panic. */
     bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;

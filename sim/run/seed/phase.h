@@ -13,6 +13,8 @@ enum phase_id {
     PHASE_FAULTS,
     PHASE_EPISODE,
     PHASE_LATE_WARM_UP,
+    PHASE_RESTART,
+    PHASE_SHUTDOWN,
     PHASE_COUNT
 };
 
@@ -25,10 +27,12 @@ enum { RUN_FAULT_EVENTS = 100 };
 struct phase {
     enum phase_id id;
     bool has_begun;
+    const struct step_record *(*first_event)(
+        struct cluster *); /* Of this phase; NULL: it has none of its own. */
     /* Those of the cluster when the phase began, or when a warm-up last applied an entry. */
     uint64_t steps, events, clock_us;
     struct {
-        bool is_late, must_remove_follower;
+        bool is_late, has_absence;
         uint64_t applied, end; /* The highest applied index, and the one that ends the warm-up. */
     } warm_up;
 };

@@ -149,7 +149,7 @@ static void draw_base(struct draw *d, enum profile profile, uint64_t seed) {
     if (profile == PROFILE_CHANGES) draw_changes(d);
     if (profile == PROFILE_LOAD) draw_load(d);
     draw_snapshots(d, profile);
-    if (profile == PROFILE_ADVERSARY) draw_adversary(d);
+    if (profile == PROFILE_ADVERSARY) draw_adversary(d, seed);
     else if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(d->request))
         set_percent(d, CHOICE_EPISODE, 35);
     set_percent(d, CHOICE_UPGRADE, 20); /* Asked only if there are two builds. */
@@ -169,16 +169,23 @@ static enum profile random_profile(uint64_t seed) {
     return turns[seed % (sizeof turns / sizeof turns[0])];
 }
 
+static bool fills_store(const struct profile_request *request, uint64_t seed) {
+    return request->is_store && seed % PROFILE_WARM_UP_EVERY == PROFILE_FILL_FIRST;
+}
+
 /* Each seed of PROFILE_MIXED is the same run as in the profile that it has. The adversary's period is
  * prime, so that it takes evenly from the other profiles and from shards. It leaves them the rare seeds
  * with a warm-up or a large snapshot. */
-enum profile profile_of(enum profile asked, uint64_t seed) {
+enum profile profile_of(const struct profile_request *request, uint64_t seed) {
     enum { PERIOD = 13, TURNS = 1 << 2 | 1 << 4 | 1 << 7 | 1 << 9 | 1 << 12 };
-    if (asked != PROFILE_MIXED) return asked;
+    enum { TURNS_WITHOUT_ROLES = TURNS | 1 << 3 | 1 << 6 | 1 << 10 | 1 << 0 };
+    if (request->profile != PROFILE_MIXED) return request->profile;
+    const uint32_t turns = request->hides_roles ? TURNS_WITHOUT_ROLES : TURNS;
     const bool is_special = seed % PROFILE_WARM_UP_EVERY == PROFILE_WARM_UP_FIRST ||
                             seed % PROFILE_WARM_UP_EVERY == PROFILE_ABSENCE_FIRST ||
+                            fills_store(request, seed) ||
                             seed % PROFILE_LARGE_SNAPSHOT_EVERY == PROFILE_LARGE_SNAPSHOT_FIRST;
-    return (TURNS >> seed % PERIOD & 1) && !is_special ? PROFILE_ADVERSARY : random_profile(seed);
+    return (turns >> seed % PERIOD & 1) && !is_special ? PROFILE_ADVERSARY : random_profile(seed);
 }
 
 /* A state that one mix of faults builds up, such as a long log on an isolated node, often breaks
@@ -205,7 +212,7 @@ static void draw_plan(const struct profile_request *request, enum profile profil
 }
 
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan) {
-    draw_plan(request, profile_of(request->profile, seed), seed, plan);
+    draw_plan(request, profile_of(request, seed), seed, plan);
 }
 
 /* Only one node has the fault, because a start that takes steps lengthens every scenario. */
@@ -250,9 +257,10 @@ static void draw_warm_up(struct draw *d, const struct plan *plan) {
  * commands. A snapshot or another leader would reset them, so half of these runs keep their logs, and
  * all nodes are in the live quorum. */
 static void draw_absence(struct draw *d, const struct plan *plan) {
-    enum { ENTRIES_MIN = 260, ENTRIES_MAX = 400 };
+    enum { ENTRIES_MIN = 260, ENTRIES_MAX = 400, KEYS = 2100 };
     struct cluster_config *config = d->config;
-    if (plan->seed % PROFILE_WARM_UP_EVERY != PROFILE_ABSENCE_FIRST) return;
+    const bool is_fill = fills_store(d->request, plan->seed);
+    if (plan->seed % PROFILE_WARM_UP_EVERY != PROFILE_ABSENCE_FIRST && !is_fill) return;
     if (!has_default_steps(d->request) || plan->profile < PROFILE_SWARM) return;
     if (profile_usual_nodes(d->request) != PLAN_USUAL_NODES || config->byte_us != 0) return;
     profile_uniform(d->probabilities);
@@ -262,9 +270,9 @@ static void draw_absence(struct draw *d, const struct plan *plan) {
     config->nodes = PLAN_USUAL_NODES;
     config->spares = config->reserve = config->slack_us = config->compact_late = 0;
     config->steps = PROFILE_STEPS_MIN;
-    config->warm_up = between(d, ENTRIES_MIN, ENTRIES_MAX);
+    config->warm_up = is_fill ? KEYS : between(d, ENTRIES_MIN, ENTRIES_MAX);
     config->client_us = config->heartbeat_us / 2;
-    if (plan->seed / PROFILE_WARM_UP_EVERY % 2 == 0)
+    if (plan->seed / PROFILE_WARM_UP_EVERY % 2 == 0 && !is_fill)
         config->compact_after = d->request->log_max / 2;
 }
 

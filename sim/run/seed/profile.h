@@ -9,6 +9,8 @@
 enum { PROFILE_WARM_UP_EVERY = 199, PROFILE_WARM_UP_FIRST = 150 };
 /* With the same period, these seeds end with a shorter warm-up that one follower misses. */
 enum { PROFILE_ABSENCE_FIRST = 50 };
+/* For a store, these do the same with thousands of keys. */
+enum { PROFILE_FILL_FIRST = 21 };
 /* With the default steps, one seed in so many has a snapshot of megabytes. This period is prime, too. */
 enum { PROFILE_LARGE_SNAPSHOT_EVERY = 1999, PROFILE_LARGE_SNAPSHOT_FIRST = 900 };
 
@@ -16,7 +18,7 @@ enum { PROFILE_LARGE_SNAPSHOT_EVERY = 1999, PROFILE_LARGE_SNAPSHOT_FIRST = 900 }
 enum { PROFILE_MACHINE_EVERY = 3 };
 
 /* The profile that a seed has, which differs from the one asked for only in PROFILE_MIXED. */
-enum profile profile_of(enum profile asked, uint64_t seed);
+enum profile profile_of(const struct profile_request *request, uint64_t seed);
 /* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan);
 /* Computes the configuration, which is valid (config.h), and the probabilities of a plan. The plan's

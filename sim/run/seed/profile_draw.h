@@ -20,7 +20,9 @@ void draw_swarm(struct draw *d);
 void draw_reads(struct draw *d);
 void draw_changes(struct draw *d);
 void draw_load(struct draw *d);
-void draw_adversary(struct draw *d);
+void draw_adversary(struct draw *d, uint64_t seed);
+/* True for two in three of the adversary's seeds at level 0, and for one in three at level 1. */
+bool profile_has_rounds(const struct profile_request *request, enum profile profile, uint64_t seed);
 /* Draws the times of the profile `swarm`, some of which a lease then replaces. */
 void draw_swarm_times(struct draw *d);
 /* Adds to a seed of the profile `swarm` what only some nodes get. */

@@ -46,8 +46,10 @@ struct profile_request {
     bool may_lack_clients;  /* The node is one of host.h that reports its role. */
     bool has_slow_installs; /* It is one of host.h with snapshots, so `install-time` blocks it. */
     bool lacks_warm_ups;    /* The seeds that would have one are like all others. */
-    bool hides_logs;        /* It is below level 2, so the adversary has timed moves. */
-    bool has_slow_reads;    /* It declares HOST_SLOW_READS. */
+    bool hides_logs;        /* It is below level 2, so the adversary has rounds and timed moves. */
+    bool hides_roles;       /* It is at level 0, where those find most bugs. */
+    bool is_store;
+    bool has_slow_reads; /* It declares HOST_SLOW_READS. */
 };
 
 /* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */

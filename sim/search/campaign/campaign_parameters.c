@@ -80,9 +80,18 @@ static void avoid_even_cluster(const struct profile_request *r, struct cluster_c
         config->nodes--;
 }
 
+static struct profile_request request_for_node(const struct campaign *c) {
+    struct profile_request request = c->request;
+    request.lacks_warm_ups = campaign_turns_off(c, "warm-up");
+    request.hides_logs = campaign_level(c) < LEVEL_LOG;
+    request.hides_roles = campaign_level(c) < LEVEL_ROLE;
+    request.is_store = node_facts(c->impl)->workload == WORKLOAD_KEY_VALUE;
+    return request;
+}
+
 bool campaign_rates_seed(const struct campaign *c, uint64_t seed) {
-    return c->request.profile != PROFILE_MIXED ||
-           profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY;
+    const struct profile_request request = request_for_node(c);
+    return request.profile != PROFILE_MIXED || profile_of(&request, seed) != PROFILE_ADVERSARY;
 }
 
 /* Each node handles each entry, and the probes of a growing log cost even more. Every warm-up stays long
@@ -98,9 +107,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
                      struct choice_list *record, struct cluster_config *config,
                      struct choices *choices) {
     struct choice_probabilities probabilities;
-    struct profile_request request = campaign->request;
-    request.lacks_warm_ups = campaign_turns_off(campaign, "warm-up");
-    request.hides_logs = campaign_level(campaign) < LEVEL_LOG;
+    const struct profile_request request = request_for_node(campaign);
     profile_expand(&request, plan, config, &probabilities);
     if (campaign->is_lab) avoid_even_cluster(&campaign->request, config);
     if (campaign->bounds_warm_ups) bound_warm_up(config);
@@ -127,6 +134,7 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
 void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
                    struct cluster_config *config, struct choices *choices) {
     struct plan plan;
-    profile_plan(&campaign->request, campaign->picks != NULL ? campaign->picks[seed] : seed, &plan);
+    const struct profile_request request = request_for_node(campaign);
+    profile_plan(&request, campaign->picks != NULL ? campaign->picks[seed] : seed, &plan);
     campaign_expand(campaign, &plan, record, config, choices);
 }

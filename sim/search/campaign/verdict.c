@@ -82,6 +82,11 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                     c->name, tally->attempted[i]);
     }
     check_operations(v, tally, is_error);
+    if (tally->counts[COVERAGE_SHUTDOWN_KILLED] > 0)
+        verdict_add(v, EXIT_PASSED, "shutdown",
+                    "%" PRIu64 " shutdowns had to be killed, because the node had not exited after "
+                    "four election timeouts",
+                    tally->counts[COVERAGE_SHUTDOWN_KILLED]);
 }
 
 /* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.

@@ -148,7 +148,7 @@ static void survey_requests(struct near_start *start) {
             s->form == FORM_PROPOSE || s->form == FORM_LOAD || s->form == FORM_READ;
         start->has_changes |= s->form == FORM_RECONFIGURE;
         if (!statement_has(s, TRAIT_KV_REQUEST)) continue;
-        const struct kv_request r = kv_statement_request(s);
+        const struct kv_request r = kv_statement_request(&start->scenario, s);
         if (r.key > start->key_max) start->key_max = r.key;
         if (r.value > start->value_max) start->value_max = r.value;
     }

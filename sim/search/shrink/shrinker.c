@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/hash.h"
+#include "cluster/world/presumed_leader.h"
 #include "fault_summary.h"
 
 /* ---- plays in this process ---- */
@@ -36,10 +37,10 @@ static struct play_options options_of(const struct shrinker *k, const struct sce
 static void play_liveness(struct attempt *a, size_t statement) {
     const struct cluster *c = a->simulator->cluster;
     const uint64_t events = c->events, term = c->term_max;
-    const node_id leader = cluster_presumed_leader(c, cluster_ids(c));
+    const node_id leader = leader_reported(c, cluster_ids(c));
     scenario_play_to(a->player, statement + 1);
     a->liveness_events = c->events - events;
-    a->hides_election = c->term_max != term || cluster_presumed_leader(c, cluster_ids(c)) != leader;
+    a->hides_election = c->term_max != term || leader_reported(c, cluster_ids(c)) != leader;
 }
 
 /* The candidates of a stall may take many events, but a `settle` that needs them is a storm. */

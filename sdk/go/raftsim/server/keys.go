@@ -13,6 +13,9 @@ import (
 // After any other error, the write may still take effect once, at any time.
 var ErrRefused = errors.New("refused")
 
+// ErrViolation marks an error as a finding. Any request or maintenance call may wrap it with %w.
+var ErrViolation = errors.New("violation")
+
 var errWatchEnded = errors.New("the watch has ended")
 
 // Event is a change that Driver.Watch reports.
@@ -81,8 +84,11 @@ func (p *process[C]) perform(r serving.Request) (result serving.Result) {
 		isSet, err = p.driver.CompareAndSet(ctx, p.client, r.Key, r.Expected, r.Value)
 	case serving.LocalGet:
 		result.Value, err = p.driver.GetLocal(ctx, p.client, r.Key)
+	case serving.Call:
+		err = p.driver.Maintenance[r.Key](ctx, p.client)
 	}
 	if err != nil {
+		p.reportViolation(err)
 		return serving.Result{Err: err, IsRefused: errors.Is(err, ErrRefused), Leader: p.otherLeader()}
 	}
 	result.IsMismatch = !isSet

@@ -2,6 +2,7 @@
 #include "kv_history.h"
 
 #include <assert.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 #include "base/common/text.h"
@@ -42,6 +43,10 @@ kv_id kv_history_begin(struct kv_history *h, uint32_t node, const struct kv_requ
     now.tick = ++h->ticks;
     *o = (struct kv_operation){.type = r->type, .node = node, .begun = now, .newest = h->newest};
     kv_history_reserve(h, r);
+    if (r->type == KV_CALL) {
+        snprintf(o->name, sizeof o->name, "%s", r->name);
+        return h->last;
+    }
     if (r->type >= KV_WATCH) {
         o->watch = r->key;
         o->revision = first_revision(h, r);
@@ -68,7 +73,7 @@ void kv_history_end(struct kv_history *h, kv_id id, const struct kv_reply *r,
     struct text note = text_begin(o->note, sizeof o->note);
     if (r->note != NULL) text_add_printable(&note, r->note);
     text_mark_cut(&note, "...");
-    if (r->result >= KV_REFUSED || o->type == KV_WATCH) return;
+    if (r->result >= KV_REFUSED || o->type == KV_WATCH || o->type == KV_CALL) return;
     if (!kv_is_write(o->type)) o->value = r->value;
     const bool is_of_no_change =
         r->result == KV_MISMATCH || (kv_is_read(o->type) && o->value == KV_ABSENT);

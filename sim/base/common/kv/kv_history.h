@@ -20,6 +20,7 @@ struct kv_history {
     kv_id last;
     uint32_t key_max, value_max, watch_max; /* The highest numbers that are used or reserved. */
     uint64_t ticks;
+    kv_id final_put;          /* It has succeeded after the faults, once the cluster had settled. */
     uint64_t newest_revision; /* The highest that any client has seen. */
     kv_id newest;             /* The reply with the highest store_revision, except of local gets. */
 };

@@ -6,8 +6,8 @@
 #include "base/common/json_writer.h"
 #include "base/common/text.h"
 
-const char *const kv_type_names[] = {"put",   "get",    "delete", "cas",     "local-get",
-                                     "watch", "cancel", "event",  "progress"};
+const char *const kv_type_names[] = {"put",   "get",    "delete", "cas",   "local-get",
+                                     "watch", "cancel", "call",   "event", "progress"};
 const char *const kv_result_names[] = {"pending", "ok", "mismatch", "refused", "unknown"};
 
 void kv_add_value(struct text *t, uint32_t value) {
@@ -22,6 +22,10 @@ void kv_add_start(struct text *t, int64_t start, bool is_relative) {
 }
 
 void kv_add_request(struct text *t, uint32_t node, const struct kv_request *r) {
+    if (r->type == KV_CALL) {
+        text_add(t, "call n%u %s", node, r->name);
+        return;
+    }
     text_add(t, "%s n%u %c%u", kv_type_names[r->type], node, r->type >= KV_WATCH ? 'w' : 'k',
              r->key);
     if (r->type == KV_CAS) {
@@ -68,13 +72,12 @@ void kv_add_operation(struct text *t, const struct kv_operation *o) {
         add_report(t, o);
         return;
     }
-    const bool is_watch = o->type >= KV_WATCH;
-    kv_add_request(t, o->node,
-                   &(struct kv_request){.type = (uint8_t)o->type,
-                                        .key = is_watch ? o->watch : o->key,
-                                        .value = o->value,
-                                        .expected = o->expected,
-                                        .start = (int64_t)o->revision});
+    const bool is_watch = o->type == KV_WATCH || o->type == KV_CANCEL;
+    struct kv_request r = {(uint8_t)o->type, .key = is_watch ? o->watch : o->key, o->value,
+                           o->expected};
+    if (o->type == KV_CALL) r.name = o->name;
+    else r.start = (int64_t)o->revision;
+    kv_add_request(t, o->node, &r);
     if (is_watch) {
         text_add(t, o->result == KV_PENDING ? " is open" : " ends");
     } else if (kv_is_read(o->type) && o->result == KV_OK) {

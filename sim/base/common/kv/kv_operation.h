@@ -19,6 +19,7 @@ enum kv_type {
     KV_LOCAL_GET,
     KV_WATCH,
     KV_CANCEL,
+    KV_CALL,    /* It is one of the store's own operations, and has no key. */
     KV_EVENT,   /* A watch reports a change. */
     KV_PROGRESS /* A watch says that it has reported all changes up to a revision. */
 };
@@ -38,7 +39,10 @@ struct kv_request {
     bool is_relative; /* `start` is added to the newest revision that any client has seen. */
     uint32_t key;     /* For KV_WATCH and KV_CANCEL, this is the number of the watch. */
     uint32_t value, expected;
-    int64_t start; /* The first revision to watch. */
+    union {
+        int64_t start;    /* The first revision to watch. */
+        const char *name; /* Of KV_CALL; borrowed. */
+    };
 };
 
 /* The position of an operation in its history, from 1; 0: none. */
@@ -49,7 +53,7 @@ struct kv_moment {
     uint64_t tick, step, at_us;
 };
 
-enum { KV_NOTE_SIZE = 64 };
+enum { KV_NOTE_SIZE = 64, KV_NAME_SIZE = 40 };
 
 struct kv_operation {
     enum kv_type type;
@@ -65,6 +69,7 @@ struct kv_operation {
     kv_id
         previous; /* The request before it with the same key, or the report before it of its watch. */
     kv_id newest;            /* The reply with the highest store_revision when it began. */
+    char name[KV_NAME_SIZE]; /* Of KV_CALL. */
     char note[KV_NOTE_SIZE]; /* The beginning of its error, or of its KV_GARBAGE. */
 };
 

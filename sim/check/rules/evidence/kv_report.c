@@ -53,7 +53,8 @@ void kv_report_stall(struct checks *k) {
     static const enum variant_id variants[] = {[KV_WAITS_FOR_PUT] = VARIANT_STALL_PUT,
                                                [KV_WAITS_FOR_GET] = VARIANT_STALL_GET,
                                                [KV_WAITS_FOR_COPY] = VARIANT_STALL_COPY,
-                                               [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH};
+                                               [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH,
+                                               [KV_WAITS_FOR_WRITE] = VARIANT_STALL_WRITE};
     check_variant(&k->found, variants[stall.wait]);
     cite_in_order(k, stall.cited, KV_STALL_CITED);
 }

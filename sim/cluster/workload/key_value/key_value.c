@@ -3,14 +3,16 @@
 #include "cluster/workload/routing.h"
 #include "cluster/workload/workload.h"
 #include "cluster/world/kv_requests.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "kv_audit.h"
 #include "kv_contention.h"
+#include "kv_final_writes.h"
 #include "kv_stall.h"
 
 static bool is_done(const struct cluster *c, uint32_t number) {
     return c->clients[number].has_written &&
-           (!goal_has_final_requests(&c->goal) || kv_audit_unfinished(c) == 0);
+           (!goal_has_final_requests(&c->goal) || kv_final_writes_are_done(c));
 }
 
 /* Slow final reads are accompanied by a few puts, because a new leader
@@ -20,7 +22,7 @@ static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
     if (!may_ask || is_done(c, number)) return false;
     if (c->clients[0].has_written) {
         const uint64_t written_us = kv_at(&c->kv_history, c->kv.last_write)->ended.at_us;
-        if (kv_audit_next(c)) return true;
+        if (kv_audit_unfinished(c) != 0 ? kv_audit_next(c) : kv_final_writes_next(c)) return true;
         if (c->clock_us < written_us + PATIENCES * routing_patience_us(c)) return false;
     }
     routing_move_on(c);
@@ -32,13 +34,16 @@ static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
 static void hear_reply(struct cluster *c, const struct fact *fact) {
     const struct kv_operation *o = kv_of_fact(c, fact);
     struct client *client = &c->clients[0];
-    if (c->kv.audit.put != 0 && o->type != KV_PUT) schedule_again(c, 0, EVENT_CLIENT, 0);
+    if (c->kv_history.final_put != 0 &&
+        (o->type != KV_PUT || fact->u.operation == c->kv.audit.lanes[0].request))
+        schedule_again(c, 0, EVENT_CLIENT, 0);
     if (o->type < KV_LOCAL_GET && o->result >= KV_REFUSED && o->node == client->leader) {
         cluster_cover(c, COVERAGE_REFUSED);
         routing_follow(c, client, (node_id)o->leader);
     }
     if (!kv_has_written(o)) return;
-    c->answerer = client->leader = client->turn = fact->node;
+    leader_note_write(c, fact->node);
+    client->leader = client->turn = fact->node;
     client->is_named = false;
     client->retry_us = c->clock_us + routing_patience_us(c);
     if (!c->is_liveness_phase || client->has_written ||
@@ -59,6 +64,7 @@ static void hear(struct cluster *c) {
 }
 
 static void begin_final_requests(struct cluster *c) {
+    c->kv_history.final_put = 0;
     c->kv.audit = (struct kv_audit){.last_before = c->kv_history.last};
 }
 

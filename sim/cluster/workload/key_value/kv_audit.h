@@ -1,5 +1,5 @@
 /* kv_audit.h - the final reads of a key-value store. Once the final put has succeeded, every key is read
- * through every live member, the local copies must come to agree, and the watches must catch up. The
+ * at every live member, the local copies must come to agree, and the watches must catch up. The
  * checker judges each reply; what never happens is a stall. */
 #ifndef KV_AUDIT_H
 #define KV_AUDIT_H

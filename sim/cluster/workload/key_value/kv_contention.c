@@ -3,6 +3,7 @@
 
 #include "cluster/world/kv_requests.h"
 #include "cluster/world/perform.h"
+#include "node/catalog/declared_options.h"
 
 static uint32_t choose(struct cluster *c, enum choice_label label, uint32_t bound) {
     return choice_take(c->choices, label, 0, bound);
@@ -16,7 +17,8 @@ static bool is_overloaded(const struct cluster *c, node_id id) {
     for (kv_id i = h->last; i > 0 && i + RECENT_OPERATIONS > h->last; i--) {
         const struct kv_operation *o = kv_at(h, i);
         if (o->begun.at_us + c->config.election_us_max < c->clock_us) break;
-        pending += o->node == id && o->result == KV_PENDING && o->type < KV_WATCH;
+        pending +=
+            o->node == id && o->result == KV_PENDING && (o->type < KV_WATCH || o->type == KV_CALL);
     }
     return pending >= PENDING_MAX || cluster_backlog(c, id) > PENDING_MAX;
 }
@@ -31,7 +33,7 @@ static bool send(struct cluster *c, node_id id, struct kv_request r) {
 /* ---- keys ---- */
 
 /* A key that is left alone keeps its value, so the final reads also show the loss of an old write. */
-static uint32_t use_key(struct cluster *c, uint32_t *key) {
+static uint32_t use_key(struct cluster *c, uint32_t *key, bool is_hot) {
     enum { REQUESTS_MAX = 128, SERVED_MAX = 24 };
     const struct kv_history *h = &c->kv_history;
     uint32_t count = 0, served = 0;
@@ -39,7 +41,7 @@ static uint32_t use_key(struct cluster *c, uint32_t *key) {
         count++;
         served += kv_at(h, id)->result == KV_OK;
     }
-    if (count == 0 || count >= REQUESTS_MAX || served >= SERVED_MAX ||
+    if (count == 0 || (!is_hot && (count >= REQUESTS_MAX || served >= SERVED_MAX)) ||
         kv_history_open_writes(h, *key) >= KV_OPEN_WRITES_MAX)
         *key = h->key_max + 1;
     return *key;
@@ -57,12 +59,43 @@ static uint32_t seen_value(const struct kv_history *h, uint32_t key, bool is_out
     return KV_ABSENT;
 }
 
+/* No later put can hide the loss of a new key. One that was only refused is still new. */
+static bool put_new_key(struct cluster *c, node_id id) {
+    const struct kv_history *h = &c->kv_history;
+    const kv_id last = kv_names(h, c->kv.contention.new_key).last_request;
+    if (last == 0 || kv_at(h, last)->type != KV_PUT || kv_at(h, last)->result != KV_REFUSED)
+        c->kv.contention.new_key = h->key_max + 1;
+    return send(c, id, (struct kv_request){.type = KV_PUT, .key = c->kv.contention.new_key});
+}
+
+bool kv_contention_call(struct cluster *c, node_id id, uint32_t number) {
+    const char *name = host_kv_call(node_declarations(c->impl), number);
+    const struct host_option *option = declared_option_find(c->impl, name);
+    if (option != NULL && declared_option_value(option, &c->config.options) == 0) return false;
+    return send(c, id, (struct kv_request){.type = KV_CALL, .name = name});
+}
+
+static bool chooses_call(struct cluster *c, node_id id) {
+    uint32_t count = 0;
+    while (host_kv_call(node_declarations(c->impl), count) != NULL) count++;
+    const uint32_t chosen = choose(c, CHOICE_KV_CALL, count + 1);
+    return chosen != 0 && kv_contention_call(c, id, chosen - 1);
+}
+
 void kv_contention_send(struct cluster *c, enum kv_type type, node_id id) {
     struct kv_contention *w = &c->kv.contention;
-    uint32_t *key = c->is_liveness_phase ? &w->final_key : &w->keys[w->slot];
-    for (int i = 0; i < KV_KEYS && !c->is_liveness_phase && c->kv.last_write != 0; i++)
-        if (w->keys[i] == kv_at(&c->kv_history, c->kv.last_write)->key) key = &w->keys[i];
-    send(c, id, (struct kv_request){.type = (uint8_t)type, .key = use_key(c, key)});
+    uint32_t key = c->kv.last_write != 0 ? kv_at(&c->kv_history, c->kv.last_write)->key : 0;
+    if (type == KV_PUT && choose(c, CHOICE_KV_NEW_KEY, 2) != 0) {
+        put_new_key(c, id);
+        return;
+    }
+    if (type == KV_GET && chooses_call(c, id)) return;
+    if (type == KV_GET && node_has_kv(c->impl, KV_LOCAL_GET) && choose(c, CHOICE_KV_PEEK, 2) != 0) {
+        type = KV_LOCAL_GET;
+        key = c->kv_history.key_max;
+    }
+    uint32_t *used = c->is_liveness_phase ? &w->final_key : key != 0 ? &key : &w->keys[w->slot];
+    send(c, id, (struct kv_request){.type = (uint8_t)type, .key = use_key(c, used, false)});
 }
 
 /* ---- watches ---- */
@@ -103,7 +136,7 @@ static bool resume_watch(struct cluster *c, struct kv_watcher *w, node_id id) {
 static bool change_watch(struct cluster *c, node_id id) {
     enum { FROM_NOW = 100, FROM_FIRST };
     static const int starts[] = {1, 0, -1, -2, -4, -8, -16, 3, 8, FROM_NOW, FROM_FIRST};
-    struct kv_watcher *w = &c->kv.contention.watchers[choose(c, CHOICE_KV_KEY, KV_WATCHERS)];
+    struct kv_watcher *w = &c->kv.contention.watchers[choose(c, CHOICE_KV_WATCHER, KV_WATCHERS)];
     if (w->watch == 0) {
         const int start = starts[choose(c, CHOICE_KV_START, sizeof starts / sizeof starts[0])];
         if (start >= FROM_NOW) return begin_watch(c, w, id, start == FROM_FIRST, false);
@@ -153,8 +186,9 @@ static void ask_awaited_voter(struct cluster *c) {
 
 static bool contend(struct cluster *c, node_id id) {
     struct kv_contention *w = &c->kv.contention;
-    if (w->rivals == 0) w->slot = choose(c, CHOICE_KV_KEY, KV_KEYS);
-    struct kv_request r = {.key = use_key(c, &w->keys[w->slot])};
+    const bool is_hot = choose(c, CHOICE_KV_HOT, 2) != 0;
+    if (w->rivals == 0) w->slot = is_hot ? 0 : choose(c, CHOICE_KV_KEY, KV_KEYS);
+    struct kv_request r = {.key = use_key(c, &w->keys[w->slot], is_hot)};
     const enum kind kind = choose_kind(c, r.key);
     r.type = (uint8_t)type_of(c, kind);
     if (r.type == KV_WATCH) return change_watch(c, id);
@@ -177,6 +211,8 @@ bool kv_contention_next(struct cluster *c, node_id leader) {
     if (c->kv_history.last > KV_OPERATIONS_MAX / (cluster_count(c) + 2)) return false;
     const node_id chosen = (node_id)choose(c, CHOICE_KV_NODE, c->config.nodes + 1);
     const node_id id = chosen != 0 ? chosen : leader;
+    if (c->is_warming_up) return put_new_key(c, id);
+    if (chooses_call(c, id)) return false;
     struct kv_watcher *ended = NULL;
     for (struct kv_watcher *watcher = w->watchers; watcher < w->watchers + KV_WATCHERS; watcher++)
         if (watcher->watch != 0 && watch_of(c, watcher)->result != KV_PENDING) ended = watcher;

@@ -10,16 +10,28 @@ static kv_id last_put(const struct cluster *c) {
     return kv_names(&c->kv_history, c->kv.contention.final_key).last_request;
 }
 
+static struct kv_stall find_in_final_writes(const struct cluster *c) {
+    const struct kv_audit *a = &c->kv.audit;
+    const struct audit_lane *lane = &a->lanes[0];
+    if (a->watched_put == 0 || lane->failed != 0)
+        return (struct kv_stall){
+            KV_WAITS_FOR_WRITE, 0, {lane->failed != 0 ? lane->failed : lane->request}};
+    const struct kv_names watch = kv_names(&c->kv_history, a->watch);
+    const node_id id = (node_id)kv_at(&c->kv_history, watch.watch)->node;
+    return (struct kv_stall){
+        KV_WAITS_FOR_WATCH, id, {watch.watch, watch.last_report, a->watched_put}};
+}
+
 struct kv_stall kv_stall_find(const struct cluster *c) {
     const struct kv_history *h = &c->kv_history;
-    if (c->kv.audit.put == 0 || kv_audit_unfinished(c) == 0)
-        return (struct kv_stall){KV_WAITS_FOR_PUT, 0, {last_put(c)}};
+    if (h->final_put == 0) return (struct kv_stall){KV_WAITS_FOR_PUT, 0, {last_put(c)}};
+    if (kv_audit_unfinished(c) == 0) return find_in_final_writes(c);
     const node_id id = node_set_first(kv_audit_unfinished(c));
     const struct audit_lane *lane = &c->kv.audit.lanes[id];
     if (lane->step >= AUDIT_WATCH_ALL) {
         const struct kv_names watch = kv_names(h, kv_audit_lagging_watch(c, id));
         return (struct kv_stall){
-            KV_WAITS_FOR_WATCH, id, {watch.watch, watch.last_report, c->kv.audit.put}};
+            KV_WAITS_FOR_WATCH, id, {watch.watch, watch.last_report, c->kv_history.final_put}};
     }
     const kv_id failed = lane->failed != 0 ? lane->failed : lane->request;
     if (failed == 0 || kv_at(h, failed)->type == KV_GET)
@@ -31,6 +43,7 @@ void kv_stall_describe(const struct cluster *c, struct text *t) {
     const struct kv_stall found = kv_stall_find(c), *s = &found;
     const struct audit_lane *lane = &c->kv.audit.lanes[s->node];
     if (s->wait == KV_WAITS_FOR_PUT) text_add(t, "no put succeeds");
+    else if (s->wait == KV_WAITS_FOR_WRITE) text_add(t, "one of the last writes never succeeds");
     else if (s->wait == KV_WAITS_FOR_WATCH)
         text_add(t, "a watch at n%u does not report the last put", s->node);
     else if (s->wait == KV_WAITS_FOR_COPY) text_add(t, "n%u does not catch up", s->node);

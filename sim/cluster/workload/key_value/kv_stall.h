@@ -5,7 +5,13 @@
 #include "base/common/text.h"
 #include "cluster/world/cluster.h"
 
-enum kv_wait { KV_WAITS_FOR_PUT, KV_WAITS_FOR_GET, KV_WAITS_FOR_COPY, KV_WAITS_FOR_WATCH };
+enum kv_wait {
+    KV_WAITS_FOR_PUT,
+    KV_WAITS_FOR_GET,
+    KV_WAITS_FOR_COPY,
+    KV_WAITS_FOR_WATCH,
+    KV_WAITS_FOR_WRITE
+};
 
 enum { KV_STALL_CITED = 3 };
 struct kv_stall {

@@ -3,14 +3,14 @@
 
 #include "run/scenario/syntax/argument_kv.h"
 
-static_assert(FORM_KV_CANCEL - FORM_KV_PUT == KV_CANCEL,
-              "the forms are in the order of enum kv_type");
+static_assert(FORM_KV_CALL - FORM_KV_PUT == KV_CALL, "the forms are in the order of enum kv_type");
 
-struct kv_request kv_statement_request(const struct statement *s) {
+struct kv_request kv_statement_request(const struct scenario *scenario, const struct statement *s) {
     struct kv_request r = {.type = (uint8_t)(s->form - FORM_KV_PUT), .key = s->key};
     if (kv_sets_value(r.type)) r.value = (uint32_t)s->written;
     if (r.type == KV_CAS) r.expected = (uint32_t)s->stored;
     if (r.type == KV_WATCH) r.start = argument_revision(s);
+    if (r.type == KV_CALL) r.name = scenario_text(scenario, s->name);
     r.is_relative = s->word > REVISION_ABSOLUTE;
     return r;
 }
@@ -18,12 +18,13 @@ struct kv_request kv_statement_request(const struct statement *s) {
 void kv_statement_reserve(const struct scenario *scenario, struct cluster *c) {
     for (size_t i = 0; node_has_kv(c->impl, KV_PUT) && i < scenario->statement_count; i++) {
         if (!statement_has(&scenario->statements[i], TRAIT_KV_REQUEST)) continue;
-        const struct kv_request r = kv_statement_request(&scenario->statements[i]);
+        const struct kv_request r = kv_statement_request(scenario, &scenario->statements[i]);
         kv_history_reserve(&c->kv_history, &r);
     }
 }
 
-const char *kv_statement_missing(const struct statement *s, const struct node_impl *impl) {
+const char *kv_statement_missing(const struct scenario *scenario, const struct statement *s,
+                                 const struct node_impl *impl) {
     static const char *const names[] = {[KV_DELETE] = "deletes",
                                         [KV_CAS] = "compare-and-set",
                                         [KV_LOCAL_GET] = "local gets",
@@ -39,8 +40,9 @@ const char *kv_statement_missing(const struct statement *s, const struct node_im
     if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return NULL;
     if (!node_has_kv(impl, KV_PUT)) return "a key-value store";
     if (!statement_has(s, TRAIT_KV_REQUEST)) return NULL;
-    const enum kv_type type = kv_statement_request(s).type;
-    return node_has_kv(impl, type) ? NULL : names[type];
+    const struct kv_request r = kv_statement_request(scenario, s);
+    if (r.type == KV_CALL) return node_has_call(impl, r.name) ? NULL : "the operation of a `call`";
+    return node_has_kv(impl, r.type) ? NULL : names[r.type];
 }
 
 static bool has_reported(const struct kv_history *h, const struct statement *s, struct text *is) {

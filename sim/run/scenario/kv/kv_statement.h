@@ -7,11 +7,12 @@
 #include "run/scenario/scenario.h"
 
 /* REQUIRES: TRAIT_KV_REQUEST. */
-struct kv_request kv_statement_request(const struct statement *s);
+struct kv_request kv_statement_request(const struct scenario *scenario, const struct statement *s);
 /* Keeps the clients of a workload away from the keys, values and watches of the scenario. */
 void kv_statement_reserve(const struct scenario *scenario, struct cluster *c);
 /* Returns what the node lacks for the statement, or NULL. */
-const char *kv_statement_missing(const struct statement *s, const struct node_impl *impl);
+const char *kv_statement_missing(const struct scenario *scenario, const struct statement *s,
+                                 const struct node_impl *impl);
 /* `is` gets the present state, unless it is NULL. REQUIRES: TRAIT_KV_CONDITION. */
 bool kv_statement_holds(const struct kv_history *h, const struct statement *s, node_id id,
                         struct text *is);

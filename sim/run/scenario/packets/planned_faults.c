@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "cluster/world/schedule.h"
+#include "cluster/world/transport.h"
 #include "packet_type.h"
 
 const char *planned_faults_add(struct planned_faults *planned, const struct cluster *c,
@@ -39,8 +40,8 @@ static void delay_packet(struct cluster *c, const struct packet *delayed, uint64
         const struct event event = queue_at(&c->queue, position);
         if (event.key != event_key(EVENT_PACKET, delayed->target)) continue;
         const struct packet *p = &c->network.packets[event.item];
-        const bool is_behind = c->config.links == LINKS_TCP && p->source == delayed->source &&
-                               p->order > delayed->order;
+        const bool is_behind = transport_is_ordered(c, delayed) && transport_is_ordered(c, p) &&
+                               p->source == delayed->source && p->order > delayed->order;
         if ((p != delayed && !is_behind) || event.due_us >= c->clock_us + delay_us) continue;
         queue_take(&c->queue, position);
         schedule_item(c, p->target, EVENT_PACKET, event.item, delay_us);

@@ -441,6 +441,8 @@ const struct argument argument_table[] = {
      read_name, print_setting, is_set_word},
     {"NAME", offsetof(struct statement, name), "an option that the node declares", NULL, read_name,
      print_text, is_set_word},
+    {"OPERATION", offsetof(struct statement, name), "an operation that the store declares", NULL,
+     read_name, print_text, is_set_word},
     {"SIGNATURE", offsetof(struct statement, value), "a signature of 'raftsim list ignorable'",
      NULL, read_value, print_text, is_set_word},
     {"VALUE", offsetof(struct statement, value), "a value", NULL, read_value, print_text,

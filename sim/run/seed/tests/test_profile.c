@@ -68,7 +68,8 @@ Test(profile, every_length_comes) {
         bool is_long = seed % 8 == 4 || drawn.warm_up != 0;
         cr_assert_geq(drawn.steps, range.steps_min);
         cr_assert_leq(drawn.steps, range.steps * (is_long ? PROFILE_LOAD_LENGTH : 1));
-        if (profile_of(PROFILE_MIXED, seed) != PROFILE_ADVERSARY) /* Its range is narrower. */
+        if (profile_of(&(struct profile_request){.profile = PROFILE_MIXED}, seed) !=
+            PROFILE_ADVERSARY) /* Its range is narrower. */
             hits[(drawn.steps >= least[1]) + (drawn.steps >= least[2])]++;
         if (drawn.warm_up != 0) continue; /* A fixed length has none. */
         one.steps = drawn.steps;

@@ -14,6 +14,7 @@ const (
 	LocalGet
 	Watch
 	Cancel
+	Call
 )
 
 // The bounds of Declaration.ValueMax.
@@ -27,6 +28,7 @@ type Declaration struct {
 	Types                 Type
 	ValueMax              int
 	HasPropose, HasLeader bool
+	Calls                 []string
 }
 
 // Declared is set before the node is registered. It is nil unless the node is a server.

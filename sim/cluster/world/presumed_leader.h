@@ -1,0 +1,17 @@
+/* presumed_leader.h - who leads, for faults, roles in scenarios, stall limits and reports. No rule uses a guess. */
+#ifndef PRESUMED_LEADER_H
+#define PRESUMED_LEADER_H
+
+#include "cluster.h"
+
+/* Returns the live leader by the nodes' status, or at level 0 by the names that they give; 0: there is none. */
+node_id leader_reported(const struct cluster *c, node_set among);
+/* The same, or at level 0 a guess from the two signs below. */
+node_id leader_presumed(const struct cluster *c, node_set among);
+
+/* A peer has answered a packet that the node sent at a timer, as it would a heartbeat. */
+void leader_note_answer(struct cluster *c, node_id asker);
+/* The node has acknowledged a write. */
+void leader_note_write(struct cluster *c, node_id id);
+
+#endif
