@@ -432,6 +432,10 @@ struct choice_row {
     ROW(ROUND_CRASH, "round-crash", PARAMETER) \
     /* 1: a crash loses all that is unsynced. */ \
     ROW(ROUND_LOSS, "round-loss", PARAMETER, .percent = 50) \
+    /* 1: the round may end before an election can have begun. */ \
+    ROW(ROUND_HASTE, "round-haste", PARAMETER) \
+    /* 1: it outlasts the requests of the old leader. */ \
+    ROW(ROUND_LONG, "round-long", PARAMETER, .percent = 6) \
     /* 1: the old leader is paused. */ \
     ROW(ROUND_PAUSE, "round-pause", PARAMETER) \
     /* 1: it gets a further write. */ \

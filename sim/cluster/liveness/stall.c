@@ -2,6 +2,7 @@
 #include "stall.h"
 
 #include "cluster/workload/client.h"
+#include "cluster/world/presumed_leader.h"
 #include "goal.h"
 #include "liveness.h"
 
@@ -91,10 +92,18 @@ static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
     return gap_us > 2 * w->search_us + GAP_ELECTIONS * w->timeout_us;
 }
 
+/* True while one node keeps getting answers to its heartbeats. */
+static bool keeps_leader(struct stall_watch *w, const struct cluster *c) {
+    const node_id last = w->leader, id = leader_presumed(c, c->live_quorum);
+    const bool has_signs = c->processes[id].leads_us + c->config.election_us_min / 2 > c->clock_us;
+    w->leader = id != 0 && has_signs && !c->has_changed ? id : 0;
+    return w->leader != 0 && w->leader == last;
+}
+
 /* A removed node may depose one leader after the other, although each executes some commands. */
 static bool has_leader(const struct stall_watch *w, const struct cluster *c) {
     if (c->level >= LEVEL_ROLE) return cluster_leader(c, c->live_quorum) != 0;
-    return !c->has_changed && w->executed.step > w->middle.step;
+    return w->leader != 0 || (!c->has_changed && w->executed.step > w->middle.step);
 }
 
 /* ---- time ---- */
@@ -152,7 +161,7 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     w->requests = c->goal.removal.requests;
     begin_stage(w, c);
     w->middle = w->executed = w->stable;
-    w->executed_index = 0;
+    w->executed_index = w->leader = 0;
     w->waited_us = w->stable_waited_us = 0;
 }
 
@@ -164,7 +173,10 @@ void stall_observe(struct stall_watch *w, const struct cluster *c) {
     if (is_live && has_node_advanced(w, c, id)) note_progress(w, c);
     if (c->record.has_answers && is_client_served(w, c)) note_progress(w, c);
     if (is_live && is_in_election(w, c, id)) w->stable = now;
-    if (is_live && c->level < LEVEL_ROLE && may_hide_elections(w, c, &now)) w->stable = now;
+    if (is_live && c->level < LEVEL_ROLE) {
+        const bool has_same_leader = keeps_leader(w, c);
+        if (may_hide_elections(w, c, &now) && !has_same_leader) w->stable = now;
+    }
     /* A leader may refuse a removal, and the operator then pauses for longer and longer. */
     if (c->goal.stage != w->stage || c->goal.removal.requests != w->requests) w->stable = now;
     w->stage = c->goal.stage;

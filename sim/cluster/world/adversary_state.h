@@ -81,6 +81,7 @@ struct leader_round {
     uint32_t fuse;       /* The steps of an election or a repair that end it earlier; 0: none do. */
     bool has_work;       /* Such work has begun. */
     bool must_pause;     /* The old leader is paused after its next timer. */
+    uint64_t quiet_us;   /* Until then, work and acknowledgements belong to the round before. */
     uint64_t acknowledged, write_us, end_us;
     uint32_t request_count;
     struct round_request {

@@ -64,6 +64,8 @@ struct kv_audit {
 struct kv_clients {
     kv_id first_write, last_write; /* Of those that have succeeded. */
     uint64_t write_count;
+    uint64_t failing_since_us,
+        next_put_us;                /* In the liveness phase; 0: the last put has succeeded. */
     kv_id crashed_at[NODE_MAX + 1]; /* No operation up to this one is pending at the node. */
     struct kv_contention contention;
     struct kv_audit audit;

@@ -123,11 +123,9 @@ static enum level level_of_form(const struct statement *s, const struct node_imp
     }
 }
 
-static enum level level_of_aliases(alias_set aliases, const struct node_impl *impl) {
-    const alias_set by_leader =
-        alias_bit(SCENARIO_LEADER) | alias_bit(SCENARIO_FOLLOWER) | alias_bit(SCENARIO_FOLLOWERS);
-    if (aliases & alias_bit(SCENARIO_CANDIDATE)) return LEVEL_ROLE;
-    return aliases & by_leader ? level_of_leader(impl) : LEVEL_CALLS;
+/* At level 0, the leader and its followers are presumed. */
+static enum level level_of_aliases(alias_set aliases) {
+    return aliases & alias_bit(SCENARIO_CANDIDATE) ? LEVEL_ROLE : LEVEL_CALLS;
 }
 
 /* Of the checks that the lines `check` name, one is enough. */
@@ -135,7 +133,7 @@ static enum level level_of_scenario(const struct scenario *s, const struct node_
     enum level most = LEVEL_CALLS, least_check = LEVEL_NODE_H;
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
-        const enum level of_aliases = level_of_aliases(statement_aliases(s, line), impl);
+        const enum level of_aliases = level_of_aliases(statement_aliases(s, line));
         if (of_aliases > most) most = of_aliases;
         if (level_of_form(line, impl) > most) most = level_of_form(line, impl);
         if (line->form == FORM_CHECK && level_of_check(line->word - 1, impl) < least_check)

@@ -35,7 +35,9 @@ const struct declared_fault declared_faults[] = {{HOST_FILE_ERRORS, "file errors
 
 uint32_t capability_declared(const struct node_impl *impl) {
     uint32_t declared = node_declarations(impl)->capabilities;
-    return impl->supports | (declared & HOST_SNAPSHOTS ? CAPABILITY_SNAPSHOTS : 0) |
+    /* A store takes its snapshots without the host, which therefore cannot count them. */
+    const bool shows_snapshots = (declared & HOST_SNAPSHOTS) && node_takes_commands(impl);
+    return impl->supports | (shows_snapshots ? CAPABILITY_SNAPSHOTS : 0) |
            (declared & HOST_RECOVERY ? NODE_HAS_RECOVERY : 0);
 }
 

@@ -15,6 +15,19 @@ static bool is_done(const struct cluster *c, uint32_t number) {
            (!goal_has_final_requests(&c->goal) || kv_final_writes_are_done(c));
 }
 
+/* The puts of the liveness phase become rarer while they fail, so that they do not overload a stalled store. */
+static bool must_back_off(struct cluster *c) {
+    enum { SHARE = 8 };
+    struct kv_clients *kv = &c->kv;
+    if (!c->is_liveness_phase) return false;
+    if (kv->failing_since_us == 0) kv->failing_since_us = c->clock_us;
+    if (c->clock_us < kv->next_put_us) return true;
+    const uint64_t pause_us = (c->clock_us - kv->failing_since_us) / SHARE;
+    kv->next_put_us =
+        c->clock_us + (pause_us < c->config.election_us_max ? pause_us : c->config.election_us_max);
+    return false;
+}
+
 /* Slow final reads are accompanied by a few puts, because a new leader
  * may need an entry of its term (5.4.2, D 6.4). */
 static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
@@ -25,6 +38,7 @@ static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
         if (kv_audit_unfinished(c) != 0 ? kv_audit_next(c) : kv_final_writes_next(c)) return true;
         if (c->clock_us < written_us + PATIENCES * routing_patience_us(c)) return false;
     }
+    if (must_back_off(c)) return false;
     routing_move_on(c);
     node_id target;
     return routing_find_target(c, 0, &target) && kv_contention_next(c, target);
@@ -42,6 +56,7 @@ static void hear_reply(struct cluster *c, const struct fact *fact) {
         routing_follow(c, client, (node_id)o->leader);
     }
     if (!kv_has_written(o)) return;
+    c->kv.failing_since_us = c->kv.next_put_us = 0;
     leader_note_write(c, fact->node);
     client->leader = client->turn = fact->node;
     client->is_named = false;

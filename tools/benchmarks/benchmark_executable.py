@@ -1,0 +1,89 @@
+#!/usr/bin/env python3
+"""Runs examples/server as an executable with each mutant of the core that it can have, and counts the findings.
+
+Each campaign has three nodes, and continues after findings. The mutants alternate between a half on which campaigns may be tuned, and a
+half that is kept back.
+"""
+
+import argparse
+import json
+import os
+import re
+import shutil
+import subprocess
+import tempfile
+import time
+from pathlib import Path
+
+from benchmark_lib import adopt_orphans, tree_seconds
+
+ROOT = Path(__file__).resolve().parents[2]
+OWN_FILES = ROOT / "tools/benchmarks/server"
+FEATURES = {"check-quorum", "crashes", "hung-disks", "power-loss", "pre-vote", "reads", "snapshots", "unordered-links"}
+
+
+def possible_mutants() -> dict[str, Path]:
+    mutants = {}
+    for patch in sorted((ROOT / "fuzz/mutants").glob("*.patch")):
+        text = patch.read_text()
+        needs = " ".join(re.findall(r"^needs: (.*)", text, re.M)).split()
+        if set(needs) <= FEATURES and all(re.fullmatch(r"raft/\w+\.[ch]", path) for path in re.findall(r"^\+\+\+ b/(\S+)", text, re.M)):
+            mutants[patch.name.split("-")[0]] = patch
+    return mutants
+
+
+def build(work: Path, mutant: Path | None) -> Path:
+    """Returns the description. The core's assertions are off, as in a released server."""
+    server = work / "examples/server"
+    shutil.copytree(ROOT / "raft", work / "raft", ignore=shutil.ignore_patterns("tests"))
+    shutil.copytree(ROOT / "examples/server", server)
+    for patch in filter(None, [OWN_FILES / "executable.patch", mutant]):
+        subprocess.run(["patch", "--quiet", "--strip=1", f"--directory={work}", f"--input={patch}"], check=True)
+    core = [str(path) for path in (work / "raft").glob("*.c") if path.name != "example.c"]
+    compiler = [os.environ.get("CC", "cc"), "-O1", "-w", "-msse4.2", "-DNDEBUG", "-D_GNU_SOURCE", "-I.", f"-I{work}/raft", f"-I{ROOT}/include"]
+    subprocess.run([*compiler, "-o", "server", "server.c", *core], cwd=server, check=True)
+    subprocess.run([*compiler, "-o", "line_client", str(OWN_FILES / "line_client.c")], cwd=server, check=True)
+    return Path(shutil.copy(OWN_FILES / "kv.server", server))
+
+
+def count_findings(raftsim: Path, description: Path, seconds: float, first_seed: int) -> tuple[int, int]:
+    """Returns the numbers of findings and of seeds. The server has too few keys for a warm-up."""
+    command = [str(raftsim), "run", "--node", description.name, "--nodes", "3", "--seeds", f"{first_seed}..{first_seed + 99999}", "-j", "1",
+               "--set", "warm-up=0", "--keep-going", "--no-shrink", "--format", "json"]
+    before = tree_seconds(os.getpid())
+    with tempfile.TemporaryFile("w+") as out:
+        with subprocess.Popen(command, cwd=description.parent, stdout=out, stderr=subprocess.DEVNULL) as process:
+            while process.poll() is None and tree_seconds(os.getpid()) - before < seconds:
+                time.sleep(0.25)
+            process.terminate()
+        out.seek(0)
+        summary = json.loads(out.readlines()[-1])
+    return summary["failures"], summary["runs"]
+
+
+def main() -> None:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("raftsim", type=Path, nargs="+", help="the builds to compare, which take turns")
+    parser.add_argument("--half", choices=["tuning", "kept"], help="default: both")
+    parser.add_argument("--only", nargs="+", metavar="ID", help="these mutants; 'none' is the correct server")
+    parser.add_argument("--seconds", type=float, default=30, help="the CPU time of each campaign (default: 30)")
+    parser.add_argument("--first-seed", type=int, default=1)
+    options = parser.parse_args()
+    adopt_orphans()
+    mutants = possible_mutants()
+    names = options.only or list(mutants)[{"tuning": slice(0, None, 2), "kept": slice(1, None, 2), None: slice(None)}[options.half]]
+    counts: list[list[int]] = [[] for _ in options.raftsim]
+    for name in names:
+        with tempfile.TemporaryDirectory() as work:
+            description = build(Path(work), None if name == "none" else mutants[name])
+            results = [count_findings(raftsim.resolve(), description, options.seconds, options.first_seed) for raftsim in options.raftsim]
+        print(f"{name:5}", *(f"{findings:5} of {seeds:4} seeds" for findings, seeds in results), flush=True)
+        for column, (findings, _) in zip(counts, results):
+            column.append(findings)
+    for raftsim, column in zip(options.raftsim, counts):
+        rate = 60 * sum(column) / options.seconds / len(column)
+        print(f"{raftsim}: {sum(map(bool, column))} of {len(column)} found, {rate:.1f} findings per CPU minute")
+
+
+if __name__ == "__main__":
+    main()
