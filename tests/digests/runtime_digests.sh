@@ -7,7 +7,8 @@ require go javac java
 [ "$(uname -m)" = x86_64 ] || skip 'executables need x86-64'
 quick_go_builds
 
-command_exits 0 "${CC:-cc}" -w -static -nostdlib -fno-stack-protector "$root/tests/executables/programs/bare_store.c" -o bare
+# shellcheck disable=SC2086 # CC may have several words.
+command_exits 0 ${CC:-cc} -w -static -nostdlib -fno-stack-protector "$root/tests/executables/programs/bare_store.c" -o bare
 printf '%s\n' 'server = ./bare' 'client = ./bare client' 'election-timeout = 1s' 'voters = 1' >bare.server
 digest bare.server 13 --nodes 3 --steps 500
 

@@ -119,6 +119,7 @@ static const struct field kinds_rows[] = {
     {"capability", "exit 0, or 3 with --warnings-as-errors: a declared capability or an operation "
                    "of a server never worked"},
     {"fault", "exit 0: a fault that the node declares never happened in 1,000 or more runs"},
+    {"shutdown", "exit 0: a node had not exited four election timeouts after a shutdown began"},
     {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
     {"known",
      "exit 0: every run ended in a known finding, or the rates were measured with other options"},

@@ -412,7 +412,7 @@ struct choice_row {
     ROW(RARE_STALL, "rare-stall", PARAMETER, .percent = 100, .is_scripted = true) \
     /* The eighths of that stall after which its node crashes (it does not). */ \
     ROW(STALL_CRASH, "stall-crash", DISTURBANCE) \
-    /* 1: the adversary cuts a new leader off, and lets the previous one be elected again. */ \
+    /* Retired. */ \
     ROW(COMEBACK, "comeback", PARAMETER, .percent = 60) \
     /* 1: the adversary makes rounds instead of moves. */ \
     ROW(LEADER_ROUNDS, "leader-rounds", PARAMETER) \

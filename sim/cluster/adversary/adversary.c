@@ -265,14 +265,13 @@ static void note_packets(struct cluster *c, struct move *m, node_id id) {
     m->has_sent = true;
 }
 
-static void choose_interruption(struct cluster *c, node_id id, uint32_t changes,
-                                bool is_first_reply) {
+static void choose_interruption(struct cluster *c, node_id id, uint32_t changes) {
     enum {
         LOG_REPLACED = VIEW_TRUNCATED | VIEW_INSTALLED,
         RARE = VIEW_ELECTED | LOG_REPLACED | VIEW_MEMBERS_APPENDED | VIEW_MEMBERS_COMMITTED
     };
     struct adversary *a = &c->adversary;
-    const bool is_rare = is_first_reply || (changes & RARE) != 0;
+    const bool is_rare = (changes & RARE) != 0;
     const enum choice_label label = is_rare ? CHOICE_STOP_AT_RARE : CHOICE_STOP_AT_COMMON;
     const bool interrupts = adversary_chooses(c, label, id);
     if (interrupts) {
@@ -291,36 +290,22 @@ static uint32_t find_changes(const struct cluster *c) {
     return view_changes(c) | (has_written ? VIEW_APPENDED : 0);
 }
 
-/* Returns true if the step has acknowledged the first write since the last election. */
-static bool track_leaders(struct cluster *c, node_id id, uint32_t changes) {
-    struct comeback *b = &c->adversary.comeback;
-    if (changes & VIEW_ELECTED)
-        *b = (struct comeback){.leader = id,
-                               .previous = b->leader != id ? b->leader : b->previous,
-                               .acknowledged = c->acknowledged_count,
-                               .is_new = true};
-    if (!b->is_new || b->acknowledged == c->acknowledged_count) return false;
-    b->is_new = false;
-    return true;
-}
-
 static void observe_move(struct cluster *c, enum event_type type) {
     struct move *m = &c->adversary.move;
     const node_id id = c->record.node;
     const uint32_t changes = find_changes(c);
-    const bool is_first_reply = c->level == LEVEL_ROLE && track_leaders(c, id, changes);
     if (changes != 0) c->adversary.restarted &= ~node_bit(id);
     if (m->group == 0 || m->ageing != 0) return;
     if (m->end_us != 0) {
         timed_observe(c, m);
         if (m->kind != MOVE_CATCH_UP) return;
-        if (id == m->actor && changes != 0) choose_interruption(c, id, changes, false);
+        if (id == m->actor && changes != 0) choose_interruption(c, id, changes);
         moment_inject_faults(c, type);
         return;
     }
     if (m->has_begun && c->driver->sent(c) > 0) note_packets(c, m, id);
     if (id == m->actor && c->effects.read_count > 0) m->has_ended_read = true;
-    if (changes != 0 || is_first_reply) choose_interruption(c, id, changes, is_first_reply);
+    if (changes != 0) choose_interruption(c, id, changes);
 }
 
 void adversary_observe(struct cluster *c, enum event_type type) {

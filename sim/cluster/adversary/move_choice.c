@@ -105,24 +105,6 @@ static struct move_choice challenge_survivor(struct cluster *c) {
     return choice;
 }
 
-/* If the logs are hidden, an early commit shows only once another leader has overwritten the entry. The
- * previous leader is the most likely node to have conflicting entries, so it replaces an interrupted one.
- * If it has missed the last election, the replies to a heartbeat must depose it first. */
-static struct move_choice choose_comeback(struct cluster *c) {
-    struct comeback *b = &c->adversary.comeback;
-    if (b->previous == 0) return no_move;
-    const bool begins = !b->is_due && c->adversary.interrupted == b->leader &&
-                        adversary_chooses(c, CHOICE_COMEBACK, b->previous);
-    if (!begins && !b->is_due) return no_move;
-    const bool must_step_down = begins && group_is_leader(c, b->previous);
-    struct move_choice choice =
-        choose_actor(c, must_step_down ? MOVE_HEARTBEAT : MOVE_ELECT, node_bit(b->previous));
-    choice.reaches_all = true;
-    choice.shunned = node_bit(b->leader);
-    b->is_due = must_step_down && choice.actor != 0;
-    return choice;
-}
-
 /* ---- any move ---- */
 
 /* A drawn kind is accepted with the probability of its label. So its weight is a setting of the seed,
@@ -174,8 +156,7 @@ struct move_choice move_choose(struct cluster *c) {
     if (c->level == LEVEL_CALLS) return choose_without_roles(c);
     if (last->kind == MOVE_LEAVE_BEHIND)
         return (struct move_choice){.kind = MOVE_CATCH_UP, .actor = last->actor};
-    struct move_choice choice = choose_comeback(c);
-    if (choice.actor == 0) choice = challenge_survivor(c);
+    struct move_choice choice = challenge_survivor(c);
     if (choice.actor == 0) choice = continue_abandoned(c);
     if (choice.actor == 0) choice = follow_up(c);
     if (choice.actor == 0) choice = replace_leader(c);

@@ -110,14 +110,6 @@ struct adversary {
         uint32_t age;      /* In moves. */
     } abandoned;
 
-    /* At level 1, the last two nodes that were elected, which may take turns (move_choice.c). */
-    struct comeback {
-        node_id leader, previous; /* 0: there has been none. */
-        uint64_t acknowledged;    /* The cluster's count of writes at the last election. */
-        bool is_new;              /* That count has not changed since. */
-        bool is_due;              /* The previous leader has yet to start its election. */
-    } comeback;
-
     /* The crash between the writes of one event (split_crash.h). */
     struct split_crash {
         node_id node;         /* 0: none is planned. */

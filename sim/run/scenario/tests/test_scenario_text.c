@@ -190,7 +190,7 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("ANSWER")) out->value = add_word(s, "The ", " answer");
     else if (IS("COMMAND")) out->name = add_command(s);
     else if (IS("SETTING")) out->name = draw_setting(s);
-    else if (IS("NAME")) out->name = add_word(s, "max-", "");
+    else if (IS("NAME") || IS("OPERATION")) out->name = add_word(s, "max-", "");
     else if (IS("SIGNATURE")) out->value = add_word(s, "pre-vote/", "@on-timer");
     else if (IS("VALUE")) out->value = add_word(s, "1ms..", "");
     else if (IS("SESSION")) out->value = add_word(s, below(2) > 0 ? "s" : "7", "");
