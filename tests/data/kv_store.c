@@ -41,6 +41,7 @@ struct store {
     uint32_t id;
     bool is_restarted;
     struct raftsim_buffer changes;
+    struct command proposed; /* The last write that it has appended as leader. */
     struct watch {
         uint64_t id, next;
     } watches[WATCHES_MAX];
@@ -65,6 +66,13 @@ static struct change *change_at(const struct store *s, uint64_t revision) {
 static uint64_t find(const struct store *s, const char *key, uint64_t revision) {
     while (revision > 0 && strcmp(change_at(s, revision)->key, key) != 0) revision--;
     return revision > 0 && change_at(s, revision)->value[0] != 0 ? revision : 0;
+}
+
+static uint64_t count_changes(const struct store *s, const char *key) {
+    uint64_t count = 0;
+    for (uint64_t revision = newest(s); revision > 0; revision--)
+        count += strcmp(change_at(s, revision)->key, key) == 0;
+    return count;
 }
 
 static bool matches(const struct store *s, const struct command *c) {
@@ -122,7 +130,8 @@ static void apply(struct host *inner, uint64_t index, const void *bytes, size_t 
     if (has("follower-skips") && s->raft->role != HOST_LEADER && c->type == HOST_KV_DELETE) return;
     struct host_kv_result r = {.is_mismatch = c->type == HOST_KV_COMPARE_AND_SET &&
                                               !c->is_decided && !matches(s, c)};
-    if (!r.is_mismatch && (c->type != HOST_KV_DELETE || find(s, c->key, newest(s)) != 0))
+    const bool is_dropped = has("hot-key") && count_changes(s, c->key) >= 32;
+    if (!r.is_mismatch && !is_dropped && (c->type != HOST_KV_DELETE || find(s, c->key, newest(s)) != 0))
         r.revision = add_change(s, c->key, c->value);
     if (has("expires") && newest(s) % 8 == 7) add_change(s, c->key, "");
     if (c->origin == s->id) answer(s, c->id, r);
@@ -138,6 +147,7 @@ static const void *take_snapshot(struct host *inner, size_t *size) {
 static void install(struct host *inner, uint64_t index, const void *bytes, size_t size) {
     struct store *s = (struct store *)inner;
     if (has("snapshot-loses") && size > 0) size -= sizeof(struct change);
+    if (has("small-snapshots") && size > 2000 * sizeof(struct change)) abort();
     raftsim_buffer_set(&s->changes, bytes, size);
     for (struct watch *w = s->watches; w < s->watches + WATCHES_MAX; w++)
         if (has("watch-skips-snapshot") && w->next <= newest(s)) w->next = newest(s) + 1;
@@ -169,6 +179,10 @@ static void begin_watch(struct store *s, const struct host_kv_request *r) {
     if (has("watch-goes-back") && w->next > newest(s)) w->next = newest(s) + 1;
     if (has("watch-drops-tombstone") && w->next == oldest && change_at(s, oldest)->value[0] == 0)
         w->next++;
+    if (r->revision == 0 && (has("now-is-dead") || has("now-skips"))) {
+        w->next = has("now-skips") ? w->next + 3 : UINT64_MAX;
+        return;
+    }
     if (!has("early-progress")) notify(s);
     if (!has("watch-stops")) s->host->kv_event(s->host, r->id, &progress);
 }
@@ -178,6 +192,7 @@ static void lead(struct store *s, struct command c) {
     for (uint32_t peer = 1; has("needs-all") && peer <= s->raft->sim.config.node_count; peer++)
         if (peer != s->id && s->raft->match[peer] < s->raft->commit) return;
     c.is_decided = has("early-compare") && matches(s, &c);
+    if (c.type == HOST_KV_PUT) s->proposed = c;
     propose(s->raft, c.id, &c, sizeof c);
 }
 
@@ -196,6 +211,21 @@ static void submit(struct store *s, const struct command *c) {
     }
 }
 
+static bool is_locked(const struct store *s, const struct command *c) {
+    const bool is_put = c->type == HOST_KV_PUT, has_changed_leader = s->raft->term > 1;
+    return (has("no-gets") && c->type == HOST_KV_GET) || (has("no-puts") && is_put) ||
+           (has("no-deletes") && c->type == HOST_KV_DELETE) ||
+           (has("no-late-cas") && has_changed_leader && c->type == HOST_KV_COMPARE_AND_SET) ||
+           (has("stuck-key") && has_changed_leader && is_put && strcmp(c->key, "k1") == 0);
+}
+
+static bool shows_uncommitted(struct store *s, const struct command *c) {
+    if (c->type != HOST_KV_LOCAL_GET || strcmp(c->key, s->proposed.key) != 0) return false;
+    const char *value = s->proposed.value;
+    answer(s, c->id, (struct host_kv_result){.value = value, .value_size = strlen(value)});
+    return true;
+}
+
 /* Returns true if a bug has dealt with the request. */
 static bool mishandles(struct store *s, const struct command *c) {
     const bool is_get = c->type == HOST_KV_GET;
@@ -204,15 +234,19 @@ static bool mishandles(struct store *s, const struct command *c) {
     if (has("stale-get") && is_get && s->raft->role == HOST_LEADER) serve_get(s, c, newest(s));
     else if (has("old-copy") && c->type == HOST_KV_LOCAL_GET) serve_get(s, c, newest(s) / 2);
     else if (has("bad-id")) fail(s, c->id + 1000, HOST_REFUSED, 0, NULL);
-    else if ((has("no-gets") && is_get) || (has("no-deletes") && c->type == HOST_KV_DELETE) ||
-             (has("no-puts") && c->type == HOST_KV_PUT))
-        fail(s, c->id, HOST_REFUSED, 0, error);
+    else if (is_locked(s, c)) fail(s, c->id, HOST_REFUSED, 0, error);
+    else if (has("dirty-local-get") && s->raft->role == HOST_LEADER) return shows_uncommitted(s, c);
     else return has("follower-hangs") && is_get && s->raft->role != HOST_LEADER;
     return true;
 }
 
 static void store_request(void *node, const struct host_kv_request *r) {
     struct store *s = node;
+    if (r->type == HOST_KV_CALL) {
+        if (has("no-calls")) fail(s, r->id, HOST_REFUSED, 0, "not allowed");
+        else answer(s, r->id, (struct host_kv_result){0});
+        return;
+    }
     struct command c = {.id = (uint32_t)r->id, .type = r->type, .origin = (uint16_t)s->id};
     strcpy(c.key, r->key);
     strcpy(c.value, r->value);
@@ -289,6 +323,10 @@ __attribute__((constructor)) static void declare(void) {
     if (getenv("BUG") != NULL) bug = getenv("BUG");
     if (getenv("STORE") != NULL) kind = getenv("STORE");
     if (getenv("SETUP_PHASE") != NULL) declaration.requirements |= HOST_SETUP_PHASE;
+    if (getenv("CALL") != NULL) {
+        declaration.version = HOST_VERSION_EXTENDED;
+        strcpy(declaration.kv_calls[0], getenv("CALL"));
+    }
     if (strcmp(kind, "plain") != 0)
         declaration.kv_types |= HOST_KV_DELETE | HOST_KV_COMPARE_AND_SET | HOST_KV_LOCAL_GET;
     if (is_full_store()) declaration.kv_types |= HOST_KV_WATCH;

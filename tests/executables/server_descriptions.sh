@@ -46,6 +46,8 @@ A=1|||line 1: the command names no program
 ./probe|client = ./probe||line 4: 'client' is given twice
 ./probe|operations = scan||line 4: 'scan' is none of put get
 ./probe|allows = repeated-writes|operations = cas|cas has no reliable result
+./probe|own-operations = get||line 4: 'get' belongs under operations
+./probe|own-operations = a b c d e f g h i||line 4: there may be 8 operations
 ./probe|voters = 0||line 4: expected a number from 1 to 63
 ./probe|[n64]||line 4: expected [options]
 ./probe|[options]|size = 1|line 5: expected 2 to 8 numbers

@@ -224,8 +224,8 @@ static void note_contact(struct cluster *c, struct packet *p) {
     struct cause *cause = &c->record.cause;
     p->is_of_timer = cause->event == NODE_TIMEOUT;
     if (cause->source != p->target) return;
-    if (c->level == LEVEL_CALLS && cause->is_of_timer && !cause->has_reply)
-        leader_note_answer(c, p->target);
+    if (c->level == LEVEL_CALLS && cause->is_of_timer) leader_note_answer(c, p->target);
+    cause->is_of_timer = false; /* Only the first answer counts. */
     cause->has_reply = true;
     if (v->role == NODE_FOLLOWER && cause->led_term == v->term) p->answered_term = v->term;
 }

@@ -29,6 +29,13 @@ BUGS = [
     ("needs-all", "plain", STALL + "no-put", 10),
     ("follower-skips", "no-revisions", STALL + "copy-differs", 6),
     ("watch-stops", "", STALL + "watch-lags", 5),
+    ("now-is-dead", "", STALL + "watch-lags", 2),
+    ("now-skips", "", STALL + "watch-lags", 2),
+    ("stuck-key", "plain", STALL + "write-fails", 2),
+    ("no-late-cas", "no-revisions", STALL + "write-fails", 2),
+    ("no-deletes", "", STALL + "write-fails", 2),
+    ("dirty-local-get", "no-revisions", "key-value/not-linearizable", 8),
+    ("hot-key", "no-revisions", "key-value/not-linearizable", 100),
 ]
 
 
@@ -75,8 +82,8 @@ def test_json_has_the_cited_operations(sim, monkeypatch):
     ("watch n1 w1; cancel n2 w1", "no such watch is open at the node"),
     ("put n1 k999999 v1; load n1 1", "the run has too many operations, keys or values"),
     ("put n1 k1 absent", "expected a value such as v1"),
+    ("call n1 compact", "needs the operation of a `call`"),
     ("get n1 k0", "expected a key such as k1"),
-    ("; ".join(["mode manual; timeout n1; settle"] + ["get n1 k1; settle"] * 257), "a key has more than 256 operations"),
 ], ids=lambda text: text[:20])
 def test_a_wrong_statement_names_its_problem(sim, lines, problem):
     (sim.work / "wrong.scn").write_text(lines.replace("; ", "\n") + "\n")
@@ -89,9 +96,10 @@ def test_a_scenario_says_what_the_node_lacks(sim):
     assert "watches" in sim.shell(f"STORE=plain raftsim replay operations.scn {NODE}", None).text
 
 
-@pytest.mark.parametrize("bug, operation, error", [("no-deletes", "delete", "is locked"), ("no-compaction", "compact", "denied")])
+@pytest.mark.parametrize("bug, operation, error", [("no-calls", "defragment", "not allowed"), ("no-compaction", "compact", "denied")])
 def test_an_operation_that_never_succeeds_is_a_warning_also_in_shards(sim, monkeypatch, bug, operation, error):
     monkeypatch.setenv("BUG", bug)
+    monkeypatch.setenv("CALL", "defragment")
     campaign = f"run {NODE} --seeds 1..30 --steps 400"
     whole = sim.json(f"{campaign} --warnings-as-errors", 3)
     for shard in (1, 2):
@@ -131,3 +139,31 @@ def test_the_liveness_phase_of_a_scenario_needs_a_put(sim):
     (sim.work / "idle.scn").write_text("liveness\n")
     sim.run(f"replay idle.scn {NODE}")
     assert "no put succeeds" in sim.shell(f"BUG=no-puts raftsim replay idle.scn {NODE}", None).text
+
+
+@pytest.mark.parametrize("bug, status", [("", 0), ("stale-get", 1)])
+def test_a_key_with_a_long_history_is_checked(sim, monkeypatch, bug, status):
+    monkeypatch.setenv("BUG", bug)
+    requests = [f"put n1 k1 v{value}\nsettle\nget n1 k1\nsettle" for value in range(1, 201)]
+    end = ["isolate n1", "timeout n2", "settle", "put n2 k1 v999", "settle", "get n1 k1", "settle"]
+    (sim.work / "long.scn").write_text("\n".join(["mode manual", "timeout n1", "settle", *requests, *end, ""]))
+    sim.run(f"replay long.scn {NODE}", status)
+
+
+def test_an_early_seed_restores_thousands_of_keys(sim, monkeypatch):
+    monkeypatch.setenv("STORE", "plain")
+    monkeypatch.setenv("BUG", "small-snapshots")
+    assert sim.search(NODE, lambda finding: finding["kind"] == "aborted", 3)
+
+
+def test_about_half_of_the_seeds_keep_changing_the_leader(sim, monkeypatch):
+    monkeypatch.setenv("STORE", "plain")
+    traces = [sim.run(f"run {NODE} --nodes 3 --seed {seed} --trace").text for seed in range(1, 21)]
+    assert sum(trace.count("  partition {") >= 10 for trace in traces) >= 7
+
+
+def test_the_traffic_shows_the_leader(sim):
+    (sim.work / "roles.scn").write_text(
+        "run 2s\nlet old = leader\nput old k1 v1\nexpect result old k1 ok within 100ms\nisolate old\nrun 2s\n"
+        "let new = leader\nput new k1 v2\nexpect result new k1 ok within 100ms\n")
+    sim.shell(f"STORE=plain raftsim replay roles.scn {NODE} --seeds 1..20")

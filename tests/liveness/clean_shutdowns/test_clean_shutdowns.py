@@ -9,3 +9,9 @@ def test_the_shrunk_scenario_names_the_fault_and_has_a_report(sim):
     assert "clean shutdowns" in scenario.read_text()
     [report] = scenario.parent.glob("*.html")
     assert report.stat().st_size > 0
+
+
+def test_a_shutdown_that_is_killed_is_a_warning(sim):
+    for node, count in [("stubborn", 1), ("clean", 0)]:
+        result = sim.json(f"run --node ./{node}.so --profile crashy --seeds 1..40 --keep-going --no-shrink", None)
+        assert [warning["kind"] for warning in result.records("warning")].count("shutdown") == count

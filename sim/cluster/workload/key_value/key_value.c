@@ -35,7 +35,8 @@ static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
     if (!may_ask || is_done(c, number)) return false;
     if (c->clients[0].has_written) {
         const uint64_t written_us = kv_at(&c->kv_history, c->kv.last_write)->ended.at_us;
-        if (kv_audit_unfinished(c) != 0 ? kv_audit_next(c) : kv_final_writes_next(c)) return true;
+        if (kv_audit_unfinished(c) == 0) return kv_final_writes_next(c);
+        if (kv_audit_next(c)) return true;
         if (c->clock_us < written_us + PATIENCES * routing_patience_us(c)) return false;
     }
     if (must_back_off(c)) return false;

@@ -1,0 +1,49 @@
+#!/bin/sh
+# server_clients.sh RAFTSIM - a client's late answers, own operations and assertions are judged, and each start gets a copy of it.
+# Datagrams are reordered, and faults may precede the first write.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+require python3
+cp "$programs/own_client.py" "$programs/ordered.py" .
+
+# with_client BUG [LINE]...
+with_client() {
+    client="client = python3 -S /project/own_client.py $1"
+    shift
+    describe './probe wait' 'own-operations = check-sum' 'requires = no-crashes' "$@" '[n1]' "$client"
+}
+set -- --node test.server
+
+printf '%s\n' 'cluster 1' 'run 100ms' 'put n1 k1 v1' 'run 2s' 'get n1 k1' 'run 100ms' >late.scn
+with_client slow && exits 0 replay late.scn "$@"
+exits 0 run "$@" --nodes 1 --seed 1 --steps 100
+with_client late-loss && expect 1 'violation key-value' replay late.scn "$@"
+
+printf '%s\n' 'cluster 1' 'run 100ms' 'put n1 k1 v1' 'run 10ms' 'call n1 check-sum' 'run 10ms' >call.scn
+with_client none && expect 0 'call n1 check-sum succeeds' replay call.scn "$@" --trace
+with_client library && expect 0 'AssertionError: within a library' replay call.scn "$@" --trace
+with_client sum && expect 1 'the sum is wrong (own_client.py:' replay call.scn "$@"
+expect 1 'key-value/client-assertion' run "$@" --nodes 1 --seeds 1..3 --steps 100 -j 1
+has raftsim-out/*.scn 'call n1 check-sum'
+expect 0 'reproduced the expected violation' replay raftsim-out/*.scn "$@"
+
+# Each copy draws other random numbers, which do not depend on the runs that the process has made before.
+describe './probe wait' '[n1]' 'client = python3 -S /project/own_client.py none'
+printf '%s\n' 'cluster 1' 'run 100ms' 'put n1 k1 v1' 'run 10ms' 'crash n1' 'restart n1' 'run 100ms' 'put n1 k2 v2' 'run 10ms' >copies.scn
+simulate copies.scn
+equal "$(grep '^draws' simulated | tr ' ' '\n' | sort -u | wc -l)" 5 'the number of different words'
+exits 0 replay copies.scn copies.scn "$@" --trace --format json
+equal "$(query '.[].log[]?' | grep '^draws' | sort -u)" "$(grep '^draws' simulated | sort)" 'the numbers of later runs'
+
+# Nothing answers, so only early faults can find anything.
+describe 'python3 -S /project/ordered.py {id} udp' 'allows = early-faults'
+expect 1 'SIGABRT' run "$@" --nodes 2 --seeds 1..10 --profile lossy --steps 400 --set stall-limit=10 --no-shrink --keep-going
+describe 'python3 -S /project/ordered.py {id} tcp' 'allows = early-faults'
+exits 3 run "$@" --nodes 2 --seeds 1..10 --profile lossy --steps 400 --set stall-limit=10 --no-shrink --keep-going
+lacks out SIGABRT
+
+# A user's scenario is judged, also with faults that campaigns do not have.
+printf '%s\n' 'cluster 3' 'isolate n1' 'run 1s' 'expect down n1' >early.scn
+describe './probe wait' && exits 1 replay early.scn "$@"
+finish
