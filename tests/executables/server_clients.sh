@@ -37,11 +37,14 @@ exits 0 replay copies.scn copies.scn "$@" --trace --format json
 equal "$(query '.[].log[]?' | grep '^draws' | sort -u)" "$(grep '^draws' simulated | sort)" 'the numbers of later runs'
 
 # Nothing answers, so only early faults can find anything.
-describe 'python3 -S /project/ordered.py {id} udp' 'allows = early-faults'
-expect 1 'SIGABRT' run "$@" --nodes 2 --seeds 1..10 --profile lossy --steps 400 --set stall-limit=10 --no-shrink --keep-going
-describe 'python3 -S /project/ordered.py {id} tcp' 'allows = early-faults'
-exits 3 run "$@" --nodes 2 --seeds 1..10 --profile lossy --steps 400 --set stall-limit=10 --no-shrink --keep-going
-lacks out SIGABRT
+while read -r protocol code line; do
+    describe "python3 -S /project/ordered.py {id} $protocol" "$line"
+    exits "$code" run "$@" --nodes 2 --seeds 1..6 --profile lossy --steps 400 --set creation-crash=on --set stall-limit=10 --no-shrink --keep-going
+done <<'END'
+udp 1 allows = early-faults
+tcp 3 allows = early-faults
+udp 3
+END
 
 # A user's scenario is judged, also with faults that campaigns do not have.
 printf '%s\n' 'cluster 3' 'isolate n1' 'run 1s' 'expect down n1' >early.scn

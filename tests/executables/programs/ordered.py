@@ -18,7 +18,7 @@ try:
             connection.listen()
             connection = connection.accept()[0]
         last = -1
-        while text := connection.recv(8, socket.MSG_WAITALL):
+        while len(text := connection.recv(8, socket.MSG_WAITALL)) == 8:
             if int(text) <= last:
                 os.abort()
             last = int(text)
