@@ -30,7 +30,7 @@ void summary_print_groups(const struct finding_table *t) {
 /* ---- the totals ---- */
 
 void summary_print_coverage(FILE *out, const struct tally *t) {
-    for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
+    for (int i = 0; i < COVERAGE_WANTED_COUNT; i++) {
         fprintf(out, "  %-36s", coverage_point_label((enum coverage_point)i));
         if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
         else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);

@@ -12,7 +12,7 @@ void coverage_add(struct coverage *c, const uint64_t counts[COVERAGE_POINT_COUNT
 }
 
 bool coverage_is_full(const struct coverage *c, uint32_t idle) {
-    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
+    for (int i = 0; i < COVERAGE_WANTED_COUNT; i++)
         if (c->buckets[i] == 0) return false;
     return c->runs - c->newest >= idle;
 }

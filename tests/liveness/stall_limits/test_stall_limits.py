@@ -63,8 +63,10 @@ def test_a_node_at_level_0_may_back_off_after_a_long_outage(sim, monkeypatch):
     sim.run("replay long_outage.scn --node ./lagging.so --level 0", 3)
 
 
-def test_refusals_at_level_0_do_not_show_that_the_leader_is_stable(sim):
-    sim.run(f"{CALM} --node ./closed.so --seeds 1..5 --level 0")
+def test_heartbeats_at_level_0_show_that_the_leader_is_stable_but_refusals_do_not(sim):
+    campaign = "--node ./closed.so --seeds 1..5 --level 0"
+    sim.run(f"{CALM} {campaign}", 3)
+    sim.run(f"{CALM.replace('--nodes 3', '--nodes 1')} {campaign}")
 
 
 def test_a_time_limit_that_ends_within_the_stall_does_not_hide_it(sim):

@@ -46,10 +46,10 @@ def test_a_lasting_expectation_fails_when_it_stops_holding(sim: Simulator) -> No
     assert "but after 0." in replay(sim, f"{LED}crash n1\nexpect not alive candidate for 5s", status=1)
 
 
-def test_roles_need_level_1(sim: Simulator) -> None:
+def test_only_the_role_candidate_needs_level_1(sim: Simulator) -> None:
     for line in "crash follower", "let a = leader", "partition {leader} rest", "loss n1 -> follower 5%", "expect not alive candidate":
         replay(sim, LED + line, "--level 1")
-        assert "needs level 1" in replay(sim, LED + line, "--level 0", 3)
+        assert ("needs level 1" in replay(sim, LED + line, "--level 0", 3 * ("candidate" in line))) == ("candidate" in line)
 
 
 @pytest.mark.parametrize("level", [0, 1, 2])
