@@ -15,3 +15,7 @@ def test_a_shutdown_that_is_killed_is_a_warning(sim):
     for node, count in [("stubborn", 1), ("clean", 0)]:
         result = sim.json(f"run --node ./{node}.so --profile crashy --seeds 1..40 --keep-going --no-shrink", None)
         assert [warning["kind"] for warning in result.records("warning")].count("shutdown") == count
+
+
+def test_runs_with_a_last_shutdown_repeat(sim):
+    sim.run("run --node ./clean.so --seeds 1..60 --check-determinism")
