@@ -17,6 +17,9 @@ static const char *const observe_words[] = {[OBSERVE_ALL] = "all",
                                             [OBSERVE_LOG] = "log"};
 static const char *const tcp_words[] = {
     [TCP_SIMPLE] = "simple", [TCP_LINUX] = "linux", [TCP_SILENT] = "silent"};
+static const char *const timers_words[] = {"short", "linux"};
+static const char *const pause_words[] = {"machine", "process"};
+static const char *const calls_words[] = {"writes", "all"};
 static const char *const schedules_words[] = {[SCHEDULES_ON] = "on", [SCHEDULES_OFF] = "off"};
 static const char *const switch_words[] = {"off", "on"};
 static const char *const disk_words[] = {

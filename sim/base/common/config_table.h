@@ -129,7 +129,15 @@
     ROW("tcp-model", tcp_model, WORDS(tcp_words), TCP_SIMPLE, \
         "What a crash does to a server's connections: simple resets them; linux closes them, or silences them if it loses writes; silent always silences them") \
     ROW("rare-stalls", rare_stalls, NUMBER(0, 1000), 0, \
-        "Delay a goroutine at one in so many places that the run reaches for the first time, and at fewer of the others; 0 disables that")
+        "Delay a goroutine at one in so many places that the run reaches for the first time, and at fewer of the others; 0 disables that") \
+    ROW("socket-buffer", socket_buffer, NUMBER(0, 4 << 20), 0, \
+        "Bytes that an executable can send to another node before that reads any; the buffer grows as it does; 0 means 4 MiB") \
+    ROW("tcp-timers", tcp_timers, WORDS(timers_words), 0, \
+        "With linux, an executable's TCP has the backoff, keep-alive, handshake and TIME_WAIT of Linux; with short, it soon repairs a connection") \
+    ROW("pause-model", pause_model, WORDS(pause_words), 0, \
+        "What a pause of an executable stops: its machine, or only its process, so that its kernel still answers") \
+    ROW("stall-calls", stall_calls, WORDS(calls_words), 0, \
+        "The calls at which a thread of an executable can be stalled: its writes, or all that touch a file or a socket")
 /* clang-format on */
 
 #endif

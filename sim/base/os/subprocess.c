@@ -49,6 +49,7 @@ static bool spawn(struct subprocess *p) {
 }
 
 static struct subprocess_progress *own_progress; /* NULL: this process is not a child. */
+static uint32_t own_hang_seconds;
 
 static void fail_for_shortage(const char *purpose) {
     char operation[sizeof os_error.operation]; /* The purpose may be that of a child's failure. */
@@ -62,6 +63,7 @@ bool subprocess_start(struct subprocess *p) {
     memset(p->progress, 0, sizeof *p->progress);
     if (spawn(p)) {
         own_progress = p->progress;
+        own_hang_seconds = p->hang_seconds;
         shortage_set_handler(fail_for_shortage);
         crash_catch();
         setvbuf(stdout, NULL, _IONBF, 0);
@@ -114,6 +116,8 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
 _Atomic uint64_t *subprocess_heartbeat(void) {
     return own_progress != NULL ? &own_progress->heartbeat : NULL;
 }
+
+uint32_t subprocess_hang_seconds(void) { return own_hang_seconds; }
 
 void subprocess_beat(void) {
     if (own_progress != NULL) own_progress->heartbeat++;

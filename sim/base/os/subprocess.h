@@ -109,6 +109,7 @@ static inline double subprocess_silent_seconds(const struct subprocess *p) {
 _Atomic uint64_t *subprocess_heartbeat(void);
 /* Increments that heartbeat. It does nothing in a process that is not a child. */
 void subprocess_beat(void);
+uint32_t subprocess_hang_seconds(void); /* That of this child, or 0. */
 /* Exits because of os_error, which a child passes to its parent and another process prints. In a
  * child, shortage_exit() does the same. */
 _Noreturn void subprocess_fail(void);

@@ -70,5 +70,7 @@ bool panic_repeats_kind(const char *kind, const char *message) {
     if (quote != NULL && strlen(quote + 2) >= QUOTED_MIN &&
         strncmp(message, quote + 2, QUOTED_MIN) == 0)
         return true;
+    static const char exits[] = "the server exits with ";
+    if (strncmp(message, exits, strlen(exits)) == 0) return true;
     return strchr(kind, '%') != NULL || strncmp(message, kind, strlen(kind)) == 0;
 }

@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/common/simulated_linux.h"
+
 struct thread;
 
 struct kernel_hooks {
@@ -28,6 +30,11 @@ struct kernel_hooks {
     void (*release_pages)(void *at, size_t size);
     void (*zero_pages)(void *at, size_t size);
     void (*replace_pages)(void *at, size_t size); /* It also removes the mapping of a file. */
+
+    /* Only an executable has these. Without the first, all files have one mode and the time 0. */
+    struct file_attributes (*change_attributes)(uint64_t id, struct file_attributes change);
+    bool (*is_implied_directory)(const char *path); /* It exists, although the disk may lack it. */
+    bool counts_polls_across_waits;
 
     /* The others may be NULL. They serve a C library whose threads share one real thread. */
     bool (*has_failed)(void);

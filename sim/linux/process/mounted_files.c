@@ -12,6 +12,7 @@
 #include "linux/kernel/events/readiness.h"
 #include "linux/kernel/system_calls.h"
 #include "process_hooks.h"
+#include "program_threads.h"
 
 static struct mount {
     enum mount_kind kind;
@@ -21,6 +22,7 @@ static struct mount {
 
 /* An open read-only file from a mount. */
 struct mounted_file {
+    enum mount_kind kind;
     int real;
     struct stat status;
     char path[];
@@ -100,6 +102,16 @@ static void add_entry(struct description *d, const struct dirent *real) {
     stpcpy(entry->d_name, real->d_name);
 }
 
+static void list_descriptors(struct description *d) {
+    enum { ENTRY_SIZE = 32 };
+    for (int descriptor = 0; descriptor < DESCRIPTOR_CHOSEN_LIMIT; descriptor++) {
+        struct dirent entry = {.d_reclen = ENTRY_SIZE, .d_type = DT_LNK};
+        if (description_of(descriptor) == NULL) continue;
+        snprintf(entry.d_name, sizeof entry.d_name, "%d", descriptor);
+        add_entry(d, &entry);
+    }
+}
+
 /* The real order depends on the machine. */
 void mounted_provide_listing(int descriptor) {
     struct description *d = description_of(descriptor);
@@ -107,6 +119,7 @@ void mounted_provide_listing(int descriptor) {
     struct dirent buffer[64];
     if (f == NULL || d->listing != NULL || !S_ISDIR(f->status.st_mode)) return;
     d->listing = process_allocate(sizeof *d->listing);
+    if (f->kind == MOUNT_DESCRIPTORS) list_descriptors(d);
     for (long size; (size = REAL(getdents64, f->real, buffer, sizeof buffer)) > 0;)
         for (long at = 0; at < size;) {
             const struct dirent *entry = (const struct dirent *)((char *)buffer + at);
@@ -144,6 +157,15 @@ static bool append_components(char path[PATH_MAX], const char *name) {
     return true;
 }
 
+static void name_own_process(char path[PATH_MAX]) {
+    char own[24], rest[PATH_MAX];
+    if (!is_within(path, "/proc")) return;
+    const int length = snprintf(own, sizeof own, "/proc/%d", program_id());
+    if (!is_within(path, own)) return;
+    stpcpy(rest, path + length);
+    snprintf(path, PATH_MAX, "/proc/self%.*s", NAME_MAX, rest);
+}
+
 /* Returns true if a mount covers the name. The working directory is always on the disk. */
 static bool locate(int directory, const char *name, struct location *out) {
     const struct mounted_file *base = file_of(directory);
@@ -153,9 +175,11 @@ static bool locate(int directory, const char *name, struct location *out) {
     if (name == NULL || (name[0] != '/' && base == NULL)) return false;
     if (name[0] != '/') stpcpy(out->path, base->path);
     if (!append_components(out->path, name)) return false;
+    name_own_process(out->path);
     const struct mount *m = mounts;
     while (m != NULL && !is_within(out->path, m->path)) m = m->next;
-    if (m == NULL) return false;
+    if (m == NULL || (m->kind == MOUNT_DESCRIPTORS && strcmp(out->path, m->path) != 0))
+        return false;
     out->mount = m;
     if (m->kind == MOUNT_REAL)
         snprintf(out->real, sizeof out->real, "%s%s", m->source, out->path + strlen(m->path));
@@ -168,8 +192,9 @@ static bool locate(int directory, const char *name, struct location *out) {
 /* Interpreters compare the times of sources with those in their caches, and the dynamic linker compares inodes.
  * Opening a device or a FIFO could have an effect, so those are absent. */
 static long stat_location(const struct location *at, struct stat *out) {
-    struct stat real = {
-        .st_mode = S_IFREG, .st_size = (off_t)strlen(at->mount->source), .st_ino = 1};
+    struct stat real = {.st_mode = at->mount->kind == MOUNT_DESCRIPTORS ? S_IFDIR : S_IFREG,
+                        .st_size = (off_t)strlen(at->mount->source),
+                        .st_ino = 1};
     const long error = at->mount->kind == MOUNT_REAL ? REAL(stat, at->real, &real) : 0;
     if (error < 0) return error;
     if (!S_ISREG(real.st_mode) && !S_ISDIR(real.st_mode)) return -ENOENT;
@@ -191,16 +216,28 @@ static long open_text(const char *text) {
     return file;
 }
 
-long mounted_open(int directory, const char *name, int flags) {
+/* Returns the result of a call that has looked for the name on the disk. */
+static long from_disk(const char *name, long result) {
+    static const char system[][6] = {"/proc", "/sys", "/dev", "/etc"};
+    result = from_libc(result);
+    if (result != -ENOENT || name == NULL ||
+        strncmp(name, "/etc/ld.so.", strlen("/etc/ld.so.")) == 0)
+        return result;
+    for (size_t i = 0; i < sizeof system / sizeof system[0]; i++)
+        if (is_within(name, system[i])) link_withhold(name);
+    return result;
+}
+
+long mounted_open(int directory, const char *name, int flags, mode_t mode) {
     struct location at;
     struct stat status;
-    if (!locate(directory, name, &at)) return from_libc(openat(directory, name, flags));
+    if (!locate(directory, name, &at)) return from_disk(name, openat(directory, name, flags, mode));
     if (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) return -EROFS;
     const long error = stat_location(&at, &status);
     if (error < 0) return error;
     if ((flags & O_DIRECTORY) && !S_ISDIR(status.st_mode)) return -ENOTDIR;
     const long real =
-        at.mount->kind == MOUNT_TEXT ? open_text(at.mount->source) : REAL(open, at.real, O_RDONLY);
+        at.mount->kind == MOUNT_REAL ? REAL(open, at.real, O_RDONLY) : open_text(at.mount->source);
     if (real < 0) return real;
     if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
     const int descriptor =
@@ -210,18 +247,20 @@ long mounted_open(int directory, const char *name, int flags) {
         REAL(close, real);
         return descriptor;
     }
+    f->kind = at.mount->kind;
     f->real = (int)real;
     f->status = status;
     stpcpy(f->path, at.path);
     return descriptor;
 }
 
-/* /tmp and the directories above a mount exist, although the disk may lack them. */
-static bool is_implied_directory(const char *path) {
-    if (path[0] == 0) return false;
+bool mounted_implies_directory(const char *path) {
+    static const char usual[][8] = {"tmp", "var/tmp", "run", "dev/shm"};
+    for (size_t i = 0; i < sizeof usual / sizeof usual[0]; i++)
+        if (is_within(usual[i], path)) return true;
     const struct mount *m = mounts;
-    while (m != NULL && !is_within(m->path, path)) m = m->next;
-    return (m != NULL || strcmp(path, "/tmp") == 0) && access(path, F_OK) != 0;
+    while (m != NULL && !is_within(m->path + 1, path)) m = m->next;
+    return m != NULL;
 }
 
 /* This result of stat_name() leaves a name to the disk. */
@@ -229,20 +268,19 @@ enum { ON_DISK = 1 };
 
 static long stat_name(int directory, const char *name, struct stat *out) {
     struct location at;
-    if (locate(directory, name, &at)) return stat_location(&at, out);
-    return is_implied_directory(at.path) ? stat("/" PATH_TEMPORARY, out) : ON_DISK;
+    return locate(directory, name, &at) ? stat_location(&at, out) : ON_DISK;
 }
 
 long mounted_stat(int directory, const char *name, struct stat *out, int flags) {
     const bool is_empty = name == NULL || name[0] == 0;
     if (is_empty && file_of(directory) != NULL) return mounted_fstat(directory, out);
     const long result = is_empty ? ON_DISK : stat_name(directory, name, out);
-    return result == ON_DISK ? from_libc(fstatat(directory, name, out, flags)) : result;
+    return result == ON_DISK ? from_disk(name, fstatat(directory, name, out, flags)) : result;
 }
 
 long mounted_access(int directory, const char *name, int mode) {
     const long result = stat_name(directory, name, &(struct stat){0});
-    return result == ON_DISK ? from_libc(faccessat(directory, name, mode, 0)) : result;
+    return result == ON_DISK ? from_disk(name, faccessat(directory, name, mode, 0)) : result;
 }
 
 long mounted_statfs(const char *name, struct statfs *out) {

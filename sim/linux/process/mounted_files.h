@@ -12,7 +12,8 @@
 enum mount_kind {
     MOUNT_REAL,
     MOUNT_TEXT,
-    MOUNT_LINK /* Only readlink() tells it from its target. */
+    MOUNT_DESCRIPTORS, /* A directory that lists the open ones. */
+    MOUNT_LINK         /* Only readlink() tells it from its target. */
 };
 
 /* `source` is the real path, the text or the target. A later mount covers an earlier one. */
@@ -20,10 +21,12 @@ void mount_add(enum mount_kind, const char *path, const char *source);
 /* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
 int mounted_file_descriptor(const struct description *);
 bool mounted_covers(int directory, const char *name);
+/* True for /tmp and its like, and for the directories above a mount. `path` lacks the first slash. */
+bool mounted_implies_directory(const char *path);
 
 /* These system calls pass to the kernel unless a mount covers their file. Any other call goes to the disk, and
  * finds no mounted file there. */
-long mounted_open(int directory, const char *name, int flags);
+long mounted_open(int directory, const char *name, int flags, mode_t mode);
 long mounted_stat(int directory, const char *name, struct stat *out, int flags);
 long mounted_access(int directory, const char *name, int mode);
 long mounted_statfs(const char *name, struct statfs *out);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "link_host.h"
+#include "mounted_files.h"
 #include "program_memory.h"
 #include "program_signals.h"
 #include "program_threads.h"
@@ -16,6 +17,9 @@ static void panic(const char *kind, const char *message, bool is_deadlock) {
 }
 
 static void unsupported(const char *call, const char *advice) {
+    if (strcmp(call, "fork") == 0 || strcmp(call, "execve") == 0)
+        advice =
+            "a program cannot start another one; list the call under absent-calls if it may fail";
     link_not_simulated("makes the unsupported call %s; %s", call,
                        advice != NULL ? advice : "list it under absent-calls if it may fail");
 }
@@ -32,6 +36,8 @@ const struct kernel_hooks kernel_hooks = {
     .fail = panic, .kill = signals_kill, .note_limit = note_limit,
     .try_allocate = malloc, .full_heap = "the heap is exhausted", .stack = memory_stack,
     .take_pages = memory_take_pages, .release_pages = memory_release_pages,
+    .change_attributes = link_change_attributes, .is_implied_directory = mounted_implies_directory,
+    .counts_polls_across_waits = true,
     .zero_pages = memory_replace_pages, .replace_pages = memory_replace_pages};
 /* clang-format on */
 

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
+#include <sys/socket.h>
 #include <sys/time.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
@@ -15,6 +16,7 @@
 #include "link_host.h"
 #include "linux/kernel/identity.h"
 #include "mounted_files.h"
+#include "program_clocks.h"
 #include "program_memory.h"
 #include "program_signals.h"
 #include "program_threads.h"
@@ -84,8 +86,7 @@ static long program_set_timer(const struct itimerval *wanted, struct itimerval *
 #define KERNEL system_call_serve(number, a)
 #define UNMOUNTED(directory, name) (mounted_covers(directory, name) ? -EROFS : KERNEL)
 
-long program_call(long number, const union argument a[6]) {
-    if (number == SYS_vfork || (number == SYS_clone && !(L(0) & CLONE_THREAD))) number = SYS_fork;
+static long serve(long number, const union argument a[6]) {
     if (number < 0 || number >= FIRST_RECENT_CALL || is_absent[number]) return -ENOSYS;
     switch (number) { /* NOLINTBEGIN(bugprone-branch-clone) */
 #define ANY(name, stall, kernel, handler)                                                          \
@@ -95,13 +96,42 @@ long program_call(long number, const union argument a[6]) {
     } /* NOLINTEND(bugprone-branch-clone) */
 }
 
-bool program_call_may_stall(long number) {
+/* The C library makes these calls in every program, and does as well without them. */
+static bool is_missed(long number) {
+    enum { CLONE3 = 435 };
+    return number != SYS_rseq && number != CLONE3 && number != SYS_statx &&
+           number != SYS_faccessat2;
+}
+
+static void note_refusal(long number, const union argument a[6], long error) {
+    const bool is_refused =
+        error == ENOSYS || error == ENOTSUP || error == EAFNOSUPPORT || error == ESOCKTNOSUPPORT ||
+        error == EPROTONOSUPPORT ||
+        (error == EPERM && (number == SYS_symlink || number == SYS_symlinkat)) ||
+        (error == EINVAL && (number == SYS_splice || number == SYS_renameat2));
+    if (!is_refused || !is_missed(number)) return;
+    char text[64];
+    const char *name = system_call_name(number);
+    if (number == SYS_fork || number == SYS_execve) link_withhold("the start of another program");
+    else if (number == SYS_socket && N(0) == AF_INET6) link_withhold("IPv6");
+    else if (name != NULL && snprintf(text, sizeof text, "%s()", name) > 0) link_withhold(text);
+}
+
+long program_call(long number, const union argument a[6]) {
+    if (number == SYS_vfork || (number == SYS_clone && !(L(0) & CLONE_THREAD))) number = SYS_fork;
+    const long result = serve(number, a);
+    if (result < 0) note_refusal(number, a, -result);
+    return result;
+}
+
+bool program_call_may_stall(long number, bool counts_all) {
     static const enum {
         RUN,
+        IO,
         STALL
     } stalls[CALLS_MAX] = {
 #define ANY(name, stall, kernel, handler) [SYS_##name] = (stall),
 #include "linux/system_call_table.h"
     };
-    return number >= 0 && number < CALLS_MAX && stalls[number] == STALL;
+    return number >= 0 && number < CALLS_MAX && stalls[number] >= (counts_all ? IO : STALL);
 }

@@ -5,7 +5,7 @@
 #include "linux/kernel/system_calls.h"
 
 long program_call(long number, const union argument a[6]); /* An error is a negated errno. */
-bool program_call_may_stall(long number);
+bool program_call_may_stall(long number, bool counts_all);
 /* Makes the call of that name fail with ENOSYS. "fork" stands for all ways to start a process. */
 void program_calls_remove(const char *name);
 

@@ -16,7 +16,7 @@ static struct clock_page {
 
 /* The code is copied to the start of a page. .Lread takes a clock in %edi, and returns seconds in %rax and
  * nanoseconds in %rdx. After 1,024 readings without a system call, it calls sched_yield(). The wall clocks
- * are 0, 5, 8 and 11, which is the set 0x921. */
+ * are 0, 5, 8 and 11, which is the set 0x921. A CPU clock needs the system call. */
 extern const char vdso_code[], vdso_clock_gettime[], vdso_gettimeofday[], vdso_time[], vdso_end[];
 __asm__(".pushsection .rodata\n"
         "vdso_code:\n"
@@ -28,7 +28,9 @@ __asm__(".pushsection .rodata\n"
         "    add 8(%r8), %rax\n"
         "2:  xor %edx, %edx; mov $1000000000, %ecx; div %rcx; ret\n"
         "vdso_clock_gettime:\n"
+        "    lea -2(%rdi), %eax; cmp $1, %eax; jbe 6f; test %edi, %edi; js 6f\n"
         "    call .Lread; mov %rax, (%rsi); mov %rdx, 8(%rsi); xor %eax, %eax; ret\n"
+        "6:  mov $228, %eax; syscall; ret\n"
         "vdso_gettimeofday:\n"
         "    test %rsi, %rsi; jz 3f; movq $0, (%rsi)\n"
         "3:  mov %rdi, %rsi; test %rsi, %rsi; jz 4f\n"
@@ -122,4 +124,18 @@ void program_clocks_collect(void) { program_clocks_advance((page->monotonic_ns +
 uint64_t program_clocks_cycles(void) {
     program_clocks_advance(kernel_host->now_us + 1);
     return kernel_host->now_us * 1000 + (uint32_t)phase();
+}
+
+bool program_clocks_is_cpu(clockid_t clock) {
+    return clock == CLOCK_PROCESS_CPUTIME_ID || clock == CLOCK_THREAD_CPUTIME_ID || clock < 0;
+}
+
+/* Computing takes no time, but a loop that waits for this clock must end. */
+long program_clocks_read_cpu(struct timespec *out) {
+    enum { READINGS_PER_SECOND = 100 * 1000, NS_PER_READING = 10 * 1000 };
+    static long count;
+    count++;
+    *out = (struct timespec){count / READINGS_PER_SECOND,
+                             count % READINGS_PER_SECOND * NS_PER_READING};
+    return 0;
 }

@@ -3,7 +3,9 @@
 #ifndef PROGRAM_CLOCKS_H
 #define PROGRAM_CLOCKS_H
 
+#include <stdbool.h>
 #include <stdint.h>
+#include <time.h>
 
 uint64_t program_clocks_map(void); /* Returns the address of the vDSO. */
 /* Moves both clocks of kernel_host forward, unless they are already past that monotonic time. */
@@ -12,5 +14,7 @@ void program_clocks_advance(uint64_t now_us);
 void program_clocks_publish(void);
 void program_clocks_collect(void);
 uint64_t program_clocks_cycles(void); /* For RDTSC. */
+bool program_clocks_is_cpu(clockid_t);
+long program_clocks_read_cpu(struct timespec *out);
 
 #endif

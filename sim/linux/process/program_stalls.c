@@ -35,21 +35,23 @@ static void stall(uint64_t duration_us, const char *place) {
         (struct wait){.reason = WAIT_STALL, .deadline_us = kernel_host->now_us + duration_us});
 }
 
-static void reach(const char *place) {
+static void reach(const char *place, bool is_counted) {
     struct host_schedule *schedule = &node_link->schedule;
     if (planned.place == stall_place_hash(place)) {
         planned.place = 0;
         stall(planned.duration_us, place);
-    } else if (schedule->stall_point != 0 && --schedule->stall_point == 0) {
+    } else if (is_counted && schedule->stall_point != 0 && --schedule->stall_point == 0) {
         stall(schedule->stall_us, place);
     }
 }
 
 void stalls_reach_call(long number) {
-    if (stalls_are_due() && program_call_may_stall(number)) reach(system_call_name(number));
+    if (stalls_are_due() && program_call_may_stall(number, true))
+        reach(system_call_name(number),
+              program_call_may_stall(number, node_link->settings.stalls_at_all_calls));
 }
 
 void stalls_reach_lock(uint64_t return_address) {
     const char *caller = symbols_function_at(return_address);
-    reach(caller != NULL ? caller : "a lock");
+    reach(caller != NULL ? caller : "a lock", true);
 }

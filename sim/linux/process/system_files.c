@@ -4,6 +4,7 @@
 #include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 #include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
@@ -13,8 +14,9 @@
 #include "linux/kernel/identity.h"
 #include "mounted_files.h"
 #include "program_memory.h"
+#include "program_threads.h"
 
-enum { TEXT_SIZE = 2048 };
+enum { TEXT_SIZE = 8192 };
 
 /* ---- the standard streams; the state of an output is its number ---- */
 
@@ -64,6 +66,35 @@ __attribute__((format(printf, 2, 3))) static void invent(const char *path, const
     mount_add(MOUNT_TEXT, path, text);
 }
 
+/* The machine is idle, and the process has hardly any memory. */
+static void describe_load(void) {
+    char processors[TEXT_SIZE] = "", times[TEXT_SIZE] = "";
+    for (uint32_t i = 0; i < node_link->processors; i++) {
+        snprintf(processors + strlen(processors), sizeof processors - strlen(processors),
+                 "processor\t: %u\nmodel name\t: raftsim\ncpu MHz\t\t: 1000.000\nphysical id\t: "
+                 "0\ncore id\t\t: %u\n\n",
+                 i, i);
+        snprintf(times + strlen(times), sizeof times - strlen(times), "cpu%u 1 0 1 1 0 0 0 0 0 0\n",
+                 i);
+    }
+    invent("/proc/cpuinfo", "%s", processors);
+    invent("/proc/stat", "cpu  1 0 1 1 0 0 0 0 0 0\n%sbtime 1735688600\n", times);
+    invent("/proc/loadavg", "0.00 0.00 0.00 1/1 %d\n", program_id());
+    invent("/proc/uptime", "1000.00 1000.00\n");
+    invent("/proc/self/stat",
+           "%d (server) R 1 %d %d 0 -1 0 0 0 0 0 0 0 0 0 20 0 1 0 100000 4194304 256 "
+           "0 0 0 %" PRIu64 " 0 0 0 0 0 0 0 0 0 17 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n",
+           program_id(), program_id(), program_id(), PROGRAM_STACK_TOP - PAGE_BYTES);
+    invent("/proc/self/statm", "1024 256 0 0 0 0 0\n");
+    invent("/proc/self/status",
+           "Name:\tserver\nState:\tR (running)\nPid:\t%d\nVmSize:\t4096 kB\nVmRSS:\t1024 "
+           "kB\nThreads:\t1\n",
+           program_id());
+    invent("/proc/self/io", "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: "
+                            "0\ncancelled_write_bytes: 0\n");
+    mount_add(MOUNT_DESCRIPTORS, "/proc/self/fd", "");
+}
+
 void system_files_create(void) {
     enum { MEMORY_KB = THREADED_HEAP_SIZE / 1024 };
     char nodes[TEXT_SIZE] = "", *end = nodes;
@@ -84,5 +115,10 @@ void system_files_create(void) {
            PROGRAM_STACK_TOP - PROGRAM_STACK_SIZE, PROGRAM_STACK_TOP);
     invent("/sys/devices/system/cpu/online", "0-%u\n", node_link->processors - 1);
     invent("/sys/devices/system/cpu/possible", "0-%u\n", node_link->processors - 1);
+    invent("/proc/mounts", "/dev/sda / ext4 rw 0 0\n");
+    mount_add(MOUNT_LINK, "/proc/self/mounts", "/proc/mounts");
+    invent("/proc/sys/kernel/random/boot_id", "%08" PRIx32 "-0000-4000-8000-%012x\n",
+           (uint32_t)node_link->seed, node_link->node);
+    describe_load();
     open_streams();
 }

@@ -24,10 +24,11 @@ static void reset_inode(struct inode *n) {
         file_contents_resize(&n->contents[image], 0);
         n->names[image].parent = INODE_NONE;
         n->names[image].text[0] = '\0';
+        n->modified_ns[image] = 0;
     }
     n->queued.size = n->queued_start = n->peak = 0;
     n->named_by = n->range_synced = 0;
-    n->first = n->last = n->references = n->link_count = 0;
+    n->first = n->last = n->references = n->link_count = n->mode = 0;
     n->linked = INODE_NONE;
     n->locked_by = 0;
     n->is_directory = false;
@@ -261,12 +262,16 @@ void inodes_add_file(const struct files *f, uint32_t file, struct text *out) {
 void inodes_apply(struct files *f, enum image image, const struct file_operation *operation,
                   const uint8_t *data) {
     struct inode *n = &f->inodes[operation->inode];
+    if (operation->time_ns != 0 && operation->change != FILE_NAME)
+        n->modified_ns[image] = operation->time_ns;
     switch (operation->change) {
     case FILE_WRITE:
         file_contents_write(&n->contents[image], operation->offset, data, operation->size);
         return;
     case FILE_RESIZE: file_contents_resize(&n->contents[image], operation->offset); return;
     case FILE_NAME:
+        for (int i = DIRECTORY_SOURCE; i <= DIRECTORY_TARGET; i++)
+            f->inodes[operation->directories[i]].modified_ns[image] = operation->time_ns;
         remove_name(f, image, operation->replaced);
         remove_name(f, image, operation->inode);
         n->names[image].parent = operation->directories[DIRECTORY_TARGET];

@@ -48,6 +48,8 @@ struct inode {
     uint32_t link_count;   /* The links to it that are not free. */
     int locked_by;         /* An open file, or 0. */
     bool is_directory;
+    uint32_t mode;
+    int64_t modified_ns[IMAGE_COUNT];
     struct file_name names[IMAGE_COUNT];
 };
 
@@ -64,6 +66,7 @@ struct file_operation {
     uint32_t offset;                       /* Of a write, or the new size. */
     uint32_t size; /* Of the data: the written bytes, or the name with its terminator. */
     uint64_t number;
+    int64_t time_ns;
     uint64_t follows; /* FILE_NAME: it depends on all changes of names up to this operation. */
     bool is_store;    /* It comes from a memory mapping, so no kill cuts it short. */
     bool is_due;      /* The sync that is being completed makes it durable. */
@@ -91,6 +94,7 @@ struct files {
     uint32_t journal_count;
     size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
     uint64_t last, durable_version;
+    int64_t now_ns;
     uint64_t last_of_crash; /* The operations up to this one precede the last crash. */
     uint64_t pass; /* Numbers the passes over the journal, so that marks need no clearing. */
     uint32_t open_count, name_count;

@@ -123,6 +123,14 @@ static void search_path(const char *name, char out[LONG_PATH_SIZE]) {
     }
 }
 
+/* True if that directory is more than an installation. */
+static bool holds_home(const char *directory) {
+    char home[PATH_MAX];
+    if (directory[0] == 0) return true;
+    if (getenv("HOME") == NULL || realpath(getenv("HOME"), home) == NULL) return false;
+    return strcmp(directory, home) == 0 || below(directory, home) != NULL;
+}
+
 /* Writes the path at which the process sees a program. An installation with a directory bin is mounted as a
  * whole, and also at its real path, which its files may contain. */
 static void mount_program(struct launch *l, const char *path, const char *mount,
@@ -139,12 +147,15 @@ static void mount_program(struct launch *l, const char *path, const char *mount,
         if (below(system_paths[i], path) != NULL) return;
     stpcpy(prefix, path);
     *strrchr(prefix, '/') = 0;
-    if (path_has_suffix(prefix, "/bin") || path_has_suffix(prefix, "/sbin")) {
-        *strrchr(prefix, '/') = 0;
-        if (strrchr(prefix, '/') != prefix) add(l, LINK_MOUNT, prefix, prefix);
-    }
-    add(l, LINK_MOUNT, mount, prefix);
+    const bool is_installed = path_has_suffix(prefix, "/bin") || path_has_suffix(prefix, "/sbin");
+    if (is_installed) *strrchr(prefix, '/') = 0;
     snprintf(out, LONG_PATH_SIZE, "%s%s", mount, path + strlen(prefix));
+    if (holds_home(prefix)) {
+        add(l, LINK_MOUNT, out, path);
+        return;
+    }
+    if (is_installed && strrchr(prefix, '/') != prefix) add(l, LINK_MOUNT, prefix, prefix);
+    add(l, LINK_MOUNT, mount, prefix);
 }
 
 /* The first argument is the name before links are followed, by which Python finds a virtual environment. */

@@ -94,7 +94,11 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "directory-order",
                                         "tcp-model",
                                         "rare-stalls",
-                                        "split-writes"};
+                                        "split-writes",
+                                        "socket-buffer",
+                                        "tcp-timers",
+                                        "pause-model",
+                                        "stall-calls"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;

@@ -28,10 +28,10 @@ const struct profile_info profile_table[PROFILE_COUNT] = {
                            "chosen nodes are elected, get requests, compact and restart, "
                            "while only chosen peers react, so that logs often conflict; below "
                            "level 2, the leader also changes in rounds, and nodes are left behind "
-"until they need a snapshot"},
-    [PROFILE_MIXED] = {"mixed",
-                       "the default: 5 seeds in 13 are of adversary, and 9 at level 0; the others are "
-                       "4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
+                           "until they need a snapshot"},
+    [PROFILE_MIXED] =
+        {"mixed", "the default: 5 seeds in 13 are of adversary, and 9 at level 0; the others are "
+                  "4/16 swarm, 4/16 reads, 3/16 changes, 3/16 independent, 2/16 load"},
 };
 
 bool profile_find(const char *name, enum profile *out) {

@@ -66,7 +66,7 @@ static int list(int descriptor, struct description *d) {
         if (fstatat(descriptor, e->d_name, &status, 0) < 0) return -errno;
         e->d_ino = status.st_ino;
         e->d_reclen = (unsigned short)((offsetof(struct dirent, d_name) + length + 8) / 8 * 8);
-        e->d_type = S_ISDIR(status.st_mode) ? DT_DIR : DT_REG;
+        e->d_type = IFTODT(status.st_mode);
         d->listing->count++;
     }
     arrange(d->listing);

@@ -1,4 +1,5 @@
 /* file_names.c - creates, renames and removes names. */
+#include "attributes.h"
 #include "linux/kernel/call_result.h"
 #include "paths.h"
 
@@ -16,13 +17,15 @@ static int find_existing(int directory, const char *name, struct path *path,
 /* ---- creation ---- */
 
 REPLACES int mkdirat(int directory, const char *name, mode_t mode) {
-    (void)mode;
     struct path path;
     int error = path_resolve(directory, name, &path);
     if (error == 0) error = path_is_temporary(&path) ? -EEXIST : path_prepare_creation(&path);
     if (error < 0) return int_result(error);
     if (path.length > 0) path.text[path.length] = '\0'; /* "file/" gives EEXIST, not ENOTDIR. */
-    return int_result(kernel_host->mkdir(kernel_host, path.text));
+    path_provide_implied(&path, path.length);
+    error = kernel_host->mkdir(kernel_host, path.text);
+    if (error == 0) attributes_create(&path, S_IFDIR | (mode & ALLPERMS));
+    return int_result(error);
 }
 
 REPLACES int mkdir(const char *name, mode_t mode) { return mkdirat(AT_FDCWD, name, mode); }

@@ -1,5 +1,5 @@
-/* file_open.c - opens files, directories and devices, and creates temporary ones. Permissions are not
- * simulated, so every mode is ignored. */
+/* file_open.c - opens files, directories and devices, and creates temporary ones. */
+#include "attributes.h"
 #include "descriptors.h"
 #include "devices.h"
 #include "linux/kernel/call_result.h"
@@ -34,7 +34,7 @@ static int open_file(const struct path *path, int flags, struct description *out
     return error;
 }
 
-static int open_on_disk(const struct path *path, int flags, struct description *out) {
+static int open_on_disk(const struct path *path, int flags, mode_t mode, struct description *out) {
     struct host_stat status;
     const int error = path_stat(path, &status);
     if (error == 0 && status.is_directory) {
@@ -42,10 +42,13 @@ static int open_on_disk(const struct path *path, int flags, struct description *
         return open_directory(path, flags, out);
     }
     if (flags & O_DIRECTORY) return error < 0 ? error : -ENOTDIR;
-    return error < 0 && !(flags & O_CREAT) ? error : open_file(path, flags, out);
+    if (error < 0 && !(flags & O_CREAT)) return error;
+    const int result = open_file(path, flags, out);
+    if (error < 0 && result == 0) attributes_create(path, S_IFREG | (mode & ALLPERMS));
+    return result;
 }
 
-static int open_at(int directory, const char *name, int flags) {
+static int open_at(int directory, const char *name, int flags, mode_t mode) {
     if ((flags & O_TMPFILE) == O_TMPFILE) return -EOPNOTSUPP; /* As in many file systems. */
     if (flags & O_PATH) flags &= O_PATH | O_DIRECTORY | O_CLOEXEC;
     struct description d = {.flags = flags & ~(O_CREAT | O_EXCL | O_NOCTTY | O_TRUNC | O_CLOEXEC)};
@@ -55,20 +58,29 @@ static int open_at(int directory, const char *name, int flags) {
         if (flags & O_DIRECTORY) error = -ENOTDIR;
     } else if (error == 0) {
         if (flags & O_CREAT) error = path_prepare_creation(&path);
-        if (error == 0) error = open_on_disk(&path, flags, &d);
+        else path_provide_implied(&path, path.length);
+        if (error == 0) error = open_on_disk(&path, flags, mode, &d);
     }
     return error < 0 ? error : descriptor_open(d, (flags & O_CLOEXEC) != 0);
 }
 
 REPLACES int openat(int directory, const char *name, int flags, ...) {
-    return int_result(open_at(directory, name, flags));
+    va_list arguments;
+    va_start(arguments, flags);
+    const mode_t mode = flags & O_CREAT ? va_arg(arguments, mode_t) : 0;
+    va_end(arguments);
+    return int_result(open_at(directory, name, flags, mode));
 }
 REPLACES_ALSO(openat, openat64);
 REPLACES_ALSO(openat, __openat_2);
 REPLACES_ALSO(openat, __openat64_2);
 
 REPLACES int open(const char *name, int flags, ...) {
-    return int_result(open_at(AT_FDCWD, name, flags));
+    va_list arguments;
+    va_start(arguments, flags);
+    const mode_t mode = flags & O_CREAT ? va_arg(arguments, mode_t) : 0;
+    va_end(arguments);
+    return int_result(open_at(AT_FDCWD, name, flags, mode));
 }
 REPLACES_ALSO(open, open64);
 REPLACES_ALSO(open, __open_2);
@@ -104,7 +116,7 @@ REPLACES int mkostemps(char *name, int suffix_length, int flags) {
     for (;;) {
         draw_letters(placeholders);
         const int result =
-            open_at(AT_FDCWD, name, (flags & ~O_ACCMODE) | O_RDWR | O_CREAT | O_EXCL);
+            open_at(AT_FDCWD, name, (flags & ~O_ACCMODE) | O_RDWR | O_CREAT | O_EXCL, 0600);
         if (result != -EEXIST) return int_result(result);
     }
 }

@@ -1,5 +1,5 @@
-/* metadata.c - stat() and its relatives. The simulated disk has no owners, permissions or times,
- * so all files report the same ones, and changes of them have no effect. */
+/* metadata.c - stat() and its relatives. */
+#include "attributes.h"
 #include "descriptors.h"
 #include "devices.h"
 #include "linux/kernel/call_result.h"
@@ -20,16 +20,17 @@ enum { BLOCK = 4096, DISK_BLOCKS = 1 << 24 /* 64 GiB */, NAMES_MAX = 1024 };
 /* ---- files ---- */
 
 static struct stat from_host(const struct host_stat *status) {
-    return (struct stat){.st_dev = makedev(8, 0),
-                         .st_ino = status->id,
-                         .st_mode = status->is_directory ? S_IFDIR | 0755 : S_IFREG | 0644,
-                         .st_nlink = status->links,
-                         .st_uid = IDENTITY_USER,
-                         .st_gid = IDENTITY_USER,
-                         .st_size = (off_t)status->size,
-                         .st_blksize = BLOCK,
-                         .st_blocks =
-                             (blkcnt_t)((status->size + BLOCK - 1) / BLOCK * (BLOCK / 512))};
+    struct stat out = {.st_dev = makedev(8, 0),
+                       .st_ino = status->id,
+                       .st_mode = status->is_directory ? S_IFDIR | 0755 : S_IFREG | 0644,
+                       .st_nlink = status->links,
+                       .st_uid = IDENTITY_USER,
+                       .st_gid = IDENTITY_USER,
+                       .st_size = (off_t)status->size,
+                       .st_blksize = BLOCK,
+                       .st_blocks = (blkcnt_t)((status->size + BLOCK - 1) / BLOCK * (BLOCK / 512))};
+    attributes_add(&out);
+    return out;
 }
 
 static struct stat of_device(enum description_kind kind) {
@@ -103,6 +104,7 @@ REPLACES int statx(int directory, const char *name, int flags, unsigned mask, st
                           .stx_ino = status.st_ino,
                           .stx_size = (uint64_t)status.st_size,
                           .stx_blocks = (uint64_t)status.st_blocks,
+                          .stx_mtime = {status.st_mtime, (uint32_t)status.st_mtim.tv_nsec},
                           .stx_dev_major = major(status.st_dev)};
     return 0;
 }
@@ -135,45 +137,12 @@ REPLACES int faccessat(int directory, const char *name, int mode, int flags) {
         return int_result(-EINVAL);
     struct stat status;
     const int error = stat_at(directory, name, flags & ~AT_EACCESS, &status);
-    return int_result(error == 0 && (mode & X_OK) && !S_ISDIR(status.st_mode) ? -EACCES : error);
+    return int_result(error == 0 && (mode & X_OK) && !(status.st_mode & S_IXUSR) ? -EACCES : error);
 }
 
 REPLACES int access(const char *name, int mode) { return faccessat(AT_FDCWD, name, mode, 0); }
 REPLACES_ALSO(access, eaccess);
 REPLACES_ALSO(access, euidaccess);
-
-/* ---- calls that only check that their file exists; aliases ignore further arguments ---- */
-
-REPLACES int chmod(const char *name, mode_t mode) {
-    (void)mode;
-    return access(name, F_OK);
-}
-REPLACES_ALSO(chmod, chown);
-REPLACES_ALSO(chmod, lchown);
-REPLACES_ALSO(chmod, utime);
-REPLACES_ALSO(chmod, utimes);
-
-REPLACES int fchmod(int descriptor, mode_t mode) {
-    (void)mode;
-    return int_result(description_of(descriptor) != NULL ? 0 : -EBADF);
-}
-REPLACES_ALSO(fchmod, fchown);
-REPLACES_ALSO(fchmod, futimens);
-REPLACES_ALSO(fchmod, futimes);
-
-REPLACES int fchmodat(int directory, const char *name, mode_t mode, int flags) {
-    (void)mode, (void)flags;
-    return faccessat(directory, name, F_OK, 0);
-}
-REPLACES_ALSO(fchmodat, fchownat);
-REPLACES_ALSO(fchmodat, utimensat);
-
-REPLACES mode_t umask(mode_t mask) {
-    static mode_t current = 022;
-    const mode_t previous = current;
-    current = mask & 0777;
-    return previous;
-}
 
 /* No name is a symbolic link. */
 REPLACES ssize_t readlinkat(int directory, const char *name, char *out, size_t size) {

@@ -37,11 +37,32 @@ bool path_is_temporary(const struct path *path) {
            memcmp(path->text, PATH_TEMPORARY, path->length) == 0;
 }
 
+static bool is_implied(const struct path *path) {
+    struct path plain = *path;
+    cut(&plain, path->length);
+    return path->is_absolute && path->length > 0 && kernel_hooks.is_implied_directory != NULL &&
+           kernel_hooks.is_implied_directory(plain.text);
+}
+
+void path_provide_implied(const struct path *path, size_t length) {
+    struct path above = *path;
+    cut(&above, length);
+    if (!is_implied(&above) ||
+        kernel_host->stat(kernel_host, above.text, &(struct host_stat){0}) != -ENOENT)
+        return;
+    for (size_t end = 1; end <= length; end++) {
+        if (end < length && path->text[end] != '/') continue;
+        above = *path;
+        cut(&above, end);
+        kernel_host->mkdir(kernel_host, above.text);
+    }
+}
+
 int path_stat(const struct path *path, struct host_stat *out) {
     const int error =
         kernel_host == NULL ? -ENOENT : kernel_host->stat(kernel_host, path->text, out);
-    if (error != -ENOENT || !path_is_temporary(path)) return error;
-    *out = (struct host_stat){.id = UINT32_MAX, .links = 1, .is_directory = true};
+    if (error != -ENOENT || (!path_is_temporary(path) && !is_implied(path))) return error;
+    *out = (struct host_stat){.id = PATH_IMPLIED_ID, .links = 1, .is_directory = true};
     return 0;
 }
 
@@ -105,6 +126,8 @@ static int provide_directory(const char *directory, const struct path *path) {
 int path_prepare_creation(const struct path *path) {
     if (kernel_host == NULL)
         kernel_panic("file in a constructor", "there is no disk yet; create files in start()");
+    const char *slash = memrchr(path->text, '/', path->length);
+    if (slash != NULL) path_provide_implied(path, (size_t)(slash - path->text));
     const int error = provide_directory(PATH_TEMPORARY, path);
     return error == 0 && path->is_absolute ? provide_directory("tmp", path) : error;
 }
@@ -162,6 +185,7 @@ void anchors_follow(const struct path *source, const struct path *target) {
 static int change_directory(int directory, const char *name) {
     struct path path;
     int error = path_resolve(directory, name, &path);
+    if (error == 0) path_provide_implied(&path, path.length);
     if (error == 0) error = require_directory(&path);
     if (error == 0) anchor_set(&working_directory, &path);
     return error;

@@ -13,6 +13,7 @@ enum { PATH_LENGTH_MAX = 255 /* The limit of host.h. */ };
  * and no listing shows it, because the root is also the directory of the node's data. For the same
  * reason it is not /tmp, which a node may use for a file or directory of its own. */
 #define PATH_TEMPORARY ".raftsim-tmp"
+#define PATH_IMPLIED_ID UINT32_MAX /* That of a directory that the disk does not have yet. */
 
 struct path {
     /* Relative to the root, which is "."; no other component is "." or "..". It ends with a slash
@@ -31,6 +32,8 @@ int path_stat(const struct path *, struct host_stat *out);
 /* To be called before the name is created. If it lies in the temporary directory, or the original in
  * /tmp, this creates that directory. It refuses the library if a constructor calls it. */
 int path_prepare_creation(const struct path *);
+/* Creates the directory that the first `length` bytes name, if it is an implied one (kernel_hooks.h). */
+void path_provide_implied(const struct path *, size_t length);
 
 /* An open directory, or the working directory. host.h knows directories only by their paths, so these
  * follow each rename. */

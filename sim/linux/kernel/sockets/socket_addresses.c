@@ -5,9 +5,12 @@
 #include <fcntl.h>
 #include <linux/netlink.h>
 #include <netinet/in.h>
+#include <stdio.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
+#include "linux/kernel/files/attributes.h"
 #include "linux/kernel/random_bytes.h"
 
 /* Process 0 has the ephemeral ports of Linux, and process 1 those above them. */
@@ -68,13 +71,40 @@ void address_bind_any(struct socket *s) {
     }
 }
 
-/* The disk has no special files, so an empty one holds the name. */
+/* On the disk, an empty file holds the name. */
 static int create_file(const struct path *path) {
     char name[sizeof path->text + 1] = "/";
     memcpy(name + 1, path->text, sizeof path->text);
     const int file = open(name, O_WRONLY | O_CREAT | O_EXCL, 0);
     if (file < 0) return errno == EEXIST ? -EADDRINUSE : -errno;
+    attributes_create(path, S_IFSOCK | ACCESSPERMS);
     return close(file);
+}
+
+/* ---- TIME_WAIT; it outlives the process, so a directory that no listing shows stands for it ---- */
+
+enum { TIME_WAIT_S = 60 };
+
+static const char *mark_of(uint32_t port) {
+    static char name[40];
+    snprintf(name, sizeof name, "/" PATH_TEMPORARY "/port-%u", port);
+    return name;
+}
+
+void address_occupy(const struct socket *listener) {
+    if (listener->family != AF_INET || listener->options.reuses_address ||
+        listener->options.reuses_port)
+        return;
+    mkdir(mark_of(listener->local.port), ACCESSPERMS);
+    utimensat(AT_FDCWD, mark_of(listener->local.port), NULL, 0);
+}
+
+/* It ends with the faults, because a minute of waiting would look like a stall. */
+static bool is_in_time_wait(const struct socket *s, uint32_t port) {
+    struct stat mark;
+    if (!network_place.settings.has_linux_timers || kernel_host->have_faults_ended) return false;
+    return s->type == SOCK_STREAM && stat(mark_of(port), &mark) == 0 &&
+           time(NULL) < mark.st_mtime + TIME_WAIT_S;
 }
 
 int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size) {
@@ -88,6 +118,7 @@ int address_bind(struct socket *s, const struct sockaddr *given, socklen_t size)
     const struct socket *rival = wanted.port != 0 ? socket_bound_to(s->type, wanted) : NULL;
     if (rival != NULL && !(rival->options.reuses_port && s->options.reuses_port))
         return -EADDRINUSE;
+    if (is_in_time_wait(s, wanted.port)) return -EADDRINUSE;
     if (path.length > 0) error = create_file(&path);
     if (error < 0) return error;
     s->local = (struct endpoint){wanted.address, wanted.port, network_place.process};

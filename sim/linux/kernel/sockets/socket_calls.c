@@ -13,7 +13,9 @@
 
 static struct socket *first_unaccepted(const struct socket *listener) {
     struct socket *s = sockets;
-    while (s != NULL && s->listener != listener) s = s->next;
+    while (s != NULL && (s->listener != listener ||
+                         (s->stream.is_half_open && listener->phase == SOCKET_LISTENING)))
+        s = s->next;
     return s;
 }
 

@@ -43,8 +43,9 @@ static int computed_option(struct socket *s, int option) {
     case SO_ACCEPTCONN: return s->phase == SOCKET_LISTENING;
     case SO_SNDBUF:
     case SO_RCVBUF:
-        return s->type == SOCK_STREAM && s->family == AF_INET ? STREAM_CAPACITY / 2
-                                                              : DATAGRAMS_CAPACITY;
+        return s->type == SOCK_STREAM && s->family == AF_INET
+                   ? (int)stream_capacity(s, s->stream.peer_consumed) / 2
+                   : DATAGRAMS_CAPACITY;
     default: return 0;
     }
 }
@@ -56,6 +57,16 @@ static int report(const void *value, socklen_t value_size, void *out, socklen_t 
     return 0;
 }
 
+static int report_connection(const struct socket *s, void *out, socklen_t *size) {
+    static const uint8_t states[] = {
+        [SOCKET_FRESH] = TCP_CLOSE,      [SOCKET_LISTENING] = TCP_LISTEN,
+        [SOCKET_DIALING] = TCP_SYN_SENT, [SOCKET_OPEN] = TCP_ESTABLISHED,
+        [SOCKET_ENDED] = TCP_CLOSE,      [SOCKET_PAIRED] = TCP_CLOSE};
+    struct tcp_info info = {.tcpi_state = states[s->phase], .tcpi_snd_mss = 1448, .tcpi_rtt = 1000};
+    if (s->phase == SOCKET_OPEN && s->stream.has_ended) info.tcpi_state = TCP_CLOSE_WAIT;
+    return report(&info, sizeof info, out, size);
+}
+
 REPLACES int getsockopt(int descriptor, int level, int option, void *out, socklen_t *size) {
     struct socket *s = socket_find(descriptor);
     if (s == NULL) return -1;
@@ -65,6 +76,7 @@ REPLACES int getsockopt(int descriptor, int level, int option, void *out, sockle
     if (stored != NULL)
         return report((char *)&s->options + stored->offset, stored->size, out, size);
     if (level == SOL_SOCKET && option == SO_PEERCRED) return report(&peer, sizeof peer, out, size);
+    if (level == IPPROTO_TCP && option == TCP_INFO) return report_connection(s, out, size);
     const int number = level == SOL_SOCKET ? computed_option(s, option) : 0;
     return report(&number, sizeof number, out, size);
 }

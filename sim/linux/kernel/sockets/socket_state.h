@@ -18,7 +18,7 @@
 /* With _GNU_SOURCE, glibc declares each address as a union of pointers. */
 #define ADDRESS_OF(argument) ((argument).__sockaddr__)
 
-/* The bytes that a stream may have written and its peer not yet read, as with the buffers of Linux. */
+/* The most bytes that a stream may have written and its peer not yet read, as with the buffers of Linux. */
 enum { STREAM_CAPACITY = 4 << 20, DATAGRAMS_CAPACITY = 208 << 10, DATAGRAM_MAX = 65507 };
 
 struct endpoint {
@@ -46,6 +46,7 @@ struct stream {
     uint64_t written, acknowledged, peer_consumed;
     uint64_t received, consumed, reported_consumed;
     bool has_ended, has_reported_gap;
+    bool is_half_open; /* It cannot be accepted before the last segment of the handshake. */
     uint64_t resend_us, acknowledge_us; /* These are deadlines; 0: none. */
     uint64_t heard_us, unanswered_since_us;
     uint64_t silent_until_us; /* Until then it loses all segments. */
@@ -135,6 +136,8 @@ long socket_write(struct description *, const void *bytes, size_t size);
 
 uint32_t address_node(uint32_t address); /* 0: no node has it. */
 int address_bind(struct socket *, const struct sockaddr *, socklen_t size);
+/* A connection of this listener will keep its port in TIME_WAIT, also after the process has ended. */
+void address_occupy(const struct socket *listener);
 void address_bind_any(struct socket *); /* Gives it a port unless it has one. */
 /* Finds both ends of what the socket sends to that address. */
 int address_route(struct socket *, const struct sockaddr *, socklen_t size, struct segment *out);
@@ -154,6 +157,7 @@ void stream_dial(struct socket *);
 long stream_write(struct socket *, const char *bytes, size_t size);
 void stream_consume(struct socket *, size_t size); /* So many bytes of its input were read. */
 bool stream_has_room(const struct socket *);
+size_t stream_capacity(const struct socket *, uint64_t consumed);
 void stream_finish(struct socket *);
 /* These three may free the socket. */
 void stream_close(struct socket *);

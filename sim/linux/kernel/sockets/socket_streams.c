@@ -29,11 +29,23 @@ static bool is_orphan(const struct socket *s) {
 static bool is_acknowledged(const struct socket *s) {
     return is_local(s) || s->stream.acknowledged == s->stream.written + s->is_output_shut;
 }
-static size_t room_of(const struct socket *s) {
-    assert(s->stream.written - s->stream.peer_consumed <= STREAM_CAPACITY);
-    return STREAM_CAPACITY - (s->stream.written - s->stream.peer_consumed);
+static bool has_linux_timers(void) { return network_place.settings.has_linux_timers; }
+
+/* As on Linux, the buffers grow while the peer reads, so a small one hardly slows a large transfer. */
+size_t stream_capacity(const struct socket *s, uint64_t consumed) {
+    enum { GROWTH = 8 };
+    const uint32_t first = network_place.settings.socket_buffer;
+    return first == 0 || is_local(s) ? STREAM_CAPACITY
+                                     : MIN(first + consumed / GROWTH, STREAM_CAPACITY);
 }
-bool stream_has_room(const struct socket *s) { return room_of(s) >= STREAM_CAPACITY / 4; }
+static size_t room_of(const struct socket *s) {
+    const size_t capacity = stream_capacity(s, s->stream.peer_consumed);
+    assert(s->stream.written - s->stream.peer_consumed <= capacity);
+    return capacity - (s->stream.written - s->stream.peer_consumed);
+}
+bool stream_has_room(const struct socket *s) {
+    return 4 * room_of(s) >= stream_capacity(s, s->stream.peer_consumed);
+}
 
 static uint64_t draw(void) {
     uint64_t number;
@@ -80,6 +92,8 @@ static void resend(struct socket *s) {
     const struct stream *t = &s->stream;
     if (s->phase == SOCKET_DIALING) {
         transmit_control(s, SEGMENT_OPEN);
+    } else if (t->is_half_open) {
+        transmit_control(s, SEGMENT_ACCEPT);
     } else if (is_acknowledged(s)) {
         transmit_control(s, SEGMENT_DATA);
     } else {
@@ -136,7 +150,7 @@ static void end(struct socket *s, int error) {
     s->phase = SOCKET_ENDED;
     s->error = !s->stream.has_ended ? error : s->is_output_shut ? 0 : EPIPE;
     socket_announce(s, UINT32_MAX);
-    if (is_orphan(s)) socket_free(s);
+    if (is_orphan(s) || s->stream.is_half_open) socket_free(s);
 }
 
 void stream_abort(struct socket *s) {
@@ -188,7 +202,8 @@ void stream_consume(struct socket *s, size_t size) {
     struct stream *t = &s->stream;
     t->consumed += size;
     assert(t->consumed <= t->received);
-    if (s->phase == SOCKET_OPEN && t->consumed - t->reported_consumed >= STREAM_CAPACITY / 4)
+    if (s->phase == SOCKET_OPEN &&
+        4 * (t->consumed - t->reported_consumed) >= stream_capacity(s, t->reported_consumed))
         transmit_control(s, SEGMENT_ACK);
 }
 
@@ -215,7 +230,9 @@ static struct socket *admit(const struct segment *g) {
     s->name_size = listener->name_size;
     s->options = listener->options;
     s->stream = (struct stream){.token = draw() | 1, .peer_token = g->source_token};
-    socket_announce(listener, READY_IN);
+    s->stream.is_half_open = has_linux_timers() && !is_local(s);
+    if (has_linux_timers()) address_occupy(listener);
+    if (!s->stream.is_half_open) socket_announce(listener, READY_IN);
     return s;
 }
 
@@ -275,6 +292,22 @@ static void take_data(struct socket *s, const struct segment *g, const char *byt
     if (t->acknowledge_us == 0) t->acknowledge_us = now_us() + network_place.election_us / 4;
 }
 
+static void continue_handshake(struct socket *s, const struct segment *g) {
+    if (g->kind == SEGMENT_OPEN) transmit_control(s, SEGMENT_ACCEPT);
+    if (g->kind == SEGMENT_ACCEPT && has_linux_timers() && !is_local(s))
+        transmit_control(s, SEGMENT_ACK);
+    if (!s->stream.is_half_open) return;
+    s->stream.is_half_open = g->kind == SEGMENT_OPEN;
+    if (s->stream.is_half_open) await_answer(s);
+    else socket_announce(s->listener, READY_IN);
+}
+
+void network_acknowledge(void) {
+    for (struct socket *s = sockets; s != NULL; s = s->next)
+        if (stream_is_active(s) && !is_local(s) && s->stream.acknowledge_us != 0)
+            transmit_control(s, SEGMENT_ACK);
+}
+
 void stream_receive(const struct segment *g, const char *bytes, size_t size) {
     struct socket *s = find(g);
     if (s == NULL && g->kind == SEGMENT_OPEN) s = admit(g);
@@ -294,7 +327,7 @@ void stream_receive(const struct segment *g, const char *bytes, size_t size) {
         socket_announce(s, READY_OUT);
     }
     take_acknowledgement(s, g);
-    if (g->kind == SEGMENT_OPEN) transmit_control(s, SEGMENT_ACCEPT);
+    continue_handshake(s, g);
     if (g->kind == SEGMENT_GAP) resend(s);
     if (g->kind == SEGMENT_DATA || g->kind == SEGMENT_CLOSE) take_data(s, g, bytes, size);
     network_review_timers();
@@ -305,17 +338,18 @@ void stream_receive(const struct segment *g, const char *bytes, size_t size) {
 
 static struct thread *timer_thread;
 
-/* After the faults, keep-alive must find a dead connection before a deadline of availability. */
-static uint64_t keep_alive_us(uint64_t seconds) {
-    const uint64_t limit_us =
-        kernel_host->have_faults_ended ? 4 * network_place.election_us : UINT64_MAX;
-    return MIN(seconds * MILLION, limit_us);
+/* After the faults, keep-alive must find a dead connection before a deadline of availability. With Linux's timers,
+ * that does not help a node that would wait for hours. */
+static uint64_t keep_alive_us(const struct socket *s, uint64_t seconds) {
+    const bool is_short =
+        kernel_host->have_faults_ended && (!has_linux_timers() || s->options.idle_s <= PATIENCE_S);
+    return MIN(seconds * MILLION, is_short ? 4 * network_place.election_us : UINT64_MAX);
 }
 
 static uint64_t probe_deadline(const struct socket *s) {
     if (s->stream.resend_us != 0) return s->stream.resend_us;
     if (!s->options.keeps_alive) return DEADLINE_NEVER;
-    return s->stream.heard_us + keep_alive_us((uint64_t)s->options.idle_s);
+    return s->stream.heard_us + keep_alive_us(s, (uint64_t)s->options.idle_s);
 }
 
 static uint64_t deadline_of(const struct socket *s) {
@@ -327,13 +361,21 @@ static uint64_t deadline_of(const struct socket *s) {
 static uint64_t patience_us(const struct socket *s) {
     const struct socket_options *o = &s->options;
     if (o->user_timeout_ms > 0) return (uint64_t)o->user_timeout_ms * 1000;
-    if (s->phase == SOCKET_DIALING) return (uint64_t)DIAL_PATIENCE_S * MILLION;
+    if (s->phase == SOCKET_DIALING || s->stream.is_half_open)
+        return (uint64_t)DIAL_PATIENCE_S * MILLION;
     if (is_acknowledged(s))
-        return keep_alive_us((uint64_t)o->probe_count * (uint64_t)o->probe_interval_s);
+        return keep_alive_us(s, (uint64_t)o->probe_count * (uint64_t)o->probe_interval_s);
     return (uint64_t)(is_orphan(s) ? ORPHAN_PATIENCE_S : PATIENCE_S) * MILLION;
 }
 
-/* The pauses stay far shorter than those of Linux, so that they do not look like a server's stall. */
+/* The pauses double. They stay well below the limit of a stall, which is 60 of the longest election timeouts. */
+static uint64_t pause_us(uint64_t waited_us) {
+    enum { FIRST_US = 200 * 1000, LONGEST_US = 120 * MILLION, ELECTIONS_MAX = 32 };
+    const uint64_t election_us = network_place.election_us;
+    if (!has_linux_timers()) return MIN(MAX(waited_us, election_us / 2), 2 * election_us);
+    return MIN(waited_us + FIRST_US, MIN(ELECTIONS_MAX * election_us, LONGEST_US));
+}
+
 static void expire(struct socket *s) {
     if (probe_deadline(s) > now_us()) {
         transmit_control(s, SEGMENT_ACK);
@@ -341,8 +383,7 @@ static void expire(struct socket *s) {
     }
     await_answer(s);
     const uint64_t waited_us = now_us() - s->stream.unanswered_since_us;
-    const uint64_t election_us = network_place.election_us;
-    s->stream.resend_us = now_us() + MIN(MAX(waited_us, election_us / 2), 2 * election_us);
+    s->stream.resend_us = now_us() + pause_us(waited_us);
     if (waited_us >= patience_us(s)) end(s, ETIMEDOUT);
     else resend(s);
 }

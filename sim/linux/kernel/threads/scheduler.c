@@ -40,7 +40,7 @@ static struct thread *newest;
 static struct queue ready = {.end = &ready.first}, waiting = {.end = &waiting.first};
 static int last_id = 1;
 static uint32_t thread_count;
-static uint64_t switch_count, observation_count, lock_count;
+static uint64_t run_count, switch_count, observation_count, lock_count;
 static bool has_had_several_threads, logs_wake_ups;
 static volatile bool is_in_host;
 static bool observer_may_wait;
@@ -232,6 +232,7 @@ static void resume(struct thread *thread) {
 
 void scheduler_run(void) {
     assert(!scheduler_is_in_thread());
+    run_count++;
     event.random = kernel_host->schedule.seed;
     event.points = event.operations = event.wakeable_waits = event.first_gap_max = 0;
     while (ready.first != NULL && !scheduler_has_failed()) {
@@ -401,11 +402,15 @@ bool scheduler_wait(struct wait wait) {
     self->waiting_since_us = kernel_host->now_us;
     self->state = THREAD_WAITING;
     self->has_timed_out = false;
-    self->polls = self->explicit_polls = self->gap = self->blocks_left = 0;
+    self->gap = self->blocks_left = 0;
     if (wait.reason != WAIT_POLL && wait.reason != WAIT_STALL) self->spun_us = 0;
     check_deadlock(self);
     enqueue(&waiting, self);
+    const uint64_t first_run = run_count;
     suspend();
+    /* No time passes in a wait for a thread that is ready, such as a garbage collector. */
+    if (run_count != first_run || !kernel_hooks.counts_polls_across_waits)
+        self->polls = self->explicit_polls = 0;
     return !self->has_timed_out;
 }
 

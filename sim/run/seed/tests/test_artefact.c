@@ -330,7 +330,11 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "split-writes",
                                         "final-requests",
                                         "tcp-model",
-                                        "rare-stalls"};
+                                        "rare-stalls",
+                                        "socket-buffer",
+                                        "tcp-timers",
+                                        "pause-model",
+                                        "stall-calls"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

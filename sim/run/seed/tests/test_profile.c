@@ -369,6 +369,10 @@ Test(profile, swarm_moves_every_limit) {
                                         "tcp-model",
                                         "rare-stalls",
                                         "split-writes",
+                                        "socket-buffer",
+                                        "tcp-timers",
+                                        "pause-model",
+                                        "stall-calls",
                                         "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;

@@ -1,0 +1,22 @@
+/* simulated_linux.h - what raftsim and the kernel of an executable exchange beside host.h. */
+#ifndef SIMULATED_LINUX_H
+#define SIMULATED_LINUX_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+/* The settings of config_table.h that describe a machine. A node of threaded.h has only zeros. */
+struct linux_settings {
+    uint32_t socket_buffer;
+    bool has_linux_timers, stalls_at_all_calls;
+    bool is_stopped; /* The node is paused, and only its kernel gets this event. */
+};
+
+/* In a change, a field that is 0 keeps its value. */
+struct file_attributes {
+    uint32_t mode; /* With the type. 0: it has never been set. */
+    bool has_time;
+    int64_t modified_ns;
+};
+
+#endif

@@ -1,0 +1,153 @@
+/* machine.c CASE [ARGUMENT]... - asks of its machine what a server might, and waits. A failed check ends it with its line. */
+#define _GNU_SOURCE
+#include <assert.h>
+#include <dirent.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <pthread.h>
+#include <semaphore.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <time.h>
+#include <unistd.h>
+
+static struct stat status_of(const char *name) {
+    struct stat status;
+    assert(stat(name, &status) == 0);
+    return status;
+}
+
+/* These hold on Linux, too. */
+static void check_files(void) {
+    const struct sockaddr_un name = {AF_UNIX, "socket"};
+    umask(022);
+    const int file = open("key", O_CREAT | O_WRONLY, 0600);
+    assert(status_of("key").st_mode == (S_IFREG | 0600));
+    assert(labs(status_of("key").st_mtime - time(NULL)) <= 1);
+    assert(mkdir("private", 0707) == 0 && status_of("private").st_mode == (S_IFDIR | 0705));
+    assert(fchmod(file, 0755) == 0 && access("key", X_OK) == 0);
+    assert(chmod("key", 0) == 0 && status_of("key").st_mode == S_IFREG);
+    assert(futimens(file, (struct timespec[]){{0, UTIME_OMIT}, {7, 8}}) == 0);
+    assert(status_of("key").st_mtime == 7 && status_of("key").st_mtim.tv_nsec == 8);
+    assert(utimensat(AT_FDCWD, "private", (struct timespec[]){{1}, {1}}, 0) == 0);
+    assert(write(file, "x", 1) == 1 && rename("key", "private/key") == 0);
+    assert(status_of("private/key").st_mtime > 7 && status_of("private").st_mtime > 1);
+    assert(bind(socket(AF_UNIX, SOCK_STREAM, 0), (const void *)&name, sizeof name) == 0);
+    assert(S_ISSOCK(status_of("socket").st_mode));
+    assert(mkdir("/tmp", 0777) < 0 && errno == EEXIST && S_ISDIR(status_of("/var/tmp").st_mode));
+}
+
+static int count_descriptors(void) {
+    int count = 0;
+    DIR *directory = opendir("/proc/self/fd");
+    while (readdir(directory) != NULL) count++;
+    closedir(directory);
+    return count;
+}
+
+static void check_system(void) {
+    char own[40], *const hint = (char *)0x2f1100000000;
+    const char *const names[] = {"/proc/cpuinfo", "/proc/stat", "/proc/loadavg", "/proc/mounts", "/proc/self/stat",
+        "/proc/self/statm", "/proc/self/status", "/proc/sys/kernel/random/boot_id", own};
+    sprintf(own, "/proc/%d/stat", getpid());
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) assert(fgetc(fopen(names[i], "r")) != EOF);
+    const int count = count_descriptors();
+    assert(dup(0) > 0 && count_descriptors() == count + 1);
+    assert(mmap(hint, 1 << 30, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0) == hint);
+    assert(mprotect(hint, 4096, PROT_WRITE) == 0);
+    *hint = 1;
+    assert(madvise(hint, 4096, 999) < 0 && errno == EINVAL);
+    const clock_t used = clock();
+    usleep(200 * 1000);
+    assert(clock() > used && clock() < used + CLOCKS_PER_SEC / 10);
+    struct tcp_info info;
+    socklen_t size = sizeof info;
+    assert(getsockopt(socket(AF_INET, SOCK_STREAM, 0), IPPROTO_TCP, TCP_INFO, &info, &size) == 0);
+    assert(size == sizeof info && info.tcpi_state == TCP_CLOSE);
+}
+
+/* The second start prints the time of what the first one has left. */
+static void write_twice(void) {
+    const int file = open("log", O_CREAT | O_WRONLY | O_APPEND, 0600);
+    const struct stat found = status_of("log");
+    if (found.st_size > 0) {
+        printf("size %ld, age %ld, mode %o\n", found.st_size, time(NULL) - found.st_mtime, found.st_mode);
+        return;
+    }
+    assert(write(file, "a", 1) == 1 && fsync(file) == 0);
+    sleep(3);
+    assert(write(file, "b", 1) == 1);
+}
+
+/* ---- threads ---- */
+
+static volatile int is_done;
+static sem_t request, answer;
+
+static void *finish_later(void *unused) {
+    usleep(5000);
+    is_done = 1;
+    return unused;
+}
+
+static void *collect_garbage(void *unused) {
+    for (;; sem_post(&answer)) sem_wait(&request);
+}
+
+static void poll_with_waits(void) {
+    pthread_create(&(pthread_t){0}, NULL, finish_later, NULL);
+    pthread_create(&(pthread_t){0}, NULL, collect_garbage, NULL);
+    while (!is_done) {
+        sem_post(&request);
+        sem_wait(&answer);
+    }
+}
+
+static void compute_slowly(void) {
+    for (;; getppid())
+        for (volatile int i = 0; i < 10 * 1000 * 1000; i++) continue;
+}
+
+static void *purge(void *unused) {
+    for (;; usleep(5000)) {
+        close(open("snapshot", O_CREAT | O_WRONLY, 0644));
+        usleep(5000);
+        unlink("snapshot");
+    }
+}
+
+static void race_for_file(void) {
+    pthread_create(&(pthread_t){0}, NULL, purge, NULL);
+    for (;; usleep(5000))
+        if (access("snapshot", R_OK) == 0) assert(close(open("snapshot", O_RDONLY)) == 0);
+}
+
+int main(int count, char **words) {
+#define IS(name) (strcmp(words[1], name) == 0)
+    setlinebuf(stdout);
+    if (IS("files")) check_files();
+    if (IS("system")) check_system();
+    if (IS("twice")) write_twice();
+    if (IS("poll")) poll_with_waits();
+    if (IS("slow")) compute_slowly();
+    for (int i = 0; IS("lines") && i < 1100; i++) puts("a line");
+    if (IS("race")) race_for_file();
+    if (IS("create")) assert(mkdir(words[2], 0700) == 0);
+    if (IS("read")) assert(access(words[2], R_OK) == 0);
+    if (IS("fixed")) mmap((void *)0x600000000000, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    if (IS("code")) mprotect(mmap((void *)0x2f1100000000, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0), 4096, PROT_EXEC);
+    if (IS("lack")) {
+        (void)access("/sys/class/net", F_OK), (void)fork(), (void)symlink("a", "b");
+        (void)socket(AF_INET6, SOCK_STREAM, 0);
+        sleep(2);
+        if (count > 2) abort();
+    }
+    puts("it has worked");
+    while (getenv("ONCE") == NULL) pause();
+}

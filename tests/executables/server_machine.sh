@@ -1,0 +1,72 @@
+#!/bin/sh
+# server_machine.sh RAFTSIM - an executable finds the files, memory and threads of Linux, and learns what raftsim has withheld.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+program machine "$programs/machine.c"
+set -- --node test.server
+
+for name in files system poll; do
+    (mkdir $name && cd $name && ONCE=1 ../machine $name >/dev/null) || fail "the case $name fails on Linux"
+    describe "./machine $name" && simulate wait.scn && has simulated 'it has worked'
+done
+
+# A file's time is lost or kept with its last write.
+describe './machine twice'
+while IFS='|' read -r crash expected; do
+    printf '%s\n' 'cluster 1' 'set election-timeout 1s..2s' 'run 4s' "$crash" 'run 6500ms' 'restart n1' 'run 1s' >twice.scn
+    simulate twice.scn && has simulated "$expected, mode 100600"
+done <<'END'
+crash n1 keep 99|size 2, age 7
+crash n1|size 1, age 10
+END
+
+describe './machine create /data/version-2' '[templates]' '/data/myid = wait.scn' && simulate wait.scn && has simulated 'it has worked'
+
+# A program's directory is visible, unless it is the home directory.
+mkdir -p home/bin other && cp machine home && cp machine home/bin && cp machine other && touch home/secret other/library
+mkdir project && cp probe wait.scn project
+while read -r code path name; do
+    (cd project && describe "$work/$path read /program/$name")
+    command_exits "$code" env HOME="$work/home" "$raftsim" replay wait.scn --node project/test.server
+done <<'END'
+0 other/machine library
+0 home/machine machine
+1 home/machine secret
+1 home/bin/machine secret
+END
+
+withheld='raftsim has withheld IPv6, symlink(), the start of another program, /sys/class/net'
+describe './machine lack abort' 'absent-calls = fork' && expect 1 "$withheld" replay wait.scn "$@"
+equal "$(grep -c 'SIGABRT.*SIGABRT' out)" 0 'the lines that repeat the message'
+describe './machine lack' 'absent-calls = fork' 'allows = early-faults'
+expect 3 "$withheld" run "$@" --nodes 1 --seed 1 --steps 10 --set creation-crash=on --set stall-limit=2 --no-shrink
+describe './machine lack' && expect 3 'a program cannot start another one' replay wait.scn "$@"
+prints 'raftsim has withheld /sys/class/net'
+describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
+describe './machine code' && expect 3 'where only data can be' replay wait.scn "$@"
+describe './machine slow' && expect 3 'longer than --hang-after in one step, in compute_slowly' run "$@" --nodes 1 --seed 1 --hang-after 1s
+
+# A thread is delayed between access() and open(), while another one removes the file.
+# count_races SETTING POINT...
+count_races() {
+    calls=$1 count=0
+    shift
+    for point; do
+        for times in '100ms 2ms' '105ms 2ms' '100ms 7ms' '105ms 7ms'; do
+            printf '%s\n' 'cluster 1' 'set election-timeout 1s..2s' "set stall-calls $calls" "run ${times% *}" "stall n1 ${times#* } $point" 'run 50ms' >race.scn
+            "$raftsim" replay race.scn --node test.server | grep -q SIGABRT && count=$((count + 1))
+        done
+    done
+}
+describe './machine race'
+count_races all 'nth 1' 'nth 2' 'nth 3'
+[ $count -gt 0 ] || fail 'no stall at a call provokes the race'
+count_races writes 'nth 1' 'nth 2' 'nth 3'
+equal $count 0 'the races with stalls only at writes'
+describe './machine twice'
+printf '%s\n' 'cluster 1' 'stall n1 7ms in "newfstatat"' 'run 1s' >named.scn
+expect 0 'us in newfstatat' replay named.scn "$@" --trace
+
+describe './machine lines' && simulate wait.scn && has simulated 'the further lines of this step are left out'
+finish
