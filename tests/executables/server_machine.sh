@@ -6,10 +6,12 @@
 program machine "$programs/machine.c"
 set -- --node test.server
 
-for name in files system poll; do
+for name in files system poll locks; do
     (mkdir $name && cd $name && ONCE=1 ../machine $name >/dev/null) || fail "the case $name fails on Linux"
     describe "./machine $name" && simulate wait.scn && has simulated 'it has worked'
 done
+mv simulated first && simulate wait.scn
+cmp first simulated || fail 'the number of laps varies'
 
 # A file's time is lost or kept with its last write.
 describe './machine twice'

@@ -57,7 +57,7 @@ describe './probe echo' '[n2]' 'server = ./probe silent 192.0.2.1 0' && simulate
 describe './probe crash'
 expect 1 'SIGSEGV in write_nowhere' replay wait.scn --node test.server
 describe './probe fail 2'
-expect 1 'status 3: fatal entry is missing' replay wait.scn --node test.server
+expect 1 'panicked/status-3:-fatal-entry-is-missing' replay wait.scn --node test.server
 prints 'last words'
 describe "ONCE=1 ./probe words 'no key in /info' '[INFO] stopping' level=debug"
 expect 2 'status 0: <no key in /info>' replay wait.scn --node test.server

@@ -11,13 +11,14 @@
 
 /* It fills the page after the code. */
 static struct clock_page {
-    uint64_t monotonic_ns, wall_offset_ns, readings;
+    uint64_t monotonic_ns, wall_offset_ns, readings, locks;
 } *page;
 
 /* The code is copied to the start of a page. .Lread takes a clock in %edi, and returns seconds in %rax and
  * nanoseconds in %rdx. After 1,024 readings without a system call, it calls sched_yield(). The wall clocks
  * are 0, 5, 8 and 11, which is the set 0x921. A CPU clock needs the system call. */
-extern const char vdso_code[], vdso_clock_gettime[], vdso_gettimeofday[], vdso_time[], vdso_end[];
+extern const char vdso_code[], vdso_clock_gettime[], vdso_gettimeofday[], vdso_time[], vdso_lock[],
+    vdso_end[];
 __asm__(".pushsection .rodata\n"
         "vdso_code:\n"
         ".Lread: lea .Lread + 4096(%rip), %r8\n"
@@ -41,6 +42,10 @@ __asm__(".pushsection .rodata\n"
         "    mov %rdi, %rsi; xor %edi, %edi; call .Lread\n"
         "    test %rsi, %rsi; jz 5f; mov %rax, (%rsi)\n"
         "5:  ret\n"
+        "vdso_lock: lea .Lread + 4096(%rip), %rax\n"
+        "    incq 24(%rax); cmpq $4096, 24(%rax); jb 7f\n"
+        "    mov $24, %eax; syscall\n"
+        "7:  mov 16(%rdi), %eax; mov %eax, %edx; ret\n"
         "vdso_end:\n"
         ".popsection");
 
@@ -101,6 +106,23 @@ uint64_t program_clocks_map(void) {
     memcpy((char *)vdso + PAGE_BYTES, vdso_code, (uint64_t)vdso_end - (uint64_t)vdso_code);
     page = (struct clock_page *)(address + VDSO_SIZE);
     return (uint64_t)address;
+}
+
+/* glibc's function begins with the last two instructions of vdso_lock, which are as long as a call. */
+void program_clocks_count_locks(uint8_t *mutex_lock) {
+    enum { CALL_INSTRUCTION = 0xe8 };
+    static const uint8_t branch_target[] = {0xf3, 0x0f, 0x1e, 0xfa},
+                         start[] = {0x8b, 0x47, 0x10, 0x89, 0xc2};
+    if (memcmp(mutex_lock, branch_target, sizeof branch_target) == 0)
+        mutex_lock += sizeof branch_target;
+    const uint64_t counter =
+        (uint64_t)page - PAGE_BYTES + (uint64_t)vdso_lock - (uint64_t)vdso_code;
+    const int64_t distance = (int64_t)(counter - (uint64_t)mutex_lock - sizeof start);
+    if (page == NULL || distance != (int32_t)distance ||
+        memcmp(mutex_lock, start, sizeof start) != 0)
+        return;
+    mutex_lock[0] = CALL_INSTRUCTION;
+    memcpy(mutex_lock + 1, &distance, sizeof(int32_t));
 }
 
 void program_clocks_advance(uint64_t now_us) {

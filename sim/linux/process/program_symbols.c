@@ -7,6 +7,7 @@
 
 #include "base/os/elf_symbol.h"
 #include "process_hooks.h"
+#include "program_clocks.h"
 #include "program_memory.h"
 
 enum { BREAKPOINTS_MAX = 8 /* In one file. */, BREAKPOINT_INSTRUCTION = 0xcc, NAMES_CACHED = 509 };
@@ -21,6 +22,7 @@ static struct code {
     struct elf_table table;
     size_t breakpoint_count;
     uint64_t breakpoints[BREAKPOINTS_MAX];
+    uint8_t originals[BREAKPOINTS_MAX]; /* The bytes that they replace. */
     struct code *next;
 } *codes;
 
@@ -60,11 +62,18 @@ static void examine(struct code *c) {
         if (table.count > c->table.count) c->table = table;
     for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
         const uint64_t address = address_of(c, &c->table.symbols[i]);
-        if (address == 0 || !takes_lock(elf_name_of(&c->table, &c->table.symbols[i]))) continue;
-        if (REAL(mprotect, address - address % PAGE_BYTES, PAGE_BYTES,
-                 PROT_READ | PROT_WRITE | PROT_EXEC) == 0)
-            c->breakpoints[c->breakpoint_count++] = address;
+        const char *name = address != 0 ? elf_name_of(&c->table, &c->table.symbols[i]) : "";
+        if (!takes_lock(name) || REAL(mprotect, address - address % PAGE_BYTES, PAGE_BYTES,
+                                      PROT_READ | PROT_WRITE | PROT_EXEC) != 0)
+            continue;
+        if (strcmp(name, "pthread_mutex_lock") == 0) program_clocks_count_locks((uint8_t *)address);
+        c->originals[c->breakpoint_count] = *(const uint8_t *)address;
+        c->breakpoints[c->breakpoint_count++] = address;
     }
+}
+
+void symbols_examine_all(void) {
+    for (struct code *c = codes; c != NULL; c = c->next) examine(c);
 }
 
 static struct code *code_at(uint64_t address) {
@@ -92,10 +101,8 @@ void breakpoints_arm(bool are_armed) {
     are_all_armed = is_any_armed = are_armed;
     for (struct code *c = codes; c != NULL; c = c->next) {
         examine(c);
-        for (size_t i = 0; i < c->breakpoint_count; i++) {
-            const char original = c->file.bytes[c->breakpoints[i] - c->address + c->offset];
-            *(uint8_t *)c->breakpoints[i] = are_armed ? BREAKPOINT_INSTRUCTION : (uint8_t)original;
-        }
+        for (size_t i = 0; i < c->breakpoint_count; i++)
+            *(uint8_t *)c->breakpoints[i] = are_armed ? BREAKPOINT_INSTRUCTION : c->originals[i];
     }
 }
 

@@ -152,6 +152,7 @@ static void draw_base(struct draw *d, enum profile profile, uint64_t seed) {
     if (profile == PROFILE_ADVERSARY) draw_adversary(d, seed);
     else if (profile >= PROFILE_SWARM && profile != PROFILE_LOAD && has_default_steps(d->request))
         set_percent(d, CHOICE_EPISODE, 35);
+    if (profile < PROFILE_CRASHY) set_percent(d, CHOICE_FINAL_SHUTDOWN, 0);
     set_percent(d, CHOICE_UPGRADE, 20); /* Asked only if there are two builds. */
     set_percent(d, CHOICE_OPTION, 50);
     draw_for_node(d, profile, seed);

@@ -109,6 +109,14 @@ static void poll_with_waits(void) {
     }
 }
 
+static void poll_under_lock(void) {
+    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+    long laps = 0;
+    pthread_create(&(pthread_t){0}, NULL, finish_later, NULL);
+    for (; !is_done; laps++) assert(pthread_mutex_lock(&mutex) == 0 && pthread_mutex_unlock(&mutex) == 0);
+    printf("%ld laps\n", laps);
+}
+
 static void compute_slowly(void) {
     for (;; getppid())
         for (volatile int i = 0; i < 10 * 1000 * 1000; i++) continue;
@@ -135,6 +143,7 @@ int main(int count, char **words) {
     if (IS("system")) check_system();
     if (IS("twice")) write_twice();
     if (IS("poll")) poll_with_waits();
+    if (IS("locks")) poll_under_lock();
     if (IS("slow")) compute_slowly();
     for (int i = 0; IS("lines") && i < 1100; i++) puts("a line");
     if (IS("race")) race_for_file();
