@@ -46,7 +46,7 @@ expect 3 "$withheld" run "$@" --nodes 1 --seed 1 --steps 10 --set creation-crash
 describe './machine lack' && expect 3 'a program cannot start another one' replay wait.scn "$@"
 prints 'raftsim has withheld /sys/class/net'
 describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
-describe './machine code' && expect 3 'where only data can be' replay wait.scn "$@"
+describe './machine code' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
 describe './machine slow' && expect 3 'longer than --hang-after in one step, in compute_slowly' run "$@" --nodes 1 --seed 1 --hang-after 1s
 
 # A thread is delayed between access() and open(), while another one removes the file.
