@@ -13,6 +13,14 @@ static long call(long number, long a, long b, long c) {
     return number;
 }
 
+static void reuse_address(long socket) {
+    static const int yes = 1;
+    long number = SYS_setsockopt;
+    register const int *value __asm__("r10") = &yes;
+    register long size __asm__("r8") = sizeof yes;
+    __asm__ volatile("syscall" : "+a"(number) : "D"(socket), "S"(SOL_SOCKET), "d"(SO_REUSEADDR), "r"(value), "r"(size) : "rcx", "r11", "memory");
+}
+
 static int is_readable(long socket) {
     return call(SYS_poll, (long)&(struct pollfd){(int)socket, POLLIN}, 1, 500) == 1;
 }
@@ -66,6 +74,7 @@ static void serve(void) {
     const long journal = call(SYS_open, (long)"journal", O_CREAT | O_RDWR, 0600);
     const long listener = call(SYS_socket, AF_INET, SOCK_STREAM, 0);
     call(SYS_fsync, call(SYS_open, (long)".", O_RDONLY, 0), 0, 0);
+    reuse_address(listener);
     call(SYS_bind, listener, (long)&address, sizeof address);
     call(SYS_listen, listener, 8, 0);
     for (;;) {
