@@ -25,6 +25,9 @@ END
 
 describe './machine create /data/version-2' '[templates]' '/data/myid = wait.scn' && simulate wait.scn && has simulated 'it has worked'
 
+program strict "$programs/strict_seccomp.c"
+command_exits 0 ./strict "$raftsim" replay wait.scn "$@"
+
 # A program's directory is visible, unless it is the home directory.
 mkdir -p home/bin other && cp machine home && cp machine home/bin && cp machine other && touch home/secret other/library
 mkdir project && cp probe wait.scn project

@@ -62,6 +62,7 @@ printf '%s\n' 'run 2s' 'call n1 compact' 'run 1s' >call.scn
 expect 0 'call n1 compact succeeds' replay call.scn "$@" --trace
 DRIVER=asserting
 expect 1 'the sum is wrong' replay call.scn "$@"
+exits 0 run "$@" --seeds 1..10 --set compact=0
 expect 1 'violation key-value' run "$@" --seeds 1..10 --set compact=1 --no-shrink
 
 # The other tests use Write and Read.

@@ -553,6 +553,21 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
 }
 
 /* Goal: large snapshots are rare, and need a node that sends their bytes. Method: they are counted. */
+Test(profile, a_store_is_filled_with_its_usual_snapshots) {
+    struct profile_request r = PROFILE_REQUEST_DEFAULT;
+    uint32_t fills = 0, early_snapshots = 0;
+    r.is_store = true;
+    for (uint32_t i = 0; i < 20; i++) {
+        struct cluster_config config;
+        struct choice_probabilities probabilities;
+        profile_draw(&r, PROFILE_FILL_FIRST + 2 * i * PROFILE_WARM_UP_EVERY, &config,
+                     &probabilities);
+        fills += config.warm_up > 2000;
+        early_snapshots += config.warm_up > 2000 && config.compact_after < r.log_max / 2;
+    }
+    cr_assert(fills > 10 && early_snapshots > 0);
+}
+
 Test(profile, about_one_seed_in_2000_has_a_large_snapshot) {
     struct profile_request r = PROFILE_REQUEST_DEFAULT;
     struct choice_probabilities probabilities;
