@@ -52,7 +52,8 @@ def transfer_money() -> None:
     assert len(balances) == 2 and sum(balances) == 0, f"the accounts hold {balances}"
     is_unchanged = {"key": encode("a"), "target": "MOD", "mod_revision": pairs[0]["mod_revision"] if pairs else "0"}
     changes = {"a": balances[0] - 1, "b": balances[1] + 1}
-    call("kv/txn", compare=[is_unchanged], success=[{"request_put": {"key": encode(k), "value": encode(str(v))}} for k, v in changes.items()])
+    puts = [{"request_put": {"key": encode(key), "value": encode(str(balance))}} for key, balance in changes.items()]
+    call("kv/txn", compare=[is_unchanged], success=puts)
 
 
 serve(put, get, cas=cas, delete=lambda key: call("kv/deleterange", key=encode(key)), local_get=lambda key: get(key, is_local=True),

@@ -8,7 +8,8 @@ from pymongo import MongoClient, errors  # type: ignore[import-not-found, unused
 from pymongo.read_concern import ReadConcern  # type: ignore[import-not-found, unused-ignore]
 from raftsim_client import Refused, serve
 
-client: Any = MongoClient("127.0.0.1", directConnection=True, connect=False, retryWrites=False, retryReads=False, w="majority", timeoutMS=8000)
+client: Any = MongoClient("127.0.0.1", directConnection=True, connect=False, retryWrites=False, retryReads=False,
+                          w="majority", timeoutMS=8000)
 committed = client.test.values.with_options(read_concern=ReadConcern("majority"))
 linearizable = committed.with_options(read_concern=ReadConcern("linearizable"))
 

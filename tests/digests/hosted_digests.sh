@@ -15,6 +15,7 @@ for level in 0 1 2; do digest hosted:raft 13 --level $level; done
 digest hosted:raft 2 --set warm-up=300
 digest hosted:raft 6 --machine kv
 digest ./template.so 26
+digest ./template.so 13 --level 0
 digest ./spared.so 13
 export CASE='mutex status'
 digest ./threaded.so 13

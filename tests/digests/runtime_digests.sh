@@ -15,7 +15,6 @@ digest bare.server 13 --nodes 3 --steps 500
 exits 0 new-node go go
 (cd go && command_exits 0 go build -buildmode=c-shared -o libnode.so)
 digest go/libnode.so 13
-digest go/libnode.so 6 --level 0
 
 exits 0 new-node java java
 command_exits 0 javac -J-XX:TieredStopAtLevel=1 -d java/target/classes java/src/main/java/*/*.java

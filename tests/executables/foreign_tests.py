@@ -15,7 +15,8 @@ CLASSES = [line.split(" | ", 1) for line in (HERE / "differences.txt").read_text
 
 def simulate(command):
     """Returns the result and the output of each test that has begun. A process that ends early fails its last test."""
-    lines = [f"server = {command}", "client = sleep 100000", "election-timeout = 5s", "allows = early-faults", "absent-calls = fork execve", ""]
+    lines = [f"server = {command}", "client = sleep 100000", "election-timeout = 5s", "allows = early-faults",
+             "absent-calls = fork execve", ""]
     Path("suite.server").write_text("\n".join(lines))
     # An exit at the first start would count as a mistake in the description.
     Path("suite.scn").write_text("cluster 1\nset election-timeout 5s..10s\ncrash n1\nrun 6s\nrestart n1\nrun 300s\n")

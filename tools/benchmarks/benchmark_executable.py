@@ -40,7 +40,8 @@ def build(work: Path, mutant: Path | None) -> Path:
     for patch in filter(None, [OWN_FILES / "executable.patch", mutant]):
         subprocess.run(["patch", "--quiet", "--strip=1", f"--directory={work}", f"--input={patch}"], check=True)
     core = [str(path) for path in (work / "raft").glob("*.c") if path.name != "example.c"]
-    compiler = [os.environ.get("CC", "cc"), "-O1", "-w", "-msse4.2", "-DNDEBUG", "-D_GNU_SOURCE", "-I.", f"-I{work}/raft", f"-I{ROOT}/include"]
+    compiler = [os.environ.get("CC", "cc"), "-O1", "-w", "-msse4.2", "-DNDEBUG", "-D_GNU_SOURCE", "-I.",
+                f"-I{work}/raft", f"-I{ROOT}/include"]
     subprocess.run([*compiler, "-o", "server", "server.c", *core], cwd=server, check=True)
     subprocess.run([*compiler, "-o", "line_client", str(OWN_FILES / "line_client.c")], cwd=server, check=True)
     return Path(shutil.copy(OWN_FILES / "kv.server", server))

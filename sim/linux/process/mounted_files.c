@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "link_host.h"
+#include "linux/kernel/call_result.h"
 #include "linux/kernel/events/readiness.h"
 #include "linux/kernel/system_calls.h"
 #include "process_hooks.h"
@@ -231,7 +232,12 @@ static long from_disk(const char *name, long result) {
 long mounted_open(int directory, const char *name, int flags, mode_t mode) {
     struct location at;
     struct stat status;
-    if (!locate(directory, name, &at)) return from_disk(name, openat(directory, name, flags, mode));
+    if (!locate(directory, name, &at)) {
+        /* An empty listing of the processors, for example, would be worse than none. */
+        const bool is_unlisted = is_within(at.path, "/proc") || is_within(at.path, "/sys");
+        return from_disk(name,
+                         is_unlisted ? int_result(-ENOENT) : openat(directory, name, flags, mode));
+    }
     if (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) return -EROFS;
     const long error = stat_location(&at, &status);
     if (error < 0) return error;

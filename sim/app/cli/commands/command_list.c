@@ -189,7 +189,7 @@ static enum exit_code list_options(const struct options *o) {
 }
 
 static void list_coverage(void) {
-    for (int i = 0; i < COVERAGE_WANTED_COUNT; i++)
+    for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
         puts(coverage_point_label((enum coverage_point)i));
 }
 

@@ -95,17 +95,18 @@ REPLACES int statx(int directory, const char *name, int flags, unsigned mask, st
     struct stat status = {0};
     const int error = stat_at(directory, name, flags, &status);
     if (error < 0) return int_result(error);
-    *out = (struct statx){.stx_mask = STATX_BASIC_STATS,
-                          .stx_blksize = BLOCK,
-                          .stx_nlink = (uint32_t)status.st_nlink,
-                          .stx_uid = status.st_uid,
-                          .stx_gid = status.st_gid,
-                          .stx_mode = (uint16_t)status.st_mode,
-                          .stx_ino = status.st_ino,
-                          .stx_size = (uint64_t)status.st_size,
-                          .stx_blocks = (uint64_t)status.st_blocks,
-                          .stx_mtime = {status.st_mtime, (uint32_t)status.st_mtim.tv_nsec},
-                          .stx_dev_major = major(status.st_dev)};
+    *out = (struct statx){
+        .stx_mask = STATX_BASIC_STATS,
+        .stx_blksize = BLOCK,
+        .stx_nlink = (uint32_t)status.st_nlink,
+        .stx_uid = status.st_uid,
+        .stx_gid = status.st_gid,
+        .stx_mode = (uint16_t)status.st_mode,
+        .stx_ino = status.st_ino,
+        .stx_size = (uint64_t)status.st_size,
+        .stx_blocks = (uint64_t)status.st_blocks,
+        .stx_mtime = {.tv_sec = status.st_mtime, .tv_nsec = (uint32_t)status.st_mtim.tv_nsec},
+        .stx_dev_major = major(status.st_dev)};
     return 0;
 }
 

@@ -557,6 +557,7 @@ Test(profile, a_store_is_filled_with_its_usual_snapshots) {
     struct profile_request r = PROFILE_REQUEST_DEFAULT;
     uint32_t fills = 0, early_snapshots = 0;
     r.is_store = true;
+    r.log_max = 256;
     for (uint32_t i = 0; i < 20; i++) {
         struct cluster_config config;
         struct choice_probabilities probabilities;
