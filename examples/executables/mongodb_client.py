@@ -4,8 +4,8 @@ from __future__ import annotations
 import sys
 from typing import Any
 
-from pymongo import MongoClient, errors  # type: ignore[import-not-found, unused-ignore]
-from pymongo.read_concern import ReadConcern  # type: ignore[import-not-found, unused-ignore]
+from pymongo import MongoClient, errors  # type: ignore
+from pymongo.read_concern import ReadConcern  # type: ignore
 from raftsim_client import Refused, serve
 
 client: Any = MongoClient("127.0.0.1", directConnection=True, connect=False, retryWrites=False, retryReads=False,
