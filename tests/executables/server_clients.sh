@@ -36,6 +36,12 @@ equal "$(grep '^draws' simulated | tr ' ' '\n' | sort -u | wc -l)" 5 'the number
 exits 0 replay copies.scn copies.scn "$@" --trace --format json
 equal "$(query '.[].log[]?' | grep '^draws' | sort -u)" "$(grep '^draws' simulated | sort)" 'the numbers of later runs'
 
+# A server that fails as it starts leaves the client of the next run alone.
+echo "import os, time; os.path.exists('f') and os.abort(); os.mkdir('f'); os.sync(); time.sleep(1e6)" >once.py
+describe 'python3 -S /project/once.py' '[n1]' 'client = python3 -S /project/own_client.py none'
+exits 1 run "$@" --nodes 1 --seeds 1..6 --profile crashy --steps 300 -j 1 --keep-going --no-shrink
+lacks out 'was killed'
+
 # Nothing answers, so only early faults can find anything.
 while read -r protocol code line; do
     describe "python3 -S /project/ordered.py {id} $protocol" "$line"
