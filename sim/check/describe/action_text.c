@@ -109,6 +109,7 @@ static void add_operand(struct text *t, const struct action *a, const char *name
     case OPERAND_COUNT: text_add(t, " %u", a->u.count); return;
     case OPERAND_UNTIL:
         if (a->u.until_us != UINT64_MAX) text_add(t, " until %lluus", (ull)a->u.until_us);
+        if (a->type == ACTION_PAUSE && a->u.stops_machine) text_add(t, " machine");
         if (a->type == ACTION_FULL && a->nth > 0) text_add(t, " free %u", a->nth);
         return;
     case OPERAND_REQUEST: add_request(t, a, name); return;

@@ -232,8 +232,11 @@ struct action {
             uint64_t stall_us;
             const char *place; /* Borrowed (stall_place.h); NULL: `nth` selects the point. */
         };
-        int64_t wall_us;   /* Negative: back. */
-        uint64_t until_us; /* UINT64_MAX: for ever. */
+        int64_t wall_us; /* Negative: back. */
+        struct {
+            uint64_t until_us;  /* UINT64_MAX: for ever. */
+            bool stops_machine; /* PAUSE: it does so even with pause-model=process. */
+        };
         enum node_option option;
         struct directory_crash store;
         bool is_power_loss; /* INTERRUPT */

@@ -300,6 +300,19 @@ static inline bool cluster_listens(const struct cluster *c, node_id id) {
     return node_set_has(c->reach, id) && p->is_alive && p->resume_us <= c->clock_us;
 }
 
+/* True if the kernel of a paused node still gets its packets. */
+static inline bool cluster_pauses_processes(const struct cluster *c) {
+    return c->config.pause_model != 0 && node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE;
+}
+
+/* The time until which a pause of its node holds the event back. */
+static inline uint64_t cluster_resume_us(const struct cluster *c, struct event event) {
+    const struct process *p = &c->processes[event_node(event)];
+    const bool is_for_kernel =
+        p->process_resume_us > c->clock_us && event_type(event) == EVENT_PACKET;
+    return is_for_kernel ? p->machine_resume_us : p->resume_us;
+}
+
 /* True if packets have labels, which the nodes need not format otherwise. */
 static inline bool cluster_is_tracing(const struct cluster *c) {
     return c->observer != NULL || c->is_scripted;

@@ -223,20 +223,31 @@ static void schedule_own_events(struct cluster *c, node_id id) {
     if (p->resets != 0) schedule_again(c, id, EVENT_DISCONNECT, 0);
 }
 
+static enum action_status pause_node(struct cluster *c, const struct action *a) {
+    struct process *p = &c->processes[a->node];
+    p->resume_us = a->u.until_us;
+    if (!cluster_pauses_processes(c)) return ACTION_OK;
+    if (a->u.stops_machine) p->machine_resume_us = a->u.until_us;
+    else p->process_resume_us = a->u.until_us;
+    p->resume_us =
+        p->machine_resume_us > p->process_resume_us ? p->machine_resume_us : p->process_resume_us;
+    return ACTION_OK;
+}
+
 /* The events that were postponed until the end of the pause are due now. */
 static enum action_status resume(struct cluster *c, node_id id) {
     struct process *p = &c->processes[id];
     if (!p->is_alive || p->resume_us == 0) return ACTION_NOT_PAUSED;
     for (uint32_t i = 0; i < c->queue.count; i++) {
         struct event event = queue_at(&c->queue, i);
-        if (event_node(event) != id || event.due_us != p->resume_us) continue;
+        if (event_node(event) != id || event.due_us != cluster_resume_us(c, event)) continue;
         queue_take(&c->queue, i);
         event.due_us = c->clock_us;
         bool has_room = queue_push(&c->queue, event);
         assert(has_room);
     }
     if (p->resume_us == UINT64_MAX) schedule_own_events(c, id);
-    p->resume_us = 0;
+    p->resume_us = p->process_resume_us = p->machine_resume_us = 0;
     return ACTION_OK;
 }
 
@@ -361,7 +372,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
         downtime_wipe(c, a->node);
         return ACTION_OK;
     case ACTION_UPGRADE: return upgrade(c, a);
-    case ACTION_PAUSE: p->resume_us = a->u.until_us; return ACTION_OK;
+    case ACTION_PAUSE: return pause_node(c, a);
     case ACTION_HANG: writes_hang(c, a->node, a->u.until_us); return ACTION_OK;
     case ACTION_RESUME: return resume(c, a->node);
     case ACTION_CLOCK: process_set_clock(c, a->node, a->u.slow, 0); return ACTION_OK;

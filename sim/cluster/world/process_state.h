@@ -48,6 +48,8 @@ struct process {
     enum shutdown shutdown;
     uint64_t crashed_us; /* The time at which this incarnation has ended. */
     uint64_t resume_us;  /* Paused until then; UINT64_MAX: for ever. */
+    /* With cluster_pauses_processes(), `resume_us` is the later one of these two ends of a pause. */
+    uint64_t process_resume_us, machine_resume_us;
     /* The term in which it has accepted a membership change of the operator, unless it has committed
      * that change in the same term; 0: none (operator.c). */
     uint64_t change_term;

@@ -8,13 +8,16 @@
 #include "linux/kernel/threads/scheduler.h"
 
 /* Quiet code has a stream of its own, so that it does not shift the other. */
-static uint64_t state, quiet_state;
+static uint64_t state, quiet_state, kernel_seed;
 uint64_t random_byte_count;
 
 void random_start(uint64_t seed) {
     state = random_step(&seed);
     quiet_state = random_step(&seed);
+    kernel_seed = random_step(&seed);
 }
+
+uint64_t random_for(uint64_t subject) { return random_step(&(uint64_t){kernel_seed + subject}); }
 
 static uint64_t next(void) {
     if (kernel_host == NULL) CALL_HOOK(note_early_random, ());

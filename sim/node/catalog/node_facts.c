@@ -34,7 +34,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->workload = is_store ? WORKLOAD_KEY_VALUE : WORKLOAD_COMMANDS;
     f->is_external = slowest != RUNTIME_BUILT_IN;
     f->has_tcp = host_has_tcp(host);
-    f->names_stall_places = loaded.runtime == RUNTIME_GO;
+    f->names_stall_places = loaded.runtime == RUNTIME_GO || loaded.runtime == RUNTIME_EXECUTABLE;
     f->may_hide_members = is_store;
     f->starts_slowly = is_store || node_requires(impl, HOST_SETUP_PHASE);
     f->event_cost_us = event_cost_us(impl, slowest);

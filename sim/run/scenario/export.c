@@ -98,7 +98,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "socket-buffer",
                                         "tcp-timers",
                                         "pause-model",
-                                        "stall-calls"};
+                                        "stall-calls",
+                                        "random-streams"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;
@@ -130,9 +131,10 @@ static void name_packet(const struct cluster *c, const struct packet *packet, st
     s->nth = name.nth == 1 ? 0 : name.nth;
 }
 
-/* In mode manual no pause does anything: whatever a paused node did not do is no action. */
-static bool matters(const struct action *a) {
-    return a->type != ACTION_PAUSE && a->type != ACTION_RESUME;
+/* Whatever a paused node did not do is no action. Only the pause of a process changes what a delivery does. */
+static bool matters(const struct cluster *c, const struct action *a) {
+    if (a->type != ACTION_PAUSE && a->type != ACTION_RESUME) return true;
+    return cluster_pauses_processes(c) && !(a->type == ACTION_PAUSE && a->u.stops_machine);
 }
 
 /* The actions at the beginning of the liveness phase show which nodes are outside the live quorum:
@@ -179,7 +181,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
     char line[ACTION_TEXT_MAX];
     struct scenario_error error;
     client_history_observe(&r->history, c);
-    if (!matters(p->action)) return;
+    if (!matters(c, p->action)) return;
     note_liveness(r, c, p->action);
     if (r->is_exact && c->is_liveness_phase) return;
     if (goal_is_settling(&c->goal)) r->stage_from = 0;

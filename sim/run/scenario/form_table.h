@@ -141,6 +141,9 @@ FORM(STOP, DOES(STOP), "stop NODE [keep COUNT]", "stop n1", "crash the node; the
 FORM(SHUTDOWN, DOES(SHUTDOWN), "shutdown NODE", "shutdown n1", "ask a node with HOST_SHUTDOWNS to exit cleanly",
      .traits = TRAIT_CRASH)
 FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk")
+FORM(CRASH_SET, DOES(CRASH), "crash SET [keep COUNT]", "crash all", "crash those of the nodes that are up, at once",
+     .traits = TRAIT_CRASH)
+FORM(RESTART_SET, DOES(RESTART), "restart SET", "restart all", "start those of the nodes that are down")
 FORM(TEAR, DOES(TEAR), "tear NODE NTH", "tear n1 2",
      "lose this pending write in a crash, even if later ones survive; with `set disk files`, lose this sector of "
      "the last surviving write", .capability = NODE_SURVIVES_TEARS)
@@ -186,7 +189,8 @@ FORM(STORE_POWER_LOSS, DOES(STORE_CRASH), "interrupt NODE store power-loss [undo
      "write")
 FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",
      "switch a crashed node to the other build of `node A->B`, and change the option", .capability = NODE_HAS_BUILDS)
-FORM(PAUSE, DOES(PAUSE), "pause NODE [until TIME]", "pause n1 until 2s", "pause the node: it handles no events",
+FORM(PAUSE, DOES(PAUSE), "pause NODE [until TIME] [MACHINE]", "pause n1 until 2s",
+     "pause the node: it handles no events; with `machine`, nor does its kernel, whatever pause-model says",
      .traits = TRAIT_TIMED)
 FORM(RESUME, DOES(RESUME), "resume NODE", "resume n1", "resume a paused node", .traits = TRAIT_TIMED)
 FORM(PARTITION, DOES(PARTITION), "partition SET OTHER", "partition {n1 n2} {n3 n4 n5}",

@@ -88,6 +88,7 @@ static const char *set_operand(struct player *p, const struct statement *s, stru
     case OPERAND_COUNT: a->u.count = (uint32_t)s->count; return NULL;
     case OPERAND_UNTIL:
         a->u.until_us = s->time_us == 0 ? UINT64_MAX : player_us(p, s->time_us);
+        a->u.stops_machine = s->has_option;
         a->nth = s->nth;
         return NULL;
     case OPERAND_REQUEST: return set_request(p, s, a);
@@ -169,6 +170,25 @@ static const char *do_action(struct player *p, const struct statement *s) {
     if (s->form == FORM_TIMEOUT && p->is_portable)
         return player_status_texts[player_time_out(p, a.node)];
     return player_status_texts[player_act(p, &a)];
+}
+
+/* Crashes or restarts the nodes of a set. The statement is possible if that is for one of them. */
+static const char *do_each(struct player *p, const struct statement *s) {
+    const char *problem = "the set has no node";
+    struct statement one = *s;
+    FOR_EACH_NODE (id, s->set) {
+        if (p->has_ended) break;
+        one.node = id;
+        const char *own = do_action(p, &one);
+        if (problem != NULL) problem = own;
+    }
+    return problem;
+}
+
+/* A candidate of the shrinker may have lost the setting that allows this in mode manual. */
+static const char *do_pause(struct player *p, const struct statement *s) {
+    const struct cluster *c = p->simulator->cluster;
+    return c->is_manual && c->config.pause_model == 0 ? "it needs 'mode timed'" : do_action(p, s);
 }
 
 /* ---- several packets ---- */
@@ -396,6 +416,10 @@ const char *player_do(struct player *p, const struct statement *s) {
     case FORM_DELAY_NEXT:
     case FORM_DELAY_RESET:
     case FORM_DELAY_LINK: return plan_fault(p, s);
+    case FORM_CRASH_SET:
+    case FORM_RESTART_SET: return do_each(p, s);
+    case FORM_PAUSE:
+    case FORM_RESUME: return do_pause(p, s);
     case FORM_HOLD: return hold_back(p, s);
     case FORM_SETTLE: return player_settle(p, cluster_ids(p->simulator->cluster), NULL);
     case FORM_SETTLE_SOME: return player_settle(p, s->set, NULL);

@@ -375,6 +375,11 @@ static bool check_head(struct parser *p, const struct statement *s) {
     }
 }
 
+/* In mode manual, such a pause lets only the node's kernel get a delivered packet. */
+static bool is_process_pause(const struct parser *p, const struct statement *s) {
+    return (s->form == FORM_PAUSE || s->form == FORM_RESUME) && p->settings.config.pause_model != 0;
+}
+
 static bool check_line(struct parser *p, const struct statement *s) {
     struct reader *r = &p->reader;
     if (s->form == FORM_NONE && s->clause == CLAUSE_PLAIN) return true;
@@ -387,7 +392,7 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "only expectations may follow 'liveness'");
     if (is_head && p->has_action)
         return reader_complain(r, r->line, "this statement must come before all actions");
-    if (r->is_manual && statement_needs_time(s))
+    if (r->is_manual && statement_needs_time(s) && !is_process_pause(p, s))
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");

@@ -363,7 +363,8 @@ static void edit_postpone(struct near_run *r, uint64_t *random) {
 /* Raft survives the loss of data only on some nodes, and the scenario's author has chosen them. */
 static bool may_lose_data(const struct statement *s) {
     const struct action_row *row = &action_table[grammar_table[s->form].action];
-    return (row->needs_down && s->form != FORM_RESTART) || row->fails == FILES_LASTING_READ;
+    return (row->needs_down && grammar_table[s->form].action != ACTION_RESTART) ||
+           row->fails == FILES_LASTING_READ;
 }
 
 /* Repeats an earlier action, often at another node. That reaches the commands and faults that no other

@@ -47,6 +47,7 @@ static const struct rule {
     {FORM_DUPLICATE, omit_nth},            /* It takes the oldest packet. */
     {FORM_STALL, omit_nth},                /* The task sleeps before the first lock. */
     {FORM_SILENCE, omit_nth},              /* The connection of the next write falls silent. */
+    {FORM_PAUSE, omit_keyword},            /* The setting pause-model says what stops. */
     {FORM_FAIL_FILE, omit_nth},            /* The next read fails. */
     {FORM_SYNC_FULL, omit_nth},            /* No bytes are free. */
     {FORM_SYNC, omit_count},               /* All pending writes become durable. */

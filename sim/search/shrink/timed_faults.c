@@ -172,6 +172,7 @@ static void state_order(struct conversion *v, node_id id, uint64_t now_us) {
     add_at(v, starts ? now_us : just_before(now_us),
            (struct statement){.form = FORM_PAUSE,
                               .node = id,
+                              .has_option = cluster_pauses_processes(v->simulator->cluster),
                               .time_us = node->ordered_until_us,
                               .line = starts ? node->start_line + 1 : 0});
     if (node->event != NULL && node->event->clause_us == now_us)
@@ -184,10 +185,13 @@ static void state_pause(struct conversion *v, node_id id, const struct process *
     const uint64_t stepped_us = v->nodes[id].stepped_us;
     uint64_t due_us = before->timer != NODE_TIMER_KEEP ? before->timer_at_us : now_us;
     if (before->has_more || before->is_compacting || due_us < stepped_us) due_us = stepped_us;
-    if (due_us >= now_us) return;
+    if (due_us >= now_us || before->process_resume_us > now_us) return;
     if (due_us == stepped_us) state_order(v, id, stepped_us);
     add_at(v, due_us == stepped_us ? due_us : just_before(due_us),
-           (struct statement){.form = FORM_PAUSE, .node = id, .time_us = now_us});
+           (struct statement){.form = FORM_PAUSE,
+                              .node = id,
+                              .has_option = cluster_pauses_processes(v->simulator->cluster),
+                              .time_us = now_us});
 }
 
 static bool happens_by_itself(const struct statement *s, const struct process *before,
@@ -223,6 +227,7 @@ static void leave_to_cluster(struct conversion *v, struct statement *event) {
 
 /* True if the statement comes before another event of the node that is already due. */
 static bool overtakes(const struct statement *s, const struct process *before) {
+    if (before->process_resume_us > s->clause_us) return false;
     const bool has_timer = before->timer != NODE_TIMER_KEEP && before->timer_at_us <= s->clause_us;
     return (has_timer && s->form != FORM_TIMER) || (before->has_more && s->form != FORM_CONTINUE) ||
            (before->is_compacting && s->form != FORM_SNAPSHOT) ||
@@ -313,7 +318,7 @@ static void replay(void *context) {
     delay_pending_events(v, c);
 }
 
-/* Only the runtime of goroutines knows places. There, a stall that has delayed none is removed. */
+/* Only the runtimes of goroutines and executables know places. There, a stall that has delayed none is removed. */
 static void note_place(const struct conversion *v, struct statement *stall) {
     const char *place = scenario_text(&v->added, stall->value);
     stall->value = 0;

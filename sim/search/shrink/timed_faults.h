@@ -8,6 +8,7 @@
  *     a timer fires late                        pause NODE until
  *     a node has several events at one instant  a pause around that instant, and their statements
  *
+ * These pauses stop the machine. A recording has statements for the pauses of a process, and they stay.
  * An early timer, a snapshot that was not due and a reset without a crash keep their statements. All other
  * events of the nodes lose theirs, because they happen by themselves. A stall at the nth preemption point gets
  * the place of that point (stall_place.h) as its `value`, for timed_name_place(). */

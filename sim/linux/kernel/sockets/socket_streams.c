@@ -47,10 +47,16 @@ bool stream_has_room(const struct socket *s) {
     return 4 * room_of(s) >= stream_capacity(s, s->stream.peer_consumed);
 }
 
-static uint64_t draw(void) {
+/* With a stream for each peer, a client's connection changes neither the program's numbers nor the tokens of others. */
+static uint64_t draw_token(const struct socket *s) {
+    static uint32_t counts[HOST_NODE_MAX + 1];
+    const uint64_t peer = address_node(s->peer.address);
     uint64_t number;
-    random_bytes(&number, sizeof number);
-    return number;
+    assert(peer <= HOST_NODE_MAX);
+    if (network_place.settings.has_separate_streams)
+        number = random_for(peer << 32 | ++counts[peer]);
+    else random_bytes(&number, sizeof number);
+    return number | 1;
 }
 
 /* ---- sending ---- */
@@ -104,7 +110,7 @@ static void resend(struct socket *s) {
 
 void stream_dial(struct socket *s) {
     s->phase = SOCKET_DIALING;
-    s->stream = (struct stream){.token = draw() | 1};
+    s->stream = (struct stream){.token = draw_token(s)};
     transmit_control(s, SEGMENT_OPEN);
     await_answer(s);
 }
@@ -229,7 +235,7 @@ static struct socket *admit(const struct segment *g) {
     s->name = listener->name;
     s->name_size = listener->name_size;
     s->options = listener->options;
-    s->stream = (struct stream){.token = draw() | 1, .peer_token = g->source_token};
+    s->stream = (struct stream){.token = draw_token(s), .peer_token = g->source_token};
     s->stream.is_half_open = has_linux_timers() && !is_local(s);
     if (has_linux_timers()) address_occupy(listener);
     if (!s->stream.is_half_open) socket_announce(listener, READY_IN);

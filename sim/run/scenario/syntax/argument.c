@@ -425,6 +425,8 @@ const struct argument argument_table[] = {
      is_set_byte},
     {"GARBAGE", offsetof(struct statement, has_option), "garbage", NULL, read_option, print_option,
      is_set_byte},
+    {"MACHINE", offsetof(struct statement, has_option), "machine", NULL, read_option, print_option,
+     is_set_byte},
     {"SHORT", offsetof(struct statement, has_option), "short", NULL, read_option, print_option,
      is_set_byte},
     {"QUOTED", offsetof(struct statement, name), "a text in quotes", NULL, read_quoted,
