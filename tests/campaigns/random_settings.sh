@@ -72,7 +72,7 @@ socket-buffer 0 1 4096
 tcp-timers short linux
 pause-model machine process
 stall-calls writes all
-random-streams shared separate
+dial-model legacy linux
 final-requests on off
 election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20s..60s
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms

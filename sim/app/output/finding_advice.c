@@ -23,8 +23,9 @@ void advice_print_lines(enum wording wording, const char *heading, const char *l
     output_lines(stdout, heading, reworded);
 }
 
-void advice_print_evidence(enum wording wording, const struct violation *v) {
+void advice_print_evidence(enum wording wording, const struct violation *v, bool is_verbose) {
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
+        if (e->is_detail && !is_verbose) continue;
         char line[OUTPUT_TEXT_MAX];
         struct text t = text_begin(line, sizeof line);
         evidence_add_line(&t, e);

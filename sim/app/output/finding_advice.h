@@ -12,7 +12,7 @@ void advice_print_line(enum wording wording, const char *label, const char *text
 void advice_print_lines(enum wording wording, const char *heading, const char *lines);
 
 /* Prints the evidence with its packets, as indented lines below the message. */
-void advice_print_evidence(enum wording wording, const struct violation *v);
+void advice_print_evidence(enum wording wording, const struct violation *v, bool is_verbose);
 /* Prints the `log_lines` of a description, which may be NULL or empty. The wording changes only the name
  * of the node before each line. */
 void advice_print_log_lines(enum wording wording, const char *lines);

@@ -52,9 +52,12 @@ void finding_print_scenario(const char *scenario) {
     free(abridged);
 }
 
+static const char origin_mark[] = "# Shrunk from ";
+
 static bool is_omitted(const char *line) {
     static const char *const starts[] = {
-        "\n", "title ", "reference ", "node ", "expect violation ", "# The original run "};
+        "\n",       "title ", "reference ", "node ", "expect violation ", "# The original run ",
+        origin_mark};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
     return false;
@@ -171,7 +174,9 @@ static void print_heading(FILE *out, const struct finding *f, enum wording wordi
     const char *section = finding_section(&f->result.violation);
     bool is_of_paper = section != NULL && strstr(section, ".h") == NULL;
     if (is_of_paper) fprintf(out, " (Raft %s)", section);
-    else if (section != NULL && wording != WORDING_LAB) fprintf(out, " (%s)", section);
+    else if (section != NULL && wording != WORDING_LAB &&
+             f->result.violation.check != CHECK_KEY_VALUE)
+        fprintf(out, " (%s)", section);
     if (has_step && f->result.steps > 0) fprintf(out, " at step %" PRIu64, f->result.steps);
     fputc('\n', out);
 }
@@ -197,7 +202,7 @@ static void print_shrunk_run(const struct finding_context *context,
     const struct description *d = context->scenario_description;
     const struct violation *v = &shrunk->violation;
     advice_print_line(advice->wording, "  ", shrunk->sentence);
-    advice_print_evidence(advice->wording, v);
+    advice_print_evidence(advice->wording, v, context->is_verbose);
     if (!is_repeated(d->waits_for, shrunk->sentence))
         advice_print_lines(advice->wording, "waits for", d->waits_for);
     if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
@@ -208,13 +213,16 @@ static void print_shrunk_run(const struct finding_context *context,
         advice_print_creation_crash(advice->wording, &shrunk->circumstances);
     advice_print_peer_names(advice->wording);
     print_actions(context->scenario_text);
-    if (context->is_verbose) advice_print_logs(advice->wording, d->logs);
+    if (!context->is_verbose) return;
+    const char *origin = strstr(context->scenario_text, origin_mark);
+    if (origin != NULL) printf("    %.*s\n", (int)strcspn(origin, "\n"), origin);
+    advice_print_logs(advice->wording, d->logs);
 }
 
 static void print_violation(const struct finding *f, const struct finding_context *context,
                             const struct advice_context *advice) {
     advice_print_line(advice->wording, "  ", finding_describe(f).message);
-    advice_print_evidence(advice->wording, &f->result.violation);
+    advice_print_evidence(advice->wording, &f->result.violation, context->is_verbose);
     if (context->description != NULL)
         advice_print_log_lines(advice->wording, context->description->log_lines);
     advice_print_cause(advice, &f->result.violation);
@@ -244,7 +252,8 @@ static void print_original_run(FILE *out, const struct finding *f,
         trace_ring_print(context->trace, out);
     }
     if (context->description != NULL) {
-        advice_print_lines(wording, "waits for", context->description->waits_for);
+        if (!is_repeated(context->description->waits_for, finding_describe(f).message))
+            advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
     if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);

@@ -148,6 +148,9 @@ static const struct field kinds_rows[] = {
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
+    {"no-write", "exit 3: no write to an executable succeeds in a run without faults"},
+    {"election-timeout",
+     "exit 0: an executable replaces its leader much sooner or later than it declares"},
     {"preemption", "exit 0: the threads of a library can almost never be preempted"},
     {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
     {"real-file", "exit 0: the code under test has a real file open for writing"},

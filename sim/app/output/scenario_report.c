@@ -169,7 +169,7 @@ static void print_failure(const struct scenario_report *report) {
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);
     advice_print_line(wording, "  ", line);
-    if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v);
+    if (r->play.outcome == PLAY_VIOLATED) advice_print_evidence(wording, v, report->is_verbose);
     advice_print_log_lines(wording, report->log_lines);
     const struct advice_context advice = {
         .wording = wording, .signature = topic, .is_verbose = report->is_verbose};

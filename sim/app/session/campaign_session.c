@@ -23,6 +23,7 @@
 #include "base_session.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/resume_file.h"
+#include "server_trial.h"
 
 /* A finding at the end of a timed campaign may be repeated, saved and shrunk for this much longer. */
 enum { FINDING_GRACE_SECONDS = 5 };
@@ -157,7 +158,7 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     else if (r->has_invalid_seed && !is_stopped)
         verdict_add(v, EXIT_USAGE, "setting", "--set conflicts with seed %" PRIu64 ": %s",
                     r->invalid_seed, r->invalid_reason);
-    else if (r->tally.runs == 0 && campaign_seeds(c) > 0)
+    else if (r->tally.runs == 0 && campaign_seeds(c) > 0 && v->code == EXIT_PASSED)
         verdict_add(v, EXIT_UNREACHED, "time", "no seed finished within the time limit");
     else if (c->until_covered > 0 && !r->is_covered && !is_stopped)
         verdict_add(
@@ -241,7 +242,9 @@ enum exit_code campaign_session_run(struct common_options options,
     struct resume_file resume;
     if (!begin_resume(&resume, own->resume_path, &options.campaign)) return EXIT_USAGE;
     interrupt_catch();
-    if (own->rechecks) recheck_begin(&s.recheck, &options, verdict);
+    struct paired_campaign paired = {.result.seed_next = o->campaign.first};
+    const bool has_seeds = server_trial_run(&o->campaign, verdict, &paired.result);
+    if (own->rechecks && has_seeds) recheck_begin(&s.recheck, &options, verdict);
     if (o->campaign.seconds > 0 && own->base == NULL)
         interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
     tracing_begin(&s.tracing, o);
@@ -256,9 +259,9 @@ enum exit_code campaign_session_run(struct common_options options,
     s.verdict = *verdict;
     *verdict = (struct verdict){0};
     progress_line_begin(&s.line);
-    struct paired_campaign paired = {0};
-    if (own->base != NULL) base_session_run(&s, own->base, &watcher, &paired);
-    else campaign_run(&o->campaign, &watcher, &paired.result);
+    const bool has_base = has_seeds && own->base != NULL;
+    if (has_base) base_session_run(&s, own->base, &watcher, &paired);
+    else if (has_seeds) campaign_run(&o->campaign, &watcher, &paired.result);
     progress_line_clear(&s.line);
     if (!resume_file_end(&resume, &paired.result)) {
         fprintf(stderr,
@@ -266,7 +269,7 @@ enum exit_code campaign_session_run(struct common_options options,
                 resume.error, o->campaign.first);
         verdict_add(&s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
     }
-    report_result(&s, &paired.result, own->base != NULL ? &paired.differential : NULL,
+    report_result(&s, &paired.result, has_base ? &paired.differential : NULL,
                   clock_seconds() - start);
     enum exit_code code = s.verdict.code;
     verdict_free(&s.verdict);

@@ -31,6 +31,7 @@ struct common_options {
     uint32_t shrink_workers; /* The value of --jobs; 0: it was not given. */
     const char *export;      /* Where the recorded scenario goes; NULL: nowhere. */
     bool is_explained;       /* That scenario has comments. */
+    const char *dump;        /* The directory for the nodes' files; NULL: none. */
     const char *junit;       /* The file that gets JUnit XML; NULL: none. */
 
     /* What is printed. */

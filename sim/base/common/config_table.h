@@ -138,8 +138,8 @@
         "What a pause of an executable stops: its machine, or only its process, so that its kernel still answers") \
     ROW("stall-calls", stall_calls, WORDS(calls_words), 0, \
         "The calls at which a thread of an executable can be stalled: its writes, or all that touch a file or a socket") \
-    ROW("random-streams", random_streams, WORDS(streams_words), 0, \
-        "With separate, the connections of an executable take no numbers from the program's own random stream")
+    ROW("dial-model", dial_model, WORDS(dial_words), 0, \
+        "With linux, a connection of an executable takes none of the program's random numbers, and a refused dial within a node fails at once")
 /* clang-format on */
 
 #endif

@@ -149,6 +149,7 @@ struct evidence {
     bool is_fault; /* A fault or a start. Between two steps, it has the number of the first. */
     bool
         is_aside; /* No rule has cited it, so it does not make its node one of violation_nodes(). */
+    bool is_detail; /* Text shows it only with -v. */
     enum { CITES_NO_CRASH, CITES_CRASH, CITES_STORE_CRASH } crash;
     struct evidence_packet packet;
     struct kv_operation operation; /* The one that the text states, unless its node is 0. */

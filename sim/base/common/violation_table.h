@@ -39,11 +39,14 @@
     TEXT(entry) TEXT(other_entry) /* A command or an entry, on each side of a contradiction. */ \
     NUMBER(node_step) NUMBER(other_step) /* When each side came about. */ \
     TEXT(stuck) TEXT(cycle) /* What does not advance in a stall, and what repeats. */ \
+    TEXT(anomaly) /* Its usual name, such as "stale read". */ \
     TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
     TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
 
 #define WORDING_SEPARATOR " | "
 #define WHEN(field, wording) "if {" #field "}: " wording WORDING_SEPARATOR
+
+#define AFTER_OUTAGE "[without any further fault, no put had succeeded for {count} election timeouts; then ]"
 
 /* Who has brought the other side about, and when, as far as that is known. */
 #define BY_OTHER "[ by {other}][ in step {other_step}]"
@@ -570,8 +573,8 @@ CHECK(PANIC, "panic", "host.h", CLIENT, NULL, \
     0, "a node raises no exception and fails no assertion") \
 MESSAGE(PANIC, PANICKED, "panicked", OUTCOME, 0, \
     WHEN(is_observed, "{node} was stopped by raftsim ({kind}): {reason}") \
-    WHEN(repeats_kind, "{node} panicked~{kind}: {reason}") \
-    "{node} panicked with {kind}: {reason}") \
+    WHEN(repeats_kind, AFTER_OUTAGE "{node} panicked~{kind}: {reason}") \
+    AFTER_OUTAGE "{node} panicked with {kind}: {reason}") \
 MESSAGE(PANIC, PROBE_PANICKED, "after-power-loss", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     WHEN(repeats_kind, "{node} would panic after a power loss~{kind}: {reason}") \
     "{node} would panic after a power loss, with {kind}: {reason}") \
@@ -610,11 +613,12 @@ CHECK(KEY_VALUE, "key-value", "host.h", CLIENT, NULL, \
     IS_IGNORABLE, \
     "each key of a store is linearizable, its revisions agree with that order, and a watch reports each change once and in order") \
 MESSAGE(KEY_VALUE, KV_NOT_LINEARIZABLE, "not-linearizable", OUTCOME, 0, \
-    "~{node}{entry}, and no order of the operations on that key explains all of their results") \
+    WHEN(other_entry, "[{anomaly}: ]~{node}{entry}, although it was sent after {other_entry}") \
+    "[{anomaly}: ]~{node}{entry}, and no order of the operations on that key explains all of their results") \
 MESSAGE(KEY_VALUE, KV_UNWRITTEN, "never-written", OUTCOME, 0, \
     "~{node}{entry}, which no client has written there") \
 MESSAGE(KEY_VALUE, KV_FAILED_WRITE, "failed-write-seen", OUTCOME, 0, \
-    "~{node}{entry}, but {other_entry}") \
+    "[{anomaly}: ]~{node}{entry}, but {other_entry}") \
 MESSAGE(KEY_VALUE, KV_TWO_REVISIONS, "two-revisions", OUTCOME, 0, \
     "~{node}one write has two revisions: {other_entry}, and {entry}") \
 MESSAGE(KEY_VALUE, KV_REVISION_ORDER, "revision-order", OUTCOME, 0, \

@@ -148,6 +148,9 @@ static void check_order(const struct reply *r) {
         FAIL(r, REVISION_ORDER, r->id);
     } else {
         FAIL(r, NOT_LINEARIZABLE, r->id);
+        r->k->search->allows_repeats = true;
+        v->needs_repeat = register_check(r->k->search) == REGISTER_LINEARIZABLE;
+        r->k->search->allows_repeats = r->k->allows_repeats;
     }
     register_reduce(r->k->search);
     for (uint32_t i = r->k->search->count; i-- > 0;) {

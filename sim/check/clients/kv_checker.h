@@ -12,7 +12,8 @@
 struct kv_verdict {
     const char *limit; /* NULL, or a literal that says why there is no verdict. */
     enum message_id message;
-    uint32_t count; /* 0: nothing is wrong. */
+    bool needs_repeat; /* A key would be linearizable if a write could take effect twice. */
+    uint32_t count;    /* 0: nothing is wrong. */
     kv_id cited
         [REGISTER_CALLS_MAX]; /* The operations that contradict each other; the first is blamed. */
 };

@@ -487,6 +487,8 @@ static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
 void describe_stall(const struct cluster *c, struct description *out) {
     describe_cluster(c, out);
     struct text t = text_begin(out->backtrace, sizeof out->backtrace);
+    if (node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE)
+        return; /* The evidence has its lines. */
     node_id first = leader_presumed(c, cluster_ids(c));
     if (first == 0) first = liveness_newest_log(c);
     add_stacks(&t, c, first);

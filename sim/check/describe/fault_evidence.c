@@ -70,6 +70,16 @@ static bool is_related(const struct choice_of_faults *s, const struct past_fault
     return kind == PAST_CALL && node_set_has(s->involved, f->node) && f->step >= s->first_step;
 }
 
+static bool is_related_in_store(const struct choice_of_faults *s, const struct past_fault *f,
+                                enum past_kind kind) {
+    if (node_takes_commands(s->c->impl) || kind == PAST_CLOCK || kind == PAST_LATE_PACKET ||
+        kind == PAST_DELAYED_TASK)
+        return false;
+    if (s->v->check == CHECK_KEY_VALUE) return f->step >= s->first_step;
+    if (s->v->check != CHECK_PROGRESS) return false;
+    return f->node == 0 || s->v->variant == VARIANT_STALL_PUT || node_set_has(s->involved, f->node);
+}
+
 static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
                       const struct past_fault *f, enum past_kind kind) {
     if (kind == PAST_CLOCK && f->action == ACTION_WALL) clue_add(s->v, CLUE_WALL_JUMP);
@@ -86,7 +96,7 @@ static void choose(const struct fault_history *h, struct choice_of_faults *s) {
             const struct past_fault *f = &list->ring[(list->count - age) % PAST_FAULTS_MAX];
             if (f->number == 0 || f->step > s->v->step || update_citation(s, f, kind)) continue;
             if (is_related(s, f, kind)) add_clues(h, s, f, kind);
-            else if (!s->c->is_scripted) continue;
+            else if (!s->c->is_scripted && !is_related_in_store(s, f, kind)) continue;
             if (s->count < s->room) s->chosen[s->count++] = (struct chosen){f, kind};
             else s->is_incomplete = true;
         }
@@ -144,16 +154,17 @@ static void move_earliest_to_front(struct violation *v) {
 void fault_history_cite(const struct fault_history *h, const struct cluster *c,
                         struct violation *v) {
     const bool has_step = v->evidence_count > 0 && v->evidence[0].step != 0;
+    const bool cites_all = c->is_scripted || !node_takes_commands(c->impl);
     struct choice_of_faults s = {.c = c,
                                  .v = v,
                                  .involved = violation_nodes(v),
                                  .first_step = has_step ? v->evidence[0].step : v->step,
-                                 .room = c->is_scripted ? SCENARIO_FAULTS_MAX : RANDOM_FAULTS_MAX};
+                                 .room = cites_all ? SCENARIO_FAULTS_MAX : RANDOM_FAULTS_MAX};
     choose(h, &s);
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
     const struct evidence *previous = NULL;
     for (uint32_t i = 0; i < s.count; i++) previous = cite(h, &s, s.chosen[i], previous);
-    if (s.is_incomplete && c->is_scripted)
+    if (s.is_incomplete && cites_all)
         violation_add_evidence(v, 0, 0, "the trace shows further, earlier faults");
     move_earliest_to_front(v);
 }

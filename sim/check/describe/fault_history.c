@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "cluster/world/presumed_leader.h"
 #include "node/files/lost_files.h"
 #include "node_text.h"
 #include "performed_text.h"
@@ -226,6 +227,22 @@ static void note_crash(struct fault_history *h, const struct cluster *c, const s
     fault->lost_count = f->u.write;
     h->crashes[f->node] = (struct last_crash){c->steps, fault->number};
     h->delays[f->node] = (struct delays){0};
+    if (h->leader == f->node) h->leader = 0;
+}
+
+/* A guess from the traffic counts only at a write that succeeds. */
+static void note_leader(struct fault_history *h, const struct cluster *c) {
+    const node_id id = leader_acting(c);
+    const bool is_sure = id == leader_reported(c, cluster_ids(c));
+    const bool has_written =
+        c->kv.last_write != 0 && kv_at(&c->kv_history, c->kv.last_write)->ended.step == c->steps;
+    if (id == 0 || id == h->leader || cluster_count(c) == 1) return;
+    if (!has_written && !(is_sure && c->processes[id].named.step == c->record.number)) return;
+    char line[EVIDENCE_TEXT_SIZE];
+    struct text t = text_begin(line, sizeof line);
+    text_add(&t, "by now, n%u %s the leader", id, is_sure ? "was" : "seemed to be");
+    if (h->leader != 0) text_add(&t, " instead of n%u", h->leader);
+    append(h, c, PAST_LEADER, h->leader = id, line);
 }
 
 static void follow_state(struct fault_history *h, const struct cluster *c,
@@ -246,7 +263,12 @@ void fault_history_add(struct fault_history *h, const struct cluster *c,
         h->delays[a->node].count++;
         h->delays[a->node].placed_us = a->u.place != NULL ? a->u.stall_us : 0;
     }
-    if (!extend_loss(h, c, p->action)) note_action(h, c, p);
+    const bool is_store = !node_takes_commands(c->impl);
+    /* In a random run, these would push a store's partitions out of the history. */
+    const bool is_minor =
+        is_store && !c->is_scripted && (p->packet != NULL || a->type == ACTION_DISCONNECT);
+    if (!is_minor && !extend_loss(h, c, p->action)) note_action(h, c, p);
+    if (is_store) note_leader(h, c);
     note_late_packet(h, c, p);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         if (f->type == FACT_LOG) note_log_line(h, c, f);

@@ -1,7 +1,8 @@
 /* fault_history.h - the faults of a run, each with what it did to its node, as evidence.
  *
  * A shrunk scenario has only faults that its failure needs, so those of a scenario are all cited. A random
- * run has hundreds, and gets only the last failed calls and clock jumps that can bear on its violation. */
+ * run has hundreds, and gets only the last failed calls and clock jumps that can bear on its violation. A store
+ * shows little else, so it gets those between the cited operations, or for a stall those of their nodes. */
 #ifndef FAULT_HISTORY_H
 #define FAULT_HISTORY_H
 
@@ -18,6 +19,7 @@ enum past_kind {
     PAST_NODE, /* Any other fault of a node or its disk, or a request of the operator. */
     PAST_LATE_PACKET,
     PAST_NETWORK,
+    PAST_LEADER, /* A store has a new one. That is no fault, but no rule of a store could cite it. */
     PAST_KIND_COUNT
 };
 
@@ -40,6 +42,7 @@ struct past_fault {
 struct fault_history {
     uint64_t count;
     bool has_packets, has_cut; /* After the last action. */
+    node_id leader;            /* The last one of PAST_LEADER. */
     struct last_crash {
         uint64_t step, number;
     } crashes[NODE_MAX + 1];

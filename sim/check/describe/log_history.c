@@ -79,7 +79,8 @@ enum order { BY_LAST_OCCURRENCE, BY_FIRST_OCCURRENCE };
 
 struct selection {
     const struct log_history *history;
-    uint64_t last_step; /* A scenario may continue after its violation. */
+    const char *message, *backtrace; /* Those of a death, which may quote the last lines. */
+    uint64_t last_step;              /* A scenario may continue after its violation. */
     uint32_t count;
     struct selected {
         node_id node;
@@ -87,7 +88,13 @@ struct selection {
     } items[LAST_LINES + NEW_LINES + OTHER_LINES]; /* In the order of their last occurrences. */
 };
 
-static bool is_selected(const struct selection *s, const struct past_line *line) {
+static bool is_shown(const struct selection *s, const struct past_line *line) {
+    enum { COMPARED_MAX = LOG_HISTORY_TEXT_SIZE / 2 }; /* Either text may be cut off. */
+    const char *text = line->text + strspn(line->text, "\t");
+    const size_t length = strnlen(text, COMPARED_MAX);
+    if (s->message != NULL && (memmem(s->message, strlen(s->message), text, length) != NULL ||
+                               memmem(s->backtrace, strlen(s->backtrace), text, length) != NULL))
+        return true;
     for (uint32_t i = 0; i < s->count; i++)
         if (s->items[i].line->hash == line->hash) return true;
     return false;
@@ -100,7 +107,7 @@ static void select_latest(struct selection *s, node_set nodes, enum order order)
         const struct past_line *lines = s->history->lines[id];
         for (const struct past_line *line = lines; line < lines + LOG_HISTORY_LINES; line++) {
             const uint64_t number = order == BY_LAST_OCCURRENCE ? line->last : line->first;
-            if (number <= latest || line->step > s->last_step || is_selected(s, line)) continue;
+            if (number <= latest || line->step > s->last_step || is_shown(s, line)) continue;
             best = (struct selected){id, line};
             latest = number;
         }
@@ -130,7 +137,9 @@ void log_history_describe(const struct log_history *h, const struct violation *v
     const uint32_t id = v->is_found ? v->blamed : crashed;
     const node_set all = node_set_up_to(NODE_MAX);
     const node_set blamed = id != 0 && id <= NODE_MAX ? node_bit((node_id)id) : all;
-    struct selection s = {.history = h, .last_step = v->is_found ? v->step : UINT64_MAX};
+    struct selection s = {
+        .history = h, .last_step = v->is_found ? v->step : UINT64_MAX, .backtrace = out->backtrace};
+    if (v->is_found && v->check == CHECK_PANIC) s.message = v->text;
     for (int i = 0; i < LAST_LINES; i++) select_latest(&s, blamed, BY_LAST_OCCURRENCE);
     for (int i = 0; i < NEW_LINES; i++) select_latest(&s, blamed, BY_FIRST_OCCURRENCE);
     for (int i = 0; i < OTHER_LINES && violation_waiting_for(v) != NULL; i++)

@@ -60,7 +60,7 @@ const char *role_text(enum node_role role) {
 void crash_add_text(struct text *t, node_id id, bool is_exit, uint64_t count, const char *lost) {
     text_add(t, "n%u %s, and lost ", id, is_exit ? "exited" : "crashed");
     if (count == 0) text_add(t, "no write");
-    else if (lost[0] != 0) text_add(t, "%s", lost);
+    else if (lost[0] != 0) text_add(t, "unsynced changes of its files: %s", lost);
     else text_add(t, "%llu unsynced write%s", (unsigned long long)count, count == 1 ? "" : "s");
 }
 

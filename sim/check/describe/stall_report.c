@@ -5,6 +5,8 @@
 
 #include "base/common/text.h"
 #include "cluster/liveness/liveness.h"
+#include "cluster/workload/client.h"
+#include "cluster/workload/key_value/kv_stall.h"
 #include "cluster/workload/workload.h"
 #include "describe.h"
 
@@ -400,6 +402,56 @@ static void cite_cycle(const struct stall *s) {
     FOR_EACH_NODE (id, rest) cite_pairs(s, id, rest & ~node_set_up_to(id));
 }
 
+/* ---- a store ---- */
+
+/* Followers may rightly refuse more requests than their leader fails, so each node has its own line. */
+static void cite_errors(const struct stall *s, node_set nodes) {
+    const struct kv_history *h = &s->c->kv_history;
+    FOR_EACH_NODE (node, nodes) {
+        struct result_counts counts = {0};
+        for (kv_id id = h->last; id > 0 && kv_at(h, id)->begun.step >= s->watch->progress.step;
+             id--) {
+            const struct kv_operation *o = kv_at(h, id);
+            if (o->node != node || o->type >= KV_WATCH) continue;
+            const char *error = o->result == KV_PENDING ? "no reply"
+                                : o->note[0] != 0       ? o->note
+                                                        : kv_result_names[o->result];
+            result_counts_note(&counts, "",
+                               o->result == KV_OK || o->result == KV_MISMATCH ? NULL : error);
+        }
+        const struct result_count *all = &counts.items[0];
+        if (all->failures <= all->successes) continue;
+        struct text t = cite(s->out, 0, 0);
+        text_add(&t, "n%u has failed %llu of its last %llu requests, most often with: %s", node,
+                 (ull)all->failures, (ull)all->failures + all->successes, all->errors[0].text);
+    }
+}
+
+/* The lines of the first nodes fill the evidence. Equal ones appear once. */
+static void cite_programs(const struct stall *s, node_set nodes) {
+    FOR_EACH_NODE (id, node_facts(s->c->impl)->runtime == RUNTIME_EXECUTABLE ? nodes : 0) {
+        const char *line = s->c->processes[id].is_alive ? s->c->driver->stacks(s->c, id) : "";
+        for (int length; *line != 0; line += length + (line[length] != 0)) {
+            length = (int)strcspn(line, "\n");
+            bool is_new = true;
+            for (uint32_t i = 0; i < s->out->evidence_count; i++)
+                is_new &= strncmp(s->out->evidence[i].text, line, (size_t)length) != 0;
+            if (!is_new) continue;
+            struct text t = cite(s->out, 0, 0);
+            text_add(&t, "%.*s", length, line);
+        }
+    }
+}
+
+static void cite_store(const struct stall *s) {
+    const node_set live = s->c->live_quorum;
+    const node_set blamed =
+        client_all_are_done(s->c) ? 0 : live & node_bit(kv_stall_find(s->c).node);
+    cite_programs(s, blamed);
+    cite_errors(s, live);
+    cite_programs(s, live & ~blamed);
+}
+
 /* ---- all of them ---- */
 
 static node_id find_ahead(const struct cluster *c, node_id leader) {
@@ -441,6 +493,13 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
                                      : "a voter has applied no command");
     }
     write_stuck(&s);
+    if (!c->workload->shows_progress) cite_store(&s);
+    /* The labels of a store's packets do not distinguish a fruitless exchange from heartbeats. */
+    if (!c->workload->shows_progress && !out->is_storm) {
+        struct text t = text_begin(out->cycle, sizeof out->cycle);
+        add_silence(&t, &s);
+        return;
+    }
     write_cycle(&s);
     cite_configurations(&s);
     cite_cycle(&s);

@@ -1,7 +1,11 @@
 /* stall.c - follows the progress of the liveness phase. */
 #include "stall.h"
 
+#include <sys/param.h>
+
+#include "base/common/hash.h"
 #include "cluster/workload/client.h"
+#include "cluster/world/kv_requests.h"
 #include "cluster/world/presumed_leader.h"
 #include "goal.h"
 #include "liveness.h"
@@ -95,14 +99,31 @@ static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
 /* True while one node keeps getting answers to its heartbeats. */
 static bool keeps_leader(struct stall_watch *w, const struct cluster *c) {
     const node_id last = w->leader, id = leader_presumed(c, c->live_quorum);
-    const bool has_signs = c->processes[id].leads_us + c->config.election_us_min / 2 > c->clock_us;
-    w->leader = id != 0 && has_signs && !c->has_changed ? id : 0;
+    w->leader = leader_has_signs(c, id) && !c->has_changed ? id : 0;
     return w->leader != 0 && w->leader == last;
+}
+
+/* The long limit is for elections among changing members. An executable cannot show that it elects, but its
+ * errors show that nothing changes. */
+static bool is_judged_by_errors(const struct cluster *c) {
+    return node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE;
+}
+
+/* True if a request has failed with an error that is new in this phase, up to its first digit. */
+static bool has_new_error(struct stall_watch *w, const struct cluster *c) {
+    const uint64_t before = w->errors;
+    for (const struct fact *f = c->record.facts; f < c->record.facts + c->record.fact_count; f++) {
+        const struct kv_operation *o = kv_of_fact(c, f);
+        if (o == NULL || o->result < KV_REFUSED) continue;
+        w->errors |= (uint64_t)1 << XXH3_64bits(o->note, strcspn(o->note, "0123456789")) % 64;
+    }
+    return w->errors != before;
 }
 
 /* A removed node may depose one leader after the other, although each executes some commands. */
 static bool has_leader(const struct stall_watch *w, const struct cluster *c) {
     if (c->level >= LEVEL_ROLE) return cluster_leader(c, c->live_quorum) != 0;
+    if (is_judged_by_errors(c)) return true;
     return w->leader != 0 || (!c->has_changed && w->executed.step > w->middle.step);
 }
 
@@ -139,6 +160,7 @@ static uint64_t storm_events(const struct cluster_config *config) {
 
 void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screening) {
     enum { SCREEN_STORM_ELECTIONS = 4, SCREEN_STABLE_ELECTIONS = 12, SCREEN_ELECTIONS = 24 };
+    enum { EVIDENCE_ELECTIONS = 4 };
     const uint64_t events = storm_events(&c->config), deadline = goal_deadline_elections(c);
     w->node_events = deadline > GOAL_ELECTIONS ? events * deadline / GOAL_ELECTIONS : events;
     w->idle_steps = c->idle_steps;
@@ -151,6 +173,10 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     if (c->level < LEVEL_ROLE && w->stable_limit_us < 2 * c->clock_us)
         w->stable_limit_us = 2 * c->clock_us;
     w->limit_us = UINT64_MAX;
+    /* A setup that has used up this limit gets only the time to collect evidence. */
+    if (is_judged_by_errors(c) && c->kv.write_count == 0 && c->setup_awaits != 0)
+        w->limit_us = EVIDENCE_ELECTIONS * w->timeout_us + goal_stable_limit_us(c) -
+                      MIN(c->clock_us, goal_stable_limit_us(c));
     w->storm_elections = goal_stable_elections(c);
     if (is_screening) {
         w->storm_elections = SCREEN_STORM_ELECTIONS;
@@ -161,7 +187,7 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
     w->requests = c->goal.removal.requests;
     begin_stage(w, c);
     w->middle = w->executed = w->stable;
-    w->executed_index = w->leader = 0;
+    w->errors = w->executed_index = w->leader = 0;
     w->waited_us = w->stable_waited_us = 0;
 }
 
@@ -175,7 +201,9 @@ void stall_observe(struct stall_watch *w, const struct cluster *c) {
     if (is_live && is_in_election(w, c, id)) w->stable = now;
     if (is_live && c->level < LEVEL_ROLE) {
         const bool has_same_leader = keeps_leader(w, c);
-        if (may_hide_elections(w, c, &now) && !has_same_leader) w->stable = now;
+        const bool may_change =
+            is_judged_by_errors(c) ? has_new_error(w, c) : may_hide_elections(w, c, &now);
+        if (may_change && !has_same_leader) w->stable = now;
     }
     /* A leader may refuse a removal, and the operator then pauses for longer and longer. */
     if (c->goal.stage != w->stage || c->goal.removal.requests != w->requests) w->stable = now;

@@ -9,7 +9,7 @@
  * Under a stable leader, progress does not depend on chance, so the limit is short. Elections are
  * random, so a cluster without a stable leader has until the deadline of the stage (goal.c).
  * Nodes that do not report their roles have a stable leader while they keep executing new commands,
- * or answering the heartbeats of one node. */
+ * or answering the heartbeats of one node. Executables also have the short limit while their requests get no new error. */
 #ifndef STALL_H
 #define STALL_H
 
@@ -65,7 +65,8 @@ struct stall_watch {
     /* These two apply without roles: the highest applied index, and the event that has applied it. */
     uint64_t executed_index;
     struct progress_point executed;
-    node_id leader; /* The presumed one, while its heartbeats are answered. */
+    node_id leader;  /* The presumed one, while its heartbeats are answered. */
+    uint64_t errors; /* Of an executable's requests, as a Bloom filter. */
 
     struct progress_point progress; /* The last progress. */
     struct progress_point stable;   /* The last progress, election or removal request. */

@@ -29,6 +29,20 @@ node_id leader_presumed(const struct cluster *c, node_set among) {
     return leader;
 }
 
+bool leader_has_signs(const struct cluster *c, node_id id) {
+    const struct process *p = &c->processes[id];
+    return p->is_alive && p->leads_us != 0 &&
+           p->leads_us + c->config.election_us_min / 2 > c->clock_us;
+}
+
+node_id leader_acting(const struct cluster *c) {
+    node_id leader = leader_reported(c, cluster_ids(c));
+    FOR_EACH_NODE (id, leader_has_signs(c, leader) ? 0 : cluster_ids(c))
+        if (leader_has_signs(c, id) && c->processes[id].leads_us > c->processes[leader].leads_us)
+            leader = id;
+    return leader;
+}
+
 /* Signs add up to at most an election timeout, so that a follower's rare probe outweighs no heartbeats. */
 static void add_sign(struct cluster *c, node_id id, uint64_t weight_us) {
     uint64_t *until_us = &c->processes[id].leads_us;

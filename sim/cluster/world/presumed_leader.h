@@ -8,6 +8,10 @@
 node_id leader_reported(const struct cluster *c, node_set among);
 /* The same, or at level 0 a guess from the two signs below. */
 node_id leader_presumed(const struct cluster *c, node_set among);
+/* True if the node has had such a sign lately. */
+bool leader_has_signs(const struct cluster *c, node_id id);
+/* Like leader_reported(), but a node without recent signs yields to one that has them. */
+node_id leader_acting(const struct cluster *c);
 
 /* A peer has answered a packet that the node sent at a timer, as it would a heartbeat. */
 void leader_note_answer(struct cluster *c, node_id asker);

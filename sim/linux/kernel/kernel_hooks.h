@@ -35,6 +35,8 @@ struct kernel_hooks {
     struct file_attributes (*change_attributes)(uint64_t id, struct file_attributes change);
     bool (*is_implied_directory)(const char *path); /* It exists, although the disk may lack it. */
     bool counts_polls_across_waits;
+    uint32_t (*prolong_poll)(
+        void); /* The current thread polls, and sleeps so many microseconds longer. */
 
     /* The others may be NULL. They serve a C library whose threads share one real thread. */
     bool (*has_failed)(void);

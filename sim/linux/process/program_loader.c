@@ -98,6 +98,8 @@ static void push_words(uint64_t *top, const struct word_list *list, uint64_t *ad
     for (size_t i = list->count; i-- > 0;) addresses[i] = push_text(top, list->words[i]);
 }
 
+struct iovec program_vector;
+
 static uint64_t fill_stack(const struct program_command *command, const struct image *program,
                            uint64_t interpreter_base) {
     uint64_t top = PROGRAM_STACK_TOP, table[2 * WORDS_MAX + 3] = {command->arguments.count};
@@ -120,7 +122,7 @@ static uint64_t fill_stack(const struct program_command *command, const struct i
         {AT_NULL, 0}};
     /* clang-format on */
     top -= (top - table_size) % 16;
-    push(&top, vector, sizeof vector);
+    program_vector = (struct iovec){(void *)push(&top, vector, sizeof vector), sizeof vector};
     return push(&top, table, table_size);
 }
 

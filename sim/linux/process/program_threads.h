@@ -26,6 +26,9 @@ extern struct task *tasks; /* The oldest comes first. */
 struct task *task_new(void);
 static inline struct task *task_current(void) { return scheduler_current->argument; }
 int program_id(void); /* That of the process, and of its first task. */
+/* True if it has done nothing but poll for several election timeouts. */
+bool task_keeps_polling(const struct task *);
+uint32_t task_prolong_poll(void); /* See kernel_hooks.h. */
 
 /* These are system calls of the current task. */
 long task_clone(const union argument a[6]);

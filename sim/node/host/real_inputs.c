@@ -47,5 +47,7 @@ void real_inputs_cite(struct violation *v) {
     uint64_t sum = 0;
     for (uint32_t i = 0; i < read_count; i++) sum += inputs[i].hash;
     if (read_count == 0) return;
-    violation_add_evidence(v, 0, 0, "the real files that were read have the hash %016" PRIx64, sum);
+    struct evidence *e = violation_add_evidence(
+        v, 0, 0, "the real files that were read have the hash %016" PRIx64, sum);
+    if (e != NULL) e->is_detail = true;
 }

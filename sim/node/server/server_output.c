@@ -33,9 +33,12 @@ void server_output_keep(struct server_output *o, const char *line, uint64_t now_
     o->time_us = now_us;
 }
 
-void server_output_add_lines(const struct server_output *o, struct text *t) {
+void server_output_add_lines(const struct server_output *o, const char *headline, struct text *t) {
+    enum { UNCUT_MAX = 200 };
+    const bool has_cause = strlen(headline) < UNCUT_MAX && strstr(headline, o->cause) != NULL;
     for (uint64_t i = o->count > PRINTED_LINES_KEPT ? o->count - PRINTED_LINES_KEPT : 0;
          i < o->count; i++) {
+        if (has_cause && strcmp(o->lines[i % PRINTED_LINES_KEPT], o->cause) == 0) continue;
         text_add(t, "\n");
         text_add_printable(t, o->lines[i % PRINTED_LINES_KEPT]);
     }

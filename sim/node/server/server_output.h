@@ -28,8 +28,8 @@ struct server_output {
 /* Returns true if the byte completes the line, which is then valid until the next call. */
 bool printed_line_add(struct printed_line *, char byte);
 void server_output_keep(struct server_output *, const char *line, uint64_t now_us);
-/* Adds the last lines, each after a line break. */
-void server_output_add_lines(const struct server_output *, struct text *);
+/* Adds the last lines, each after a line break. It leaves out the cause if the headline shows all of that. */
+void server_output_add_lines(const struct server_output *, const char *headline, struct text *);
 /* Adds the words of the cause that do not vary between runs. */
 void server_output_add_signature(const struct server_output *, struct text *);
 

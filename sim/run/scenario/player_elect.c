@@ -80,6 +80,21 @@ static void hasten(struct player *p, node_id id) {
     }
 }
 
+/* An executable needs its timers to start, and to stop being sticky. In mode manual, each peer therefore gets those
+ * that are due within a heartbeat interval. */
+static void let_peers_run(struct player *p, node_id id) {
+    enum { FIRINGS_MAX = 64 };
+    const struct cluster *c = p->simulator->cluster;
+    if (!c->is_manual || node_facts(c->impl)->runtime != RUNTIME_EXECUTABLE) return;
+    FOR_EACH_NODE (peer, running_peers(c, id)) {
+        uint64_t passed_us = 0;
+        for (int i = 0; i < FIRINGS_MAX && !p->has_ended &&
+                        (passed_us += c->processes[peer].timer_us) <= c->config.heartbeat_us;
+             i++)
+            player_act(p, &(struct action){.type = ACTION_TIMER, .node = peer});
+    }
+}
+
 /* A server repeats the packets that start_election() drops. Its leader is asked for a transfer instead,
  * or is paused until the followers are no longer sticky. A setup phase allows neither. */
 static const char *elect_by_name(struct player *p, node_id id) {
@@ -96,6 +111,7 @@ static const char *elect_by_name(struct player *p, node_id id) {
                 p, &(struct action){.type = ACTION_PAUSE, .node = rival, .u.until_us = until_us});
             await_name(p, id, c->config.election_us_min / 2);
         } else {
+            let_peers_run(p, id);
             hasten(p, id);
         }
         await_name(p, id, c->config.election_us_min / 2);

@@ -8,6 +8,7 @@
 #include "check_list.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
+#include "node/machine/shared_object.h"
 #include "run/scenario/kv/kv_statement.h"
 
 /* ---- capabilities ---- */
@@ -154,6 +155,18 @@ static bool is_written_for(const struct scenario *s, const struct subject *node)
     return strcmp(setup_node(s), node->impl->name) == 0 && !node->must_be_tested;
 }
 
+static const char *file_name(const char *path) {
+    return strchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path;
+}
+
+/* Two builds of a library have the same file name. Executables all ignore the same settings. */
+static bool is_recorded_from_other_build(const struct scenario *s, const struct subject *node) {
+    const char *recorded = setup_node(s), *name = node->impl->name;
+    if (node->must_be_tested || !scenario_is_reproducer(s)) return false;
+    return strcmp(file_name(recorded), file_name(name)) == 0 ||
+           (strstr(recorded, SERVER_SUFFIX) != NULL && strstr(name, SERVER_SUFFIX) != NULL);
+}
+
 static bool has_larger_commands(const struct scenario *s, const struct host_impl *host) {
     enum { COMMAND_MAX_DEFAULT = 64 };
     uint32_t max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
@@ -171,7 +184,8 @@ static bool has_mixed_pre_vote(const struct scenario *s) {
  * options that the node ignores. A regression test is such a recording without the name. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node) {
     const struct node_impl *impl = node->impl;
-    bool is_named = is_written_for(s, node) || scenario_is_regression_test(s);
+    bool is_named = is_written_for(s, node) || scenario_is_regression_test(s) ||
+                    is_recorded_from_other_build(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
     if (!node_takes_commands(impl)) supports |= NODE_HAS_READS; /* They become gets. */

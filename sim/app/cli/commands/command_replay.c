@@ -2,6 +2,7 @@
  * the file. */
 #include "app/session/replay_session.h"
 #include "app/session/scenario_session.h"
+#include "app/triage/node_dump.h"
 #include "app/triage/run_file.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
@@ -23,10 +24,15 @@ static const char *problem_of(const struct options *o) {
                     : NULL;
 }
 
+/* Serves --export and --dump, each with a run of its own. */
 static bool export_file(const struct options *o) {
+    if (o->common.dump != NULL && o->file_count > 1)
+        return output_fail("--dump needs a single file");
     struct run_file file;
     if (!run_file_open(&file, &o->common, o->file)) return false;
-    bool is_saved = run_file_export(&o->common, file.run);
+    bool is_saved =
+        (o->common.export == NULL || run_file_export(&o->common, file.run)) &&
+        (o->common.dump == NULL || node_dump_run(shrink_input_job(&file.run), o->common.dump));
     run_file_close(&file);
     return is_saved;
 }
@@ -36,7 +42,7 @@ enum exit_code command_replay(const struct options *o) {
                                                .path_count = o->file_count,
                                                .verdict = o->verdict,
                                                .check = o->verdict_check};
-    if (o->common.export != NULL && !export_file(o)) return EXIT_USAGE;
+    if ((o->common.export != NULL || o->common.dump != NULL) && !export_file(o)) return EXIT_USAGE;
     if (is_scenario(o->file)) return scenario_session_run(&o->common, &scenarios);
     if (problem_of(o) != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, problem_of(o));

@@ -59,6 +59,13 @@ void failure_report_named_leaders(struct checks *k, const struct observation *o,
     check_cite(&k->found, k->found.step, o->node, "n%u named n%u as its leader", o->node, second);
 }
 
+/* A store that has stalled may run out of some resource, which is then only a symptom. Returns 0 for a short outage. */
+static uint64_t count_outage_timeouts(const struct cluster *c) {
+    enum { TIMEOUTS_MIN = 20 };
+    const uint64_t count = (c->clock_us - c->kv.failing_since_us) / c->config.election_us_min;
+    return c->kv.failing_since_us != 0 && count >= TIMEOUTS_MIN ? count : 0;
+}
+
 void failure_report_panic(struct checks *k, const struct observation *o) {
     const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
     if (limit != NULL) {
@@ -72,7 +79,7 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     check_fail(&k->found, expects_panic(k, message) ? MESSAGE_PANICKED : message, .node = o->node,
                .kind = o->fact->u.panic.kind,
                .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason,
-               .is_observed = is_observed);
+               .is_observed = is_observed, .count = count_outage_timeouts(k->cluster));
     history_cite_cause(k, o);
     if (o->fact->u.panic.is_in_status && !is_observed)
         check_cite(

@@ -417,7 +417,7 @@ static const struct evidence_case cases[] = {
      "state-machine-safety/applied-different-command\n"
      "n1 applied c0.1 at index 1 in step $a, but n2 applied c0.2 there\n"
      "step $a: n1 applied c0.1 at index 1 (as leader in term 1)\n"
-     "step $k: n3 crashed, and lost state bytes 0..1760\n"
+     "step $k: n3 crashed, and lost unsynced changes of its files: state bytes 0..1760\n"
      "step $v: n3 voted for n2 in term 2\n"
      "step $e: n2 became leader in term 2\n"
      "step $z: n2 applied c0.2 at index 1 (as leader in term 2)\n"},

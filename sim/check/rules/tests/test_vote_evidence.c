@@ -393,7 +393,8 @@ static const struct evidence_case cases[] = {
      "has forgotten that vote in a crash\n"
      "step $s: n1 started an election in term 1\n"
      "step $v: n2 voted for n1 in term 1\n"
-     "step $v: n2 crashed, and lost the directory entry \"state\"; state bytes 0..1760\n"
+     "step $v: n2 crashed, and lost unsynced changes of its files: the directory entry \"state\"; "
+     "state bytes 0..1760\n"
      "step $r: n2 started in term 0 with no vote\n"
      "step $z: n1 was handling a packet that n2 had sent in step $v\n"
      "n3 is follower in term 0, with no vote\n"},

@@ -60,7 +60,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         (struct linux_settings){.socket_buffer = config->socket_buffer,
                                 .has_linux_timers = config->tcp_timers != 0,
                                 .stalls_at_all_calls = config->stall_calls != 0,
-                                .has_separate_streams = config->random_streams != 0};
+                                .has_linux_dials = config->dial_model != 0};
     in->calls.host.has_linux_tcp = config->tcp_model != TCP_SIMPLE && host_has_tcp(impl);
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(in->calls.files,

@@ -23,6 +23,7 @@ long datagram_write(struct socket *s, const struct msghdr *header, const char *b
 void datagram_receive(const struct segment *g, const char *bytes, size_t size) {
     struct socket *s = socket_bound_to(SOCK_DGRAM, g->target);
     const bool is_connected = s != NULL && s->phase == SOCKET_OPEN;
+    socket_note_dial(g->source, g->kind == SEGMENT_RESET ? ECONNREFUSED : 0);
     if (is_connected && (s->peer.address != g->source.address || s->peer.port != g->source.port))
         return;
     if (g->kind == SEGMENT_RESET) {

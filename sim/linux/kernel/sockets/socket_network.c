@@ -14,13 +14,29 @@ static const char mark[sizeof(struct segment){0}.mark] = {'\xf5', 's', '\x9c', '
 /* The segments for this process. Each follows its size. */
 static struct byte_queue loopback;
 
-static void describe(const struct segment *segment, size_t size, char *label, size_t room) {
+enum { TEXT_SHOWN_MAX = 80 };
+
+/* Returns the length of the first line, as far as it is shown; 0: the bytes are no text. */
+static int text_length(const char *bytes, size_t size) {
+    enum { LENGTH_MIN = 4 };
+    size_t length = 0;
+    for (; length < size && length < TEXT_SHOWN_MAX; length++) {
+        if (bytes[length] == '\r' || bytes[length] == '\n') break;
+        if (bytes[length] < ' ' || bytes[length] > '~') return 0;
+    }
+    return length >= LENGTH_MIN ? (int)length : 0;
+}
+
+static void describe(const struct segment *segment, const char *bytes, size_t size, char *label,
+                     size_t room) {
     static const char names[][9] = {
         [SEGMENT_OPEN] = "open",   [SEGMENT_ACCEPT] = "accept",    [SEGMENT_DATA] = "data",
         [SEGMENT_CLOSE] = "close", [SEGMENT_ACK] = "ack",          [SEGMENT_GAP] = "gap",
         [SEGMENT_RESET] = "reset", [SEGMENT_DATAGRAM] = "datagram"};
-    snprintf(label, room, "%s port %u to %u bytes %zu", names[segment->kind], segment->source.port,
-             segment->target.port, size);
+    const int length = text_length(bytes, size);
+    snprintf(label, room, "%s port %u to %u bytes %zu%s%.*s%s", names[segment->kind],
+             segment->source.port, segment->target.port, size, length > 0 ? ": " : "", length,
+             length > 0 ? bytes : "", length > 0 && (size_t)length < size ? "..." : "");
 }
 
 void network_send(struct segment segment, const void *bytes, size_t size) {
@@ -37,8 +53,8 @@ void network_send(struct segment segment, const void *bytes, size_t size) {
         queue_add(&loopback, queue_front(&packet), packet.size);
         return;
     }
-    char label[80];
-    if (kernel_is_tracing) describe(&segment, size, label, sizeof label);
+    char label[80 + TEXT_SHOWN_MAX];
+    if (kernel_is_tracing) describe(&segment, bytes, size, label, sizeof label);
     kernel_host->send(kernel_host, node, queue_front(&packet), packet.size,
                       kernel_is_tracing ? label : NULL, NULL);
 }
@@ -68,6 +84,7 @@ bool network_receive(const void *bytes, size_t size) {
         memcmp((const char *)bytes + offsetof(struct segment, mark), mark, sizeof mark) != 0)
         return false;
     deliver(bytes, size);
+    if (network_place.settings.has_linux_dials) network_flush();
     return true;
 }
 

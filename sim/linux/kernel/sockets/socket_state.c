@@ -55,6 +55,19 @@ int socket_take_error(struct socket *s) {
     return error;
 }
 
+struct failed_dial failed_dials[FAILED_DIALS_MAX];
+
+/* A further port replaces the one with the fewest failures. */
+void socket_note_dial(struct endpoint target, int error) {
+    const uint32_t node = address_node(target.address);
+    struct failed_dial *f = failed_dials, *rarest = failed_dials;
+    for (; f < failed_dials + FAILED_DIALS_MAX && (f->node != node || f->port != target.port); f++)
+        if (f->count < rarest->count) rarest = f;
+    if (f < failed_dials + FAILED_DIALS_MAX)
+        *f = (struct failed_dial){node, target.port, error != 0 ? f->count + 1 : 0, error};
+    else if (error != 0) *rarest = (struct failed_dial){node, target.port, 1, error};
+}
+
 void queue_add(struct byte_queue *q, const void *bytes, size_t size) {
     if (size == 0) return;
     if (q->start + q->size + size > q->room) {

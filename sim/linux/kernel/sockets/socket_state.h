@@ -116,6 +116,14 @@ void socket_announce(const struct socket *, uint32_t events);
 int socket_take_error(struct socket *);
 static inline bool socket_is_pipe(const struct socket *s) { return s->family == AF_UNSPEC; }
 
+/* Each counts the dials of one port that have failed since the last one succeeded. */
+enum { FAILED_DIALS_MAX = 4 };
+extern struct failed_dial {
+    uint32_t node, port, count;
+    int error;
+} failed_dials[FAILED_DIALS_MAX];
+void socket_note_dial(struct endpoint target, int error); /* An error of 0 is a success. */
+
 void queue_add(struct byte_queue *, const void *bytes, size_t size);
 void queue_drop(struct byte_queue *, size_t size);
 static inline char *queue_front(const struct byte_queue *q) { return q->memory + q->start; }

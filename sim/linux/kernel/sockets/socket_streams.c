@@ -53,8 +53,7 @@ static uint64_t draw_token(const struct socket *s) {
     const uint64_t peer = address_node(s->peer.address);
     uint64_t number;
     assert(peer <= HOST_NODE_MAX);
-    if (network_place.settings.has_separate_streams)
-        number = random_for(peer << 32 | ++counts[peer]);
+    if (network_place.settings.has_linux_dials) number = random_for(peer << 32 | ++counts[peer]);
     else random_bytes(&number, sizeof number);
     return number | 1;
 }
@@ -153,6 +152,7 @@ long stream_write(struct socket *s, const char *bytes, size_t size) {
 /* ---- the end of a connection ---- */
 
 static void end(struct socket *s, int error) {
+    if (s->phase == SOCKET_DIALING) socket_note_dial(s->peer, error);
     s->phase = SOCKET_ENDED;
     s->error = !s->stream.has_ended ? error : s->is_output_shut ? 0 : EPIPE;
     socket_announce(s, UINT32_MAX);
@@ -329,6 +329,7 @@ void stream_receive(const struct segment *g, const char *bytes, size_t size) {
     if (s->phase == SOCKET_DIALING) {
         s->phase = SOCKET_OPEN;
         s->stream.peer_token = g->source_token;
+        socket_note_dial(s->peer, 0);
         s->peer.process = g->source.process;
         socket_announce(s, READY_OUT);
     }

@@ -403,7 +403,7 @@ bool scheduler_wait(struct wait wait) {
     self->state = THREAD_WAITING;
     self->has_timed_out = false;
     self->gap = self->blocks_left = 0;
-    if (wait.reason != WAIT_POLL && wait.reason != WAIT_STALL) self->spun_us = 0;
+    if (wait.reason != WAIT_POLL && wait.reason != WAIT_STALL) self->polled_us = self->spun_us = 0;
     check_deadlock(self);
     enqueue(&waiting, self);
     const uint64_t first_run = run_count;
@@ -468,7 +468,10 @@ static bool sleep_if_polling(uint32_t weight) {
     scheduler_current->polls += weight;
     scheduler_current->explicit_polls += weight;
     if (scheduler_current->polls < POLLS_MAX) return false;
-    sleep_for_poll(POLL_SLEEP_US);
+    uint32_t duration_us = POLL_SLEEP_US;
+    if (kernel_hooks.prolong_poll != NULL) duration_us += kernel_hooks.prolong_poll();
+    scheduler_current->polled_us += duration_us;
+    sleep_for_poll(duration_us);
     return true;
 }
 

@@ -66,6 +66,7 @@ struct thread {
         explicit_polls; /* The part of them from yields, clocks and loops that change nothing. */
     /* The time that it has been put to sleep since it waited or polled, and the limit of that. */
     uint32_t spun_us, spin_allowance_us;
+    uint64_t polled_us; /* The time that it has polled since it waited, or has written anything. */
     /* The basic blocks between its last preemption point and its next, and those that remain. Both
      * are 0 after a wait, so an event does not depend on the blocks of the one before. */
     uint32_t gap, blocks_left;

@@ -373,7 +373,7 @@ Test(profile, swarm_moves_every_limit) {
                                         "tcp-timers",
                                         "pause-model",
                                         "stall-calls",
-                                        "random-streams",
+                                        "dial-model",
                                         "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;

@@ -1,0 +1,125 @@
+/* server_trial.c - waits for a first write, and then measures how long the cluster needs to replace its leader. */
+#include "server_trial.h"
+
+#include "app/output/output.h"
+#include "base/os/shared_memory.h"
+#include "check/describe/log_history.h"
+#include "cluster/engine/engine.h"
+#include "cluster/world/presumed_leader.h"
+#include "run/seed/profile_draw.h"
+#include "search/campaign/supervisor.h"
+
+/* These count election timeouts. An election takes one or two, and a few more if the votes are split. */
+enum { TIMEOUTS_USUAL_MAX = 8, TIMEOUTS_MAX = 30, PUTS_PER_TIMEOUT = 4 };
+
+struct server_trial {
+    struct subprocess_progress progress;
+    struct campaign campaign;
+    struct log_history output;
+    struct run_result result;
+    bool has_written;
+    uint64_t failover_us; /* 0: it is unknown. */
+};
+
+/* Isolates the node, and returns the time until another acknowledges a put; 0: a check has ended the run. */
+static uint64_t measure_failover(struct simulator *s, node_id away) {
+    struct cluster *c = s->cluster;
+    const node_set others = cluster_ids(c) & ~node_bit(away);
+    const uint64_t from_us = c->clock_us, timeout_us = c->config.election_us_min;
+    const kv_id last = c->kv_history.last;
+    cluster_perform(c, &(struct action){ACTION_PARTITION, .at_us = from_us,
+                                        .u.links = {node_bit(away), others}});
+    while (c->kv.last_write <= last && c->clock_us < from_us + TIMEOUTS_MAX * timeout_us) {
+        FOR_EACH_NODE (id, others) {
+            const struct kv_request put = {KV_PUT, .key = c->kv_history.key_max + 1,
+                                           .value = c->kv_history.value_max + 1};
+            cluster_perform(c, &(struct action){ACTION_KV, id, .at_us = c->clock_us, .u.kv = put});
+            checks_observe(s->checks, c, &c->record);
+        }
+        for (const uint64_t until_us = c->clock_us + timeout_us / PUTS_PER_TIMEOUT;
+             cluster_run(c, until_us);) {
+            checks_observe(s->checks, c, &c->record);
+            if (checks_violation(s->checks) != NULL || checks_undecided(s->checks) != NULL)
+                return 0;
+        }
+        subprocess_beat();
+    }
+    cluster_perform(c, &(struct action){ACTION_HEAL, .at_us = c->clock_us});
+    return c->clock_us - from_us;
+}
+
+/* The presumed leader may be a follower, whose absence costs no time. The next node is tried then. */
+static void try_in_child(void *context) {
+    struct server_trial *t = context;
+    struct simulator s;
+    struct cluster_config config;
+    struct choices choices;
+    campaign_draw(&t->campaign, 1, NULL, &config, &choices);
+    config.steps = config.warm_up = config.creation_crash = config.final_requests = 0;
+    if (config_problem(&config) != NULL) return;
+    choice_end_faults(&choices);
+    supervisor_simulator_new(&s, t->campaign.impl, CHECK_ALL, NULL);
+    struct cluster *c = s.cluster;
+    c->observer = log_history_begin(&t->output, NULL);
+    run_execute(&s, &config, &choices, &t->result);
+    t->has_written = c->kv.write_count > 0;
+    const bool may_fail_over =
+        t->result.outcome == RUN_PASSED &&
+        cluster_quorum_size(c, QUORUM_COMMIT, cluster_voters(c)) < config.nodes;
+    const uint32_t first = leader_acting(c) + config.nodes - 1;
+    for (uint32_t i = 0; may_fail_over && i < config.nodes; i++) {
+        t->failover_us = measure_failover(&s, (node_id)(1 + (first + i) % config.nodes));
+        if (t->failover_us != config.election_us_min / PUTS_PER_TIMEOUT) break;
+    }
+    simulator_free(&s);
+}
+
+static void report_no_write(const struct server_trial *t, struct verdict *verdict) {
+    static struct description last;
+    const struct violation *v = &t->result.violation;
+    fputs("in a run without faults:\n", stderr);
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (e->step == 0 && !e->is_detail) output_line(stderr, "  ", e->text);
+    log_history_describe(&t->output, v, 0, &last);
+    output_lines(stderr, "last output", last.log_lines);
+    verdict_add(verdict, EXIT_UNREACHED, "no-write",
+                "no write succeeds even without faults; check the description and the client");
+}
+
+static void check_failover(uint64_t took_us, uint64_t timeout_us, struct verdict *verdict) {
+    const bool is_short = took_us <= timeout_us / PUTS_PER_TIMEOUT;
+    if (took_us == 0 || (!is_short && took_us <= TIMEOUTS_USUAL_MAX * timeout_us)) return;
+    verdict_add(verdict, EXIT_PASSED, "election-timeout",
+                "replacing a leader took %s %.2f s, but election-timeout is %.3g s; faults and "
+                "deadlines are scaled by that value, so correct it if it is wrong",
+                is_short                               ? "at most"
+                : took_us >= TIMEOUTS_MAX * timeout_us ? "over"
+                                                       : "about",
+                (double)took_us / 1e6, (double)timeout_us / 1e6);
+}
+
+/* A single seed usually reproduces a finding. Any other failure of the trial is left to the seeds, which explain it. */
+bool server_trial_run(const struct campaign *c, struct verdict *verdict,
+                      struct campaign_result *result) {
+    if (node_facts(c->impl)->runtime != RUNTIME_EXECUTABLE || c->first == c->last) return true;
+    struct server_trial *t = exit_if_null(shared_memory_new(sizeof *t));
+    t->campaign = *c;
+    t->campaign.request.profile = PROFILE_CALM;
+    t->campaign.request.nodes_min = t->campaign.request.nodes_max =
+        profile_usual_nodes(&c->request);
+    struct subprocess child = {.work = try_in_child,
+                               .context = t,
+                               .progress = &t->progress,
+                               .hang_seconds = c->hang_seconds,
+                               .is_quiet = true};
+    result->is_failed =
+        !supervisor_start(&child) || subprocess_supervise(&child) == SUBPROCESS_FAILED;
+    result->error = os_error;
+    const bool is_stuck =
+        child.state == SUBPROCESS_DONE && t->result.outcome == RUN_STALLED && !t->has_written;
+    if (is_stuck) report_no_write(t, verdict);
+    if (child.state == SUBPROCESS_DONE)
+        check_failover(t->failover_us, node_declarations(c->impl)->election_min_us, verdict);
+    shared_memory_free(t, sizeof *t);
+    return !is_stuck && !result->is_failed;
+}

@@ -1,0 +1,96 @@
+#include "program_report.h"
+
+#include <elf.h>
+#include <string.h>
+#include <sys/procfs.h>
+
+#include "base/common/text.h"
+#include "link_host.h"
+#include "linux/kernel/sockets/socket_state.h"
+#include "program_loader.h"
+#include "program_symbols.h"
+#include "program_threads.h"
+
+/* ---- a stall ---- */
+
+/* One or two failures are usual while a peer starts. */
+static void describe_dials(struct text *t) {
+    enum { COUNT_MIN = 3 };
+    const char *before = "cannot reach ";
+    for (const struct failed_dial *f = failed_dials; f < failed_dials + FAILED_DIALS_MAX; f++) {
+        if (f->count < COUNT_MIN) continue;
+        if (f->port > UINT16_MAX) text_add(t, "%sa Unix socket", before);
+        else text_add(t, "%sport %u of n%u", before, f->port, f->node);
+        text_add(t, " (%s, %u times)", f->error == ECONNREFUSED ? "refused" : "no answer",
+                 f->count);
+        before = ", ";
+    }
+}
+
+static void describe_ports(struct text *t) {
+    for (const struct socket *s = sockets; s != NULL; s = s->next) {
+        const bool is_udp = s->type == SOCK_DGRAM && s->phase == SOCKET_FRESH && s->local.port != 0;
+        if (s->phase != SOCKET_LISTENING && !is_udp) continue;
+        if (t->length > 0) text_add(t, ", ");
+        if (s->family == AF_UNIX)
+            text_add(t, "%.*s", (int)sizeof s->name.sun_path, s->name.sun_path);
+        else
+            text_add(t, "%s port %u%s", is_udp ? "UDP" : "TCP", s->local.port,
+                     s->local.address == 0              ? ""
+                     : s->local.address >= NODE_NETWORK ? " (not on loopback)"
+                                                        : " (only on loopback)");
+    }
+    if (t->length == 0) text_add(t, "no port");
+}
+
+static void describe_troubles(struct text *t) {
+    describe_dials(t);
+    const struct task *task = tasks;
+    while (task != NULL && !task_keeps_polling(task)) task = task->next;
+    if (task == NULL) return;
+    const char *function = symbols_function_at((uint64_t)task->registers.general[REG_RIP]);
+    text_add(t, "%shas a thread that has been in a busy loop for %llu s, now in %s",
+             t->length > 0 ? ", and " : "", (unsigned long long)task->thread->polled_us / 1000000,
+             function != NULL ? function : "a function without a name");
+}
+
+/* ---- a core file ---- */
+
+static void add_note(uint32_t type, const void *bytes, size_t size) {
+    const struct {
+        Elf64_Nhdr header;
+        char name[8];
+    } head = {{sizeof "CORE", (uint32_t)size, type}, "CORE"};
+    if (node_link->data_size + sizeof head + size > sizeof node_link->data) return;
+    memcpy(mempcpy(node_link->data + node_link->data_size, &head, sizeof head), bytes, size);
+    node_link->data_size += sizeof head + size;
+}
+
+static void add_thread_note(const struct task *task) {
+    /* This is the order of struct user_regs_struct. */
+    static const int order[] = {REG_R15, REG_R14, REG_R13, REG_R12,    REG_RBP, REG_RBX, REG_R11,
+                                REG_R10, REG_R9,  REG_R8,  REG_RAX,    REG_RCX, REG_RDX, REG_RSI,
+                                REG_RDI, REG_RAX, REG_RIP, REG_CSGSFS, REG_EFL, REG_RSP};
+    struct elf_prstatus status = {.pr_pid = task->id};
+    for (size_t i = 0; i < sizeof order / sizeof order[0]; i++)
+        status.pr_reg[i] = (elf_greg_t)task->registers.general[order[i]];
+    status.pr_reg[offsetof(struct user_regs_struct, fs_base) / sizeof(elf_greg_t)] =
+        task->registers.thread_pointer;
+    add_note(NT_PRSTATUS, &status, sizeof status);
+}
+
+/* A debugger begins in the first thread, which should be the one that has ended the program. */
+static void write_core_notes(void) {
+    for (int is_current = 1; is_current >= 0; is_current--)
+        for (const struct task *task = tasks; task != NULL; task = task->next)
+            if ((task->thread == scheduler_current) == is_current) add_thread_note(task);
+    add_note(NT_AUXV, program_vector.iov_base, program_vector.iov_len);
+}
+
+void program_report(enum link_turn query) {
+    struct text t = text_begin(node_link->data, sizeof node_link->data);
+    node_link->data_size = 0;
+    if (query == LINK_QUERY_PORTS) describe_ports(&t);
+    else if (query == LINK_QUERY_TROUBLES) describe_troubles(&t);
+    else write_core_notes();
+}

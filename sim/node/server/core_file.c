@@ -1,0 +1,79 @@
+#include "core_file.h"
+
+#include <elf.h>
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+enum { PAGE = 4096, SEGMENTS_MAX = 1 << 15 };
+
+/* The notes are the first segment. Returns the number of all. */
+static Elf64_Half list_segments(FILE *maps, Elf64_Phdr *segments) {
+    Elf64_Half count = 1;
+    for (char line[2 * PAGE], *at;
+         count < SEGMENTS_MAX && fgets(line, sizeof line, maps) != NULL;) {
+        const uint64_t start = strtoull(line, &at, 16), size = strtoull(at + 1, &at, 16) - start;
+        if (at[1] != 'r') continue;
+        const uint64_t end = segments[count - 1].p_offset + segments[count - 1].p_filesz;
+        segments[count++] = (Elf64_Phdr){
+            PT_LOAD, PF_R | PF_W | PF_X, (end + PAGE - 1) / PAGE * PAGE, start, 0, size, size,
+            PAGE};
+    }
+    return count;
+}
+
+static bool write_at(int out, const void *bytes, size_t size, uint64_t offset) {
+    errno = ENOSPC; /* A short write sets none. */
+    return pwrite(out, bytes, size, (off_t)offset) == (ssize_t)size;
+}
+
+/* Pages that hold only zeros, or cannot be read, stay holes. */
+static bool copy_segment(int memory, const Elf64_Phdr *s, int out) {
+    static const char zeros[PAGE];
+    char page[PAGE];
+    for (uint64_t at = 0; at < s->p_filesz; at += PAGE) {
+        const bool has_data = pread(memory, page, PAGE, (off_t)(s->p_vaddr + at)) == PAGE &&
+                              memcmp(page, zeros, PAGE) != 0;
+        if (has_data && !write_at(out, page, PAGE, s->p_offset + at)) return false;
+    }
+    return ftruncate(out, (off_t)(s->p_offset + s->p_filesz)) == 0;
+}
+
+static bool write_core(const struct server_link *link, FILE *maps, int memory, int out) {
+    static Elf64_Phdr segments[SEGMENTS_MAX];
+    segments[0] =
+        (Elf64_Phdr){PT_NOTE, .p_offset = PAGE + sizeof segments, .p_filesz = link->data_size};
+    const Elf64_Ehdr header = {
+        {ELFMAG0, ELFMAG1, ELFMAG2, ELFMAG3, ELFCLASS64, ELFDATA2LSB, EV_CURRENT},
+        ET_CORE,
+        EM_X86_64,
+        EV_CURRENT,
+        .e_phoff = PAGE,
+        .e_ehsize = sizeof header,
+        .e_phentsize = sizeof segments[0],
+        .e_phnum = list_segments(maps, segments)};
+    bool is_written = write_at(out, &header, sizeof header, 0) &&
+                      write_at(out, segments, header.e_phnum * sizeof segments[0], PAGE) &&
+                      write_at(out, link->data, link->data_size, segments[0].p_offset);
+    for (size_t i = 1; is_written && i < header.e_phnum; i++)
+        is_written = copy_segment(memory, &segments[i], out);
+    return is_written;
+}
+
+bool core_file_write(struct server_process *p, int out) {
+    char path[40];
+    errno = ESRCH;
+    if (server_process_query(p, LINK_QUERY_NOTES) == NULL) return false;
+    snprintf(path, sizeof path, "/proc/%d/maps", (int)p->id);
+    FILE *maps = fopen(path, "re");
+    if (maps == NULL) return false;
+    snprintf(path, sizeof path, "/proc/%d/mem", (int)p->id);
+    const int memory = open(path, O_RDONLY | O_CLOEXEC);
+    const bool is_written = memory >= 0 && write_core(p->link, maps, memory, out);
+    if (memory >= 0) close(memory);
+    fclose(maps);
+    return is_written;
+}
