@@ -122,7 +122,11 @@ static void write_violation(struct json_writer *w, const struct violation *v) {
     put_text(w, "message", v->is_found ? message_table[v->message].id : NULL);
     violation_put_fields(w, "fields", v);
     violation_put_nodes(w, "nodes", v);
-    violation_put_evidence(w, "evidence", v);
+    struct violation shown = *v;
+    shown.evidence_count = 0;
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (!e->is_detail) shown.evidence[shown.evidence_count++] = *e;
+    violation_put_evidence(w, "evidence", &shown);
     json_close(w);
 }
 
@@ -184,6 +188,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_uint(w, "nodes", t->node_count);
     json_put_uint(w, "level", t->level);
     json_put_uint(w, "checkedLevel", t->checked_level);
+    json_put_bool(w, "isStore", t->is_store);
     if (t->index_origin != 0) json_put_uint(w, "indexOrigin", t->index_origin);
     json_put_uint(w, "calmRow", t->liveness_row);
     json_put_uint(w, "gapRow", t->gap_row);

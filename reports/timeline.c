@@ -8,6 +8,7 @@
 #include "base/common/node_set.h"
 #include "check/describe/action_text.h"
 #include "cluster/world/command.h"
+#include "cluster/world/presumed_leader.h"
 
 #define NAME_OF(name) #name,
 const char *const timeline_column_names[] = {TIMELINE_COLUMNS(NAME_OF)};
@@ -25,7 +26,8 @@ static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     struct node_members members;
     c->impl->members(cluster_node(c, id), &members);
     cell[TIMELINE_FIELD_alive] = 1;
-    cell[TIMELINE_FIELD_role] = v->role;
+    cell[TIMELINE_FIELD_role] =
+        !node_takes_commands(c->impl) && id == leader_acting(c) ? NODE_LEADER : v->role;
     cell[TIMELINE_FIELD_term] = (int64_t)v->term;
     cell[TIMELINE_FIELD_vote] = v->vote;
     cell[TIMELINE_FIELD_commit] = (int64_t)v->commit;
@@ -313,6 +315,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->node_count = cluster_count(c);
     t->level = cluster_reported_level(c);
     t->checked_level = c->level;
+    t->is_store = !node_takes_commands(c->impl);
     t->index_origin = node_index_origin(c->impl);
     if (t->end_step != 0 && e->step > t->end_step) return;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {

@@ -100,7 +100,7 @@ function eventsOf(run) {
 function turnText(node, before, state) {
   if (before.alive && !state.alive) return `n${node} goes down`;
   if (!before.alive && state.alive) return `n${node} restarts${state.term ? ` in term ${state.term}` : ''}`;
-  if (state.role === 3 && (before.role !== 3 || before.term !== state.term)) return `n${node} leads term ${state.term}`;
-  if (before.role === 3 && state.role !== 3) return `n${node} steps down`;
+  if (state.role === 3 && (before.role !== 3 || before.term !== state.term)) return state.term === 0 ? `n${node} leads` : `n${node} leads term ${state.term}`;
+  if (before.role === 3 && state.role !== 3 && state.term !== 0) return `n${node} steps down`;
   return null;
 }

@@ -196,7 +196,7 @@ class Run {
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
     for (const name of ['commit', 'last', 'applied', 'durable', 'snapshot']) state[name] &&= this.origin + state[name];
     state.letter = state.alive ? LETTERS[state.role] : '-';
-    state.roleText = !state.alive ? 'down' : this.about.level >= LEVEL_ROLE ? ROLES[state.role] : 'up';
+    state.roleText = !state.alive ? 'down' : this.about.level >= LEVEL_ROLE || state.role === 3 ? ROLES[state.role] : 'up';
     state.sign = this.about.level >= LEVEL_ROLE ? state.letter + state.term : state.roleText;
     return state;
   }
