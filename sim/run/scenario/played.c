@@ -43,6 +43,9 @@ void played_observe(struct played_log *log, const struct cluster *c) {
     log->idle_steps = c->idle_steps;
     if (r->event == NODE_PROPOSE || r->event == NODE_CHANGE)
         log->statement->is_refused = r->effects->refused;
+    if (r->event == HOSTED_KV_REQUEST && !c->is_manual && !c->is_liveness_phase)
+        log->statement->is_refused =
+            kv_at(&c->kv_history, c->kv_history.last)->result == KV_REFUSED;
     if (r->cause.event == NODE_TIMEOUT) note_timer(&log->timers[r->node], c, is_idle);
     bool has_compacted = cluster_view(c, r->node)->snapshot.index > r->before->snapshot.index &&
                          cluster_view(c, r->node)->snapshot.index <= r->before->last;

@@ -63,7 +63,7 @@ struct packet_origin {
     uint32_t nth;  /* From 1, the oldest that this statement sent on the link and is in flight. */
 };
 
-/* The fields after `origin` are arguments; those that the form does not have are 0. */
+/* The fields after `leader` are arguments; those that the form does not have are 0. */
 struct statement {
     enum form form; /* FORM_NONE: the line is blank, a comment, or a time alone. */
     enum clause clause;
@@ -75,6 +75,7 @@ struct statement {
     uint32_t line;   /* In the file, from 1; 0: the statement is of no file. */
     uint32_t column; /* From 1: where the form begins, behind `at 2s`, `expect` or `run until`. */
     struct packet_origin origin; /* The shrinker names packets by it; no file has it. */
+    node_id leader; /* Who led at its time, for timed_follow.h; no file has it either. */
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
     bool has_option; /* A word such as `joint` or `garbage`, which may be left out. */

@@ -316,15 +316,14 @@ static void describe_failure(struct shrinker *k, const struct history_observer *
     struct violation *v = &k->final.violation;
     struct description *d = &k->description;
     memset(d, 0, sizeof *d);
-    log_history_describe(&history->lines, v, c->place != NULL ? c->place->node : 0, d);
     memcpy(d->backtrace, k->final.crash.frames, CRASH_FRAMES_SIZE - 1);
-    if (!v->is_found) return;
-    if (v->check == CHECK_PROGRESS) {
+    if (v->is_found && v->check == CHECK_PROGRESS) {
         describe_stall(c, d);
-    } else {
+    } else if (v->is_found) {
         describe_cluster(c, d);
         d->waits_for[0] = 0; /* Only a stall waits for something. */
     }
+    log_history_describe(&history->lines, v, c->place != NULL ? c->place->node : 0, d);
     violation_logs_write(&(struct log_source){c, &history->applies, &names}, v, d->logs,
                          sizeof d->logs);
 }

@@ -27,7 +27,7 @@
 #include "timed_scenario.h"
 #include "witness_seeds.h"
 
-enum { USUAL_VOTERS = 3, TIMED_BUDGETS = 2 };
+enum { USUAL_VOTERS = 3 };
 
 /* The run that a scenario comes from. */
 struct source {
@@ -58,6 +58,13 @@ struct session {
     } halved; /* The last time that the shrinker's scenario has lost half of its statements. */
     double published_at;
 };
+
+static bool is_executable(const struct session *a) {
+    return node_facts(a->input->impl)->runtime == RUNTIME_EXECUTABLE;
+}
+
+/* The replays of mode timed hardly become shorter. But an executable has passes that need few of them. */
+static uint64_t timed_budgets(const struct session *a) { return is_executable(a) ? 1 : 2; }
 
 /* ---- texts ---- */
 
@@ -145,7 +152,7 @@ static void report_progress(void *context, struct budget budget) {
     struct shrink_state *state = a->state;
     const struct scenario *s = &a->shrinker.scenario;
     state->replays = a->shrinker.trials.replays;
-    state->work = a->is_timed ? budget.spent / TIMED_BUDGETS : a->budget.spent;
+    state->work = a->is_timed ? budget.spent / timed_budgets(a) : a->budget.spent;
     state->progress.heartbeat++;
     if (a->is_shrinking && may_stall(s)) state->has_stall = true;
     if (a->is_shrinking) give_up_if_stuck(a, budget);
@@ -320,8 +327,8 @@ static bool convert_input(struct session *a, struct budget *budget, struct recor
     return false;
 }
 
-/* Shrinks the requests and faults of the input in mode timed. That has twice the budget for itself,
- * because its replays hardly become shorter. A quarter of it may go to the first variant that fails. */
+/* Shrinks the requests and faults of the input in mode timed. That has a budget of its own.
+ * Half of the usual one may go to the first variant that fails. */
 static void search_timed(struct session *a, size_t first_variant, size_t variant_end) {
     struct shrinker *k = &a->shrinker;
     struct recording recorded;
@@ -334,13 +341,14 @@ static void search_timed(struct session *a, size_t first_variant, size_t variant
     k->failure = a->failure;
     k->broken = 0;
     a->is_timed = true;
+    k->follows_leaders = is_executable(a);
     k->voters_min = USUAL_VOTERS;
     budget = (struct budget){.limit = a->budget.limit / 2};
     const bool fails = a->is_shrinking = k->candidate != NULL && k->played != NULL &&
                                          shrink_timed_reproduce(k, first_variant, variant_end);
-    budget.limit = TIMED_BUDGETS * a->budget.limit;
-    if (fails) shrink_timed_run(k);
-    a->is_shrinking = a->is_timed = false;
+    budget.limit = timed_budgets(a) * a->budget.limit;
+    if (fails) (is_executable(a) ? shrink_server_run : shrink_timed_run)(k);
+    a->is_shrinking = a->is_timed = k->follows_leaders = false;
     struct scenario s = shrink_end(k), replaced = s;
     if (fails && cost_of(&s) < cost_of(&a->best)) {
         replaced = a->best;

@@ -50,8 +50,7 @@ static struct fault_phase find_fault_phase(const struct shrinker *k) {
 
 /* True if the statement still has its effect at `end`. */
 static bool lasts(const struct statement *s, const struct statement *end) {
-    const bool cuts =
-        s->form == FORM_PARTITION || s->form == FORM_CUT_SETS || s->form == FORM_HEAL_LINK;
+    const bool cuts = timed_is_cut(s);
     if (timed_has_end(s)) return s->time_us > end->clause_us;
     if (!cuts && !timed_is_crash(s))
         return s->form == FORM_RECONFIGURE || s->form == FORM_SILENCE || s->form == FORM_KV_WATCH ||
@@ -82,12 +81,13 @@ static size_t edit_tail(struct shrinker *k, const void *context, size_t index) {
     shrink_copy(k);
     timed_loosen(k, f->first);
     skip_span(k, f->first, cut);
-    timed_swap_nodes(k, f->first, k->played[f->first].leader, k->played[cut].leader);
+    timed_swap_nodes(k->candidate + f->first, shrink_copy_end(k), k->played[f->first].leader,
+                     k->played[cut].leader);
     return timed_vary(k, f->first, index / TAIL_HALVINGS);
 }
 
 /* The cause of most failures is recent, and a shorter run makes all later candidates cheaper. */
-static void remove_beginning(struct shrinker *k, size_t variants) {
+void timed_remove_beginning(struct shrinker *k, size_t variants) {
     const struct fault_phase f = find_fault_phase(k);
     shrink_search(k, edit_tail, &f, 0, variants * TAIL_HALVINGS);
 }
@@ -95,7 +95,7 @@ static void remove_beginning(struct shrinker *k, size_t variants) {
 /* ---- the first variant that fails ---- */
 
 /* Most statements of a conversion only repeat the timing of the run. They also make each change of that timing grow. */
-static bool is_noise(const struct shrinker *k, const struct statement *s) {
+bool timed_is_noise(const struct shrinker *k, const struct statement *s) {
     const uint64_t long_us = config_of(k)->election_us_min / 2;
     if (timed_has_end(s)) return s->time_us < s->clause_us + long_us;
     if (s->form == FORM_STALL) return s->time_us < long_us;
@@ -106,7 +106,7 @@ static bool is_noise(const struct shrinker *k, const struct statement *s) {
 static void thin_out(struct shrinker *k, size_t variant) {
     enum { KEPT_ONE_IN = 3 };
     for (struct statement *s = k->candidate; s < k->candidate + k->scenario.statement_count; s++) {
-        if (!is_noise(k, s)) continue;
+        if (!timed_is_noise(k, s)) continue;
         uint64_t random =
             (uint64_t)variant << 32 | (s->form == FORM_STALL ? place_of(k, s) : s->form);
         if (random_below(&random, KEPT_ONE_IN) != 0) s->form = FORM_REMOVED;
@@ -124,7 +124,7 @@ static size_t edit_at_random(struct shrinker *k, const void *context, size_t var
     if (variant % WHOLE_ONE_IN != 0 && f->first < f->end) {
         skip_span(k, f->first, f->first + random_below(&random, f->end - f->first));
         timed_swap_nodes(
-            k, f->first, k->played[f->first].leader,
+            k->candidate + f->first, shrink_copy_end(k), k->played[f->first].leader,
             (node_id)(1 + random_below(&random, scenario_find(&k->scenario, FORM_CLUSTER)->size)));
     }
     if (variant % 2 == 1) thin_out(k, variant);
@@ -140,7 +140,7 @@ static bool is_noisy(const struct shrinker *k) {
     enum { NOISE_MAX = 100 };
     size_t count = 0;
     for (size_t i = 0; i < k->scenario.statement_count; i++)
-        count += is_noise(k, &k->scenario.statements[i]);
+        count += timed_is_noise(k, &k->scenario.statements[i]);
     return count > NOISE_MAX;
 }
 
@@ -171,7 +171,7 @@ struct omission {
 static bool is_selected(const struct shrinker *k, const struct omission *r, size_t position) {
     const struct statement *s = &k->scenario.statements[position];
     if (!is_removable(k, s)) return false;
-    if (r->selection == OF_NOISE) return is_noise(k, s);
+    if (r->selection == OF_NOISE) return timed_is_noise(k, s);
     if (r->selection == OF_PLACES)
         return s->form == FORM_STALL && place_of(k, s) % r->key_count == r->key;
     if (r->selection == OF_KEYS)
@@ -195,7 +195,8 @@ static size_t edit_removal(struct shrinker *k, const void *context, size_t varia
     }
     if (first == r->end) return 0;
     if (r->selection == OF_ALL && variant % 2 == 1)
-        timed_swap_nodes(k, r->end, k->played[first].leader, k->played[r->end].leader);
+        timed_swap_nodes(k->candidate + r->end, shrink_copy_end(k), k->played[first].leader,
+                         k->played[r->end].leader);
     return timed_vary(k, first, variant);
 }
 
@@ -222,6 +223,11 @@ static void sweep(struct shrinker *k, enum selection selection, size_t end, size
         if (is_removed || count == 1) r.end = r.first;
         size = is_removed ? 2 * count : (count + 1) / 2;
     }
+}
+
+void timed_sweep(struct shrinker *k, size_t variants) {
+    sweep(k, OF_ALL, shrink_is_long(k) ? find_fault_phase(k).end : k->scenario.statement_count,
+          variants);
 }
 
 /* ---- times ---- */
@@ -265,7 +271,7 @@ static size_t edit_rounding(struct shrinker *k, const void *units_us, size_t ind
     return k->scenario.statement_count;
 }
 
-static void round_times(struct shrinker *k) {
+void timed_round_times(struct shrinker *k) {
     static const uint64_t units_us[] = {100000, 10000, 1000};
     shrink_search(k, edit_rounding, units_us, 0, 2 * (sizeof units_us / sizeof units_us[0]));
 }
@@ -273,7 +279,7 @@ static void round_times(struct shrinker *k) {
 /* ---- places ---- */
 
 /* A place without its line survives edits of the file. */
-static void omit_lines(struct shrinker *k) {
+void timed_name_places(struct shrinker *k) {
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         if (k->scenario.statements[i].form != FORM_STALL) continue;
         if (k->scenario.statements[i].value != 0) {
@@ -297,7 +303,7 @@ static void omit_lines(struct shrinker *k) {
 
 static void remove_coarsely(struct shrinker *k, size_t variants) {
     enum { PARTS_MAX = 8 };
-    remove_beginning(k, variants);
+    timed_remove_beginning(k, variants);
     remove_everywhere(k, (struct omission){.selection = OF_NOISE}, 2 * variants);
     leave_exact_run(k, variants);
     for (size_t form = FORM_NONE + 1; form < FORM_COUNT; form++)
@@ -314,9 +320,8 @@ static void remove_coarsely(struct shrinker *k, size_t variants) {
 /* The requests and the recovery go last, because they let more candidates fail. */
 static void remove_finely(struct shrinker *k, size_t variants) {
     sweep(k, OF_NOISE, k->scenario.statement_count, variants);
-    remove_beginning(k, variants);
-    sweep(k, OF_ALL, shrink_is_long(k) ? find_fault_phase(k).end : k->scenario.statement_count,
-          variants);
+    timed_remove_beginning(k, variants);
+    timed_sweep(k, variants);
     close_gaps(k, variants);
 }
 
@@ -336,8 +341,8 @@ void shrink_timed_run(struct shrinker *k) {
     }
     simplify_arguments(k);
     k->trials.is_ending = true;
-    if (!shrink_is_long(k)) omit_lines(k);
-    if (!shrink_is_long(k)) round_times(k);
+    if (!shrink_is_long(k)) timed_name_places(k);
+    if (!shrink_is_long(k)) timed_round_times(k);
     annotate_names(k);
     k->trials.is_ending = false;
 }

@@ -12,4 +12,16 @@ bool shrink_timed_reproduce(struct shrinker *k, size_t first, size_t end);
 /* REQUIRES: the scenario has k->failure. */
 void shrink_timed_run(struct shrinker *k);
 
+/* The same for an executable, whose replays are so costly that there is time for only about a hundred. */
+void shrink_server_run(struct shrinker *k);
+
+/* Both use these passes. Each candidate has up to that many variants (timed_variant.h). */
+bool timed_is_noise(const struct shrinker *k, const struct statement *s);
+void timed_remove_beginning(struct shrinker *k, size_t variants);
+void timed_sweep(struct shrinker *k, size_t variants);
+void timed_round_times(struct shrinker *k);
+void timed_name_places(struct shrinker *k);
+/* Replaces the numbers of nodes by roles, if the scenario then still fails. No other pass can follow it. */
+void timed_use_roles(struct shrinker *k);
+
 #endif

@@ -7,6 +7,7 @@
 #include "base/common/hash.h"
 #include "cluster/world/presumed_leader.h"
 #include "fault_summary.h"
+#include "timed_follow.h"
 
 /* ---- plays in this process ---- */
 
@@ -18,7 +19,7 @@ struct attempt {
     const struct scenario *scenario;
     struct play_options options;
     struct play_result result;
-    bool is_candidate;
+    bool is_candidate, follows_leaders;
     uint64_t liveness_events;
     bool hides_election;
 };
@@ -59,6 +60,7 @@ static void play_attempt(void *context) {
         const uint64_t before = c->events;
         a->options.events_max =
             limits_settle && form == FORM_SETTLE ? before + SETTLE_EVENTS_MAX : EVENTS_MAX;
+        if (a->follows_leaders) timed_follow(a->player, &s->statements[i]);
         if (form == FORM_LIVENESS) play_liveness(a, i);
         else scenario_play_to(a->player, i + 1);
     }
@@ -101,15 +103,20 @@ void shrink_observe(struct shrinker *k) {
 
 /* ---- which candidates are allowed ---- */
 
-/* These statements define the system under test, so no candidate may drop them. */
-static bool is_fixed(const struct statement *s) {
+/* These statements define the system under test, so no candidate may drop them. With its election timeout, a
+ * server's scenario is in the server's own time. */
+static bool is_fixed(const struct shrinker *k, const struct statement *s) {
+    const struct host_impl *host = node_declarations(k->simulator->cluster->impl);
+    if (shrink_is_setting(k, s, "election-timeout"))
+        return host_is_server(host) && host->election_min_us != 0;
     return s->form == FORM_CLUSTER || s->form == FORM_MANUAL || s->form == FORM_NODE ||
            s->form == FORM_NODE_ONE || s->form == FORM_CHECK || s->form == FORM_CHECK_NOT;
 }
 
-static size_t count_fixed(const struct statement *statements, size_t count) {
+static size_t count_fixed(const struct shrinker *k, const struct statement *statements,
+                          size_t count) {
     size_t fixed = 0;
-    for (size_t i = 0; i < count; i++) fixed += is_fixed(&statements[i]);
+    for (size_t i = 0; i < count; i++) fixed += is_fixed(k, &statements[i]);
     return fixed;
 }
 
@@ -149,7 +156,7 @@ static bool is_ordered(const struct statement *statements, size_t count) {
 
 static node_set clip_set(node_set set, node_id last) { return set & (UINT64_MAX >> (63 - last)); }
 
-static bool is_missing(node_id id, node_id last) { return id > last && id != SCENARIO_LEADER; }
+static bool is_missing(node_id id, node_id last) { return id > last && id <= NODE_MAX; }
 
 /* A candidate that has lost its spare nodes must not name them, or it would not parse once printed.
  * This precedes its trial, because a membership change means something else without them. */
@@ -234,7 +241,8 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     const struct scenario *best = &k->scenario;
     size_t count = search->edit(k, search->context, index);
     if (count == 0 || !is_ordered(k->candidate, count)) return 0;
-    if (count_fixed(k->candidate, count) < count_fixed(best->statements, best->statement_count))
+    if (count_fixed(k, k->candidate, count) <
+        count_fixed(k, best->statements, best->statement_count))
         return 0;
     struct candidate *c = (struct candidate *)trial->data;
     struct scenario *s = &c->scenario;
@@ -252,7 +260,8 @@ static uint64_t prepare_candidate(void *context, size_t index, struct trial *tri
     c->line_last = number_lines(s, k->line_last);
     c->attempt = (struct attempt){.player = &k->player,
                                   .options = options_of(k, s, c->attempt.options.played),
-                                  .is_candidate = true};
+                                  .is_candidate = true,
+                                  .follows_leaders = k->follows_leaders};
     return hash_statements(k->candidate, count);
 }
 
@@ -312,6 +321,9 @@ static bool accept_candidate(void *context, const struct trial *trial) {
     k->line_last = c->line_last;
     k->broken = result->broken;
     k->events = trial->events;
+    for (uint32_t i = 0; i < result->violation.evidence_count; i++)
+        if (result->violation.evidence[i].operation.key != 0)
+            k->failing_key = result->violation.evidence[i].operation.key;
     k->liveness_events = c->attempt.liveness_events;
     k->hides_election = c->attempt.hides_election;
     return true;

@@ -30,6 +30,7 @@ struct shrinker {
     size_t room;                 /* The statements for which those two have room. */
     uint64_t events;             /* Those of a replay of the scenario. */
     uint64_t liveness_events;    /* The part of them in its liveness phase. */
+    uint32_t failing_key;        /* That of the operations which its failure cites; 0: none. */
     bool hides_election; /* That phase ends with another leader or term than it began with. */
 
     /* The caller chooses the strategy. Different strategies reach different local minima. */
@@ -38,6 +39,7 @@ struct shrinker {
     uint32_t voters_min;   /* A cluster of this many voters loses none. */
     bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
     bool shows_elections;  /* No candidate may newly leave an election to the liveness phase. */
+    bool follows_leaders;  /* Each timed candidate adapts to its run (timed_follow.h). */
 
     /* The most timers that a candidate may fire without a statement (shrink_count_overdue()). There is no
      * limit until simplify_overdue_timers() sets one. */
@@ -66,6 +68,9 @@ size_t shrink_search(struct shrinker *k, shrink_edit *edit, const void *context,
                      size_t end);
 /* Copies the scenario to the candidate. A pass then edits statements, or gives them FORM_REMOVED. */
 void shrink_copy(struct shrinker *k);
+static inline struct statement *shrink_copy_end(const struct shrinker *k) {
+    return k->candidate + k->scenario.statement_count;
+}
 #define FORM_REMOVED FORM_COUNT
 /* Closes the gaps of removed statements among the candidate's first `count`. Returns how many remain. */
 size_t shrink_close_gaps(struct shrinker *k, size_t count);

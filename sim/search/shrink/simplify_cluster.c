@@ -24,6 +24,7 @@ static bool renumber_statement(struct statement *s, node_id removed, bool is_vot
         s->size_max = s->size;
         return true;
     }
+    s->leader = s->leader == removed ? 0 : renumber_node(s->leader, removed);
     s->node = renumber_node(s->node, removed);
     s->source = renumber_node(s->source, removed);
     s->ticked = renumber_node(s->ticked, removed);

@@ -31,10 +31,9 @@ static node_set swap_set(node_set set, node_id a, node_id b) {
     return node_set_has(set, a) == node_set_has(set, b) ? set : set ^ node_bit(a) ^ node_bit(b);
 }
 
-void timed_swap_nodes(struct shrinker *k, size_t first, node_id a, node_id b) {
-    if (a == 0 || b == 0) return;
-    for (struct statement *s = k->candidate + first; s < k->candidate + k->scenario.statement_count;
-         s++) {
+void timed_swap_nodes(struct statement *s, const struct statement *end, node_id a, node_id b) {
+    for (; s < end && a != 0 && b != 0; s++) {
+        s->leader = swap_node(s->leader, a, b);
         s->node = swap_node(s->node, a, b);
         s->source = swap_node(s->source, a, b);
         s->set = swap_set(s->set, a, b);

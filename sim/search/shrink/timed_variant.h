@@ -11,6 +11,9 @@ static inline bool timed_is_crash(const struct statement *s) {
     return s->form == FORM_CRASH || s->form == FORM_CRASH_BEFORE || s->form == FORM_STOP ||
            s->form == FORM_SYNC_FAIL || s->form == FORM_SHUTDOWN;
 }
+static inline bool timed_is_cut(const struct statement *s) {
+    return s->form == FORM_PARTITION || s->form == FORM_CUT_SETS || s->form == FORM_HEAL_LINK;
+}
 /* True for a statement whose event would also happen by itself, but later. */
 static inline bool timed_is_event(const struct statement *s) {
     return s->form == FORM_DELIVER || s->form == FORM_CONTINUE || s->form == FORM_SYNC ||
@@ -23,12 +26,12 @@ void timed_move(struct statement *s, uint64_t at_us);
 
 /* Lets a stall name its place instead of the number of its preemption point. It may then hit an earlier task. */
 void timed_name_place(struct statement *stall);
+/* It does nothing if a node is 0. */
+void timed_swap_nodes(struct statement *first, const struct statement *end, node_id a, node_id b);
 
-/* The next three edit a copy of the scenario (shrink_copy()), from the statement `first` on. This one takes the
+/* The next two edit a copy of the scenario (shrink_copy()), from the statement `first` on. This one takes the
  * time before `until_us` out of it. */
 void timed_skip(struct shrinker *k, size_t first, uint64_t saved_us, uint64_t until_us);
-/* It does nothing if a node is 0. */
-void timed_swap_nodes(struct shrinker *k, size_t first, node_id a, node_id b);
 /* It removes what only fits the exact times of the recording: the order of simultaneous events, and the numbers of
  * preemption points. */
 void timed_loosen(struct shrinker *k, size_t first);
