@@ -142,6 +142,8 @@ uint32_t network_copy(struct network *n, uint32_t slot) {
     n->packets[copy].term_max = p->term_max;
     n->packets[copy].sent_step = p->sent_step;
     n->packets[copy].echo_step = p->echo_step;
+    n->packets[copy].is_of_timer = p->is_of_timer;
+    n->packets[copy].is_segment = p->is_segment;
     n->packets[copy].is_copy = true;
     network_fly(n, copy);
     n->packets[copy].order |= COPY;
