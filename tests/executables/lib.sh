@@ -24,3 +24,12 @@ simulate() {
 }
 
 program probe "$programs/probe.c"
+
+# template NAME [FILE SCRIPT...] - creates the project of `new-node server` in the directory NAME, and edits one of its files.
+template() {
+    exits 0 new-node server "$1"
+    [ $# -gt 1 ] || return 0
+    edited=$1/$2
+    shift 2
+    edit "$edited" edited "$@" && mv edited "$edited"
+}

@@ -13,4 +13,8 @@ for patch in "$root"/tests/executables/bugs/*.patch; do
     "$raftsim" run --node wrong/sample.server --seeds 1..100 --no-shrink >out 2>err
     grep -qE '^(violation|stall)' out || fail "100 seeds do not find $patch"
 done
+
+template unsynced server.py '/os.fsync(file)/d'
+exits 1 run --node unsynced/sample.server --nodes 3 --out unsynced/out
+[ "$(cat unsynced/out/*.scn | grep -cE '^(at|run) ')" -le 5 ] || fail 'a missing sync does not shrink to five statements'
 finish

@@ -42,10 +42,15 @@ describe 'python3 -S /project/once.py' '[n1]' 'client = python3 -S /project/own_
 exits 1 run "$@" --nodes 1 --seeds 1..6 --profile crashy --steps 300 -j 1 --keep-going --no-shrink
 lacks out 'was killed'
 
-# Nothing answers, so only early faults can find anything.
+# Nothing answers, so only early faults can find anything. A campaign of several seeds would end at its trial.
 while read -r protocol code line; do
     describe "python3 -S /project/ordered.py {id} $protocol" "$line"
-    exits "$code" run "$@" --nodes 2 --seeds 1..6 --profile lossy --steps 400 --set creation-crash=on --set stall-limit=10 --no-shrink --keep-going
+    for seed in 1 2 3 4 5 6; do
+        "$raftsim" run "$@" --nodes 2 --seed $seed --profile lossy --steps 400 --set creation-crash=on --set stall-limit=10 --no-shrink >out
+        status=$?
+        [ $status -eq 3 ] || break
+    done
+    equal $status "$code" "the last exit status for $protocol with '$line'"
 done <<'END'
 udp 1 allows = early-faults
 tcp 3 allows = early-faults

@@ -76,7 +76,7 @@ describe './probe timer 1' && expect 3 'unsupported call setitimer' replay wait.
 
 # The hash of a finding covers the files that were read, even if the description does not name them, and no others.
 hash_of_inputs() {
-    expect 1 'the real files that were read have the hash' replay wait.scn --node test.server
+    expect 1 'the real files that were read have the hash' replay -v wait.scn --node test.server
     grep 'real files' out >>hashes
 }
 describe './probe crash //project/input'

@@ -29,6 +29,9 @@ END
 play reuse 'set tcp-timers linux' 'run 2s; crash n2 keep 99; restart n2; run 1s' && lacks simulated 'in use'
 play no-reuse 'set tcp-timers linux' 'run 62s; crash n2 keep 99; restart n2; run 1s' && lacks simulated 'in use'
 
+play pause 'set pause-model process' 'at 1s pause n2; pause n2 until 9s machine; run 4s' && has simulated 'dial: no answer'
+play pause 'set pause-model process' 'at 1s pause n2; pause n2 until 1500ms machine; run 4s' && has simulated 'dial: True'
+
 # A connection is accepted only after the whole handshake, even if a part of that must be repeated.
 play one-way 'set tcp-timers linux' 'cut n2 -> n1; run 5s' && lacks simulated accepted
 play one-way '' 'cut n2 -> n1; run 5s' && has simulated accepted

@@ -45,7 +45,9 @@ static uint64_t measure_failover(struct simulator *s, node_id away) {
         subprocess_beat();
     }
     cluster_perform(c, &(struct action){ACTION_HEAL, .at_us = c->clock_us});
-    return c->clock_us - from_us;
+    return (c->kv.last_write > last ? kv_at(&c->kv_history, c->kv.last_write)->ended.at_us
+                                    : c->clock_us) -
+           from_us;
 }
 
 /* The presumed leader may be a follower, whose absence costs no time. The next node is tried then. */
@@ -69,7 +71,7 @@ static void try_in_child(void *context) {
     const uint32_t first = leader_acting(c) + config.nodes - 1;
     for (uint32_t i = 0; may_fail_over && i < config.nodes; i++) {
         t->failover_us = measure_failover(&s, (node_id)(1 + (first + i) % config.nodes));
-        if (t->failover_us != config.election_us_min / PUTS_PER_TIMEOUT) break;
+        if (t->failover_us == 0 || t->failover_us >= config.election_us_min / 2) break;
     }
     simulator_free(&s);
 }
@@ -87,7 +89,7 @@ static void report_no_write(const struct server_trial *t, struct verdict *verdic
 }
 
 static void check_failover(uint64_t took_us, uint64_t timeout_us, struct verdict *verdict) {
-    const bool is_short = took_us <= timeout_us / PUTS_PER_TIMEOUT;
+    const bool is_short = took_us < timeout_us / 2;
     if (took_us == 0 || (!is_short && took_us <= TIMEOUTS_USUAL_MAX * timeout_us)) return;
     verdict_add(verdict, EXIT_PASSED, "election-timeout",
                 "replacing a leader took %s %.2f s, but election-timeout is %.3g s; faults and "

@@ -6,6 +6,8 @@
 
 #include "base/common/clue.h"
 #include "base/common/text.h"
+#include "cluster/workload/client.h"
+#include "cluster/workload/key_value/kv_stall.h"
 #include "node/files/lost_files.h"
 #include "node_text.h"
 
@@ -77,7 +79,8 @@ static bool is_related_in_store(const struct choice_of_faults *s, const struct p
         return false;
     if (s->v->check == CHECK_KEY_VALUE) return f->step >= s->first_step;
     if (s->v->check != CHECK_PROGRESS) return false;
-    return f->node == 0 || s->v->variant == VARIANT_STALL_PUT || node_set_has(s->involved, f->node);
+    const node_id stuck = client_all_are_done(s->c) ? 0 : kv_stall_find(s->c).node;
+    return f->node == 0 || stuck == 0 || f->node == stuck;
 }
 
 static void add_clues(const struct fault_history *h, struct choice_of_faults *s,

@@ -2,7 +2,7 @@
  *
  * A shrunk scenario has only faults that its failure needs, so those of a scenario are all cited. A random
  * run has hundreds, and gets only the last failed calls and clock jumps that can bear on its violation. A store
- * shows little else, so it gets those between the cited operations, or for a stall those of their nodes. */
+ * shows little else, so it gets those between the cited operations, or for a stall those of the stuck node. */
 #ifndef FAULT_HISTORY_H
 #define FAULT_HISTORY_H
 

@@ -167,3 +167,21 @@ def test_the_traffic_shows_the_leader(sim):
         "run 2s\nlet old = leader\nput old k1 v1\nexpect result old k1 ok within 100ms\nisolate old\nrun 2s\n"
         "let new = leader\nput new k1 v2\nexpect result new k1 ok within 100ms\n")
     sim.shell(f"STORE=plain raftsim replay roles.scn {NODE} --seeds 1..20")
+
+
+@pytest.mark.parametrize("bug, store, anomaly, mean", [
+    ("stale-get", "plain", "stale read: get", 100),
+    ("snapshot-loses", "plain", "lost write: get", 60),
+    ("false-refusal", "", "a refused write took effect: ", 4),
+])
+def test_a_finding_names_its_anomaly(sim, monkeypatch, bug, store, anomaly, mean):
+    monkeypatch.setenv("STORE", store)
+    monkeypatch.setenv("BUG", bug)
+    assert sim.search(NODE, lambda finding: anomaly in str(finding), mean)
+
+
+def test_a_stall_quotes_errors_and_no_heartbeats(sim, monkeypatch):
+    monkeypatch.setenv("BUG", "no-puts")
+    (sim.work / "idle.scn").write_text("liveness\n")
+    text = sim.run(f"replay idle.scn {NODE}", 3).text
+    assert "requests, most often with: " in text and "packets repeat" not in text

@@ -30,7 +30,9 @@ def test_a_finding_has_its_cause_and_ends_with_its_commands(sim, failing_run):
 def test_a_finding_names_the_source_of_its_scenario_and_offers_to_trace_and_keep_it(sim, failing_run):
     out = sim.run(failing_run, 1).out
     source = re.compile("# Shrunk from .*")
-    assert source.findall(out) == source.findall((sim.work / command("scenario", out)).read_text())
+    assert not source.search(out)
+    verbose = sim.run(f"{failing_run} -v", 1).out
+    assert source.findall(verbose) == source.findall((sim.work / command("scenario", out)).read_text())
     assert "reproduced the expected violation" in sim.shell(command("trace", out)).out
     keep = command("keep", out)
     assert re.search(r" keep raftsim-out/.*\.scn$", keep)

@@ -361,6 +361,17 @@ static uint32_t fly(node_id source, node_id target) {
  * that leave in the same action, and older than those of the next one. Method: two packets on one
  * link, a copy of the first one made between them, a packet on another link, and one of a later
  * action. */
+Test(network, a_copy_has_the_marks_of_its_original_and_not_of_its_slot) {
+    for (int mark = 1; mark >= 0; mark--) {
+        network_clear(&network);
+        network_begin_action(&network);
+        const uint32_t slot = fly(1, 2);
+        network.packets[slot].is_of_timer = network.packets[slot].is_segment = mark;
+        const struct packet *copy = &network.packets[network_copy(&network, slot)];
+        cr_assert(copy->is_of_timer == mark && copy->is_segment == mark);
+    }
+}
+
 Test(network, packets_in_flight_have_an_age) {
     network_clear(&network);
     network_begin_action(&network);
