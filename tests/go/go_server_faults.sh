@@ -4,12 +4,12 @@
 # suite: all
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
-require go cc
+require go cc jq
 case $(go env GOVERSION) in go1.2[5-7]*) ;; *) skip "this test needs Go 1.25 to 1.27" ;; esac
 quick_go_builds
 
 cp -R "$root/sdk/go/raftsim" "$root/sdk/go/tests/streams" .
-(cd streams && go run raftsim/cmd/buildnode -o ../node.so) || { fail "the build"; exit 1; }
+(cd streams && go run raftsim/cmd/buildnode -o ../node.so && go build -o ../native) || { fail "the build"; exit 1; }
 export DISCONNECTS=1 PROBE
 
 # shows STATEMENTS LINES - the probe prints exactly these lines. Both lists have semicolons between their items.
@@ -19,8 +19,18 @@ shows() {
     equal "$(sed -n 's/^= //p' err | paste -sd ';')" "$2" "what $PROBE sees in '$1'"
 }
 
+# as_executable LINES - the same probe and scenario give these results, though not in the same seconds, with the kernel of executables.
+as_executable() {
+    printf '%s\n' "server = ./native $PROBE {id}" 'client = sleep infinity' 'election-timeout = 150ms' >native.server
+    sed -i '1a set tcp-timers linux' case.scn
+    exits 0 replay case.scn --node native.server --trace --format json
+    equal "$(query '.[].log[]?' | sed -n 's/^= [^ ]* //p' | sort)" "$(echo "$1" | tr ';' '\n' | cut -d ' ' -f 2- | sort)" \
+        "what the executable $PROBE sees after '$faults'"
+}
+
 while IFS='|' read -r PROBE model faults lines; do
     shows "cluster 2;set tcp-model $model;run 1s;$faults;run 20s" "$lines"
+    if [ "$(uname -m)" = x86_64 ] && [ "$model" != simple ]; then as_executable "$lines"; fi
 done <<'END'
 download|linux|crash n2 keep 1000|1s read: EOF;1s dial: connection refused
 download|linux|crash n2|

@@ -47,12 +47,14 @@ func pair(client func(), serve func(net.Conn)) func(raftsim.ID) {
 
 func echo(c net.Conn) { io.Copy(c, c) }
 
+var uptime = func() time.Duration { return goroutines.Current().Now() }
+
 // show prints the innermost error, and the time in whole seconds.
 func show(what string, err error) {
 	for errors.Unwrap(err) != nil {
 		err = errors.Unwrap(err)
 	}
-	fmt.Printf("= %v %s: %v\n", goroutines.Current().Now().Truncate(time.Second), what, err)
+	fmt.Printf("= %v %s: %v\n", uptime().Truncate(time.Second), what, err)
 }
 
 func readByte(c net.Conn) error {

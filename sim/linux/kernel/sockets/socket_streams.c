@@ -193,7 +193,7 @@ void stream_apply_fault(struct socket *s, const struct host_tcp_fault *fault) {
         end(s, ECONNREFUSED);
     } else if (fault->type == HOST_TCP_RESET) {
         stream_abort(s);
-    } else if (!is_acknowledged(s)) {
+    } else if (!is_acknowledged(s) || (has_linux_timers() && t->peer_consumed < t->written)) {
         end(s, ECONNRESET);
     } else {
         t->has_ended = true;
@@ -390,8 +390,11 @@ static void expire(struct socket *s) {
     }
     await_answer(s);
     const uint64_t waited_us = now_us() - s->stream.unanswered_since_us;
-    s->stream.resend_us = now_us() + pause_us(waited_us);
-    if (waited_us >= patience_us(s)) end(s, ETIMEDOUT);
+    /* Linux counts probes, so the peer gets one more chance after the machine has stood still. */
+    const bool has_slept =
+        has_linux_timers() && now_us() > s->stream.resend_us + network_place.election_us;
+    s->stream.resend_us = now_us() + (has_slept ? network_place.election_us : pause_us(waited_us));
+    if (waited_us >= patience_us(s) && !has_slept) end(s, ETIMEDOUT);
     else resend(s);
 }
 
