@@ -138,13 +138,13 @@ void shrink_server_run(struct shrinker *k) {
         remove_each_class(k, variants);
         simplify_nodes(k);
         if (shrink_is_long(k) && 2 * shrink_length(&k->scenario) < before) continue;
+        if (!shrink_is_long(k)) simplify_arguments(k);
         timed_sweep(k, variants);
         even_gaps(k, false);
         if (shrink_length(&k->scenario) < before) continue;
         if (before <= SHORT_STATEMENTS) break;
         variants *= 2;
     }
-    simplify_arguments(k);
     if (shrink_is_long(k)) return;
     k->trials.is_ending = true;
     omit_liveness(k);
