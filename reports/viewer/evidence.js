@@ -13,7 +13,8 @@
 // node's name distinguishes them. A crash within a step is drawn in the row of that step.
 /** @type {[RegExp, RegExp][]} */
 const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) (?!\S+ before )/],
-  [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /]];
+  [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /],
+  [/^(a partition|the links from) /, /^(partition|cut) /], [/^all links were healed/, /^(heal|end faults)/]];
 
 /** @param {Run} run @param {{ step: number, node: number, text: string }} item */
 function citedRow(run, { step, node, text }) {

@@ -72,12 +72,14 @@ static bool is_related(const struct choice_of_faults *s, const struct past_fault
     return kind == PAST_CALL && node_set_has(s->involved, f->node) && f->step >= s->first_step;
 }
 
+/* The newest partition and leader are still in force, even if they precede the operations. */
 static bool is_related_in_store(const struct choice_of_faults *s, const struct past_fault *f,
-                                enum past_kind kind) {
+                                enum past_kind kind, bool is_newest) {
     if (node_takes_commands(s->c->impl) || kind == PAST_CLOCK || kind == PAST_LATE_PACKET ||
         kind == PAST_DELAYED_TASK)
         return false;
-    if (s->v->check == CHECK_KEY_VALUE) return f->step >= s->first_step;
+    if (s->v->check == CHECK_KEY_VALUE)
+        return f->step >= s->first_step || (is_newest && kind >= PAST_NETWORK);
     if (s->v->check != CHECK_PROGRESS) return false;
     const node_id stuck = client_all_are_done(s->c) ? 0 : kv_stall_find(s->c).node;
     return f->node == 0 || stuck == 0 || f->node == stuck;
@@ -99,7 +101,7 @@ static void choose(const struct fault_history *h, struct choice_of_faults *s) {
             const struct past_fault *f = &list->ring[(list->count - age) % PAST_FAULTS_MAX];
             if (f->number == 0 || f->step > s->v->step || update_citation(s, f, kind)) continue;
             if (is_related(s, f, kind)) add_clues(h, s, f, kind);
-            else if (!s->c->is_scripted && !is_related_in_store(s, f, kind)) continue;
+            else if (!s->c->is_scripted && !is_related_in_store(s, f, kind, age == 1)) continue;
             if (s->count < s->room) s->chosen[s->count++] = (struct chosen){f, kind};
             else s->is_incomplete = true;
         }

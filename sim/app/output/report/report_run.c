@@ -64,10 +64,31 @@ static void describe_end(const struct job *job, const struct job_result *result,
     else describe_choices(result, about);
 }
 
+/* The rules of a store cite only operations, so its report also gets the faults and leaders. */
+struct fault_observer {
+    struct observer observer; /* First: the observer is this. */
+    struct report_run *run;
+    struct fault_history history;
+};
+
+static void observe_faults(struct observer *self, const struct cluster *c,
+                           const struct performed *p) {
+    fault_history_add(&((struct fault_observer *)self)->history, c, p);
+}
+
+static void cite_faults(struct observer *self, const struct cluster *c,
+                        const struct run_result *result) {
+    const struct fault_observer *o = (struct fault_observer *)self;
+    if (result->violation.is_found)
+        fault_history_cite(&o->history, c, &o->run->result->finding.result.violation);
+}
+
 bool report_run_replay(struct report_run *r, struct observer *observer,
                        struct report_about *about) {
     struct job job = shrink_input_job(&r->run);
-    job.observer = observer;
+    struct fault_observer faults = {{observe_faults, observer}, .run = r};
+    job.conclude = node_takes_commands(job.impl) ? NULL : cite_faults;
+    job.observer = job.conclude != NULL ? &faults.observer : observer;
     job.machines = about->machines;
     /* If a crash is expected, the expectations are skipped, so that the report shows that crash. */
     if (job.scenario != NULL && !r->is_lenient && scenario_find(job.scenario, FORM_DEATH) == NULL)
