@@ -20,6 +20,7 @@ rejects "expected one of 'raftsim list nodes'" run --node hosted:D04
 expect_json 0 "$rows"' == ["hosted:CS03 swarm host.h hosted:CS03"]' detect --mutants CS03 --trials 1 --method swarm --interface node.h -q
 rejects "these mutants need host.h" detect --mutants hosted:CS03 --method explore
 rejects "expected one of 'raftsim list nodes'" run --node mutant:CS03
+rejects "--profile 'none': expected one of 'raftsim list profiles'" run --node hosted:raft --profile none
 # `run` repeats a trial, and `replay` its saved run.
 exits 0 detect --mutants E02 --level 1 --trials 1 --method mixed -q --format json
 seed=$(query '.[0].tries[0].seed' out)

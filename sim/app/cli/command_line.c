@@ -255,6 +255,7 @@ static bool set_option(struct options *o, int key, const char *value) {
     if (o->given_count < OPTIONS_GIVEN_MAX)
         o->given[o->given_count] = (struct given_option){row, value};
     o->given_count++;
+    o->node_problem.text[0] = o->problem[0] = 0; /* An accepted option may have left a text. */
     bool is_set = option_set(row, o, value);
     if (strcmp(row->name, "jobs") == 0) o->common.shrink_workers = o->common.campaign.workers;
     if (is_set) return true;
