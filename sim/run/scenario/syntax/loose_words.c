@@ -113,6 +113,7 @@ static const char *take_word(const char *at, struct text *t) {
         text_add(t, is_quote ? "\"" : "}");
         return end + 1;
     }
+    if (*at == '*') text_add(t, "rest");
     const size_t length = word_length(at) > 0 ? word_length(at) : strspn(at, operators);
     for (size_t i = 0; i < length; i++) text_add(t, "%c", tolower((unsigned char)at[i]));
     return at + (length > 0 ? length : 1);

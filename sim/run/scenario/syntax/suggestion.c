@@ -141,16 +141,32 @@ static bool repair_word(const struct fit *f, const struct argument *a, const cha
     return out->length > 0;
 }
 
+static bool has_free_set(const struct fit *f) {
+    for (uint32_t i = 0; i < f->words->count; i++)
+        if (is_free(f, i) && f->words->items[i][0] == '{') return true;
+    return false;
+}
+
+/* True if the word would change its meaning as that argument: a receiver would become the sender, or the
+ * node that is asked for a configuration would become that configuration. */
+static bool has_other_role(const struct fit *f, const struct argument *a, uint32_t i) {
+    if (f->first_to != 0) return false;
+    if (f->row == &grammar_table[FORM_RECONFIGURE])
+        return f->words->items[i][0] != '{' && has_free_set(f);
+    const bool is_sender =
+        loose_word_is_in(a->name, "SOURCE FROM") || strstr(f->row->pattern, "->") != NULL;
+    return is_sender && i > 0 && loose_word_is_in(f->words->items[i - 1], "to -> =>");
+}
+
 static bool take_argument(struct fit *f, const struct argument *a, bool may_repair,
                           struct text *out) {
-    const bool is_sender = f->first_to == 0 && loose_word_is_in(a->name, "SOURCE FROM");
     const bool is_setting = strcmp(a->name, "SETTING") == 0;
     for (uint32_t i = 0; i < f->words->count; i++) {
         char value[LINE_SIZE];
         struct text t = text_begin(value, sizeof value);
         const char *word = f->words->items[i];
         if (!is_free(f, i) || loose_word_is_filler(word)) continue;
-        if (i > 0 && strcmp(f->words->items[i - 1], "to") == 0 && is_sender) continue;
+        if (has_other_role(f, a, i)) continue;
         if (is_setting && config_find(word) == NULL) continue;
         const bool is_exact = accepts(f, a, word);
         const uint32_t count = is_exact     ? 1
@@ -180,7 +196,7 @@ static void add_example(struct fit *f, const struct argument *a, struct text *ou
         a->print(f->reader->scenario, a, &example, out);
 }
 
-/* An optional part is added only if the line has all of it. */
+/* An optional part is added only if the line has all of it, but a node beside a configuration needs no "via". */
 static void add_option(struct fit *f, const char *at, struct text *out) {
     char part[LINE_SIZE];
     struct text t = text_begin(part, sizeof part);
@@ -192,7 +208,10 @@ static void add_option(struct fit *f, const char *at, struct text *out) {
             const struct argument *a = argument_find(at, length);
             if (!take_argument(&trial, a, a->words != NULL, &t)) return;
         } else {
-            if (take_like(&trial, at, length, LIKENESS_MEANING) == LIKENESS_NONE) return;
+            const bool is_implied = f->row == &grammar_table[FORM_RECONFIGURE] &&
+                                    strncmp(at, "via ", 4) == 0 && strchr(out->out, '{') != NULL;
+            if (take_like(&trial, at, length, LIKENESS_MEANING) == LIKENESS_NONE && !is_implied)
+                return;
             text_add(&t, "%.*s", (int)length, at);
             trial.points += POINTS_ARGUMENT;
         }
