@@ -35,10 +35,10 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
     uint64_t trigger = triggers_follow(&h->triggers, c, p);
     if (trigger != c->steps) s->trigger = trigger;
     follow_nodes(h, c, p, trigger);
-    if (p->action->type != ACTION_DELIVER) return;
+    /* A packet that does not arrive takes no step, so `s` is then the record of an earlier event. */
+    if (p->action->type != ACTION_DELIVER || p->fact_count == 0) return;
     s->echo_step = p->packet->echo_step;
     s->target = p->packet->target;
-    s->has_arrived = p->fact_count > 0;
     s->packet.source = p->packet->source;
     s->packet.is_duplicate = p->packet->is_copy;
     s->packet.sent_step = p->packet->sent_step;
@@ -91,7 +91,7 @@ static void cite_suspect_votes(const struct packet_history *h, struct violation 
     const uint64_t start = h->term_steps[h->winner];
     for (uint64_t step = start; start != 0 && step <= h->victory_step; step++) {
         const struct handled_step *s = find_step(h, step);
-        if (s == NULL || s->target != h->winner || !s->has_arrived) continue;
+        if (s == NULL || s->target != h->winner) continue;
         if (!is_vote_reply(s->packet.label)) continue;
         const node_id voter = (node_id)s->packet.source;
         if (s->echo_step != 0 && s->echo_step < start) {

@@ -18,7 +18,6 @@ struct packet_history {
     struct handled_step {
         uint64_t step, trigger;
         node_id target;     /* Of the packet that the step has delivered; 0: there is none. */
-        bool has_arrived;   /* Its target was up, and its link was not cut. */
         uint64_t echo_step; /* As in struct packet. */
         struct evidence_packet packet;
     } steps[PACKET_HISTORY_STEPS]; /* By step, as a ring. */
