@@ -17,6 +17,11 @@ static uint64_t first_difference(const struct divergence *d) {
     return d->is_in_one_process && d->step == 0 ? 1 : d->step;
 }
 
+uint64_t nondeterminism_first_step(const struct nondeterminism *n) {
+    const uint64_t step = first_difference(&n->divergence);
+    return step != 0 ? step : n->diagnosis.difference_step;
+}
+
 static void add_end(struct text *t, const struct run_end *end) {
     if (!has_failed(end)) text_add(t, "passed");
     else text_add(t, "failed with %s at step %" PRIu64, end->signature, end->steps);
@@ -151,6 +156,12 @@ static void add_leak(struct text *t, const struct nondeterminism *n) {
         text_add(t, ". Since the seed alone fails too, the command without --after can shrink it");
 }
 
+static void add_moved_delay(struct text *t, const struct moved_delay *d) {
+    if (d->step == 0) return;
+    text_add(t, ". In step %" PRIu64 ", a first run delays %s, but a later run delays %s", d->step,
+             d->fresh[0] != 0 ? d->fresh : "no task", d->later[0] != 0 ? d->later : "no task");
+}
+
 static void add_process(struct text *t, const struct nondeterminism *n) {
     const struct diagnosis *d = &n->diagnosis;
     text_add(t, "the run differs between fresh processes");
@@ -180,7 +191,10 @@ static void add_diagnosis(struct text *t, const struct nondeterminism *n) {
     switch (n->diagnosis.cause) {
     case CAUSE_UNKNOWN: add_unknown(t, &n->diagnosis); return;
     case CAUSE_PROCESS: add_process(t, n); return;
-    case CAUSE_EARLIER_RUNS: add_leak(t, n); return;
+    case CAUSE_EARLIER_RUNS:
+        add_leak(t, n);
+        add_moved_delay(t, &n->moved_delay);
+        return;
     case CAUSE_TRACING:
         text_add(t, "the node behaves differently when it is traced, as the repetition was: ");
         add_equal_fresh_runs(t, &n->diagnosis);
@@ -241,8 +255,7 @@ void nondeterminism_put(struct json_writer *w, const struct nondeterminism *n) {
     put_end(w, &n->divergence.first);
     put_end(w, &n->divergence.second);
     json_close(w);
-    uint64_t step = first_difference(&n->divergence);
-    if (step == 0) step = d->difference_step;
+    uint64_t step = nondeterminism_first_step(n);
     if (step != 0) json_put_uint(w, "differs_from", step);
     json_put_string(w, "cause", names[d->cause]);
     struct text t = text_begin(words, sizeof words);

@@ -7,13 +7,24 @@
 #include "output.h"
 #include "search/campaign/divergence.h"
 
+enum { DELAY_PLACE_SIZE = 200 };
+
+/* The first delay of a task that differs between the runs. A place is empty if its run has no delay then. */
+struct moved_delay {
+    uint64_t step; /* 0: none is known. */
+    char fresh[DELAY_PLACE_SIZE], later[DELAY_PLACE_SIZE];
+};
+
 struct nondeterminism {
     struct divergence divergence;
     struct diagnosis diagnosis;
+    struct moved_delay moved_delay;
     enum node_language language;
     char command[OUTPUT_COMMAND_MAX]; /* Runs the seed after diagnosis.after; empty: too long. */
 };
 
+/* Returns the step from which the runs differ, or 0 if it is unknown. */
+uint64_t nondeterminism_first_step(const struct nondeterminism *n);
 /* Adds what the other run did. If one of them failed, the text continues its message. */
 void nondeterminism_add_other_run(struct text *t, const struct divergence *divergence);
 

@@ -10,6 +10,7 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
+#include "delay_comparison.h"
 #include "node/catalog/nodes.h"
 #include "node/machine/shared_object.h"
 #include "repro_command.h"
@@ -208,6 +209,7 @@ static void diagnose(struct repetition *r, const struct finding_origin *origin) 
         .add_command = add_command,
         .context = r};
     trial_process_diagnose(&subject, &r->nondeterminism);
+    delay_comparison_run(&r->options->campaign, r->finding.seed, &r->nondeterminism);
 }
 
 bool repetition_run(struct repetition *r, const struct finding *finding,
