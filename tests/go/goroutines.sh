@@ -125,9 +125,19 @@ for SUBJECT in 'main example' '-example example/logger main'; do
     export SUBJECT
     expect 4 'diagnosis: state leaks from one run into the next' "$@" --seeds 1..200
     prints 'usual causes in Go: package variables' 'Options.Subject'
+    prints 'a first run delays '
 done
 for SUBJECT in 'main example -example/logger' '-example/logger/'; do exits 0 "$@" --seeds 1..20; done
 unset SUBJECT
+
+# Under the import path of protobuf, the same package is excluded by default.
+cp go.mod go.mod.plain
+echo 'module google.golang.org/protobuf' >logger/go.mod
+must go mod edit -require google.golang.org/protobuf@v1.0.0 -replace google.golang.org/protobuf=./logger
+sed -i 's|"example/logger"|logger "google.golang.org/protobuf"|' node.go
+must go run raftsim/cmd/buildnode -o lazy.so
+exits 0 "$@" --seeds 1..20
+mv go.mod.plain go.mod
 
 build_patched calls_under_lock deadlock.so
 expect 1 'panic/panicked/deadlock:-Raft.replicate' run --node ./deadlock.so --seeds 1..200 --no-shrink

@@ -88,6 +88,16 @@ func (s *Sim) HasPassedWriter() (hasPassed bool) {
 	return hasPassed
 }
 
+var simRefusesTries bool
+
+// RefuseTries sets whether an observer's TryLock fails at such a lock, instead of passing it.
+func (s *Sim) RefuseTries(refuses bool) { simRefusesTries = refuses }
+
+// SimObserverTry returns the result of an observer's TryLock.
+func SimObserverTry(address unsafe.Pointer, size uintptr) bool {
+	return !simRefusesTries || !simCurrent().isWritten(simExtent{address, size})
+}
+
 // SimBeforeLock returns the lock to take, and whether it must be taken at all.
 func SimBeforeLock(waits bool, address unsafe.Pointer, size, pc uintptr) (unsafe.Pointer, bool) {
 	simPoint(pc)
@@ -99,7 +109,9 @@ func SimBeforeLock(waits bool, address unsafe.Pointer, size, pc uintptr) (unsafe
 		return address, true
 	}
 	if s.isObserving {
-		simHasPassedWriter = simHasPassedWriter || s.isWritten(simExtent{address, size})
+		if (waits || !simRefusesTries) && s.isWritten(simExtent{address, size}) {
+			simHasPassedWriter = true
+		}
 		return address, false
 	}
 	return s.resolve(simExtent{address, size}), true
