@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "base/common/ignored.h"
 #include "cause_table.h"
 #include "explanation.h"
 #include "node/catalog/programs.h"
@@ -88,21 +87,32 @@ static void print_half_done(enum wording wording, const struct violation *v) {
     output_wrapped(stdout, "  note: ", note);
 }
 
-/* A rule may reject a design that is safe for a reason which raftsim does not know. */
+/* Returns the known design in which the step would be safe, or NULL. */
+static const char *safe_design(const struct violation *v) {
+    if (v->message == MESSAGE_STALE_LEASE || message_table[v->message].check == CHECK_LEASE_PROMISE)
+        return "a new leader waits for the end of the old lease";
+    if (v->message == MESSAGE_VOTE_FOR_STALE_LOG)
+        return "the winner of an election fetches its voters' best log, or lets its owner lead";
+    const bool lacks_votes =
+        v->variant == VARIANT_VOTES_TOO_FEW || v->variant == VARIANT_VICTORY_EARLY;
+    if (lacks_votes && advice_cause(v) == NULL)
+        return "the winner of an election may appoint another node as leader";
+    return NULL;
+}
+
+/* Most findings are bugs, so an option without its condition would talk users out of them. */
 void advice_add_way_out(struct text *t, const struct violation *v) {
-    if (!ignored_allows(v->message) || v->confirmation == CONFIRMED) return;
-    const bool is_of_store = v->variant >= VARIANT_STALL_PUT && v->variant <= VARIANT_STALL_WRITE;
-    if (v->is_final || is_of_store) {
-        text_add(t, "even with --ignore, the final requests must succeed");
-        return;
-    }
-    const bool may_have_quorums = v->message == MESSAGE_TOO_FEW_COPIES &&
-                                  v->witness == WITNESS_NONE && advice_cause(v) == NULL;
-    text_add(t, "if %s, %srun with --ignore %s",
-             v->message == MESSAGE_STALE_LEASE ? "a new leader waits for the end of the old lease"
-                                               : "your design allows this",
-             may_have_quorums ? "declare its quorum sizes in commit_quorum, or " : "",
-             message_signature(v->message).text);
+    if (v->confirmation == CONFIRMED) return;
+    if (v->is_final) text_add(t, "whatever is ignored, the final requests must succeed");
+    else if (safe_design(v) != NULL)
+        text_add(t, "if %s, run with --ignore %s", safe_design(v),
+                 message_signature(v->message).text);
+    else if (v->message == MESSAGE_TOO_FEW_COPIES && v->witness == WITNESS_NONE &&
+             advice_cause(v) == NULL)
+        text_add(t,
+                 "if your design commits with fewer copies, which overlap every election quorum, "
+                 "declare its quorum sizes in commit_quorum, or run with --ignore %s",
+                 message_signature(v->message).text);
 }
 
 void advice_print_way_out(enum wording wording, const char *label, const struct violation *v) {
@@ -123,7 +133,7 @@ static bool is_noticed_by_clients(enum message_id message) {
 static void print_class(const struct advice_context *advice, const struct violation *v) {
     const enum message_class class = message_table[v->message].class;
     const bool is_lab = advice->wording == WORDING_LAB;
-    const bool names_harm = v->witness > WITNESS_NONE && v->confirmation != CONFIRMATION_FAILED;
+    const bool names_harm = v->witness > WITNESS_NONE;
     if (names_harm || explanation_of_class(class) == NULL || is_noticed_by_clients(v->message))
         return;
     if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
@@ -132,14 +142,21 @@ static void print_class(const struct advice_context *advice, const struct violat
     else output_line(stdout, "  note: ", explanation_of_class(class));
 }
 
+static const char *first_suspect(const struct violation *v) {
+    if (!v->is_found || advice_cause(v) != NULL) return NULL;
+    return explanation_suspects(v->message, v->variant, v->blocked_call[0] != 0);
+}
+
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {
     const char *rule = explanation_rule(advice->signature);
     if (rule == NULL && v->is_found) rule = check_table[v->check].holds;
     if (v->variant == VARIANT_VICTORY_EARLY) rule = check_table[CHECK_ELECTION_SAFETY].holds;
-    const char *cause = advice_cause(v);
+    const char *cause = advice_cause(v), *suspect = first_suspect(v);
     print_observation(v);
     output_line(stdout, "  " CAUSE_LABEL, cause);
-    if (cause == NULL || advice->is_verbose) output_line(stdout, "  rule: ", rule);
+    output_line(stdout, "  suspect first: ", suspect);
+    if ((cause == NULL && suspect == NULL) || advice->is_verbose)
+        output_line(stdout, "  rule: ", rule);
     if (v->variant == VARIANT_VICTORY_EARLY)
         output_line(
             stdout, "  note: ",

@@ -27,11 +27,11 @@ struct advice_context {
     const char *at_level_0; /* As in struct finding_context. */
     bool is_verbose;
 };
-/* Prints the usual cause of the finding, or else the rule that it has broken; `is_verbose` prints both.
- * Notes if it need not have done any harm, or may stem from a status that was half done. `v` may be
- * empty. */
+/* Prints the usual cause of the finding, or else its first suspect, or else the rule that it has broken,
+ * which `is_verbose` always adds. Notes if it need not have done any harm, or may stem from a status
+ * that was half done. `v` may be empty. */
 void advice_print_cause(const struct advice_context *advice, const struct violation *v);
-/* Adds the option that accepts the finding, unless it is confirmed or there is none. */
+/* Adds the design in which the step would be safe, if one is known, and how to make raftsim accept it. */
 void advice_add_way_out(struct text *t, const struct violation *v);
 /* Prints that, except to a student. */
 void advice_print_way_out(enum wording wording, const char *label, const struct violation *v);

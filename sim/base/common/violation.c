@@ -328,17 +328,13 @@ static void put_unless_zero(struct json_writer *w, const char *key, uint64_t val
     else json_put_string(w, key, NULL);
 }
 
+/* Most real bugs are not confirmed, so a continuation without harm proves nothing. */
 struct consequence_lines violation_consequence(const struct violation *v) {
     struct consequence_lines lines = {.count = v->witness != WITNESS_UNKNOWN};
     struct text t = text_begin(lines.texts[0], sizeof lines.texts[0]);
     const bool is_fact = v->witness == WITNESS_NONE || v->confirmation == CONFIRMED ||
                          message_table[v->message].class == CLASS_OUTCOME;
-    if (v->confirmation == CONFIRMATION_FAILED)
-        text_add(&t,
-                 "consequence: no harm was shown; raftsim continued the run and tried to elect "
-                 "n%u, but no client saw a wrong result",
-                 v->election.winner);
-    else text_add(&t, "%sconsequence: %s", is_fact ? "" : "unconfirmed ", v->consequence);
+    text_add(&t, "%sconsequence: %s", is_fact ? "" : "unconfirmed ", v->consequence);
     if (v->confirmation != CONFIRMED) return lines;
     t = text_begin(lines.texts[lines.count++], sizeof lines.texts[0]);
     text_add(&t, "confirmed: in a continued run, %s", v->harm);

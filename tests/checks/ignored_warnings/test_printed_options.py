@@ -1,15 +1,20 @@
-"""A safe node passes once the options that its findings print are added."""
+"""A safe node passes once the options that its findings or their explanations print are added."""
 
 import re
 
 import pytest
 
 
+def explained_options(sim, out):
+    out += "".join(sim.run(f"explain {name}").out for name in re.findall(r"explain: +raftsim explain (\S+)", out))
+    return set(re.findall(r"run with (--ignore [\w/-]+)", out))
+
+
 def accept_findings(sim, command):
     """Repeats the command with the printed options until it passes, and returns them."""
     options = set()
     while (result := sim.run(f"{command} {' '.join(sorted(options))}", None)).status != 0:
-        printed = set(re.findall(r"run with (--ignore [\w/-]+)", result.out)) - options
+        printed = explained_options(sim, result.out) - options
         assert printed, "no finding prints a further option"
         options |= printed
     assert options
@@ -44,14 +49,14 @@ def test_ignoring_another_rule_keeps_an_unseen_log_undecided(sim):
 
 def test_a_scenario_passes_if_the_ignored_warning_loses_track(sim):
     (sim.work / "terms.scn").write_text("mode manual\n" + "".join(f"timeout n{node}\nsettle\n" for node in (1, 2, 3)))
-    [option] = re.findall(r"run with (--ignore \S+)", sim.run("replay terms.scn --node ./wrong_status.so", 1).out)
+    [option] = explained_options(sim, sim.run("replay terms.scn --node ./wrong_status.so", 1).out)
     sim.run(f"replay terms.scn --node ./wrong_status.so {option}")
 
 
-def test_an_outage_prints_its_option_until_the_final_requests_fail(sim):
+def test_an_outage_can_be_ignored_until_the_final_requests_fail(sim):
     options = "--node ./void_writes.so --nodes 3 --set stall-limit=5"
     command = f"run {options} --no-shrink --seed {sim.search(options, 'progress/not-converged/*', 3)['seed']}"
-    assert "run with --ignore progress/not-converged" in sim.run(command, 3).out
+    assert explained_options(sim, sim.run(command, 3).out) == {"--ignore progress/not-converged"}
     out = sim.run(f"{command} --ignore progress/not-converged", 3).out
     assert "the final requests must succeed" in out and "run with --ignore" not in out
     assert "(waiting for replies)" in out

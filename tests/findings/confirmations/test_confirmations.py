@@ -35,11 +35,11 @@ def test_a_continuation_lets_a_lease_end_before_it_forces_an_election(sim: Simul
     assert any(line.startswith("after ") for line in added.splitlines())
 
 
-def test_a_safe_design_shows_no_harm(sim: Simulator) -> None:
+def test_a_continuation_without_harm_is_not_mentioned(sim: Simulator) -> None:
     command = command_with_witness(sim, "--node ./appoints.so --nodes 3", "election-safety", mean=1000)
     out = sim.run(command, 1).out
-    assert "consequence: no harm was shown" in out
-    assert "could now elect" not in out
+    assert "unconfirmed consequence: " in out
+    assert "no harm" not in out and "continued" not in out
     finding = sim.json(command, 1).finding
     assert (finding["confirmed"], finding["harm"], finding["continuation"]) == (False, None, None)
 

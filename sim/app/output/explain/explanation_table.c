@@ -29,6 +29,7 @@ static const struct explanation of_ELECTION_SAFETY = {
     .details =
         "A joint configuration needs a majority of both sets of voters. Votes are counted by each "
         "node's status and by probes of its files, and at level 3 also in packets.\n"
+        "The leader of term 0 needs no votes, because no election can precede it.\n"
         "A node outside the first configuration has no configuration until an entry adds it, and "
         "must not start an election.\n",
     .implementation =
@@ -128,6 +129,7 @@ static const struct explanation of_COMMIT_QUORUM = {
         "Any node may adopt an index that is committed already, or commit an entry that a quorum "
         "has accepted in its term. The configuration may be any one from that before the entry "
         "onwards.\n"
+        "A leader may also commit any index below such an entry.\n"
         "If a leader knows of commits that its status cannot show, declare HOST_UNKNOWN_COMMIT. "
         "If your design is safe for another reason, use --ignore with the signature: raftsim "
         "then still fails if a node that lacks the entry could be elected.\n"
@@ -907,6 +909,8 @@ const struct explanation signature_explanations[] = {
             "at most three heartbeats at which the link is idle and neither node is busy. A timer "
             "counts as a heartbeat only half a heartbeat interval after the follower's last "
             "packet.\n"
+            "After a lost append, the follower's packets may only answer pings. "
+            "So heartbeats count once its log has changed, or after two election timeouts.\n"
             "A stall or a loss of data can begin in the same way, so the run continues, and "
             "reports this signature only if it converges without another finding. The same bug "
             "may stall another run for ever.\n",

@@ -227,6 +227,15 @@ static void print_exemptions(const struct topic *topic) {
         if (is_about(e, topic)) print_item(&s, "%s: %s", e->name, e->argument);
 }
 
+/* No design makes a wrong result or a crash acceptable. */
+static void print_ignore_option(enum message_id message) {
+    const enum message_class class = message_table[message].class;
+    if (class != CLASS_EARLY_WARNING && class != CLASS_AVAILABILITY) return;
+    if (message == MESSAGE_PROBE_PANICKED) return;
+    struct section s = {"Only if your design makes this harmless"};
+    print_item(&s, "run with --ignore %s", message_signature(message).text);
+}
+
 static void print_topic(const struct topic *topic, bool is_verbose) {
     const struct check *check = &check_table[topic->check];
     bool is_signature = topic->message != MESSAGE_COUNT;
@@ -245,6 +254,7 @@ static void print_topic(const struct topic *topic, bool is_verbose) {
     if (!is_signature) print_signatures(topic->check);
     else if (topic->variant == NULL) print_variants(topic->message);
     if (is_verbose) print_exemptions(topic);
+    if (is_signature) print_ignore_option(topic->message);
 }
 
 bool explanation_print(const char *name, bool is_verbose) {

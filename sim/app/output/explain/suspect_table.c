@@ -1,6 +1,7 @@
 /* suspect_table.c - the mistakes to look for first, which `explain` prints for a message or a variant.
  *
- * They are guesses, so no finding prints them. A row must fit every message that has the variant. */
+ * They are guesses, so a finding prints them only if its facts select no cause. A row must fit every
+ * message that has the variant. */
 #include "app/output/explanation.h"
 
 /* clang-format off */
@@ -129,8 +130,8 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "append has verified only a prefix of that log.",
 
     [VARIANT_COPIES_CRASHED] =
-        "A node acknowledges or counts an entry before it is durable, or does not restore it when "
-        "it starts.",
+        "A node acknowledges or counts an entry before it is durable, deletes it just before the "
+        "crash, or does not restore it when it starts.",
     [VARIANT_COPIES_DELETED] =
         "A follower truncates its log on a late or duplicated append, or for a snapshot, although "
         "its entries do not conflict.",

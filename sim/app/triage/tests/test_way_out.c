@@ -1,4 +1,4 @@
-/* test_way_out.c - a finding prints the option --ignore if and only if that option accepts it. */
+/* test_way_out.c - a finding prints the option --ignore only for a warning that a design makes safe. */
 #include "app/output/finding_advice.h"
 
 #include <criterion/criterion.h>
@@ -6,7 +6,7 @@
 
 #include "base/common/ignored.h"
 
-Test(way_out, every_unconfirmed_message_names_the_option_that_accepts_it) {
+Test(way_out, only_an_unconfirmed_warning_with_a_safe_design_names_its_option) {
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
         struct violation v = {.is_found = true, .message = m};
         struct ignored ignored = {0};
@@ -14,7 +14,10 @@ Test(way_out, every_unconfirmed_message_names_the_option_that_accepts_it) {
         struct text t = text_begin(line, sizeof line);
         advice_add_way_out(&t, &v);
         const char *option = strstr(line, "--ignore ");
-        cr_assert_eq(option != NULL, ignored_allows(m), "%s", message_table[m].id);
+        const bool has_design = m == MESSAGE_STALE_LEASE || m == MESSAGE_VOTE_WITHIN_LEASE ||
+                                m == MESSAGE_PREVOTE_WITHIN_LEASE ||
+                                m == MESSAGE_VOTE_FOR_STALE_LOG;
+        cr_assert_eq(option != NULL, has_design, "%s", message_table[m].id);
         if (option == NULL) continue;
         cr_expect_null(ignored_parse(&ignored, option + strlen("--ignore ")), "%s", line);
         cr_expect(ignored_has(&ignored, &v), "%s", line);
