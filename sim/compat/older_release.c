@@ -7,7 +7,7 @@
 
 #include "run/scenario/check_list.h"
 
-enum release { RELEASE_0_6 = 6, RELEASE_0_7, RELEASE_0_8 };
+enum release { RELEASE_0_6 = 6, RELEASE_0_7, RELEASE_0_8, RELEASE_0_9 };
 
 /* True if the title blames the node of this step, as the leader of its present term. */
 static bool is_blamed_leader(const struct cluster *c, const char *title) {
@@ -57,6 +57,11 @@ static bool follows_blamed_node(const struct simulator *s, const char *title) {
     return strstr(title, words) != NULL && cluster_view(s->cluster, v->leader)->role != NODE_LEADER;
 }
 
+static bool awaits_resend(const struct simulator *s, const char *title) {
+    (void)title;
+    return checks_have_awaited_resend(s->checks);
+}
+
 static const struct correction {
     enum release version;
     const char *words; /* A part of the message, as the earlier versions have printed it. */
@@ -77,6 +82,12 @@ static const struct correction {
      "is marked"},
     {RELEASE_0_6, " has not won", follows_blamed_node,
      "the node still names that leader, but 0.6.0 has removed the rule against it"},
+    {RELEASE_0_9, ", which is from term ", commits_old_entry,
+     "the leader still commits an entry of an earlier term, but since 0.9.0 that is accepted if a "
+     "later entry is safe"},
+    {RELEASE_0_9, " heartbeats on an idle link ", awaits_resend,
+     "the follower still waits, but since 0.9.0 a leader has two election timeouts to repeat a "
+     "lost append"},
 };
 
 static bool is_before(const struct scenario *s, enum release release) {
@@ -115,5 +126,9 @@ void older_release_observe(struct older_release *t, const struct scenario *s,
 }
 
 bool older_release_may_meet_other_bug(const struct scenario *s, const char *pattern) {
+    /* Up to 0.8.0, these were reported instead of a graver violation of the same step. */
+    static const char *const milder[] = {"/commit-decreased", "/match-decreased", "/next-too-low"};
+    for (size_t i = 0; i < sizeof milder / sizeof milder[0]; i++)
+        if (strstr(pattern, milder[i]) != NULL) return is_before(s, RELEASE_0_9);
     return is_before(s, RELEASE_0_8) && strstr(pattern, "/leader-not-voter") != NULL;
 }

@@ -24,7 +24,7 @@ struct older_release older_release_begin(const struct scenario *s);
 /* Follows each step, after the checks. */
 void older_release_observe(struct older_release *t, const struct scenario *s,
                            const struct simulator *simulator);
-/* True if the scenario of a known finding with this pattern may meet another bug as it runs on. */
+/* True if the scenario of a known finding with this pattern may now end in another finding. */
 bool older_release_may_meet_other_bug(const struct scenario *s, const char *pattern);
 
 #endif

@@ -190,6 +190,8 @@ bool checks_has_early_commit(const struct checks *k, node_id id) {
     return k->nodes[id].early_commit != 0;
 }
 
+bool checks_have_awaited_resend(const struct checks *k) { return k->found.has_awaited_resend; }
+
 void checks_end_reproducer(struct checks *k) {
     if (k->early_violation.is_found) k->found.violation = k->early_violation;
     if (k->found.postponing == (check_set)~check_bit(CHECK_ACKNOWLEDGED))
@@ -215,6 +217,8 @@ bool checks_skip_stages(const struct checks *k) { return k->found.skips_stages; 
 const char *checks_lost_track(const struct checks *k) { return k->found.lost_track; }
 
 bool checks_lost_track_on_request(const struct checks *k) { return k->found.is_lost_on_request; }
+
+bool checks_have_ignored_harm(const struct checks *k) { return k->found.has_ignored_harm; }
 
 enum check_reach checks_reach(struct checks *k) {
     enum check_reach reach = (enum check_reach)k->found.reach;

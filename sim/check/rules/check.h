@@ -62,6 +62,8 @@ bool checks_await_execution(const struct checks *k);
 bool checks_await_handover(struct checks *k);
 /* True if the node's commit index needs its own unsynced copy, and has not taken effect. */
 bool checks_has_early_commit(const struct checks *k, node_id id);
+/* True if a follower has waited longer than would be allowed had no append been lost. */
+bool checks_have_awaited_resend(const struct checks *k);
 /* The scenario of a finding, or its regression test, has ended. Up to 0.6.0 a finding could end at an
  * acknowledgement that merely preceded the execution, and such a scenario must not pass in silence. */
 void checks_end_reproducer(struct checks *k);
@@ -84,6 +86,8 @@ bool checks_are_at_limit(const struct checks *k);
 const char *checks_lost_track(const struct checks *k);
 /* True if the reason is a warning that the user ignores. */
 bool checks_lost_track_on_request(const struct checks *k);
+/* True if a client has seen a wrong result whose signature is ignored. */
+bool checks_have_ignored_harm(const struct checks *k);
 /* True if the remaining stages of the liveness phase cannot be judged, as after an ignored stall. The
  * final requests must follow, and their stall is never ignored. */
 bool checks_skip_stages(const struct checks *k);

@@ -49,17 +49,30 @@ static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, ui
                       log->last - log->base > k->cluster->log_max[peer] / 4 * 3);
 }
 
+/* Only a reply to an append obliges the leader. Packets are opaque, so until the follower's log changes,
+ * it may only be answering pings, while a lost append waits for its timeout. */
+static bool may_await_resend(const struct checks *k, const struct catch_up *u, node_id peer) {
+    enum { RESEND_ELECTIONS = 2 };
+    const struct cluster *c = k->cluster;
+    const struct node_view *v = cluster_view(c, peer);
+    const struct first_reply *first = &u->first[peer];
+    return !sees(k, SEES_EFFECTS) && v->last_term == first->last_term && v->last == first->last &&
+           c->clock_us - first->at_us < (uint64_t)RESEND_ELECTIONS * c->config.election_us_max;
+}
+
 static void check_heartbeat(struct checks *k, const struct observation *o, node_id peer) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
     uint64_t due = u->due[peer];
     u->due[peer] = o->after->last;
     if (!lacks_entry(k, o->node, peer, due) || cluster_view(c, peer)->term != u->term) {
-        u->late_heartbeats[peer] = 0;
+        u->late_heartbeats[peer] = u->idle_heartbeats[peer] = 0;
         return;
     }
     if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
         return;
+    if (++u->idle_heartbeats[peer] > LATE_HEARTBEATS_MAX) k->found.has_awaited_resend = true;
+    if (may_await_resend(k, u, peer)) return;
     if (u->late_heartbeats[peer] == 0) u->late_step[peer] = k->found.step;
     if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) replication_report_slow(k, o, peer, due);
 }
@@ -74,18 +87,23 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
     return true;
 }
 
+static void note_packet(struct catch_up *u, const struct cluster *c, node_id peer) {
+    const struct node_view *v = cluster_view(c, peer);
+    const bool is_first = !node_set_has(u->replied, peer);
+    if (is_first) u->due[peer] = u->late_heartbeats[peer] = u->idle_heartbeats[peer] = 0;
+    if (is_first || u->first[peer].term != u->term)
+        u->first[peer] = (struct first_reply){v->term, v->last_term, v->last, c->clock_us};
+    u->replied |= node_bit(peer);
+    u->contact_us[peer] = c->clock_us;
+}
+
 void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
     if (!c->is_liveness_phase || !node_set_has(c->live_quorum, o->node)) return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
-    node_id source = o->step->source;
-    if (source != 0 && !node_set_has(u->replied, source)) {
-        u->replied |= node_bit(source);
-        u->due[source] = u->late_heartbeats[source] = 0;
-    }
-    u->contact_us[source] = c->clock_us;
+    if (o->step->source != 0) note_packet(u, c, o->step->source);
     FOR_EACH_NODE (peer, u->replied)
         if (network_is_cut(&c->network, o->node, peer)) u->replied &= ~node_bit(peer);
     if (o->step->event != NODE_TIMEOUT) return;

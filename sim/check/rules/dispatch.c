@@ -38,10 +38,12 @@ static bool resumes_term(const struct checks *k, const struct observation *o) {
                      o->is_first_of_incarnation && leaders_has(k, o->after->term, o->node));
 }
 
+/* An election raises the term, so no rival can win term 0 or an earlier one. Its leader needs no votes,
+ * but must still be the only one. */
 static void observe_victory(struct checks *k, const struct observation *o) {
     check_election_unique(k, o);
     if (sees(k, SEES_PROBES)) count_case(k, MESSAGE_VOTES_NOT_DURABLE);
-    if (!resumes_term(k, o)) {
+    if (o->after->term > 0 && !resumes_term(k, o)) {
         if (sees(k, SEES_REPLICATION)) check_election_sent_votes(k, o);
         if (sees(k, SEES_PROBES)) check_election_durable_votes(k, o);
         if (sees(k, SEES_PROBES | SEES_LOG)) check_recovered_vote_victory(k, o);
@@ -188,6 +190,7 @@ static void observe_recovery(struct checks *k, const struct observation *o) {
 }
 
 static void observe_wipe(struct checks *k, const struct observation *o) {
+    provenance_crash(k, o);
     history_record_loss(k, o);
     shadow_wipe(k, o->node);
     check_exit_wipe(k, o);
@@ -218,6 +221,7 @@ static void observe_crash(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     if (n->is_alive) check_recovered_vote_crash(k, o);
     n->is_alive = false;
+    provenance_crash(k, o);
     history_record_loss(k, o);
     if (sees(k, SEES_DISK)) n->pending -= (uint32_t)o->fact->u.write;
     tentative_crash(k, o);

@@ -7,15 +7,25 @@
 #include "base/common/limit.h"
 #include "node/host/real_inputs.h"
 
+/* Of the violations of one step, any other is graver than one of availability. Otherwise the order of the
+ * checks decides, so that a wrong decision is not replaced by its own outcome. */
+static bool is_graver(enum message_id message, enum message_id other) {
+    const struct violation_message *a = &message_table[message], *b = &message_table[other];
+    if ((a->class == CLASS_AVAILABILITY) != (b->class == CLASS_AVAILABILITY))
+        return b->class == CLASS_AVAILABILITY;
+    return a->check < b->check;
+}
+
 /* Returns where a violation belongs, or NULL if it is not recorded. */
-static struct violation *claim_result(struct findings *f, enum check_id check) {
+static struct violation *claim_result(struct findings *f, enum message_id message) {
+    const enum check_id check = message_table[message].check;
     struct violation *slot = &f->violation;
     if (f->postponing >> check & 1) {
         f->postponed_checks |= check_bit(check);
         slot = &f->postponed;
         if (slot->is_found && slot->step < f->step) return NULL;
     }
-    return slot->is_found && slot->check <= check ? NULL : slot;
+    return slot->is_found && !is_graver(message, slot->message) ? NULL : slot;
 }
 
 static struct violation *claim_slot(struct findings *f, enum message_id message) {
@@ -24,18 +34,20 @@ static struct violation *claim_slot(struct findings *f, enum message_id message)
     assert((message_table[message].needs & ~f->observables) == 0);
     if (!(f->enabled >> check & 1)) return NULL;
     if (message_is_minor(message)) return f->minor.is_found ? NULL : &f->minor;
-    return claim_result(f, check);
+    return claim_result(f, message);
 }
 
 void findings_report_minor(struct findings *f) {
     assert(f->minor.is_found);
-    struct violation *slot = f->violation.is_found ? NULL : claim_result(f, f->minor.check);
+    struct violation *slot = f->violation.is_found ? NULL : claim_result(f, f->minor.message);
     if (slot != NULL) *slot = f->minor;
 }
 
 static void pass_over(struct findings *f, enum message_id message) {
     const struct violation_message *m = &message_table[message];
-    if (ignored_keeps_rules(message) || !(f->enabled >> m->check & 1)) return;
+    if (!(f->enabled >> m->check & 1)) return;
+    if (m->class == CLASS_OUTCOME) f->has_ignored_harm = true;
+    if (ignored_keeps_rules(message)) return;
     if (m->class == CLASS_AVAILABILITY) {
         f->skips_stages = true;
         return;

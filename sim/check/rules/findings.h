@@ -27,6 +27,8 @@ struct findings {
     const char *lost_track;     /* NULL, or a literal that says why only the outcomes are judged. */
     bool is_lost_on_request;    /* That reason is a warning that the user ignores. */
     bool skips_stages;          /* The liveness phase has only its final requests left. */
+    bool has_ignored_harm;      /* An ignored violation was an outcome. */
+    bool has_awaited_resend;    /* See checks_have_awaited_resend(). */
     struct ignored ignored;
     struct violation violation;
     struct violation postponed; /* The first violation of a postponing check. */
@@ -43,8 +45,7 @@ struct findings {
 /* Marks a function that only reports a violation. Its texts must not enlarge the stack frame of its rule. */
 #define REPORTER __attribute__((cold, noinline))
 
-/* Records a violation, unless its check is disabled, or a violation of the same check or of an
- * earlier one in the table is already recorded. */
+/* Records a violation, unless its check is disabled, or one that is at least as grave is recorded. */
 __attribute__((cold)) void findings_add(struct findings *f, const struct violation *violation);
 __attribute__((cold)) void findings_report(struct findings *f, enum message_id message);
 

@@ -136,8 +136,13 @@ struct quorum_contact {
 struct catch_up {
     uint64_t term;    /* 0: the other fields are unused. */
     node_set replied; /* The peers that it has heard from. The arrays are valid only for these. */
-    uint64_t contact_us[NODE_MAX + 1]; /* The last heartbeat to the peer, or packet from it. */
-    uint64_t due[NODE_MAX + 1];        /* The end of its log at the last heartbeat. */
+    /* The peer at its first packet in this term, after which only this leader can change its log. */
+    struct first_reply {
+        uint64_t term, last_term, last, at_us;
+    } first[NODE_MAX + 1];
+    uint64_t contact_us[NODE_MAX + 1];      /* The last heartbeat to the peer, or packet from it. */
+    uint64_t due[NODE_MAX + 1];             /* The end of its log at the last heartbeat. */
+    uint32_t idle_heartbeats[NODE_MAX + 1]; /* The late ones, and those that await a resend. */
     uint32_t late_heartbeats[NODE_MAX + 1];
     uint64_t late_step[NODE_MAX + 1]; /* The step of the first of these. */
 };
@@ -162,6 +167,12 @@ struct log_extent {
     tree_id record;
 };
 
+/* What has happened to the files of a hosted node since it last showed its log. */
+struct downtime {
+    bool has_lost_write;
+    struct origin unseen_write; /* The event that had changed a file when the node crashed in it. */
+};
+
 /* A step or a restart has taken the last entries out of a log. */
 struct log_loss {
     struct origin origin;
@@ -169,6 +180,7 @@ struct log_loss {
     uint64_t base;       /* Of the snapshot that has replaced them; `before.base`: none has. */
     uint64_t crash_step; /* Of the node's last crash before; 0: unknown. */
     bool follows_exit;   /* That crash was an exit, which lost no write. */
+    struct downtime downtime;
 };
 
 /* A snapshot has moved a state machine from one index to another. */
@@ -187,6 +199,7 @@ struct provenance {
     /* A loss that leaves the ring replaces this one, unless this one's log already contains its log.
      * Many deletions of earlier entries therefore do not hide the deletion of a later one. */
     struct log_loss older_loss;
+    struct downtime downtime;
     uint64_t synced_step;    /* When it was last told that a write is durable; 0: unknown. */
     struct origin committed; /* The last increase of its commit index. */
     struct origin moved;     /* The last start, restore or application of an entry. */

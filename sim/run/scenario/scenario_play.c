@@ -143,7 +143,11 @@ static void end_reproducer(struct player *p, const struct statement *s) {
     if (!p->has_ended) checks_end_reproducer(checks);
     const bool is_undecided = checks_undecided(checks) != NULL && p->older.is_early_end_undecided;
     if (checks_violation(checks) != NULL || is_undecided) p->has_ended = true;
-    if (p->has_ended || p->older.reason == NULL) return;
+}
+
+static void report_corrected_rule(struct player *p) {
+    older_release_observe(&p->older, p->scenario, p->simulator); /* The liveness phase does not. */
+    if (p->has_ended || p->options->is_lenient || p->older.reason == NULL) return;
     p->result->outcome = PLAY_UNDECIDED;
     snprintf(p->result->text, sizeof p->result->text,
              "%s; run a campaign, and replace this test by its finding, if it has one",
@@ -166,6 +170,7 @@ static void expect(struct player *p, const struct statement *s) {
     struct text text = text_begin(is, sizeof is);
     const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
     if (is_end && p->older.may_end_early) end_reproducer(p, s);
+    if (is_end) report_corrected_rule(p);
     const bool is_timed = !p->simulator->cluster->is_manual;
     if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
     else kv_commands_poll(p, s);

@@ -42,6 +42,8 @@ static inline struct origin origin_of_leader(const struct checks *k, uint64_t te
 void provenance_reset(struct node_shadow *n);
 /* FACT_START, before the shadows follow it. */
 void provenance_start(struct checks *k, const struct observation *o);
+/* FACT_CRASH or FACT_WIPE, before the history forgets the last event. */
+void provenance_crash(struct checks *k, const struct observation *o);
 /* The log in memory gets that entry. Call this before the shadow does. */
 void provenance_append(struct checks *k, const struct observation *o, uint64_t index,
                        tree_id record);

@@ -427,7 +427,17 @@ Test(late_commit, a_candidate_applies_the_configurations_that_it_knows_to_be_com
 /* ---- catching up ---- */
 
 Test(hosted_catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
-    enum { WAITS, UNDECLARED, NO_REPLY, HAS_ALL, IN_FLIGHT, SYNCING, FAULT_PHASE, VARIANTS };
+    enum {
+        WAITS,
+        AWAITS_RESEND,
+        UNDECLARED,
+        NO_REPLY,
+        HAS_ALL,
+        IN_FLIGHT,
+        SYNCING,
+        FAULT_PHASE,
+        VARIANTS
+    };
     for (int variant = WAITS; variant < VARIANTS; variant++) {
         declare(2)->capabilities |= variant == UNDECLARED ? 0 : HOST_PROMPT_REPLICATION;
         begin(3);
@@ -437,6 +447,8 @@ Test(hosted_catch_up, a_prompt_leader_does_not_wait_for_its_heartbeats) {
         EVENT(1, TIMER(0, HEARTBEAT_US));
         if (variant != NO_REPLY) cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
         if (variant == SYNCING) EVENT(2, SAVE, SYNC_ASYNC(1));
+        if (variant != AWAITS_RESEND)
+            cluster->clock_us += UINT64_C(2) * cluster->config.election_us_max;
         for (int heartbeat = 1; heartbeat <= 5; heartbeat++) {
             EXPECT("");
             cluster->clock_us += HEARTBEAT_US;
@@ -458,7 +470,7 @@ Test(hosted_catch_up, a_short_timer_after_a_reply_is_no_heartbeat) {
         elect(2);
         replicate(1, 1);
         cluster->is_liveness_phase = true;
-        for (int round = 1; round <= 5; round++) {
+        for (int round = 1; round <= 20; round++) {
             cr_assert(EVENT(2, SEND(1)) && deliver(2, 1));
             EVENT(1, TIMER(0, wait_us));
             cluster->clock_us += wait_us;

@@ -623,7 +623,8 @@ static const struct evidence_case cases[] = {
     {follower_forgets_its_entry,
      "committed-durability/electable-without-entry@lost-in-crash\n"
      "entry 3 (c0.2 of term 1) was committed by n1 in step $c, but n2 could win an election "
-     "without it, with last entry 2 of term 1: n2 lost it in a crash; n3 lacks it\n"
+     "without it, with last entry 2 of term 1: n2 does not recover it, although its crash lost no "
+     "write; n3 lacks it\n"
      "step $a: n1 appended c0.2 of term 1 at index 3 (as leader in term 1)\n"
      "step $b: n2 appended c0.2 of term 1 at index 3 (as follower in term 1)\n"
      "step $c: n1 committed c0.2 of term 1 at index 3 (as leader in term 1)\n"
@@ -634,7 +635,8 @@ static const struct evidence_case cases[] = {
     {voter_has_lost_its_entry,
      "leader-completeness/elected-without-entry\n"
      "n2 became leader in term 2 without entry 3 (c0.2 of term 1), which was committed in term"
-     " 1 by n1 in step $c; of its voters, n2 lost it in a crash; n3 lacks it\n"
+     " 1 by n1 in step $c; of its voters, n2 does not recover it, although its crash lost no "
+     "write; n3 lacks it\n"
      "step $b: n2 appended c0.2 of term 1 at index 3 (as follower in term 1)\n"
      "step $c: n1 committed c0.2 of term 1 at index 3 (as leader in term 1)\n"
      "step $c: n2 crashed, and lost no write\n"
