@@ -161,10 +161,11 @@ static void print_trace(const struct finding_context *context) {
     if (!t.is_cut) printf("  trace:     %s --trace\n", command);
 }
 
-/* A hang and a run that differs each time have no actions that could be kept. */
+/* A hang, a run that differs each time and a crash after its end have no actions that could be kept. */
 static void print_keep(const struct finding *f, const struct finding_context *context) {
     const char *path = context->scenario != NULL ? context->scenario : context->saved_run;
     if (path == NULL || (!finding_violation(f)->is_found && f->kind != FINDING_ABORTED)) return;
+    if (f->place.event == CLUSTER_PLACE_STOP && context->scenario == NULL) return;
     advice_print_keep("  ", context->program, path);
 }
 

@@ -23,6 +23,7 @@ const char *finding_event_name(const struct cluster_place *place) {
         [HOSTED_KV_REQUEST] = "request",
         [CLUSTER_PLACE_START] = "start",
         [CLUSTER_PLACE_MACHINE] = "its state machine",
+        [CLUSTER_PLACE_STOP] = "stop",
     };
     return place->event < sizeof names / sizeof names[0] ? names[place->event] : "unknown event";
 }

@@ -10,7 +10,8 @@
 const struct action_row action_table[ACTION_TYPE_COUNT] = {ACTION_ROWS(ACTION_ROW)};
 
 void cluster_stop_node(const struct cluster *c, node_id id) {
-    if (c->before_call != NULL) c->before_call();
+    if (id != 0) cluster_enter_node(c, CLUSTER_PLACE_STOP, id, 0);
+    else if (c->before_call != NULL) c->before_call();
     c->driver->stop(c, id);
 }
 

@@ -56,7 +56,7 @@ static inline node_id event_node(struct event event) { return (node_id)event.key
 /* The call of a node that is in progress, or the last one. It is all that is known of a run whose
  * process has died. */
 struct cluster_place {
-    uint64_t step;     /* Number of the step, from 1; of a start, that of the step before it. */
+    uint64_t step;     /* Number of the step, from 1; of a start or stop, that of the one before. */
     uint8_t event;     /* enum node_event_type, or CLUSTER_PLACE_*. */
     node_id node;      /* 0: no node was called yet. */
     node_id source;    /* The sender of a packet; 0: no packet. */
@@ -68,7 +68,8 @@ struct cluster_place {
 };
 enum {
     CLUSTER_PLACE_START = HOSTED_KV_REQUEST + 1,
-    CLUSTER_PLACE_MACHINE /* The state machine of the node is called. */
+    CLUSTER_PLACE_MACHINE, /* The state machine of the node is called. */
+    CLUSTER_PLACE_STOP
 };
 
 /* A wall clock is at most 50 years ahead or behind, which keeps it after 1970. */
@@ -284,7 +285,7 @@ static inline void cluster_enter_node(const struct cluster *c, uint8_t event, no
                                       node_id source) {
     struct cluster_place *place = c->place;
     if (place != NULL) {
-        place->step = c->steps + (event != CLUSTER_PLACE_START);
+        place->step = c->steps + (event != CLUSTER_PLACE_START && event != CLUSTER_PLACE_STOP);
         place->event = event;
         place->node = id;
         place->source = source;
