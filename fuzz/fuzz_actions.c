@@ -63,5 +63,6 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     origin->cost += RESET_STEPS + play->steps;
     const int answer = target_end_run(&play->violation, play->outcome != PLAY_PASSED, play->steps);
     if (target.other_fuzzers > 0) keep_to_share(features_end_run(&features).has_new);
+    simulator_stop(&target.simulator);
     return answer;
 }

@@ -181,6 +181,7 @@ static const struct field summary_rows[] = {
                              "`seeds`, the adversary's runs as `unrated_runs`, and any `rate` with "
                              "its `runs`, `seeds`, `options` and `with_adversary`"},
     {"lost_track", "runs that continued with the rules of level 0 alone"},
+    {"ignored_harm", "runs in which a client saw a wrong result whose signature is ignored"},
     {"continued", "runs that continued past a harmless finding; `known_entries` counts them too"},
     {"undecided, first_undecided", "runs that ended at a limit of raftsim, and are no failures; "
                                    "the `seed` and `reason` of the first, or `null`"},

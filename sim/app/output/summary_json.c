@@ -168,6 +168,7 @@ void summary_print_json(const struct summary *s) {
     json_put_uint(&w, "failures", t->failures);
     put_known(&w, c->known, r->known);
     json_put_uint(&w, "lost_track", r->tally.lost_track);
+    json_put_uint(&w, "ignored_harm", r->tally.ignored_harm);
     json_put_uint(&w, "continued", r->continued);
     put_undecided(&w, r);
     json_put_uint(&w, "early_stalls", 0);

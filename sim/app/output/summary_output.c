@@ -135,9 +135,18 @@ void summary_print_ignored(FILE *out, const struct ignored *list) {
     if (t.length > 0) fprintf(out, "warning: ignored signatures:%s\n", ignored);
 }
 
+void summary_print_ignored_harm(FILE *out, uint64_t runs) {
+    if (runs == 0) return;
+    fprintf(out,
+            "warning: clients were harmed in %" PRIu64
+            " run%s: they saw wrong results whose signatures are ignored\n",
+            runs, plural(runs));
+}
+
 static void print_ignored_and_undecided(FILE *out, const struct campaign *c,
                                         const struct campaign_result *r) {
     summary_print_ignored(out, &c->ignored);
+    summary_print_ignored_harm(out, r->tally.ignored_harm);
     if (r->tally.lost_track > 0)
         fprintf(out,
                 "note: in %" PRIu64

@@ -38,5 +38,7 @@ struct last_line summary_last_line(const struct summary *s, const struct verdict
 void summary_print(const struct summary *summary, const struct verdict *verdict,
                    const struct summary_options *options);
 void summary_print_ignored(FILE *out, const struct ignored *list);
+/* Warns that so many runs had a wrong outcome that is ignored, unless none had. */
+void summary_print_ignored_harm(FILE *out, uint64_t runs);
 
 #endif

@@ -28,6 +28,7 @@ struct test_totals {
     struct last_line line;
     struct progress_line progress;
     uint32_t setups, failed_setups;
+    uint64_t ignored_harm;
     char last_reason[NODE_CHECK_TEXT_MAX];
 };
 
@@ -114,6 +115,7 @@ static bool report_test(void *context, struct node_test *test) {
     totals->line.failed += has_failed && known == NULL;
     totals->line.known += known != NULL;
     totals->line.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
+    totals->ignored_harm += test->result.ignored_harm;
     totals->setups += test->setup != NODE_SETUP_NONE;
     totals->failed_setups += test->setup == NODE_SETUP_FAILED;
     bool is_first = has_failed && known == NULL && totals->line.failed == 1;
@@ -223,6 +225,7 @@ enum exit_code conformance_session_run(const struct common_options *o,
     summary_print_known(output_buffer_begin(&known), o->campaign.known, o->is_verbose);
     output_buffer_print(&known, stdout);
     summary_print_ignored(stdout, &o->campaign.ignored);
+    summary_print_ignored_harm(stdout, totals.ignored_harm);
     if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);
     last_line_print(&totals.line);

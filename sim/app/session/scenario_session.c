@@ -7,6 +7,7 @@
 
 #include "app/output/github.h"
 #include "app/output/junit.h"
+#include "app/output/summary_output.h"
 #include "app/triage/node_choice.h"
 #include "app/triage/repetition.h"
 #include "base/os/clock.h"
@@ -24,6 +25,7 @@ struct session {
     struct scenario *scenarios;
     struct job *jobs; /* One for each file. */
     struct scenario_totals totals;
+    uint64_t ignored_harm;
     bool has_skipped_test; /* A regression test was skipped. */
     enum exit_code code;
     struct tracing tracing;
@@ -185,6 +187,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     if (result->failure != NULL && github_is_wanted(o->is_github))
         github_show_scenario(o->format, s->totals.failures, &report);
     s->totals.runs += result->runs;
+    s->ignored_harm += result->ignored_harm;
     s->totals.steps += result->steps;
 }
 
@@ -232,6 +235,8 @@ static enum exit_code run_files(struct session *s) {
     size_t files = s->totals.files + s->totals.unreadable + s->totals.skipped;
     if (files > 0 && files == s->totals.skipped && is_done && !interrupt_signal)
         report_nothing_tested(s);
+    summary_print_ignored_harm(s->options->format == OUTPUT_TEXT ? stdout : stderr,
+                               s->ignored_harm);
     /* Programs expect the JSON of a single scenario to be one record. */
     bool has_totals = files > 1 || (o->format == OUTPUT_TEXT && files > s->totals.unreadable);
     if ((has_totals && !o->is_quiet) || interrupt_signal)

@@ -112,11 +112,7 @@ static void count_call(void) {
     if (++*counted.calls == counted.fatal) siglongjmp(trap, counted.signal);
 }
 
-static void stop_nodes(void *simulator) {
-    const struct simulator *s = simulator;
-    cluster_stop(s->cluster);
-    checks_stop_machines(s->checks);
-}
+static void stop_nodes(void *simulator) { simulator_stop(simulator); }
 
 struct dry_run {
     void (*work)(void *context);

@@ -106,6 +106,7 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     else call_player(&a);
     if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
     out->runs++;
+    out->ignored_harm += checks_have_ignored_harm(s->checks);
     out->steps += out->play.steps;
     out->clock_us += out->play.clock_us;
 }
@@ -145,7 +146,8 @@ static void play_earlier_seeds(const struct job *job, struct simulator *s, struc
     for (uint64_t i = 0; i < count; i++) {
         out->seed = seed_list_at(job->after, i);
         play_seed(job, s, out);
-        out->runs = out->steps = out->clock_us = 0;
+        simulator_stop(s);
+        out->runs = out->ignored_harm = out->steps = out->clock_us = 0;
     }
 }
 
@@ -182,6 +184,7 @@ static void play_seeds(const struct job *job, struct simulator *s, struct observ
     else if (job->is_repeated) play_twice(job, s, out);
     else play_seed(job, s, out);
     while (out->play.outcome == PLAY_PASSED && out->seed < job->last) {
+        simulator_stop(s);
         out->seed++;
         play_seed(job, s, out);
     }
@@ -217,8 +220,8 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
 /* The child has not counted the seed during which it died. */
 void job_record_crash(const struct subprocess *child, struct job_result *r) {
     r->has_failed = r->has_died = r->has_finding = true;
-    /* A death after the end of a scenario replaces its finding. */
-    if (r->runs > 0) r->finding = (struct finding){0};
+    /* A death after the end of a run replaces its finding. */
+    r->finding = (struct finding){.nodes = r->finding.nodes};
     r->finding.seed = r->seed;
     supervisor_report(child, &r->place, &r->finding);
     snprintf(r->description.backtrace, sizeof r->description.backtrace, "%.*s",

@@ -353,6 +353,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.digest += strtoull(digest, NULL, 16);
         r->gaps += summary->gaps;
         r->tally.lost_track += number_member(line, "lost_track");
+        r->tally.ignored_harm += number_member(line, "ignored_harm");
         r->continued += number_member(line, "continued");
         add_undecided(r, line);
         r->kills += number_member(line, "killed");

@@ -10,6 +10,7 @@
 /* The result of a job. */
 struct batch_result {
     uint64_t runs, steps, clock_us;   /* Sums over the seeds up to the one that failed, if any. */
+    uint64_t ignored_harm;            /* The same sum, of job_result.ignored_harm. */
     double seconds;                   /* Wall-clock time, summed over the processes. */
     const struct job_result *failure; /* NULL: every seed passed. */
     guarantee_set broken;             /* As in the play_result of the last seed. */

@@ -4,6 +4,7 @@
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
     tally->runs++;
     tally->lost_track += result->has_lost_track;
+    tally->ignored_harm += result->has_ignored_harm;
     tally->steps += result->steps;
     tally->events += result->events;
     tally->digest += result->digest;
@@ -29,6 +30,7 @@ void tally_add_sequences(struct tally *tally, const uint64_t completed[SEQUENCE_
 void tally_merge(struct tally *sum, const struct tally *tally) {
     sum->runs += tally->runs;
     sum->lost_track += tally->lost_track;
+    sum->ignored_harm += tally->ignored_harm;
     sum->steps += tally->steps;
     sum->events += tally->events;
     sum->digest += tally->digest;

@@ -10,8 +10,9 @@
 
 struct tally {
     uint64_t runs, steps, events;
-    uint64_t lost_track; /* Runs that continued with the rules of level 0 alone. */
-    uint64_t digest;     /* The sum over all runs: the same however the seeds are split. */
+    uint64_t lost_track;   /* Runs that continued with the rules of level 0 alone. */
+    uint64_t ignored_harm; /* Runs with a wrong outcome whose signature is ignored. */
+    uint64_t digest;       /* The sum over all runs: the same however the seeds are split. */
     uint64_t counts[COVERAGE_POINT_COUNT];
     struct exemption_counts exemptions;
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */

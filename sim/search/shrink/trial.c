@@ -127,8 +127,7 @@ static void run_in_worker(void *context, void *state) {
         supervisor_simulator_new(&s, model->cluster->impl, model->enabled, NULL);
     }
     execute(&(struct execution){t, &s});
-    cluster_stop(s.cluster);
-    checks_stop_machines(s.checks);
+    simulator_stop(&s);
 }
 
 /* An unexpected crash may come from what earlier trials have left in the worker, which depends on the
