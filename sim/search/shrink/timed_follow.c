@@ -1,7 +1,7 @@
 #include "timed_follow.h"
 
 #include "cluster/world/presumed_leader.h"
-#include "timed_variant.h"
+#include "timed_statement.h"
 
 static node_id working_leader(const struct cluster *c) {
     return leader_has_signs(c, leader_acting(c)) ? leader_acting(c) : 0;

@@ -184,7 +184,8 @@ static void draw_argument(struct scenario *s, struct statement *out, const struc
     else if (IS("TIME")) out->time_us = draw_time();
     else if (IS("CHECK")) out->word = (uint8_t)(1 + below(CHECK_COUNT));
     else if (a->words != NULL) out->word = draw_word(a->words);
-    else if (IS("JOINT") || IS("STEADY") || IS("REDIRECTED") || IS("GARBAGE") || IS("SHORT"))
+    else if (IS("JOINT") || IS("STEADY") || IS("REDIRECTED") || IS("GARBAGE") || IS("SHORT") ||
+             IS("MACHINE"))
         out->has_option = true;
     else if (IS("QUOTED")) out->name = add_word(s, "Two ", " # words");
     else if (IS("ANSWER")) out->value = add_word(s, "The ", " answer");
