@@ -7,6 +7,21 @@ reproduces "$node" "$here"/findings/*.scn
 "$raftsim" replay "$here"/*.scn --node "$node"
 expect 0 ", links tcp, ids once, voters-min 2, digest " run -v --node "$node" --nodes 3 --profile calm --seeds 1..50 \
     --known "$here/known.txt" --check-determinism
+
+# The job for pull requests compares two checkouts, for which the installed objects stand in. Those were compiled for a program, and
+# cannot refer to stderr from a shared library. Only a trace would use it.
+mkdir -p "my checkout/src/.libs"
+(
+    cd "my checkout/src/.libs"
+    ar x "$(cc -print-file-name=libraft.a)"
+    objcopy --redefine-sym stderr=unused_stderr libraft_la-tracing.o
+    echo 'void *unused_stderr;' | cc -fPIC -x c -c - -o libraft_la-stderr.o
+)
+cp -R "my checkout" base
+for checkout in "my checkout" base; do (cd "$checkout" && "$raftsim" adapters build libraft --path .); done
+other=build/adapters/libraft.so
+! ldd base/$other | grep -F libraft.so || fail "the node does not use the library of the checkout"
+expect 0 "signatures: 0 new" run --node "my checkout/$other" --base base/$other --seeds 1..100
 $is_full || exit 0
 
 # Each check fires in more than one seed of 20. The campaign must get past the library's other bugs.
@@ -15,11 +30,3 @@ for check in match-truth commit-quorum; do
 done
 campaign_passes 1..1000
 injected_bug_is_found 1..1000 snapshot-without-state state-machine-safety/snapshot-wrong-state
-
-# The installed files stand in for a built checkout.
-mkdir -p "my checkout/.libs" "my checkout/include"
-cp "$(cc -print-file-name=libraft.so)"* "my checkout/.libs"
-cp /usr/include/raft.h "my checkout/include"
-other=$("$here/../scripts/build.sh" libraft --path "my checkout")
-ldd "$other" | grep -F "my checkout/.libs/libraft.so" || fail "the node does not use the library of the checkout"
-reproduces "$other" "$here/findings/two-leaders.scn"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# adapter.sh RAFTSIM NAME [--full] - the adapter builds, check-node finds only known findings, and its own test passes. Exit 77 skips it:
-# a package or the library is missing, or the adapter does not support the installed version.
+# adapter.sh RAFTSIM NAME [--full] - the adapter builds, check-node finds only known findings, `run --base` compares two copies of it,
+# and its own test passes. Exit 77 skips it: a package or the library is missing, or the adapter does not support the installed version.
 set -eu
 adapters=$(realpath "$(dirname "$(realpath "$0")")/..")
 # shellcheck source=adapters/scripts/layout.sh
@@ -22,4 +22,7 @@ node=$("$adapters/scripts/build.sh" "$name") || code=$?
 if [ "${1:-}" = --full ] || ! grep -qx '# check-node: full' "$adapters/$name/test.sh"; then
     "$raftsim" check-node "$node" --known "$adapters/$name/known.txt" || exit 1
 fi
+# Only panics are checked, because a job in which the library's bugs let no seed pass is inconclusive.
+mkdir base && cp -a build base
+"$raftsim" run --node "$node" --base "$work/base/$node" --seeds 1..2 --nodes 3 --steps 50 --profile calm --check panic -j 1 || exit 1
 "$adapters/$name/test.sh" "$raftsim" "$node" "$@"
