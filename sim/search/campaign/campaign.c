@@ -188,7 +188,8 @@ static bool merge_finding(struct campaign_state *s, const struct slice *slice, u
     s->result->findings++;
     slice_explain(s->campaign, slice, index, &origin);
     s->watcher->finding(s->watcher->context, s->campaign, finding, &origin);
-    return s->campaign->keep_going;
+    return s->campaign->keep_going &&
+           !(finding->kind == FINDING_HUNG && s->campaign->stops_at_hang);
 }
 
 static void merge_seeds(struct campaign_state *s, const struct slice *slice) {

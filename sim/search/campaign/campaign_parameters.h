@@ -28,6 +28,7 @@ struct campaign {
     uint32_t workers;       /* 1..CAMPAIGN_WORKERS_MAX */
     uint32_t hang_seconds;  /* A run without progress for this long has hung. */
     bool keep_going;        /* The campaign does not stop at the first finding. */
+    bool stops_at_hang;     /* It does stop at a hang, even with keep_going. */
     bool has_sequences;     /* Counts the event sequences of sequence.h. */
     bool check_determinism; /* Each seed is run twice. */
     bool has_known_bugs;    /* check-node: runs known bugs instead of the conformance tests. */
