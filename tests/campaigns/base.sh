@@ -40,19 +40,20 @@ exits 0 replay "$scenario"
 exits 0 replay "$scenario" --node ./old.so --expect pass --check leader-completeness
 compare 1 "finding.scenario == \"$scenario\" and summary.failures == $failures" worse old --seeds 1..2000 -j 3
 
-# One scenario proves nothing if the base has a finding that the node lacks.
+# One scenario proves nothing if the base has a finding that the node lacks. No seed passes, hence the exit status.
 exits 1 run --node ./old.so --steps 300 --nodes 3 --seeds 1..30 --keep-going --no-shrink --format json
 search 30 "[.signature] == $new and (.seed | IN($(query 'findings | map(.seed)')[]))" --node ./other.so --steps 300 --nodes 3
-compare 0 "($(with undecided) | map(.signature) == $new and .[0].base_completes + .[0].base_deviates == 1) and findings == [] and
+compare 3 "($(with undecided) | map(.signature) == $new and .[0].base_completes + .[0].base_deviates == 1) and findings == [] and
     summary.known == 0" other old --seed "$seed"
 cp out undecided.json
 exits 0 replay raftsim-out/*.scn
 # It deserves a warning only if the base can follow that scenario.
 jq -c '(.base.signatures[]? | select(.status == "undecided")) += {base_completes: 1, base_deviates: 0}' undecided.json >completes.json
 jq -c '(.base.signatures[]? | select(.status == "undecided")) += {base_completes: 0, base_deviates: 1}' undecided.json >deviates.json
-expect_json 0 'records("warning") | any(.kind == "undecided-finding" and (.text | endswith(".scn")))' merge completes.json
+expect_json 3 'records("warning") | any(.kind == "undecided-finding" and (.text | endswith(".scn")))' merge completes.json
 expect_json 3 'records("error")[0].kind == "undecided-finding"' merge completes.json --warnings-as-errors
-expect 0 "0 passed, 0 failed, 1 undecided" merge deviates.json --warnings-as-errors
+expect 3 "0 passed, 0 failed, 1 undecided" merge deviates.json
+lacks out "may be new or old"
 
 # ---- variations ----
 
@@ -64,7 +65,7 @@ for seed in $(seq 200); do
     "$raftsim" run --node ./after4.so --base ./after5.so --steps 300 --nodes 3 --seed "$seed" --format json >out 2>err
     [ "$(query "$varied")" != true ] || break
 done
-compare 0 "$varied" after4 after5 --seed "$seed"
+compare 3 "$varied" after4 after5 --seed "$seed"
 equal "$(ls raftsim-out)" "" "the files of an old finding"
 compare 1 "finding.kind == \"aborted\" and ($(with new) | length == 1)" after4 correct --seed "$seed"
 

@@ -22,7 +22,7 @@ STALLING_SEED=$(head -n 1 starts)
 export STALLING_SEED
 rm starts
 
-expect_json 0 'summary.runs == 40' run --node ./node.so --base ./base.sh --nodes 1 --steps 2000 --profile calm --seeds 1..40 -j 1
+expect_json 3 'summary.runs == 40' run --node ./node.so --base ./base.sh --nodes 1 --steps 2000 --profile calm --seeds 1..40 -j 1
 holds 'summary.base.signatures | map(select(.only_node > 0)) | length == 40 and all(.status == "undecided")'
 holds 'summary.base.signatures | any(.kind == "stalled" and .again != null)'
 examined=$(query 'summary.base.signatures | map(.base_untested) | add')

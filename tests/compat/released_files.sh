@@ -24,7 +24,9 @@ done
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
     case $base in */5884eeef/* | */e3e6a047/*) old=4 ;; *) old=1 ;; esac
-    expect 0 "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
+    # No seed of this one has passed, which is inconclusive.
+    case $base in */5884eeef/*) status=3 ;; *) status=0 ;; esac
+    expect $status "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"
 done

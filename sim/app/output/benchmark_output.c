@@ -2,6 +2,7 @@
 #include "benchmark_output.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "output.h"
 
@@ -14,10 +15,20 @@ static const struct {
                     [FIGURE_BYTES] = {"bytes", "bytes of packets"},
                     [FIGURE_SYNCS] = {"syncs", "syncs"},
                     [FIGURE_DISK] = {"disk bytes", "bytes of disk space"},
-                    [FIGURE_DISK_MAX] = {"disk peak", "bytes on its fullest disk"}};
+                    [FIGURE_DISK_MAX] = {"disk peak", "bytes on its fullest disk"},
+                    [FIGURE_ELECTIONS] = {"elections", "elections"}};
 
-static uint64_t shown_mean(const struct benchmark_figures *f, enum figure figure) {
-    return figure == FIGURE_TIME ? (f->means[figure] + 500) / 1000 : f->means[figure];
+struct mean {
+    char text[24];
+};
+
+static struct mean shown_mean(const struct benchmark_figures *f, enum figure figure) {
+    const uint64_t mean = f->means[figure];
+    struct mean shown;
+    struct text t = text_begin(shown.text, sizeof shown.text);
+    if (figure == FIGURE_ELECTIONS) text_add(&t, "%.1f", (double)mean / 100);
+    else text_add(&t, "%" PRIu64, figure == FIGURE_TIME ? (mean + 500) / 1000 : mean);
+    return shown;
 }
 
 /* ---- tables ---- */
@@ -32,7 +43,7 @@ static void print_heading(FILE *out) {
 static void print_row(FILE *out, const char *name, const struct benchmark_figures *f) {
     fprintf(out, "  %-*s%4" PRIu64, NAME_WIDTH, name, f->runs);
     for (enum figure i = 0; i < FIGURE_COUNT; i++)
-        fprintf(out, " %*" PRIu64, FIGURE_WIDTH, shown_mean(f, i));
+        fprintf(out, " %*s", FIGURE_WIDTH, shown_mean(f, i).text);
     if (f->unrecovered > 0) fprintf(out, "  (%" PRIu64 " did not recover)", f->unrecovered);
     fputc('\n', out);
 }
@@ -70,12 +81,13 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 
 /* ---- the verdict ---- */
 
+/* Elections are so few that their ratio means little. */
 static void print_largest_ratio(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]) {
     double largest = 0;
     const char *benchmark = NULL, *figure = NULL;
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_pair *p = &pairs[i];
-        for (enum figure f = 0; f < FIGURE_COUNT && p->needs == NULL && p->crash == NULL; f++) {
+        for (enum figure f = 0; f < FIGURE_ELECTIONS && p->needs == NULL && p->crash == NULL; f++) {
             const double ratio =
                 p->base.means[f] > 0 ? (double)p->node.means[f] / (double)p->base.means[f] : 0;
             if (ratio <= largest) continue;
@@ -98,7 +110,7 @@ void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[B
     }
     fputs("recovery benchmarks: ", out);
     if (count == 0)
-        fprintf(out, "not run; they follow a complete campaign of at least %d seeds",
+        fprintf(out, "not run; they need a campaign of at least %d seeds, without a new hang",
                 CAMPAIGN_SEEDS_PER_BENCHMARK_SEED);
     else fprintf(out, "%zu compared, %zu worse", count - skipped, worse);
     if (failed > 0) fprintf(out, ", %zu failed", failed);
@@ -107,11 +119,18 @@ void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[B
     fputc('\n', out);
 }
 
+/* One bug often crashes most benchmarks. */
+static bool repeats_crash(const struct benchmark_pair pairs[BENCHMARK_COUNT], size_t index) {
+    for (size_t i = 0; i < index; i++)
+        if (pairs[i].crash != NULL && strcmp(pairs[i].crash, pairs[index].crash) == 0) return true;
+    return false;
+}
+
 void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
                                  enum exit_code code, struct verdict *v) {
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_pair *p = &pairs[i];
-        if (p->crash != NULL)
+        if (p->crash != NULL && !repeats_crash(pairs, i))
             verdict_add(
                 v, EXIT_VIOLATED, "new-finding",
                 "new finding: the recovery benchmark %s fails with %s, which the base lacks%s%s",
@@ -125,9 +144,8 @@ void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COU
                      p->node.runs);
         if (p->again != NULL) text_add(&t, "; replay the worst run: %s", p->again);
         verdict_add(v, code, "slow-recovery",
-                    "the recovery benchmark %s takes %" PRIu64 " %s, against %" PRIu64
-                    " in the base%s",
-                    benchmark_texts[i].name, shown_mean(&p->node, p->figure),
-                    figure_words[p->figure].unit, shown_mean(&p->base, p->figure), details);
+                    "the recovery benchmark %s takes %s %s, against %s in the base%s",
+                    benchmark_texts[i].name, shown_mean(&p->node, p->figure).text,
+                    figure_words[p->figure].unit, shown_mean(&p->base, p->figure).text, details);
     }
 }

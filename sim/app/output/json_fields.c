@@ -78,7 +78,8 @@ static const struct field diagnosis_rows[] = {
 
 static const struct field benchmark_rows[] = {
     {"node, base", "the `runs` of each build, those that stayed `unrecovered`, and their means: "
-                   "`time_us`, `packets`, `bytes`, `syncs`, `disk_bytes` and `disk_bytes_max`"},
+                   "`time_us`, `packets`, `bytes`, `syncs`, `disk_bytes`, `disk_bytes_max` and "
+                   "`elections_per_100_runs`"},
     {"needs", "why the benchmark was skipped, or `null`"},
     {"crash", "the signature of a crash or hang that the base lacks, or `null`"},
     {"worse, again", "the first mean that has become worse, and the command of its worst run or "
@@ -88,6 +89,8 @@ static const struct field benchmark_rows[] = {
 
 static const struct field compared_rows[] = {
     {"status", "`new`, `undecided`, `fixed` or `old`"},
+    {"more_frequent",
+     "whether it is an old bug that has become more frequent; it is `new` if that fails the job"},
     {"kind, signature, variant", "as in a finding"},
     {"both, only_node, only_base", "the seeds in which both builds have it, or only one"},
     {"runs", "the seeds of `only_node` in which it is the first such signature"},
@@ -95,7 +98,10 @@ static const struct field compared_rows[] = {
     {"base_fails, base_completes, base_deviates",
      "the scenarios in which the base has it too, passes, or cannot follow the actions"},
     {"base_untested", "the examined seeds that gave no short scenario"},
+    {"searches, search_hits", "the searches of the base around a seed, and those that found it"},
     {"seed, again, scenario", "an example, and its command and scenario if it was examined"},
+    {"on_base",
+     "the base in that scenario: `fails`, `fails-varied`, `deviates`, `completes` or `null`"},
     {0},
 };
 
@@ -122,7 +128,8 @@ static const struct field kinds_rows[] = {
     {"shutdown", "exit 0: a node had not exited four election timeouts after a shutdown began"},
     {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
     {"known",
-     "exit 0: every run ended in a known finding, or the rates were measured with other options"},
+     "exit 0: every run ended in a known finding, or the rates were measured with other options. "
+     "With --base: most runs have old findings (3 with --warnings-as-errors)"},
     {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
                        "a fault that the node rules out (0)"},
     {"known-conditions", "an accepted run lacks the conditions of its entry once it is shrunk "
@@ -141,6 +148,8 @@ static const struct field kinds_rows[] = {
     {"new-finding, undecided-finding", "with --base: a signature is new by the counts of all "
                                        "shards or in a benchmark (exit 1 or 3), or may be new or "
                                        "old (0, or 3 with --warnings-as-errors)"},
+    {"more-frequent", "exit 0, 1 or 3: with --base, an old bug has become more frequent"},
+    {"inconclusive", "exit 3: with --base, no seed has passed"},
     {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
                         "that the base lacks in that seed"},
     {"slow-recovery",

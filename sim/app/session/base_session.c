@@ -10,11 +10,13 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base_example.h"
 #include "node/catalog/node_facts.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_print.h"
 #include "search/campaign/job.h"
 #include "search/compare/base_replay.h"
+#include "search/compare/base_search.h"
 
 struct comparer {
     struct run_session *session;
@@ -24,8 +26,17 @@ struct comparer {
     /* The work of the examinations, as in trial.h. Stalls shrink slowly, and must not use up the budget of
      * the findings about safety. */
     uint64_t safety_work, other_work;
+    uint64_t search_work;
+    struct base_example **examples; /* By row; each is owned, or NULL. */
+    size_t example_count;
     bool has_failed; /* An error has ended the examination. */
 };
+
+static bool has_ended(const struct comparer *c) {
+    const struct run_session *s = c->session;
+    if (c->has_failed || interrupt_signal) return true;
+    return s->verdict.code != EXIT_PASSED && !s->options->campaign.keep_going;
+}
 
 /* ---- the budget ---- */
 
@@ -69,55 +80,116 @@ static void count_examination(struct comparer *c, const struct compared *row,
 
 /* ---- examining a seed ---- */
 
-static enum base_outcome ask_base(struct comparer *c, const struct compared *row,
-                                  const char *path) {
-    enum base_outcome outcome = BASE_UNTESTED;
+static void fail(struct comparer *c, const char *operation) {
+    c->has_failed = true;
+    if (interrupt_signal) return;
+    os_error_print("%s", operation);
+    c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
+}
+
+/* Adds the result to the row's outcomes. */
+static enum base_answer ask_base(struct comparer *c, struct compared *row,
+                                 const struct base_example *e) {
+    struct base_replay_result result = {.outcome = BASE_UNTESTED};
+    const char *path = e->shown.about.scenario;
     struct scenario scenario;
-    if (path == NULL || !scenario_load(path, &scenario, stderr)) return outcome;
-    const struct base_replay replay = {
-        .base = c->paired->base_campaign,
-        .scenario = &scenario,
-        .finding = &c->session->repetition.finding,
-        .tries_variations = differential_doubts_timing(&c->paired->differential, row)};
-    uint64_t steps = 0;
-    c->has_failed = !base_replay_run(&replay, &outcome, &steps);
-    count_steps(c, row, steps);
-    if (c->has_failed && !interrupt_signal) {
-        os_error_print("replay %s on the base", path);
-        c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
+    if (path != NULL && scenario_load(path, &scenario, stderr)) {
+        const struct base_replay replay = {
+            .base = c->paired->base_campaign,
+            .scenario = &scenario,
+            .finding = &e->finding,
+            .tries_edits = differential_doubts_timing(&c->paired->differential, row)};
+        if (!base_replay_run(&replay, &result)) fail(c, "replay a scenario on the base");
+        scenario_free(&scenario);
     }
-    scenario_free(&scenario);
-    return outcome;
+    count_steps(c, row, result.steps);
+    if (!c->has_failed) row->outcomes[result.outcome]++;
+    return result.answer;
 }
 
 static char *copy(const char *text) { return text != NULL ? exit_if_null(strdup(text)) : NULL; }
 
-static void keep_example(struct compared *row, uint64_t seed, const struct finding_context *about) {
-    free(row->again), free(row->scenario);
-    row->seed = seed;
-    row->again = copy(about->again);
-    row->scenario = copy(about->scenario);
+static struct base_example *example_of(const struct comparer *c, size_t row) {
+    return row < c->example_count ? c->examples[row] : NULL;
 }
 
-/* Adds the base's answer to the row's outcomes, once for each seed. Returns true if the base fails too. */
-static bool add_outcome(struct comparer *c, struct occurrence *o, const char *scenario) {
-    struct compared *row = &c->paired->differential.rows[o->row];
-    const bool counts = !o->is_examined && o->is_unmatched;
+/* Discards the row's previous example, and takes this one, which may be NULL. */
+static void set_example(struct comparer *c, size_t index, struct base_example *e,
+                        enum base_answer answer) {
+    const struct differential *d = &c->paired->differential;
+    struct compared *row = &d->rows[index];
+    c->examples = (struct base_example **)exit_if_null(
+        realloc((void *)c->examples, d->count * sizeof(struct base_example *)));
+    while (c->example_count < d->count) c->examples[c->example_count++] = NULL;
+    base_example_discard(c->examples[index]);
+    c->examples[index] = e;
+    free(row->again), free(row->scenario);
+    row->again = row->scenario = NULL;
+    row->answer = answer;
+    if (e == NULL) return;
+    row->seed = e->finding.seed;
+    row->again = copy(e->shown.about.again);
+    row->scenario = copy(e->shown.about.scenario);
+}
+
+/* The repetition of a crash may have another site, and so another signature. Takes the example, and keeps it
+ * if it is the best one of that signature. */
+static void compare_example(struct comparer *c, struct occurrence *o, struct base_example *e) {
+    paired_campaign_correct(c->paired, o, &e->finding);
     o->is_examined = true;
-    if (!counts) return false;
-    const enum base_outcome outcome = ask_base(c, row, scenario);
-    if (!c->has_failed) row->outcomes[outcome]++;
-    return outcome == BASE_FAILS;
+    struct compared *row = &c->paired->differential.rows[o->row];
+    const bool counts = o->is_unmatched && !row->is_shown;
+    const enum base_answer answer = counts ? ask_base(c, row, e) : ANSWER_NONE;
+    if (counts && !c->has_failed && (example_of(c, o->row) == NULL || answer > row->answer))
+        set_example(c, o->row, e, answer);
+    else base_example_discard(e);
+}
+
+static void examine(struct comparer *c, struct occurrence *o) {
+    struct run_session *s = c->session;
+    progress_line_clear(&s->line);
+    const struct compared *row = &c->paired->differential.rows[o->row];
+    struct base_example *e = base_example_new(s, o->seed, &o->ignored, effort_for(c, row));
+    if (e != NULL) count_examination(c, row, &e->shown);
+    if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
+        c->has_failed = true;
+    } else if (e == NULL) {
+        verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
+                    "seed %" PRIu64 " failed, and passed when it was run again; run the "
+                    "campaign without --base to find the cause",
+                    o->seed);
+        paired_campaign_correct(c->paired, o, NULL);
+    } else if (e->finding.kind == FINDING_NONDETERMINISTIC) {
+        c->nondeterministic++;
+        base_example_show(s, e);
+        paired_campaign_correct(c->paired, o, NULL);
+    } else {
+        compare_example(c, o, e);
+        return;
+    }
+    base_example_free(e);
+}
+
+/* ---- concluding a signature ---- */
+
+static void search_base(struct comparer *c, struct compared *row) {
+    bool is_found = false;
+    if (!differential_wants_search(&c->paired->differential, row)) return;
+    if (!base_search_run(c->paired->base_campaign, row->seed, row->signature, &is_found,
+                         &c->search_work))
+        fail(c, "search the base");
+    row->searches++;
+    row->search_hits += is_found;
 }
 
 /* A run continues past what it can ignore, so its finding may be a late symptom of an earlier violation
  * that the base lacks too. */
-static void report_first_violation(struct comparer *c, const struct occurrence *shown) {
+static void report_first_violation(struct comparer *c, size_t row) {
     static struct job_result result;
     const struct compared *rows = c->paired->differential.rows;
     const struct occurrence *first = c->paired->of_node.items;
-    while (first < shown && (first->seed != shown->seed || !first->is_unmatched)) first++;
-    if (first == shown) return;
+    while (first->seed != rows[row].seed || !first->is_unmatched) first++;
+    if (first->row == row) return;
     struct campaign campaign = *c->paired->campaign;
     campaign.ignored = first->ignored;
     const struct job job = job_of_seed(&campaign, first->seed, NULL);
@@ -127,78 +199,53 @@ static void report_first_violation(struct comparer *c, const struct occurrence *
     repro_command(&campaign, c->session->options->program, first->seed, &t);
     verdict_add(&c->session->verdict, EXIT_PASSED, "first-violation",
                 "before %s, seed %" PRIu64 " has %s at step %" PRIu64 ": %s; shrink it with: %s",
-                rows[shown->row].signature, first->seed, rows[first->row].signature,
+                rows[row].signature, first->seed, rows[first->row].signature,
                 result.finding.result.steps, finding_describe(&result.finding).message, command);
 }
 
-/* The seed becomes the example of a new or undecided signature, unless an earlier example is better
- * because the base fails this one. The example of a new signature is shown. */
-static void decide(struct comparer *c, struct occurrence *o, struct shown_finding *shown) {
-    struct differential *d = &c->paired->differential;
-    struct compared *row = &d->rows[o->row];
-    if (row->is_shown) {
-        o->is_examined = true;
-        return;
-    }
-    const bool base_fails = add_outcome(c, o, shown->about.scenario);
-    if (c->has_failed) return;
-    const enum diff_status status = differential_status(d, row);
-    if (status == DIFF_OLD || (base_fails && row->again != NULL)) {
-        run_findings_remove_files(shown);
-        return;
-    }
-    keep_example(row, o->seed, &shown->about);
-    if (status != DIFF_NEW) return;
+/* REQUIRES: the signature is new so far. It has then been examined, and has an example. */
+static void conclude(struct comparer *c, size_t index) {
+    const struct differential *d = &c->paired->differential;
+    struct compared *row = &d->rows[index];
+    progress_line_clear(&c->session->line);
+    search_base(c, row);
+    if (c->has_failed || differential_status(d, row) != DIFF_NEW) return;
     row->is_shown = true;
-    run_findings_write_report(c->session, shown);
-    run_findings_show(c->session, &shown->about);
-    report_first_violation(c, o);
+    base_example_show(c->session, example_of(c, index));
+    report_first_violation(c, index);
 }
 
-/* The repetition of a crash may have another site, and so another signature. */
-static void examine(struct comparer *c, struct occurrence *o) {
-    struct run_session *s = c->session;
-    struct shown_finding shown;
-    progress_line_clear(&s->line);
-    const struct compared *row = &c->paired->differential.rows[o->row];
-    bool has_finding = run_findings_examine(s, o->seed, &o->ignored, effort_for(c, row), &shown);
-    if (has_finding) count_examination(c, row, &shown);
-    if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
-        c->has_failed = true;
-    } else if (!has_finding) {
-        verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
-                    "seed %" PRIu64 " failed, and passed when it was run again; run the "
-                    "campaign without --base to find the cause",
-                    o->seed);
-        paired_campaign_correct(c->paired, o, NULL);
-    } else if (s->repetition.finding.kind == FINDING_NONDETERMINISTIC) {
-        c->nondeterministic++;
-        run_findings_show(c->session, &shown.about);
-        paired_campaign_correct(c->paired, o, NULL);
-    } else {
-        paired_campaign_correct(c->paired, o, &s->repetition.finding);
-        decide(c, o, &shown);
+/* A hit spares the user a warning. It also keeps a merge, which cannot run the base, from calling the
+ * signature new by the scenarios of several shards. */
+static void search_for_undecided(struct comparer *c) {
+    const struct differential *d = &c->paired->differential;
+    for (struct compared *row = d->rows; row != differential_end(d); row++) {
+        if (has_ended(c) || c->search_work >= SHRINK_BUDGET) return;
+        if (differential_status(d, row) == DIFF_UNDECIDED && differential_is_examined(row))
+            search_base(c, row);
     }
-    if (has_finding) failure_files_free(&shown.files);
+}
+
+/* Users would take the files of an old finding for those of a new one, unless a warning names them. */
+static void free_examples(struct comparer *c) {
+    const struct differential *d = &c->paired->differential;
+    for (size_t i = 0; i < c->example_count; i++) {
+        const struct compared *row = &d->rows[i];
+        if (differential_status(d, row) == DIFF_OLD && !differential_is_more_frequent(d, row))
+            set_example(c, i, NULL, ANSWER_NONE);
+        base_example_free(c->examples[i]);
+    }
+    free((void *)c->examples);
 }
 
 /* ---- choosing the seeds to examine ---- */
 
-static bool has_ended(const struct comparer *c) {
-    const struct run_session *s = c->session;
-    if (c->has_failed || interrupt_signal) return true;
-    return s->verdict.code != EXIT_PASSED && !s->options->campaign.keep_going;
-}
-
-/* A signature may become new through the counts of later seeds. Its example is then examined again,
- * only to show it. */
 static bool is_wanted(const struct comparer *c, const struct occurrence *o) {
     const struct differential *d = &c->paired->differential;
     const struct compared *row = &d->rows[o->row];
-    if (row->is_shown || !o->is_unmatched) return false;
-    if (differential_status(d, row) == DIFF_NEW) return row->again == NULL || row->seed == o->seed;
+    if (row->is_shown || !o->is_unmatched || o->is_examined) return false;
     if (d->has_more_seeds && differential_confidence(d, row) == CONFIDENCE_LOW) return false;
-    return !o->is_examined && differential_wants_scenario(d, row) && effort_for(c, row).budget > 0;
+    return differential_wants_scenario(d, row) && effort_for(c, row).budget > 0;
 }
 
 /* At equal confidence, the signature with the most seeds comes first, because the others often follow
@@ -223,9 +270,26 @@ static struct occurrence *next_to_examine(const struct comparer *c) {
     return best;
 }
 
+/* A signature may also become new through the counts of later seeds. Returns false if none is ready. */
+static bool conclude_next(struct comparer *c, bool has_more_to_examine) {
+    const struct differential *d = &c->paired->differential;
+    for (size_t i = 0; i < d->count; i++) {
+        const struct compared *row = &d->rows[i];
+        if (row->is_shown || differential_status(d, row) != DIFF_NEW) continue;
+        if (has_more_to_examine && differential_wants_scenario(d, row)) continue;
+        conclude(c, i);
+        return true;
+    }
+    return false;
+}
+
 static void examine_all(struct comparer *c) {
-    struct occurrence *o;
-    while (!has_ended(c) && (o = next_to_examine(c)) != NULL) examine(c, o);
+    while (!has_ended(c)) {
+        struct occurrence *o = next_to_examine(c);
+        if (conclude_next(c, o != NULL)) continue;
+        if (o == NULL) return;
+        examine(c, o);
+    }
 }
 
 /* ---- the recovery benchmarks ---- */
@@ -251,18 +315,25 @@ static char *save_benchmark(const struct common_options *o, size_t index, uint64
     return is_saved && !t.is_cut ? copy(command) : NULL;
 }
 
-static void run_benchmarks(struct run_session *s, struct paired_campaign *paired) {
+/* The figures of a nondeterministic node mean nothing, and one that hangs could do so in each benchmark. */
+static bool wants_benchmarks(const struct comparer *c) {
+    if (!has_ended(c)) return true;
+    return !c->has_failed && !interrupt_signal &&
+           c->session->verdict.code != EXIT_NONDETERMINISTIC &&
+           !differential_has_new_hang(&c->paired->differential);
+}
+
+static void run_benchmarks(struct comparer *c) {
+    struct run_session *s = c->session;
+    struct paired_campaign *paired = c->paired;
     struct benchmark_pair *pairs = paired->differential.benchmarks;
     if (!s->options->is_quiet && progress_line_is_due(&s->line))
         progress_line_show(&s->line, "running the recovery benchmarks");
     const char **old = differential_base_signatures(&paired->differential);
-    const bool is_done =
-        benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, old, pairs);
+    if (!benchmark_pairs_run(paired->campaign, paired->base_campaign, paired->seeds, has_ended(c),
+                             old, pairs))
+        fail(c, "run the recovery benchmarks");
     free((void *)old);
-    if (!is_done && !interrupt_signal) {
-        os_error_print("run the recovery benchmarks");
-        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
-    }
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
         if (pairs[i].is_worse || pairs[i].crash != NULL)
             pairs[i].again = save_benchmark(s->options, i, pairs[i].seed);
@@ -335,8 +406,10 @@ void base_session_run(struct run_session *s, const struct node_impl *base_node,
     if (is_complete && !has_ended(&c)) {
         out->differential.has_more_seeds = false;
         examine_all(&c);
+        search_for_undecided(&c);
     }
-    if (is_complete && !has_ended(&c)) run_benchmarks(s, out);
+    free_examples(&c);
+    if (is_complete && wants_benchmarks(&c)) run_benchmarks(&c);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;
     differential_count_runs(&out->differential, c.nondeterministic, &out->result);

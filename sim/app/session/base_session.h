@@ -2,8 +2,9 @@
  *
  *     batches of seeds on both builds (paired_campaign.h) --> signatures that the node has gained
  *     --> shrink a seed --> replay it on the base (base_replay.h) --> status (differential.h)
+ *     --> search the base (base_search.h) --> show the example (base_example.h)
  *
- * The recovery benchmarks (benchmark_pair.h) follow, unless a finding has ended the campaign. */
+ * The recovery benchmarks (benchmark_pair.h) follow, even after a new finding. */
 #ifndef BASE_SESSION_H
 #define BASE_SESSION_H
 

@@ -139,7 +139,6 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     check_preemption(v);
     verdict_check_real_files(v, r);
     verdict_check_packet_bytes(v, r);
-    verdict_check_known(v, r);
     known_policy_check_undecided(s->options, c, r, v);
     for (uint32_t i = 0; i < r->slow_seed_count; i++) check_slow_seed(s, &r->slow_seeds[i]);
     if (r->is_failed && r->error.number == ENOMEM)
@@ -192,10 +191,11 @@ static void report_result(struct run_session *s, const struct campaign_result *r
     known_policy_apply_rates(o, &o->campaign, result, &s->verdict, run_findings_investigate, s);
     run_findings_test_conditions(s);
     check_result(s, result);
-    /* A campaign that has stopped early leaves signatures unexamined, which deserve no warning. */
     bool is_stopped = result->findings > 0 && !o->campaign.keep_going;
-    if (differential != NULL && !is_stopped && !result->is_interrupted)
-        differential_add_notices(differential, o->warnings_are_errors, &s->verdict);
+    if (differential == NULL) verdict_check_known(&s->verdict, result);
+    else if (!result->is_interrupted)
+        differential_add_notices(differential, result, is_stopped, o->warnings_are_errors,
+                                 &s->verdict);
     recheck_end(&s->recheck, &s->verdict);
     verdict_conclude(&s->verdict);
     end_junit(s, result, differential, seconds);

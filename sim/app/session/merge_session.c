@@ -159,12 +159,13 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     bool has_totals = is_merged && m.shard_count > 0;
     const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : NULL;
     if (differential != NULL)
-        differential_add_notices(differential, o->warnings_are_errors, &m.verdict);
+        differential_add_notices(differential, &m.result, false, o->warnings_are_errors,
+                                 &m.verdict);
     if (has_totals)
         verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
                                    o->warnings_are_errors);
     if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions, true);
-    if (has_totals) verdict_check_known(&m.verdict, &m.result);
+    if (has_totals && differential == NULL) verdict_check_known(&m.verdict, &m.result);
     if (has_totals) known_policy_check_undecided(o, &m.campaign, &m.result, &m.verdict);
     if (has_totals)
         known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "base/os/interrupt.h"
+#include "near_settings.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/setup.h"
 #include "search/campaign/exit_code.h"
@@ -13,7 +14,9 @@
 
 /* ---- variations ---- */
 
-enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_COUNT };
+enum edit { EDIT_NONE, EDIT_REPEAT, EDIT_REMOVE, EDIT_SWAP, EDIT_RESEED, EDIT_SETTING };
+/* All edits up to EDIT_RESEED are tried at each place. The two ends of a range add the most lines. */
+enum { EDITS_PER_PLACE = EDIT_RESEED, ADDED_LINES_MAX = 2 };
 
 /* At most this many actions are edited. They are spread evenly over the scenario. */
 enum { PLACES_MAX = 48 };
@@ -23,7 +26,7 @@ enum { SHORT_ACTIONS_MAX = 100 };
 
 struct variation {
     enum edit edit;
-    size_t place; /* The index of an action. */
+    size_t place; /* The index of an action, or that of near_settings.h. */
 };
 
 static bool is_action(const struct statement *s) {
@@ -31,29 +34,57 @@ static bool is_action(const struct statement *s) {
            !statement_has(s, TRAIT_SETUP_MARK) && grammar_table[s->form].kind == KIND_ACTION;
 }
 
-/* Returns a statement that gives the nodes other random numbers, and their tasks another order. */
-static struct statement node_seed_setting(struct scenario *s, size_t seed) {
-    static const char name[] = "node-seed";
-    char value[24];
-    size_t length = (size_t)snprintf(value, sizeof value, "%zu", seed);
-    return (struct statement){.form = FORM_SET,
-                              .name = scenario_add_text(s, name, sizeof name - 1),
-                              .value = scenario_add_text(s, value, length)};
+static text_id add_text(struct scenario *s, const char *text) {
+    return scenario_add_text(s, text, strlen(text));
+}
+
+static struct statement setting(struct scenario *s, const char *name, size_t value) {
+    char digits[24];
+    snprintf(digits, sizeof digits, "%zu", value);
+    const text_id name_id = add_text(s, name);
+    return (struct statement){.form = FORM_SET, .name = name_id, .value = add_text(s, digits)};
+}
+
+static struct cluster_config config_of(const struct scenario *s) {
+    return setup_read(s, setup_seed(s)).settings.config;
+}
+
+/* Writes the statements that the variation appends, and returns their number. Another node-seed gives the
+ * nodes other random numbers, and their tasks another order. */
+static size_t write_settings(const struct base_replay *r, struct variation v,
+                             struct statement *out) {
+    size_t count = 0;
+    const struct cluster_config own = config_of(r->scenario);
+    struct cluster_config near = own;
+    if (v.edit == EDIT_RESEED) near.node_seed = (uint32_t)v.place + 1;
+    if (v.edit == EDIT_SETTING) near_settings_apply(r->base, v.place, &near);
+    for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT; f++)
+        if (config_get(&near, f) != config_get(&own, f))
+            out[count++] = setting(r->scenario, f->name, config_get(&near, f));
+    for (uint32_t i = 0, value; i < near.options.count; i++) {
+        const struct option_value *o = &near.options.items[i];
+        if (option_values_get(&own.options, o->name, &value) && value == o->value) continue;
+        out[count++] = (struct statement){.form = FORM_SET_OPTION,
+                                          .name = add_text(r->scenario, o->name),
+                                          .option_value = o->value};
+    }
+    assert(count <= ADDED_LINES_MAX);
+    return count;
 }
 
 /* Applies the edit to a copy. `out` shares everything with the original except its array of
- * statements, which must have room for one more. */
-static void vary(struct scenario *original, struct variation v, struct scenario *out) {
-    const struct statement reseed = node_seed_setting(original, v.place + 1);
+ * statements, which must have room for ADDED_LINES_MAX more. */
+static void vary(const struct base_replay *r, struct variation v, struct scenario *out) {
+    const struct scenario *original = r->scenario;
     struct statement *lines = out->statements;
     const size_t count = original->statement_count, size = sizeof lines[0];
+    const size_t added = write_settings(r, v, lines + count);
     *out = *original;
+    out->statement_count += added;
     out->statements = memcpy(lines, original->statements, count * size);
     if (v.edit == EDIT_REPEAT) {
         memmove(lines + v.place + 1, lines + v.place, (count - v.place) * size);
         out->statement_count++;
-    } else if (v.edit == EDIT_RESEED) {
-        lines[out->statement_count++] = reseed;
     } else if (v.edit == EDIT_REMOVE) {
         lines[v.place] = (struct statement){0};
     } else if (v.edit == EDIT_SWAP) {
@@ -71,8 +102,9 @@ struct search {
     const struct base_replay *replay;
     char signature[FINDING_SIGNATURE_MAX];
     size_t places[PLACES_MAX], place_count;
-    size_t started; /* The trials started so far. The first is the unedited scenario. */
-    enum base_outcome outcome;
+    size_t settings, settings_tried; /* Indexes of near_settings.h. */
+    size_t started; /* The other trials so far. The first is the unedited scenario. */
+    enum base_answer answer;
     uint64_t steps;
 };
 
@@ -101,12 +133,12 @@ static void run_trial(void *context, void *state) {
     if (s.cluster == NULL) {
         supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
         s.cluster->place = s.place;
-        varied.statements =
-            exit_if_null(calloc(r->scenario->statement_count + 1, sizeof varied.statements[0]));
+        varied.statements = exit_if_null(
+            calloc(r->scenario->statement_count + ADDED_LINES_MAX, sizeof varied.statements[0]));
     }
     subprocess_set_quiet(true);
     subprocess_beat();
-    vary(r->scenario, t->variation, &varied);
+    vary(r, t->variation, &varied);
     struct play_options options = {.seed = setup_seed(r->scenario),
                                    .is_lenient = true,
                                    .awaited = expected->is_found ? 1 + expected->check : 0};
@@ -138,7 +170,12 @@ static void choose_places(struct search *s, size_t actions) {
 static bool next_trial(void *context, void *state) {
     struct search *s = context;
     struct trial *t = state;
-    const size_t edits = EDIT_COUNT - 1, index = s->started++;
+    while (s->started > 0 && s->settings_tried < s->settings) {
+        struct cluster_config config = config_of(s->replay->scenario);
+        t->variation = (struct variation){EDIT_SETTING, s->settings_tried++};
+        if (near_settings_apply(s->replay->base, t->variation.place, &config)) return true;
+    }
+    const size_t edits = EDITS_PER_PLACE, index = s->started++;
     if (index > edits * s->place_count) return false;
     if (index > 0)
         t->variation = (struct variation){(enum edit)(1 + (index - 1) % edits),
@@ -167,17 +204,25 @@ static bool merge_trial(void *context, const void *state) {
     struct search *s = context;
     const struct trial *t = state;
     s->steps += t->steps;
-    if (has_same_bug(s, t)) s->outcome = BASE_FAILS;
-    else if (t->variation.edit == EDIT_NONE && t->is_complete) s->outcome = BASE_COMPLETES;
-    return s->outcome != BASE_FAILS;
+    const bool is_varied = t->variation.edit != EDIT_NONE;
+    if (has_same_bug(s, t)) s->answer = is_varied ? ANSWER_FAILS_VARIED : ANSWER_FAILS;
+    else if (!is_varied && t->is_complete) s->answer = ANSWER_COMPLETES;
+    return !has_same_bug(s, t);
 }
 
-bool base_replay_run(const struct base_replay *replay, enum base_outcome *out, uint64_t *steps) {
-    struct search s = {.replay = replay, .outcome = BASE_DEVIATES};
+static enum base_outcome outcome_of(enum base_answer answer, bool is_short) {
+    if (answer == ANSWER_FAILS || answer == ANSWER_FAILS_VARIED) return BASE_FAILS;
+    if (!is_short) return BASE_UNTESTED;
+    return answer == ANSWER_COMPLETES ? BASE_COMPLETES : BASE_DEVIATES;
+}
+
+bool base_replay_run(const struct base_replay *replay, struct base_replay_result *out) {
+    struct search s = {.replay = replay, .answer = ANSWER_DEVIATES};
     finding_signature(replay->finding, s.signature);
     const size_t actions = count_actions(replay->scenario);
     const bool is_short = actions <= SHORT_ACTIONS_MAX;
-    if (replay->tries_variations && is_short) choose_places(&s, actions);
+    if (is_short) s.settings = near_settings_count(replay->base, replay->tries_edits);
+    if (replay->tries_edits && is_short) choose_places(&s, actions);
     const struct worker_pool pool = {.workers = replay->base->workers,
                                      .tasks_max = 2 * replay->base->workers,
                                      .hang_seconds = replay->base->hang_seconds,
@@ -188,7 +233,6 @@ bool base_replay_run(const struct base_replay *replay, enum base_outcome *out, u
                                      .crashed = record_crash,
                                      .merge = merge_trial};
     bool is_done = worker_pool_run(&pool) && !interrupt_signal;
-    *out = is_short || s.outcome == BASE_FAILS ? s.outcome : BASE_UNTESTED;
-    *steps += s.steps;
+    *out = (struct base_replay_result){s.answer, outcome_of(s.answer, is_short), s.steps};
     return is_done;
 }

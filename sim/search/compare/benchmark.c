@@ -72,11 +72,12 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
         snprintf(t->needs, sizeof t->needs, "%s", needs);
         return;
     }
-    const uint64_t from_us = played.clock_us;
+    const uint64_t from_us = played.clock_us, elections = s->cluster->counts[COVERAGE_ELECTION];
     t->observer.observe = count_action;
     s->cluster->observer = &t->observer;
     scenario_play_to(&player, scenario->statement_count);
     s->cluster->observer = NULL;
+    t->run.figures[FIGURE_ELECTIONS] = 100 * (s->cluster->counts[COVERAGE_ELECTION] - elections);
     struct text crash = text_begin(t->crash, sizeof t->crash);
     if (played.violation.is_found && played.violation.check == CHECK_PANIC)
         violation_add_signature(&crash, &played.violation);

@@ -11,8 +11,9 @@ enum figure {
     FIGURE_PACKETS, /* Those that have arrived or were lost. */
     FIGURE_BYTES,   /* The size of those packets. */
     FIGURE_SYNCS,
-    FIGURE_DISK,     /* The bytes on all disks at the end. */
-    FIGURE_DISK_MAX, /* The most bytes on one disk, at any of its syncs or at the end. */
+    FIGURE_DISK,      /* The bytes on all disks at the end. */
+    FIGURE_DISK_MAX,  /* The most bytes on one disk, at any of its syncs or at the end. */
+    FIGURE_ELECTIONS, /* Those that were won, in hundredths, because their mean is small. */
     FIGURE_COUNT
 };
 

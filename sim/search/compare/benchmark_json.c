@@ -6,9 +6,13 @@
 
 #include "base/common/json_reader.h"
 
-static const char *const figure_names[] = {
-    [FIGURE_TIME] = "time_us", [FIGURE_PACKETS] = "packets", [FIGURE_BYTES] = "bytes",
-    [FIGURE_SYNCS] = "syncs",  [FIGURE_DISK] = "disk_bytes", [FIGURE_DISK_MAX] = "disk_bytes_max"};
+static const char *const figure_names[] = {[FIGURE_TIME] = "time_us",
+                                           [FIGURE_PACKETS] = "packets",
+                                           [FIGURE_BYTES] = "bytes",
+                                           [FIGURE_SYNCS] = "syncs",
+                                           [FIGURE_DISK] = "disk_bytes",
+                                           [FIGURE_DISK_MAX] = "disk_bytes_max",
+                                           [FIGURE_ELECTIONS] = "elections_per_100_runs"};
 
 static void put_figures(struct json_writer *w, const char *name,
                         const struct benchmark_figures *f) {
@@ -39,12 +43,12 @@ void benchmark_pairs_put(struct json_writer *w,
 
 /* ---- reading ---- */
 
-/* The shards of 0.7.0 lack the last figure. */
+/* The shards of earlier releases lack the last figures. */
 static bool read_figures(const char *object, struct benchmark_figures *out) {
     if (object == NULL) return false;
     for (int i = 0; i < FIGURE_COUNT; i++)
         if (!json_number(json_member(object, figure_names[i]), &out->means[i]) &&
-            i != FIGURE_DISK_MAX)
+            i < FIGURE_DISK_MAX)
             return false;
     return json_number(json_member(object, "runs"), &out->runs) &&
            json_number(json_member(object, "unrecovered"), &out->unrecovered);

@@ -26,11 +26,9 @@ static double explained_factor(const struct benchmark_builds *b, enum figure fig
 
 /* Returns the smallest increase that matters. A wait for the next heartbeat costs less. */
 static double increase_min(const struct benchmark_builds *b, enum figure figure) {
-    static const double counts[FIGURE_COUNT] = {[FIGURE_PACKETS] = 100,
-                                                [FIGURE_BYTES] = 16000,
-                                                [FIGURE_SYNCS] = 50,
-                                                [FIGURE_DISK] = 8000,
-                                                [FIGURE_DISK_MAX] = 4000};
+    static const double counts[FIGURE_COUNT] = {
+        [FIGURE_PACKETS] = 100, [FIGURE_BYTES] = 16000,   [FIGURE_SYNCS] = 50,
+        [FIGURE_DISK] = 8000,   [FIGURE_DISK_MAX] = 4000, [FIGURE_ELECTIONS] = 50};
     return figure == FIGURE_TIME ? (double)b->node.timing.heartbeat_us : counts[figure];
 }
 
@@ -76,6 +74,10 @@ static enum change compare_figure(const struct benchmark_builds *b, size_t index
                                   enum figure figure) {
     const double growth_min = 0.3, explained = explained_factor(b, figure);
     const struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
+    /* A run that never recovers also lacks the election that its recovery takes. */
+    if (figure == FIGURE_ELECTIONS &&
+        benchmark_figures(base).unrecovered > benchmark_figures(node).unrecovered)
+        return CHANGE_NONE;
     const struct estimate of_node = estimate(node, figure, 1),
                           of_base = estimate(base, figure, explained);
     const double increase = of_node.mean - of_base.mean,
@@ -126,8 +128,7 @@ static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
 static bool want_seeds(struct benchmark_builds *b, size_t index, uint64_t seeds) {
     struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
     if ((node->is_impossible && node->crash_count == 0) || base->is_impossible) return false;
-    node->seeds_wanted = base->seeds_wanted =
-        seeds < BENCHMARK_SEEDS_MAX ? (uint32_t)seeds : BENCHMARK_SEEDS_MAX;
+    node->seeds_wanted = base->seeds_wanted = seeds < b->seeds_max ? (uint32_t)seeds : b->seeds_max;
     return base->seeds_wanted > base->seeds;
 }
 
@@ -164,17 +165,26 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
 
 /* ---- all of them ---- */
 
+/* A campaign that a finding has stopped gets one seed, if it would have had any. */
+static uint64_t first_seeds(const struct campaign *c, uint64_t seeds, bool is_stopped) {
+    const uint64_t planned = (c->last - c->first + 1) / CAMPAIGN_SEEDS_PER_BENCHMARK_SEED;
+    if (seeds == campaign_seeds(c)) return planned;
+    const uint64_t earned = seeds * c->shards / CAMPAIGN_SEEDS_PER_BENCHMARK_SEED;
+    return is_stopped && earned == 0 && planned > 0 ? 1 : earned;
+}
+
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
-                         const char *const *old_signatures,
+                         bool is_stopped, const char *const *old_signatures,
                          struct benchmark_pair out[BENCHMARK_COUNT]) {
-    struct benchmark_builds b = {.node.timing = benchmark_timing(node->impl),
+    /* A node with a new bug may run each benchmark to its limit, and its job has already failed. */
+    enum { STOPPED_SEEDS_MAX = 8 };
+    struct benchmark_builds b = {.seeds_max = is_stopped ? STOPPED_SEEDS_MAX : BENCHMARK_SEEDS_MAX,
+                                 .node.timing = benchmark_timing(node->impl),
                                  .base.timing = benchmark_timing(base->impl),
                                  .old_signatures = old_signatures};
-    const uint64_t of_all_shards =
-        seeds == campaign_seeds(node) ? node->last - node->first + 1 : seeds * node->shards;
     bool has_more = false;
     for (size_t i = node->shard - 1; i < BENCHMARK_COUNT; i += node->shards)
-        has_more |= want_seeds(&b, i, of_all_shards / CAMPAIGN_SEEDS_PER_BENCHMARK_SEED);
+        has_more |= want_seeds(&b, i, first_seeds(node, seeds, is_stopped));
     while (has_more) {
         if (!benchmarks_run(node, b.node.benchmarks) || !benchmarks_run(base, b.base.benchmarks))
             return false;

@@ -16,6 +16,7 @@ struct benchmark_builds {
         struct benchmark benchmarks[BENCHMARK_COUNT];
     } node, base;
     const char *const *old_signatures; /* Those of the base's campaign, followed by NULL. */
+    uint32_t seeds_max;                /* For each benchmark. */
 };
 
 /* It is all zeros if the benchmark has not run. */
@@ -35,10 +36,10 @@ static inline bool benchmark_pair_is_empty(const struct benchmark_pair *p) {
 
 void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
                           struct benchmark_pair *out);
-/* Runs the benchmarks of the campaign's shard, which has run that many seeds. Returns false after Ctrl-C, or
- * with os_error set. */
+/* Runs the benchmarks of the campaign's shard, which has run that many seeds, and which a finding may have
+ * stopped. Returns false after Ctrl-C, or with os_error set. */
 bool benchmark_pairs_run(const struct campaign *node, const struct campaign *base, uint64_t seeds,
-                         const char *const *old_signatures,
+                         bool is_stopped, const char *const *old_signatures,
                          struct benchmark_pair out[BENCHMARK_COUNT]);
 
 #endif

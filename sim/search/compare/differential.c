@@ -15,6 +15,8 @@ enum {
     KEPT_PER_MOVED = 8,
     /* Any change of the timing alters the rate of an old bug, but seldom by this factor. */
     EXCESS_FACTOR = 2,
+    /* No change of the timing excuses this factor. */
+    GROSS_FACTOR = 10,
     /* One in 32 old signatures with this many seeds has them all in the node. */
     SUSPICIOUS_SEEDS = 5
 };
@@ -84,7 +86,14 @@ static bool is_frequent(const struct differential *d, const struct compared *row
     return is_significant(d, row->only_node, row->only_base);
 }
 
-static bool base_lacks(const struct compared *row) { return row->both + row->only_base == 0; }
+static bool base_lacks(const struct compared *row) {
+    return row->both + row->only_base + row->search_hits == 0;
+}
+
+/* Each further seed with a hang would take the whole time limit, so one must be enough. */
+static bool is_new_hang(const struct compared *row) {
+    return row->kind == FINDING_HUNG && row->only_node > 0 && base_lacks(row);
+}
 
 static uint64_t scenarios_of(const struct compared *row) {
     uint64_t count = 0;
@@ -95,11 +104,18 @@ static uint64_t scenarios_of(const struct compared *row) {
 /* A signature that the base has too may still belong to a new bug, if it has gained seeds. */
 static bool may_be_new(const struct differential *d, const struct compared *row) {
     if (row->only_node == 0) return false;
-    return base_lacks(row) || is_frequent(d, row) ||
-           (has_same_timing(d) && row->only_node > 2 * row->only_base);
+    if (base_lacks(row) || is_frequent(d, row)) return true;
+    return row->search_hits == 0 && has_same_timing(d) && row->only_node > 2 * row->only_base;
 }
 
 /* ---- verdicts ---- */
+
+/* True if no change of the timing is likely to have given the signature its seeds. A change that affects
+ * few runs shows only late, and can add a seed to any signature of the base. */
+static bool is_undisturbed(const struct differential *d, const struct compared *row) {
+    if (d->has_more_seeds) return false;
+    return base_lacks(row) ? has_same_timing(d) : totals_of(d).only_base == 0;
+}
 
 /* Returns the number of scenarios that show that the base lacks the bug. If the timing has changed,
  * the base often cannot follow the scenario even of an old bug, so only the scenarios that it
@@ -108,14 +124,14 @@ static bool may_be_new(const struct differential *d, const struct compared *row)
  * base's findings. */
 static uint64_t count_passes(const struct differential *d, const struct compared *row) {
     const uint64_t completed = row->outcomes[BASE_COMPLETES];
-    if (!has_same_timing(d)) return completed;
+    if (!is_undisturbed(d, row)) return completed;
     const bool counts_long_runs = base_lacks(row) && totals_of(d).only_base == 0;
     return completed + row->outcomes[BASE_DEVIATES] +
            (counts_long_runs ? row->outcomes[BASE_UNTESTED] : 0);
 }
 
 static uint64_t passes_needed(const struct differential *d, const struct compared *row) {
-    return has_same_timing(d) && row->only_base == 0 ? 1 : 2;
+    return is_undisturbed(d, row) ? 1 : 2;
 }
 
 static bool is_proven_by_scenarios(const struct differential *d, const struct compared *row) {
@@ -125,12 +141,34 @@ static bool is_proven_by_scenarios(const struct differential *d, const struct co
 
 /* If the base has the bug too, hidden seeds prove nothing: the change may have fixed what ended those runs,
  * or given their stall another diagnosis. */
+static uint64_t gained_seeds(const struct compared *row) {
+    return row->only_node > row->hidden ? row->only_node - row->hidden : 0;
+}
+
+static bool has_excess(const struct differential *d, const struct compared *row) {
+    return row->both + gained_seeds(row) >= EXCESS_FACTOR * (row->both + row->only_base) &&
+           is_frequent(d, row) && is_significant(d, gained_seeds(row), 0);
+}
+
+bool differential_is_more_frequent(const struct differential *d, const struct compared *row) {
+    const uint64_t fails = row->outcomes[BASE_FAILS];
+    return fails > 0 && 2 * fails >= scenarios_of(row) && has_excess(d, row);
+}
+
+/* Smaller batches can double the rate of an old bug of replication, and yet leave most findings in their
+ * seeds. So the same timing blames the change only for a bug of safety. */
+static bool has_inexcusable_excess(const struct differential *d, const struct compared *row) {
+    if (!has_excess(d, row)) return false;
+    if (has_same_timing(d) && differential_is_about_safety(row)) return true;
+    /* The base gets one more seed, because a count near 0 is mostly chance. */
+    return row->both + gained_seeds(row) >= GROSS_FACTOR * (row->both + row->only_base + 1);
+}
+
 static bool is_proven_by_counts(const struct differential *d, const struct compared *row) {
-    if (!is_frequent(d, row)) return false;
-    if (base_lacks(row) && row->outcomes[BASE_FAILS] == 0) return true;
-    const uint64_t gained = row->only_node > row->hidden ? row->only_node - row->hidden : 0;
-    return row->both + gained >= EXCESS_FACTOR * (row->both + row->only_base) &&
-           is_significant(d, gained, 0);
+    if (is_new_hang(row)) return true;
+    if (base_lacks(row) && row->outcomes[BASE_FAILS] == 0) return is_frequent(d, row);
+    if (differential_is_more_frequent(d, row)) return has_inexcusable_excess(d, row);
+    return has_excess(d, row);
 }
 
 /* Even a proof by counts needs one examined seed, which shows that the finding repeats. */
@@ -151,12 +189,32 @@ enum diff_status differential_status(const struct differential *d, const struct 
     return row->outcomes[BASE_FAILS] > 0 ? DIFF_OLD : DIFF_UNDECIDED;
 }
 
-/* A signature that has gained many seeds may cover both an old bug and a new one, so one scenario
- * that fails on the base does not end its examination. */
+/* A signature that has gained many seeds may cover both an old bug and a new one, so the majority of its
+ * scenarios decides. One is enough if the base does not fail it, and the job fails in any case. */
 bool differential_wants_scenario(const struct differential *d, const struct compared *row) {
-    enum diff_status status = differential_status(d, row);
-    if (scenarios_of(row) >= SCENARIOS_MAX) return false;
-    return status == DIFF_UNDECIDED || (status == DIFF_OLD && is_frequent(d, row));
+    const uint64_t fails = row->outcomes[BASE_FAILS], others = scenarios_of(row) - fails;
+    if (fails + others >= SCENARIOS_MAX) return false;
+    if (differential_status(d, row) == DIFF_UNDECIDED) return true;
+    if (!is_frequent(d, row) || 2 * fails >= SCENARIOS_MAX || 2 * others > SCENARIOS_MAX)
+        return false;
+    return fails > 0 || !(base_lacks(row) || has_inexcusable_excess(d, row));
+}
+
+/* A hit would not excuse a signature that has significantly many seeds. */
+bool differential_wants_search(const struct differential *d, const struct compared *row) {
+    return row->searches == 0 && base_lacks(row) && !is_frequent(d, row);
+}
+
+bool differential_has_old_hang(const struct differential *d) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
+        if (row->kind == FINDING_HUNG && !base_lacks(row)) return true;
+    return false;
+}
+
+bool differential_has_new_hang(const struct differential *d) {
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
+        if (is_new_hang(row)) return true;
+    return false;
 }
 
 /* If the timing has changed, one in four old signatures occurs in two seeds of the node before it
@@ -164,14 +222,13 @@ bool differential_wants_scenario(const struct differential *d, const struct comp
 enum diff_confidence differential_confidence(const struct differential *d,
                                              const struct compared *row) {
     if (is_proven_by_counts(d, row)) return CONFIDENCE_CERTAIN;
-    const uint64_t needed = passes_needed(d, row);
-    const uint64_t seeds_min = needed + (needed > 1 && d->has_more_seeds);
+    const uint64_t seeds_min = passes_needed(d, row) + d->has_more_seeds;
     const bool is_high = is_frequent(d, row) || (base_lacks(row) && row->only_node >= seeds_min);
     return is_high ? CONFIDENCE_HIGH : CONFIDENCE_LOW;
 }
 
-/* If the base has the signature too, a variation could reach an old bug that merely shares it, and
- * so hide a new one. Variations are then tried only if the timing has changed. */
+/* If the base has the signature too, an edit could reach an old bug that merely shares it, and
+ * so hide a new one. Edits are then tried only if the timing has changed. */
 bool differential_doubts_timing(const struct differential *d, const struct compared *row) {
     return base_lacks(row) || !has_same_timing(d);
 }

@@ -14,6 +14,7 @@
 #include "benchmark_pair.h"
 #include "search/campaign/campaign.h"
 
+/* DIFF_NEW fails the job. An old bug gets it too, if only the change can have made it so frequent. */
 enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 
 /* How strongly the counts of its seeds indicate that a signature is new. */
@@ -22,7 +23,7 @@ enum diff_confidence {
     /* It has gained significantly many seeds; or the base lacks it, and it has enough seeds for a
      * proof by scenarios. */
     CONFIDENCE_HIGH,
-    CONFIDENCE_CERTAIN /* It is new, whatever the base does in its scenario. */
+    CONFIDENCE_CERTAIN /* It is new, unless the base turns out to have its bug. */
 };
 
 /* What the base does in the shrunk scenario of a finding of the node. */
@@ -36,6 +37,16 @@ enum base_outcome {
     BASE_OUTCOME_COUNT
 };
 
+/* The same as it is reported, for a scenario of any length. A later value makes a better example. */
+enum base_answer {
+    ANSWER_NONE, /* There is no scenario. */
+    ANSWER_FAILS,
+    ANSWER_FAILS_VARIED,
+    ANSWER_DEVIATES,
+    ANSWER_COMPLETES,
+    ANSWER_COUNT
+};
+
 struct compared {
     char signature[FINDING_SIGNATURE_MAX];
     enum finding_kind kind;
@@ -46,9 +57,11 @@ struct compared {
      * finding may have hidden this one. */
     uint64_t hidden;
     uint64_t outcomes[BASE_OUTCOME_COUNT];
+    uint64_t searches, search_hits; /* Those of base_search.h, and those that have found it. */
     uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
-    char *again, *scenario; /* Its command, and the path of its scenario; owned, or NULL. */
-    bool is_shown;          /* It has been reported as a new finding, which is final. */
+    char *again, *scenario;  /* Its command, and the path of its scenario; owned, or NULL. */
+    enum base_answer answer; /* What the base does in that scenario. */
+    bool is_shown;           /* It has been reported as a new finding, which is final. */
 };
 
 /* An empty comparison is all zeros. */
@@ -76,6 +89,13 @@ void differential_free(struct differential *d);
 
 const char *diff_status_name(enum diff_status status);
 enum diff_status differential_status(const struct differential *d, const struct compared *row);
+/* True if the node has the signature at least twice as often, but the base fails its scenarios too. */
+bool differential_is_more_frequent(const struct differential *d, const struct compared *row);
+/* True if a search of the base (base_search.h) could still show that the signature is old. */
+bool differential_wants_search(const struct differential *d, const struct compared *row);
+/* These are true if the base has hung in any run, and if only the node has. */
+bool differential_has_old_hang(const struct differential *d);
+bool differential_has_new_hang(const struct differential *d);
 /* True if the scenario of another seed could change the status. */
 bool differential_wants_scenario(const struct differential *d, const struct compared *row);
 enum diff_confidence differential_confidence(const struct differential *d,

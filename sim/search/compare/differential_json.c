@@ -12,10 +12,16 @@ static const char *const outcome_names[] = {[BASE_FAILS] = "base_fails",
                                             [BASE_DEVIATES] = "base_deviates",
                                             [BASE_UNTESTED] = "base_untested"};
 
+static const char *const answer_names[ANSWER_COUNT] = {[ANSWER_FAILS] = "fails",
+                                                       [ANSWER_FAILS_VARIED] = "fails-varied",
+                                                       [ANSWER_DEVIATES] = "deviates",
+                                                       [ANSWER_COMPLETES] = "completes"};
+
 static void put_row(struct json_writer *w, const struct differential *d,
                     const struct compared *row) {
     json_begin_object(w, NULL);
     json_put_string(w, "status", diff_status_name(differential_status(d, row)));
+    json_put_bool(w, "more_frequent", differential_is_more_frequent(d, row));
     json_put_string(w, "kind", finding_kind_name(row->kind));
     signature_put(w, row->signature);
     json_put_uint(w, "both", row->both);
@@ -25,9 +31,12 @@ static void put_row(struct json_writer *w, const struct differential *d,
     json_put_uint(w, "hidden", row->hidden);
     for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
         json_put_uint(w, outcome_names[i], row->outcomes[i]);
+    json_put_uint(w, "searches", row->searches);
+    json_put_uint(w, "search_hits", row->search_hits);
     json_put_uint(w, "seed", row->seed);
     json_put_string(w, "again", row->again);
     json_put_string(w, "scenario", row->scenario);
+    json_put_string(w, "on_base", answer_names[row->answer]);
     json_close(w);
 }
 
@@ -54,6 +63,20 @@ static bool add_number(const char *object, const char *name, uint64_t *sum) {
     if (!json_number(json_member(object, name), &number) || number > INT32_MAX - *sum) return false;
     *sum += number;
     return true;
+}
+
+/* The shards of earlier releases lack some counts. */
+static bool add_optional(const char *object, const char *name, uint64_t *sum) {
+    return json_member(object, name) == NULL || add_number(object, name, sum);
+}
+
+static enum base_answer read_answer(const char *element) {
+    char *name = json_member_string(element, "on_base");
+    enum base_answer answer = ANSWER_NONE;
+    for (enum base_answer i = ANSWER_FAILS; i < ANSWER_COUNT && name != NULL; i++)
+        if (strcmp(name, answer_names[i]) == 0) answer = i;
+    free(name);
+    return answer;
 }
 
 /* Returns NULL if the element names no signature or kind. */
@@ -92,6 +115,7 @@ static bool take_example(struct compared *row, const char *element, bool is_firs
     row->seed = other.seed;
     row->again = other.again;
     row->scenario = other.scenario;
+    row->answer = read_answer(element);
     return has_seed;
 }
 
@@ -101,9 +125,10 @@ static bool add_row(struct differential *d, const char *element) {
     if (row == NULL || !take_example(row, element, d->count > before)) return false;
     for (int i = 0; i < BASE_OUTCOME_COUNT; i++)
         if (!add_number(element, outcome_names[i], &row->outcomes[i])) return false;
-    if (json_member(element, "hidden") != NULL && !add_number(element, "hidden", &row->hidden))
-        return false;
-    return add_number(element, "both", &row->both) &&
+    return add_optional(element, "hidden", &row->hidden) &&
+           add_optional(element, "searches", &row->searches) &&
+           add_optional(element, "search_hits", &row->search_hits) &&
+           add_number(element, "both", &row->both) &&
            add_number(element, "only_node", &row->only_node) &&
            add_number(element, "only_base", &row->only_base) &&
            add_number(element, "runs", &row->runs);

@@ -116,6 +116,7 @@ struct pass {
     struct paired_campaign *paired;
     const uint64_t *picks; /* The seeds of the base; NULL: the node runs. */
     struct campaign_result result;
+    bool has_stopped; /* A hang has ended the campaign. */
 };
 
 static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
@@ -129,7 +130,7 @@ static void on_finding(void *context, const struct campaign *c, const struct fin
                        const struct finding_origin *origin) {
     struct pass *p = context;
     struct paired_campaign *s = p->paired;
-    (void)c;
+    p->has_stopped = c->stops_at_hang && finding->kind == FINDING_HUNG;
     if (finding->kind == FINDING_NONDETERMINISTIC) {
         s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
         return;
@@ -195,7 +196,7 @@ static bool run_pass(struct pass *p, struct campaign c) {
     s->result.invalid_seed =
         r->has_invalid_seed && p->picks != NULL ? p->picks[r->invalid_seed] : r->invalid_seed;
     memcpy(s->result.invalid_reason, r->invalid_reason, sizeof r->invalid_reason);
-    return !interrupt_signal && r->tally.runs == campaign_seeds(&c);
+    return !interrupt_signal && (p->has_stopped || r->tally.runs == campaign_seeds(&c));
 }
 
 /* ---- a batch ---- */
@@ -256,13 +257,15 @@ static void drop_findings(struct paired_campaign *s, uint64_t first, bool keeps_
 
 bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds) {
     const uint64_t left = campaign_seeds(s->campaign) - s->seeds;
-    const uint64_t end = s->seeds + (seeds < left ? seeds : left);
     struct campaign c = *s->campaign;
     c.first += s->seeds * c.shards;
-    c.last = seed_at(s->campaign, end - 1);
+    c.last = seed_at(s->campaign, s->seeds + (seeds < left ? seeds : left) - 1);
+    c.stops_at_hang = !c.keep_going && !differential_has_old_hang(&s->differential);
     struct pass node = {.paired = s};
     uint64_t base_runs = 0;
-    bool is_done = run_pass(&node, c) && run_base(s, s->seeds, end, true, &base_runs);
+    bool is_done = run_pass(&node, c);
+    const uint64_t end = s->seeds + node.result.tally.runs;
+    is_done = is_done && run_base(s, s->seeds, end, true, &base_runs);
     if (is_done && (count(s) || s->base_seeds > 0)) {
         is_done = run_base(s, s->base_seeds, end, false, &base_runs);
         s->base_seeds = end;

@@ -40,7 +40,8 @@ struct paired_campaign {
     uint64_t base_seeds; /* The base has run all of the first `base_seeds` seeds. */
 };
 
-/* Runs up to that many more seeds. Returns false if the campaign cannot continue; the result says why.
+/* Runs up to that many more seeds. A hang of the node is the last one, unless the base has hung too, or the
+ * campaign has keep_going. Returns false if the campaign cannot continue; the result says why.
  * Of an interrupted batch, the seeds that the node has finished count, but their findings do not. */
 bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds);
 /* Corrects an occurrence of the node after its seed has run again. NULL: the run has passed. */

@@ -3,7 +3,122 @@
 import re
 from pathlib import Path
 
+import pytest
+
 SHORT = "--nodes 1 --steps 20 --profile calm"
+JOB = f"run --node ./new.so --base ./old.so {SHORT}"
+
+
+def build_pair(sim, new, old):
+    for name, condition in (("new", new), ("old", old)):
+        sim.build("panics_if", f"{name}.so", f"-UCONDITION -DCONDITION={condition}")
+
+
+def only_row(result):
+    (row,) = result.summary["base"]["signatures"]
+    return row
+
+
+def test_half_as_large_batches_do_not_make_an_old_bug_new(sim):
+    """This profile always has batches of 8."""
+    build_pair(sim, "config->batch_max/2==4", "config->batch_max==4")
+    job = f"{JOB} --seed 1"
+    row = only_row(sim.json(job, 3))
+    assert (row["status"], row["base_fails"]) == ("old", 1)
+    assert "the base passes raftsim-out/" in sim.run(f"{job} --set batch-max=8", 1).out
+
+
+@pytest.mark.parametrize("old", ["config->batch_max==4", "config->seed%2"])
+def test_the_base_is_searched_with_other_settings_and_choices(sim, old):
+    """The base needs more commands than any variation of the node's scenario has."""
+    build_pair(sim, "1", f"{old}&&n->commit>3")
+    seed = next(seed for seed in range(1, 30)
+                if sim.run(f"run --node ./old.so {SHORT} --steps 200 --seed {seed} --no-shrink --out other", None).status == 0)
+    row = only_row(sim.json(f"{JOB} --steps 200 --seed {seed}", 3))
+    assert (row["status"], row["base_fails"], row["search_hits"]) == ("old", 0, 1)
+    assert not list(Path("raftsim-out").iterdir())
+
+
+def test_another_value_of_an_option_does_not_make_an_old_bug_new(sim):
+    for name, value in (("new", 1), ("old", 2)):
+        sim.build("limit_option", f"{name}.so", f"-UCONDITION -DCONDITION=config->options[1]=={value}")
+    job = f"{JOB} --seed {sim.search(f'--node ./new.so {SHORT}', 'panic/*', 3)['seed']}"
+    assert only_row(sim.json(job, 3))["base_fails"] == 1
+    sim.run(f"{job} --set limit=1", 1)
+
+
+def test_a_signature_that_the_search_misses_is_new(sim):
+    build_pair(sim, "1", "0")
+    row = only_row(sim.json(f"{JOB} --seed 1", 1))
+    assert (row["status"], row["searches"], row["search_hits"], row["on_base"]) == ("new", 1, 0, "completes")
+
+
+def test_the_base_is_searched_for_an_undecided_signature(sim):
+    """The base's other finding leaves the signature undecided."""
+    build_pair(sim, "1", "0")
+    rows = sim.json(f"run --node ./new.so --base ./never_leads.so {SHORT} --seed 1", 3).summary["base"]["signatures"]
+    assert [(row["status"], row["searches"]) for row in rows if row["only_node"]] == [("undecided", 1)]
+
+
+def test_a_signature_that_later_seeds_make_new_is_not_shrunk_again(sim):
+    """The base completes no scenario, so only counts can decide. It touches a file in each run, except in the benchmarks."""
+    sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=config->seed%25==0&&config->node_count==1")
+    touch = 'config->node_count==1&&!fclose(fopen("ran","w"))'
+    sim.build("panics_if", "old.so", f"-include stdio.h -UIS_OTHER -DIS_OTHER=1 -UCONDITION '-DCONDITION={touch}'")
+    finding = sim.json(f"{JOB} --seeds 1..2000 --set warm-up=0", 1).finding
+    assert Path(finding["scenario"]).stat().st_mtime_ns <= Path("ran").stat().st_mtime_ns
+    again = sim.shell(f"{finding['again']} --no-shrink --format json --out again", 1).finding
+    assert (finding["digest"], finding["trace"]) == (again["digest"], again["trace"])
+    assert {path.stem for path in Path("raftsim-out").glob("new.so-*")} == {Path(finding["report"]).stem}
+
+
+def test_an_old_bug_that_has_spread_is_called_more_frequent(sim):
+    sim.build("unsaved_vote", "old.so", "-USAVES -DSAVES=n->sim.config.node_count>3")
+    job = "run --node ./unsaved_vote.so --base ./old.so --nodes 3..7 --steps 40 --profile calm --seeds 1..128"
+    sim.run(f"{job} --keep-going --format json >job.json", 1)
+    for text in (sim.run(job, 1).text, sim.run("merge job.json", 1).text):
+        assert "signatures: 0 new" in text
+        scenario = re.search(r"an old bug has become more frequent: .* seeds, against \d+ in the base; the base also fails (\S+)", text)
+        assert scenario
+    sim.run(f"replay {scenario[1]} --node ./old.so --expect pass", 1)
+
+
+def test_another_timing_excuses_a_more_frequent_old_bug(sim):
+    """The builds fail in different seeds, and the base fails each scenario with smaller batches."""
+    build_pair(sim, "config->seed%20>4", "config->seed%20<4||config->batch_max==4")
+    assert "warning: an old bug has become more frequent" in sim.run(f"{JOB} --seeds 1..128").text
+    sim.run(f"{JOB} --seeds 1..128 --warnings-as-errors", 3)
+
+
+def test_a_failed_job_runs_the_benchmarks(sim):
+    sim.build("unsaved_vote", "new.so", "-UIS_LAZY -DIS_LAZY=1")
+    text = sim.run(f"run --node ./new.so --base ./template.so {SHORT} --nodes 3 --seeds 1..300", 1).text
+    assert "128 seeds; signatures: 1 new" in text
+    assert "warning: the recovery benchmark serial-writes takes" in text
+
+
+def test_a_crash_in_many_benchmarks_is_one_error(sim):
+    build_pair(sim, "1", "0")
+    assert [error["kind"] for error in sim.json(f"{JOB} --seeds 1..200", 1).records("error")] == ["new-finding"]
+
+
+@pytest.mark.parametrize("percent, status, notices", [(100, 3, ["inconclusive"]), (80, 0, ["known"]), (20, 0, [])])
+def test_old_findings_must_leave_seeds_that_pass(sim, percent, status, notices):
+    condition = f"config->seed%100<{percent}"
+    build_pair(sim, condition, condition)
+    sim.run(f"{JOB} --seeds 1..100 --format json >job.json", status)
+    for result in (sim.json(f"{JOB} --seeds 1..100", status), sim.json("merge job.json", status)):
+        assert [notice["kind"] for notice in result.records("error") + result.records("warning")] == notices
+
+
+def test_a_hang_that_the_base_lacks_ends_the_job_at_once(sim):
+    result = sim.json(f"run --node ./busy_loop.so --base ./template.so {SHORT} --seeds 1..2000 --hang-after 1s -j 1", 1)
+    assert (result.finding["kind"], result.summary["runs"], result.summary["base"]["benchmarks"]) == ("hung", 1, {})
+
+
+def test_a_hang_of_both_builds_does_not_end_the_job(sim):
+    row = only_row(sim.json(f"run --node ./busy_loop.so --base ./busy_loop.so {SHORT} --seeds 1..2 --hang-after 1s -j 1", 3))
+    assert (row["status"], row["both"]) == ("old", 2)
 
 
 def test_a_significant_excess_of_an_old_signature_fails(sim):
@@ -31,7 +146,7 @@ def test_a_late_panic_comes_with_the_first_violation_of_its_run(sim):
 
 
 def test_a_stall_is_old_if_the_base_stalls_with_another_diagnosis(sim):
-    result = sim.json(f"run --node ./never_commits.so --base ./never_leads.so {SHORT} --seeds 1..20")
+    result = sim.json(f"run --node ./never_commits.so --base ./never_leads.so {SHORT} --seeds 1..20", 3)
     assert {row["status"] for row in result.summary["base"]["signatures"] if row["only_node"]} == {"old"}
 
 

@@ -26,6 +26,8 @@ SLOWER = job("slow_repair", "template")
     ("never_compacts", "template", "lossy-writes", "disk_bytes"),
     ("forgets_count", "template", "frequent-restarts", "disk_bytes"),
     ("early_transfer", "core", "lagging-transfer", "time_us"),
+    ("template", "sends_first", "slow-disk-writes", "time_us"),
+    ("core", "trusts_new_voters", "new-voters", "elections_per_100_runs"),
     ("resends_in_flight", "pipelines", "steady-load", "packets")])
 def test_a_worse_build_is_noticed(sim, node, base, name, figure):
     assert benchmarks(sim.json(job(node, base)))[name]["worse"] == figure
@@ -104,7 +106,7 @@ def test_shards_divide_the_benchmarks(sim):
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
     *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    assert "recovery benchmarks: 11 compared, 0 worse, 3 skipped; largest ratio " in sim.run(job(node, base)).out
+    assert "recovery benchmarks: 13 compared, 0 worse, 4 skipped; largest ratio " in sim.run(job(node, base)).out
 
 
 def test_the_cost_follows_that_of_the_campaign(sim):
@@ -114,9 +116,9 @@ def test_the_cost_follows_that_of_the_campaign(sim):
 
 def test_skipped_benchmarks_are_reported(sim):
     out = sim.run(f"{job('template', 'template')} --level 0 -v").out
-    assert "7 compared, 0 worse, 7 skipped" in out
+    assert "8 compared, 0 worse, 9 skipped" in out
     assert re.search(r"failover +needs level 1", out)
 
 
 def test_check_node_prints_the_figures_of_one_build(sim):
-    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}$", sim.run("check-node ./template.so -v").out)) == 11
+    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7} +\d+\.\d$", sim.run("check-node ./template.so -v").out)) == 13

@@ -47,6 +47,22 @@ Test(benchmark_pair, stalls_in_half_of_the_runs_are_not_chance) {
     cr_expect(is_worse((struct times){300, .stalls = 16}, (struct times){300, .stalls = 1}));
 }
 
+Test(benchmark_pair, another_election_is_worse_unless_only_the_node_recovers) {
+    const struct benchmark_timing timing = {150000, 300000, 50000};
+    const struct benchmark runs = runs_of((struct times){.usual_ms = 300});
+    struct benchmark_builds builds = {.node = {timing, {runs}}, .base = {timing, {runs}}};
+    for (int base_recovers = 0; base_recovers < 2; base_recovers++) {
+        for (uint32_t i = 0; i < runs.run_count; i++) {
+            builds.node.benchmarks[0].runs[i].figures[FIGURE_ELECTIONS] = 100;
+            builds.node.benchmarks[0].runs[i].has_recovered = true;
+            builds.base.benchmarks[0].runs[i].has_recovered = base_recovers;
+        }
+        struct benchmark_pair pair;
+        benchmark_pair_judge(&builds, 0, &pair);
+        cr_expect_eq(pair.is_worse, base_recovers);
+    }
+}
+
 /* One of the node's runs panics. */
 static bool is_finding(struct benchmark of_base, const char *of_campaign) {
     const char *const old[] = {of_campaign, NULL};

@@ -71,9 +71,46 @@ Test(differential, a_signature_of_the_base_is_examined_only_if_it_has_gained_see
 
 Test(differential, a_significant_excess_of_an_old_signature_is_new) {
     cr_expect_eq(status(moved, with(seeds(0, 17, 2), BASE_UNTESTED, 1)), DIFF_NEW);
-    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_FAILS, 1)), DIFF_NEW);
+    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_DEVIATES, 1)), DIFF_NEW);
     cr_expect_eq(status(moved, with(seeds(0, 12, 2), BASE_UNTESTED, 1)), DIFF_OLD);
     cr_expect_eq(status(moved, with(seeds(0, 300, 200), BASE_FAILS, 1)), DIFF_OLD);
+}
+
+Test(differential, a_more_frequent_old_bug_fails_only_if_no_other_timing_can_explain_it) {
+    cr_expect_eq(status(moved, with(seeds(2, 90, 30), BASE_FAILS, 2)), DIFF_OLD);
+    cr_expect_eq(status(moved, with(seeds(2, 400, 30), BASE_FAILS, 2)), DIFF_NEW);
+    struct compared row = with(seeds(15, 21, 0), BASE_FAILS, 2);
+    cr_expect_eq(status(in_place, row), DIFF_NEW);
+    snprintf(row.signature, sizeof row.signature, "next-above-match/next-too-low");
+    cr_expect_eq(status(in_place, row), DIFF_OLD);
+}
+
+static bool wants_scenario(struct compared row, uint64_t fails, uint64_t completes) {
+    struct compared rows[] = {with(with(row, BASE_FAILS, fails), BASE_COMPLETES, completes), moved};
+    return differential_wants_scenario(&(struct differential){.count = 2, .rows = rows}, &rows[0]);
+}
+
+Test(differential, the_majority_of_four_scenarios_decides_about_an_excess) {
+    cr_expect(wants_scenario(seeds(2, 90, 30), 0, 2));
+    cr_expect(wants_scenario(seeds(2, 90, 30), 1, 2));
+    cr_expect_not(wants_scenario(seeds(2, 90, 30), 0, 3));
+    cr_expect_not(wants_scenario(seeds(2, 90, 30), 2, 0));
+    cr_expect_not(wants_scenario(seeds(2, 400, 30), 0, 1));
+    cr_expect_not(wants_scenario(seeds(0, 90, 0), 0, 1));
+}
+
+Test(differential, one_more_seed_of_an_old_signature_proves_nothing_if_any_finding_has_moved) {
+    const struct compared few_moved = seeds(200, 3, 3);
+    cr_expect_eq(status(few_moved, with(seeds(5, 1, 0), BASE_COMPLETES, 1)), DIFF_UNDECIDED);
+    cr_expect_eq(status(few_moved, with(seeds(5, 2, 0), BASE_COMPLETES, 2)), DIFF_NEW);
+}
+
+Test(differential, a_hit_of_the_search_excuses_only_a_rare_signature) {
+    struct compared row = with(seeds(0, 2, 0), BASE_COMPLETES, 2);
+    row.search_hits = 1;
+    cr_expect_eq(status(in_place, row), DIFF_OLD);
+    row.only_node = 20;
+    cr_expect_eq(status(in_place, row), DIFF_NEW);
 }
 
 Test(differential, a_fix_that_uncovers_an_old_bug_is_no_excess) {
@@ -113,7 +150,8 @@ static enum diff_confidence confidence(bool has_more_seeds, struct compared othe
 }
 
 Test(differential, confidence_is_high_once_the_seeds_could_prove_a_signature_new) {
-    cr_expect_eq(confidence(true, in_place, seeds(0, 1, 0)), CONFIDENCE_HIGH);
+    cr_expect_eq(confidence(true, in_place, seeds(0, 1, 0)), CONFIDENCE_LOW);
+    cr_expect_eq(confidence(false, in_place, seeds(0, 1, 0)), CONFIDENCE_HIGH);
     cr_expect_eq(confidence(true, moved, seeds(0, 2, 0)), CONFIDENCE_LOW);
     cr_expect_eq(confidence(true, moved, seeds(0, 3, 0)), CONFIDENCE_HIGH);
     cr_expect_eq(confidence(false, moved, seeds(0, 1, 0)), CONFIDENCE_LOW);

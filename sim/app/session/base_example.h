@@ -1,0 +1,28 @@
+/* base_example.h - a shrunk finding that waits for the verdict on its signature.
+ *
+ * Later seeds may make a signature new. The session has examined other findings by then, so an example
+ * keeps its own copy of all that is shown. */
+#ifndef BASE_EXAMPLE_H
+#define BASE_EXAMPLE_H
+
+#include "app/triage/run_findings.h"
+
+struct base_example {
+    struct shown_finding shown;
+    /* These are copies from the session, and `shown` refers to them. */
+    struct finding finding;
+    struct description description;
+    char path[PATH_MAX];
+    struct trace_ring *trace; /* Owned, or NULL. */
+};
+
+/* Calls run_findings_examine(). Returns NULL if the run passes, or is interrupted. */
+struct base_example *base_example_new(struct run_session *s, uint64_t seed,
+                                      const struct ignored *ignored, struct shrink_effort effort);
+/* Writes its report, shows it, and adds it to the verdict. */
+void base_example_show(struct run_session *s, struct base_example *e);
+/* Both free the example, which may be NULL. The second also removes its files. */
+void base_example_free(struct base_example *e);
+void base_example_discard(struct base_example *e);
+
+#endif
