@@ -23,9 +23,8 @@ done
 
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
-    case $base in */5884eeef/* | */e3e6a047/*) old=4 ;; *) old=1 ;; esac
-    # No seed of this one has passed, which is inconclusive.
-    case $base in */5884eeef/*) status=3 ;; *) status=0 ;; esac
+    # In two of them no seed has passed, which is inconclusive.
+    case $base in */5884eeef/* | */e3e6a047/*) old=4 status=3 ;; *) old=1 status=0 ;; esac
     expect $status "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"

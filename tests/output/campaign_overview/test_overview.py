@@ -70,7 +70,7 @@ def test_known_and_old_findings_are_not_shown_as_failures(sim):
     sim.run(f"{CAMPAIGN} --known known.txt")
     text = page(sim)
     assert sum(rows(text, "known").values()) == counts.total() and "<script>" not in text and not rows(text, "failed")
-    sim.run(f"{CAMPAIGN} --base hosted:P01")
+    sim.run(f"{CAMPAIGN} --base hosted:P01", None)  # The job is inconclusive if no seed passes.
     text = page(sim)
     assert counts.keys() <= rows(text, "old").keys() and not rows(text, "failed")
 
