@@ -97,6 +97,7 @@ Test(differential, the_majority_of_four_scenarios_decides_about_an_excess) {
     cr_expect_not(wants_scenario(seeds(2, 90, 30), 2, 0));
     cr_expect_not(wants_scenario(seeds(2, 400, 30), 0, 1));
     cr_expect_not(wants_scenario(seeds(0, 90, 0), 0, 1));
+    cr_expect_not(wants_scenario(with(seeds(0, 6, 0), BASE_DEVIATES, 4), 0, 0));
 }
 
 Test(differential, one_more_seed_of_an_old_signature_proves_nothing_if_any_finding_has_moved) {
