@@ -98,7 +98,6 @@ function evidenceCard(run, citations) {
   });
   const facts = run.about.violation.evidence.filter((/** @type {{ step: number }} */ item) => !item.step)
     .map((/** @type {{ text: string }} */ item) => make('li', {}, item.text));
-  if (run.about.cause) facts.push(make('li', { id: 'cause' }, run.about.cause));
   return items.length + facts.length > 0 &&
     make('article', { id: 'evidence', class: 'whole' }, items.length > 0 && make('ol', {}, items), facts.length > 0 && make('ul', {}, facts));
 }

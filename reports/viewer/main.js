@@ -163,10 +163,11 @@ function showVerdict(run) {
   const note = about.role === 'rule' ? `This scenario illustrates the check ${page.original.about.check}. It is unrelated to the failing run.` : reference;
   byId('rule').replaceChildren(about.holds ? `Rule: ${about.holds}. ` : note ?? '',
     example ? make('button', { type: 'button', class: 'jump', onclick: () => showRun(example) }, 'See an example of the rule (not this bug)') : '');
+  byId('cause').textContent = about.cause;
+  byId(about.cause ? 'rule-aside' : 'reason').append(byId('rule'));
   // A shrunk run may stem from another seed than the original one.
   const title = page.original.about.title.replace(/^A run of/, about.role === 'original' ? '$&' : 'First found in');
   byId('origin').textContent = `${isBad && title !== about.text ? title + ' · ' : ''}${about.nodes} node${about.nodes === 1 ? '' : 's'} · ${about.node}${about.checkedLevel < LEVEL_NODE_H ? ` · level ${about.checkedLevel}` : ''} · build ${about.build}`;
-  byId('origin').title = byId('origin').textContent;
 }
 
 function showTimelineLabels(run) {
@@ -192,8 +193,7 @@ function showNotice(run) {
   const notes = [], { gapRow, isCut } = run.about;
   if (gapRow > 0) notes.push(`Steps ${run.step[gapRow - 1] + 1} to ${run.step[gapRow] - 1} of this long run are omitted. Use replay --trace to see them.`);
   if (isCut) notes.push('This run is too long for a report, so its end is incomplete. Use replay --trace to see all of it.');
-  const { remark } = splitScenario(run);
-  if (remark) notes.push(remark);
+  byId('remark').textContent = splitScenario(run).remark ?? '';
   byId('notice').hidden = notes.length === 0;
   byId('notice').textContent = notes.join(' ');
 }
@@ -318,8 +318,7 @@ function connect() {
     showBeside(page.beside.run ? null : partnerOf(page.run));
     selectRow(page.row, true);
   });
-  byId('minimap').addEventListener('click', event =>
-    selectRow(Math.floor((event.offsetX / byId('minimap').clientWidth) * page.run.count), true));
+  byId('scrubber').addEventListener('click', event => selectRow(Number(event.target.value), true));
   on('copy-link', () => copyText(byId('copy-link'), location.href));
   byId('past').addEventListener('change', showPast);
   byId('scrubber').addEventListener('input', event => selectRow(Number(event.target.value)));

@@ -197,7 +197,7 @@ async function readNotes(harness) {
   const signOf = (/** @type {Drawn} */ note) => texts.find(({ text, y }) => y === note.y && /^[LF]\d$/.test(text))?.text;
   harness.check(/#.*leads term 2/.test(readFileSync(file, 'utf8')) && notes.map(signOf).join() === 'L1,L2,F2',
     `notes stand in the rows in which roles change: ${notes.map(note => `${note.text} (${signOf(note)})`).join(', ')}`);
-  harness.check(await visibleText(page, '#notice') === 'Shrinking was cut short.' && !/Shrinking/.test(await page.locator('#event').innerText()),
+  harness.check(await visibleText(page, '#remark') === 'Shrinking was cut short.' && !/Shrinking/.test(await page.locator('#event').innerText()),
     'a remark on the file is no caption of a step');
   await harness.close(page, 'notes');
 }

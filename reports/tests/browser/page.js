@@ -460,7 +460,9 @@ async function readCampaign() {
   const cause = await page.textContent('.cause');
   await page.click('text=Open the report');
   await page.waitForSelector('#viewer:not([hidden])');
-  check(await page.textContent('#cause') === cause, 'campaign: its report has the same cause');
+  await page.setViewportSize({ width: 1440, height: 800 });
+  check((await page.locator('#stage').boundingBox()).y <= 100, 'campaign: the headers and controls of its report take an eighth of the screen');
+  check(await page.textContent('#verdict #cause') === cause, 'campaign: its report has the same cause');
   await close(page, 'campaign');
 }
 
