@@ -17,6 +17,7 @@ matches out '^election-timeout +150ms\.\.300ms'
 # A new user's commands and options come first.
 exits 0 --help
 equal "$(sed -n 's/^  \([a-z][a-z-]*\)  .*/\1/p' out | head -n 3 | xargs)" "new-node check-node run" "the first commands"
+prints "new-node LANGUAGE DIR" "new-node server DIR" "lab DIR" "Measure raftsim itself: bench, detect"
 expect 0 "  raftsim run --node ./libnode.so " run --quiet -h
 prints "run --help' for all options"
 equal "$(grep -c '^  -' out)" 10 "the number of options of run -h"
@@ -37,7 +38,7 @@ expect 0 "recovered from damage" list sometimes
 equal "$(wc -l <out)" "$points" "the number of coverage points"
 
 for command in run merge detect explore fuzz replay shrink keep report bench check-node check-machine new-node lab adapters line-coverage fmt list completions; do
-    expect 0 "  $command " --help
+    expect 0 " $command" --help
     expect 0 "usage: raftsim $command" help $command
     ! grep -E '^.{101}' out || fail "the help of $command is wider than 100 columns"
 done

@@ -79,7 +79,8 @@ def program_pages(raftsim: Path) -> dict[str, str]:
         return f"# {title}\n\nThis page is the output of <code>raftsim {command}</code>.\n\n{body}"
 
     overview = output("--help")
-    helps = [f"## {name}\n\n{code(output(name, '--help'))}" for name in re.findall(r"(?m)^  ([a-z][a-z-]*) ", overview)]
+    names = re.findall(r"(?m)^  ([a-z][a-z-]*)  ", overview) + re.findall(r"(?m)^Measure.*: (.*)", overview)[0].split(", ")
+    helps = [f"## {name}\n\n{code(output(name, '--help'))}" for name in names]
     pages = {"commands": page("Commands and options", "COMMAND --help", "\n".join([code(overview), *helps]))}
     for topic in ORDER:
         text = output("list", topic)

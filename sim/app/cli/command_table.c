@@ -182,7 +182,7 @@ const struct command_row command_table[] = {
      "  raftsim fmt -w scenarios\n"
      "  raftsim fmt --check scenarios\n"},
 
-    {"list", command_list, "[TOPIC] [--node NAME]", 0, 1, "Inspect and measure raftsim",
+    {"list", command_list, "[TOPIC] [--node NAME]", 0, 1, "Look up names",
      "list checks, settings, mutants and other names",
      "List the names that options and scenarios accept. Without TOPIC, print every list.\n"
      "\n"
@@ -206,7 +206,7 @@ const struct command_row command_table[] = {
      "  source <(raftsim completions bash)\n"
      "  source <(raftsim completions zsh)\n"
      "  raftsim completions fish | source\n"},
-    {"bench", command_bench, "[OPTION]...", 0, 0, NULL,
+    {"bench", command_bench, "[OPTION]...", 0, 0, "Measure raftsim itself",
      "measure the cost of a simulation step",
      "Measure the time of a checked step for 3 to 31 nodes, and the size of a cluster and its\n"
      "checkpoints.\n"

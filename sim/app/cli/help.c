@@ -44,12 +44,22 @@ static void print_usage(FILE *out, const struct command_row *command) {
 static void print_commands(FILE *out) {
     fputs("raftsim - deterministic simulation testing and fuzzing for Raft\n\n"
           "usage: raftsim COMMAND [ARGUMENT]... [OPTION]...\n"
-          "       raftsim --version\n",
+          "       raftsim --version\n"
+          "\n"
+          "Three ways to connect your Raft:\n"
+          "  a library, through an adapter:  raftsim new-node LANGUAGE DIR\n"
+          "  a server's executable:          raftsim new-node server DIR\n"
+          "  a solution of MIT's lab:        raftsim lab DIR\n",
           out);
-    for (const struct command_row *c = command_table; c < command_table + command_count; c++) {
+    const struct command_row *c = command_table;
+    for (; c < command_find("bench"); c++) {
         if (c->heading != NULL) fprintf(out, "\n%s:\n", c->heading);
         print_row(out, 14, c->name, c->summary);
     }
+    fprintf(out, "\n%s:", c->heading);
+    for (; c < command_table + command_count; c++)
+        fprintf(out, "%s %s", c->heading != NULL ? "" : ",", c->name);
+    fputc('\n', out);
     fputs(help_end, out);
 }
 
