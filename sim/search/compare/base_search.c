@@ -74,7 +74,7 @@ static const struct finding *run_once(void *context) {
     t->steps += START_STEPS;
     finding = (struct finding){0};
     run_execute(&s, &config, &choices, &finding.result);
-    checks_stop_machines(s.checks); /* The parent kills this process after its last run. */
+    simulator_stop(&s); /* The parent kills this process after its last run. */
     t->steps += finding.result.steps;
     if (!finding_classify(&finding)) return NULL;
     t->is_found = is_wanted(t->search, &finding);

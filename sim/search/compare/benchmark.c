@@ -103,7 +103,7 @@ static void run_task(void *context, void *state) {
         requirement_missing(&scenario, &(struct subject){.impl = c->impl, .must_be_tested = true});
     if (missing != NULL) rule_out(t, missing);
     else measure(t, &s, &scenario);
-    checks_stop_machines(s.checks); /* The parent kills this process after its last run. */
+    simulator_stop(&s); /* The parent kills this process after its last run. */
     scenario_free(&scenario);
 }
 
