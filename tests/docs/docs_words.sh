@@ -16,11 +16,11 @@ echo 'one two' >tree/page.md
 printf '%s\n' 'one two' '| three |four|five|' '|---|--:|---|' '```' '| eight |' '```' >tree/README.md
 words 0 "2 pages, 12 words"
 
-seq 700 >tree/README.md
+seq 800 >tree/README.md
 seq 49300 >tree/page.md
 words 0 "2 pages, 50000 words"
 seq 49301 >tree/page.md
 words 1 "the manual: 50001 words, but its budget is 50000"
-seq 701 | tee tree/README.md >tree/page.md
-words 1 "README.md: 701 words, but its budget is 700"
+seq 801 | tee tree/README.md >tree/page.md
+words 1 "README.md: 801 words, but its budget is 800"
 finish

@@ -10,7 +10,7 @@ from pathlib import Path
 from markdown import ROOT, all_pages, prose, read_lines
 
 TOTAL_MAX = 50_000
-README_MAX = 700
+README_MAX = 800
 
 
 def count(page: Path) -> int:
