@@ -51,9 +51,17 @@ expect 3 'the server of n1 has a thread that has been in a busy loop' replay res
 
 after_restart late-death 'time.sleep(30); raise OSError("out of files")'
 expect 1 'no put had succeeded for' replay restart.scn --node late-death/sample.server
-after_restart death 'raise OSError("out of " + "files")'
+after_restart death 'print(chr(9) + "at frame", flush=True); raise OSError("out of " + "files")'
 expect 1 panicked replay restart.scn --node death/sample.server
 equal "$(grep -c 'OSError: out of files' out) $(grep -c 'in __init__' out)" '1 1' 'the copies of the message and the backtrace'
+prints '      at frame'
 lacks out 'no put had succeeded'
 lacks out 'have the hash'
+
+# Of many faults, a wrong result cites those between its operations.
+after_restart forgetful 'del self.log[1:]'
+{ sed 2q restart.scn && for i in $(seq 12); do printf 'clock n%s wall forward %sms\nrun 1ms\n' $((i % 3 + 1)) "$i"; done && sed 1,2d restart.scn; } >noisy.scn
+expect 1 'lost write' replay noisy.scn --node forgetful/sample.server
+prints 'n1 crashed'
+lacks out 'wall clock'
 finish

@@ -20,7 +20,7 @@ struct choice_of_faults {
     uint64_t first_step; /* The first one that the rule has cited. */
     uint32_t matched;    /* Bit i: item i of the evidence is a fault of the history. */
     uint32_t count, room;
-    bool is_incomplete;
+    bool takes_unrelated, is_incomplete;
     struct chosen {
         const struct past_fault *fault;
         enum past_kind kind;
@@ -101,7 +101,7 @@ static void choose(const struct fault_history *h, struct choice_of_faults *s) {
             const struct past_fault *f = &list->ring[(list->count - age) % PAST_FAULTS_MAX];
             if (f->number == 0 || f->step > s->v->step || update_citation(s, f, kind)) continue;
             if (is_related(s, f, kind)) add_clues(h, s, f, kind);
-            else if (!s->c->is_scripted && !is_related_in_store(s, f, kind, age == 1)) continue;
+            else if (!s->takes_unrelated && !is_related_in_store(s, f, kind, age == 1)) continue;
             if (s->count < s->room) s->chosen[s->count++] = (struct chosen){f, kind};
             else s->is_incomplete = true;
         }
@@ -164,8 +164,15 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
                                  .v = v,
                                  .involved = violation_nodes(v),
                                  .first_step = has_step ? v->evidence[0].step : v->step,
+                                 .takes_unrelated = c->is_scripted,
                                  .room = cites_all ? SCENARIO_FAULTS_MAX : RANDOM_FAULTS_MAX};
     choose(h, &s);
+    if (s.is_incomplete &&
+        v->check == CHECK_KEY_VALUE) { /* Delays must not displace the leaders. */
+        s.takes_unrelated = false;
+        s.matched = s.count = 0;
+        choose(h, &s);
+    }
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
     const struct evidence *previous = NULL;
     for (uint32_t i = 0; i < s.count; i++) previous = cite(h, &s, s.chosen[i], previous);

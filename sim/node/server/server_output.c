@@ -38,9 +38,11 @@ void server_output_add_lines(const struct server_output *o, const char *headline
     const bool has_cause = strlen(headline) < UNCUT_MAX && strstr(headline, o->cause) != NULL;
     for (uint64_t i = o->count > PRINTED_LINES_KEPT ? o->count - PRINTED_LINES_KEPT : 0;
          i < o->count; i++) {
-        if (has_cause && strcmp(o->lines[i % PRINTED_LINES_KEPT], o->cause) == 0) continue;
+        const char *line = o->lines[i % PRINTED_LINES_KEPT];
+        if (has_cause && strcmp(line, o->cause) == 0) continue;
         text_add(t, "\n");
-        text_add_printable(t, o->lines[i % PRINTED_LINES_KEPT]);
+        for (; *line == '\t'; line++) text_add(t, "  ");
+        text_add_printable(t, line);
     }
 }
 
