@@ -50,7 +50,7 @@ while read -r protocol code line; do
         status=$?
         [ $status -eq 3 ] || break
     done
-    equal $status "$code" "the last exit status for $protocol with '$line'"
+    equal "$status" "$code" "the last exit status for $protocol with '$line'"
 done <<'END'
 udp 1 allows = early-faults
 tcp 3 allows = early-faults

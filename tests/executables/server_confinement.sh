@@ -46,4 +46,15 @@ equal "$(find "/proc/$process/fd" -lname 'socket:*' -o -lname "$work/real")" '' 
 kill -KILL "$pid"
 ends_with 137
 wait_for has_ended
+
+# A program that the system kills is no finding.
+printf '%s\n' 'int main(void) { for (;;) write(1, "tick\n", 5), sleep(1); }' >tick.c
+program tick -include unistd.h tick.c
+describe ./tick
+printf '%s\n' 'cluster 1' 'run 80000s' >long.scn
+start "$raftsim" replay long.scn --node test.server --trace
+wait_for grep -q tick background.out
+for worker in $(children "$pid"); do children "$worker"; done | xargs kill -KILL 2>/dev/null
+ends_with 3
+prints 'was killed, perhaps for lack of memory'
 finish

@@ -8,6 +8,8 @@ require python3
 template correct
 printf '%s\n' 'cluster 3' 'mode manual' 'elect n3' 'expect leader n3' 'elect n1' 'expect leader n1' >elect.scn
 exits 0 replay elect.scn --node correct/sample.server
+sed -i '/^mode/d' elect.scn
+expect 0 '1   0.000000  timeout n3' replay elect.scn --node correct/sample.server --trace # Peers need no help while time passes.
 
 # A client's connections change no election.
 for requests in '' 'get n1 k1;get n2 k1;get n3 k1'; do
@@ -31,6 +33,14 @@ expect 1 'stale read: get' replay short.scn --node stale/sample.server --expect 
 prints 'a partition separated' 'the leader instead of'
 equal "$(for seed in 2 3 4 5 6 7; do "$raftsim" replay short.scn --node stale/sample.server --seed $seed --quiet && echo fails; done |
     grep -c -m 4 '^fails')" 4 'the first other seeds that fail'
+
+# Both ends of a link get roles, and statements about all nodes are joined.
+template forgetful server.py 's/self.save()  # A killed.*/del self.log[1:]/'
+echo 'cluster 2;run 1s;put leader k1 v1;run 1s;crash n1;crash n2;restart n1;restart n2;run 1s;get leader k1;run 1s' | tr ';' '\n' >all.scn
+expect 0 'restart all' shrink all.scn --node forgetful/sample.server -j 1
+template impatient server.py 's/^    def begin_term.*/&\n        assert not self.leader/'
+echo 'cluster 2;run 1s;delay leader -> follower until 3s;run 1s' | tr ';' '\n' >link.scn
+expect 0 'delay leader -> follower' shrink link.scn --node impatient/sample.server -j 1
 
 # A recording has the settings that the node ignores, and the pauses of processes.
 program store "$programs/store.c" -DRACE

@@ -18,6 +18,9 @@ expect 3 'no write succeeds even without faults' run --node client-port/sample.s
 prints 'most often with: ConnectionRefusedError' 'the client of n2 cannot reach port 7001 of n2 (refused' 'TCP port 7000 (only on loopback)' '0 passed, 0 failed'
 lacks err 'time limit'
 
+template socket-path client.py 's/socket.socket()/socket.socket(socket.AF_UNIX)/' 's/("127.0.0.1", 7000)/chr(0) + "db"/'
+expect 3 'the client of n2 cannot reach a Unix socket' run --node socket-path/sample.server "$@"
+
 template peer-port server.py 's/(peer), PORT)/(peer), 7002)/' 's/^Server(/print("it starts", flush=True)\n&/'
 expect_json 3 'records("error")[0].kind == "no-write"' run --node peer-port/sample.server "$@"
 prints 'the server of n1 cannot reach port 7002 of n' 'listens on UDP port 7000' 'it starts'

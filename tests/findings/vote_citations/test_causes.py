@@ -18,6 +18,10 @@ def test_a_voter_that_syncs_before_it_replies_is_not_blamed(sim):
     assert finding["variant"] == "votes-missing"
 
 
+def test_a_reply_to_a_rival_is_no_second_reply(sim):
+    assert sim.run("replay rivals.scn --node hosted:E02", 1).text.count("already replied") == 1
+
+
 def test_a_voter_whose_old_reply_is_counted_is_not_blamed(sim):
     finding = failure(sim, "stale_vote", "stale_vote")
     assert "without a quorum: of 3 voters, only the votes of n1 can" in finding["text"]
