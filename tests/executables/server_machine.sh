@@ -49,8 +49,12 @@ expect 3 "$withheld" run "$@" --nodes 1 --seed 1 --steps 10 --set creation-crash
 describe './machine lack' && expect 3 'a program cannot start another one' replay wait.scn "$@"
 prints 'raftsim has withheld /sys/class/net'
 describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
-describe './machine code' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
-describe './machine slow' && expect 3 'longer than --hang-after in one step, in compute_slowly' run "$@" --nodes 1 --seed 1 --hang-after 1s
+describe './machine code 2f1100000000' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
+# In the legacy layout of Linux, the runtime needs some of these addresses.
+for hint in 291100000000 '2f1100000000 is-taken'; do
+    describe "./machine code $hint" && command_exits 0 setarch --addr-compat-layout "$raftsim" replay wait.scn "$@"
+done
+describe './machine slow' && expect 3 'longer than --hang-after in one step, in compute_slowly' run "$@" --nodes 1 --seed 1 --hang-after 1s --no-shrink
 
 # A thread is delayed between access() and open(), while another one removes the file.
 # count_races SETTING POINT...

@@ -1,10 +1,12 @@
 /* program_memory.h - the addresses of a program, which are the same in every run.
  *
  * The program has all addresses below HIGH_AREA_END. With a usual limit of the stack, Linux puts nothing there by
- * itself, so the runtime and its C library lie above them. */
+ * itself, so the runtime and its C library lie above them. But with vm.legacy_va_layout, Linux maps upwards from
+ * a third of all addresses, so the runtime then also keeps the part from there to HIGH_AREA. */
 #ifndef PROGRAM_MEMORY_H
 #define PROGRAM_MEMORY_H
 
+#include "link_host.h"
 #include "linux/kernel/system_calls.h"
 
 #define TIB (UINT64_C(1) << 40)
@@ -14,7 +16,13 @@
 
 enum { PAGE_BYTES = 4096, PROGRAM_STACK_SIZE = 8 << 20 };
 
-static inline bool is_program_address(uint64_t address) { return address < HIGH_AREA_END; }
+static inline uint64_t low_area_end(void) {
+    return (uint64_t)node_link < HIGH_AREA ? 42 * TIB : HIGH_AREA;
+}
+
+static inline bool is_program_address(uint64_t address) {
+    return address < low_area_end() || (address >= HIGH_AREA && address < HIGH_AREA_END);
+}
 
 static inline uint64_t round_to_pages(uint64_t size) {
     return (size + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;

@@ -152,9 +152,10 @@ int main(int count, char **words) {
     if (IS("read")) assert(access(words[2], R_OK) == 0);
     if (IS("fixed")) mmap((void *)0x600000000000, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
     if (IS("code")) { /* It calls getppid(), to which only the simulated kernel answers 1. */
-        char *code = mmap((void *)0x2f1100000000, 4096, PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
+        char *const hint = (char *)strtoul(words[2], NULL, 16);
+        char *code = mmap(hint, 4096, PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
         memcpy(code, "\xb8\x6e\0\0\0\x0f\x05\xc3", 8);
-        assert(code == (char *)0x2f1100000000 && ((long (*)(void))code)() == 1);
+        assert((code == hint) == (count == 3) && ((long (*)(void))code)() == 1);
     }
     if (IS("lack")) {
         (void)access("/sys/class/net", F_OK), (void)fork(), (void)symlink("a", "b");
