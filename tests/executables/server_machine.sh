@@ -6,7 +6,7 @@
 program machine "$programs/machine.c"
 set -- --node test.server
 
-for name in files system poll locks; do
+for name in files system reservation poll locks; do
     (mkdir $name && cd $name && ONCE=1 ../machine $name >/dev/null) || fail "the case $name fails on Linux"
     describe "./machine $name" && simulate wait.scn && has simulated 'it has worked'
 done
@@ -22,6 +22,9 @@ done <<'END'
 crash n1 keep 99|size 2, age 7
 crash n1|size 1, age 10
 END
+
+printf '%s\n' 'cluster 1' 'run 1s' 'crash n1' 'restart n1' 'run 1s' >restart.scn
+describe './machine reservation' && simulate restart.scn && has simulated 'the store holds 8'
 
 describe './machine create /data/version-2' '[templates]' '/data/myid = wait.scn' && simulate wait.scn && has simulated 'it has worked'
 

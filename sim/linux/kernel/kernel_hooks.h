@@ -26,7 +26,7 @@ struct kernel_hooks {
     char *(*stack)(uint32_t index);     /* The lowest address of THREADED_STACK_SIZE bytes. */
     /* The zeroed pages for mmap(). Without free addresses, the first two return NULL. */
     void *(*take_pages)(size_t size);
-    void *(*take_pages_at)(void *at, size_t size); /* It may be NULL. */
+    void *(*take_pages_at)(void *at, size_t size);
     void (*release_pages)(void *at, size_t size);
     void (*zero_pages)(void *at, size_t size);
     void (*replace_pages)(void *at, size_t size); /* It also removes the mapping of a file. */

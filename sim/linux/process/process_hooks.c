@@ -35,7 +35,8 @@ const struct kernel_hooks kernel_hooks = {
     .panic = panic, .unsupported = unsupported, .shortage = shortage, .exit = task_exit_process,
     .fail = panic, .kill = signals_kill, .note_limit = note_limit,
     .try_allocate = malloc, .full_heap = "the heap is exhausted", .stack = memory_stack,
-    .take_pages = memory_take_pages, .release_pages = memory_release_pages,
+    .take_pages = memory_take_pages, .take_pages_at = memory_take_pages_at,
+    .release_pages = memory_release_pages,
     .change_attributes = link_change_attributes, .is_implied_directory = mounted_implies_directory,
     .counts_polls_across_waits = true, .prolong_poll = task_prolong_poll,
     .zero_pages = memory_replace_pages, .replace_pages = memory_replace_pages};

@@ -32,16 +32,14 @@ static inline uint64_t round_to_pages(uint64_t size) {
 long memory_map(uint64_t address, size_t size, int protection, int flags, int descriptor,
                 uint64_t offset);
 long memory_move_break(uint64_t wanted);
-/* True if the program may change the range directly, with the four calls below. The kernel has all others. */
-bool memory_is_plain(uint64_t address, size_t size);
-long memory_unmap(uint64_t address, size_t size);
-long memory_protect(uint64_t address, size_t size, int protection);
-long memory_advise(void *at, size_t size, int advice);
+/* Serves munmap(), mprotect(), madvise() and msync(), whose range may include files of the disk. */
+long memory_change(long number, const union argument a[6]);
 long memory_remap(const union argument a[6]);
 
 /* These are hooks of the kernel. */
 char *memory_stack(uint32_t index);
 void *memory_take_pages(size_t size);
+void *memory_take_pages_at(void *at, size_t size);
 void memory_replace_pages(void *at, size_t size);
 void memory_release_pages(void *at, size_t size);
 

@@ -11,6 +11,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -71,6 +72,47 @@ static void check_system(void) {
     socklen_t size = sizeof info;
     assert(getsockopt(socket(AF_INET, SOCK_STREAM, 0), IPPROTO_TCP, TCP_INFO, &info, &size) == 0);
     assert(size == sizeof info && info.tcpi_state == TCP_CLOSE);
+}
+
+enum { PAGE = 4096, ACCESS = PROT_READ | PROT_WRITE, ANONYMOUS = MAP_PRIVATE | MAP_ANONYMOUS };
+
+static void map_at(char *at, int protection, int flags, int file) { assert(mmap(at, PAGE, protection, flags, file, 0) == at); }
+
+/* A file keeps its lock for as long as it is mapped. */
+static void map_locked(char *at) {
+    const int file = open("locked", O_CREAT | O_RDWR, 0600);
+    assert(flock(file, LOCK_EX | LOCK_NB) == 0);
+    map_at(at, PROT_READ, MAP_SHARED | MAP_FIXED, file);
+    close(file);
+}
+
+/* Each call covers a file and the reserved pages around it. The second start prints what is durable. */
+static void map_over_reservation(void) {
+    char *const area = mmap(NULL, 3 * PAGE, PROT_NONE, ANONYMOUS, -1, 0), *const middle = area + PAGE;
+    const int file = open("store", O_CREAT | O_RDWR, 0600);
+    assert(ftruncate(file, 2 * PAGE) == 0 && fsync(file) == 0);
+    assert(mmap(middle, PAGE, PROT_READ, MAP_SHARED | MAP_FIXED_NOREPLACE, file, 0) == MAP_FAILED && errno == EEXIST);
+    map_at(middle, PROT_READ, MAP_SHARED | MAP_FIXED, file);
+    printf("the store holds %d\n", *middle);
+    assert(mprotect(area, 3 * PAGE, ACCESS) == 0);
+    memset(area, 7, 3 * PAGE);
+    assert(msync(area, 3 * PAGE, MS_SYNC) == 0 && madvise(area, 3 * PAGE, MADV_DONTNEED) == 0);
+    assert(*area == 0 && *middle == 7 && middle[PAGE] == 0);
+    char *const moved = mremap(middle, PAGE, 2 * PAGE, MREMAP_MAYMOVE);
+    moved[0] = 8;
+    assert(msync(moved, PAGE, MS_SYNC) == 0);
+    moved[0] = 9;
+
+    map_locked(middle);
+    map_at(middle, PROT_NONE, ANONYMOUS | MAP_FIXED, -1);
+    map_locked(middle);
+    map_at(middle, PROT_READ, MAP_SHARED | MAP_FIXED, file);
+    map_locked(middle);
+    assert(mremap(area, PAGE, PAGE, MREMAP_MAYMOVE | MREMAP_FIXED, middle) == middle);
+    map_locked(middle);
+    assert(munmap(area, 3 * PAGE) == 0);
+    map_locked(area);
+    map_at(middle + PAGE, PROT_READ, MAP_SHARED | MAP_FIXED_NOREPLACE, file);
 }
 
 /* The second start prints the time of what the first one has left. */
@@ -142,6 +184,7 @@ int main(int count, char **words) {
     setlinebuf(stdout);
     if (IS("files")) check_files();
     if (IS("system")) check_system();
+    if (IS("reservation")) map_over_reservation();
     if (IS("twice")) write_twice();
     if (IS("poll")) poll_with_waits();
     if (IS("locks")) poll_under_lock();

@@ -1,4 +1,6 @@
 /* mappings.c - mmap(). The mapping of a file is a real one, of its memory in the page cache. */
+#include "mappings.h"
+
 #include "descriptors.h"
 #include "linux/kernel/call_result.h"
 #include "page_cache.h"
@@ -49,6 +51,15 @@ static struct mapping *find(const void *address) {
     struct mapping *m = mappings;
     while (m != NULL && (uintptr_t)address - (uintptr_t)m->start >= m->size) m = m->next;
     return m;
+}
+
+size_t mappings_first_part(const void *start, size_t size, bool *is_mapped) {
+    const struct mapping *m = find(start);
+    *is_mapped = m != NULL;
+    if (m != NULL) return min(size, m->size - (size_t)((const char *)start - m->start));
+    for (m = mappings; m != NULL; m = m->next)
+        size = min(size, (uintptr_t)m->start - (uintptr_t)start);
+    return size;
 }
 
 /* ---- ranges ---- */
@@ -152,7 +163,7 @@ static int take_place_of(void *start, struct mapping *m) {
 /* Every address outside the process's area for mappings counts as occupied. */
 static int take_free_place(void *start, struct mapping *m) {
     if (!is_aligned((uintptr_t)start)) return -EINVAL;
-    if (kernel_hooks.take_pages_at != NULL) m->start = kernel_hooks.take_pages_at(start, m->size);
+    m->start = kernel_hooks.take_pages_at(start, m->size);
     return m->start != NULL ? 0 : -EEXIST;
 }
 
