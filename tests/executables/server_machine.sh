@@ -6,7 +6,7 @@
 program machine "$programs/machine.c"
 set -- --node test.server
 
-for name in files system reservation poll locks; do
+for name in files system reservation compiler poll locks; do
     (mkdir $name && cd $name && ONCE=1 ../machine $name >/dev/null) || fail "the case $name fails on Linux"
     describe "./machine $name" && simulate wait.scn && has simulated 'it has worked'
 done

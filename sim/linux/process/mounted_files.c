@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/param.h>
 #include <unistd.h>
 
@@ -21,7 +22,7 @@ static struct mount {
     struct mount *next;
 } *mounts;
 
-/* An open read-only file from a mount. */
+/* An open file that Linux holds. */
 struct mounted_file {
     enum mount_kind kind;
     int real;
@@ -43,6 +44,18 @@ static long read_file(struct description *d, void *bytes, size_t size) {
     return result;
 }
 
+static long write_at(struct mounted_file *f, const void *bytes, size_t size, long offset) {
+    const long result = REAL(pwrite64, f->real, bytes, size, offset);
+    if (result > 0) f->status.st_size = MAX(f->status.st_size, offset + result);
+    return result;
+}
+
+static long write_file(struct description *d, const void *bytes, size_t size) {
+    const long result = write_at(d->state, bytes, size, (long)d->offset);
+    if (result > 0) d->offset += (uint64_t)result;
+    return result;
+}
+
 static uint32_t events_of(const struct description *d) {
     (void)d;
     return READY_IN;
@@ -53,10 +66,26 @@ static void close_file(const struct description *d) {
     if (f->real > 0) REAL(close, f->real);
 }
 
-static const struct waitable file_type = {S_IFREG, read_file, NULL, events_of, close_file};
+static const struct waitable file_type = {S_IFREG, read_file, write_file, events_of, close_file};
 
 static struct mounted_file *file_of(int descriptor) {
     return readiness_state(description_of(descriptor), &file_type);
+}
+
+static int add_descriptor(enum mount_kind kind, int real, const struct stat *status,
+                          const char *path, int flags) {
+    const int descriptor =
+        readiness_open(&file_type, sizeof(struct mounted_file) + strlen(path) + 1, flags);
+    struct mounted_file *f = file_of(descriptor);
+    if (f == NULL) {
+        REAL(close, real);
+        return descriptor;
+    }
+    f->kind = kind;
+    f->real = real;
+    f->status = *status;
+    stpcpy(f->path, path);
+    return descriptor;
 }
 
 int mounted_file_descriptor(const struct description *d) {
@@ -129,6 +158,47 @@ void mounted_provide_listing(int descriptor) {
         }
     qsort(d->listing->entries, d->listing->count, sizeof buffer[0], compare_names);
     for (size_t i = 0; i < d->listing->count; i++) d->listing->entries[i].d_off = (off_t)i + 1;
+}
+
+/* ---- files in memory ---- */
+
+/* The copies of a client would share such a file. Seals and huge pages are not simulated. */
+long mounted_create_memory(unsigned flags) {
+    enum { NEVER_EXECUTES = 0x8, MAY_EXECUTE = 0x10 }; /* These concern only execve(). */
+    static ino_t count;
+    if (node_link->role == LINK_CLIENT || (flags & ~(MFD_CLOEXEC | NEVER_EXECUTES | MAY_EXECUTE)))
+        return -ENOSYS;
+    const struct stat status = {
+        .st_ino = ++count, .st_mode = S_IFREG | 0777, .st_uid = getuid(), .st_blksize = 4096};
+    const long real = REAL(memfd_create, "raftsim-memory");
+    if (real < 0) return real;
+    return add_descriptor(MOUNT_MEMORY, (int)real, &status, "",
+                          O_RDWR | (flags & MFD_CLOEXEC ? O_CLOEXEC : 0));
+}
+
+static struct mounted_file *memory_of(int descriptor) {
+    struct mounted_file *f = file_of(descriptor);
+    return f != NULL && f->kind == MOUNT_MEMORY ? f : NULL;
+}
+
+long mounted_write(int descriptor, const void *bytes, size_t size, long offset) {
+    struct mounted_file *f = memory_of(descriptor);
+    if (f == NULL) return from_libc(pwrite(descriptor, bytes, size, offset));
+    return write_at(f, bytes, size, offset);
+}
+
+long mounted_truncate(int descriptor, long size) {
+    struct mounted_file *f = memory_of(descriptor);
+    if (f == NULL) return from_libc(ftruncate(descriptor, size));
+    const long error = REAL(ftruncate, f->real, size);
+    if (error == 0) f->status.st_size = size;
+    return error;
+}
+
+/* After this error, posix_fallocate() writes zeros. */
+long mounted_allocate(int descriptor, int mode, long offset, long size) {
+    if (memory_of(descriptor) != NULL) return -EOPNOTSUPP;
+    return from_libc(fallocate(descriptor, mode, offset, size));
 }
 
 /* ---- paths ---- */
@@ -246,18 +316,7 @@ long mounted_open(int directory, const char *name, int flags, mode_t mode) {
         at.mount->kind == MOUNT_REAL ? REAL(open, at.real, O_RDONLY) : open_text(at.mount->source);
     if (real < 0) return real;
     if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
-    const int descriptor =
-        readiness_open(&file_type, sizeof(struct mounted_file) + strlen(at.path) + 1, flags);
-    struct mounted_file *f = file_of(descriptor);
-    if (f == NULL) {
-        REAL(close, real);
-        return descriptor;
-    }
-    f->kind = at.mount->kind;
-    f->real = (int)real;
-    f->status = status;
-    stpcpy(f->path, at.path);
-    return descriptor;
+    return add_descriptor(at.mount->kind, (int)real, &status, at.path, flags);
 }
 
 bool mounted_implies_directory(const char *path) {

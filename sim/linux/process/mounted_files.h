@@ -12,6 +12,7 @@
 enum mount_kind {
     MOUNT_REAL,
     MOUNT_TEXT,
+    MOUNT_MEMORY, /* A file of memfd_create(). It has no path, and is the only writable kind. */
     MOUNT_DESCRIPTORS, /* A directory that lists the open ones. */
     MOUNT_LINK         /* Only readlink() tells it from its target. */
 };
@@ -24,6 +25,8 @@ bool mounted_covers(int directory, const char *name);
 /* True for /tmp and its like, and for the directories above a mount. `path` lacks the first slash. */
 bool mounted_implies_directory(const char *path);
 
+long mounted_create_memory(unsigned flags);
+
 /* These system calls pass to the kernel unless a mount covers their file. Any other call goes to the disk, and
  * finds no mounted file there. */
 long mounted_open(int directory, const char *name, int flags, mode_t mode);
@@ -33,6 +36,9 @@ long mounted_statfs(const char *name, struct statfs *out);
 long mounted_read_link(int directory, const char *name, char *out, size_t size);
 long mounted_chdir(const char *name);
 long mounted_read(int descriptor, void *bytes, size_t size, long offset);
+long mounted_write(int descriptor, const void *bytes, size_t size, long offset);
+long mounted_truncate(int descriptor, long size);
+long mounted_allocate(int descriptor, int mode, long offset, long size);
 long mounted_seek(int descriptor, long offset, int whence);
 long mounted_fstat(int descriptor, struct stat *out);
 void mounted_provide_listing(int descriptor); /* It precedes getdents64(). */

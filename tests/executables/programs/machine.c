@@ -115,6 +115,21 @@ static void map_over_reservation(void) {
     map_at(middle + PAGE, PROT_READ, MAP_SHARED | MAP_FIXED_NOREPLACE, file);
 }
 
+/* A compiler writes its code through one mapping, and runs it through another. */
+static void compile_in_memory(void) {
+    const int file = memfd_create("code", MFD_CLOEXEC), mounted = open("/proc/self/stat", O_RDONLY);
+    assert(fcntl(file, F_GETFD) == FD_CLOEXEC && write(file, "\xb8", 1) == 1 && write(file, "\1", 1) == 1);
+    assert(pwrite(file, "\xc3", 1, 5) == 1 && lseek(file, 0, SEEK_END) == 6);
+    assert(ftruncate(file, PAGE) == 0 && lseek(file, 0, SEEK_END) == PAGE);
+    assert(posix_fallocate(file, 0, 2 * PAGE) == 0 && lseek(file, 0, SEEK_END) == 2 * PAGE);
+    char *const code = mmap(NULL, PAGE, ACCESS, MAP_SHARED, file, 0);
+    int (*const function)(void) = mmap(NULL, PAGE, PROT_READ | PROT_EXEC, MAP_SHARED, file, 0);
+    assert(close(file) == 0 && function() == 1);
+    code[1] = 2;
+    assert(function() == 2);
+    assert(write(mounted, "x", 1) < 0 && pwrite(mounted, "x", 1, 0) < 0 && ftruncate(mounted, 0) < 0);
+}
+
 /* The second start prints the time of what the first one has left. */
 static void write_twice(void) {
     const int file = open("log", O_CREAT | O_WRONLY | O_APPEND, 0600);
@@ -185,6 +200,7 @@ int main(int count, char **words) {
     if (IS("files")) check_files();
     if (IS("system")) check_system();
     if (IS("reservation")) map_over_reservation();
+    if (IS("compiler")) compile_in_memory();
     if (IS("twice")) write_twice();
     if (IS("poll")) poll_with_waits();
     if (IS("locks")) poll_under_lock();
