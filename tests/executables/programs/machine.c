@@ -113,6 +113,11 @@ static void map_over_reservation(void) {
     assert(munmap(area, 3 * PAGE) == 0);
     map_locked(area);
     map_at(middle + PAGE, PROT_READ, MAP_SHARED | MAP_FIXED_NOREPLACE, file);
+
+    char *const large = mmap(NULL, 1 << 30, PROT_NONE, ANONYMOUS, -1, 0);
+    assert(mmap(large, 1 << 30, PROT_NONE, MAP_SHARED | MAP_FIXED, -1, 0) == MAP_FAILED && mprotect(large, PAGE, PROT_READ) == 0);
+    assert(mmap(large, 1 << 30, PROT_NONE, MAP_SHARED | MAP_FIXED, file, 0) == large);
+    assert(mprotect(large, 1 << 30, PROT_READ) == 0 && *large == 9);
 }
 
 /* A compiler writes its code through one mapping, and runs it through another. */
