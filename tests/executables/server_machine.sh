@@ -51,6 +51,8 @@ describe './machine lack' 'absent-calls = fork' 'allows = early-faults'
 expect 3 "$withheld" run "$@" --nodes 1 --seed 1 --steps 10 --set creation-crash=on --set stall-limit=2 --no-shrink
 describe './machine lack' && expect 3 'a program cannot start another one' replay wait.scn "$@"
 prints 'raftsim has withheld /sys/class/net'
+describe './machine helper' 'absent-calls = fork'
+expect 3 'memfd_create(), fallocate(), recvmmsg(), io_uring_setup(), the start of another program' run "$@" --nodes 1 --seed 1 --no-shrink
 describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
 describe './machine code 2f1100000000' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
 # In the legacy layout of Linux, the runtime needs some of these addresses.

@@ -14,6 +14,7 @@
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <time.h>
 #include <unistd.h>
@@ -226,6 +227,14 @@ int main(int count, char **words) {
         (void)socket(AF_INET6, SOCK_STREAM, 0);
         sleep(2);
         if (count > 2) abort();
+    }
+    if (IS("helper")) { /* Like Erlang, it ignores a failed fork(), and passes descriptors to that child. */
+        int ends[2];
+        (void)fork(), (void)syscall(SYS_io_uring_setup, 0, NULL), (void)socketpair(AF_UNIX, SOCK_STREAM, 0, ends);
+        (void)recvmmsg(ends[0], NULL, 0, 0, NULL);
+        (void)fallocate(creat("file", 0600), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, 1);
+        (void)memfd_create("sealed", MFD_ALLOW_SEALING);
+        sendmsg(ends[0], &(struct msghdr){.msg_control = ends, .msg_controllen = sizeof ends}, 0);
     }
     puts("it has worked");
     while (getenv("ONCE") == NULL) pause();
