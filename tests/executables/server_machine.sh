@@ -59,7 +59,8 @@ describe './machine code 2f1100000000' && command_exits 0 prlimit --stack="$(prl
 for hint in 291100000000 '2f1100000000 is-taken'; do
     describe "./machine code $hint" && command_exits 0 setarch --addr-compat-layout "$raftsim" replay wait.scn "$@"
 done
-describe './machine slow' && expect 3 'longer than --hang-after in one step, in compute_slowly' run "$@" --nodes 1 --seed 1 --hang-after 1s --no-shrink
+describe './machine slow' && command_exits 3 timeout 50 "$raftsim" run "$@" --nodes 1 --seed 1 --hang-after 1s
+prints 'longer than --hang-after in one step, in compute_slowly'
 
 # A thread is delayed between access() and open(), while another one removes the file.
 # count_races SETTING POINT...

@@ -52,6 +52,8 @@ static bool save_run(struct repetition *r) {
     const struct common_options *o = r->options;
     const struct finding *finding = &r->finding;
     struct shrink_input run = repetition_input(&o->campaign, finding->seed);
+    /* The endless step of an executable is undecided, and its recording lasts until this limit. */
+    if (finding->result.outcome == RUN_UNDECIDED) run.hang_seconds = o->campaign.hang_seconds;
     struct saved_run a;
     char origin[sizeof a.origin], stem[256];
     repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);

@@ -28,6 +28,7 @@ struct shrink_input {
     uint32_t seconds;      /* The time limit; 0: none. */
     uint64_t budget;       /* The limit of work (trial.h); 0: none. */
     uint32_t workers;      /* 0: cpu_count(). */
+    uint32_t hang_seconds; /* The limit of one step; 0: the default. */
     bool is_impatient;     /* Shrinking ends if its first replays hardly shorten a long scenario. */
     bool confirms_witness; /* The result is continued (confirmation.h). */
     bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
