@@ -4,6 +4,7 @@
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
@@ -108,6 +109,7 @@ static void note_refusal(long number, const union argument a[6], long error) {
         error == ENOSYS || error == ENOTSUP || error == EAFNOSUPPORT || error == ESOCKTNOSUPPORT ||
         error == EPROTONOSUPPORT ||
         (error == EPERM && (number == SYS_symlink || number == SYS_symlinkat)) ||
+        (error == ENOTTY && U(1) != TCGETS && U(1) != TIOCGWINSZ) ||
         (error == EINVAL && (number == SYS_splice || number == SYS_renameat2));
     if (!is_refused || !is_missed(number)) return;
     char text[64];

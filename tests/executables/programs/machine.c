@@ -4,6 +4,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <linux/futex.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <pthread.h>
@@ -12,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
@@ -181,6 +183,16 @@ static void poll_under_lock(void) {
     printf("%ld laps\n", laps);
 }
 
+static void *wake_with_negative_count(void *unused) {
+    while (syscall(SYS_futex, &is_done, FUTEX_WAKE, -1) == 0) usleep(5000);
+    return unused;
+}
+
+static void await_wake(void) {
+    pthread_create(&(pthread_t){0}, NULL, wake_with_negative_count, NULL);
+    syscall(SYS_futex, &is_done, FUTEX_WAIT, 0, NULL);
+}
+
 static void compute_slowly(void) {
     for (;; getppid())
         for (volatile int i = 0; i < 10 * 1000 * 1000; i++) continue;
@@ -210,6 +222,7 @@ int main(int count, char **words) {
     if (IS("twice")) write_twice();
     if (IS("poll")) poll_with_waits();
     if (IS("locks")) poll_under_lock();
+    if (IS("futex")) await_wake();
     if (IS("slow")) compute_slowly();
     for (int i = 0; IS("lines") && i < 1100; i++) puts("a line");
     if (IS("race")) race_for_file();
@@ -231,9 +244,9 @@ int main(int count, char **words) {
     if (IS("helper")) { /* Like Erlang, it ignores a failed fork(), and passes descriptors to that child. */
         int ends[2];
         (void)fork(), (void)syscall(SYS_io_uring_setup, 0, NULL), (void)socketpair(AF_UNIX, SOCK_STREAM, 0, ends);
-        (void)recvmmsg(ends[0], NULL, 0, 0, NULL);
+        (void)recvmmsg(ends[0], NULL, 0, 0, NULL), (void)ioctl(ends[0], TIOCOUTQ, &count);
         (void)fallocate(creat("file", 0600), FALLOC_FL_PUNCH_HOLE | FALLOC_FL_KEEP_SIZE, 0, 1);
-        (void)memfd_create("sealed", MFD_ALLOW_SEALING);
+        (void)memfd_create("sealed", MFD_ALLOW_SEALING), (void)isatty(1), (void)ioctl(1, TIOCGWINSZ, &(struct winsize){0});
         sendmsg(ends[0], &(struct msghdr){.msg_control = ends, .msg_controllen = sizeof ends}, 0);
     }
     puts("it has worked");

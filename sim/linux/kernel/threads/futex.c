@@ -14,8 +14,9 @@ static long futex_wait(const uint32_t *word, uint32_t expected, uint64_t deadlin
     return clocks_wait((struct wait){WAIT_FUTEX, word, deadline_us, NULL}) ? 0 : -ETIMEDOUT;
 }
 
+/* Linux wakes one thread before it looks at the count. */
 static long futex_wake(const uint32_t *word, int count) {
-    const int woken = scheduler_wake(word, count);
+    const int woken = scheduler_wake(word, count > 0 ? count : 1);
     scheduler_preemption_point();
     return woken;
 }
