@@ -6,7 +6,7 @@
 program machine "$programs/machine.c"
 set -- --node test.server
 
-for name in files system reservation compiler futex poll locks; do
+for name in files system watch reservation compiler futex poll locks; do
     (mkdir $name && cd $name && ONCE=1 ../machine $name >/dev/null) || fail "the case $name fails on Linux"
     describe "./machine $name" && simulate wait.scn && has simulated 'it has worked'
 done
@@ -53,6 +53,7 @@ describe './machine lack' && expect 3 'a program cannot start another one' repla
 prints 'raftsim has withheld /sys/class/net'
 describe './machine helper' 'absent-calls = fork'
 expect 3 'memfd_create(), fallocate(), ioctl(), recvmmsg(), io_uring_setup(), the start of another program' run "$@" --nodes 1 --seed 1 --no-shrink
+prints 'the events of inotify'
 describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
 describe './machine code 2f1100000000' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
 # In the legacy layout of Linux, the runtime needs some of these addresses.

@@ -4,6 +4,7 @@
 #include <sched.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/eventfd.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -80,6 +81,16 @@ static long program_alarm(int seconds) { return seconds == 0 ? 0 : system_call_r
 static long program_set_timer(const struct itimerval *wanted, struct itimerval *old) {
     if (wanted != NULL && timerisset(&wanted->it_value)) return system_call_refuse(SYS_setitimer);
     return zeros(old, sizeof *old);
+}
+
+/* Servers watch for an operator's edits, but only they change their disk. So the descriptor of inotify is one
+ * that never becomes readable. */
+static long program_watch_file(const char *name) {
+    static int count;
+    const long error = mounted_access(AT_FDCWD, name, R_OK);
+    if (error < 0) return error;
+    link_withhold("the events of inotify");
+    return ++count;
 }
 
 /* ---- the table ---- */

@@ -13,6 +13,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/inotify.h>
 #include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/stat.h>
@@ -75,6 +76,15 @@ static void check_system(void) {
     socklen_t size = sizeof info;
     assert(getsockopt(socket(AF_INET, SOCK_STREAM, 0), IPPROTO_TCP, TCP_INFO, &info, &size) == 0);
     assert(size == sizeof info && info.tcpi_state == TCP_CLOSE);
+}
+
+static void watch_files(void) {
+    char events[256];
+    const int watcher = inotify_init1(IN_NONBLOCK), first = inotify_add_watch(watcher, ".", IN_MODIFY);
+    assert(first > 0 && inotify_add_watch(watcher, "/usr", IN_MODIFY) > first);
+    assert(inotify_add_watch(watcher, "absent", IN_MODIFY) < 0 && errno == ENOENT);
+    assert(read(watcher, events, sizeof events) < 0 && errno == EAGAIN);
+    assert(inotify_rm_watch(watcher, first) == 0 && close(inotify_init()) == 0);
 }
 
 enum { PAGE = 4096, ACCESS = PROT_READ | PROT_WRITE, ANONYMOUS = MAP_PRIVATE | MAP_ANONYMOUS };
@@ -219,6 +229,7 @@ int main(int count, char **words) {
     if (IS("system")) check_system();
     if (IS("reservation")) map_over_reservation();
     if (IS("compiler")) compile_in_memory();
+    if (IS("watch") || IS("helper")) watch_files();
     if (IS("twice")) write_twice();
     if (IS("poll")) poll_with_waits();
     if (IS("locks")) poll_under_lock();
