@@ -13,6 +13,15 @@ done
 mv simulated first && simulate wait.scn
 cmp first simulated || fail 'the number of laps varies'
 
+# These numbers repeat even if the processor cannot hide its own generator.
+require c++
+command_exits 0 c++ -c "$programs/random_device.cpp"
+for linking in -pie -static-libstdc++; do
+    command_exits 0 c++ $linking random_device.o -o random_device
+    describe ./random_device && simulate wait.scn && mv simulated first && simulate wait.scn
+    equal "$(sort -u first simulated | wc -l)" 2 "the different numbers in two runs with $linking"
+done
+
 # A file's time is lost or kept with its last write.
 describe './machine twice'
 while IFS='|' read -r crash expected; do

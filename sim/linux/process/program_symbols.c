@@ -7,6 +7,7 @@
 
 #include "base/os/elf_symbol.h"
 #include "process_hooks.h"
+#include "processor.h"
 #include "program_clocks.h"
 #include "program_memory.h"
 
@@ -53,19 +54,26 @@ static bool takes_lock(const char *name) {
     return false;
 }
 
-static void examine(struct code *c) {
-    if (c->is_examined) return;
-    c->is_examined = true;
+static void find_table(struct code *c) {
     c->sections = elf_sections(&c->file, &c->header);
     struct elf_table table; /* A full table includes the dynamic one, and is longer. */
     for (size_t next = 0; elf_next_table(&c->file, &next, &table);)
         if (table.count > c->table.count) c->table = table;
+}
+
+static bool make_writable(uint64_t address, size_t size) {
+    const size_t margin = address % PAGE_BYTES;
+    return REAL(mprotect, address - margin, margin + size, PROT_READ | PROT_WRITE | PROT_EXEC) == 0;
+}
+
+static void examine(struct code *c) {
+    if (c->is_examined) return;
+    c->is_examined = true;
+    find_table(c);
     for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
         const uint64_t address = address_of(c, &c->table.symbols[i]);
         const char *name = address != 0 ? elf_name_of(&c->table, &c->table.symbols[i]) : "";
-        if (!takes_lock(name) || REAL(mprotect, address - address % PAGE_BYTES, PAGE_BYTES,
-                                      PROT_READ | PROT_WRITE | PROT_EXEC) != 0)
-            continue;
+        if (!takes_lock(name) || !make_writable(address, 1)) continue;
         if (strcmp(name, "pthread_mutex_lock") == 0) program_clocks_count_locks((uint8_t *)address);
         c->originals[c->breakpoint_count] = *(const uint8_t *)address;
         c->breakpoints[c->breakpoint_count++] = address;
@@ -115,6 +123,28 @@ bool breakpoints_include(uint64_t address) {
 
 /* ---- mappings ---- */
 
+/* This function returns four bytes of getrandom(). */
+extern const char random_code[], random_code_end[];
+__asm__(".pushsection .rodata\n"
+        "random_code: push $0; mov %rsp, %rdi; mov $4, %esi; xor %edx, %edx\n"
+        "    mov $318, %eax; syscall; pop %rax; ret\n"
+        "random_code_end:\n"
+        ".popsection");
+
+/* Most programs that use RDRAND or RDSEED do so through std::random_device of libstdc++. */
+static void replace_random_device(struct code *c) {
+    const size_t size = (uint64_t)random_code_end - (uint64_t)random_code;
+    find_table(c);
+    for (size_t i = 0; i < c->table.count; i++) {
+        const Elf64_Sym *s = &c->table.symbols[i];
+        const uint64_t address = s->st_size >= size ? address_of(c, s) : 0;
+        if (address != 0 &&
+            strcmp(elf_name_of(&c->table, s), "_ZNSt13random_device9_M_getvalEv") == 0 &&
+            make_writable(address, size))
+            memcpy((void *)address, random_code, size);
+    }
+}
+
 void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) {
     const long file_size = REAL(lseek, real_file, 0, SEEK_END);
     const long file = REAL(mmap, 0, file_size, PROT_READ, MAP_PRIVATE, real_file);
@@ -123,6 +153,7 @@ void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) 
     *c = (struct code){address, size, offset, {(char *)file, (size_t)file_size}, .next = codes};
     codes = c;
     are_all_armed = false;
+    if (!processor_hides_rdrand) replace_random_device(c);
 }
 
 void symbols_forget(uint64_t address, size_t size) {
