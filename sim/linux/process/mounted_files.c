@@ -331,20 +331,23 @@ bool mounted_implies_directory(const char *path) {
 /* This result of stat_name() leaves a name to the disk. */
 enum { ON_DISK = 1 };
 
-static long stat_name(int directory, const char *name, struct stat *out) {
+static long stat_name(int directory, const char *name, struct stat *out, int flags) {
     struct location at;
-    return locate(directory, name, &at) ? stat_location(&at, out) : ON_DISK;
+    if (!locate(directory, name, &at)) return ON_DISK;
+    if (at.link_target == NULL || !(flags & AT_SYMLINK_NOFOLLOW)) return stat_location(&at, out);
+    *out = (struct stat){.st_mode = S_IFLNK | ACCESSPERMS, .st_nlink = 1, .st_uid = getuid()};
+    return 0;
 }
 
 long mounted_stat(int directory, const char *name, struct stat *out, int flags) {
     const bool is_empty = name == NULL || name[0] == 0;
     if (is_empty && file_of(directory) != NULL) return mounted_fstat(directory, out);
-    const long result = is_empty ? ON_DISK : stat_name(directory, name, out);
+    const long result = is_empty ? ON_DISK : stat_name(directory, name, out, flags);
     return result == ON_DISK ? from_disk(name, fstatat(directory, name, out, flags)) : result;
 }
 
 long mounted_access(int directory, const char *name, int mode) {
-    const long result = stat_name(directory, name, &(struct stat){0});
+    const long result = stat_name(directory, name, &(struct stat){0}, 0);
     return result == ON_DISK ? from_disk(name, faccessat(directory, name, mode, 0)) : result;
 }
 

@@ -14,7 +14,7 @@ enum mount_kind {
     MOUNT_TEXT,
     MOUNT_MEMORY, /* A file of memfd_create(). It has no path, and is the only writable kind. */
     MOUNT_DESCRIPTORS, /* A directory that lists the open ones. */
-    MOUNT_LINK         /* Only readlink() tells it from its target. */
+    MOUNT_LINK         /* Only readlink() and lstat() tell it from its target. */
 };
 
 /* `source` is the real path, the text or the target. A later mount covers an earlier one. */

@@ -63,6 +63,9 @@ static void check_system(void) {
     sprintf(own, "/proc/%d/stat", getpid());
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) assert(fgetc(fopen(names[i], "r")) != EOF);
     assert(opendir("/sys/devices/system/cpu") == NULL || access("/sys/devices/system/cpu/cpu0", F_OK) == 0);
+    struct stat link;
+    assert(lstat("/proc/self/exe", &link) == 0 && S_ISLNK(link.st_mode) && S_ISREG(status_of("/proc/self/exe").st_mode));
+    assert(lstat("/proc/stat", &link) == 0 && S_ISREG(link.st_mode));
     const int count = count_descriptors();
     assert(dup(0) > 0 && count_descriptors() == count + 1);
     assert(mmap(hint, 1 << 30, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0) == hint);
