@@ -328,13 +328,22 @@ bool mounted_implies_directory(const char *path) {
     return m != NULL;
 }
 
+static bool is_link(const struct location *at) {
+    static const char descriptors[] = "/proc/self/fd/";
+    if (strncmp(at->path, descriptors, strlen(descriptors)) != 0) return at->link_target != NULL;
+    char *end;
+    const long number = strtol(at->path + strlen(descriptors), &end, 10);
+    return *end == 0 && description_of((int)number) != NULL;
+}
+
 /* This result of stat_name() leaves a name to the disk. */
 enum { ON_DISK = 1 };
 
 static long stat_name(int directory, const char *name, struct stat *out, int flags) {
     struct location at;
-    if (!locate(directory, name, &at)) return ON_DISK;
-    if (at.link_target == NULL || !(flags & AT_SYMLINK_NOFOLLOW)) return stat_location(&at, out);
+    const bool is_mounted = locate(directory, name, &at);
+    if (!(flags & AT_SYMLINK_NOFOLLOW) || !is_link(&at))
+        return is_mounted ? stat_location(&at, out) : ON_DISK;
     *out = (struct stat){.st_mode = S_IFLNK | ACCESSPERMS, .st_nlink = 1, .st_uid = getuid()};
     return 0;
 }

@@ -66,6 +66,8 @@ static void check_system(void) {
     struct stat link;
     assert(lstat("/proc/self/exe", &link) == 0 && S_ISLNK(link.st_mode) && S_ISREG(status_of("/proc/self/exe").st_mode));
     assert(lstat("/proc/stat", &link) == 0 && S_ISREG(link.st_mode));
+    assert(lstat("/proc/self/fd/1", &link) == 0 && S_ISLNK(link.st_mode));
+    assert(lstat("/proc/self/fd/999", &link) < 0 && lstat("/proc/self/fd/1x", &link) < 0);
     const int count = count_descriptors();
     assert(dup(0) > 0 && count_descriptors() == count + 1);
     assert(mmap(hint, 1 << 30, PROT_NONE, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0) == hint);
