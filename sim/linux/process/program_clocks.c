@@ -18,36 +18,41 @@ static struct clock_page {
  * nanoseconds in %rdx. After 1,024 readings without a system call, it calls sched_yield(). The wall clocks
  * are 0, 5, 8 and 11, which is the set 0x921. A CPU clock needs the system call. */
 extern const char vdso_code[], vdso_clock_gettime[], vdso_gettimeofday[], vdso_time[], vdso_lock[],
-    vdso_end[];
-__asm__(".pushsection .rodata\n"
-        "vdso_code:\n"
-        ".Lread: lea .Lread + 4096(%rip), %r8\n"
-        "    incq 16(%r8); cmpq $1024, 16(%r8); jb 1f\n"
-        "    mov $24, %eax; syscall\n"
-        "1:  addq $20, (%r8); mov (%r8), %rax\n"
-        "    cmp $11, %edi; ja 2f; mov $0x921, %ecx; bt %edi, %ecx; jnc 2f\n"
-        "    add 8(%r8), %rax\n"
-        "2:  xor %edx, %edx; mov $1000000000, %ecx; div %rcx; ret\n"
-        "vdso_clock_gettime:\n"
-        "    lea -2(%rdi), %eax; cmp $1, %eax; jbe 6f; test %edi, %edi; js 6f\n"
-        "    call .Lread; mov %rax, (%rsi); mov %rdx, 8(%rsi); xor %eax, %eax; ret\n"
-        "6:  mov $228, %eax; syscall; ret\n"
-        "vdso_gettimeofday:\n"
-        "    test %rsi, %rsi; jz 3f; movq $0, (%rsi)\n"
-        "3:  mov %rdi, %rsi; test %rsi, %rsi; jz 4f\n"
-        "    xor %edi, %edi; call .Lread; mov %rax, (%rsi)\n"
-        "    mov %rdx, %rax; xor %edx, %edx; mov $1000, %ecx; div %rcx; mov %rax, 8(%rsi)\n"
-        "4:  xor %eax, %eax; ret\n"
-        "vdso_time:\n"
-        "    mov %rdi, %rsi; xor %edi, %edi; call .Lread\n"
-        "    test %rsi, %rsi; jz 5f; mov %rax, (%rsi)\n"
-        "5:  ret\n"
-        "vdso_lock: lea .Lread + 4096(%rip), %rax\n"
-        "    incq 24(%rax); cmpq $4096, 24(%rax); jb 7f\n"
-        "    mov $24, %eax; syscall\n"
-        "7:  mov 16(%rdi), %eax; mov %eax, %edx; ret\n"
-        "vdso_end:\n"
-        ".popsection");
+    vdso_select[], vdso_end[];
+__asm__(
+    ".pushsection .rodata\n"
+    "vdso_code:\n"
+    ".Lread: lea .Lread + 4096(%rip), %r8\n"
+    "    incq 16(%r8); cmpq $1024, 16(%r8); jb 1f\n"
+    "    mov $24, %eax; syscall\n"
+    "1:  addq $20, (%r8); mov (%r8), %rax\n"
+    "    cmp $11, %edi; ja 2f; mov $0x921, %ecx; bt %edi, %ecx; jnc 2f\n"
+    "    add 8(%r8), %rax\n"
+    "2:  xor %edx, %edx; mov $1000000000, %ecx; div %rcx; ret\n"
+    "vdso_clock_gettime:\n"
+    "    lea -2(%rdi), %eax; cmp $1, %eax; jbe 6f; test %edi, %edi; js 6f\n"
+    "    call .Lread; mov %rax, (%rsi); mov %rdx, 8(%rsi); xor %eax, %eax; ret\n"
+    "6:  mov $228, %eax; syscall; ret\n"
+    "vdso_gettimeofday:\n"
+    "    test %rsi, %rsi; jz 3f; movq $0, (%rsi)\n"
+    "3:  mov %rdi, %rsi; test %rsi, %rsi; jz 4f\n"
+    "    xor %edi, %edi; call .Lread; mov %rax, (%rsi)\n"
+    "    mov %rdx, %rax; xor %edx, %edx; mov $1000, %ecx; div %rcx; mov %rax, 8(%rsi)\n"
+    "4:  xor %eax, %eax; ret\n"
+    "vdso_time:\n"
+    "    mov %rdi, %rsi; xor %edi, %edi; call .Lread\n"
+    "    test %rsi, %rsi; jz 5f; mov %rax, (%rsi)\n"
+    "5:  ret\n"
+    "vdso_lock: lea .Lread + 4096(%rip), %rax\n"
+    "    incq 24(%rax); cmpq $4096, 24(%rax); jb 7f\n"
+    "    mov $24, %eax; syscall\n"
+    "7:  mov 16(%rdi), %eax; mov %eax, %edx; ret\n"
+    "vdso_select: lea .Lread + 4096(%rip), %r12\n"
+    "    incq 24(%r12); cmpq $4096, 24(%r12); jb 8f\n"
+    "    mov %rax, %r12; mov %rcx, %r13; mov $24, %eax; syscall; mov %r12, %rax; mov %r13, %rcx\n"
+    "8:  mov (%rsp), %r12; movswq 1(%r12), %r12; lea 8(%rsp, %r12), %r12; addq $3, (%rsp); ret\n"
+    "vdso_end:\n"
+    ".popsection");
 
 enum { SYMBOLS = 4 /* The first is empty. */, NAME_SIZE = 24, VDSO_SIZE = 2 * PAGE_BYTES };
 enum { VERSION = 2, VERSION_NAME_HASH = 0x3ae75f6 };
@@ -108,21 +113,49 @@ uint64_t program_clocks_map(void) {
     return (uint64_t)address;
 }
 
+static uint64_t address_in_vdso(const char *code) {
+    return (uint64_t)page - PAGE_BYTES + (uint64_t)code - (uint64_t)vdso_code;
+}
+
+static bool write_call(uint8_t *at, uint64_t target) {
+    enum { CALL_INSTRUCTION = 0xe8, CALL_SIZE = 5 };
+    const int64_t distance = (int64_t)(target - (uint64_t)at - CALL_SIZE);
+    if (distance != (int32_t)distance) return false;
+    at[0] = CALL_INSTRUCTION;
+    memcpy(at + 1, &distance, sizeof(int32_t));
+    return true;
+}
+
 /* glibc's function begins with the last two instructions of vdso_lock, which are as long as a call. */
 void program_clocks_count_locks(uint8_t *mutex_lock) {
-    enum { CALL_INSTRUCTION = 0xe8 };
     static const uint8_t branch_target[] = {0xf3, 0x0f, 0x1e, 0xfa},
                          start[] = {0x8b, 0x47, 0x10, 0x89, 0xc2};
     if (memcmp(mutex_lock, branch_target, sizeof branch_target) == 0)
         mutex_lock += sizeof branch_target;
-    const uint64_t counter =
-        (uint64_t)page - PAGE_BYTES + (uint64_t)vdso_lock - (uint64_t)vdso_code;
-    const int64_t distance = (int64_t)(counter - (uint64_t)mutex_lock - sizeof start);
-    if (page == NULL || distance != (int32_t)distance ||
-        memcmp(mutex_lock, start, sizeof start) != 0)
-        return;
-    mutex_lock[0] = CALL_INSTRUCTION;
-    memcpy(mutex_lock + 1, &distance, sizeof(int32_t));
+    if (page != NULL && memcmp(mutex_lock, start, sizeof start) == 0)
+        write_call(mutex_lock, address_in_vdso(vdso_lock));
+}
+
+/* Go links a program at 4 MiB, which is too far for a call. Returns the address of a jump below that, or 0. */
+static uint64_t map_low_jump(uint64_t target) {
+    enum { ADDRESS = 2 << 20 };
+    static const uint8_t jump[] = {0xff, 0x25, 0, 0, 0, 0};
+    if (memory_map(ADDRESS, PAGE_BYTES, PROT_READ | PROT_WRITE | PROT_EXEC,
+                   MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED_NOREPLACE, -1, 0) != ADDRESS)
+        return 0;
+    memcpy(mempcpy((void *)ADDRESS, jump, sizeof jump), &target, sizeof target);
+    return ADDRESS;
+}
+
+/* Go's function begins with the eight bytes of `lea OFFSET(%rsp), %r12`, and %r11 to %r13 are free there. The
+ * small offset moves to the last two bytes, where vdso_select finds it. */
+void program_clocks_count_selects(uint8_t *select) {
+    static const uint8_t start[] = {0x4c, 0x8d, 0xa4, 0x24};
+    if (page == NULL || memcmp(select, start, sizeof start) != 0) return;
+    const uint8_t offset[] = {select[4], select[5]};
+    uint64_t counter = address_in_vdso(vdso_select);
+    if ((uint64_t)select < INT32_MAX) counter = map_low_jump(counter);
+    if (counter != 0 && write_call(select, counter)) memcpy(select + 6, offset, sizeof offset);
 }
 
 void program_clocks_advance(uint64_t now_us) {

@@ -11,6 +11,8 @@ uint64_t program_clocks_map(void); /* Returns the address of the vDSO. */
 /* Makes this writable pthread_mutex_lock() yield after 4,096 locks without a system call, because such a thread may
  * be polling. It leaves an unknown version of that function alone. */
 void program_clocks_count_locks(uint8_t *mutex_lock);
+/* This does the same for Go's select, whose random order makes every lap of a loop different. */
+void program_clocks_count_selects(uint8_t *select);
 /* Moves both clocks of kernel_host forward, unless they are already past that monotonic time. */
 void program_clocks_advance(uint64_t now_us);
 /* These precede and follow the program's code. */
