@@ -5,7 +5,7 @@
 . "$(dirname "$0")/lib.sh"
 require go
 for mode in exe $(is_full && echo pie); do
-    command_exits 0 go build -buildmode=$mode -o selecting "$programs/selecting.go"
+    command_exits 0 go build -buildmode="$mode" -o selecting "$programs/selecting.go"
     describe ./selecting && simulate wait.scn && has simulated laps
     mv simulated first && simulate wait.scn
     cmp first simulated || fail "the number of laps varies in mode $mode"
