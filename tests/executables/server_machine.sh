@@ -63,6 +63,7 @@ prints 'raftsim has withheld /sys/class/net'
 describe './machine helper' 'absent-calls = fork'
 expect 3 'memfd_create(), fallocate(), ioctl(), recvmmsg(), io_uring_setup(), the start of another program' run "$@" --nodes 1 --seed 1 --no-shrink
 prints 'the events of inotify'
+describe './machine beyond' && simulate wait.scn && has simulated 'it has worked'
 describe './machine fixed' && expect 3 'sanitizers are not supported' replay wait.scn "$@"
 describe './machine code 2f1100000000' && command_exits 0 prlimit --stack="$(prlimit --stack --noheadings --output HARD | tr -d ' ')" "$raftsim" replay wait.scn "$@"
 # In the legacy layout of Linux, the runtime needs some of these addresses.

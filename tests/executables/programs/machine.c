@@ -245,6 +245,8 @@ int main(int count, char **words) {
     if (IS("create")) assert(mkdir(words[2], 0700) == 0);
     if (IS("read")) assert(access(words[2], R_OK) == 0);
     if (IS("fixed")) mmap((void *)0x600000000000, 4096, PROT_READ, MAP_PRIVATE | MAP_ANONYMOUS | MAP_FIXED, -1, 0);
+    if (IS("beyond")) /* These addresses are the runtime's. */
+        assert(mmap((void *)0x600000000000, PAGE, PROT_READ, MAP_SHARED | MAP_FIXED_NOREPLACE, open("file", O_CREAT, 0600), 0) == MAP_FAILED);
     if (IS("code")) { /* It calls getppid(), to which only the simulated kernel answers 1. */
         char *const hint = (char *)strtoul(words[2], NULL, 16);
         char *code = mmap(hint, 4096, PROT_WRITE | PROT_EXEC, MAP_PRIVATE | MAP_ANONYMOUS, -1, 0);
