@@ -253,7 +253,8 @@ static void print_original_run(FILE *out, const struct finding *f,
         trace_ring_print(context->trace, out);
     }
     if (context->description != NULL) {
-        if (!is_repeated(context->description->waits_for, finding_describe(f).message))
+        if (context->is_verbose ||
+            !is_repeated(context->description->waits_for, finding_describe(f).message))
             advice_print_lines(wording, "waits for", context->description->waits_for);
         if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
     }
