@@ -58,6 +58,8 @@ static void reflect(struct observer *self, const struct cluster *c, const struct
         differ(m, action, action->node, error.text);
         return;
     }
+    /* As in a recording: what a paused machine does not do is no action. */
+    if (action->type == ACTION_PAUSE || action->type == ACTION_RESUME) return;
     cluster_run(m->simulator.cluster, action->at_us);
     if (player_do(&m->player, &s->statements[0]) != NULL) {
         differ(m, action, action->node, "capability to do it");
