@@ -56,4 +56,6 @@ found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | w
 states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
 states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
 states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
+states ../docs/evidence/rediscovery.md "find $(found blind-executables.tsv 4) regressions"
+states ../README.md "**$(found blind-executables.tsv 4)** other regressions"
 exit $code
