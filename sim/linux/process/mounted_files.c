@@ -349,7 +349,9 @@ static long stat_name(int directory, const char *name, struct stat *out, int fla
 }
 
 long mounted_stat(int directory, const char *name, struct stat *out, int flags) {
-    const bool is_empty = name == NULL || name[0] == 0;
+    if (name == NULL && !(flags & AT_EMPTY_PATH)) return -EFAULT;
+    if (name == NULL) name = "";
+    const bool is_empty = name[0] == 0;
     if (is_empty && file_of(directory) != NULL) return mounted_fstat(directory, out);
     const long result = is_empty ? ON_DISK : stat_name(directory, name, out, flags);
     return result == ON_DISK ? from_disk(name, fstatat(directory, name, out, flags)) : result;

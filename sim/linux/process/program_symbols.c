@@ -72,7 +72,8 @@ static void examine(struct code *c) {
     find_table(c);
     for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
         const uint64_t address = address_of(c, &c->table.symbols[i]);
-        const char *name = address != 0 ? elf_name_of(&c->table, &c->table.symbols[i]) : "";
+        if (address == 0) continue;
+        const char *name = elf_name_of(&c->table, &c->table.symbols[i]);
         if (strcmp(name, "runtime.selectgo") == 0 && make_writable(address, sizeof(uint64_t)))
             program_clocks_count_selects((uint8_t *)address);
         if (!takes_lock(name) || !make_writable(address, 1)) continue;

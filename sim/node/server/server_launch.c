@@ -127,7 +127,8 @@ static void search_path(const char *name, char out[LONG_PATH_SIZE]) {
 static bool holds_home(const char *directory) {
     char home[PATH_MAX];
     if (directory[0] == 0) return true;
-    if (getenv("HOME") == NULL || realpath(getenv("HOME"), home) == NULL) return false;
+    const char *given = getenv("HOME");
+    if (given == NULL || realpath(given, home) == NULL) return false;
     return strcmp(directory, home) == 0 || below(directory, home) != NULL;
 }
 
