@@ -101,7 +101,9 @@ finds 1 linearizable-reads/stale-read@earlier-term replication.go 's/s.notifyAll
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/r.getLastEntry()/r.getLastLog()/'
 finds 3 progress/not-converged/replication@missing-entries replication.go '/Abort pipeline if not successful/,/}/s/return/continue/'
 # These two have the signatures of known findings, but not their conditions.
-finds 1 linearizable-reads/stale-read@earlier-term raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
+finds 1 '' raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
+grep -E -e '--known file: (linearizable-reads/stale-read@earlier-term|read-quorum/.*@replies-missing)' out || # Either may come first.
+    fail "a read with too small a quorum is not found"
 finds 3 progress/message-storm/replication@snapshots-repeat replication.go '/StoreUint64(&s.nextIndex, meta.Index+1)/d'
 
 code=0
