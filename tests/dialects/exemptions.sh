@@ -35,6 +35,7 @@ exits 0 fmt --check "$scenarios"/*.scn
 
 # These correct nodes pass too.
 exits 0 replay "$root/tests/dialects/safe"
+exits 0 replay "$root/tests/dialects/safe/acknowledged-before-applied.scn" --seeds 1..30 # A quarter of them end with such a command.
 
 command_exits 2 env RAFTSIM_WITHOUT_EXEMPTION=nothing "$raftsim" run --seed 1
 prints RAFTSIM_WITHOUT_EXEMPTION nothing

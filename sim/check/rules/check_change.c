@@ -56,11 +56,13 @@ static uint64_t last_change_of_voters(const struct checks *k, const struct log_s
     return past;
 }
 
-/* The leader that has appended the entry shows what it knew, even if another one defers its status. */
+/* The leader that has appended the entry shows what it knew, even if another one defers its status.
+ * One that has recovered the entry from its disk has forgotten that. */
 static bool may_be_committed(struct checks *k, const struct observation *o, uint64_t pending,
                              uint64_t index) {
     uint64_t term = record_of(k, shadow_at(&k->nodes[o->node].memory, index))->term;
-    bool is_own = o->after->role == NODE_LEADER && term == o->after->term;
+    bool is_own =
+        o->after->role == NODE_LEADER && term == o->after->term && !o->is_first_of_incarnation;
     if (pending <= k->chain.last ||
         (is_own && sees(k, SEES_COMMIT) && unseen_may_have_deferred_commit(k, o, pending)))
         return false;

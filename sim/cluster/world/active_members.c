@@ -48,7 +48,9 @@ struct node_members active_members_latest(const struct cluster *c, node_id id) {
     return members_at(c, id, last_of(c, id));
 }
 
+/* A hidden commit index is known only up to the last applied command, and a configuration may follow that. */
 struct node_members active_members_committed(const struct cluster *c, node_id id) {
+    if (c->processes[id].is_alive && !node_knows_commit(c->impl)) return cluster_members(c, id);
     return members_at(c, id, commit_of(c, id));
 }
 
