@@ -188,6 +188,7 @@ static void write_about(struct json_writer *w, const struct page_run *run) {
     json_put_uint(w, "nodes", t->node_count);
     json_put_uint(w, "level", t->level);
     json_put_uint(w, "checkedLevel", t->checked_level);
+    json_put_bool(w, "hasRoles", t->has_roles);
     json_put_bool(w, "isStore", t->is_store);
     if (t->index_origin != 0) json_put_uint(w, "indexOrigin", t->index_origin);
     json_put_uint(w, "calmRow", t->liveness_row);

@@ -9,6 +9,7 @@
 #include "check/describe/action_text.h"
 #include "cluster/world/command.h"
 #include "cluster/world/presumed_leader.h"
+#include "cluster/world/wire/wire_traffic.h"
 
 #define NAME_OF(name) #name,
 const char *const timeline_column_names[] = {TIMELINE_COLUMNS(NAME_OF)};
@@ -21,6 +22,11 @@ static_assert((int)TIMELINE_COLUMN_COUNT <= (int)COLUMNS_MAX, "");
 
 /* ---- nodes ---- */
 
+static void read_sent_role(const struct sent_role *shown, int64_t cell[]) {
+    cell[TIMELINE_FIELD_role] = shown->role;
+    cell[TIMELINE_FIELD_term] = (int64_t)shown->term;
+}
+
 static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     const struct node_view *v = cluster_view(c, id);
     struct node_members members;
@@ -29,6 +35,7 @@ static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     cell[TIMELINE_FIELD_role] =
         !node_takes_commands(c->impl) && id == leader_acting(c) ? NODE_LEADER : v->role;
     cell[TIMELINE_FIELD_term] = (int64_t)v->term;
+    if (wire_shows_roles(c)) read_sent_role(&c->processes[id].sent_role, cell);
     cell[TIMELINE_FIELD_vote] = v->vote;
     cell[TIMELINE_FIELD_commit] = (int64_t)v->commit;
     cell[TIMELINE_FIELD_last] = (int64_t)v->last;
@@ -315,6 +322,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->node_count = cluster_count(c);
     t->level = cluster_reported_level(c);
     t->checked_level = c->level;
+    t->has_roles = t->level >= LEVEL_ROLE || wire_shows_roles(c);
     t->is_store = !node_takes_commands(c->impl);
     t->index_origin = node_index_origin(c->impl);
     if (t->end_step != 0 && e->step > t->end_step) return;

@@ -115,6 +115,7 @@ struct timeline {
     uint32_t node_count;
     enum level level;         /* What the nodes reveal. */
     enum level checked_level; /* What the checks see of that; the setting `observe` lowers it. */
+    bool has_roles;           /* Reports or decoded messages show the roles and terms. */
     bool is_store;            /* It applies nothing, and at level 0 its leader is presumed. */
     uint64_t index_origin;    /* The viewer adds it to the indexes in the columns. */
     bool is_resuming;         /* Rows were left out just before. */

@@ -86,7 +86,7 @@ function mergeViews(views) {
 function viewHeading(run, { nodes, row }) {
   const roles = nodes.map(node => {
     const state = run.state(node, row);
-    return !state.alive ? 'down' : run.about.level >= LEVEL_ROLE ? `${state.roleText}, term ${state.term}` : '';
+    return !state.alive ? 'down' : run.about.hasRoles ? `${state.roleText}, term ${state.term}` : '';
   });
   const lines = [...new Set(roles)].filter(Boolean).map(role => {
     const holders = nodes.filter((_, i) => roles[i] === role);

@@ -100,8 +100,9 @@ function cutLine(run, row) {
 
 // `selected`: the node that the reader follows; 0: none.
 function showNodes(run, row, selected) {
-  const fields = FIELDS.filter(([field, , level]) => Number(level) <= run.about.level && !(run.about.isStore && field === 'applied'));
-  const head = make('tr', {}, make('th', {}, 'node'), make('th', {}, run.about.level >= LEVEL_ROLE ? 'role' : 'state'), fields.map(([, name]) => make('th', {}, name)));
+  const fields = FIELDS.filter(([field, , level]) => (Number(level) <= run.about.level || field === 'term' && run.about.hasRoles)
+    && !(run.about.isStore && field === 'applied'));
+  const head = make('tr', {}, make('th', {}, 'node'), make('th', {}, run.about.hasRoles ? 'role' : 'state'), fields.map(([, name]) => make('th', {}, name)));
   const lines = run.nodes.map(node => {
     const now = run.state(node, row), before = row > 0 ? run.state(node, row - 1) : now;
     const role = [now.roleText, ...troublesOf(now)].join(', ');

@@ -173,7 +173,7 @@ function showVerdict(run) {
 function showTimelineLabels(run) {
   const named = run.nodes.length <= 3 ? run.nodes : [1, run.nodes.length];
   byId('overview-nodes').replaceChildren(...named.map(node => make('span', {}, `n${node}`)));
-  byId('overview-candidate').hidden = run.about.level < LEVEL_ROLE;
+  byId('overview-candidate').hidden = !run.about.hasRoles;
   byId('overview-first').textContent = `step ${run.step[0]}`;
   byId('overview-last').textContent = `step ${run.step[run.lastRow]}`;
 }

@@ -5,7 +5,7 @@
 
 const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const LETTERS = ['F', 'P', 'C', 'L'];
-const LEVEL_ROLE = 1, LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
+const LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
 const INTERVAL_COLUMNS = 4;
 const FAULTS = { crash: 'crash', stop: 'crash', restart: 'crash', upgrade: 'crash', shutdown: 'crash', wipe: 'disk', corrupt: 'disk', tear: 'disk', disk: 'disk',
   interrupt: 'crash', pause: 'clock', resume: 'clock', clock: 'clock', drop: 'loss', duplicate: 'loss', disconnect: 'loss',
@@ -196,8 +196,8 @@ class Run {
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
     for (const name of ['commit', 'last', 'applied', 'durable', 'snapshot']) state[name] &&= this.origin + state[name];
     state.letter = state.alive ? LETTERS[state.role] : '-';
-    state.roleText = !state.alive ? 'down' : this.about.level >= LEVEL_ROLE || state.role === 3 ? ROLES[state.role] : 'up';
-    state.sign = this.about.level >= LEVEL_ROLE ? state.letter + state.term : state.roleText;
+    state.roleText = !state.alive ? 'down' : this.about.hasRoles || state.role === 3 ? ROLES[state.role] : 'up';
+    state.sign = this.about.hasRoles ? state.letter + state.term : state.roleText;
     return state;
   }
 

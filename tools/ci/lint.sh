@@ -97,7 +97,7 @@ lint_shell() {
 lint_python() {
     typed=$(sources '*.py' tools sdk/server $outside) tests=$(sources '*.py' tests)
     inputs $typed $tests | "$cached" flake8 --max-line-length 140 --extend-ignore E203 $typed $tests &&
-        inputs $typed sdk/python | MYPYPATH=sdk/python:sdk/server/python MYPY_CACHE_DIR=$work/mypy "$cached" mypy --strict $typed
+        inputs $typed sdk/python | MYPYPATH=sdk/python:sdk/server/python:sdk/server/decoders MYPY_CACHE_DIR=$work/mypy "$cached" mypy --strict $typed
 }
 
 lint_go() {

@@ -236,6 +236,8 @@ static const struct field summary_rows[] = {
     {"signatures_partly_off", "the rules that an exemption has turned off for some cases"},
     {"level, checks_off", "the level of the checks, and those that it leaves off; absent if a node "
                           "of `node.h` reveals everything"},
+    {"decodes_messages",
+     "true if the Raft messages of an executable are checked; otherwise absent"},
     {"signatures_off",
      "with `level`: the signatures of the other checks that no run of this node can report"},
     {"faults_off",

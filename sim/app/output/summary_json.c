@@ -123,13 +123,15 @@ static void put_level(struct json_writer *w, const struct campaign *c) {
     check_set checks = rules_off_checks(&off);
     if (off.level == LEVEL_NODE_H) return;
     json_put_uint(w, "level", off.level);
+    if (off.has_messages) json_put_bool(w, "decodes_messages", true);
     json_begin_array(w, "checks_off");
     for (uint32_t i = 0; i < CHECK_COUNT; i++)
         if (checks & check_bit(i)) json_put_string(w, NULL, check_table[i].name);
     json_close(w);
     json_begin_array(w, "signatures_off");
     for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
-        if (off.is_off[i] && !(checks & check_bit(message_table[i].check)))
+        if (off.is_off[i] && rules_off_applies(&off, i) &&
+            !(checks & check_bit(message_table[i].check)))
             json_put_string(w, NULL, message_signature(i).text);
     json_close(w);
 }

@@ -73,7 +73,8 @@ static void list_off(const struct rules_off *off, struct items_off *checks,
                 (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
     for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
         const struct violation_message *m = &message_table[i];
-        if (!off->is_off[i] || (set & check_bit(m->check)) || message_level(i) > off->level)
+        if (!off->is_off[i] || !rules_off_applies(off, i) || (set & check_bit(m->check)) ||
+            message_level(i) > off->level)
             continue;
         rules->items[rules->count++] =
             (struct item_off){check_table[m->check].name, m->id, rules_off_message_needs(off, i)};
@@ -108,7 +109,7 @@ void unchecked_print_faults(FILE *out, const struct campaign *c) {
 
 static bool lacks_optional_rules(const struct rules_off *off) {
     for (enum message_id m = 0; m < MESSAGE_COUNT && off->level != LEVEL_NODE_H; m++)
-        if (off->is_off[m] && message_level(m) <= off->level) return true;
+        if (off->is_off[m] && !message_is_of_wire(m) && message_level(m) <= off->level) return true;
     return false;
 }
 
@@ -118,9 +119,15 @@ static void print_plainly(FILE *out, const struct campaign *c, const struct rule
     size_t faults = 0;
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
         faults += campaign_omits_fault(c, fault);
-    if (off->level == LEVEL_CALLS) text_add(&t, ", terms, votes");
-    if (off->level < LEVEL_LOG) text_add(&t, ", logs");
-    if (off->level <= LEVEL_LOG) text_add(&t, ", match indexes");
+    if (off->has_messages) {
+        if (off->is_off[MESSAGE_WIRE_EARLY_COMMIT]) text_add(&t, ", quorums of votes and commits");
+        if (off->is_off[MESSAGE_WIRE_UNSYNCED_VOTE]) text_add(&t, ", syncs");
+        text_add(&t, ", state that no message shows");
+    } else {
+        if (off->level == LEVEL_CALLS) text_add(&t, ", terms, votes");
+        if (off->level < LEVEL_LOG) text_add(&t, ", logs");
+        if (off->level <= LEVEL_LOG) text_add(&t, ", match indexes");
+    }
     if (lacks_optional_rules(off)) text_add(&t, ", some optional rules");
     if (faults > 0) text_add(&t, ", %zu kind%s of disk fault", faults, plural(faults));
     if (t.length > 0) fprintf(out, "not checked: %s (see -v)\n", items + strlen(", "));

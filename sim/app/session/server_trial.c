@@ -1,6 +1,8 @@
 /* server_trial.c - waits for a first write, and then measures how long the cluster needs to replace its leader. */
 #include "server_trial.h"
 
+#include <string.h>
+
 #include "app/output/output.h"
 #include "base/os/shared_memory.h"
 #include "check/describe/log_history.h"
@@ -18,6 +20,7 @@ struct server_trial {
     struct run_result result;
     bool has_written;
     uint64_t failover_us; /* 0: it is unknown. */
+    uint64_t decoded[WIRE_KIND_COUNT];
 };
 
 /* Isolates the node, and returns the time until another acknowledges a put; 0: a check has ended the run. */
@@ -72,6 +75,7 @@ static void try_in_child(void *context) {
         t->failover_us = measure_failover(&s, (node_id)(1 + (first + i) % config.nodes));
         if (t->failover_us == 0 || t->failover_us >= config.election_us_min / 2) break;
     }
+    memcpy(t->decoded, c->wire.totals, sizeof t->decoded);
     simulator_free(&s);
 }
 
@@ -99,6 +103,13 @@ static void check_failover(uint64_t took_us, uint64_t timeout_us, struct verdict
                 (double)took_us / 1e6, (double)timeout_us / 1e6);
 }
 
+static void report_decoded(const struct server_trial *t) {
+    char counts[OUTPUT_TEXT_MAX];
+    struct text text = text_begin(counts, sizeof counts);
+    wire_add_counts(&text, t->decoded);
+    if (text.length > 0) output_line(stderr, "decoded in a trial run: ", counts);
+}
+
 /* A single seed usually reproduces a finding. Any other failure of the trial is left to the seeds, which explain it. */
 bool server_trial_run(const struct campaign *c, struct verdict *verdict,
                       struct campaign_result *result) {
@@ -118,6 +129,7 @@ bool server_trial_run(const struct campaign *c, struct verdict *verdict,
     result->error = os_error;
     const bool is_stuck =
         child.state == SUBPROCESS_DONE && t->result.outcome == RUN_STALLED && !t->has_written;
+    report_decoded(t);
     if (is_stuck) report_no_write(t, verdict);
     if (child.state == SUBPROCESS_DONE)
         check_failover(t->failover_us, node_declarations(c->impl)->election_min_us, verdict);

@@ -484,7 +484,13 @@ struct choice_row {
     /* The same, while the node does not know that the newest configuration is committed. */ \
     ROW(SPLIT_CHANGE, "split-change", PARAMETER) \
     /* 1: a node that has crashed between two writes starts an election in the next move. */ \
-    ROW(ELECT_SURVIVOR, "elect-survivor", PARAMETER)
+    ROW(ELECT_SURVIVOR, "elect-survivor", PARAMETER) \
+    /* 1: the packets of this candidate wait for a rival of its term. */ \
+    ROW(ROUND_RIVAL, "round-rival", PARAMETER, .percent = 25) \
+    /* 1: this node crashes just after its vote. */ \
+    ROW(CRASH_VOTER, "crash-voter", PARAMETER, .percent = 15) \
+    /* The same, in a term with two candidates. */ \
+    ROW(CRASH_RIVALS_VOTER, "crash-rivals-voter", PARAMETER, .percent = 60)
 /* clang-format on */
 
 #define CHOICE_ID(label, ...) CHOICE_##label,

@@ -17,6 +17,7 @@ enum clue {
 
     /* Elections. */
     CLUE_ASKED,        /* The node has voted on a packet from the candidate. */
+    CLUE_NO_RESTART,   /* The voter has not restarted since it showed its own log. */
     CLUE_CARRIED_VOTE, /* The node has entered the term with the vote of an earlier one. */
     CLUE_FEW_REPLIES,  /* Too few voters have replied to the winner in any way. */
 

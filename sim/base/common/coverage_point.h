@@ -165,6 +165,9 @@
     ROW(RECOVERY_INTERRUPTED, "recovery interrupted") \
     ROW(SPLIT_ELECTED, "elected after a split write") \
     ROW(SPLIT_CHANGE_ELECTED, "elected after a split change") \
+    ROW(SNAPSHOT_SENT, "snapshot sent") \
+    ROW(RIVAL, "two candidates of one term") \
+    ROW(VOTER_CRASH, "crash just after a vote") \
     /* A correct node has none of these, so they are only counted. */ \
     ROW(SHUTDOWN_KILLED, "shutdown had to be killed")
 /* clang-format on */

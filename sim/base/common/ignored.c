@@ -16,6 +16,7 @@ bool ignored_allows(unsigned message) {
 
 bool ignored_keeps_rules(unsigned message) {
     if (check_table[message_table[message].check].traits & IS_IGNORABLE) return true;
+    if (message_is_of_wire(message)) return true;
     return message_is_minor(message) || message == MESSAGE_TOO_FEW_VOTES ||
            message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
            message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||

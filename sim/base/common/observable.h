@@ -82,5 +82,10 @@ typedef uint64_t observable_set;
 #define SEES_LEADERS OBSERVABLE(40)
 /* As a store, it executes each write at most once. */
 #define SEES_SINGLE_WRITES OBSERVABLE(41)
+/* Its Raft messages, which a decoder finds in its packets. */
+#define SEES_MESSAGES OBSERVABLE(48)
+/* With those, that all nodes vote; and that it must survive a power loss. */
+#define SEES_VOTERS OBSERVABLE(49)
+#define SEES_SYNCS OBSERVABLE(50)
 
 #endif

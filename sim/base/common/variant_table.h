@@ -100,7 +100,7 @@ VARIANT(MATCH, DELETED, "deleted", "the peer has deleted its copy") \
 VARIANT(MATCH, UNSYNCED, "not-synced", "the peer has a copy that is not durable yet") \
 VARIANT(MATCH, ABSENT, "never-stored", "the peer is not known to have had the entry") \
 \
-USES(VOTE_OVERWRITTEN, REVOTE) USES(SECOND_VOTE_SENT, REVOTE) USES(VOTE_CHANGED, REVOTE) \
+USES(VOTE_OVERWRITTEN, REVOTE) USES(SECOND_VOTE_SENT, REVOTE) USES(VOTE_CHANGED, REVOTE) USES(WIRE_TWO_VOTES, REVOTE) \
 VARIANT(REVOTE, RESTART, "after-restart", "the node has restarted since its first vote") \
 VARIANT(REVOTE, OTHER, "without-restart", "the node has not restarted since its first vote") \
 \
@@ -166,6 +166,20 @@ USES(TRANSFER_UNANSWERED, UNANSWERED) USES(CHANGE_UNANSWERED, UNANSWERED) \
 VARIANT(UNANSWERED, NO_LEADER, "not-at-leader", "the node was no leader when it got the request") \
 VARIANT(UNANSWERED, LEADER, "same-leader", "the node got the request as the leader, and still leads that term") \
 VARIANT(UNANSWERED, DEPOSED, "former-leader", "the node got the request as the leader, and has stepped down since") \
+\
+USES(WIRE_OLD_TERM, BACK) \
+VARIANT(BACK, RESTART, "after-restart", "the node has restarted since its message of the later term") \
+VARIANT(BACK, OTHER, "without-restart", "the node has not restarted since its message of the later term") \
+\
+USES(WIRE_UNSYNCED_ENTRY, UNSYNCED) \
+VARIANT(UNSYNCED, RESTART, "after-restart", "the node has restarted since the entry arrived, with writes that are not durable") \
+VARIANT(UNSYNCED, OTHER, "without-restart", "the node has not restarted since the entry arrived") \
+\
+USES(WIRE_OLD_TERM_COMMIT, ANNOUNCED) USES(WIRE_EARLY_COMMIT, ANNOUNCED) \
+VARIANT(ANNOUNCED, UNSEEN, "majority-unseen", \
+    "a majority has stored the entry or a later one in that entry's own term, but no decoded message has shown this to the leader") \
+VARIANT(ANNOUNCED, HALF, "half-of-voters", "half of the voters are known to have stored the entry or a later one in that entry's own term") \
+VARIANT(ANNOUNCED, OTHER, "not-committed", "fewer than half of the voters have stored the entry or a later one in that entry's own term") \
 \
 USES(KV_NOT_LINEARIZABLE, ANOMALY) \
 VARIANT(ANOMALY, REPEATED, "repeated-write", "a second execution of a write would explain the results, and a stale read would not") \

@@ -114,6 +114,11 @@ static inline bool message_is_minor(enum message_id message) {
            message == MESSAGE_ELECTION_STORM;
 }
 
+/* Such a rule judges the decoded messages of an executable, and means nothing for other nodes. */
+static inline bool message_is_of_wire(enum message_id message) {
+    return (message_table[message].needs & SEES_MESSAGES) != 0;
+}
+
 /* The arguments of a message. Only the fields that its template names are read. */
 struct violation_fields {
 #define INTEGER(name) uint64_t name;

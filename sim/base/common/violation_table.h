@@ -183,6 +183,12 @@ MESSAGE(ELECTION_SAFETY, TOO_FEW_VOTES, "too-few-votes", EARLY_WARNING, SEES_ROL
     "{node} became leader in term {term} with votes from only {count} of {size} {group}[: {voter} had voted for it, but has forgotten that vote in a crash]") \
 MESSAGE(ELECTION_SAFETY, UNELECTED_LEADER, "follows-unelected-node", RETIRED, SEES_ROLE, \
     "{node} accepted {peer} as the leader of term {term}, which {peer} has not won[; {leader} has]") \
+MESSAGE(ELECTION_SAFETY, WIRE_TWO_LEADERS, "two-send-as-leader", EARLY_WARNING, SEES_MESSAGES, \
+    "{other} and {node} have both sent messages as the leader of term {term}") \
+MESSAGE(ELECTION_SAFETY, WIRE_TOO_FEW_VOTES, "leads-without-votes", EARLY_WARNING, SEES_MESSAGES | SEES_VOTERS, \
+    "{node} sends as the leader of term {term}, but has got only {count} of {size} votes, those of {voters}") \
+MESSAGE(ELECTION_SAFETY, WIRE_UNREQUESTED_VOTE, "unrequested-vote", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} granted {candidate} its vote in term {term}, although no request of that term had reached it from {candidate}") \
 \
 CHECK(LEADER_APPEND_ONLY, "leader-append-only", "5.3", INTERNAL, "paper/figure-3-leader-append-only.scn", \
     SHOWS_LOGS, \
@@ -191,6 +197,10 @@ MESSAGE(LEADER_APPEND_ONLY, LOG_TRUNCATED, "log-truncated", EARLY_WARNING, SEES_
     "leader {node} of term {term} truncated its log from index {index} to {last}[, and so deleted {entry}][, which it had held since step {node_step}]") \
 MESSAGE(LEADER_APPEND_ONLY, ENTRY_OVERWRITTEN, "entry-overwritten", EARLY_WARNING, SEES_LOG, \
     "leader {node} of term {term} overwrote its entry {index} with {entry}; it had held {other_entry} there[ since step {node_step}]") \
+MESSAGE(LEADER_APPEND_ONLY, WIRE_LEADER_REWRITES, "sends-two-logs", EARLY_WARNING, SEES_MESSAGES, \
+    "leader {node} of term {term} has sent two logs that differ at index {index}") \
+MESSAGE(LEADER_APPEND_ONLY, WIRE_LATER_ENTRY, "sends-later-term", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} sent entry {index} of term {entry_term} as the leader of the earlier term {term}") \
 \
 CHECK(LOG_MATCHING, "log-matching", "5.3", INTERNAL, "paper/figure-3-log-matching.scn", \
     SHOWS_LOGS, \
@@ -200,6 +210,8 @@ MESSAGE(LOG_MATCHING, LOGS_DIFFER, "logs-differ", EARLY_WARNING, SEES_LOG, \
     WHEN(last, "{node} replaced {other_entry} at index {first} with {entry}, but kept entry {index} of term {entry_term}, which came after the old entry; its log ends at index {last}") \
     WHEN(other, "{node} has entry {index} of term {entry_term}, as {other} had[ in step {other_step}], but their logs differ at index {first}: {node} has {entry} there, and {other} had {other_entry}") \
     "{node} has entry {index} of term {entry_term}, as an earlier log had[ in step {other_step}], but the logs differ at index {first}: {node} has {entry} there, and that log had {other_entry}") \
+MESSAGE(LOG_MATCHING, WIRE_ENTRIES_DIFFER, "appends-differ", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} sent entry {index} of term {entry_term}, but that term has also been sent {reason}") \
 \
 CHECK(LEADER_COMPLETENESS, "leader-completeness", "5.4", INTERNAL, "paper/figure-3-leader-completeness.scn", \
     SHOWS_LOGS, \
@@ -210,6 +222,10 @@ MESSAGE(LEADER_COMPLETENESS, LATE_COMMIT, "commit-after-election", EARLY_WARNING
     "{node} committed entry {index} ({entry}) in term {commit_term}, but {leader} was already elected in term {term} without it[, in step {other_step}]") \
 MESSAGE(LEADER_COMPLETENESS, VOTE_FOR_STALE_LOG, "vote-for-stale-log", EARLY_WARNING, SEES_LOG, \
     "in term {term}, {node} voted for {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own (last entry {index} of term {entry_term})") \
+MESSAGE(LEADER_COMPLETENESS, WIRE_INCOMPLETE_LEADER, "leads-without-entry", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} leads term {term} without entry {index} of term {entry_term}, whose commit was announced in term {commit_term}") \
+MESSAGE(LEADER_COMPLETENESS, WIRE_STALE_VOTE, "grants-stale-log", EARLY_WARNING, SEES_MESSAGES, \
+    "in term {term}, {node} granted its vote to {candidate}, whose log (last entry {last} of term {last_term}) is less up-to-date than its own, which has entry {index} of term {entry_term}") \
 \
 CHECK(STATE_MACHINE_SAFETY, "state-machine-safety", "5.4.3", CLIENT, "paper/figure-3-state-machine-safety.scn", \
     SHOWS_LOGS, \
@@ -272,6 +288,10 @@ MESSAGE(COMMIT_QUORUM, OLD_TERM_ENTRY, "old-term-entry", EARLY_WARNING, SEES_LOG
 MESSAGE(COMMIT_QUORUM, TOO_FEW_COPIES, "too-few-copies", EARLY_WARNING, SEES_LOG, \
     WHEN(other, "leader {node} of term {term} committed entry {index} ({entry})~{peer}, unless {other} has applied it without that commit; it is durable on only {count} of {size} {group}: {reason}") \
     "leader {node} of term {term} committed entry {index} ({entry})[ on a packet from {peer}], but it is durable on only {count} of {size} {group}: {reason}") \
+MESSAGE(COMMIT_QUORUM, WIRE_OLD_TERM_COMMIT, "announces-old-term", EARLY_WARNING, SEES_MESSAGES | SEES_VOTERS, \
+    "leader {node} of term {term} announced the commit of entry {index}, which is from term {entry_term}, before a majority had acknowledged an entry of its own term") \
+MESSAGE(COMMIT_QUORUM, WIRE_EARLY_COMMIT, "announces-too-early", EARLY_WARNING, SEES_MESSAGES | SEES_VOTERS, \
+    "leader {node} of term {term} announced the commit of entry {index}, but knows of it on only {count} of {size} voters") \
 \
 CHECK(COMMITTED_DURABILITY, "committed-durability", "5.4.1", INTERNAL, "paper/figure-8-safe.scn", \
     IS_IGNORABLE | SHOWS_LOGS, \
@@ -293,6 +313,8 @@ MESSAGE(VOTE_ONCE, VOTE_CHANGED, "vote-changed", EARLY_WARNING, SEES_STATUS | SE
     "{node} changed its vote in term {term} from {previous_vote} to {vote}") \
 MESSAGE(VOTE_ONCE, VOTE_NEVER_CAST, "vote-never-cast", EARLY_WARNING, SEES_PROBES | SEES_ROLE, \
     "{node} restarted with a vote for {vote} in term {term} that it had never cast: {reason}") \
+MESSAGE(VOTE_ONCE, WIRE_TWO_VOTES, "votes-twice", EARLY_WARNING, SEES_MESSAGES, \
+    "in term {term}, {node} gave its vote to {previous_vote}, and then to {vote}") \
 \
 CHECK(PROMISE_DURABLE, "promise-durable", "5.2", INTERNAL, "storage/vote-is-durable.scn", \
     IS_IGNORABLE | SHOWS_LOGS_AT_INDEX, \
@@ -310,6 +332,12 @@ MESSAGE(PROMISE_DURABLE, VOTES_NOT_DURABLE, "elected-by-volatile-votes", EARLY_W
     "{node} became leader in term {term}, but only {count} of {size} {group} would remember their vote after a crash[: {voter} ][{reason}]") \
 MESSAGE(PROMISE_DURABLE, LEADER_TERM_NOT_DURABLE, "leader-term-not-durable", EARLY_WARNING, SEES_PROBES | SEES_LOG, \
     "{peer} has an entry of term {term} from {node}, whose durable term is {disk_term}: {node} {reason}, and so could lead that term again after a crash") \
+MESSAGE(PROMISE_DURABLE, WIRE_UNSYNCED_VOTE, "vote-before-sync", EARLY_WARNING, SEES_MESSAGES | SEES_SYNCS, \
+    "{node} granted {candidate} its vote in term {term}, but has completed no sync since the request arrived") \
+MESSAGE(PROMISE_DURABLE, WIRE_UNSYNCED_ENTRY, "acceptance-before-sync", EARLY_WARNING, SEES_MESSAGES | SEES_SYNCS, \
+    "{node} acknowledged entry {index} of term {entry_term}, but has completed no sync since that entry arrived") \
+MESSAGE(PROMISE_DURABLE, WIRE_UNSENT_ENTRY, "accepts-unsent-entry", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} acknowledged entry {index} to leader {leader} of term {term}, but no message has brought it that entry") \
 \
 CHECK(MONOTONIC, "monotonic", "5.1", INTERNAL, "paper/figure-3-state-machine-safety.scn", \
     SHOWS_LOGS_AT_INDEX, \
@@ -328,6 +356,8 @@ MESSAGE(MONOTONIC, START_BELOW_DISK, "start-below-durable-state", EARLY_WARNING,
     "{node} started with term {term} and commit index {commit}, but its disk has term {disk_term} and a snapshot at index {snapshot}") \
 MESSAGE(MONOTONIC, OLD_LEADER_OBEYED, "obeys-deposed-leader", EARLY_WARNING, SEES_STATUS | SEES_LOG | SEES_WHOLE_EVENTS, \
     "{node} is in term {term}, but stored the uncommitted entry {index} from a packet that {leader} had sent as leader of term {leader_term}") \
+MESSAGE(MONOTONIC, WIRE_OLD_TERM, "acts-in-old-term", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} acts in term {term}, although it had already voted, led or acknowledged entries in term {previous}") \
 \
 CHECK(NEXT_ABOVE_MATCH, "next-above-match", "5.3", INTERNAL, "replication/inaccurate-ack.scn", \
     IS_IGNORABLE, \
@@ -415,6 +445,8 @@ MESSAGE(PREVOTE, TOO_FEW_PREVOTES, "too-few-pre-votes", AVAILABILITY, SEES_REPLI
     "{node} started an election in term {term} with valid pre-votes from only {count} of {size} {group}[: {reason}]") \
 MESSAGE(PREVOTE, VOTE_REFUSED, "vote-refused", AVAILABILITY, SEES_REPLICATION | SEES_PROMPT_STEPS, \
     "{node} refused {candidate} its vote in term {term} directly after granting the pre-vote") \
+MESSAGE(PREVOTE, WIRE_STALE_PRE_VOTE, "grants-stale-log", AVAILABILITY, SEES_MESSAGES, \
+    "{node} granted {candidate} a pre-vote for term {term}, although that log (last entry {last} of term {last_term}) is less up-to-date than its own, which has entry {index} of term {entry_term}") \
 \
 CHECK(SHADOW, "shadow", "5.3", INTERNAL, "replication/divergence.scn", \
     0, "a node's log changes only as its effects declare") \
@@ -594,6 +626,10 @@ CHECK(LOG_RETENTION, "log-retention", "5.3", INTERNAL, "replication/divergence.s
     "a node never deletes an entry that was committed in its term or an earlier one") \
 MESSAGE(LOG_RETENTION, COMMITTED_DROPPED, "committed-entry-deleted", EARLY_WARNING, SEES_STATUS | SEES_LOG, \
     "{node} deleted entry {index} ({entry}), which was committed in term {commit_term}" BY_OTHER "; its log now ends at index {last}") \
+MESSAGE(LOG_RETENTION, WIRE_SHORTER_LOG, "asks-with-shorter-log", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} asks for votes with last entry {last} of term {last_term}, but must still have entry {index} of term {entry_term}") \
+MESSAGE(LOG_RETENTION, WIRE_ENTRY_DENIED, "denies-accepted-entry", EARLY_WARNING, SEES_MESSAGES, \
+    "{node} replies that its log matches at most up to index {last}, but must still have entry {index} of term {entry_term}") \
 \
 CHECK(REQUEST_COMPLETION, "request-completion", "host.h", CLIENT, NULL, \
     IS_IGNORABLE | NEEDS_TIMING, \

@@ -138,7 +138,8 @@ struct walk {
     struct frame recursive; /* Of the outer half of the frames, the lowest function. */
 };
 
-/* The site is written as soon as it is known, because the next frame may be corrupt. */
+/* Records the crashing function in `crash->site` as soon as the walk reaches it, because a corrupt
+ * frame further out may end the walk. */
 static _Unwind_Reason_Code visit_frame(struct _Unwind_Context *context, void *argument) {
     struct walk *w = argument;
     int is_interrupted = 0;

@@ -101,10 +101,11 @@ static void close_pipes(struct process_group *g) {
     g->is_running = false;
 }
 
-bool process_group_start(struct process_group *g, const char *path, const char *const *defaults) {
+bool process_group_start(struct process_group *g, const char *const *arguments,
+                         const char *const *defaults) {
     struct setup s = {{-1, -1}, {-1, -1}, {-1, -1}, defaults};
     struct subprocess_program program = {
-        .arguments = (const char *[]){path, NULL}, .prepare = prepare_child, .context = &s};
+        .arguments = arguments, .prepare = prepare_child, .context = &s};
     *g = (struct process_group){.output = -1};
     bool has_pipes = (pipe2(s.requests, O_CLOEXEC) == 0 && pipe2(s.replies, O_CLOEXEC) == 0 &&
                       pipe2(s.lifeline, O_CLOEXEC) == 0) ||

@@ -10,6 +10,7 @@
 #include "cluster/workload/client.h"
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/probe.h"
+#include "node_text.h"
 
 typedef unsigned long long ull;
 
@@ -107,6 +108,9 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     enum level level = cluster_reported_level(c);
     if (level >= LEVEL_ROLE) add_role(t, v);
     else text_add(t, "is up");
+    if (p->sent_role.step != 0)
+        text_add(t, ", last sent as %s of term %llu", role_text(p->sent_role.role),
+                 (ull)p->sent_role.term);
     if (p->resume_us > c->clock_us) add_until(t, "paused", p->resume_us);
     if (p->hung_us > c->clock_us) add_until(t, "its disk hangs", p->hung_us);
     if (p->is_behind && c->disks[id].pending > 0) text_add(t, ", waits for a sync");

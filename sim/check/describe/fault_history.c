@@ -237,7 +237,7 @@ static void note_leader(struct fault_history *h, const struct cluster *c) {
     const bool has_written =
         c->kv.last_write != 0 && kv_at(&c->kv_history, c->kv.last_write)->ended.step == c->steps;
     if (id == 0 || id == h->leader || cluster_count(c) == 1) return;
-    if (!has_written && !(is_sure && c->processes[id].named.step == c->record.number)) return;
+    if (!has_written && !(is_sure && leader_named_by(c, id).step == c->record.number)) return;
     char line[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     text_add(&t, "by now, n%u %s the leader", id, is_sure ? "was" : "seemed to be");

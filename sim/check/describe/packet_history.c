@@ -148,6 +148,7 @@ void packet_history_cite(const struct packet_history *h, struct violation *v) {
             if (packet != NULL && earlier->packet.delivered_step == packet->delivered_step)
                 packet = NULL;
         if (packet == NULL) continue;
+        if (message_is_of_wire(v->message) && strstr(e->text, packet->label) != NULL) continue;
         e->packet = *packet;
         if (e->step == v->step && packet->restarted == e->node) clue_add(v, CLUE_OLD_INCARNATION);
     }

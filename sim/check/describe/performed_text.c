@@ -144,7 +144,10 @@ static void add_sent(struct list *l, const struct cluster *c) {
 static void add_step(struct list *l, const struct cluster *c, node_id id) {
     const struct node_view *before = c->record.before, *after = cluster_view(c, id);
     const struct node_effects *e = &c->effects;
+    const struct sent_role *shown = &c->processes[id].sent_role;
     add_role(l, before, after);
+    if (shown->step == c->record.number)
+        ADD(l, "acts as %s of term %llu", performed_role_names[shown->role], (ull)shown->term);
     add_log(l, c, id, before);
     if (e->save_chunk)
         ADD(l, "stores bytes %llu..%llu", (ull)e->chunk.offset,
@@ -302,6 +305,8 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         if (node_traits(c->impl)->has_own_files) ADD(l, "begins sync %llu", (ull)f->u.write);
         return;
     case FACT_LOG:
+    case FACT_SENT:
+    case FACT_ARRIVED:
     case FACT_DURABLE:
     case FACT_LEAVE:
     case FACT_PREVOTE:

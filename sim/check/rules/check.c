@@ -11,6 +11,7 @@
 #include "check/rules/evidence/last_step.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/stepped/stepped_observe.h"
+#include "check/rules/wire/wire_checker.h"
 #include "dispatch.h"
 #include "node/host/real_inputs.h"
 #include "node/machine/replicas.h"
@@ -52,6 +53,7 @@ void checks_stop_machines(struct checks *k) {
 void checks_free(struct checks *k) {
     if (k != NULL) replicas_free(k->replicas);
     if (k != NULL) kv_checker_free(&k->store);
+    if (k != NULL) wire_checker_free(&k->wire);
     free(k);
 }
 
@@ -112,6 +114,8 @@ static void attach(struct checks *k, const struct cluster *c) {
     k->cluster = c;
     k->found.observables = observables_of(c->impl, c->level);
     k->found.index_origin = node_index_origin(c->impl);
+    if (sees(k, SEES_MESSAGES))
+        wire_checker_reset(&k->wire, &k->found, &c->wire, sees(k, SEES_SYNCS));
 }
 
 /* With late heartbeats a correct cluster need not settle, so that a violation of liveness proves

@@ -359,6 +359,8 @@ static void observe_fact(struct checks *k, struct observation *o) {
         failure_report_panic(k, o);
         return;
     case FACT_UNUSABLE: failure_report_unusable_files(k, o); return;
+    case FACT_SENT:
+    case FACT_ARRIVED:
     case FACT_LOG: return;
     }
     assert(false);
@@ -386,5 +388,6 @@ void dispatch_record(struct checks *k, const struct cluster *c, const struct ste
         o.node = fact->node;
         o.after = cluster_view(c, fact->node);
         observe_fact(k, &o);
+        if (sees(k, SEES_MESSAGES)) check_wire_fact(k, &o);
     }
 }

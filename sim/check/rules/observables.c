@@ -1,6 +1,7 @@
 /* observables.c - the only place in the checks that knows the levels and the kinds of nodes. */
 #include "observables.h"
 
+#include "base/common/wire/wire_log.h"
 #include "node/catalog/node_facts.h"
 #include "node/catalog/node_traits.h"
 
@@ -63,9 +64,16 @@ static observable_set of_variations(const struct node_impl *impl) {
     return set;
 }
 
+static observable_set of_decoder(const struct node_impl *impl) {
+    const struct wire_decoder *decoder = node_facts(impl)->decoder;
+    if (decoder == NULL) return 0;
+    return SEES_MESSAGES | (decoder->has_all_voters ? SEES_VOTERS : 0) |
+           (node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES) ? 0 : SEES_SYNCS);
+}
+
 observable_set observables_of(const struct node_impl *impl, enum level level) {
     bool has_next = level >= LEVEL_REPLICATION && (impl->supports & NODE_HAS_NEXT);
-    return of_level(level) | of_capabilities(impl) | of_variations(impl) |
+    return of_level(level) | of_capabilities(impl) | of_variations(impl) | of_decoder(impl) |
            (has_next ? SEES_NEXT : 0);
 }
 
@@ -90,6 +98,9 @@ static const struct source levels[] = {[LEVEL_ROLE] = {SEES_ROLE | SEES_LEADERS,
 
 /* The first row that a message needs names all the declarations for it. */
 static const struct source declarations[] = {
+    {SEES_VOTERS, "the key messages in a description, without the key voters"},
+    {SEES_SYNCS, "the key messages in a description, without no-power-loss or no-crashes"},
+    {SEES_MESSAGES, "the key messages in a description"},
     {SEES_NEXT, "HOST_NEXT_INDEXES"},
     {SEES_READ_INDEXES, "HOST_READ_INDEXES"},
     {SEES_COMMANDS_END, "HOST_ENDS_COMMANDS"},
@@ -120,7 +131,7 @@ const char *message_declarations(enum message_id message) {
 static enum message_id lowest_message(enum check_id check) {
     enum message_id lowest = MESSAGE_COUNT;
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
-        if (message_table[m].check != check) continue;
+        if (message_table[m].check != check || message_is_of_wire(m)) continue;
         if (lowest == MESSAGE_COUNT || message_level(m) < message_level(lowest)) lowest = m;
     }
     return lowest;
@@ -128,10 +139,18 @@ static enum message_id lowest_message(enum check_id check) {
 
 enum level check_level(enum check_id check) { return message_level(lowest_message(check)); }
 
+bool check_judges_messages(enum check_id check, const struct node_impl *impl) {
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
+        if (message_table[m].check == check && message_is_of_wire(m) &&
+            (message_table[m].needs & ~of_decoder(impl)) == 0)
+            return true;
+    return false;
+}
+
 /* ---- rules that are off ---- */
 
 struct rules_off rules_off_for(const struct node_impl *impl, enum level level) {
-    struct rules_off off = {.level = level};
+    struct rules_off off = {.level = level, .has_messages = node_facts(impl)->decoder != NULL};
     observable_set missing = ~observables_of(impl, level);
     for (int m = 0; m < MESSAGE_COUNT; m++) off.is_off[m] = (message_table[m].needs & missing) != 0;
     return off;
@@ -140,7 +159,7 @@ struct rules_off rules_off_for(const struct node_impl *impl, enum level level) {
 check_set rules_off_checks(const struct rules_off *off) {
     check_set set = CHECK_ALL;
     for (int m = 0; m < MESSAGE_COUNT; m++)
-        if (!off->is_off[m]) set &= ~check_bit(message_table[m].check);
+        if (!off->is_off[m] && rules_off_applies(off, m)) set &= ~check_bit(message_table[m].check);
     return set;
 }
 

@@ -73,7 +73,8 @@ void round_trips_step(struct checks *k, const struct observation *o) {
         note_leader(k, o);
 }
 
-/* The node, and the peers that have echoed that stamp or had granted it a lease by then. */
+/* Returns the node, and each peer that has replied to a packet which the node sent at `stamp` or later.
+ * With `may_have_lease`, a peer also counts if its lease for the node was still valid at `stamp`. */
 static node_set confirming_of(const struct checks *k, node_id id, uint64_t stamp,
                               bool may_have_lease) {
     node_set set = shadow_replied_since(k, id, stamp);

@@ -37,6 +37,10 @@ void history_record_vote(struct checks *k, const struct observation *o);
 /* FACT_PREVOTE */
 void history_record_prevote(struct checks *k, const struct observation *o);
 
+/* ---- wire/check_wire.c: the rules for decoded messages ---- */
+
+void check_wire_fact(struct checks *k, const struct observation *o); /* Any fact. */
+
 /* ---- check_retention.c: log-retention (5.3) ---- */
 
 void check_retention_step(struct checks *k, const struct observation *o);

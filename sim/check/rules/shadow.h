@@ -9,6 +9,7 @@
 #include "check/describe/performed_text.h"
 #include "check/log_tree/chain.h"
 #include "check/rules/evidence/node_history.h"
+#include "check/rules/wire/wire_state.h"
 #include "findings.h"
 #include "idle_time.h"
 #include "observation.h"
@@ -383,6 +384,7 @@ struct checks {
     struct client_checker outcomes;
     struct kv_checker store;
     struct miss miss;
+    struct wire_checker wire;
     struct entry_tree tree;
     struct chain chain;
     struct leader_record leaders[CHECK_TERMS_MAX]; /* By term modulo CHECK_TERMS_MAX. */
@@ -433,7 +435,8 @@ static inline uint64_t shadow_find_unapplied(const struct checks *k, uint64_t co
     return 0;
 }
 
-/* The leader, and the peers that have echoed that stamp of it or a later one. */
+/* Returns the leader, and each peer that has replied to a packet which the leader sent at `stamp` or
+ * later. cluster_stamp() defines the stamps. */
 static inline node_set shadow_replied_since(const struct checks *k, node_id leader,
                                             uint64_t stamp) {
     node_set replied = node_bit(leader);

@@ -3,6 +3,7 @@
 
 #include "cluster/world/perform.h"
 #include "cluster/world/transport.h"
+#include "cluster/world/wire/wire_traffic.h"
 #include "group.h"
 #include "held_packets.h"
 #include "presumed_role.h"
@@ -30,10 +31,13 @@ const struct packet *late_replies_blocking(struct cluster *c) {
 static bool is_reply(const struct cluster *c, const struct packet *p) {
     const struct adversary *a = &c->adversary;
     const struct presumed_role *target = presumed_role(c, p->target);
-    if (target->role == NODE_FOLLOWER || p->is_of_timer || p->echo_step < target->since_step)
-        return false;
+    if (target->role == NODE_FOLLOWER || p->echo_step < target->since_step) return false;
     if (!c->processes[p->target].is_alive || network_is_cut(&c->network, p->source, p->target))
         return false;
+    if (wire_shows_roles(c))
+        return wire_packet_has(
+            c, p, target->role == NODE_CANDIDATE ? wire_is_vote : wire_is_acknowledgement);
+    if (p->is_of_timer) return false;
     if (target->role == NODE_CANDIDATE) return p->source != a->roles.leader;
     return p->target == a->roles.leader || node_set_has(a->round.away, p->target);
 }

@@ -1,7 +1,8 @@
-/* presumed_role.c - reads the roles from the views, or from the timers, writes and packets. */
+/* presumed_role.c - reads the roles from the views or the decoded messages, or else from the timers, writes and packets. */
 #include "presumed_role.h"
 
 #include "cluster/world/presumed_leader.h"
+#include "cluster/world/wire/wire_traffic.h"
 
 static node_id begin_role(struct cluster *c, node_id id, enum node_role role) {
     struct presumed_roles *roles = &c->adversary.roles;
@@ -15,6 +16,14 @@ static node_id observe_view(struct cluster *c, node_id id) {
     if (before->role == after->role && before->term == after->term) return 0;
     const bool is_follower = after->role != NODE_CANDIDATE && after->role != NODE_LEADER;
     begin_role(c, id, is_follower ? NODE_FOLLOWER : after->role);
+    return is_follower ? 0 : id;
+}
+
+static node_id observe_messages(struct cluster *c, node_id id) {
+    const struct sent_role *shown = &c->processes[id].sent_role;
+    if (shown->step != c->record.number) return 0;
+    const bool is_follower = shown->role != NODE_CANDIDATE && shown->role != NODE_LEADER;
+    begin_role(c, id, is_follower ? NODE_FOLLOWER : shown->role);
     return is_follower ? 0 : id;
 }
 
@@ -57,5 +66,6 @@ node_id presumed_role_observe(struct cluster *c, bool has_acknowledged) {
     if (roles->start_counts[id] != c->processes[id].start_count) begin_role(c, id, NODE_FOLLOWER);
     roles->start_counts[id] = c->processes[id].start_count;
     if (c->level >= LEVEL_ROLE) return observe_view(c, id);
+    if (wire_shows_roles(c)) return observe_messages(c, id);
     return has_acknowledged ? observe_acknowledgement(c) : observe_signs(c, id);
 }

@@ -1,6 +1,6 @@
 /* presumed_role.h - follows the candidacies and leaderships of the nodes during rounds.
  *
- * From level 1 on, the views show them. At level 0, a node is a candidate once it has timed out, written to its
+ * From level 1 on, the views show them, and so do decoded messages. Otherwise a node is a candidate once it has timed out, written to its
  * disk, and sent to all other voters (5.2). It leads once it sends to all of them again without a timeout, or once
  * a write is acknowledged while it is the presumed leader. Only faults and coverage points use this guess. */
 #ifndef PRESUMED_ROLE_H

@@ -43,6 +43,7 @@ void cluster_free(struct cluster *c) {
     if (c->memory != NULL) c->driver->close(c);
     network_clear(&c->network);
     kv_history_free(&c->kv_history);
+    wire_log_free(&c->wire);
     free(c->probes);
     free(c->memory);
     free(c);

@@ -119,8 +119,8 @@ static enum moment moment_of_leader(const struct cluster *c, node_id id) {
 static enum moment moment_of(const struct cluster *c, node_id id, enum event_type type) {
     if (type == EVENT_CLIENT && c->effects.write != 0 && cluster_hides_writes(c))
         return MOMENT_MINORITY;
-    const struct named_leader *named = &c->processes[id].named;
-    if (named->id == id && named->step == c->record.number) return MOMENT_OFFICE;
+    const struct named_leader named = leader_named_by(c, id);
+    if (named.id == id && named.step == c->record.number) return MOMENT_OFFICE;
     if (c->level == LEVEL_CALLS) return type == EVENT_SYNC ? MOMENT_SYNCED : MOMENT_NONE;
     if (cluster_view(c, id)->role == NODE_LEADER) return moment_of_leader(c, id);
     if (c->driver->has_received_snapshot(c, id) || has_installed(c, id)) return MOMENT_INSTALL;

@@ -4,6 +4,7 @@
 #define ADVERSARY_STATE_H
 
 #include "base/common/node_set.h"
+#include "base/common/wire/wire_log.h"
 #include "raftsim/node.h"
 
 /* The rows of move_table. */
@@ -111,6 +112,18 @@ struct crash_pair {
     bool has_lost_writes; /* The second crash has lost some. */
 };
 
+/* The newest election of the rounds (contested_vote.h). */
+struct contested_vote {
+    wire_id seen; /* The last message that has been observed. */
+    uint64_t term;
+    node_id first, rival; /* Its candidates. */
+    node_id held;         /* The packets of this node wait until `until_us`. */
+    uint64_t until_us;
+    struct cast_vote {
+        node_id voter, candidate;
+    } due; /* The next round crashes this voter. */
+};
+
 struct adversary {
     bool is_active;  /* Otherwise the other fields are unused. */
     bool has_ended;  /* It has chosen to end the fault phase early. */
@@ -118,6 +131,7 @@ struct adversary {
     struct leader_round round;
     struct presumed_roles roles;
     struct crash_pair pair;
+    struct contested_vote contest;
     struct move move;
     /* Most bugs need several rare events on one node, so moves and groups often choose this one. */
     node_id preferred;

@@ -226,6 +226,10 @@ struct cluster {
     struct kv_history kv_history;
     struct kv_clients kv;
     struct result_counts results;
+
+    /* Only nodes with a decoder have these (wire_traffic.c). */
+    struct wire_log wire;
+    uint64_t wire_leader_term; /* The newest term whose leader has sent a message. */
 };
 
 /* Forgets the memory of a node that was interrupted for good within a call, by a signal: nothing in

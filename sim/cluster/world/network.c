@@ -73,6 +73,7 @@ uint32_t network_put(struct network *n, node_id source, node_id target, const vo
     p->source = source;
     p->target = target;
     p->is_copy = false;
+    p->messages.count = 0;
     p->withheld = WITHHELD_NO;
     p->next = 0;
     p->after = 0;
@@ -144,6 +145,7 @@ uint32_t network_copy(struct network *n, uint32_t slot) {
     n->packets[copy].echo_step = p->echo_step;
     n->packets[copy].is_of_timer = p->is_of_timer;
     n->packets[copy].is_segment = p->is_segment;
+    n->packets[copy].messages = p->messages;
     n->packets[copy].is_copy = true;
     network_fly(n, copy);
     n->packets[copy].order |= COPY;

@@ -4,6 +4,7 @@
 #define NETWORK_H
 
 #include "base/common/node_set.h"
+#include "base/common/wire/wire_log.h"
 #include "raftsim/node.h"
 
 enum { NETWORK_PACKETS_MAX = 2048 }; /* In flight and held back; further packets are dropped. */
@@ -20,13 +21,14 @@ struct packet {
     uint8_t target_role; /* With WITHHELD_LATE: that of the target when the packet was due. */
     uint32_t whole_size;
     node_id source, target;
-    bool is_late;           /* The adversary has withheld it, and then released it. */
-    bool is_copy;           /* network_copy() has made it. */
-    bool is_of_timer;       /* Its source has sent it at a timer. */
-    bool is_segment;        /* It belongs to a TCP connection of an executable. */
-    bool has_promise;       /* The packet makes the promise `promise`. */
-    struct promise promise; /* The promise, as asked when the packet was sent. */
-    uint64_t led_term;      /* The term that the source led when it sent the packet; 0: none. */
+    bool is_late;               /* The adversary has withheld it, and then released it. */
+    bool is_copy;               /* network_copy() has made it. */
+    bool is_of_timer;           /* Its source has sent it at a timer. */
+    bool is_segment;            /* It belongs to a TCP connection of an executable. */
+    bool has_promise;           /* The packet makes the promise `promise`. */
+    struct promise promise;     /* The promise, as asked when the packet was sent. */
+    struct wire_range messages; /* The decoded ones whose last bytes it has. */
+    uint64_t led_term;          /* The term that the source led when it sent the packet; 0: none. */
     /* The packet answers one that the target had sent as leader of this term, in which the source
      * follows; 0: it does not. */
     uint64_t answered_term;

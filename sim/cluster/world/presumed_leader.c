@@ -1,6 +1,8 @@
 /* presumed_leader.c - finds the leader in the nodes' reports, or in their traffic. */
 #include "presumed_leader.h"
 
+#include "cluster/world/wire/wire_traffic.h"
+
 /* Without terms, the node that has named itself last is the newest leader. */
 static node_id newest_named_leader(const struct cluster *c, node_set among) {
     struct named_leader newest = {0};
@@ -13,13 +15,20 @@ static node_id newest_named_leader(const struct cluster *c, node_set among) {
 }
 
 node_id leader_reported(const struct cluster *c, node_set among) {
-    return c->level >= LEVEL_ROLE ? cluster_leader(c, among) : newest_named_leader(c, among);
+    if (c->level >= LEVEL_ROLE) return cluster_leader(c, among);
+    return wire_shows_roles(c) ? wire_leader(c, among) : newest_named_leader(c, among);
+}
+
+struct named_leader leader_named_by(const struct cluster *c, node_id id) {
+    const struct sent_role *shown = &c->processes[id].sent_role;
+    if (!wire_shows_roles(c)) return c->processes[id].named;
+    return (struct named_leader){shown->leader, shown->term, shown->step};
 }
 
 /* A node that could name itself needs recent signs. Any other keeps the role until a rival shows. */
 node_id leader_presumed(const struct cluster *c, node_set among) {
     node_id leader = leader_reported(c, among);
-    if (leader != 0 || c->level >= LEVEL_ROLE) return leader;
+    if (leader != 0 || c->level >= LEVEL_ROLE || wire_shows_roles(c)) return leader;
     uint64_t latest_us = node_names_leader(c->impl) ? c->clock_us : 0;
     FOR_EACH_NODE (id, among & cluster_ids(c)) {
         if (!c->processes[id].is_alive || c->processes[id].leads_us <= latest_us) continue;
@@ -37,7 +46,7 @@ bool leader_has_signs(const struct cluster *c, node_id id) {
 
 node_id leader_acting(const struct cluster *c) {
     node_id leader = leader_reported(c, cluster_ids(c));
-    FOR_EACH_NODE (id, leader_has_signs(c, leader) ? 0 : cluster_ids(c))
+    FOR_EACH_NODE (id, wire_shows_roles(c) || leader_has_signs(c, leader) ? 0 : cluster_ids(c))
         if (leader_has_signs(c, id) && c->processes[id].leads_us > c->processes[leader].leads_us)
             leader = id;
     return leader;

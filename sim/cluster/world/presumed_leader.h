@@ -4,8 +4,11 @@
 
 #include "cluster.h"
 
-/* Returns the live leader by the nodes' status, or at level 0 by the names that they give; 0: there is none. */
+/* Returns the live leader by the nodes' status, or at level 0 by their decoded messages or the names that they
+ * give; 0: there is none. */
 node_id leader_reported(const struct cluster *c, node_set among);
+/* Returns the leader that one node of level 0 shows in those ways. */
+struct named_leader leader_named_by(const struct cluster *c, node_id id);
 /* The same, or at level 0 a guess from the two signs below. */
 node_id leader_presumed(const struct cluster *c, node_set among);
 /* True if the node has had such a sign lately. */

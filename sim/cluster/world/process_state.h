@@ -31,6 +31,14 @@ struct named_leader {
     uint64_t step; /* In which the node has first given this result. */
 };
 
+/* What the decoded messages of an incarnation have shown. The node may since have moved on in silence. */
+struct sent_role {
+    enum node_role role;
+    node_id leader; /* 0: it is not known. */
+    uint64_t term;
+    uint64_t step; /* In which a message has first shown this role and term; 0: none has. */
+};
+
 struct process {
     /* Its life (process.c). The first six fields outlast an incarnation. */
     bool has_memory;      /* The memory of an incarnation is given back when the next one starts. */
@@ -57,6 +65,10 @@ struct process {
     /* What its driver reports after each step. */
     struct node_view view;
     struct named_leader named;
+    /* Its decoded messages (wire_traffic.c). */
+    struct sent_role sent_role;
+    uint64_t acknowledged_index,
+        offered_index; /* The second is that of the last snapshot that it has got. */
     uint64_t
         leads_us; /* At level 0: until when its traffic looks like a leader's (presumed_leader.h). */
     uint64_t

@@ -34,6 +34,8 @@ enum fact_type {
     FACT_PANIC,      /* A hosted node reports the exception `u.panic`, and the run must end. */
     FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end.
                     */
+    FACT_SENT,     /* The node sends the decoded `u.messages`. */
+    FACT_ARRIVED,  /* They reach the node. */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
 };
@@ -54,6 +56,7 @@ struct fact {
         struct contract_breach breach;
         struct refusal refusal;
         kv_id operation;
+        struct wire_range messages;
         const char *text;
         struct {
             const char *kind, *text;
@@ -93,7 +96,7 @@ struct step_record {
     uint64_t sent_step, echo_step;      /* As in that packet. */
     struct cause cause;                 /* FACT_STEP: what the node works on. */
     uint32_t fact_count;
-    uint32_t unhashed_count; /* The number of FACT_PREVOTE and FACT_LOG, which digests leave out. */
+    uint32_t unhashed_count; /* Digests leave out pre-votes, log lines and decoded messages. */
     bool has_answers;        /* FACT_STEP: clients are answered, and reads have ended. */
     struct fact facts[RECORD_FACTS_MAX];
 };

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "cluster/world/wire/wire_traffic.h"
 #include "connection.h"
 #include "link_quality.h"
 #include "presumed_leader.h"
@@ -232,10 +233,10 @@ static void note_contact(struct cluster *c, struct packet *p) {
 
 /* Most steps send, so the small functions that this one calls are compiled into it. */
 __attribute__((flatten)) bool transport_send(struct cluster *c, node_id id,
-                                             const struct node_packet *packet, uint32_t size,
-                                             bool is_segment) {
+                                             const struct node_packet *packet,
+                                             struct packet_content content) {
     if (connection_is_watched(c, id)) connection_send(c, id, packet->target);
-    uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, size);
+    uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, content.size);
     if (slot == 0) { /* The network is full. */
         cluster_cover(c, COVERAGE_LOSS);
         return true;
@@ -245,7 +246,8 @@ __attribute__((flatten)) bool transport_send(struct cluster *c, node_id id,
         network_free(&c->network, slot);
         return false;
     }
-    p->is_segment = is_segment;
+    p->is_segment = content.is_segment;
+    p->messages = content.messages;
     note_prevote(c, id, p);
     note_contact(c, p);
     write_steps(c, p);
@@ -292,6 +294,7 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
         return false;
     }
     if (connection_is_watched(c, p->target)) connection_receive(c, p->target, p->source);
+    if (p->messages.count > 0) wire_traffic_arrive(c, p);
     out->type = NODE_RECEIVE;
     out->u.packet.source = p->source;
     out->u.packet.size = p->size;

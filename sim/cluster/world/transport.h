@@ -7,10 +7,17 @@
 
 #include "cluster.h"
 
+/* What a driver knows of a packet beside its bytes. */
+struct packet_content {
+    uint32_t size; /* It exceeds that of struct node_packet for a large packet of a hosted node. */
+    bool is_segment;
+    struct wire_range messages;
+};
+
 /* The node sends the packet: it leaves at once, or is held back until the write that it names is
- * durable. `size` exceeds packet->size for a large packet of a hosted node. False: the promise of the packet breaks the contract. */
-bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet, uint32_t size,
-                    bool is_segment);
+ * durable. False: the promise of the packet breaks the contract. */
+bool transport_send(struct cluster *c, node_id id, const struct node_packet *packet,
+                    struct packet_content content);
 /* False: a field of the promise has a value that the interface does not allow, as `out` says. */
 bool transport_is_valid_promise(const struct cluster *c, const struct promise *p,
                                 struct contract_breach *out);

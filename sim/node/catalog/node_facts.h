@@ -14,14 +14,15 @@ enum node_runtime {
 };
 
 struct node_facts {
-    /* The loader sets these six. */
+    /* The loader sets these seven. */
     enum node_runtime runtime, machine_runtime;
     const char
         *build; /* The id of this build, and a hash of the node's file; NULL: it has no file. */
     bool (*is_segment)(
         const void *packet); /* NULL, or it tells the packets of TCP from those of UDP. */
-    bool has_library;        /* Some node of the cluster is a shared library. */
-    bool repeats_writes;     /* The store may execute a write several times before it answers. */
+    const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
+    bool has_library;                   /* Some node of the cluster is a shared library. */
+    bool repeats_writes; /* The store may execute a write several times before it answers. */
 
     enum { WORKLOAD_COMMANDS, WORKLOAD_KEY_VALUE } workload;
     bool is_external;        /* A run calls code that is not part of this program. */

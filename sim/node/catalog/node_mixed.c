@@ -137,6 +137,7 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
     all->is_strict |= one->is_strict;
     struct node_facts facts = *node_facts(all);
     if (node_facts(one)->runtime > facts.runtime) facts.runtime = node_facts(one)->runtime;
+    if (node_facts(one)->decoder == NULL) facts.decoder = NULL;
     facts.has_library |= node_facts(one)->has_library;
     facts.repeats_writes |= node_facts(one)->repeats_writes;
     node_facts_fill(all, facts);

@@ -100,6 +100,7 @@ static const struct node_impl *load(struct program *p, const char *path,
             p, d->hash,
             (struct node_facts){.runtime = RUNTIME_EXECUTABLE,
                                 .is_segment = server_is_segment,
+                                .decoder = d->decoder,
                                 .repeats_writes = (d->allowances & ALLOWS_REPEATED_WRITES) != 0},
             problem);
     }

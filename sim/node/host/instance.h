@@ -88,9 +88,11 @@ uint64_t instance_begin_sync(struct instance *in, const struct sync_request *syn
 /* The oldest pending sync is complete. */
 void instance_complete_sync(struct instance *in);
 
-/* Reads in->status.given. False: the node has failed, and its last call says how. */
+/* Calls the node's status(), and stores the result in in->status.given. Returns false if the node has
+ * panicked or has broken a rule of host.h; its last recorded call then describes the failure. */
 bool instance_read_status(struct instance *in);
-/* Ends the event, and updates the whole report. False: as above. */
+/* Ends the event, and reads the node's leader, status and changed entries. Returns false after the same
+ * failures as instance_read_status(). */
 bool instance_report(struct instance *in);
 
 /* True if a new event would have to wait. */

@@ -101,6 +101,10 @@ bool envelope_promise(const void *bytes, size_t size, struct promise *out) {
     return e->promise_size != 0;
 }
 
+struct text envelope_relabel(struct envelope *e) {
+    return text_begin((char *)(e + 1) + e->promise_size, e->label_size);
+}
+
 void envelope_describe(const void *bytes, size_t size, char *text, size_t text_size) {
     const struct envelope *e = bytes;
     (void)size;

@@ -5,6 +5,7 @@
 #ifndef PAYLOAD_H
 #define PAYLOAD_H
 
+#include "base/common/text.h"
 #include "raftsim/node.h"
 
 /* ---- requests ---- */
@@ -64,6 +65,8 @@ enum { LABEL_SIZE_MAX = 200 }; /* With the terminator. Longer labels are cut. */
 static inline const unsigned char *envelope_content(const struct envelope *e) {
     return (const unsigned char *)(e + 1) + e->promise_size + e->label_size;
 }
+/* Returns a text that replaces the label. REQUIRES: label_size > 0. */
+struct text envelope_relabel(struct envelope *e);
 /* These are promise() and describe() of struct node_impl. */
 bool envelope_promise(const void *bytes, size_t size, struct promise *out);
 void envelope_describe(const void *bytes, size_t size, char *text, size_t text_size);

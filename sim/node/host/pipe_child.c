@@ -127,7 +127,7 @@ bool pipe_child_start(struct pipe_child *c, const char *path) {
     if (limit != NULL) end = parse_number(limit, UINT32_MAX, &c->memory_max_mib);
     if (end == NULL || *end != 0 || c->memory_max_mib == 0)
         return pipe_child_fail(c, "start", "%s must be a positive number", memory_variable);
-    return process_group_start(&c->group, path, defaults) ||
+    return process_group_start(&c->group, (const char *[]){path, NULL}, defaults) ||
            pipe_child_fail(c, "start", "cannot start the program: %s: %s", os_error.operation,
                            strerror(os_error.number));
 }

@@ -228,7 +228,7 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "processors") == 0)
         return read_count(e, PROCESSORS_MAX, &d->processors, problem);
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
-    return strcmp(key, "absent-calls") == 0 ||
+    return strcmp(key, "absent-calls") == 0 || strcmp(key, "messages") == 0 ||
            description_fail(problem, e->line, "unknown key '%.60s'", key);
 }
 

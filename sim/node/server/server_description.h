@@ -26,6 +26,7 @@ struct server_description {
     struct description_entry entries[DESCRIPTION_ENTRIES_MAX];
     uint32_t entry_count;
     uint32_t operations, processors, allowances;
+    const struct wire_decoder *decoder; /* NULL: its messages are not decoded. */
     uint64_t hash; /* Of its text, and of the programs and files that it names. */
 };
 

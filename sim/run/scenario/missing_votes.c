@@ -1,6 +1,8 @@
 /* missing_votes.c - compares each voter with the candidate, after an election that it has lost. */
 #include "missing_votes.h"
 
+#include "cluster/world/presumed_leader.h"
+
 #include <inttypes.h>
 #include <string.h>
 
@@ -42,7 +44,7 @@ static void add_refusal(struct text *t, const struct cluster *c, node_id id, nod
 static struct obstacle obstacle_of(const struct cluster *c, node_id id, node_id candidate) {
     struct obstacle o;
     struct text t = text_begin(o.text, sizeof o.text);
-    const node_id named = c->processes[id].named.id;
+    const node_id named = leader_named_by(c, id).id;
     if (fault_of(c, id) != NULL) text_add(&t, "%s", fault_of(c, id));
     else if (network_is_cut(&c->network, candidate, id) ||
              network_is_cut(&c->network, id, candidate))

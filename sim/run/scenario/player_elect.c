@@ -4,6 +4,7 @@
 
 #include "base/common/node_set.h"
 #include "cluster/world/presumed_leader.h"
+#include "cluster/world/wire/wire_traffic.h"
 #include "condition.h"
 #include "missing_votes.h"
 #include "player_action.h"
@@ -80,10 +81,10 @@ static void await_name(struct player *p, node_id id, uint64_t time_us) {
 static void hasten(struct player *p, node_id id) {
     enum { FIRINGS_MAX = 64 };
     const struct cluster *c = p->simulator->cluster;
-    const node_id before = c->processes[id].named.id;
+    const node_id before = leader_named_by(c, id).id;
     const uint64_t end_us = c->driver->event_clocks(c, id).monotonic_us + c->config.election_us_max;
     for (int i = 0; i < FIRINGS_MAX && !p->has_ended; i++) {
-        if (player_time_out(p, id) != ACTION_OK || c->processes[id].named.id != before) return;
+        if (player_time_out(p, id) != ACTION_OK || leader_named_by(c, id).id != before) return;
         if (c->driver->event_clocks(c, id).monotonic_us >= end_us) return;
     }
 }
@@ -131,7 +132,7 @@ const char *player_elect(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     const struct statement leads = {.form = FORM_LEADER, .node = s->node};
     if (!c->processes[leads.node].is_alive) return player_status_texts[ACTION_NODE_DOWN];
-    if (node_names_leader(c->impl)) return elect_by_name(p, leads.node);
+    if (node_names_leader(c->impl) || wire_shows_roles(c)) return elect_by_name(p, leads.node);
     if (c->level < LEVEL_ROLE) {
         start_election(p, leads.node, true);
         await_votes(p, NULL);

@@ -104,12 +104,13 @@ static const char *const levels[] = {[LEVEL_ROLE] = "level 1",
                                      [LEVEL_REPLICATION] = "level 3",
                                      [LEVEL_NODE_H] = "state that no level reveals"};
 
-/* A server's driver may name the leader at level 0. */
+/* A server's driver may name the leader at level 0, and so may its messages. */
 static enum level level_of_leader(const struct node_impl *impl) {
-    return node_names_leader(impl) ? LEVEL_CALLS : LEVEL_ROLE;
+    return node_names_leader(impl) || node_facts(impl)->decoder != NULL ? LEVEL_CALLS : LEVEL_ROLE;
 }
 
 static enum level level_of_check(enum check_id check, const struct node_impl *impl) {
+    if (check_judges_messages(check, impl)) return LEVEL_CALLS;
     return check == CHECK_ELECTION_SAFETY ? level_of_leader(impl) : check_level(check);
 }
 

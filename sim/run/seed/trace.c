@@ -16,6 +16,10 @@ enum { LINE_WIDTH = 114, LINE_INDENT = 19, CELL_WIDTH = 19, CELLS_IN_LINE = 5, W
 /* ---- the nodes ---- */
 
 static struct trace_cell state_of(const struct cluster *c, node_id id) {
+    const struct sent_role *shown = &c->processes[id].sent_role;
+    if (c->processes[id].is_alive && shown->step != 0)
+        return (struct trace_cell){
+            .is_alive = true, .has_sent_role = true, .role = shown->role, .term = shown->term};
     const struct disk *d = &c->disks[id];
     const struct node_view *v = cluster_view(c, id);
     if (c->processes[id].is_alive)
@@ -75,7 +79,8 @@ static void add_cell(struct cells *cells, node_id id, const struct trace_cell *w
     char value[64];
     text_add(cells->text, "n%u", id);
     cells->width = id < 10 ? 2 : 3;
-    if (cells->level == LEVEL_CALLS) snprintf(value, sizeof value, is->is_alive ? "up" : "down");
+    if (cells->level == LEVEL_CALLS && !is->has_sent_role)
+        snprintf(value, sizeof value, is->is_alive ? "up" : "down");
     else snprintf(value, sizeof value, "%c%llu", role_letter(is), (ull)is->term);
     add_value(cells,
               was->is_alive != is->is_alive || was->role != is->role || was->term != is->term,
@@ -196,14 +201,13 @@ static void add_line(const struct trace *t, const struct cluster *c, const struc
 /* `log` is NULL unless it is shown. */
 static void put_node(struct json_writer *w, enum level level, node_id id,
                      const struct trace_cell *cell, const char *log) {
-    const char *role = level >= LEVEL_ROLE ? performed_role_names[cell->role] : "up";
+    const bool has_role = level >= LEVEL_ROLE || cell->has_sent_role;
+    const char *role = has_role ? performed_role_names[cell->role] : "up";
     json_begin_object(w, NULL);
     json_put_uint(w, "node", id);
     json_put_string(w, "role", cell->is_alive ? role : "down");
-    if (level >= LEVEL_ROLE) {
-        json_put_uint(w, "term", cell->term);
-        json_put_uint(w, "vote", cell->vote);
-    }
+    if (has_role) json_put_uint(w, "term", cell->term);
+    if (level >= LEVEL_ROLE) json_put_uint(w, "vote", cell->vote);
     if (level >= LEVEL_LOG) {
         json_put_uint(w, "commit", cell->commit);
         json_put_uint(w, "last_term", cell->last_term);

@@ -63,6 +63,7 @@ struct trace {
     /* The nodes after the last entry. */
     struct trace_cell {
         bool is_alive;
+        bool has_sent_role; /* Decoded messages have shown the role and the term. */
         enum node_role role;
         node_id vote;
         uint64_t term, commit, last, last_term, applied;

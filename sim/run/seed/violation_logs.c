@@ -38,6 +38,7 @@ static uint64_t find_index(const struct cluster *c, const struct violation *v) {
 static bool is_about_logs(const struct cluster *c, const struct violation *v) {
     uint32_t traits = check_table[v->check].traits;
     if (v->check == CHECK_PROGRESS) return do_nodes_differ(c);
+    if (message_is_of_wire(v->message)) return false;
     if (traits & SHOWS_LOGS_AT_INDEX) return find_index(c, v) != 0;
     return (traits & SHOWS_LOGS) != 0;
 }

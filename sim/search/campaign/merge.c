@@ -407,6 +407,7 @@ static bool lists(const char *line, const char *array, const char *string) {
 }
 
 static void read_rules_off(struct rules_off *off, const char *line) {
+    off->has_messages = json_member(line, "decodes_messages") != NULL;
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         const char *check = check_table[message_table[i].check].name;
         char signature[VIOLATION_TEXT_SIZE / 2];

@@ -27,7 +27,7 @@ static bool can_show(const struct profile_request *r, enum coverage_point point)
     case COVERAGE_CRASH:
     case COVERAGE_FULL_STORE_READ: return node_may_crash(r->impl);
     case COVERAGE_READ_SERVED: return node_serves_reads(r->impl);
-    case COVERAGE_ELECTION:
+    case COVERAGE_ELECTION: return !r->hides_roles || node_facts(r->impl)->decoder != NULL;
     case COVERAGE_DEPOSED: return !r->hides_roles;
     case COVERAGE_CHANGE: return !r->hides_logs && !r->has_fixed_members;
     case COVERAGE_TRUNCATED: return !r->hides_logs;

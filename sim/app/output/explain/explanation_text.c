@@ -177,6 +177,10 @@ static void add_message(struct text *t, enum message_id message) {
 static void add_needs(struct text *t, enum message_id message) {
     enum level level = message_level(message);
     const char *declarations = message_declarations(message);
+    if (message_is_of_wire(message)) {
+        text_add(t, "%s", declarations);
+        return;
+    }
     if (level == LEVEL_NODE_H) text_add(t, "a node of node.h");
     else text_add(t, "level %d", (int)level);
     if (level != LEVEL_NODE_H && declarations != NULL) text_add(t, ", with %s", declarations);

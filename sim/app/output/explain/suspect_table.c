@@ -321,6 +321,46 @@ static const char *const message_causes[MESSAGE_COUNT] = {
     [MESSAGE_OLD_TERM_ENTRY] =
         "The leader commits by counting copies, without testing that the entry is of its own term "
         "(figure 8).",
+    [MESSAGE_WIRE_TWO_LEADERS] =
+        "A node votes twice or forgets its vote, a candidate miscounts its votes, or a deposed leader "
+        "sends with the term that it has just learnt.",
+    [MESSAGE_WIRE_TOO_FEW_VOTES] = miscounted_votes,
+    [MESSAGE_WIRE_UNREQUESTED_VOTE] =
+        "The node grants a request of another term, and replies with its own.",
+    [MESSAGE_WIRE_LEADER_REWRITES] =
+        "A leader obeys an append of an earlier term, or leads its term again after it has lost entries.",
+    [MESSAGE_WIRE_LATER_ENTRY] =
+        "A thread of a deposed leader keeps its old term, and reads the log that the next leader has changed.",
+    [MESSAGE_WIRE_ENTRIES_DIFFER] =
+        "A follower stores entries without testing the previous one, or keeps entries after a conflict. A "
+        "decoder causes this too, if the data that it gives for one entry varies.",
+    [MESSAGE_WIRE_INCOMPLETE_LEADER] =
+        "An entry is committed too early, or a voter has lost it or compares logs wrongly.",
+    [MESSAGE_WIRE_STALE_VOTE] =
+        "The voter compares logs wrongly, or has lost entries that it had acknowledged.",
+    [MESSAGE_WIRE_STALE_PRE_VOTE] =
+        "The voter does not compare logs for a pre-vote as it does for a vote.",
+    [MESSAGE_WIRE_OLD_TERM_COMMIT] =
+        "The leader commits by counting copies, without testing that the entry is of its own term "
+        "(figure 8).",
+    [MESSAGE_WIRE_EARLY_COMMIT] =
+        "The leader counts a reply of an earlier term, keeps old match indexes, or takes a reply for an "
+        "acknowledgement of more entries than its append had.",
+    [MESSAGE_WIRE_TWO_VOTES] =
+        "The node clears its vote within a term, or does not store it before it replies.",
+    [MESSAGE_WIRE_UNSYNCED_VOTE] = "The vote is not synced, or the reply does not wait for that sync.",
+    [MESSAGE_WIRE_UNSYNCED_ENTRY] =
+        "The reply does not wait for the sync, or the node's record of what is synced is too high after a "
+        "truncation or a restart.",
+    [MESSAGE_WIRE_UNSENT_ENTRY] =
+        "A follower acknowledges the end of its own log instead of the last entry of the append.",
+    [MESSAGE_WIRE_OLD_TERM] =
+        "The term is not stored before a reply, or a request of an earlier term is not rejected.",
+    [MESSAGE_WIRE_SHORTER_LOG] =
+        "The node has lost entries in a crash or deleted them without a conflict, or it reports a wrong last "
+        "entry after a snapshot.",
+    [MESSAGE_WIRE_ENTRY_DENIED] =
+        "The node has lost entries in a crash, or deleted them for a late append or a snapshot.",
     [MESSAGE_VOTE_FORGOTTEN] =
         "The node clears its vote when it becomes a follower or a leader, although its term stays "
         "the same.",

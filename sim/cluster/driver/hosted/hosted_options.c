@@ -55,6 +55,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
     in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
     in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
+    in->calls.has_full_labels = node_facts(c->impl)->decoder != NULL;
     in->calls.splits_writes = config->split_writes != 0;
     in->calls.linux_settings =
         (struct linux_settings){.socket_buffer = config->socket_buffer,

@@ -97,7 +97,9 @@ void stepped_effects_carry_out(struct cluster *c, node_id id) {
     }
     for (uint32_t i = 0; i < e->packet_count; i++) {
         if (crash_point_reach(c, id, CRASH_SEND, i + 1, crash_count_before_send(e, i))) return;
-        if (!transport_send(c, id, &e->packets[i], e->packets[i].size, false)) return;
+        if (!transport_send(c, id, &e->packets[i],
+                            (struct packet_content){.size = e->packets[i].size}))
+            return;
     }
     if (e->timer != NODE_TIMER_KEEP) schedule_timer(c, id, e->timer, e->timer_us);
     if (e->apply_snapshot || e->apply_to != 0) {

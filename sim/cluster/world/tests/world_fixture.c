@@ -250,6 +250,8 @@ static uint64_t fact_value(const struct fact *fact) {
     case FACT_REFUSE:
     case FACT_LOG:
     case FACT_KV:
+    case FACT_SENT:
+    case FACT_ARRIVED:
     case FACT_PANIC:
     case FACT_UNUSABLE:
     case FACT_CONTRACT: return 0;

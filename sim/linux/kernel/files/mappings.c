@@ -85,7 +85,9 @@ static void split_at(uint64_t block, char *address) {
     m->size = kept;
 }
 
-/* The parts of one block within some addresses. Its end may lie in another block (FILE_SIZE_MAX). */
+/* A range selects the mappings of one call of mmap() between two addresses. A huge mapping of a file
+ * has addresses only up to FILE_SIZE_MAX, so the range may extend over the mappings of other calls.
+ * `block` keeps those from being selected. */
 struct range {
     uint64_t block;
     char *start;

@@ -9,6 +9,7 @@
 #include <sys/time.h>
 #include <sys/un.h>
 
+#include "base/common/wire/segment.h"
 #include "linux/kernel/events/readiness.h"
 #include "socket_calls.h"
 #include "socket_network.h"
@@ -20,10 +21,6 @@
 
 /* The most bytes that a stream may have written and its peer not yet read, as with the buffers of Linux. */
 enum { STREAM_CAPACITY = 4 << 20, DATAGRAMS_CAPACITY = 208 << 10, DATAGRAM_MAX = 65507 };
-
-struct endpoint {
-    uint32_t address, port, process; /* In the byte order of the processor. */
-};
 
 struct byte_queue {
     char *memory;
@@ -83,25 +80,6 @@ struct socket {
     } pair;
     struct socket_options options;
     struct socket *next;
-};
-
-enum segment_kind {
-    SEGMENT_OPEN,
-    SEGMENT_ACCEPT,
-    SEGMENT_DATA, /* Without bytes, it only asks for an acknowledgement. */
-    SEGMENT_CLOSE,
-    SEGMENT_ACK,
-    SEGMENT_GAP, /* It acknowledges, and asks for all later bytes again. */
-    SEGMENT_RESET,
-    SEGMENT_DATAGRAM
-};
-
-struct segment {
-    uint8_t target_process, kind;
-    char mark[6];
-    struct endpoint source, target;
-    uint64_t source_token, target_token;
-    uint64_t position, received, consumed;
 };
 
 /* ---- socket_state.c ---- */

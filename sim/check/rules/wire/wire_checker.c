@@ -1,0 +1,127 @@
+/* wire_checker.c - gives each sent message to its rules, and notes what arrives and what is synced. */
+#include "wire_checker.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "wire_commits.h"
+#include "wire_elections.h"
+#include "wire_replication.h"
+
+void wire_checker_reset(struct wire_checker *w, struct findings *found, const struct wire_log *log,
+                        bool judges_syncs) {
+    *w = (struct wire_checker){.found = found,
+                               .log = log,
+                               .judges_syncs = judges_syncs,
+                               .terms = w->terms,
+                               .entries = w->entries,
+                               .arrivals = w->arrivals,
+                               .ballots = w->ballots,
+                               .snapshots = w->snapshots};
+    w->terms.records.count = w->snapshots.count = 0;
+    key_map_clear(&w->entries);
+    key_map_clear(&w->arrivals);
+    key_map_clear(&w->ballots);
+}
+
+void wire_checker_free(struct wire_checker *w) {
+    free(w->terms.records.items);
+    free(w->snapshots.items);
+    key_map_free(&w->entries);
+    key_map_free(&w->arrivals);
+    key_map_free(&w->ballots);
+}
+
+void wire_checker_set_voters(struct wire_checker *w, uint32_t count) {
+    if (count == w->voter_count) return;
+    w->voter_count = count;
+    w->unjudged_term = w->last_term;
+    w->unjudged_index = w->last_index;
+}
+
+/* ---- messages ---- */
+
+static void send_as_leader(struct wire_checker *w, wire_id id) {
+    if (!wire_judge_leadership(w, id)) return;
+    if (wire_at(w->log, id)->kind != WIRE_HEARTBEAT) wire_judge_entries(w, id);
+    wire_judge_commit(w, id);
+}
+
+void wire_checker_send(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    assert(id > w->last);
+    w->last = id;
+    if (m->is_resent) return;
+    if (m->term > w->last_term && (m->kind == WIRE_VOTE || wire_is_of_leader(m)))
+        w->last_term = m->term;
+    if (wire_is_of_leader(m)) send_as_leader(w, id);
+    else if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE) wire_judge_request(w, id);
+    else if (wire_is_vote(m)) wire_judge_vote(w, id);
+    else if (m->kind == WIRE_PRE_VOTE_REPLY && m->is_granted) wire_judge_pre_vote(w, id);
+    else if (wire_is_acknowledgement(m)) wire_judge_acknowledgement(w, id);
+    else if (m->kind == WIRE_REJECTED) wire_judge_rejection(w, id);
+}
+
+static struct arrival *arrive(struct wire_checker *w, wire_id id, struct arrival_name name) {
+    struct arrival *a = wire_arrival(w, name);
+    if (a->message != 0) return a;
+    wire_note_arrival(w, a, id);
+    if (name.type == ARRIVED_PRE_VOTE || name.type == ARRIVED_APPEND)
+        a->held = wire_promised(w, name.node, UINT64_MAX);
+    return a;
+}
+
+static void arrive_from_leader(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    terms_find(&w->terms, m->term)->reached |= node_bit(m->target);
+    if (m->commit > w->commit_heard) w->commit_heard = m->commit;
+    if (m->kind == WIRE_SNAPSHOT) wire_note_snapshot(w, id);
+    if (m->kind != WIRE_APPEND) return;
+    arrive(w, id, (struct arrival_name){m->target, ARRIVED_APPEND, m->term, m->index});
+    for (uint32_t i = 0; i < m->entry_count; i++)
+        arrive(w, id,
+               (struct arrival_name){m->target, ARRIVED_ENTRY, wire_entry_at(w->log, m, i)->term,
+                                     m->index + 1 + i});
+}
+
+static void arrive_from_candidate(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const enum arrival_type type = m->kind == WIRE_VOTE ? ARRIVED_VOTE : ARRIVED_PRE_VOTE;
+    struct arrival *a = arrive(w, id, (struct arrival_name){m->target, type, m->term, m->source});
+    if (a->best == 0 || is_below(wire_key(wire_at(w->log, a->best)), wire_key(m))) a->best = id;
+}
+
+void wire_checker_arrive(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct wire_node *n = &w->nodes[m->target];
+    assert(id <= w->last);
+    if (m->term > n->term_seen && m->kind != WIRE_PRE_VOTE) n->term_seen = m->term;
+    if (wire_is_of_leader(m)) arrive_from_leader(w, id);
+    else if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE) arrive_from_candidate(w, id);
+    else if (wire_is_vote(m)) wire_ballot(w, m->target, m->term)->grants |= node_bit(m->source);
+    else if (wire_is_acknowledgement(m)) wire_count_acknowledgement(w, id);
+}
+
+/* ---- disks ---- */
+
+void wire_checker_begin_sync(struct wire_checker *w, node_id id) { w->nodes[id].syncs_begun++; }
+
+void wire_checker_end_sync(struct wire_checker *w, node_id id) {
+    struct wire_node *n = &w->nodes[id];
+    assert(n->syncs_over < n->syncs_begun);
+    n->last_synced = ++n->syncs_over;
+}
+
+/* Whatever has survived a power loss is durable, as after a sync. */
+void wire_checker_crash(struct wire_checker *w, node_id id, enum crashed_disk disk) {
+    struct wire_node *n = &w->nodes[id];
+    if (disk == DISK_IS_WIPED) *n = (struct wire_node){.disk = n->disk + 1};
+    if (disk >= DISK_MAY_BE_CORRUPT) n->before_loss = w->last;
+    if (disk != DISK_HAS_UNSYNCED) n->last_synced = ++n->syncs_begun;
+    n->syncs_over = n->syncs_begun;
+    n->crash_step = w->found->step;
+    n->before_crash = w->last;
+    n->at_crash.term_promise = n->term_promise;
+    n->at_crash.term_seen = n->term_seen;
+    n->at_crash.held = wire_promised(w, id, UINT64_MAX);
+}

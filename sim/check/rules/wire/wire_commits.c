@@ -1,0 +1,101 @@
+/* wire_commits.c - derives what each leader may commit from the replies that have reached it. */
+#include "wire_commits.h"
+
+#include <assert.h>
+
+static uint64_t match_of(const struct wire_checker *w, const struct term_record *t, node_id id) {
+    return t->matches[id] != 0 ? wire_at(w->log, t->matches[id])->index : 0;
+}
+
+/* Returns the voters whose acknowledgement of the index has reached the leader, which counts as well. */
+static node_set counted(const struct wire_checker *w, const struct term_record *t, uint64_t index) {
+    node_set voters = node_bit(t->leader);
+    FOR_EACH_NODE (id, node_set_up_to(w->voter_count))
+        if (match_of(w, t, id) >= index) voters |= node_bit(id);
+    return voters;
+}
+
+/* "Only log entries from the leader's current term are committed by counting replicas", although an older entry is
+ * safe if it "is stored on every server" (5.4.2). An entry whose term is unknown may be of the current one. */
+static bool may_commit(const struct wire_checker *w, const struct term_record *t, uint64_t index) {
+    const uint32_t count = node_set_count(counted(w, t, index));
+    const uint64_t term = terms_term_at(&w->terms, t->tip.entry, index);
+    return count == w->voter_count || (count >= wire_majority(w) && (term == 0 || term == t->term));
+}
+
+void wire_count_acknowledgement(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct term_record *t = terms_find(&w->terms, m->term);
+    if (t == NULL || t->leader != m->target || m->index <= match_of(w, t, m->source)) return;
+    t->matches[m->source] = id;
+    uint64_t *proven = &w->nodes[t->leader].commit_proven;
+    FOR_EACH_NODE (peer, node_set_up_to(w->voter_count))
+        if (match_of(w, t, peer) > *proven && may_commit(w, t, match_of(w, t, peer)))
+            *proven = match_of(w, t, peer);
+}
+
+/* Returns the most nodes that have stored an entry at that index or later in the entry's own term, even if its leader
+ * has not heard of that. */
+static uint32_t most_copies(const struct wire_checker *w, struct log_key log, uint64_t index) {
+    const struct log_key entry = {terms_term_at(&w->terms, log, index), index};
+    uint32_t most = 0;
+    for (uint32_t position = 0; position < w->terms.records.count; position++) {
+        const struct term_record *t = terms_at(&w->terms, position);
+        uint32_t copies = 1;
+        FOR_EACH_NODE (id, node_set_up_to(w->voter_count) & ~node_bit(t->leader)) {
+            const struct log_key promised = t->promises[id].entry;
+            copies += promised.term == t->term && !terms_lack(&w->terms, promised, entry);
+        }
+        if (copies > most) most = copies;
+    }
+    return most;
+}
+
+static bool is_half(const struct wire_checker *w, uint32_t count) {
+    return count > 1 && 2 * count == w->voter_count;
+}
+
+/* The first two variants are safe in some designs, so each requires the copies that make it so. */
+static enum variant_id select_variant(const struct wire_checker *w, const struct term_record *t,
+                                      uint64_t index) {
+    const uint32_t copies = most_copies(w, t->tip.entry, index);
+    if (copies >= wire_majority(w))
+        return is_half(w, node_set_count(counted(w, t, index))) ? VARIANT_ANNOUNCED_HALF
+                                                                : VARIANT_ANNOUNCED_UNSEEN;
+    return is_half(w, copies) ? VARIANT_ANNOUNCED_HALF : VARIANT_ANNOUNCED_OTHER;
+}
+
+static void report(struct wire_checker *w, wire_id id, const struct term_record *t) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const node_set voters = counted(w, t, m->commit);
+    if (node_set_count(voters) >= wire_majority(w))
+        check_fail(w->found, MESSAGE_WIRE_OLD_TERM_COMMIT, .node = m->source, .term = m->term,
+                   .index = m->commit,
+                   .entry_term = terms_term_at(&w->terms, t->tip.entry, m->commit));
+    else
+        check_fail(w->found, MESSAGE_WIRE_EARLY_COMMIT, .node = m->source, .term = m->term,
+                   .index = m->commit, .count = node_set_count(voters), .size = w->voter_count);
+    check_variant(w->found, select_variant(w, t, m->commit));
+    wire_cite(w, id);
+    wire_cite(w, t->request);
+    wire_cite_absence(w, WIRE_ACCEPTED, "acceptance of an append");
+    FOR_EACH_NODE (peer, node_set_up_to(w->voter_count)) wire_cite(w, t->matches[peer]);
+}
+
+/* A commit index that has arrived at any node was judged when it was sent, and may have come back to this leader. */
+void wire_judge_commit(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct term_record *t = terms_find(&w->terms, m->term);
+    assert(t != NULL && t->leader == m->source);
+    if (m->commit > w->last_index) w->last_index = m->commit;
+    if (m->commit <= w->commit_heard || m->commit <= t->committed.entry.index) return;
+    const bool is_judged = w->voter_count > 1 && m->commit > w->unjudged_index;
+    if (is_judged && m->commit > w->nodes[m->source].commit_proven) report(w, id, t);
+    const struct log_key entry = {terms_term_at(&w->terms, t->tip.entry, m->commit), m->commit};
+    if (entry.term == 0) return;
+    t->committed = (struct shown_entry){entry, id};
+    /* Without its own copy, the leader would have had no majority, so it has promised that copy. */
+    if (is_judged && entry.term == t->term &&
+        node_set_count(counted(w, t, m->commit)) == wire_majority(w))
+        t->promises[m->source] = t->committed;
+}

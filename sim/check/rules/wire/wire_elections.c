@@ -1,0 +1,207 @@
+/* wire_elections.c - follows the term and the vote of each node, and the leader of each term. */
+#include "wire_elections.h"
+
+#include <assert.h>
+
+#include "base/common/clue.h"
+#include "check/describe/node_text.h"
+
+/* ---- terms ---- */
+
+void wire_require_term(struct wire_checker *w, wire_id id, uint64_t term, wire_id earlier) {
+    const node_id node = wire_at(w->log, id)->source;
+    if (earlier == 0 || term >= wire_at(w->log, earlier)->term) return;
+    check_fail(w->found, MESSAGE_WIRE_OLD_TERM, .node = node, .term = term,
+               .previous = wire_at(w->log, earlier)->term);
+    check_variant(w->found, earlier <= w->nodes[node].before_crash ? VARIANT_BACK_RESTART
+                                                                   : VARIANT_BACK_OTHER);
+    wire_cite(w, earlier);
+    wire_cite_crash(w, node, earlier);
+    wire_cite(w, id);
+}
+
+void wire_promise_term(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct wire_node *n = &w->nodes[m->source];
+    wire_require_term(w, id, m->term, n->at_crash.term_promise);
+    if (n->term_promise == 0 || m->term > wire_at(w->log, n->term_promise)->term)
+        n->term_promise = id;
+}
+
+/* ---- candidates ---- */
+
+/* A request promises nothing, because a candidate may ask while its own vote is still being written. The sender
+ * of a pre-vote may since have followed a leader of its present term, so only earlier terms bound its log. */
+void wire_judge_request(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const struct wire_node *n = &w->nodes[m->source];
+    terms_note_entry(&w->terms, wire_key(m));
+    struct held_entry held = n->at_crash.held;
+    if (m->kind == WIRE_VOTE) {
+        wire_require_term(w, id, m->term, n->at_crash.term_promise);
+        struct ballot *b = wire_ballot(w, m->source, m->term);
+        if (b->request == 0 || is_below(wire_key(wire_at(w->log, b->request)), wire_key(m)))
+            b->request = id;
+        held = wire_promised(w, m->source, m->term);
+    }
+    const struct log_key entry = wire_still_held(w, m->source, held);
+    if (!is_below(wire_key(m), entry)) return;
+    check_fail(w->found, MESSAGE_WIRE_SHORTER_LOG, .node = m->source, .last = m->index,
+               .last_term = m->index_term, .index = entry.index, .entry_term = entry.term);
+    wire_cite(w, held.shown.message);
+    wire_cite_crash(w, m->source, held.shown.message);
+    wire_cite(w, id);
+}
+
+/* ---- voters ---- */
+
+static void require_up_to_date(struct wire_checker *w, wire_id id, const struct arrival *request,
+                               struct held_entry held) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const struct log_key log = wire_key(wire_at(w->log, request->best));
+    const struct log_key own = wire_still_held(w, m->source, held);
+    if (!is_below(log, own)) return;
+    check_fail(w->found,
+               m->kind == WIRE_VOTE_REPLY ? MESSAGE_WIRE_STALE_VOTE : MESSAGE_WIRE_STALE_PRE_VOTE,
+               .node = m->source, .candidate = m->target, .term = m->term, .last = log.index,
+               .last_term = log.term, .index = own.index, .entry_term = own.term);
+    check_clue(w->found, CLUE_NO_RESTART, held.shown.message > w->nodes[m->source].before_crash);
+    wire_cite(w, held.shown.message);
+    wire_cite_crash(w, m->source, held.shown.message);
+    wire_cite(w, request->best);
+    wire_cite(w, id);
+}
+
+/* Implementations differ in the term of such a reply, so one without a matching request is not judged. */
+void wire_judge_pre_vote(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const struct arrival request =
+        *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_PRE_VOTE, m->term, m->target});
+    if (request.message != 0) require_up_to_date(w, id, &request, request.held);
+}
+
+/* "Each server will vote for at most one candidate in a given term" (5.2). Returns true for its first vote. */
+static bool cast_vote(struct wire_checker *w, wire_id id, node_id choice) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct ballot *b = wire_ballot(w, m->source, m->term);
+    if (b->choice == 0) {
+        b->choice = choice;
+        b->vote = id;
+        return true;
+    }
+    if (b->choice == choice) return false;
+    check_fail(w->found, MESSAGE_WIRE_TWO_VOTES, .node = m->source, .term = m->term, .vote = choice,
+               .previous_vote = b->choice);
+    check_variant(w->found, b->vote <= w->nodes[m->source].before_crash ? VARIANT_REVOTE_RESTART
+                                                                        : VARIANT_REVOTE_OTHER);
+    wire_cite(w, b->vote);
+    wire_cite_crash(w, m->source, b->vote);
+    wire_cite(w, id);
+    return false;
+}
+
+static void report_unrequested(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    check_fail(w->found, MESSAGE_WIRE_UNREQUESTED_VOTE, .node = m->source, .candidate = m->target,
+               .term = m->term);
+    wire_id request = id;
+    for (; request > 0; request--) {
+        const struct wire_message *r = wire_at(w->log, request);
+        if (r->kind == WIRE_VOTE && r->source == m->target && r->target == m->source &&
+            r->term != m->term)
+            break;
+    }
+    check_clue(w->found, CLUE_ASKED, request != 0);
+    wire_cite(w, request);
+    wire_cite(w, id);
+    wire_cite_absence(w, WIRE_VOTE, "request for a vote");
+}
+
+/* A vote for the node that already leads the term elects nobody. A node that had met the term before its last crash
+ * may have recovered with that vote, and so need not write it again. */
+void wire_judge_vote(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const struct arrival request =
+        *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_VOTE, m->term, m->target});
+    const struct term_record *t = terms_find(&w->terms, m->term);
+    if (t != NULL && t->leader == m->target) return;
+    if (request.message == 0) {
+        report_unrequested(w, id);
+        return;
+    }
+    wire_require_term(w, id, m->term, request.term_promise);
+    wire_promise_term(w, id);
+    if (!cast_vote(w, id, m->target)) return;
+    require_up_to_date(w, id, &request, wire_promised(w, m->source, m->term));
+    if (!w->judges_syncs || wire_has_synced_since(w, m->source, &request)) return;
+    if (m->term <= w->nodes[m->source].at_crash.term_seen) return;
+    check_fail(w->found, MESSAGE_WIRE_UNSYNCED_VOTE, .node = m->source, .candidate = m->target,
+               .term = m->term);
+    wire_cite_arrival(w, &request);
+    wire_cite(w, id);
+}
+
+/* ---- leaders ---- */
+
+static void require_majority(struct wire_checker *w, wire_id id, const struct ballot *b) {
+    const struct wire_message *m = wire_at(w->log, id);
+    const node_set votes = b->grants | node_bit(m->source);
+    if (w->voter_count == 0 || m->term <= w->unjudged_term ||
+        node_set_count(votes) >= wire_majority(w))
+        return;
+    check_fail(w->found, MESSAGE_WIRE_TOO_FEW_VOTES, .node = m->source, .term = m->term,
+               .count = node_set_count(votes), .size = w->voter_count,
+               .voters = nodes_text(votes).text);
+    wire_cite(w, b->request);
+    wire_id reply = id;
+    for (; reply > b->request; reply--) {
+        const struct wire_message *r = wire_at(w->log, reply);
+        if (r->kind == WIRE_VOTE_REPLY && r->target == m->source && !r->is_resent) break;
+    }
+    if (reply > b->request) wire_cite(w, reply);
+    wire_cite(w, id);
+    wire_cite_absence(w, WIRE_VOTE_REPLY, "reply to a request for a vote");
+}
+
+/* "If a log entry is committed in a given term, then that entry will be present in the logs of the leaders for all
+ * higher-numbered terms" (figure 3). */
+static void require_complete(struct wire_checker *w, wire_id id, wire_id request) {
+    const struct wire_message *m = wire_at(w->log, id);
+    for (uint32_t position = terms_below(&w->terms, m->term); position-- > 0;) {
+        const struct term_record *t = terms_at(&w->terms, position);
+        if (!terms_lack(&w->terms, wire_key(wire_at(w->log, request)), t->committed.entry))
+            continue;
+        check_fail(w->found, MESSAGE_WIRE_INCOMPLETE_LEADER, .node = m->source, .term = m->term,
+                   .index = t->committed.entry.index, .entry_term = t->committed.entry.term,
+                   .commit_term = t->term);
+        wire_cite(w, t->committed.message);
+        wire_cite(w, request);
+        wire_cite(w, id);
+        return;
+    }
+}
+
+bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    assert(wire_is_of_leader(m));
+    struct term_record *t = terms_add(&w->terms, m->term);
+    wire_promise_term(w, id);
+    if (t->leader == m->source) return true;
+    if (t->leader != 0) {
+        check_fail(w->found, MESSAGE_WIRE_TWO_LEADERS, .node = m->source, .other = t->leader,
+                   .term = m->term);
+        wire_cite(w, t->first_message);
+        wire_cite(w, id);
+        return false;
+    }
+    const struct ballot b = *wire_ballot(w, m->source, m->term);
+    t->leader = m->source;
+    t->first_message = id;
+    t->request = b.request;
+    cast_vote(w, id, m->source);
+    require_majority(w, id, &b);
+    if (b.request == 0) return true;
+    t->tip = (struct shown_entry){wire_key(wire_at(w->log, b.request)), b.request};
+    require_complete(w, id, b.request);
+    return true;
+}

@@ -1,0 +1,52 @@
+/* wire_state.h - all that wire_checker.h remembers of a run. */
+#ifndef WIRE_STATE_H
+#define WIRE_STATE_H
+
+#include "base/common/wire/key_map.h"
+#include "check/rules/findings.h"
+#include "wire_terms.h"
+
+/* The log of a node must end in this entry or in a more up-to-date one. */
+struct held_entry {
+    struct shown_entry shown;
+    uint64_t
+        term; /* The term of that message. Only a leader of a later term can make the node delete the entry. */
+};
+
+struct wire_node {
+    uint32_t disk; /* The number of disks that it has lost. With each, it becomes a new member. */
+    /* Its syncs are numbered from 1. A crash abandons those that have not ended. */
+    uint64_t syncs_begun, syncs_over, last_synced;
+    uint64_t crash_step;
+    wire_id before_crash;   /* The last message of the run before that crash. */
+    wire_id before_loss;    /* The same for the last crash that may have destroyed durable data. */
+    wire_id term_promise;   /* Its first promise in the newest term in which it has made one. */
+    uint64_t term_seen;     /* The newest term of any message that has arrived there. */
+    uint64_t commit_proven; /* The highest index that acknowledgements have allowed it to commit. */
+    struct {
+        wire_id term_promise;
+        uint64_t term_seen;
+        struct held_entry held;
+    } at_crash;
+};
+
+struct wire_checker {
+    struct findings *found;
+    const struct wire_log *log;
+    bool judges_syncs;
+    wire_id last;                   /* The last message that has been sent. */
+    uint64_t last_term, last_index; /* The highest that a candidate or a leader has sent. */
+    uint64_t commit_heard;          /* The highest commit index that has arrived at any node. */
+
+    /* The nodes from 1 to this number vote; 0: the voters are unknown. Other voters may have decided the terms and
+     * indexes up to the next two. */
+    uint32_t voter_count;
+    uint64_t unjudged_term, unjudged_index;
+
+    struct wire_terms terms;
+    struct key_map entries, arrivals, ballots;
+    struct sparse_array snapshots;
+    struct wire_node nodes[NODE_MAX + 1];
+};
+
+#endif

@@ -1,0 +1,124 @@
+/* wire_traffic.c - follows the messages that nodes send and get. */
+#include "wire_traffic.h"
+
+void wire_traffic_begin_run(struct cluster *c) {
+    const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
+    wire_log_clear(&c->wire);
+    c->wire_leader_term = 0;
+    decoder->begin_run(decoder->state);
+}
+
+/* ---- roles ---- */
+
+/* A pre-vote begins no term, and its reply says nothing of the voter. */
+static struct sent_role role_of(const struct wire_message *m, struct sent_role before) {
+    if (m->kind == WIRE_PRE_VOTE_REPLY) return before;
+    if (m->kind == WIRE_PRE_VOTE)
+        return (struct sent_role){.role = NODE_PRECANDIDATE, .term = m->term - (m->term > 0)};
+    if (wire_is_of_leader(m))
+        return (struct sent_role){.role = NODE_LEADER, .term = m->term, .leader = m->source};
+    if (m->kind == WIRE_VOTE) return (struct sent_role){.role = NODE_CANDIDATE, .term = m->term};
+    const bool follows = wire_is_acknowledgement(m);
+    if (m->term == before.term && !follows) return before;
+    return (struct sent_role){.term = m->term, .leader = follows ? m->target : 0};
+}
+
+/* Threads may send in another order than they have decided, so a node never returns to an earlier state. */
+static void follow_role(struct cluster *c, const struct wire_message *m) {
+    struct sent_role *shown = &c->processes[m->source].sent_role;
+    const struct sent_role next = role_of(m, *shown);
+    if (next.term < shown->term) return;
+    const bool is_same_term = next.term == shown->term;
+    if (is_same_term && next.role == NODE_CANDIDATE && shown->leader != 0) return;
+    const uint64_t step = is_same_term && next.role == shown->role ? shown->step : m->step;
+    *shown = next;
+    shown->step = step;
+    if (next.role != NODE_LEADER || next.term <= c->wire_leader_term) return;
+    c->wire_leader_term = next.term;
+    cluster_cover(c, COVERAGE_ELECTION);
+}
+
+node_id wire_leader(const struct cluster *c, node_set among) {
+    node_id leader = 0;
+    FOR_EACH_NODE (id, among & cluster_ids(c)) {
+        const struct process *p = &c->processes[id];
+        if (!p->is_alive || p->sent_role.role != NODE_LEADER) continue;
+        if (leader == 0 || p->sent_role.term > c->processes[leader].sent_role.term) leader = id;
+    }
+    return leader;
+}
+
+/* ---- packets ---- */
+
+static void add_fact(struct cluster *c, enum fact_type type, node_id id,
+                     struct wire_range messages) {
+    record_add(c, type, id)->u.messages = messages;
+    c->record.unhashed_count++;
+}
+
+/* A snapshot counts as installed once its target acknowledges the entries that it has brought. */
+static void count_snapshots(struct cluster *c, const struct wire_message *m) {
+    struct process *p = &c->processes[m->source];
+    if (m->kind == WIRE_SNAPSHOT) cluster_cover(c, COVERAGE_SNAPSHOT_SENT);
+    if (m->kind != WIRE_ACCEPTED || m->index <= p->acknowledged_index) return;
+    if (p->acknowledged_index < p->offered_index && p->offered_index <= m->index)
+        cluster_cover(c, COVERAGE_SNAPSHOT_INSTALLED);
+    p->acknowledged_index = m->index;
+}
+
+struct wire_range wire_traffic_send(struct cluster *c, node_id source, node_id target,
+                                    const void *packet, size_t size) {
+    const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
+    const struct wire_message route = {
+        .source = source, .target = target, .step = c->record.number};
+    const wire_id first = c->wire.last + 1;
+    decoder->decode(decoder->state, &c->wire, route, packet, size);
+    const struct wire_range messages = {first, c->wire.last + 1 - first};
+    for (wire_id id = first; id <= c->wire.last; id++) {
+        if (wire_at(&c->wire, id)->is_resent) continue;
+        follow_role(c, wire_at(&c->wire, id));
+        count_snapshots(c, wire_at(&c->wire, id));
+    }
+    if (messages.count > 0) add_fact(c, FACT_SENT, source, messages);
+    return messages;
+}
+
+void wire_traffic_arrive(struct cluster *c, const struct packet *p) {
+    assert(p->messages.count > 0);
+    add_fact(c, FACT_ARRIVED, p->target, p->messages);
+    for (uint32_t i = 0; i < p->messages.count; i++) {
+        const struct wire_message *m = wire_at(&c->wire, p->messages.first + i);
+        if (m->kind == WIRE_SNAPSHOT) c->processes[p->target].offered_index = m->index;
+    }
+}
+
+void wire_traffic_add_label(struct text *t, const struct cluster *c, struct wire_range messages) {
+    for (uint32_t i = 0; i < messages.count && !t->is_cut; i++) {
+        if (i > 0) text_add(t, "; ");
+        wire_add_text(t, &c->wire, messages.first + i);
+    }
+    if (wire_at(&c->wire, messages.first)->is_resent) text_add(t, " (resent)");
+    text_mark_cut(t, "...");
+}
+
+bool wire_packet_has(const struct cluster *c, const struct packet *p,
+                     bool (*holds)(const struct wire_message *)) {
+    for (uint32_t i = 0; i < p->messages.count; i++)
+        if (holds(wire_at(&c->wire, p->messages.first + i))) return true;
+    return false;
+}
+
+/* ---- the whole run ---- */
+
+bool wire_knows_voters(const struct cluster *c) {
+    const bool may_change = c->has_changed || c->hides_members || c->config.spares > 0;
+    return !may_change && c->setup_awaits == 0 && c->acknowledged_count > 0;
+}
+
+void wire_traffic_conclude(const struct cluster *c) {
+    const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
+    if (decoder == NULL || c->config.nodes == 1 || c->acknowledged_count == 0) return;
+    if (c->wire.entries.count == 0)
+        decoder->reject(decoder->state,
+                        "has found no append with entries, although writes succeed");
+}

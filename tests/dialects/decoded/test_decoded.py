@@ -1,0 +1,46 @@
+"""The hosted core runs at level 0, with a decoder of its packets (decoded_core.c)."""
+
+import os
+import re
+import shutil
+from pathlib import Path
+
+import pytest
+
+from support.simulator import BUDGET_FACTOR
+
+SEEDS = 400 if os.environ.get("FULL") else 15
+UNSEEN = "commit-quorum/announces-(too-early|old-term)@majority-unseen"
+# The signatures that a safe design may get, and the words by which their findings name it.
+DESIGNS = {
+    "flexible-quorums": ("commit-quorum/announces-(too-early|old-term)@half-of-voters", "half of an even number of voters"),
+    "follower-commits": (UNSEEN, "from its followers"),
+    "adopts-commit": (UNSEEN, "from its followers"),
+    "relays": (UNSEEN, "through a relay"),
+}
+
+
+def judge(sim, seeds, nodes):
+    """Returns the signatures of each node."""
+    program = Path(shutil.which("raftsim")).resolve().parent / "tests/decoded_core"
+    rows = [line.split() for line in sim.shell(f"'{program}' {seeds} {' '.join(nodes)}").out.splitlines()]
+    assert [row[0] for row in rows if row[1] == "decoded" and int(row[2]) > 10 * seeds] == nodes
+    return {node: [row[1] for row in rows if row[0] == node and row[1] != "decoded"] for node in nodes}
+
+
+def test_each_dialect_passes_or_is_named(sim):
+    dialects = re.findall(r"(?m)^[a-z][\w-]*$", sim.run("list dialects").out)
+    assert set(DESIGNS) < set(dialects)
+    for node, signatures in judge(sim, SEEDS, ["hosted:raft", *(f"hosted:raft+{name}" for name in dialects)]).items():
+        pattern, _ = DESIGNS.get(node.partition("+")[2], ("", ""))
+        assert all(re.fullmatch(pattern, signature) for signature in signatures), f"{node}: {signatures}"
+
+
+@pytest.mark.parametrize("dialect", DESIGNS)
+def test_a_finding_names_the_safe_design(sim, dialect):
+    pattern, words = DESIGNS[dialect]
+    signatures = judge(sim, 15 * BUDGET_FACTOR, [f"hosted:raft+{dialect}"])[f"hosted:raft+{dialect}"]
+    assert signatures
+    for signature in signatures:
+        assert re.fullmatch(pattern, signature)
+        assert words in " ".join(sim.run(f"explain {signature}").out.split())

@@ -1,0 +1,83 @@
+"""A decoder's mistakes are errors of the description, and its messages show in traces, scenarios and summaries."""
+
+import pytest
+
+NODE = "--node sample/sample.server"
+CAMPAIGN = f"run {NODE} --nodes 3 --seeds 1..2 --steps 30 --profile calm -j 1"
+READ = "    kind, _sender, term, *arguments = await stream.read_json()\n"
+
+
+@pytest.mark.parametrize("old, new, texts", [
+    ("arguments[0])", "arguments[1])", ["decoder.py:20: yield Accepted", "IndexError", "in a datagram to port 7000: b'[\"appended\""]),
+    ("arguments[0])", "None)", ["decoder.py:20: it yields Accepted(term=1, match_index=None)", "b'[\"appended\""]),
+    ("yield VoteReply(term, is_granted=True)", "yield term", ["decoder.py:15: it yields 1: it is no message"]),
+    (READ, READ + "    while True: yield VoteReply(term, False)\n", ["decoder.py:11: it yields more messages than it has got bytes"]),
+    (READ, READ + "    while True: pass\n", ["decoder.py:11: while True: pass", "it hangs", "b'[\"ask_vote\""]),
+    (READ, READ + "    raise SystemExit\n", ["decoder.py:11: raise SystemExit"]),
+    ("from typing", "import no_such_module\nfrom typing", ["decoder.py:4: import no_such_module", "-m pip install no_such_module"]),
+    ("async def decode(", "async def other(", ["decoder.py has no function decode()"]),
+    ("async def decode(", "def decode(stream): return []\nasync def other(", ["must be an 'async def'"]),
+    ("async def decode(", "async def decode((", ["SyntaxError", "decoder.py"]),
+], ids=["exception", "field", "type", "flood", "hang", "exit", "module", "function", "not-async", "syntax"])
+def test_a_mistake_names_its_line_and_the_bytes(sim, template, old, new, texts):
+    template("decoder.py", old, new)
+    result = sim.run(f"replay rivals.scn {NODE} --hang-after 2s", 2)
+    assert "the decoder fails" in result.err and "violation" not in result.text
+    assert not [text for text in texts if text not in result.err]
+
+
+def test_writes_without_a_decoded_append_are_an_error(sim, template):
+    template("decoder.py", 'kind == "append"', 'kind == "apend"')
+    result = sim.run(CAMPAIGN, 2)
+    assert "the decoder has found no append with entries, although writes succeed" in result.err
+    assert 'with port 7000: ["append"' in result.err
+
+
+def test_a_finding_says_if_the_decoder_has_missed_a_kind_of_message(sim, template):
+    template("decoder.py", 'kind == "appended"', 'kind == "accepted"')
+    assert "the decoder has found no acceptance of an append in the whole run" in sim.run(f"replay failover.scn {NODE}", 1).out
+
+
+@pytest.mark.parametrize("value, text", [("raft", "expected etcd, hashicorp-raft or a file NAME.py"), ("", "expected etcd"),
+                                         ("absent.py", "cannot read absent.py: No such file")])
+def test_the_key_must_name_a_decoder(sim, template, value, text):
+    template("sample.server", "messages = decoder.py", f"messages = {value}")
+    assert text in sim.run(CAMPAIGN, 2).err
+
+
+def test_what_a_decoder_prints_is_discarded(sim, template):
+    template("decoder.py", READ, READ + "    print('noise' * 100000)\n")
+    assert "noise" not in sim.run(f"replay rivals.scn {NODE}").text
+
+
+def test_the_summary_says_what_was_decoded_and_checked(sim, template):
+    result = sim.run(CAMPAIGN)
+    assert "decoded in a trial run: " in result.err and " vote-reply, " in result.err
+    assert " elections" in result.out and "no snapshot was ever sent" in result.out
+    assert "leader completeness, commits by a quorum, syncs before replies" in result.out
+    template("sample.server", "messages =", "voters = 1\nrequires = no-power-loss\nmessages =")
+    out = sim.run(CAMPAIGN).out
+    assert "log matching, leader completeness\n" in out and "not checked: quorums of votes and commits, syncs" in out
+
+
+def test_a_merge_knows_that_its_shards_have_decoded_messages(sim, template):
+    sim.run(f"{CAMPAIGN} --format json >shard.json")
+    assert "held in the decoded messages: one leader per term" in sim.run("merge shard.json").out
+
+
+def test_without_the_key_nothing_is_decoded(sim, template):
+    template("sample.server", "messages = decoder.py\n", "")
+    result = sim.run(CAMPAIGN)
+    assert "decoded" not in result.text and "election" not in result.out.replace("election timeouts", "")
+    assert "not checked: terms, votes, logs" in result.out
+
+
+def test_a_trace_shows_messages_and_roles(sim, template):
+    out = sim.run(f"replay rivals.scn {NODE} --trace").out
+    assert "deliver n1 -> n2 vote term 2 last 1/2" in out and "datagram port" not in out
+    assert "n1 *L2" in out and "n3 *C2" in out
+
+
+def test_a_scenario_names_packets_by_their_type(sim, template):
+    template("sample.server", "local-get leader", "local-get")
+    sim.run(f"replay typed_packets.scn {NODE}")
