@@ -73,6 +73,7 @@ tcp-timers short linux
 pause-model machine process
 stall-calls writes all
 dial-model legacy linux
+kernel-model legacy linux
 final-requests on off
 election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20s..60s
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms

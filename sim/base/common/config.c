@@ -20,7 +20,7 @@ static const char *const tcp_words[] = {
 static const char *const timers_words[] = {"short", "linux"};
 static const char *const pause_words[] = {"machine", "process"};
 static const char *const calls_words[] = {"writes", "all"};
-static const char *const dial_words[] = {"legacy", "linux"};
+static const char *const model_words[] = {"legacy", "linux"};
 static const char *const schedules_words[] = {[SCHEDULES_ON] = "on", [SCHEDULES_OFF] = "off"};
 static const char *const switch_words[] = {"off", "on"};
 static const char *const disk_words[] = {

@@ -138,8 +138,10 @@
         "What a pause of an executable stops: its machine, or only its process, so that its kernel still answers") \
     ROW("stall-calls", stall_calls, WORDS(calls_words), 0, \
         "The calls at which a thread of an executable can be stalled: its writes, or all that touch a file or a socket") \
-    ROW("dial-model", dial_model, WORDS(dial_words), 0, \
-        "With linux, a connection of an executable takes none of the program's random numbers, and a refused dial within a node fails at once")
+    ROW("dial-model", dial_model, WORDS(model_words), 0, \
+        "With linux, a connection of an executable takes none of the program's random numbers, and a refused dial within a node fails at once") \
+    ROW("kernel-model", kernel_model, WORDS(model_words), 0, \
+        "With linux, a power loss empties an executable's /run and /dev/shm, and a stripped Go program can be stalled at its locks")
 /* clang-format on */
 
 #endif

@@ -57,7 +57,7 @@ static void draw_sockets(struct draw *d, const struct node_impl *impl) {
     config->tcp_timers = between(d, 0, 3) == 0;
     config->stall_calls = coin(d);
     config->pause_model = coin(d);
-    config->dial_model = 1;
+    config->dial_model = config->kernel_model = 1;
 }
 
 void draw_environment(struct draw *d) {

@@ -99,7 +99,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "tcp-timers",
                                         "pause-model",
                                         "stall-calls",
-                                        "dial-model"};
+                                        "dial-model",
+                                        "kernel-model"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;

@@ -346,6 +346,7 @@ Test(profile, swarm_moves_every_limit) {
                                         "pause-model",
                                         "stall-calls",
                                         "dial-model",
+                                        "kernel-model",
                                         "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;

@@ -335,7 +335,8 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "tcp-timers",
                                         "pause-model",
                                         "stall-calls",
-                                        "dial-model"};
+                                        "dial-model",
+                                        "kernel-model"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)
