@@ -70,6 +70,12 @@ const struct description_entry *description_find(const struct server_description
     return own != NULL ? own : find_in(d, "", key);
 }
 
+const struct description_entry *description_command(const struct server_description *d,
+                                                    const char *key,
+                                                    const struct host_config *config) {
+    return description_find(d, key, config->id);
+}
+
 /* ---- the syntax ---- */
 
 static char *trim(char *text) {

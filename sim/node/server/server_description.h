@@ -35,6 +35,9 @@ bool description_read(const char *path, struct server_description *out, struct t
 /* Returns the entry of that node's section, or else of the first one, or NULL. */
 const struct description_entry *description_find(const struct server_description *, const char *key,
                                                  uint32_t node);
+/* Returns the command with that key for the node that starts with this configuration, or NULL. */
+const struct description_entry *description_command(const struct server_description *,
+                                                    const char *key, const struct host_config *);
 const char *description_operation_name(uint32_t operation);
 /* Copies the next word of a list, and advances. Returns false at its end. */
 bool description_next_word(const char **list, char *word, size_t size);

@@ -245,7 +245,7 @@ static bool prepare(struct launch *l, const struct description_entry *command) {
 size_t launch_prepare(const struct server_description *d, enum link_role role,
                       const struct host_config *config, char *out, struct text *problem) {
     struct launch l = {d, config, .out = out, .problem = problem};
-    return prepare(&l, description_find(d, launch_role_name(role), config->id)) ? l.size : 0;
+    return prepare(&l, description_command(d, launch_role_name(role), config)) ? l.size : 0;
 }
 
 bool launch_check(const struct server_description *d, uint64_t *hash, struct text *problem) {

@@ -126,13 +126,6 @@ void kv_report_final_read(struct checks *k, struct violation *v, enum variant_id
 void kv_report_stall(struct checks *k) {
     if (k->cluster->workload != &key_value_workload || client_all_are_done(k->cluster)) return;
     const struct kv_stall stall = kv_stall_find(k->cluster);
-    static const enum variant_id variants[] = {[KV_WAITS_FOR_PUT] = VARIANT_STALL_PUT,
-                                               [KV_WAITS_FOR_GET] = VARIANT_STALL_GET,
-                                               [KV_WAITS_FOR_COPY] = VARIANT_STALL_COPY,
-                                               [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH,
-                                               [KV_WAITS_FOR_WRITE] = VARIANT_STALL_WRITE,
-                                               [KV_WAITS_FOR_NEW_WATCH] = VARIANT_STALL_NEW_WATCH,
-                                               [KV_WAITS_FOR_ANSWER] = VARIANT_STALL_ANSWER};
-    check_variant(&k->found, variants[stall.wait]);
+    check_variant(&k->found, kv_stall_variant(stall.wait));
     cite_in_order(k, stall.cited, KV_STALL_CITED);
 }

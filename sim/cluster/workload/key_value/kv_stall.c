@@ -3,6 +3,17 @@
 
 #include "kv_audit.h"
 
+enum variant_id kv_stall_variant(enum kv_wait wait) {
+    static const enum variant_id variants[] = {[KV_WAITS_FOR_PUT] = VARIANT_STALL_PUT,
+                                               [KV_WAITS_FOR_GET] = VARIANT_STALL_GET,
+                                               [KV_WAITS_FOR_COPY] = VARIANT_STALL_COPY,
+                                               [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH,
+                                               [KV_WAITS_FOR_WRITE] = VARIANT_STALL_WRITE,
+                                               [KV_WAITS_FOR_NEW_WATCH] = VARIANT_STALL_NEW_WATCH,
+                                               [KV_WAITS_FOR_ANSWER] = VARIANT_STALL_ANSWER};
+    return variants[wait];
+}
+
 /* An error says more than a request that is still pending. */
 static kv_id last_put(const struct cluster *c) {
     FOR_EACH_OF_KEY (id, &c->kv_history, c->kv.contention.final_key)

@@ -22,6 +22,8 @@ struct kv_stall {
     kv_id cited[KV_STALL_CITED]; /* The operations that show it; each may be 0. */
 };
 
+enum variant_id kv_stall_variant(enum kv_wait wait);
+
 /* Both REQUIRE that the clients wait. */
 struct kv_stall kv_stall_find(const struct cluster *c);
 /* Adds one line with its newline. */
