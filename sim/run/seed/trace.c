@@ -24,6 +24,7 @@ static struct trace_cell state_of(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     if (c->processes[id].is_alive)
         return (struct trace_cell){true,
+                                   false,
                                    v->role,
                                    v->vote,
                                    v->term,

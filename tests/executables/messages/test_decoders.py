@@ -21,7 +21,7 @@ READ = "    kind, _sender, term, *arguments = await stream.read_json()\n"
 ], ids=["exception", "field", "type", "flood", "hang", "exit", "module", "function", "not-async", "syntax"])
 def test_a_mistake_names_its_line_and_the_bytes(sim, template, old, new, texts):
     template("decoder.py", old, new)
-    result = sim.run(f"replay rivals.scn {NODE} --hang-after 2s", 2)
+    result = sim.run(f"replay rivals.scn {NODE}", 2)
     assert "the decoder fails" in result.err and "violation" not in result.text
     assert not [text for text in texts if text not in result.err]
 
