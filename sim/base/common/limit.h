@@ -3,7 +3,7 @@
  * That code gets only an errno. It may panic at once, or fail much later and in any way, also at
  * another node. So every later finding of the run names the limit. It stays a finding, because it is
  * how a leak of files shows. The exception is the size of the disk, which a correct node exceeds if it
- * preallocates its files. */
+ * fills large files with zeros. */
 #ifndef LIMIT_H
 #define LIMIT_H
 

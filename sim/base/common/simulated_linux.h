@@ -8,7 +8,7 @@
 /* The settings of config_table.h that describe a machine. A node of threaded.h has only zeros. */
 struct linux_settings {
     uint32_t socket_buffer;
-    bool has_linux_timers, stalls_at_all_calls, has_linux_dials;
+    bool has_linux_timers, stalls_at_all_calls, has_linux_dials, has_linux_kernel;
     bool is_stopped; /* The node is paused, and only its kernel gets this event. */
 };
 
@@ -17,6 +17,7 @@ struct file_attributes {
     uint32_t mode; /* With the type. 0: it has never been set. */
     bool has_time;
     int64_t modified_ns;
+    bool is_memory_root; /* This empty directory becomes a file system in memory. */
 };
 
 #endif

@@ -33,6 +33,7 @@ static void replace_extent(struct files *f, struct extent e, const uint8_t *byte
         if (size > 0)
             file_contents_write(&f->inodes[e.inode].contents[image], e.start, bytes, size);
     }
+    inodes_count_stored(f, &f->inodes[e.inode]);
     f->durable_version++;
 }
 
@@ -79,7 +80,7 @@ void undecided_drop(struct files *f, uint32_t inode, uint32_t first, uint32_t la
 void undecided_update(struct files *f, const struct file_operation *operation, bool has_failed) {
     const uint32_t inode = operation->inode, first = first_sector(f, operation);
     if (operation->change == FILE_RESIZE) {
-        const uint32_t rest = operation->offset % sector_size(f);
+        const uint32_t rest = (uint32_t)(operation->offset % sector_size(f));
         undecided_drop(f, inode, first + (rest > 0), UINT32_MAX);
         struct undecided *u = find_undecided(f, (struct files_place){inode, first});
         if (u != NULL) memset(u->old + rest, 0, sector_size(f) - rest);
@@ -108,8 +109,24 @@ static uint32_t nth_file(const struct files *f, uint32_t nth) {
     return inodes_next_name(f, file, INODE_NONE) == f->sorted[nth] ? file : INODE_NONE;
 }
 
+/* A file that is larger than the disk consists mostly of holes, which have no sector to corrupt. The
+ * holes of other files count, because scenarios name sectors by their numbers. */
+static bool skips_holes(const struct file_contents *c) { return c->size > FILES_BYTES_MAX; }
+
+static size_t numbered_size(const struct files *f, uint32_t inode) {
+    const struct file_contents *c = &f->inodes[inode].contents[IMAGE_CURRENT];
+    return skips_holes(c) ? file_contents_stored(c) : c->size;
+}
+
+static struct files_place nth_sector(const struct files *f, uint32_t inode, uint32_t nth) {
+    enum { PER_BLOCK = FILES_BLOCK / FILES_SECTOR };
+    const struct file_contents *c = &f->inodes[inode].contents[IMAGE_CURRENT];
+    if (skips_holes(c)) nth = c->blocks[nth / PER_BLOCK].number * PER_BLOCK + nth % PER_BLOCK;
+    return (struct files_place){inode, nth};
+}
+
 static uint32_t count_sectors(const struct files *f, uint32_t inode) {
-    const size_t size = f->inodes[inode].contents[IMAGE_CURRENT].size;
+    const size_t size = numbered_size(f, inode);
     return (uint32_t)((size + FILES_SECTOR - 1) / FILES_SECTOR);
 }
 
@@ -122,17 +139,17 @@ uint32_t files_sector_count(const struct files *f, const char *path) {
 
 struct files_place files_sector(const struct files *f, const char *path, uint32_t nth) {
     assert(nth < files_sector_count(f, path));
-    if (path != NULL) return (struct files_place){file_calls_find(f, path), nth};
+    if (path != NULL) return nth_sector(f, file_calls_find(f, path), nth);
     uint32_t i = 0;
     for (; nth >= count_sectors(f, nth_file(f, i)); i++) nth -= count_sectors(f, nth_file(f, i));
-    return (struct files_place){nth_file(f, i), nth};
+    return nth_sector(f, nth_file(f, i), nth);
 }
 
 uint32_t files_end_of_largest(const struct files *f) {
     uint32_t count = 0, end = 0;
     size_t largest = 0;
     for (uint32_t i = 0; i < f->name_count; i++) {
-        const size_t size = f->inodes[nth_file(f, i)].contents[IMAGE_CURRENT].size;
+        const size_t size = numbered_size(f, nth_file(f, i));
         count += count_sectors(f, nth_file(f, i));
         if (size <= largest) continue;
         largest = size;

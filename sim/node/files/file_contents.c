@@ -128,6 +128,23 @@ void file_contents_resize(struct file_contents *c, size_t size) {
     }
 }
 
+size_t file_contents_stored(const struct file_contents *c) {
+    return smaller(c->size, (size_t)c->count * FILES_BLOCK);
+}
+
+size_t file_contents_missing(const struct file_contents *c, size_t offset, size_t size) {
+    const uint32_t first = (uint32_t)(offset / FILES_BLOCK);
+    const uint32_t end = (uint32_t)((offset + size - 1) / FILES_BLOCK) + 1;
+    return end - first - (search(c, end) - search(c, first));
+}
+
+size_t file_contents_next_data(const struct file_contents *c, size_t offset) {
+    const uint32_t at = offset < c->size ? search(c, (uint32_t)(offset / FILES_BLOCK)) : c->count;
+    if (at == c->count) return c->size;
+    const size_t start = (size_t)c->blocks[at].number * FILES_BLOCK;
+    return start > offset ? start : offset;
+}
+
 void file_contents_share(struct file_contents *to, const struct file_contents *from) {
     assert(to != from);
     file_contents_resize(to, 0);

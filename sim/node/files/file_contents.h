@@ -32,6 +32,12 @@ void file_contents_read(const struct file_contents *c, size_t offset, void *byte
 /* Extends the file if necessary. */
 void file_contents_write(struct file_contents *c, size_t offset, const void *bytes, size_t size);
 void file_contents_resize(struct file_contents *c, size_t size);
+/* The bytes that the file takes on a disk. */
+size_t file_contents_stored(const struct file_contents *c);
+/* The number of blocks that such a write would add. REQUIRES: size > 0. */
+size_t file_contents_missing(const struct file_contents *c, size_t offset, size_t size);
+/* The first offset from this one on that is in a written block, or else the size. */
+size_t file_contents_next_data(const struct file_contents *c, size_t offset);
 /* Makes `to` equal to `from`, without copying any bytes. */
 void file_contents_share(struct file_contents *to, const struct file_contents *from);
 /* It also frees the pages that are kept for reuse. */

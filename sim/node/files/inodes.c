@@ -26,12 +26,12 @@ static void reset_inode(struct inode *n) {
         n->names[image].text[0] = '\0';
         n->modified_ns[image] = 0;
     }
-    n->queued.size = n->queued_start = n->peak = 0;
+    n->queued.size = n->queued_start = n->stored = 0;
     n->named_by = n->range_synced = 0;
     n->first = n->last = n->references = n->link_count = n->mode = 0;
     n->linked = INODE_NONE;
     n->locked_by = 0;
-    n->is_directory = false;
+    n->is_directory = n->is_in_memory = n->is_memory_root = false;
 }
 
 struct files *files_new(void) {
@@ -70,7 +70,7 @@ void files_clear(struct files *f) {
     f->durable_version++;
     f->undecided_count = f->lost_file_count = 0;
     f->limit = NULL;
-    f->is_storing = false;
+    f->is_storing = f->uses_memory = false;
     f->lost[0] = '\0';
     files_end_faults(f);
     files_end_lasting_error(f);
@@ -101,14 +101,23 @@ void files_end_lasting_error(struct files *f) {
     f->unreadable = INODE_NONE;
 }
 
+/* The space of a file that has shrunk is free once no crash can bring it back. */
+void inodes_count_stored(struct files *f, struct inode *n) {
+    const size_t current = file_contents_stored(&n->contents[IMAGE_CURRENT]);
+    const size_t durable = file_contents_stored(&n->contents[IMAGE_DURABLE]);
+    assert(f->used_bytes >= n->stored);
+    f->used_bytes -= n->stored;
+    n->stored = current > durable ? current : durable;
+    f->used_bytes += n->stored;
+}
+
 static void insert_name(struct files *f, uint32_t inode);
 
 static void copy_contents(struct files *f, uint32_t inode, const struct file_contents *contents) {
     struct inode *to = &f->inodes[inode];
     for (int image = 0; image < IMAGE_COUNT; image++)
         file_contents_share(&to->contents[image], contents);
-    f->used_bytes += contents->size - to->peak; /* A file with links is copied for each name. */
-    to->peak = contents->size;
+    inodes_count_stored(f, to);
 }
 
 static bool has_path(const struct files *f, enum image image, uint32_t inode) {
@@ -173,7 +182,7 @@ void inodes_release(struct files *f, uint32_t inode) {
         assert(n->references > 0);
         n->references--;
         if (!is_free(n)) return;
-        f->used_bytes -= n->peak;
+        f->used_bytes -= n->stored;
         undecided_drop(f, inode, 0, UINT32_MAX);
         inode = n->linked;
         if (inode != INODE_NONE) f->inodes[inode].link_count--;
@@ -231,10 +240,11 @@ void inodes_revert_names(struct files *f, uint32_t first_operation) {
     }
 }
 
-void inodes_remove_orphans(struct files *f) {
+void inodes_remove_lost(struct files *f) {
     assert(f->journal_count == 0);
     for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) {
-        if (is_free(&f->inodes[i]) || has_path(f, IMAGE_DURABLE, i)) continue;
+        const bool survives = !f->inodes[i].is_in_memory && has_path(f, IMAGE_DURABLE, i);
+        if (is_free(&f->inodes[i]) || survives) continue;
         for (enum image image = 0; image < IMAGE_COUNT; image++) remove_name(f, image, i);
         f->inodes[i].references++;
         inodes_release(f, i);
@@ -267,8 +277,12 @@ void inodes_apply(struct files *f, enum image image, const struct file_operation
     switch (operation->change) {
     case FILE_WRITE:
         file_contents_write(&n->contents[image], operation->offset, data, operation->size);
+        inodes_count_stored(f, n);
         return;
-    case FILE_RESIZE: file_contents_resize(&n->contents[image], operation->offset); return;
+    case FILE_RESIZE:
+        file_contents_resize(&n->contents[image], operation->offset);
+        inodes_count_stored(f, n);
+        return;
     case FILE_NAME:
         for (int i = DIRECTORY_SOURCE; i <= DIRECTORY_TARGET; i++)
             f->inodes[operation->directories[i]].modified_ns[image] = operation->time_ns;

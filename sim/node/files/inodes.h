@@ -15,6 +15,8 @@
 #ifndef INODES_H
 #define INODES_H
 
+#include <assert.h>
+
 #include "base/common/limit.h"
 #include "base/common/text.h"
 #include "file_contents.h"
@@ -38,7 +40,7 @@ struct inode {
     struct file_contents contents[IMAGE_COUNT];
     struct file_bytes queued; /* The data of its queue, from `queued_start`. */
     size_t queued_start;
-    size_t peak;           /* Its largest size since the queue was last empty. */
+    size_t stored;         /* The bytes on the disk of the image that has more of them. */
     uint64_t named_by;     /* The operation that gave it its current name; 0: that is durable. */
     uint64_t range_synced; /* The last operation before its last sync_file_range(), or 0. */
     uint64_t marked_in;    /* The last pass over the journal that has marked this directory. */
@@ -48,6 +50,8 @@ struct inode {
     uint32_t link_count;   /* The links to it that are not free. */
     int locked_by;         /* An open file, or 0. */
     bool is_directory;
+    bool is_in_memory;   /* It lies in a directory that holds_memory(). */
+    bool is_memory_root; /* A power loss empties this directory. */
     uint32_t mode;
     int64_t modified_ns[IMAGE_COUNT];
     struct file_name names[IMAGE_COUNT];
@@ -63,8 +67,8 @@ struct file_operation {
     uint32_t inode;
     uint32_t directories[DIRECTORY_COUNT]; /* FILE_NAME; each may be INODE_NONE. */
     uint32_t replaced;                     /* FILE_NAME: the inode that loses the name. */
-    uint32_t offset;                       /* Of a write, or the new size. */
-    uint32_t size; /* Of the data: the written bytes, or the name with its terminator. */
+    uint32_t size;   /* Of the data: the written bytes, or the name with its terminator. */
+    uint64_t offset; /* Of a write, or the new size. */
     uint64_t number;
     int64_t time_ns;
     uint64_t follows; /* FILE_NAME: it depends on all changes of names up to this operation. */
@@ -92,7 +96,7 @@ struct files {
     struct file_operation *operations;
     uint32_t operation_count, operation_capacity, free_operation;
     uint32_t journal_count;
-    size_t used_bytes; /* The peaks of all inodes, and the written bytes in the journal. */
+    size_t used_bytes; /* What all inodes store, and the written bytes in the journal. */
     uint64_t last, durable_version;
     int64_t now_ns;
     uint64_t last_of_crash; /* The operations up to this one precede the last crash. */
@@ -100,7 +104,8 @@ struct files {
     uint32_t open_count, name_count;
     struct files_model model;
     bool is_full;
-    bool is_storing;                    /* See files_is_storing(). */
+    bool uses_memory; /* A file in memory has been created since the last power loss. */
+    bool is_storing;  /* See files_is_storing(). */
     uint32_t failing[FILES_CALL_COUNT]; /* The call of each kind that fails, from 1; 0: none. */
     uint32_t unreadable;                /* The inode with a lasting error, or INODE_NONE. */
     uint32_t free_bytes;                /* While the disk is full. */
@@ -131,6 +136,8 @@ void inodes_link(struct files *f, uint32_t link, uint32_t file);
 /* Iterates over the inodes that hold a current name of a file. INODE_NONE is before the first one and
  * after the last one. */
 uint32_t inodes_next_name(const struct files *f, uint32_t file, uint32_t previous);
+/* Updates `stored` and `used_bytes`. It follows each change of the inode's contents. */
+void inodes_count_stored(struct files *f, struct inode *n);
 /* Drops a reference. */
 void inodes_release(struct files *f, uint32_t inode);
 /* Carries out an operation on one image. */
@@ -140,8 +147,8 @@ void inodes_apply(struct files *f, enum image image, const struct file_operation
 uint32_t inodes_search(const struct files *f, uint32_t parent, const char *text);
 /* Gives the inodes of these queued changes of names their durable names again. */
 void inodes_revert_names(struct files *f, uint32_t first_operation);
-/* Removes all that is below a directory without a name. REQUIRES: the journal is empty. */
-void inodes_remove_orphans(struct files *f);
+/* Removes all that is in memory, or below a directory without a name. REQUIRES: the journal is empty. */
+void inodes_remove_lost(struct files *f);
 /* Adds the current path of an inode. */
 void inodes_add_path(const struct files *f, uint32_t inode, struct text *out);
 /* Adds a current path of a file, which may be that of a link. */
@@ -176,6 +183,10 @@ void journal_shorten(struct files *f, uint32_t size);
 /* The inode with the contents that belong to this one's name. */
 static inline uint32_t file_of(const struct files *f, uint32_t inode) {
     return f->inodes[inode].linked != INODE_NONE ? f->inodes[inode].linked : inode;
+}
+
+static inline bool holds_memory(const struct files *f, uint32_t directory) {
+    return f->inodes[directory].is_memory_root || f->inodes[directory].is_in_memory;
 }
 
 static inline struct inode *queue_of(const struct files *f,
@@ -217,12 +228,14 @@ static inline uint32_t sector_size(const struct files *f) {
     return f->model.has_large_sectors ? FILES_BLOCK : FILES_SECTOR;
 }
 
+static_assert(FILES_SIZE_MAX / FILES_SECTOR < UINT32_MAX, "32 bits number the sectors of a file");
+
 /* The sectors that a write touches. */
 static inline uint32_t first_sector(const struct files *f, const struct file_operation *write) {
-    return write->offset / sector_size(f);
+    return (uint32_t)(write->offset / sector_size(f));
 }
 static inline uint32_t last_sector(const struct files *f, const struct file_operation *write) {
-    return (write->offset + write->size - 1) / sector_size(f);
+    return (uint32_t)((write->offset + write->size - 1) / sector_size(f));
 }
 
 #endif

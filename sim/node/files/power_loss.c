@@ -8,6 +8,7 @@
 #include "lost_files.h"
 
 #include <assert.h>
+#include <inttypes.h>
 #include <string.h>
 
 bool files_tear(struct files *f, struct files_tear tear) {
@@ -26,7 +27,8 @@ const char *files_lost(const struct files *f) { return f->lost; }
 /* A file whose size no longer changes. Its writes survive only below `limit`. If it has lost a
  * truncation, a sector from `cut` on reaches the disk with zeros wherever nothing was written since. */
 struct frozen_size {
-    uint32_t inode, cut, limit;
+    uint32_t inode;
+    uint64_t cut, limit;
     uint8_t zeroed; /* The sectors of the block of `cut` that have got their zeros, as bits. */
 };
 static_assert(FILES_BLOCK / FILES_SECTOR <= 8, "a block has a bit for each sector");
@@ -43,7 +45,8 @@ struct loss_report {
     struct text words;
     /* The last item, if it is a range of bytes, and the words before its end. */
     struct {
-        uint32_t inode, end;
+        uint32_t inode;
+        uint64_t end;
         bool is_garbage;
         struct text words;
     } range;
@@ -115,7 +118,7 @@ static void report_bytes(struct loss_report *r, const struct file_operation *wri
         r->words = r->range.words;
     } else if (begin_item(r)) {
         inodes_add_file(r->files, write->inode, &r->words);
-        text_add(&r->words, " bytes %u..", write->offset);
+        text_add(&r->words, " bytes %" PRIu64 "..", write->offset);
         r->range.inode = write->inode;
         r->range.is_garbage = is_garbage;
         r->range.words = r->words;
@@ -123,7 +126,7 @@ static void report_bytes(struct loss_report *r, const struct file_operation *wri
         return;
     }
     r->range.end = write->offset + write->size;
-    text_add(&r->words, "%u%s", r->range.end, is_garbage ? " as garbage" : "");
+    text_add(&r->words, "%" PRIu64 "%s", r->range.end, is_garbage ? " as garbage" : "");
 }
 
 static void report_change(struct loss_report *r, const struct file_operation *operation,
@@ -145,7 +148,7 @@ static void report_change(struct loss_report *r, const struct file_operation *op
     } else {
         text_add(&r->words, "the resize of ");
         inodes_add_file(r->files, operation->inode, &r->words);
-        text_add(&r->words, " to %u bytes", operation->offset);
+        text_add(&r->words, " to %" PRIu64 " bytes", operation->offset);
     }
 }
 
@@ -155,19 +158,25 @@ static void report_undecided(struct loss_report *r, const struct undecided *u) {
     text_add(&r->words, " of a failed sync");
 }
 
+static void report_memory(struct loss_report *r) {
+    if (begin_item(r)) text_add(&r->words, "the files in memory");
+}
+
 void files_describe_unsynced(const struct files *f, uint32_t count, struct text *out) {
     struct loss_report r = begin_report(f, *out);
     for (r.nth = 1; r.nth <= f->undecided_count && r.nth <= count; r.nth++)
         report_undecided(&r, &f->undecided[r.nth - 1]);
     const struct inode *names = &f->inodes[INODE_NAMES];
     size_t name_at = names->queued_start;
-    for (uint32_t i = f->operations[0].newer; r.nth <= count; i = f->operations[i].newer, r.nth++) {
+    for (uint32_t i = f->operations[0].newer; i != 0 && r.nth <= count;
+         i = f->operations[i].newer, r.nth++) {
         const struct file_operation *operation = &f->operations[i];
         bool is_name = operation->change == FILE_NAME;
         if (operation->change == FILE_WRITE) report_bytes(&r, operation, false);
         else report_change(&r, operation, is_name ? names->queued.bytes + name_at : NULL);
         if (is_name) name_at += operation->size;
     }
+    if (r.nth <= count) report_memory(&r);
     end_report(&r);
     *out = r.words;
 }
@@ -239,9 +248,9 @@ static struct frozen_size *find_frozen_size(struct power_loss *p, uint32_t inode
 }
 
 /* The blocks after that of `cut` are new ones, which the durable file does not refer to. */
-static void freeze_size(struct power_loss *p, uint32_t inode, uint32_t cut) {
-    const uint32_t size = (uint32_t)p->files->inodes[inode].contents[IMAGE_DURABLE].size;
-    const uint32_t block_end = (cut + FILES_BLOCK - 1) / FILES_BLOCK * FILES_BLOCK;
+static void freeze_size(struct power_loss *p, uint32_t inode, uint64_t cut) {
+    const uint64_t size = p->files->inodes[inode].contents[IMAGE_DURABLE].size;
+    const uint64_t block_end = (cut + FILES_BLOCK - 1) / FILES_BLOCK * FILES_BLOCK;
     assert(p->size_count < FILES_TEARS_MAX);
     p->sizes[p->size_count++] = (struct frozen_size){
         .inode = inode, .cut = cut, .limit = block_end < size ? block_end : size};
@@ -302,26 +311,31 @@ static void write_garbage(struct files *f, const struct file_operation *part) {
     inodes_apply(f, IMAGE_DURABLE, part, bytes);
 }
 
+static uint64_t sector_start(const struct files *f, uint32_t sector) {
+    return (uint64_t)sector * sector_size(f);
+}
+
 /* The part of a write that is in one sector. */
 static struct file_operation part_of(const struct files *f, const struct file_operation *write,
                                      uint32_t sector) {
     struct file_operation part = *write;
-    const uint32_t end = write->offset + write->size, limit = (sector + 1) * sector_size(f);
-    if (sector > first_sector(f, write)) part.offset = sector * sector_size(f);
-    part.size = (end < limit ? end : limit) - part.offset;
+    const uint64_t end = write->offset + write->size, limit = sector_start(f, sector + 1);
+    if (sector > first_sector(f, write)) part.offset = sector_start(f, sector);
+    part.size = (uint32_t)((end < limit ? end : limit) - part.offset);
     return part;
 }
 
 /* Precedes a write to a sector of a file that has lost a truncation. */
 static void zero_cut_bytes(struct files *f, struct frozen_size *frozen, uint32_t sector) {
-    const uint32_t start = sector * sector_size(f), end = start + sector_size(f);
-    const uint32_t from = frozen->cut > start ? frozen->cut : start;
-    const uint32_t to = frozen->limit < end ? frozen->limit : end;
+    const uint64_t start = sector_start(f, sector), end = start + sector_size(f);
+    const uint64_t from = frozen->cut > start ? frozen->cut : start;
+    const uint64_t to = frozen->limit < end ? frozen->limit : end;
     const uint8_t bit = (uint8_t)(1 << start % FILES_BLOCK / FILES_SECTOR);
     if (from >= to || (frozen->zeroed & bit)) return;
     frozen->zeroed |= bit;
     static const uint8_t zeros[FILES_BLOCK];
     file_contents_write(&f->inodes[frozen->inode].contents[IMAGE_DURABLE], from, zeros, to - from);
+    inodes_count_stored(f, &f->inodes[frozen->inode]);
 }
 
 /* Visits the part of a write in one sector, which is within the durable file. */
@@ -338,10 +352,10 @@ static void visit_part(struct power_loss *p, const struct file_operation *part, 
 }
 
 /* The part of a write before this offset in its file. It may be empty. */
-static struct file_operation head_of(const struct file_operation *write, uint32_t end) {
+static struct file_operation head_of(const struct file_operation *write, uint64_t end) {
     struct file_operation head = *write;
     if (end < write->offset + write->size)
-        head.size = end > write->offset ? end - write->offset : 0;
+        head.size = end > write->offset ? (uint32_t)(end - write->offset) : 0;
     return head;
 }
 
@@ -381,7 +395,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     struct file_operation head = *write;
     if (p->report.nth > p->kept || (whole != NULL && whole->kind == FILES_TEAR_OLD)) head.size = 0;
     if (frozen != NULL) head = head_of(&head, frozen->limit);
-    if (ends_early) head = head_of(&head, (first + before_end) * sector_size(p->files));
+    if (ends_early) head = head_of(&head, sector_start(p->files, first + before_end));
     if (head.size > 0) visit_head(p, &head, data);
 
     struct file_operation tail = *write;
@@ -389,7 +403,7 @@ static void visit_write(struct power_loss *p, const struct file_operation *write
     tail.size -= head.size;
     if (tail.size > 0) lose_bytes(p, &tail, false);
     freeze_torn_sectors(p, write);
-    if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_BYTES_MAX);
+    if (ends_early && frozen == NULL) freeze_size(p, write->inode, FILES_SIZE_MAX);
 }
 
 /* ---- all writes ---- */
@@ -410,17 +424,20 @@ static uint32_t lose_power(struct files *f, uint32_t kept) {
         struct inode *queue = queue_of(f, operation);
         const uint8_t *data = queue->queued.bytes + queue->queued_start;
         queue->queued_start += operation->size;
+        if (f->inodes[operation->inode].is_in_memory) continue;
         if (operation->change == FILE_WRITE) visit_write(&p, operation, data);
         else if (operation->change == FILE_RESIZE) visit_resize(&p, operation);
         else visit_name(&p, operation, data);
     }
+    if (f->uses_memory) report_memory(&p.report);
     if (p.report.has_range_sync)
         text_add(&p.report.words, " (sync_file_range() makes nothing durable)");
     end_report(&p.report);
     for (uint32_t i = 0; i < p.file_count; i++) end_report(&by_file[i].report);
     if (kept > 0) f->durable_version++;
     journal_undo(f, 0);
-    if (f->model.has_strict_names) inodes_remove_orphans(f);
+    if (f->model.has_strict_names || f->uses_memory) inodes_remove_lost(f);
+    f->uses_memory = false;
     return p.report.lost_count;
 }
 
@@ -447,7 +464,8 @@ uint32_t files_crash(struct files *f, uint64_t issued, uint32_t kept) {
 /* The number of aligned units of this size that an operation touches; 0 if it is no write. */
 static uint32_t units_of(const struct file_operation *operation, uint32_t unit) {
     if (operation == NULL || operation->change != FILE_WRITE) return 0;
-    return 1 + (operation->offset + operation->size - 1) / unit - operation->offset / unit;
+    return (uint32_t)(1 + (operation->offset + operation->size - 1) / unit -
+                      operation->offset / unit);
 }
 
 /* NULL if there is no operation after `issued` that a kill can cut short. */
@@ -463,27 +481,28 @@ static uint32_t kill_unit(const struct files *f) {
 }
 
 /* The offset in its file at which the planned kill ends the write in progress, or 0 if there is none. */
-static uint32_t kill_offset(const struct files *f, uint64_t issued) {
+static uint64_t kill_offset(const struct files *f, uint64_t issued) {
     const struct file_operation *write = in_progress(f, issued);
     const uint32_t sector = f->kill_sector, unit = kill_unit(f);
     if (sector < 2 || sector > units_of(write, sector_size(f))) return 0;
-    const uint32_t start = (first_sector(f, write) + sector - 1) * sector_size(f);
-    const uint32_t end = (start + unit - 1) / unit * unit;
+    const uint64_t start = sector_start(f, first_sector(f, write) + sector - 1);
+    const uint64_t end = (start + unit - 1) / unit * unit;
     return end < write->offset + write->size ? end : 0;
 }
 
 uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
-    const uint32_t end = is_process_crash(f, issued, kept) ? kill_offset(f, issued) : 0;
+    const uint64_t end = is_process_crash(f, issued, kept) ? kill_offset(f, issued) : 0;
     if (end == 0) return files_crash(f, issued, kept);
     files_crash(f, issued + 1, UINT32_MAX);
     const struct file_operation *write = &f->operations[f->operations[0].older];
     struct text words = text_begin(f->lost, sizeof f->lost);
     inodes_add_file(f, write->inode, &words);
-    text_add(&words, " bytes %u..%u of the write in progress", end, write->offset + write->size);
+    text_add(&words, " bytes %" PRIu64 "..%" PRIu64 " of the write in progress", end,
+             write->offset + write->size);
     struct lost_file *file = lost_files_add(f, write->inode);
     if (file != NULL) memcpy(file->words, f->lost, sizeof file->words - 1);
     lost_files_end_crash(f);
-    journal_shorten(f, end - write->offset);
+    journal_shorten(f, (uint32_t)(end - write->offset));
     return 1;
 }
 
@@ -491,7 +510,7 @@ uint32_t files_crash_writing(struct files *f, uint64_t issued, uint32_t kept) {
 
 /* 0 if the nth unsynced write has no sectors of its own. */
 static uint32_t count_sectors(const struct files *f, uint32_t nth) {
-    if (nth <= f->undecided_count) return 0;
+    if (nth <= f->undecided_count || nth > f->undecided_count + f->journal_count) return 0;
     const struct file_operation *operation = &f->operations[0];
     for (uint32_t i = f->undecided_count; i < nth; i++)
         operation = &f->operations[operation->newer];
@@ -536,8 +555,8 @@ struct files_loss files_choose_loss_writing(const struct files *f, uint64_t issu
     const uint32_t unit = kill_unit(f);
     const uint32_t written = choice_take(choices, CHOICE_SHORT_WRITE, node, units_of(write, unit));
     if (written == 0) return loss;
-    const uint32_t end = (write->offset / unit + written) * unit;
-    const uint32_t sector = 1 + end / sector_size(f) - first_sector(f, write);
+    const uint64_t end = (write->offset / unit + written) * unit;
+    const uint32_t sector = 1 + (uint32_t)(end / sector_size(f)) - first_sector(f, write);
     loss.tears[loss.tear_count++] = (struct files_tear){0, sector, FILES_TEAR_KILL};
     return loss;
 }

@@ -10,10 +10,10 @@ def test_a_panic_over_the_failed_call_names_the_limit(sim):
 @pytest.mark.parametrize("node, status", [("panics", 1), ("stalls", 3), ("aborts", 1)])
 def test_a_later_finding_names_the_limit(sim, node, status):
     finding = sim.json(f"run --node ./{node}.so --seed 1 --steps 50 --no-shrink", status).finding
-    assert finding["text"].endswith("limit of 256 MiB in one file)")
+    assert finding["text"].endswith("limit of 64 GiB in one file)")
 
 
 def test_a_run_that_needs_a_larger_disk_is_undecided(sim):
-    text = sim.run("run --node ./preallocates.so --seed 1", 3).text
+    text = sim.run("run --node ./fills.so --seed 1", 3).text
     assert "a node needs more than 256 MiB" in text
     assert "violation" not in text

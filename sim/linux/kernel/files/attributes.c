@@ -87,10 +87,11 @@ REPLACES int fchown(int descriptor, uid_t user, gid_t group) {
 static struct file_attributes at_time(const struct timespec *time) {
     if (time == NULL || time->tv_nsec == UTIME_NOW)
         return (struct file_attributes){
-            0, true, kernel_host != NULL ? (int64_t)kernel_host->wall_us * 1000 : 0};
+            .has_time = true,
+            .modified_ns = kernel_host != NULL ? (int64_t)kernel_host->wall_us * 1000 : 0};
     return (struct file_attributes){
-        0, time->tv_nsec != UTIME_OMIT,
-        (int64_t)((uint64_t)time->tv_sec * BILLION + (uint64_t)time->tv_nsec)};
+        .has_time = time->tv_nsec != UTIME_OMIT,
+        .modified_ns = (int64_t)((uint64_t)time->tv_sec * BILLION + (uint64_t)time->tv_nsec)};
 }
 
 static struct file_attributes at_rough_time(const struct timeval times[2]) {

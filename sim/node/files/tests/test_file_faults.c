@@ -458,10 +458,10 @@ Test(file_faults, the_largest_file_is_found_by_its_bytes) {
 }
 
 Test(file_faults, each_limit_is_named) {
-    cr_expect_eq(files_truncate(f, file, FILES_BYTES_MAX + 1), -EFBIG);
-    cr_expect_str_eq(files_take_limit(f), "256 MiB in one file");
+    cr_expect_eq(files_truncate(f, file, FILES_SIZE_MAX + 1), -EFBIG);
+    cr_expect_str_eq(files_take_limit(f), "64 GiB in one file");
     cr_expect_null(files_take_limit(f));
-    cr_expect_eq(files_pwrite(f, file, "x", 1, FILES_BYTES_MAX - 1), -ENOSPC);
+    cr_expect_eq(files_pwrite(f, file, "x", FILES_BYTES_MAX + 1, 0), -ENOSPC);
     cr_expect_str_eq(files_take_limit(f), "256 MiB in files and unsynced writes");
     while (files_open(f, "d/a", 0) > 0) continue;
     cr_expect_str_eq(files_take_limit(f), "256 open files");

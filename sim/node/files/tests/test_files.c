@@ -114,9 +114,9 @@ Test(files, huge_offsets_and_sizes_are_refused) {
     char byte;
     cr_expect_eq(files_pwrite(f, file, "x", 1, UINT64_MAX), -EFBIG);
     cr_expect_eq(files_pwrite(f, file, "x", SIZE_MAX, 1), -EFBIG);
-    cr_expect_eq(files_pwrite(f, file, "x", 1, FILES_BYTES_MAX - 1), -ENOSPC);
+    cr_expect_eq(files_pwrite(f, file, "x", 1, FILES_SIZE_MAX), -EFBIG);
     cr_expect_eq(files_truncate(f, file, UINT64_MAX), -EFBIG);
-    cr_expect_eq(files_allocate(f, file, FILES_BYTES_MAX + 1), -EFBIG);
+    cr_expect_eq(files_allocate(f, file, FILES_SIZE_MAX + 1), -EFBIG);
     cr_expect_eq(files_pread(f, file, &byte, 1, UINT64_MAX), -EINVAL);
     cr_expect_eq(files_pread(f, file, &byte, 1, INT64_MAX), 0);
     cr_expect_str_eq(text_of("a"), "x");
