@@ -71,8 +71,7 @@ describe './probe wait' 'setup = ./probe dial 127.0.0.1' && simulate wait.scn &&
 
 describe './probe alarm 0' && simulate wait.scn && has simulated '0 s were left'
 describe './probe timer 0' && simulate wait.scn && has simulated ': done'
-describe './probe alarm 1' && expect 3 'unsupported call alarm' replay wait.scn --node test.server
-describe './probe timer 1' && expect 3 'unsupported call setitimer' replay wait.scn --node test.server
+describe './probe alarm 2' && expect 1 'exits with SIGALRM' replay wait.scn --node test.server
 
 # The hash of a finding covers the files that were read, even if the description does not name them, and no others.
 hash_of_inputs() {

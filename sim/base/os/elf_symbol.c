@@ -16,8 +16,7 @@ static const void *range_at(const struct elf_image *image, uint64_t offset, uint
     return is_inside && offset % alignment == 0 ? image->bytes + offset : NULL;
 }
 
-/* Returns false if the file is unreadable or empty. */
-static bool map_image(const char *path, struct elf_image *out) {
+bool elf_map(const char *path, struct elf_image *out) {
     struct stat status;
     int fd = open(path, O_RDONLY | O_CLOEXEC);
     if (fd < 0) return false;
@@ -75,7 +74,7 @@ bool elf_symbol_find(const char *path, uintptr_t address, char *name, size_t siz
     struct elf_image image;
     struct elf_table table;
     const char *found = "";
-    if (!map_image(path, &image)) return false;
+    if (!elf_map(path, &image)) return false;
     for (size_t next = 0; found[0] == 0 && elf_next_table(&image, &next, &table);)
         found = function_at(&table, address);
     const bool is_found = found[0] != 0;
@@ -92,7 +91,7 @@ uintptr_t elf_symbol_address(const char *path, const char *name) {
     struct elf_image image;
     struct elf_table table;
     uintptr_t address = 0;
-    if (!map_image(path, &image)) return 0;
+    if (!elf_map(path, &image)) return 0;
     for (size_t next = 0; address == 0 && elf_next_table(&image, &next, &table);)
         for (const ElfW(Sym) *s = table.symbols; s < table.symbols + table.count && address == 0;
              s++)
@@ -107,7 +106,7 @@ static bool has_dynamic_symbol(const char *path, const char *name, size_t compar
     struct elf_image image;
     struct elf_table table;
     bool is_found = false;
-    if (!map_image(path, &image)) return false;
+    if (!elf_map(path, &image)) return false;
     for (size_t next = 0; elf_next_table(&image, &next, &table);)
         for (size_t i = 0; table.is_dynamic && i < table.count && !is_found; i++)
             is_found = (table.symbols[i].st_shndx != SHN_UNDEF) == is_defined &&
@@ -124,7 +123,7 @@ bool elf_symbol_is_imported(const char *path, const char *prefix) {
     return has_dynamic_symbol(path, prefix, strlen(prefix), false);
 }
 
-static const ElfW(Shdr) * section_named(const struct elf_image *image, const char *name) {
+const ElfW(Shdr) * elf_section_named(const struct elf_image *image, const char *name) {
     const ElfW(Ehdr) * header;
     const ElfW(Shdr) *sections = elf_sections(image, &header);
     if (sections == NULL || header->e_shstrndx >= header->e_shnum) return NULL;
@@ -139,8 +138,8 @@ static const ElfW(Shdr) * section_named(const struct elf_image *image, const cha
 
 bool elf_section_find(const char *path, const char *name, uintptr_t *address, size_t *size) {
     struct elf_image image;
-    if (!map_image(path, &image)) return false;
-    const ElfW(Shdr) *section = section_named(&image, name);
+    if (!elf_map(path, &image)) return false;
+    const ElfW(Shdr) *section = elf_section_named(&image, name);
     if (section != NULL) {
         *address = section->sh_addr;
         *size = section->sh_size;
@@ -164,7 +163,7 @@ static bool is_truncated(const struct elf_image *image) {
 
 bool elf_is_truncated(const char *path) {
     struct elf_image image;
-    if (!map_image(path, &image)) return false;
+    if (!elf_map(path, &image)) return false;
     const bool is_short = is_truncated(&image);
     munmap(image.bytes, image.size);
     return is_short;

@@ -43,10 +43,14 @@ struct elf_table {
     bool is_dynamic;
 };
 
+/* Returns false if the file is unreadable or empty. Otherwise the caller ends with munmap(). */
+bool elf_map(const char *path, struct elf_image *out);
 /* Finds the first valid symbol table from the section `*next` on. */
 bool elf_next_table(const struct elf_image *image, size_t *next, struct elf_table *out);
 const char *elf_name_of(const struct elf_table *table, const ElfW(Sym) * symbol);
 /* Returns NULL if the file has no valid table of sections. */
 const ElfW(Shdr) * elf_sections(const struct elf_image *image, const ElfW(Ehdr) * *header);
+/* Returns NULL unless the file has such a section, and loads it. */
+const ElfW(Shdr) * elf_section_named(const struct elf_image *image, const char *name);
 
 #endif

@@ -27,6 +27,8 @@ struct kernel_hooks {
     /* The zeroed pages for mmap(). Without free addresses, the first two return NULL. */
     void *(*take_pages)(size_t size);
     void *(*take_pages_at)(void *at, size_t size);
+    const char *mappings_limit; /* For note_limit(), in that case. */
+    size_t file_mapping_max;    /* A larger mapping gets no addresses beyond the end of its file. */
     void (*release_pages)(void *at, size_t size);
     void (*zero_pages)(void *at, size_t size);
     void (*replace_pages)(void *at, size_t size); /* It also removes the mapping of a file. */
@@ -34,6 +36,9 @@ struct kernel_hooks {
     /* Only an executable has these. Without the first, all files have one mode and the time 0. */
     struct file_attributes (*change_attributes)(uint64_t id, struct file_attributes change);
     bool (*is_implied_directory)(const char *path); /* It exists, although the disk may lack it. */
+    void (*note_implied_directory)(const char *path); /* The disk has just got it. */
+    uint64_t (*next_data)(int file,
+                          uint64_t offset); /* Skips a hole. Without it, holes are read. */
     bool counts_polls_across_waits;
     uint32_t (*prolong_poll)(
         void); /* The current thread polls, and sleeps so many microseconds longer. */

@@ -77,6 +77,7 @@ const struct kernel_hooks kernel_hooks = {
     .enter_thread = enter_thread, .leave_thread = leave_thread, .enter_host = enter_host,
     .leave_host = leave_host, .trap_calls = inline_calls_trap, .function_of = stacks_innermost,
     .log_stall = stacks_log_stall, .note_switches = census_note,
+    .mappings_limit = "16 GiB in mappings", .file_mapping_max = 256 << 20,
     .note_early_clock = constructors_note_clock, .note_early_random = constructors_note_random,
     .note_error_output = failure_note_error_output, .note_range_sync = threaded_machine_note_range_sync};
 /* clang-format on */

@@ -13,6 +13,7 @@
 #include "linux/kernel/call_result.h"
 #include "linux/kernel/events/readiness.h"
 #include "linux/kernel/system_calls.h"
+#include "named_pipes.h"
 #include "process_hooks.h"
 #include "program_threads.h"
 
@@ -21,6 +22,7 @@ static struct mount {
     const char *path, *source;
     struct mount *next;
 } *mounts;
+static const char *real_home = "";
 
 /* An open file that Linux holds. */
 struct mounted_file {
@@ -35,6 +37,8 @@ void mount_add(enum mount_kind kind, const char *path, const char *source) {
     *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), mounts};
     mounts = m;
 }
+
+void mounted_set_real_home(const char *path) { real_home = process_copy_text(path); }
 
 /* ---- open files ---- */
 
@@ -287,15 +291,33 @@ static long open_text(const char *text) {
     return file;
 }
 
+static bool is_within_any(const char *path, const char *const *directories) {
+    while (*directories != NULL && !is_within(path, *directories)) directories++;
+    return *directories != NULL;
+}
+
+/* A library that is installed in such a directory is missing here. The home directory of a program is the root. Any
+ * machine has the directories at the top, and servers keep their own data below the others in the list. */
+static void note_hidden_directory(const char *name) {
+    static const char *const of_data[] = {"/var", "/run", NULL};
+    char real[2 * PATH_MAX];
+    struct stat status;
+    if (name[0] != '/' || strchr(name + 1, '/') == NULL || is_within_any(name, of_data)) return;
+    const int start = snprintf(real, sizeof real, "the real directory ");
+    snprintf(real + start, sizeof real - (size_t)start, "%s%s", name[1] == '.' ? real_home : "",
+             name);
+    if (REAL(stat, real + start, &status) == 0 && S_ISDIR(status.st_mode)) link_withhold(real);
+}
+
 /* Returns the result of a call that has looked for the name on the disk. */
 static long from_disk(const char *name, long result) {
-    static const char system[][6] = {"/proc", "/sys", "/dev", "/etc"};
+    static const char *const of_system[] = {"/proc", "/sys", "/dev", "/etc", NULL};
     result = from_libc(result);
-    if (result != -ENOENT || name == NULL ||
+    if (result != -ENOENT || name == NULL || is_within(name, "/dev/shm") ||
         strncmp(name, "/etc/ld.so.", strlen("/etc/ld.so.")) == 0)
         return result;
-    for (size_t i = 0; i < sizeof system / sizeof system[0]; i++)
-        if (is_within(name, system[i])) link_withhold(name);
+    if (is_within_any(name, of_system)) link_withhold(name);
+    else note_hidden_directory(name);
     return result;
 }
 
@@ -305,8 +327,8 @@ long mounted_open(int directory, const char *name, int flags, mode_t mode) {
     if (!locate(directory, name, &at)) {
         /* An empty listing of the processors, for example, would be worse than none. */
         const bool is_unlisted = is_within(at.path, "/proc") || is_within(at.path, "/sys");
-        return from_disk(name,
-                         is_unlisted ? int_result(-ENOENT) : openat(directory, name, flags, mode));
+        const int result = is_unlisted ? int_result(-ENOENT) : openat(directory, name, flags, mode);
+        return named_pipes_finish_open(from_disk(name, result), flags);
     }
     if (flags & (O_ACCMODE | O_CREAT | O_TRUNC)) return -EROFS;
     const long error = stat_location(&at, &status);
@@ -326,6 +348,13 @@ bool mounted_implies_directory(const char *path) {
     const struct mount *m = mounts;
     while (m != NULL && !is_within(m->path + 1, path)) m = m->next;
     return m != NULL;
+}
+
+void mounted_note_directory(const char *path) {
+    struct host_stat status;
+    if (strcmp(path, "run") != 0 && strcmp(path, "dev/shm") != 0) return;
+    if (kernel_host->stat(kernel_host, path, &status) == 0)
+        link_change_attributes(status.id, (struct file_attributes){.is_memory_root = true});
 }
 
 static bool is_link(const struct location *at) {

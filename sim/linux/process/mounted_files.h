@@ -19,11 +19,14 @@ enum mount_kind {
 
 /* `source` is the real path, the text or the target. A later mount covers an earlier one. */
 void mount_add(enum mount_kind, const char *path, const char *source);
+void mounted_set_real_home(const char *path); /* Only reports use it. */
 /* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
 int mounted_file_descriptor(const struct description *);
 bool mounted_covers(int directory, const char *name);
 /* True for /tmp and its like, and for the directories above a mount. `path` lacks the first slash. */
 bool mounted_implies_directory(const char *path);
+/* Makes such a directory, which is new on the disk, a file system in memory if it is one on Linux. */
+void mounted_note_directory(const char *path);
 
 long mounted_create_memory(unsigned flags);
 

@@ -6,6 +6,7 @@
 
 #include "link_host.h"
 #include "mounted_files.h"
+#include "node/files/files.h"
 #include "program_memory.h"
 #include "program_signals.h"
 #include "program_threads.h"
@@ -37,6 +38,8 @@ const struct kernel_hooks kernel_hooks = {
     .try_allocate = malloc, .full_heap = "the heap is exhausted", .stack = memory_stack,
     .take_pages = memory_take_pages, .take_pages_at = memory_take_pages_at,
     .release_pages = memory_release_pages,
+    .mappings_limit = "4 TiB in mappings of files", .file_mapping_max = FILES_SIZE_MAX,
+    .next_data = link_next_data, .note_implied_directory = mounted_note_directory,
     .change_attributes = link_change_attributes, .is_implied_directory = mounted_implies_directory,
     .counts_polls_across_waits = true, .prolong_poll = task_prolong_poll,
     .zero_pages = memory_replace_pages, .replace_pages = memory_replace_pages};

@@ -9,7 +9,6 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/socket.h>
-#include <sys/time.h>
 #include <sys/times.h>
 #include <sys/utsname.h>
 #include <unistd.h>
@@ -18,10 +17,12 @@
 #include "link_host.h"
 #include "linux/kernel/identity.h"
 #include "mounted_files.h"
+#include "named_pipes.h"
 #include "program_clocks.h"
 #include "program_memory.h"
 #include "program_signals.h"
 #include "program_threads.h"
+#include "program_timers.h"
 
 enum { CALLS_MAX = 512 };
 /* The kernel has none of the calls that Linux has gained from 5.1 on, such as clone3 and io_uring. Programs
@@ -73,14 +74,6 @@ static long program_report_processors(size_t size, long *out) {
     if (size < sizeof *out) return -EINVAL;
     *out = (1L << node_link->processors) - 1;
     return sizeof *out;
-}
-
-/* These timers cannot be armed, but servers disarm them as a precaution. */
-static long program_alarm(int seconds) { return seconds == 0 ? 0 : system_call_refuse(SYS_alarm); }
-
-static long program_set_timer(const struct itimerval *wanted, struct itimerval *old) {
-    if (wanted != NULL && timerisset(&wanted->it_value)) return system_call_refuse(SYS_setitimer);
-    return zeros(old, sizeof *old);
 }
 
 /* Servers watch for an operator's edits, but only they change their disk. So the descriptor of inotify is one
@@ -137,7 +130,16 @@ static void note_refusal(long number, const union argument a[6], long error) {
     else if (name != NULL && snprintf(text, sizeof text, "%s()", name) > 0) link_withhold(text);
 }
 
+/* .NET times a loop of getcpu() before the one that program_clocks.c describes, which it makes as long. */
+static void charge_repeats(long number) {
+    enum { CALLS_PER_US = 16 };
+    static uint32_t repeats;
+    repeats = number == SYS_getcpu ? repeats + 1 : 0;
+    if (repeats > 0 && repeats % CALLS_PER_US == 0) program_clocks_advance(kernel_host->now_us + 1);
+}
+
 long program_call(long number, const union argument a[6]) {
+    charge_repeats(number);
     if (number == SYS_vfork || (number == SYS_clone && !(L(0) & CLONE_THREAD))) number = SYS_fork;
     const long result = serve(number, a);
     if (result < 0) note_refusal(number, a, -result);

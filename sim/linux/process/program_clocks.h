@@ -8,11 +8,15 @@
 #include <time.h>
 
 uint64_t program_clocks_map(void); /* Returns the address of the vDSO. */
-/* Makes this writable pthread_mutex_lock() yield after 4,096 locks without a system call, because such a thread may
- * be polling. It leaves an unknown version of that function alone. */
-void program_clocks_count_locks(uint8_t *mutex_lock);
-/* This does the same for Go's select, whose random order makes every lap of a loop different. */
-void program_clocks_count_selects(uint8_t *select);
+/* Go reads the clocks for all goroutines on one stack, so equal stack pointers show no loop there. */
+void program_clocks_ignore_repeats(void);
+
+/* These are for call_counter.h: the free part of the vDSO, and a word that each system call clears. */
+extern struct spare_code {
+    uint8_t *next, *end;
+} program_clocks_spare;
+uint64_t *program_clocks_call_count(void);
+
 /* Moves both clocks of kernel_host forward, unless they are already past that monotonic time. */
 void program_clocks_advance(uint64_t now_us);
 /* These precede and follow the program's code. */

@@ -12,6 +12,7 @@
 #include "linux/kernel/threads/clocks.h"
 #include "program_symbols.h"
 #include "program_threads.h"
+#include "program_timers.h"
 
 enum { SIGNAL_MAX = 64, HANDLER_DEFAULT = 0, HANDLER_IGNORE = 1 };
 
@@ -29,10 +30,17 @@ static int first_pending(const struct task *task, uint64_t among) {
     return __builtin_ffsl((long)((task->pending | process_pending) & among));
 }
 
-static int take_pending(struct task *task, uint64_t among) {
+/* Returns the signal's number, or 0. */
+static int take_pending(struct task *task, uint64_t among, siginfo_t *out) {
     const int number = first_pending(task, among);
     if (number == 0) return 0;
-    *(task->pending & set_of(number) ? &task->pending : &process_pending) &= ~set_of(number);
+    memset(out, 0, sizeof *out);
+    out->si_signo = number;
+    out->si_code = number == SIGTERM ? SI_USER : SI_TKILL;
+    out->si_pid = program_id();
+    const bool is_own = task->pending & set_of(number);
+    if (!program_timers_take_signal(is_own ? task->id : 0, out))
+        *(is_own ? &task->pending : &process_pending) &= ~set_of(number);
     return number;
 }
 
@@ -143,21 +151,12 @@ long signals_leave_handler(void) {
     return task->registers.general[REG_RAX];
 }
 
-static siginfo_t describe(int number) {
-    siginfo_t info;
-    memset(&info, 0, sizeof info);
-    info.si_signo = number;
-    info.si_code = number == SIGTERM ? SI_USER : SI_TKILL;
-    info.si_pid = program_id();
-    return info;
-}
-
 void signals_deliver_pending(void) {
     struct task *task = task_current();
-    for (int number; (number = take_pending(task, ~task->blocked | set_of(SIGKILL))) != 0;) {
+    siginfo_t info;
+    for (int number; (number = take_pending(task, ~task->blocked | set_of(SIGKILL), &info)) != 0;) {
         if (is_ignored(number)) continue;
         if (actions[number].handler == HANDLER_DEFAULT) die(number, NULL);
-        const siginfo_t info = describe(number);
         enter_handler(task, &info);
     }
     if (task->has_call_mask) task->blocked = task->blocked_after_call;
@@ -174,9 +173,9 @@ void signals_deliver_fault(const siginfo_t *info) {
 
 /* Another task may have taken a signal of the process meanwhile. */
 bool signals_restart(long call) {
-    static const long restarted[] = {SYS_read,   SYS_readv,  SYS_recvfrom, SYS_recvmsg,
-                                     SYS_write,  SYS_writev, SYS_sendto,   SYS_sendmsg,
-                                     SYS_accept, SYS_accept4};
+    static const long restarted[] = {SYS_read,   SYS_readv,   SYS_recvfrom, SYS_recvmsg,
+                                     SYS_write,  SYS_writev,  SYS_sendto,   SYS_sendmsg,
+                                     SYS_accept, SYS_accept4, SYS_open,     SYS_openat};
     const int number = first_pending(task_current(), ~task_current()->blocked);
     if (number == 0) return call != SYS_rt_sigreturn;
     for (size_t i = 0; i < sizeof restarted / sizeof restarted[0]; i++)
@@ -246,24 +245,32 @@ long signals_await(const uint64_t *wanted, siginfo_t *out, const struct timespec
     task->awaited = set;
     const long slept = first_pending(task, set) == 0 ? sleep_until(deadline_us) : 0;
     task->awaited = 0;
-    const int number = take_pending(task, set);
+    const int number = take_pending(task, set, out != NULL ? out : &(siginfo_t){0});
     if (number == 0) return slept < 0 ? slept : -EAGAIN;
-    if (out != NULL) *out = describe(number);
     return number;
 }
 
 /* ---- signalfd, whose state is a set of signals ---- */
 
-static long try_take(void *set) {
-    const int number = take_pending(task_current(), *(uint64_t *)set);
-    return number != 0 ? number : -EAGAIN;
+static long try_find(void *set) {
+    return first_pending(task_current(), *(uint64_t *)set) != 0 ? 0 : -EAGAIN;
 }
 
 static long read_signalfd(struct description *d, void *bytes, size_t size) {
     if (size < sizeof(struct signalfd_siginfo)) return -EINVAL;
-    const long number = readiness_await(try_take, d->state, readiness_deadline(d));
-    if (number < 0) return number;
-    *(struct signalfd_siginfo *)bytes = (struct signalfd_siginfo){.ssi_signo = (uint32_t)number};
+    const long error = readiness_await(try_find, d->state, readiness_deadline(d));
+    if (error < 0) return error;
+    siginfo_t info = {0};
+    struct signalfd_siginfo *out = bytes;
+    const int number = take_pending(task_current(), *(uint64_t *)d->state, &info);
+    *out = (struct signalfd_siginfo){.ssi_signo = (uint32_t)number};
+    if (info.si_code == SI_TIMER)
+        *out = (struct signalfd_siginfo){.ssi_signo = (uint32_t)number,
+                                         .ssi_code = SI_TIMER,
+                                         .ssi_tid = (uint32_t)info.si_timerid,
+                                         .ssi_overrun = (uint32_t)info.si_overrun,
+                                         .ssi_int = info.si_int,
+                                         .ssi_ptr = (uint64_t)info.si_ptr};
     return sizeof(struct signalfd_siginfo);
 }
 

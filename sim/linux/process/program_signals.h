@@ -1,4 +1,5 @@
-/* program_signals.h - the signals of a program. They reach a task only after a trap, and none is queued twice. */
+/* program_signals.h - the signals of a program. They reach a task only after a trap, and only timers
+ * queue one twice. */
 #ifndef PROGRAM_SIGNALS_H
 #define PROGRAM_SIGNALS_H
 

@@ -6,6 +6,8 @@
 #include <unistd.h>
 
 #include "base/os/elf_symbol.h"
+#include "base/os/go_functions.h"
+#include "call_counter.h"
 #include "process_hooks.h"
 #include "processor.h"
 #include "program_clocks.h"
@@ -21,6 +23,7 @@ static struct code {
     const Elf64_Ehdr *header;
     const Elf64_Shdr *sections;
     struct elf_table table;
+    Elf64_Sym *go_symbols; /* NULL, unless `table` has them. */
     size_t breakpoint_count;
     uint64_t breakpoints[BREAKPOINTS_MAX];
     uint8_t originals[BREAKPOINTS_MAX]; /* The bytes that they replace. */
@@ -33,6 +36,7 @@ static struct named_address {
 } cache[NAMES_CACHED];
 
 static bool are_all_armed, is_any_armed;
+const char *symbols_uncounted;
 
 /* ---- symbol tables ---- */
 
@@ -66,20 +70,46 @@ static bool make_writable(uint64_t address, size_t size) {
     return REAL(mprotect, address - margin, margin + size, PROT_READ | PROT_WRITE | PROT_EXEC) == 0;
 }
 
+static void use_go_table(struct code *c) {
+    struct go_functions functions;
+    if (c->table.count > 0 && !c->table.is_dynamic) return;
+    if (!go_functions_find(&c->file, &functions)) return;
+    c->go_symbols = process_allocate((functions.count + 1) * sizeof *c->go_symbols);
+    for (size_t i = 0; i < functions.count; i++)
+        c->go_symbols[i] = go_functions_symbol(&functions, i);
+    c->table = (struct elf_table){c->go_symbols, functions.count, functions.names.bytes,
+                                  functions.names.size, false};
+}
+
+/* A loop around these may wait for another thread. The random order of a select makes each of its laps different. */
+static const char *const counted[] = {"pthread_mutex_lock", "runtime.selectgo"};
+
+static void count_calls(const char *name, uint64_t address) {
+    if (make_writable(address, CALL_COUNTER_REACH) && call_counter_install((uint8_t *)address))
+        return;
+    symbols_uncounted = name;
+}
+
+static void add_breakpoint(struct code *c, uint64_t address) {
+    if (c->breakpoint_count == BREAKPOINTS_MAX || !make_writable(address, 1)) return;
+    c->originals[c->breakpoint_count] = *(const uint8_t *)address;
+    c->breakpoints[c->breakpoint_count++] = address;
+}
+
 static void examine(struct code *c) {
     if (c->is_examined) return;
     c->is_examined = true;
     find_table(c);
-    for (size_t i = 0; i < c->table.count && c->breakpoint_count < BREAKPOINTS_MAX; i++) {
+    use_go_table(c);
+    const bool may_stall = c->go_symbols == NULL || node_link->settings.has_linux_kernel;
+    for (size_t i = 0; i < c->table.count; i++) {
         const uint64_t address = address_of(c, &c->table.symbols[i]);
         if (address == 0) continue;
         const char *name = elf_name_of(&c->table, &c->table.symbols[i]);
-        if (strcmp(name, "runtime.selectgo") == 0 && make_writable(address, sizeof(uint64_t)))
-            program_clocks_count_selects((uint8_t *)address);
-        if (!takes_lock(name) || !make_writable(address, 1)) continue;
-        if (strcmp(name, "pthread_mutex_lock") == 0) program_clocks_count_locks((uint8_t *)address);
-        c->originals[c->breakpoint_count] = *(const uint8_t *)address;
-        c->breakpoints[c->breakpoint_count++] = address;
+        for (size_t j = 0; j < sizeof counted / sizeof counted[0]; j++)
+            if (strcmp(name, counted[j]) == 0) count_calls(counted[j], address);
+        if (strcmp(name, "runtime.main") == 0) program_clocks_ignore_repeats();
+        if (may_stall && takes_lock(name)) add_breakpoint(c, address);
     }
 }
 
@@ -169,6 +199,7 @@ void symbols_forget(uint64_t address, size_t size) {
         memset(cache, 0, sizeof cache);
         *link = c->next;
         REAL(munmap, c->file.bytes, c->file.size);
+        free(c->go_symbols);
         free(c);
     }
 }

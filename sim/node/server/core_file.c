@@ -30,19 +30,39 @@ static bool write_at(int out, const void *bytes, size_t size, uint64_t offset) {
     return pwrite(out, bytes, size, (off_t)offset) == (ssize_t)size;
 }
 
+/* The files of /proc that show the memory of the process, and which of its pages are in use. */
+struct memory {
+    int bytes, pages;
+};
+
 /* Pages that hold only zeros, or cannot be read, stay holes. */
-static bool copy_segment(int memory, const Elf64_Phdr *s, int out) {
+static bool copy_page(struct memory memory, const Elf64_Phdr *s, uint64_t at, int out) {
     static const char zeros[PAGE];
     char page[PAGE];
-    for (uint64_t at = 0; at < s->p_filesz; at += PAGE) {
-        const bool has_data = pread(memory, page, PAGE, (off_t)(s->p_vaddr + at)) == PAGE &&
-                              memcmp(page, zeros, PAGE) != 0;
-        if (has_data && !write_at(out, page, PAGE, s->p_offset + at)) return false;
+    const bool has_data = pread(memory.bytes, page, PAGE, (off_t)(s->p_vaddr + at)) == PAGE &&
+                          memcmp(page, zeros, PAGE) != 0;
+    return !has_data || write_at(out, page, PAGE, s->p_offset + at);
+}
+
+/* Reading the mapping of a sparse file would fill its holes with real memory. So of a huge segment, only the
+ * pages that the program has touched are copied. */
+static bool copy_segment(struct memory memory, const Elf64_Phdr *s, int out) {
+    enum { BATCH = 4096, HUGE_SIZE = 256 << 20, PRESENT_OR_SWAPPED_SHIFT = 62 };
+    uint64_t states[BATCH];
+    for (uint64_t i = 0; i < s->p_filesz / PAGE; i++) {
+        const off_t place = (off_t)((s->p_vaddr / PAGE + i) * sizeof states[0]);
+        if (i % BATCH == 0) memset(states, 0xff, sizeof states);
+        if (i % BATCH == 0 && s->p_filesz > HUGE_SIZE &&
+            pread(memory.pages, states, sizeof states, place) < 0)
+            return false;
+        if (states[i % BATCH] >> PRESENT_OR_SWAPPED_SHIFT != 0 &&
+            !copy_page(memory, s, i * PAGE, out))
+            return false;
     }
     return ftruncate(out, (off_t)(s->p_offset + s->p_filesz)) == 0;
 }
 
-static bool write_core(const struct server_link *link, FILE *maps, int memory, int out) {
+static bool write_core(const struct server_link *link, FILE *maps, struct memory memory, int out) {
     static Elf64_Phdr segments[SEGMENTS_MAX];
     segments[0] =
         (Elf64_Phdr){PT_NOTE, .p_offset = PAGE + sizeof segments, .p_filesz = link->data_size};
@@ -71,9 +91,12 @@ bool core_file_write(struct server_process *p, int out) {
     FILE *maps = fopen(path, "re");
     if (maps == NULL) return false;
     snprintf(path, sizeof path, "/proc/%d/mem", (int)p->id);
-    const int memory = open(path, O_RDONLY | O_CLOEXEC);
-    const bool is_written = memory >= 0 && write_core(p->link, maps, memory, out);
-    if (memory >= 0) close(memory);
+    struct memory memory = {.bytes = open(path, O_RDONLY | O_CLOEXEC)};
+    snprintf(path, sizeof path, "/proc/%d/pagemap", (int)p->id);
+    memory.pages = open(path, O_RDONLY | O_CLOEXEC);
+    const bool is_written = memory.bytes >= 0 && write_core(p->link, maps, memory, out);
+    if (memory.bytes >= 0) close(memory.bytes);
+    if (memory.pages >= 0) close(memory.pages);
     fclose(maps);
     return is_written;
 }

@@ -2,13 +2,16 @@
 
 #include <elf.h>
 #include <errno.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
 
 #include "base/common/hash.h"
 #include "base/common/shortage.h"
+#include "base/os/go_functions.h"
 #include "base/os/path.h"
 #include "node/host/real_inputs.h"
 #include "server_placeholders.h"
@@ -27,6 +30,7 @@ enum {
 struct launch {
     const struct server_description *description;
     const struct host_config *config;
+    enum link_role role;
     char *out;
     size_t size;    /* It may exceed the room in `out`. */
     uint64_t *hash; /* May be NULL. */
@@ -96,6 +100,7 @@ static bool add_files(struct launch *l) {
         add(l, LINK_MOUNT, system_paths[i], system_paths[i]);
     if (sdk != NULL) add(l, LINK_MOUNT, SDK, sdk);
     add(l, LINK_MOUNT, PROJECT, d->directory);
+    if (getenv("HOME") != NULL) add(l, LINK_REAL_HOME, getenv("HOME"), "");
     for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++) {
         const bool is_template = strcmp(e->section, "templates") == 0;
         if ((is_template || strcmp(e->section, "files") == 0) && !add_file(l, e, is_template))
@@ -111,16 +116,72 @@ static bool is_binary(const char *path) {
     return path_peek(path, magic, SELFMAG) == SELFMAG && memcmp(magic, ELFMAG, SELFMAG) == 0;
 }
 
-/* It prefers a binary, because the shims of version managers are scripts. */
-static void search_path(const char *name, char out[LONG_PATH_SIZE]) {
-    char list[4 * PATH_MAX], path[LONG_PATH_SIZE], *rest = list;
-    const char *given = getenv("PATH");
-    snprintf(list, sizeof list, "%s:/usr/bin:/usr/sbin", given != NULL ? given : "");
+/* launch_check() is the only caller with a hash. A description may name one program in many commands. */
+__attribute__((format(printf, 2, 3))) static void warn(const struct launch *l, const char *format,
+                                                       ...) {
+    enum { WARNINGS_MAX = 16 };
+    static uint64_t printed[WARNINGS_MAX];
+    char words[3 * PATH_MAX], line[sizeof words];
+    if (l->hash == NULL) return;
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(words, sizeof words, format, arguments);
+    va_end(arguments);
+    const uint64_t hash = XXH3_64bits(words, strlen(words));
+    size_t i = 0;
+    while (i < WARNINGS_MAX - 1 && printed[i] != 0 && printed[i] != hash) i++;
+    if (printed[i] == hash) return;
+    printed[i] = hash;
+    struct text t = text_begin(line, sizeof line);
+    text_add_printable(&t, words);
+    fprintf(stderr, "raftsim: warning: %s\n", line);
+}
+
+/* It prefers a binary, because the shims of version managers are scripts. As in a shell, a relative or empty entry
+ * starts at the working directory. */
+static void search_path(const struct launch *l, const char *name, char out[LONG_PATH_SIZE]) {
+    char directory[PATH_MAX], here[PATH_MAX] = "", path[LONG_PATH_SIZE], first[LONG_PATH_SIZE] = "";
+    const char *lists[] = {getenv("PATH"), "/usr/bin:/usr/sbin"};
     out[0] = 0;
-    while (rest != NULL && !is_binary(out)) {
-        snprintf(path, sizeof path, "%s/%s", strsep(&rest, ":"), name);
-        if (access(path, X_OK) == 0) stpcpy(out, path);
-    }
+    for (size_t i = lists[0] == NULL; i < sizeof lists / sizeof lists[0]; i++)
+        for (const char *at = lists[i]; at != NULL && !is_binary(out);) {
+            const char *colon = strchr(at, ':');
+            snprintf(directory, sizeof directory, "%.*s", (int)strcspn(at, ":"), at);
+            at = colon != NULL ? colon + 1 : NULL;
+            if (directory[0] != '/' && realpath(directory[0] != 0 ? directory : ".", here) == NULL)
+                continue;
+            snprintf(path, sizeof path, "%s/%.*s", directory[0] == '/' ? directory : here,
+                     NAME_MAX + 1, name);
+            if (access(path, X_OK) != 0 || path_is_directory(path)) continue;
+            stpcpy(out, path);
+            if (first[0] == 0) stpcpy(first, path);
+        }
+    if (is_binary(out) && strcmp(first, out) != 0)
+        warn(l,
+             "the shell would run %s, which is a script, so raftsim runs %s instead; put the "
+             "directory of the right binary first on the PATH",
+             first, out);
+}
+
+/* Locks are found by their names. A dynamic program finds those of pthreads in its C library. */
+static bool hides_locks(const struct elf_image *file) {
+    struct elf_table table;
+    for (size_t next = 0; elf_next_table(file, &next, &table);)
+        if (!table.is_dynamic) return false;
+    if (elf_section_named(file, ".go.buildinfo") == NULL)
+        return elf_section_named(file, ".interp") == NULL;
+    return !go_functions_find(file, &(struct go_functions){0});
+}
+
+static void check_symbols(const struct launch *l, const char *path, const char *name) {
+    struct elf_image file;
+    if (l->hash == NULL || !elf_map(path, &file)) return;
+    if (hides_locks(&file))
+        warn(l,
+             "%s has no symbols, so raftsim can neither stall a thread at a lock nor suspend a "
+             "loop around one; build it without stripping",
+             name);
+    munmap(file.bytes, file.size);
 }
 
 /* True if that directory is more than an installation. */
@@ -130,6 +191,12 @@ static bool holds_home(const char *directory) {
     const char *given = getenv("HOME");
     if (given == NULL || realpath(given, home) == NULL) return false;
     return strcmp(directory, home) == 0 || below(directory, home) != NULL;
+}
+
+static bool is_of_system(const char *path) {
+    for (size_t i = 0; i < SYSTEM_PATH_COUNT; i++)
+        if (below(system_paths[i], path) != NULL) return true;
+    return false;
 }
 
 /* Writes the path at which the process sees a program. An installation with a directory bin is mounted as a
@@ -144,8 +211,7 @@ static void mount_program(struct launch *l, const char *path, const char *mount,
         snprintf(out, LONG_PATH_SIZE, PROJECT "%s", in_project);
         return;
     }
-    for (size_t i = 0; i < SYSTEM_PATH_COUNT; i++)
-        if (below(system_paths[i], path) != NULL) return;
+    if (is_of_system(path)) return;
     stpcpy(prefix, path);
     *strrchr(prefix, '/') = 0;
     const bool is_installed = path_has_suffix(prefix, "/bin") || path_has_suffix(prefix, "/sbin");
@@ -159,11 +225,29 @@ static void mount_program(struct launch *l, const char *path, const char *mount,
     add(l, LINK_MOUNT, mount, prefix);
 }
 
+/* A virtual environment of Python names the directory bin of its installation. That path may lead through a link, as
+ * with uv, and the environment's program may be a copy, so following the program's links does not find it. */
+static void mount_python_home(struct launch *l, const char *program) {
+    static const char key[] = "\nhome = ";
+    char path[LONG_PATH_SIZE + 20], text[2 * PATH_MAX] = "\n", resolved[PATH_MAX];
+    snprintf(path, sizeof path, "%.*s/../pyvenv.cfg", (int)(strrchr(program, '/') - program),
+             program);
+    path_peek(path, text + 1, sizeof text - 2);
+    char *home = strstr(text, key);
+    if (home == NULL) return;
+    home += strlen(key);
+    home[strcspn(home, "\r\n")] = 0;
+    if (home[0] != '/' || !path_has_suffix(home, "/bin") || is_of_system(home)) return;
+    *strrchr(home, '/') = 0;
+    if (realpath(home, resolved) != NULL && resolved[1] != 0 && !holds_home(resolved))
+        add(l, LINK_MOUNT, home, home);
+}
+
 /* The first argument is the name before links are followed, by which Python finds a virtual environment. */
 static bool add_program(struct launch *l, const char *name, uint32_t line) {
     char path[LONG_PATH_SIZE], resolved[PATH_MAX], seen[LONG_PATH_SIZE];
     if (strchr(name, '/') != NULL) real_path_of(l, name, path);
-    else search_path(name, path);
+    else search_path(l, name, path);
     if (realpath(path, resolved) == NULL)
         return description_fail(l->problem, line, "cannot find the program '%.100s'", name);
     if (!is_binary(resolved))
@@ -172,6 +256,8 @@ static bool add_program(struct launch *l, const char *name, uint32_t line) {
                                 "program that it starts",
                                 name);
     hash_file(l, resolved);
+    if (l->role == LINK_SERVER) check_symbols(l, resolved, name);
+    mount_python_home(l, path);
     mount_program(l, resolved, "/program", seen);
     add(l, LINK_PROGRAM, seen, "");
     if (path_is_link(path)) mount_program(l, path, "/environment", seen);
@@ -244,7 +330,7 @@ static bool prepare(struct launch *l, const struct description_entry *command) {
 
 size_t launch_prepare(const struct server_description *d, enum link_role role,
                       const struct host_config *config, char *out, struct text *problem) {
-    struct launch l = {d, config, .out = out, .problem = problem};
+    struct launch l = {d, config, role, .out = out, .problem = problem};
     return prepare(&l, description_command(d, launch_role_name(role), config)) ? l.size : 0;
 }
 
@@ -255,7 +341,7 @@ bool launch_check(const struct server_description *d, uint64_t *hash, struct tex
     *hash = XXH3_64bits(d->text, sizeof d->text);
     for (const struct description_entry *e = d->entries; e < d->entries + d->entry_count; e++)
         for (enum link_role role = LINK_SERVER; is_valid && role <= LINK_SETUP; role++) {
-            struct launch l = {d, &config, .out = out, .hash = hash, .problem = problem};
+            struct launch l = {d, &config, role, .out = out, .hash = hash, .problem = problem};
             if (strcmp(e->key, launch_role_name(role)) == 0) is_valid = prepare(&l, e);
         }
     free(out);

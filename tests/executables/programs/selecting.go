@@ -1,9 +1,25 @@
-// This program repeats a select that never blocks, until another goroutine has run.
+// This program repeats a select that never blocks, until another goroutine has run. With an argument, it keeps taking a lock.
 package main
 
-import "time"
+import (
+	"os"
+	"sync"
+	"time"
+)
+
+var mutex sync.RWMutex
+
+//go:noinline
+func lock() {
+	mutex.Lock()
+	defer mutex.Unlock()
+	time.Sleep(10 * time.Millisecond)
+}
 
 func main() {
+	for len(os.Args) > 1 {
+		lock()
+	}
 	closed := make(chan bool)
 	close(closed)
 	done := make(chan bool)

@@ -10,10 +10,6 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-/* No file is larger. Stores such as LMDB map terabytes, but must not touch what lies beyond the end
- * of the file, so those pages need no addresses. */
-enum { FILE_SIZE_MAX = 256 << 20 };
-
 enum { ACCESS = PROT_READ | PROT_WRITE };
 
 struct mapping {
@@ -23,6 +19,7 @@ struct mapping {
     int protection, flags;
     struct description *file; /* NULL: it is anonymous. */
     uint64_t offset;          /* Of `start` in the file. */
+    bool is_cut;              /* The program has asked for more pages after its end; see cut(). */
     struct cached_file *cached;
     struct mapping *next;
 };
@@ -74,6 +71,24 @@ static struct mapping *add(struct mapping contents) {
     return m;
 }
 
+/* Stores such as LMDB map terabytes, but must not touch what lies beyond the end of the file, so those
+ * pages need no addresses. */
+static void cut(struct mapping *m) {
+    size_t size = kernel_hooks.file_mapping_max;
+    if (m->file == NULL || m->size <= size) return;
+    const uint64_t end = (uint64_t)kernel_host->size(kernel_host, m->file->file);
+    if (end > m->offset + size) size = whole_pages(end - m->offset);
+    m->is_cut = m->size > size;
+    m->size = min(m->size, size);
+}
+
+/* A file that grew beyond a cut would let the program reach the pages of another mapping. */
+static void bound_size(struct cached_file *f) {
+    f->size_max = SIZE_MAX;
+    for (const struct mapping *m = mappings; m != NULL; m = m->next)
+        if (m->cached == f && m->is_cut) f->size_max = min(f->size_max, m->offset + m->size);
+}
+
 static void split_at(uint64_t block, char *address) {
     struct mapping *m = find(address);
     if (m == NULL || m->block != block || m->start == address) return;
@@ -83,11 +98,12 @@ static void split_at(uint64_t block, char *address) {
     rest->size -= kept;
     rest->offset += kept;
     m->size = kept;
+    m->is_cut = false;
 }
 
 /* A range selects the mappings of one call of mmap() between two addresses. A huge mapping of a file
- * has addresses only up to FILE_SIZE_MAX, so the range may extend over the mappings of other calls.
- * `block` keeps those from being selected. */
+ * may be cut, so the range may extend over the mappings of other calls. `block` keeps those from being
+ * selected. */
 struct range {
     uint64_t block;
     char *start;
@@ -114,6 +130,7 @@ static void release_file(const struct mapping *m) {
     const struct mapping *other = mappings;
     while (other != NULL && other->cached != m->cached) other = other->next;
     if (other != NULL) m->cached->file = other->file->file;
+    bound_size(m->cached);
     description_release(m->file);
 }
 
@@ -139,7 +156,9 @@ static void *map_failure(int error) {
     return MAP_FAILED;
 }
 
-static int lack_addresses(void) { return kernel_fail_at_limit(ENOMEM, "16 GiB in mappings"); }
+static int lack_addresses(void) {
+    return kernel_fail_at_limit(ENOMEM, kernel_hooks.mappings_limit);
+}
 
 static int check_file(const struct mapping *m) {
     if (m->file == NULL) return -EBADF;
@@ -188,15 +207,19 @@ static void *map(struct mapping wanted, void *start, off_t offset) {
     int error = 0;
     wanted.block = ++last_block;
     wanted.offset = (uint64_t)offset;
-    if (wanted.file != NULL) wanted.size = min(wanted.size, FILE_SIZE_MAX);
+    cut(&wanted);
     if (wanted.flags & MAP_FIXED_NOREPLACE) error = take_free_place(start, &wanted);
     else if (wanted.flags & MAP_FIXED) error = take_place_of(start, &wanted);
     else wanted.start = kernel_hooks.take_pages(wanted.size);
     if (wanted.start == NULL) return map_failure(error < 0 ? error : lack_addresses());
     if (wanted.file != NULL) error = attach_file(&wanted);
-    if (error == 0) return add(wanted)->start;
-    kernel_hooks.release_pages(wanted.start, wanted.size);
-    return map_failure(error);
+    if (error < 0) {
+        kernel_hooks.release_pages(wanted.start, wanted.size);
+        return map_failure(error);
+    }
+    add(wanted);
+    if (wanted.is_cut) bound_size(wanted.cached);
+    return wanted.start;
 }
 
 REPLACES void *mmap(void *start, size_t size, int protection, int flags, int descriptor,
@@ -212,7 +235,9 @@ REPLACES void *mmap(void *start, size_t size, int protection, int flags, int des
     if (wanted.size == 0 || offset < 0 || !is_aligned((uintptr_t)offset) ||
         (flags & MAP_TYPE) == 0 || (flags & MAP_TYPE) > MAP_SHARED_VALIDATE)
         error = -EINVAL;
-    if (error == 0 && wanted.file != NULL && offset > INT64_MAX - FILE_SIZE_MAX) error = -EOVERFLOW;
+    if (error == 0 && wanted.file != NULL &&
+        (uint64_t)offset > INT64_MAX - min(wanted.size, kernel_hooks.file_mapping_max))
+        error = -EOVERFLOW;
     return error < 0 ? map_failure(error) : map(wanted, start, offset);
 }
 REPLACES_ALSO(mmap, mmap64);
@@ -226,15 +251,18 @@ REPLACES int munmap(void *start, size_t size) {
 
 /* The kernel moves the pages of a file, so that those of a private mapping keep their stores. */
 static void *move(struct mapping *m, size_t size) {
-    if (m->file != NULL) size = min(size, FILE_SIZE_MAX);
-    char *start = kernel_hooks.take_pages(size);
+    struct mapping moved = {.size = size, .file = m->file, .offset = m->offset};
+    cut(&moved);
+    char *start = kernel_hooks.take_pages(moved.size);
     if (start == NULL) return map_failure(lack_addresses());
     if (m->file == NULL) memcpy(start, m->start, m->size);
-    else require(REAL(mremap, m->start, m->size, size, MREMAP_MAYMOVE | MREMAP_FIXED, start));
+    else require(REAL(mremap, m->start, m->size, moved.size, MREMAP_MAYMOVE | MREMAP_FIXED, start));
     kernel_hooks.release_pages(m->start, m->size);
     m->block = ++last_block;
     m->start = start;
-    m->size = size;
+    m->size = moved.size;
+    m->is_cut = moved.is_cut;
+    if (m->file != NULL) bound_size(m->cached);
     return start;
 }
 
@@ -302,7 +330,7 @@ REPLACES int msync(void *start, size_t size, int flags) {
         const struct mapping *m = find(at);
         if (m == NULL) return int_result(size > 0 ? -ENOMEM : 0);
         const size_t joined = joined_size(m), part = min(size, joined - (size_t)(at - m->start));
-        const bool is_cut = m->file != NULL && m->offset + joined >= FILE_SIZE_MAX;
+        const bool is_cut = find(m->start + joined - 1)->is_cut;
         const int error = is_shared_file(m) && kind == MS_SYNC ? sync_pages(m, at, part) : 0;
         if (error < 0 || part == size || is_cut) return int_result(error);
         at += part;

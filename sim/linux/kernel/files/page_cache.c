@@ -83,6 +83,9 @@ void page_cache_watch(struct cached_file *f) {
 /* REQUIRES: all stores have been written back. */
 static void resize(struct cached_file *f, size_t size) {
     if (size == f->size) return;
+    if (size > f->size_max)
+        kernel_unsupported("mmap",
+                           "a file grows beyond 256 MiB in an earlier mapping; set its size first");
     const bool needs_new_copy = f->view != NULL && (size < f->size || size > f->capacity);
     require(REAL(ftruncate, f->memory, size));
     f->size = size;
@@ -252,12 +255,17 @@ static void create_cache(void) {
 
 /* ---- the life of a cached file ---- */
 
+static size_t skip_hole(const struct cached_file *f, size_t offset) {
+    if (kernel_hooks.next_data == NULL || offset >= f->size) return offset;
+    return kernel_hooks.next_data(f->file, offset);
+}
+
 /* Parts that hold only zeros stay holes. */
 static int load(struct cached_file *f) {
     enum { PART = 16 * PAGE };
     char *part = malloc(PART);
     long size = part != NULL ? 0 : -ENOMEM;
-    for (size_t at = 0; at < f->size && size >= 0; at += PART) {
+    for (size_t at = skip_hole(f, 0); at < f->size && size >= 0; at = skip_hole(f, at + PART)) {
         size = cache->host.pread(kernel_host, f->file, part, PART, at);
         if (size > 0 && (part[0] != 0 || memcmp(part, part + 1, (size_t)size - 1) != 0))
             write_memory(f, part, (size_t)size, at);
@@ -278,7 +286,8 @@ int page_cache_open(int file, struct cached_file **out) {
     struct cached_file *f = find_id(0);
     if (f == NULL) f = &cache->files[cache->count++];
     assert(cache->count <= DESCRIPTOR_LIMIT);
-    *f = (struct cached_file){.id = status.id, .file = file, .memory = create_memory()};
+    *f = (struct cached_file){
+        .id = status.id, .file = file, .memory = create_memory(), .size_max = SIZE_MAX};
     resize(f, status.size);
     const int error = load(f);
     if (error < 0) release(f);

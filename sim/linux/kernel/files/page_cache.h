@@ -17,6 +17,8 @@ struct cached_file {
     int file;    /* A descriptor of the host. The file stays in the cache until that is closed. */
     int memory;  /* A descriptor of the real kernel. */
     size_t size;
+    size_t
+        size_max; /* The least offset at which a mapping of it is cut (mappings.c), or SIZE_MAX. */
     /* Once the file is watched: a mapping of all of it, and a copy of what the disk has. */
     char *view, *clean;
     size_t capacity;

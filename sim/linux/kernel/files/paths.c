@@ -54,7 +54,8 @@ void path_provide_implied(const struct path *path, size_t length) {
         if (end < length && path->text[end] != '/') continue;
         above = *path;
         cut(&above, end);
-        kernel_host->mkdir(kernel_host, above.text);
+        if (kernel_host->mkdir(kernel_host, above.text) == 0)
+            kernel_hooks.note_implied_directory(above.text);
     }
 }
 

@@ -1,0 +1,80 @@
+#include "go_functions.h"
+
+#include <assert.h>
+#include <string.h>
+
+/* The offsets count from its start. */
+struct header {
+    uint32_t magic;
+    uint8_t padding[2], instruction_size, pointer_size;
+    uint64_t function_count, file_count, text;
+    uint64_t names, units, files, lines, entries;
+};
+
+/* One more follows the last function, and gives its end. */
+struct entry {
+    uint32_t code, record;
+};
+
+static bool read_at(struct elf_image from, uint64_t offset, void *out, size_t size) {
+    if (offset > from.size || size > from.size - offset) return false;
+    memcpy(out, from.bytes + offset, size);
+    return true;
+}
+
+static struct elf_image contents_of(const struct elf_image *file, const char *name) {
+    const ElfW(Shdr) *s = elf_section_named(file, name);
+    if (s == NULL || s->sh_offset > file->size || s->sh_size > file->size - s->sh_offset)
+        return (struct elf_image){NULL, 0};
+    return (struct elf_image){file->bytes + s->sh_offset, s->sh_size};
+}
+
+static bool read_header(struct elf_image table, struct header *h) {
+    const uint32_t magic_1_18 = 0xfffffff0, magic_1_20 = 0xfffffff1;
+    return read_at(table, 0, h, sizeof *h) && (h->magic == magic_1_18 || h->magic == magic_1_20) &&
+           h->pointer_size == sizeof h->text && h->names >= sizeof *h && h->names < h->units &&
+           h->units <= h->entries && h->entries <= table.size &&
+           h->function_count < (table.size - h->entries) / sizeof(struct entry) &&
+           table.bytes[h->units - 1] == 0;
+}
+
+/* The linker of a C compiler merges the table of a position-independent program into another section. */
+static struct elf_image find_table(const struct elf_image *file, struct header *h) {
+    static const char *const names[] = {".gopclntab", ".data.rel.ro.gopclntab", ".data.rel.ro"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        for (struct elf_image rest = contents_of(file, names[i]); rest.size >= sizeof *h;
+             rest.bytes += sizeof h->text, rest.size -= sizeof h->text)
+            if (read_header(rest, h)) return rest;
+    return (struct elf_image){NULL, 0};
+}
+
+bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
+    enum { TEXT_IN_MODULE = 22 * sizeof(uint64_t) }; /* From Go 1.26 on, only the module has it. */
+    const ElfW(Ehdr) * elf;
+    const ElfW(Shdr) *code = elf_section_named(file, ".text");
+    if (code == NULL || elf_section_named(file, ".go.buildinfo") == NULL) return false;
+    struct header h;
+    const struct elf_image table = find_table(file, &h);
+    if (table.size == 0) return false;
+    if (h.text == 0)
+        read_at(contents_of(file, ".go.module"), TEXT_IN_MODULE, &h.text, sizeof h.text);
+    *out = (struct go_functions){.count = h.function_count,
+                                 .text = h.text,
+                                 .section = (uint16_t)(code - elf_sections(file, &elf)),
+                                 .names = {table.bytes + h.names, h.units - h.names},
+                                 .entries = {table.bytes + h.entries, table.size - h.entries}};
+    return h.text - code->sh_addr < code->sh_size;
+}
+
+ElfW(Sym) go_functions_symbol(const struct go_functions *g, size_t nth) {
+    assert(nth < g->count);
+    struct entry e[2] = {{0, 0}, {0, 0}};
+    uint32_t name = UINT32_MAX; /* It is the second word of the function's record. */
+    read_at(g->entries, nth * sizeof e[0], e, sizeof e);
+    read_at(g->entries, (uint64_t)e[0].record + sizeof name, &name, sizeof name);
+    return (ElfW(Sym)){.st_name = name,
+                       .st_info = ELF64_ST_INFO(STB_GLOBAL, STT_FUNC),
+                       .st_shndx = g->section,
+                       .st_value = g->text + e[0].code,
+                       .st_size = e[1].code - e[0].code};
+}
