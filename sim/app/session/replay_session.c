@@ -13,6 +13,7 @@
 #include "app/triage/tracing.h"
 #include "base/os/clock.h"
 #include "base/os/os_error.h"
+#include "node/host/real_inputs.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/saved_run_source.h"
 #include "search/campaign/job.h"
@@ -62,6 +63,20 @@ static void print_nondeterminism(const struct replay *r) {
     output_line(stderr, "  ", causes);
 }
 
+/* Returns false, and prints nothing, if all real files of the saved run are as they were. */
+static bool print_changed_inputs(const struct replay *r) {
+    char lines[2 * PATH_MAX], scenario[PATH_MAX];
+    struct text t = text_begin(lines, sizeof lines);
+    const char *inputs = r->saved_run->inputs;
+    if (inputs == NULL || real_inputs_add_changed(inputs, "\n  ", &t) == 0) return false;
+    fprintf(stderr, "the run has read real files that have changed since:%s\n", lines);
+    path_beside(r->path, ".scn", scenario, sizeof scenario);
+    if (access(scenario, R_OK) == 0)
+        fprintf(stderr, "restore them, or try its scenario: %s\n", scenario);
+    else fputs("restore them, or search again with 'raftsim run'\n", stderr);
+    return true;
+}
+
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
     const struct run_result *now = &r->end.finding.result;
@@ -76,6 +91,7 @@ static enum exit_code report_mismatch(const struct replay *r, const char *outcom
         fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
                 now->steps, now->digest);
     fputs(": ", stderr);
+    if (is_same_build && print_changed_inputs(r)) return EXIT_UNREACHED;
     if (is_same_build) print_nondeterminism(r);
     else print_advice(r);
     return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
@@ -161,7 +177,9 @@ enum exit_code replay_session_run(const struct common_options *o, const char *pa
     if (!run_file_open(&file, o, path)) return EXIT_USAGE;
     struct saved_run *a = &file.saved_run;
     if (a->is_bytes) snprintf(a->origin, sizeof a->origin, "%zu bytes", a->size);
+    real_inputs_keep_list(a->inputs != NULL);
     enum exit_code code = replay(o, path, &file);
+    real_inputs_keep_list(false);
     run_file_close(&file);
     return code;
 }

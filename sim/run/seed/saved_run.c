@@ -38,6 +38,12 @@ static void write_checks(gzFile file, check_set enabled) {
         if (enabled >> i & 1) gzprintf(file, "check %s\n", check_table[i].name);
 }
 
+static void write_block(gzFile file, const char *key, const char *text) {
+    if (text == NULL) return;
+    gzprintf(file, "%s %zu\n", key, strlen(text));
+    gzputs(file, text);
+}
+
 static void write_all(gzFile file, const struct saved_run *a) {
     gzprintf(file, "%s%d\nbuild %s\nnode %s\n", magic_run, SAVED_RUN_VERSION, a->build, a->node);
     write_checks(file, a->enabled);
@@ -61,10 +67,8 @@ static void write_all(gzFile file, const struct saved_run *a) {
                  spelling_released(choice_label_name((enum choice_label)c->label)), c->subject,
                  c->bound, c->value);
     }
-    if (a->actions != NULL) {
-        gzprintf(file, "actions %zu\n", strlen(a->actions));
-        gzputs(file, a->actions);
-    }
+    write_block(file, "actions", a->actions);
+    write_block(file, "inputs", a->inputs);
     gzputs(file, "end\n");
 }
 
@@ -356,16 +360,17 @@ static bool read_choices(struct reader *r, struct saved_run *a) {
     return true;
 }
 
-static bool read_actions(struct reader *r, struct saved_run *a) {
+/* An optional line "KEY SIZE", and so many bytes of text. */
+static bool read_block(struct reader *r, const char *key, char **out) {
     uint64_t size = 0;
-    if (!next_is(r, "actions ")) return true;
-    if (!read_number(r, "actions", UINT64_MAX, 10, &size)) return false;
+    if (!next_is(r, key)) return true;
+    if (!read_number(r, key, UINT64_MAX, 10, &size)) return false;
     if (size > r->size - r->position)
-        return fail(r, "the file is truncated; expected more actions");
-    a->actions = strndup(r->text + r->position, (size_t)size);
-    if (a->actions == NULL) return fail(r, "cannot read the actions: out of memory");
+        return fail(r, "the file is truncated; expected more %s", key);
+    *out = strndup(r->text + r->position, (size_t)size);
+    if (*out == NULL) return fail(r, "cannot read the %s: out of memory", key);
     r->position += (size_t)size;
-    for (const char *c = a->actions; *c != 0; c++) r->line += *c == '\n';
+    for (const char *c = *out; *c != 0; c++) r->line += *c == '\n';
     return true;
 }
 
@@ -383,7 +388,8 @@ static bool read_run(struct reader *r, struct saved_run *a) {
            read_text(r, "text", a->text, sizeof a->text) &&
            read_number(r, "at-step", UINT64_MAX, 10, &a->at_step) &&
            read_number(r, "digest", UINT64_MAX, 16, &a->digest) && read_choices(r, a) &&
-           read_actions(r, a) && read_end(r);
+           read_block(r, "actions", &a->actions) && read_block(r, "inputs", &a->inputs) &&
+           read_end(r);
 }
 
 static bool starts_with(const struct reader *r, const char *magic) {
@@ -423,6 +429,7 @@ bool saved_run_load(const char *path, struct saved_run *a, struct saved_run_erro
 void saved_run_free(struct saved_run *a) {
     free(a->choices.items);
     free(a->actions);
+    free(a->inputs);
     free(a->bytes);
     *a = (struct saved_run){0};
 }

@@ -20,6 +20,8 @@
  *     actions 812                           bytes: the run as a scenario in mode manual (export.h)
  *     title "A run of seed 42, profile swarm"
  *     ...
+ *     inputs 96                             bytes: the real files that an executable has read (real_inputs.h)
+ *     ...
  *     end
  *
  * The choices lead to the same run on the same build alone. Another build goes by the actions,
@@ -52,6 +54,7 @@ struct saved_run {
     uint64_t at_step, digest;
     struct choice_list choices; /* Its items are owned after saved_run_load. */
     char *actions;              /* Text; NULL: it has none. Owned after saved_run_load. */
+    char *inputs;               /* The same. */
     bool is_bytes;              /* It has bytes instead of choices; outcome and digest are unknown,
                                  * and the build may be "". */
     uint32_t bytes_version;     /* The format of the bytes. */
