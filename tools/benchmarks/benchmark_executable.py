@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Runs examples/server as an executable with each mutant of the core that it can have, and counts the findings.
+"""Runs examples/server as an executable with each mutant of the core that can show in it, and counts the findings.
 
 Each campaign has three nodes, and continues after findings. The mutants alternate between a half on which campaigns may be tuned, and a
 half that is kept back.
@@ -20,6 +20,9 @@ from benchmark_lib import adopt_orphans, tree_seconds
 ROOT = Path(__file__).resolve().parents[2]
 OWN_FILES = ROOT / "tools/benchmarks/server"
 FEATURES = {"check-quorum", "crashes", "hung-disks", "power-loss", "pre-vote", "reads", "snapshots", "unordered-links"}
+# These mutants apply, but cannot show here, because the benchmark lacks what they need.
+HIDDEN = {"asynchronous syncs": "C10 C15 D01", "a durable or lagging state machine": "D04 D07 S07", "more nodes": "E02 L02",
+          "leases": "RD05 RD10", "corruption": "ST10 ST15", "faults at the first start": "ST14"}
 
 
 def possible_mutants() -> dict[str, Path]:
@@ -44,6 +47,7 @@ def build(work: Path, mutant: Path | None) -> Path:
                 f"-I{work}/raft", f"-I{ROOT}/include"]
     subprocess.run([*compiler, "-o", "server", "server.c", *core], cwd=server, check=True)
     subprocess.run([*compiler, "-o", "line_client", str(OWN_FILES / "line_client.c")], cwd=server, check=True)
+    shutil.copy(OWN_FILES / "core_decoder.py", server)
     return Path(shutil.copy(OWN_FILES / "kv.server", server))
 
 
@@ -72,7 +76,8 @@ def main() -> None:
     options = parser.parse_args()
     adopt_orphans()
     mutants = possible_mutants()
-    names = options.only or list(mutants)[{"tuning": slice(0, None, 2), "kept": slice(1, None, 2), None: slice(None)}[options.half]]
+    half = list(mutants)[{"tuning": slice(0, None, 2), "kept": slice(1, None, 2), None: slice(None)}[options.half]]
+    names = options.only or [name for name in half if name not in " ".join(HIDDEN.values()).split()]
     counts: list[list[int]] = [[] for _ in options.raftsim]
     for name in names:
         with tempfile.TemporaryDirectory() as work:

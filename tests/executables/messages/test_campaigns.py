@@ -27,7 +27,7 @@ def test_rounds_bring_rivals_and_crash_voters(sim, template):
     missing = {"two candidates of one term", "crash just after a vote", "late reply in a later candidacy",
                "late reply in a later leadership"}
     for seed in range(1, 2 * BUDGET_FACTOR + 1):
-        coverage = sim.json(f"run {NODE} --nodes 3 --seed {seed} --profile rounds --steps 1500").summary["coverage"]
+        coverage = sim.json(f"run {NODE} --nodes 3 --seed {seed} --profile rounds --steps 1500").summary["sometimes"]
         missing -= {name for name, count in coverage.items() if count > 0}
         if not missing:
             break
