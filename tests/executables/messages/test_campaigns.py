@@ -17,7 +17,7 @@ def test_a_finding_is_shrunk_kept_and_known(sim, template):
     assert "reproduced the expected violation of promise-durable" in sim.run(f"replay {scenario} {NODE}").text
     sim.run(f"keep {scenario} {NODE} -o kept.scn")
     sim.run(f"replay kept.scn {NODE}", 1)
-    (sim.work / "known.txt").write_text(f"{finding['signature']}@{finding['variant']}  # It is being fixed.\n")
+    (sim.work / "known.txt").write_text(f"{finding['signature']}@{finding['variant']} | It is being fixed.\n")
     assert "known: 1 x" in sim.run(f"{campaign} --known known.txt").out
     (sim.work / "sample/server.py").write_text(correct)
     assert "1 passed" in sim.run(f"replay kept.scn {NODE}").out

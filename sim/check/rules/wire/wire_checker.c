@@ -41,9 +41,11 @@ void wire_checker_set_voters(struct wire_checker *w, uint32_t count) {
 
 /* ---- messages ---- */
 
+/* An append without entries changes no log. Its leader may have compacted the previous entry, and guess its term. */
 static void send_as_leader(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
     if (!wire_judge_leadership(w, id)) return;
-    if (wire_at(w->log, id)->kind != WIRE_HEARTBEAT) wire_judge_entries(w, id);
+    if (m->entry_count > 0 || m->kind == WIRE_SNAPSHOT) wire_judge_entries(w, id);
     wire_judge_commit(w, id);
 }
 
