@@ -9,6 +9,7 @@ probe_command() { command -v "$1" >/dev/null && { [ "$minimum" = - ] || "$1" --v
 probe_go() { "$1" version; }
 probe_jdk() { "$1" --jdk; }
 probe_module() { pkg-config --modversion "$1"; }
+probe_python() { python3 -c "import $1" || /usr/bin/python3 -c "import $1"; }
 probe_file() { [ -e "$1" ]; }
 probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
 

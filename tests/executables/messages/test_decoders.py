@@ -1,5 +1,7 @@
 """A decoder's mistakes are errors of the description, and its messages show in traces, scenarios and summaries."""
 
+from pathlib import Path
+
 import pytest
 
 NODE = "--node sample/sample.server"
@@ -81,3 +83,18 @@ def test_a_trace_shows_messages_and_roles(sim, template):
 def test_a_scenario_names_packets_by_their_type(sim, template):
     template("sample.server", "local-get leader", "local-get")
     sim.run(f"replay typed_packets.scn {NODE}")
+
+
+def test_the_built_in_decoders_yield_each_message_at_its_last_byte(sim):
+    """Debian's packages install the libraries only for its own Python."""
+    python = "python3" if sim.shell("python3 -c 'import msgpack, google.protobuf'", None).status == 0 else "/usr/bin/python3"
+    decoders = Path(__file__).resolve().parents[3] / "sdk/server/decoders"
+    assert "all connections are decoded" in sim.shell(f"{python} -B built_in_decoders.py '{decoders}'").out
+
+
+@pytest.mark.parametrize("name, module, package", [("etcd", "google", "protobuf"), ("hashicorp-raft", "msgpack", "msgpack")])
+def test_a_missing_library_is_named_with_its_package(sim, template, name, module, package):
+    template("sample.server", "decoder.py", name)
+    (sim.work / "sitecustomize.py").write_text(f"import sys\nsys.modules['{module}'] = None\n")
+    err = sim.shell(f"PYTHONPATH=$PWD raftsim replay rivals.scn {NODE}", 2).err
+    assert f"-m pip install {package}" in err and f"the package is python3-{package}" in err
