@@ -1,13 +1,25 @@
 #!/bin/sh
 # server_go_loops.sh RAFTSIM - a goroutine that loops around a select lets the others run, after the same number of laps in each run.
+# A stripped program has its names, too.
 # suite: all
 # shellcheck source=tests/executables/lib.sh
 . "$(dirname "$0")/lib.sh"
 require go
 for mode in exe $(is_full && echo pie); do
-    command_exits 0 go build -buildmode="$mode" -o selecting "$programs/selecting.go"
-    describe ./selecting && simulate wait.scn && has simulated laps
-    mv simulated first && simulate wait.scn
-    cmp first simulated || fail "the number of laps varies in mode $mode"
+    for flags in '' '-s -w' $(is_full && echo -linkmode=external); do
+        [ "$flags" != -linkmode=external ] || flags="-s -w $flags"
+        command_exits 0 go build -buildmode="$mode" -ldflags="$flags" -o selecting "$programs/selecting.go"
+        describe ./selecting && simulate wait.scn && has simulated laps
+        equal "$(cat err)" '' "the warnings in mode $mode with '$flags'"
+        mv simulated first && simulate wait.scn
+        cmp first simulated || fail "the number of laps varies in mode $mode with '$flags'"
+    done
 done
+
+# The last build is stripped. Earlier releases did not stall such a program at its locks.
+describe './selecting lock'
+printf '%s\n' 'cluster 1' 'set kernel-model linux' 'run 100ms' 'stall n1 7ms in "main.lock"' 'run 1s' >stall.scn
+simulate stall.scn && has simulated 'us in main.lock'
+sed -i /kernel-model/d stall.scn && simulate stall.scn
+equal "$(grep -c 'us in main.lock' simulated)" 0 'the stalls without the setting'
 finish

@@ -1,10 +1,11 @@
 /* node_dump.c - runs the job, and writes the dump in its child, where the nodes are. */
 #include "node_dump.h"
 
+#include <assert.h>
 #include <errno.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "app/output/output.h"
 #include "base/common/store.h"
@@ -26,15 +27,26 @@ static bool fail(const char *path, int error) {
     return false;
 }
 
+/* The holes of the file stay holes. */
+static bool copy_blocks(struct files *files, int file, size_t size, int out) {
+    char block[FILES_BLOCK];
+    for (uint64_t at = 0; (at = files_next_data(files, file, at)) < size; at += sizeof block) {
+        const int64_t count = files_pread(files, file, block, sizeof block, at);
+        errno = ENOSPC; /* A short write sets none. */
+        if (pwrite(out, block, (size_t)count, (off_t)at) != count) return false;
+    }
+    return ftruncate(out, (off_t)size) == 0;
+}
+
 static bool copy_file(struct files *files, const char *from, size_t size, const char *to) {
-    char *bytes = exit_if_null(malloc(size + 1));
+    struct store store;
+    if (!store_begin(&store, to, &dump->error)) return false;
     const int file = files_open(files, from, 0);
-    const int64_t count = files_pread(files, file, bytes, size, 0);
-    const bool is_saved =
-        count >= 0 ? store_file(to, bytes, (size_t)count, &dump->error) : fail(to, (int)-count);
+    assert(file > 0);
+    const bool is_copied = copy_blocks(files, file, size, store.fd);
+    if (!is_copied) store_abandon(&store, errno, &dump->error);
     files_close(files, file);
-    free(bytes);
-    return is_saved;
+    return is_copied && store_commit(&store, &dump->error);
 }
 
 /* `path` is a real one. From `root` on, it is also that on the node's disk. */

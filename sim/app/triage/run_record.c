@@ -7,6 +7,7 @@
 #include "app/output/shrink_output.h"
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
+#include "node/host/real_inputs.h"
 #include "run/scenario/check_list.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
@@ -28,11 +29,14 @@ struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
     if (record == NULL) return NULL;
     record->items = (struct choice *)(record + 1);
     record->capacity = capacity;
+    real_inputs_keep_list(true);
     return record;
 }
 
 void run_record_free(struct choice_list *record) {
-    if (record != NULL) shared_memory_free(record, size_of(record->capacity));
+    if (record == NULL) return;
+    shared_memory_free(record, size_of(record->capacity));
+    real_inputs_keep_list(false);
 }
 
 /* ---- actions ---- */
@@ -136,6 +140,7 @@ bool run_record_describe(const struct choice_list *record, const char *actions,
     if (record->count > record->capacity)
         return output_fail("cannot save the run: too many choices");
     out->actions = actions != NULL ? strdup(actions) : record_actions(*run, finding);
+    out->inputs = real_inputs_list();
     struct finding_text text = finding_describe(finding);
     snprintf(out->build, sizeof out->build, "%s", node_build_id(run->impl));
     snprintf(out->node, sizeof out->node, "%s", run->impl->name);

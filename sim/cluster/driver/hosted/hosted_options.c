@@ -61,17 +61,20 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         (struct linux_settings){.socket_buffer = config->socket_buffer,
                                 .has_linux_timers = config->tcp_timers != 0,
                                 .stalls_at_all_calls = config->stall_calls != 0,
-                                .has_linux_dials = config->dial_model != 0};
+                                .has_linux_dials = config->dial_model != 0,
+                                .has_linux_kernel = config->kernel_model != 0};
     in->calls.host.has_linux_tcp = config->tcp_model != TCP_SIMPLE && host_has_tcp(impl);
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
-    files_set_model(in->calls.files,
-                    (struct files_model){.has_strict_names = config->strict_names != 0,
-                                         .has_garbage = config->garbage != 0,
-                                         .has_large_sectors = config->large_sectors != 0,
-                                         .has_pages = library_is_threaded(impl),
-                                         .has_range_syncs = config->range_syncs != 0,
-                                         .directory_order = files_directory_order(
-                                             config->directory_order, options->self)});
+    files_set_model(
+        in->calls.files,
+        (struct files_model){
+            .has_strict_names = config->strict_names != 0,
+            .has_garbage = config->garbage != 0,
+            .has_large_sectors = config->large_sectors != 0,
+            .has_pages = library_is_threaded(impl),
+            .has_range_syncs = config->range_syncs != 0,
+            .has_memory = config->kernel_model != 0 && !node_requires(c->impl, HOST_NO_POWER_LOSS),
+            .directory_order = files_directory_order(config->directory_order, options->self)});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);
 }
