@@ -32,8 +32,9 @@ static void read_alive(const struct cluster *c, node_id id, int64_t cell[]) {
     struct node_members members;
     c->impl->members(cluster_node(c, id), &members);
     cell[TIMELINE_FIELD_alive] = 1;
-    cell[TIMELINE_FIELD_role] =
-        !node_takes_commands(c->impl) && id == leader_acting(c) ? NODE_LEADER : v->role;
+    /* A deposed leader that still names itself is what a stale read needs, so it keeps its role. */
+    const bool leads = id == leader_acting(c) || c->processes[id].named.id == id;
+    cell[TIMELINE_FIELD_role] = !node_takes_commands(c->impl) && leads ? NODE_LEADER : v->role;
     cell[TIMELINE_FIELD_term] = (int64_t)v->term;
     if (wire_shows_roles(c)) read_sent_role(&c->processes[id].sent_role, cell);
     cell[TIMELINE_FIELD_vote] = v->vote;

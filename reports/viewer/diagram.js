@@ -438,7 +438,7 @@ class Diagram {
 
   // The place of the operation that the row asks for, or answers.
   operationX(row) {
-    const { run } = this, name = run.isRequest(row) ? requestName(run.action.get(row)) : answeredNames(run.caused.get(row))[0];
+    const { run } = this, name = run.isRequest(row) ? run.requestName(row) : run.answeredNames(row)[0];
     return this.clientX(run.columnOf.get(name) ?? 0);
   }
 
@@ -447,7 +447,7 @@ class Diagram {
     const { pen, run, ink } = this, isRequest = run.isRequest(row), isAnswer = run.isAnswer(row);
     if (!isRequest && !isAnswer) return;
     const caused = run.caused.get(row), clients = this.operationX(row), x = this.x(node);
-    const isRefused = caused.includes('refuses');
+    const isRefused = caused.includes('refuses') || run.store.refused.get(run.store.asked.get(row)) === row;
     pen.strokeStyle = pen.fillStyle = isAnswer ? ink.accent : ink.quiet;
     pen.lineWidth = isAnswer ? 1.6 : 1;
     pen.setLineDash([2, 3]);

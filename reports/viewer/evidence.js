@@ -14,12 +14,14 @@
 /** @type {[RegExp, RegExp][]} */
 const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /^(crash|stop|interrupt) (?!\S+ before )/],
   [/^n\d+ (restarted|recovered|started(?! an? ))/, /^(restart|upgrade|start|join) /],
-  [/^(a partition|the links from) /, /^(partition|cut) /], [/^all links were healed/, /^(heal|end faults)/]];
+  [/^(a partition|the links from) /, /^(partition|isolate|cut) /], [/^all links were healed/, /^(heal|end faults)/]];
 
 /** @param {Run} run @param {{ step: number, node: number, text: string }} item */
 function citedRow(run, { step, node, text }) {
   const own = run.rowsAt(step, node), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
-  return own.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
+  // A fault of the network is cited without a node, although its row may have one.
+  const rows = node === 0 ? Array.from({ length: lastUpTo(run.step, step) + 1 - first }, (_, i) => first + i) : own;
+  return rows.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
 }
 
 /** @param {Run} run */

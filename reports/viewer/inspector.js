@@ -25,6 +25,7 @@ function showEvent(run, row, turns) {
  * @param {Run} run @param {number} request @param {string} name
  */
 function refusalOf(run, request, name) {
+  if (run.store.refused.has(name)) return { row: run.store.refused.get(name), verb: 'refuses' };
   if (run.items(request).includes('refuses')) return { row: request, verb: 'refuses' };
   for (const row of run.rowsOf[run.node[request]]) {
     if (row < request || run.isLost(row) || !run.caused.has(row, name)) continue;
@@ -38,13 +39,13 @@ function refusalOf(run, request, name) {
 function requestLinks(run, row) {
   const links = [], place = at => jump(at, `step ${run.step[at]}`);
   if (run.isRequest(row)) {
-    const name = requestName(run.action.get(row)), answer = run.operations.get(name).answered[0];
+    const name = run.requestName(row), answer = run.operations.get(name).answered[0];
     const refusal = refusalOf(run, row, name);
     if (refusal) links.push(make('span', {}, `n${run.node[row]} ${refusal.verb} ${name}`, refusal.row !== row && [' at ', place(refusal.row)]));
     if (answer === undefined && !refusal) links.push(make('span', {}, `The client gets no reply to ${name}`));
     if (answer !== undefined && answer !== row) links.push(make('span', {}, `The client gets the reply to ${name} at `, place(answer)));
   }
-  for (const name of run.isAnswer(row) ? answeredNames(run.caused.get(row)) : []) {
+  for (const name of run.isAnswer(row) ? run.answeredNames(row) : []) {
     const asked = run.operations.get(name).asked[0];
     if (asked !== undefined && asked !== row) links.push(make('span', {}, `The client sent ${name} at `, place(asked)));
   }

@@ -3,6 +3,9 @@
 // A row is an event: a message arrives, a timer fires, a node crashes. reports/timeline.h lists the
 // columns that it is read from.
 
+// A request to a key-value store, and an item that ends one: "put n1 k2 v3 succeeds".
+const STORE_VERBS = ['put n', 'get n', 'local-get n', 'delete n', 'cas n', 'call n'];
+const STORE_RESULT = new RegExp(`(?:^|, )((?:${STORE_VERBS.join('|')})[^,]+?) (succeeds|returns|finds a mismatch|is refused|has an unknown result)`, 'g');
 const ROLES = ['follower', 'pre-candidate', 'candidate', 'leader'];
 const LETTERS = ['F', 'P', 'C', 'L'];
 const LEVEL_LOG = 2, LEVEL_NODE_H = 4; // What the nodes reveal (sim/base/violation.h).
@@ -66,7 +69,7 @@ class Run {
     this.peer = Uint8Array.from(nodes, value => value % (this.about.nodes + 1));
     this.action = columns.texts('row_text', phrases);
     this.caused = columns.texts('row_caused', phrases);
-    this.hasClients = phrases.some(phrase => /^(propose|open|read) /.test(phrase[0]));
+    this.hasClients = phrases.some(phrase => /^(propose|open|read) /.test(phrase[0]) || STORE_VERBS.some(verb => phrase[0].startsWith(verb)));
     this.rowsOf = Array.from({ length: this.about.nodes + 1 }, () => []);
     for (let row = 0; row < this.count; row++) this.rowsOf[this.node[row]]?.push(row);
   }
@@ -249,7 +252,40 @@ class Run {
   }
 
   // A client asks a node for something.
-  isRequest(row) { return !this.isLost(row) && ['propose ', 'open ', 'read '].some(word => this.action.startsWith(row, word)); }
+  isRequest(row) {
+    return !this.isLost(row) && (['propose ', 'open ', 'read '].some(word => this.action.startsWith(row, word)) || this.store.asked.has(row));
+  }
+
+  // The operations on a store, by the rows of their requests, answers and refusals. Equal requests get numbers, and are taken to
+  // end in order, unless one ends at once.
+  get store() {
+    if (this.knownStore) return this.knownStore;
+    const store = this.knownStore = { asked: new Map(), answered: new Map(), refused: new Map() }, requests = new Map();
+    for (let row = 0; row < this.count; row++) {
+      const isAsked = STORE_VERBS.some(verb => this.action.startsWith(row, verb)), text = isAsked ? this.action.get(row) : '';
+      if (isAsked) {
+        if (!requests.has(text)) requests.set(text, { count: 0, open: [] });
+        const same = requests.get(text), name = ++same.count === 1 ? text : `${text} (no. ${same.count})`;
+        same.open.push(name);
+        store.asked.set(row, name);
+      }
+      if (requests.size === 0 || !STORE_VERBS.some(verb => this.caused.has(row, verb))) continue;
+      for (const [, request, result] of this.caused.get(row).matchAll(STORE_RESULT)) {
+        const open = requests.get(request)?.open, name = request === text ? open.pop() : open?.shift();
+        if (name === undefined || result === 'has an unknown result') continue;
+        if (result === 'is refused') store.refused.set(name, row);
+        else store.answered.set(row, [...store.answered.get(row) ?? [], name]);
+      }
+    }
+    return store;
+  }
+
+  // propose n1 "x=1" session s1: "x=1"; read n2 c1.4: c1.4.
+  requestName(row) { return this.store.asked.get(row) ?? /^\w+ \w+ ("[^"]*"|\S+)/.exec(this.action.get(row))?.[1]; }
+
+  answeredNames(row) {
+    return this.store.answered.get(row) ?? [...this.caused.get(row).matchAll(/(?:answers|serves the read) ("[^"]*"|[^\s,]+)/g)].map(match => match[1]);
+  }
 
   // The rows in which each operation of a client was asked for, and was answered.
   get operations() {
@@ -260,13 +296,15 @@ class Run {
       this.known.get(name)[list].push(row);
     };
     for (let row = 0; row < this.count; row++) {
-      if (this.isRequest(row)) note(requestName(this.action.get(row)), 'asked', row);
-      if (this.isAnswer(row)) for (const name of answeredNames(this.caused.get(row))) note(name, 'answered', row);
+      if (this.isRequest(row)) note(this.requestName(row), 'asked', row);
+      if (this.isAnswer(row)) for (const name of this.answeredNames(row)) note(name, 'answered', row);
     }
     return this.known;
   }
 
-  isAnswer(row) { return !this.isLost(row) && (this.caused.has(row, 'answers ') || this.caused.has(row, 'serves the read ')); }
+  isAnswer(row) {
+    return !this.isLost(row) && (this.caused.has(row, 'answers ') || this.caused.has(row, 'serves the read ') || this.store.answered.has(row));
+  }
 
   // The operations as intervals, sorted by their first row. Those that overlap are in different columns.
   // `to` is -1 if the client never had an answer.
@@ -371,11 +409,4 @@ class Run {
 function membersText(voters, outgoing) {
   const names = set => idsOf(set).map(id => 'n' + id).join(' ');
   return 'members ' + names(voters) + (outgoing ? ' and ' + names(outgoing) : '');
-}
-
-// propose n1 "x=1" session s1: "x=1"; read n2 c1.4: c1.4.
-function requestName(text) { return /^\w+ \w+ ("[^"]*"|\S+)/.exec(text)?.[1]; }
-
-function answeredNames(caused) {
-  return [...caused.matchAll(/(?:answers|serves the read) ("[^"]*"|[^\s,]+)/g)].map(match => match[1]);
 }

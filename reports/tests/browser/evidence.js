@@ -244,6 +244,14 @@ async function readIntervals(harness) {
   const { root, work } = harness, library = join(work, 'store.so'), includes = ['include', 'sdk/c/include', 'sdk/c/template'].map(path => `-I${root}/${path}`);
   execFileSync('cc', ['-shared', '-fPIC', ...includes, '-DBUG="stale-get"', join(root, 'tests/data/kv_store.c'), '-o', library]);
   const { page } = await firstScreen(harness, harness.report(join(root, 'tests/checks/key_value/deposed.scn'), '--node', library));
+  /** @type {{ cited: string, clients: string[], leaders: number }} */
+  const shown = await page.evaluate(`(run => ({
+    cited: run.action.get(citationsOf(run).find(({ texts }) => /^a partition/.test(texts[0])).row),
+    clients: run.intervals.filter(({ to }) => to >= 0).map(({ name }) => name),
+    leaders: run.nodes.filter(node => run.state(node, run.lastRow).role === 3).length }))(page.run)`);
+  harness.check(/^(isolate|partition) /.test(shown.cited), `a partition is cited in its own row, not in that of ${shown.cited}`);
+  harness.check(shown.clients.some(name => name.startsWith('put ')) && shown.clients.some(name => name.startsWith('get ')), 'the lane of the clients has puts and gets');
+  harness.check(shown.leaders === 2, 'a deposed leader is drawn as one while it names itself');
   const text = await visibleText(page, '#intervals');
   harness.check(/k1 v2 succeeds.*k1 v4 succeeds.*k1 returns v2/s.test(text), `a store's finding draws its operations: ${text}`);
   const [old, newer, get] = await Promise.all([0, 1, 2].map(nth => page.locator('.interval').nth(nth).boundingBox()));
