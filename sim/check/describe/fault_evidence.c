@@ -11,7 +11,7 @@
 #include "node/files/lost_files.h"
 #include "node_text.h"
 
-enum { SCENARIO_FAULTS_MAX = 10, RANDOM_FAULTS_MAX = 3 };
+enum { SCENARIO_FAULTS_MAX = 10, RANDOM_FAULTS_MAX = 3, LOSSES_MAX = 5 };
 
 struct choice_of_faults {
     const struct cluster *c;
@@ -20,7 +20,7 @@ struct choice_of_faults {
     uint64_t first_step; /* The first one that the rule has cited. */
     uint32_t matched;    /* Bit i: item i of the evidence is a fault of the history. */
     uint32_t count, room;
-    bool takes_unrelated, is_incomplete;
+    bool takes_unrelated, skips_brief, is_incomplete;
     struct chosen {
         const struct past_fault *fault;
         enum past_kind kind;
@@ -94,12 +94,52 @@ static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
         clue_add(s->v, CLUE_FAILED_WRITE);
 }
 
+static bool is_chosen(const struct choice_of_faults *s, const struct past_fault *f) {
+    for (uint32_t i = 0; i < s->count; i++)
+        if (s->chosen[i].fault->number == f->number) return true;
+    return false;
+}
+
+static bool is_cited_crash(const struct violation *v, const struct past_fault *f) {
+    for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++)
+        if (e->step == f->step && e->node == f->node && e->crash != CITES_NO_CRASH) return true;
+    return false;
+}
+
+static uint64_t distance(const struct choice_of_faults *s, const struct past_fault *f) {
+    return f->step > s->first_step ? f->step - s->first_step : s->first_step - f->step;
+}
+
+/* A torn record can hide what is written after it, so a crash before the first cited step counts like one after it. */
+static void choose_losses(const struct past_faults *list, struct choice_of_faults *s) {
+    while (s->count < LOSSES_MAX) {
+        const struct past_fault *nearest = NULL;
+        for (const struct past_fault *f = list->ring; f < list->ring + PAST_FAULTS_MAX; f++)
+            if (f->number != 0 && f->step <= s->v->step && !is_chosen(s, f) &&
+                !is_cited_crash(s->v, f) &&
+                (nearest == NULL || distance(s, f) < distance(s, nearest)))
+                nearest = f;
+        if (nearest == NULL) return;
+        s->chosen[s->count++] = (struct chosen){nearest, PAST_CRASH};
+    }
+}
+
+static bool may_follow_from_loss(const struct choice_of_faults *s) {
+    return !node_takes_commands(s->c->impl) && s->v->message == MESSAGE_KV_NOT_LINEARIZABLE &&
+           s->v->variant != VARIANT_ANOMALY_STALE;
+}
+
 static void choose(const struct fault_history *h, struct choice_of_faults *s) {
+    if (may_follow_from_loss(s) || s->takes_unrelated) {
+        choose_losses(&h->tears, s);
+        choose_losses(&h->losses, s);
+    }
     for (uint64_t age = 1; age <= PAST_FAULTS_MAX; age++) {
         for (enum past_kind kind = 0; kind < PAST_KIND_COUNT; kind++) {
             const struct past_faults *list = &h->kinds[kind];
             const struct past_fault *f = &list->ring[(list->count - age) % PAST_FAULTS_MAX];
-            if (f->number == 0 || f->step > s->v->step || update_citation(s, f, kind)) continue;
+            if (f->number == 0 || f->step > s->v->step || is_chosen(s, f)) continue;
+            if (update_citation(s, f, kind) || (s->skips_brief && f->is_brief)) continue;
             if (is_related(s, f, kind)) add_clues(h, s, f, kind);
             else if (!s->takes_unrelated && !is_related_in_store(s, f, kind, age == 1)) continue;
             if (s->count < s->room) s->chosen[s->count++] = (struct chosen){f, kind};
@@ -170,6 +210,7 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
     if (s.is_incomplete &&
         v->check == CHECK_KEY_VALUE) { /* Delays must not displace the leaders. */
         s.takes_unrelated = false;
+        s.skips_brief = true;
         s.matched = s.count = 0;
         choose(h, &s);
     }

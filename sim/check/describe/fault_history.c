@@ -159,8 +159,11 @@ static void note_action(struct fault_history *h, const struct cluster *c,
     if (!c->is_liveness_phase) add_request(&t, c, a);
     const enum past_kind kind = is_clock ? PAST_CLOCK : t.length > 0 ? PAST_NODE : PAST_NETWORK;
     if (kind == PAST_NETWORK) add_network_fault(&t, h, c, p);
-    if (t.length > 0)
-        append(h, c, kind, kind == PAST_NETWORK ? 0 : a->node, line)->action = a->type;
+    if (t.length == 0) return;
+    struct past_fault *fault = append(h, c, kind, kind == PAST_NETWORK ? 0 : a->node, line);
+    fault->action = a->type;
+    fault->is_brief = (a->type == ACTION_HANG || a->type == ACTION_PAUSE) &&
+                      a->u.until_us - a->at_us < c->config.heartbeat_us;
 }
 
 /* The random latencies of the liveness phase, and those of a scenario in mode timed, are no faults. */
@@ -225,6 +228,9 @@ static void note_crash(struct fault_history *h, const struct cluster *c, const s
     fault->is_exit = record_is_exit(&c->record, f->node);
     fault->crash = files != NULL ? lost_files_last_crash(files) : 0;
     fault->lost_count = f->u.write;
+    struct past_faults *copies = node_set_has(h->tearing, f->node) ? &h->tears : &h->losses;
+    if (fault->lost_count > 0) copies->ring[copies->count++ % PAST_FAULTS_MAX] = *fault;
+    h->tearing &= ~node_bit(f->node);
     h->crashes[f->node] = (struct last_crash){c->steps, fault->number};
     h->delays[f->node] = (struct delays){0};
     if (h->leader == f->node) h->leader = 0;
@@ -263,6 +269,7 @@ void fault_history_add(struct fault_history *h, const struct cluster *c,
         h->delays[a->node].count++;
         h->delays[a->node].placed_us = a->u.place != NULL ? a->u.stall_us : 0;
     }
+    if (a->type == ACTION_TEAR_FILE) h->tearing |= node_bit(a->node);
     const bool is_store = !node_takes_commands(c->impl);
     /* In a random run, these would push a store's partitions out of the history. */
     const bool is_minor =

@@ -2,7 +2,8 @@
  *
  * A shrunk scenario has only faults that its failure needs, so those of a scenario are all cited. A random
  * run has hundreds, and gets only the last failed calls and clock jumps that can bear on its violation. A store
- * shows little else, so it gets those between the cited operations, or for a stall those of the stuck node. */
+ * shows little else, so it gets those between the cited operations, or for a stall those of the stuck node.
+ * Its crashes that lost data come first, because their harm may show much later. */
 #ifndef FAULT_HISTORY_H
 #define FAULT_HISTORY_H
 
@@ -31,6 +32,7 @@ struct past_fault {
     enum action_type action;
     node_id node;
     uint64_t repeats; /* The equal faults that have followed it directly. */
+    bool is_brief;    /* A hang or a pause that is shorter than a heartbeat interval. */
     /* PAST_CRASH; `crash` is as in lost_files.h. */
     bool is_exit;
     uint64_t crash;
@@ -56,6 +58,9 @@ struct fault_history {
         uint64_t count;
         struct past_fault ring[PAST_FAULTS_MAX];
     } kinds[PAST_KIND_COUNT];
+    /* Copies of the crashes that have torn a write, and of the others that have lost one. */
+    struct past_faults tears, losses;
+    node_set tearing; /* The next crash of these nodes tears a write. */
 };
 
 void fault_history_add(struct fault_history *h, const struct cluster *c, const struct performed *p);
