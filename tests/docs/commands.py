@@ -42,8 +42,8 @@ SETUP = {
 SOURCES = ["adapters", "examples", "fuzz", "include", "raft", "scenarios", "sdk", "sim"]
 STAND_INS = Path(__file__).resolve().parent / "stand-ins"
 # A campaign or a suite prints such a line every 30 seconds, so their number depends on the speed of the machine.
-PROGRESS = re.compile(r"[0-9]+( of [0-9]+)? seeds, [0-9]+/s(, [0-9]+ failed)?(, [0-9]+ s left)?|tests done: [0-9]+"
-                      r"|shrinking: [0-9]+ of [0-9]+ statements.*|recording the run")
+PROGRESS = re.compile(r"[0-9]+( of [0-9]+)? seeds(, [0-9]+/s|, [0-9.]+ s each)?(, [0-9]+ failed)?(, [0-9]+ s left)?|tests done: [0-9]+"
+                      r"|(found [a-z-]+; )?(shrinking: [0-9]+ of [0-9]+ statements.*|recording the run)")
 
 
 @dataclass

@@ -2,6 +2,7 @@
 #include "shrink_output.h"
 
 #include <inttypes.h>
+#include <string.h>
 
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
@@ -30,10 +31,13 @@ static void show_progress(struct watch *w, const struct shrink_result *r) {
     struct text t = text_begin(words, sizeof words);
     const struct shrink_state *state = r->state;
     const uint64_t budget = w->input->budget, work = state->work < budget ? state->work : budget;
+    const char *signature = w->input->signature;
+    if (signature[0] != 0) text_add(&t, "found %.*s; ", (int)strcspn(signature, "/"), signature);
     if (state->length_first == 0) text_add(&t, "recording the run");
     else text_add(&t, "shrinking: %zu of %zu statements", state->length, state->length_first);
     if (state->is_confirming)
-        text_add(&t, ", confirming the stall%s", r->is_interrupted ? " (Ctrl-C discards it)" : "");
+        text_add(&t, ", confirming the %s%s", state->is_stall ? "stall" : "failure",
+                 r->is_interrupted ? " (Ctrl-C skips that)" : "");
     else if (state->is_continuing) text_add(&t, ", trying to show the harm");
     else if (state->is_searching) text_add(&t, ", looking for a better run that fails too");
     else if (state->length_first > 0) {

@@ -53,7 +53,10 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
     double left = time_left(c, tally, seconds);
     text_add(&t, "%" PRIu64, tally->runs);
     if (c->seconds == 0 || s->options->has_seeds) text_add(&t, " of %" PRIu64, campaign_seeds(c));
-    text_add(&t, " seeds, %.0f/s", seconds > 0 ? (double)tally->runs / seconds : 0);
+    const double rate = seconds > 0 ? (double)tally->runs / seconds : 0;
+    text_add(&t, " seeds");
+    if (rate >= 1) text_add(&t, ", %.0f/s", rate);
+    else if (rate > 0) text_add(&t, ", %.1f s each", 1 / rate);
     if (tally->failures > 0) text_add(&t, ", %" PRIu64 " failed", tally->failures);
     if (left >= 0) text_add(&t, ", %.0f s left", left);
     progress_line_show(&s->line, "%s", words);

@@ -49,9 +49,10 @@ struct shrink_state {
     _Atomic uint32_t version; /* The version of the text: texts[version % 2] is complete; 0: there
                                  is none yet. */
     _Atomic uint64_t replays, work;
-    _Atomic bool has_stall;      /* The best scenario is published only once that is confirmed. */
-    _Atomic bool is_confirming;  /* The best scenario is being replayed to confirm its stall. */
-    _Atomic bool is_searching;   /* The replays are those of short_runs.h. */
+    _Atomic bool has_stall;     /* The best scenario is published only once that is confirmed. */
+    _Atomic bool is_confirming; /* The best scenario is being replayed to confirm its stall. */
+    bool is_stall;             /* The failure is a stall, and not only shown by a liveness phase. */
+    _Atomic bool is_searching; /* The replays are those of short_runs.h. */
     _Atomic bool is_continuing;  /* They are those of confirmation.h. */
     size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see cost_of() in shrink_child.c. */
@@ -66,6 +67,12 @@ struct shrink_state {
     bool is_of_other_run[2];
     char continuation[SHRINK_TEXT_MAX / 16]; /* Empty unless the last failure is confirmed. */
     char texts[2][SHRINK_TEXT_MAX];
+    /* A better scenario that awaits its confirmation is drafts[draft_version % 2]; 0: there is none. */
+    _Atomic uint32_t draft_version;
+    struct shrink_draft {
+        size_t length, cost;
+        char text[SHRINK_TEXT_MAX / 16];
+    } drafts[2];
 };
 
 /* REQUIRES: this process is a child of supervisor_start(). */

@@ -44,6 +44,20 @@ static void take_text(struct shrink_result *r) {
     if (!r->failure->is_found) r->failure = NULL;
 }
 
+/* The child was killed before it could confirm its best scenario, which is still worth more than the recording.
+ * REQUIRES: the process has exited. */
+static void take_draft(struct shrink_state *state) {
+    const struct shrink_draft *draft = &state->drafts[state->draft_version % 2];
+    const uint32_t slot = ++state->version % 2;
+    struct text t = text_begin(state->texts[slot], SHRINK_TEXT_MAX);
+    text_add(&t, "%s# No replay with the full limit of a stall has confirmed this scenario.\n",
+             draft->text);
+    state->sizes[slot] = t.length;
+    state->failures[slot] = (struct signature){0};
+    state->is_of_other_run[slot] = false;
+    state->length = draft->length;
+}
+
 /* The note travels with the scenario into saved files, JUnit, merged results and HTML reports.
  * REQUIRES: the process has exited, so that the text no longer changes. */
 static void note_cut(struct shrink_result *r, const struct shrink_input *input) {
@@ -62,8 +76,7 @@ static void note_cut(struct shrink_result *r, const struct shrink_input *input) 
 /* The child checks the time limit and Ctrl-C between two replays. It never gets there from a step
  * that does not end, so it is killed once it should have stopped and its heartbeat stands still for
  * longer than its replays take. After
- * a signal, heartbeats earn it no more time, unless it must confirm a stall after a single Ctrl-C: the best
- * scenario would otherwise be lost. */
+ * a signal, heartbeats earn it no more time, unless it must confirm a stall after a single Ctrl-C. */
 static enum subprocess_state wait_for_child(struct shrink_driver *driver,
                                             void (*progress)(void *context,
                                                              const struct shrink_result *),
@@ -114,6 +127,7 @@ bool shrink_driver_run(const struct shrink_input *input,
     bool has_stopped = out->is_late || out->is_interrupted || out->state->has_failure;
     out->has_died = state != SUBPROCESS_DONE;
     out->is_cut_short = !input->is_recorded_only && has_stopped && !out->state->is_complete;
+    if (out->is_cut_short && out->state->draft_version != 0) take_draft(out->state);
     if (out->is_cut_short && out->state->version != 0) note_cut(out, input);
     take_text(out);
     if (out->state->continuation[0] != 0) out->continuation = out->state->continuation;

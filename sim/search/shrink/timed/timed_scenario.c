@@ -154,9 +154,9 @@ static bool is_converted(const struct scenario *s) {
     return has_ended && scenario_find(s, FORM_SEED) != NULL;
 }
 
-bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out) {
+static bool copy(const struct scenario *s, const char *node, struct scenario *out) {
     static struct scenario_errors errors;
-    char *text = is_converted(s) ? scenario_to_text(s) : NULL;
+    char *text = scenario_to_text(s);
     const bool is_copied = text != NULL && scenario_parse(text, strlen(text), out, &errors);
     free(text);
     if (!is_copied) return false;
@@ -164,5 +164,22 @@ bool timed_scenario_copy(const struct scenario *s, const char *node, struct scen
     scenario_insert(out, 0,
                     &(struct statement){.form = FORM_NODE,
                                         .value = scenario_add_text(out, node, strlen(node))});
+    return true;
+}
+
+bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out) {
+    return is_converted(s) && copy(s, node, out);
+}
+
+bool timed_scenario_copy_head(const struct scenario *recording, const struct cluster_config *config,
+                              const char *node, struct scenario *out) {
+    struct scenario head = *recording;
+    head.statement_count = 0;
+    while (head.statement_count < recording->statement_count &&
+           head.statements[head.statement_count].clause == CLAUSE_PLAIN)
+        head.statement_count++;
+    if (!copy(&head, node, out)) return false;
+    select_statements(out);
+    add_head(out, config);
     return true;
 }
