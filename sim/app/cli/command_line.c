@@ -103,6 +103,22 @@ static bool check_requirements(const struct campaign *c) {
     return true;
 }
 
+/* The sizes that a description states replace the default ones. */
+static bool fit_sizes(struct common_options *o) {
+    const struct node_impl *impl = o->campaign.impl;
+    const struct node_facts *facts = node_facts(impl);
+    struct profile_request *r = &o->campaign.request;
+    if (facts->nodes_max == 0) return true;
+    if (facts->nodes_min > facts->nodes_max)
+        return fail("the descriptions have no cluster size in common");
+    if (!o->has_sizes) {
+        r->nodes_min = facts->nodes_min;
+        r->nodes_max = facts->nodes_max;
+    }
+    if (node_fits_cluster(impl, r->nodes_min) && node_fits_cluster(impl, r->nodes_max)) return true;
+    return fail("--nodes: '%s' states another size, in its line 'nodes = ...'", impl->name);
+}
+
 static bool check_profile(const struct campaign *c) {
     const struct profile_request request = campaign_request(c);
     const struct profile_row *row = &profile_table[request.profile];
@@ -201,6 +217,7 @@ static bool complete(struct options *o) {
     if ((c->seconds > 0 || c->until_covered > 0) && !o->common.has_seeds) c->last = UINT64_MAX / 2;
     if (!o->common.has_checks) c->enabled = CHECK_ALL;
     campaign_set_node(c, c->impl);
+    if (!fit_sizes(&o->common)) return false;
     if (c->enabled == 0) return fail("--check: all checks are disabled");
     if (!check_node_options(o) || !check_settings(c) || !check_requirements(c) || !check_profile(c))
         return false;

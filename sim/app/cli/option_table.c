@@ -62,6 +62,7 @@ static bool set_nodes(struct options *o, const char *value) {
     if (!parse_range(value, NODE_MAX, &min, &max) || min < 1) return false;
     o->common.campaign.request.nodes_min = (uint32_t)min;
     o->common.campaign.request.nodes_max = (uint32_t)max;
+    o->common.has_sizes = true;
     return true;
 }
 

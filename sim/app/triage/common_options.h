@@ -15,6 +15,7 @@ struct common_options {
     struct campaign campaign;
     bool has_node;              /* --node names an implementation. */
     bool has_seeds, has_checks; /* --seed or --seeds, and --check, were given. */
+    bool has_sizes;             /* --nodes was given. */
     const char *machine;        /* --machine; NULL: that of the node, or of the file. */
     const char *model;          /* --model; likewise. */
     uint32_t observe;           /* --level, as a value of the setting `observe`. */

@@ -79,10 +79,12 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
 
 /* A node may exit at each start until its disk has room again. Like a supervisor that backs off, the
  * world therefore tries only a few times. A random fault fills a disk for at most `hang_us_max`, but a
- * statement may do so for ever. */
+ * statement may do so for ever. An executable that has quit waits for something else, such as a lease. */
 static uint64_t least_down_us(const struct cluster *c, node_id id) {
     enum { DOWN_US_MIN = 1000 };
     const uint64_t full_us = c->processes[id].full_us;
+    if (c->processes[id].has_quit && node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE)
+        return (uint64_t)c->config.election_us_max * (c->processes[id].late_exits + 1);
     if (c->config.file_errors == 0 || full_us <= c->clock_us) return DOWN_US_MIN;
     const uint64_t half_us = (full_us - c->clock_us) / 2;
     return DOWN_US_MIN + (half_us < c->config.hang_us_max ? half_us : c->config.hang_us_max);

@@ -32,6 +32,8 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->decoder = loaded.decoder;
     f->has_library = loaded.has_library;
     f->repeats_writes = loaded.repeats_writes;
+    f->nodes_min = loaded.nodes_min;
+    f->nodes_max = loaded.nodes_max;
     f->workload = is_store ? WORKLOAD_KEY_VALUE : WORKLOAD_COMMANDS;
     f->is_external = slowest != RUNTIME_BUILT_IN;
     f->has_tcp = host_has_tcp(host);

@@ -14,7 +14,7 @@ enum node_runtime {
 };
 
 struct node_facts {
-    /* The loader sets these seven. */
+    /* The loader sets these. */
     enum node_runtime runtime, machine_runtime;
     const char
         *build; /* The id of this build, and a hash of the node's file; NULL: it has no file. */
@@ -23,6 +23,7 @@ struct node_facts {
     const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
     bool has_library;                   /* Some node of the cluster is a shared library. */
     bool repeats_writes; /* The store may execute a write several times before it answers. */
+    uint32_t nodes_min, nodes_max; /* The sizes of its clusters; 0: any. */
 
     enum { WORKLOAD_COMMANDS, WORKLOAD_KEY_VALUE } workload;
     bool is_external;        /* A run calls code that is not part of this program. */
@@ -40,6 +41,11 @@ struct node_facts {
 static inline const struct node_facts *node_facts(const struct node_impl *impl) {
     static const struct node_facts built_in = {.event_cost_us = 1};
     return impl->facts != NULL ? impl->facts : &built_in;
+}
+
+static inline bool node_fits_cluster(const struct node_impl *impl, uint32_t nodes) {
+    const struct node_facts *f = node_facts(impl);
+    return nodes >= f->nodes_min && (f->nodes_max == 0 || nodes <= f->nodes_max);
 }
 
 /* Gives the node the facts that follow from its declarations, and from those that the loader sets. */

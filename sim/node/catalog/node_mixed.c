@@ -140,6 +140,10 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
     if (node_facts(one)->decoder == NULL) facts.decoder = NULL;
     facts.has_library |= node_facts(one)->has_library;
     facts.repeats_writes |= node_facts(one)->repeats_writes;
+    if (facts.nodes_min < node_facts(one)->nodes_min) facts.nodes_min = node_facts(one)->nodes_min;
+    if (node_facts(one)->nodes_max != 0 &&
+        (facts.nodes_max == 0 || facts.nodes_max > node_facts(one)->nodes_max))
+        facts.nodes_max = node_facts(one)->nodes_max;
     node_facts_fill(all, facts);
 }
 

@@ -101,6 +101,8 @@ static const struct node_impl *load(struct program *p, const char *path,
             (struct node_facts){.runtime = RUNTIME_EXECUTABLE,
                                 .is_segment = server_is_segment,
                                 .decoder = d->decoder,
+                                .nodes_min = d->nodes_min,
+                                .nodes_max = d->nodes_max,
                                 .repeats_writes = (d->allowances & ALLOWS_REPEATED_WRITES) != 0},
             problem);
     }

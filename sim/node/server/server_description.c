@@ -177,6 +177,30 @@ static bool read_voters(const struct description_entry *e, struct host_impl *imp
     return true;
 }
 
+static bool read_nodes(const struct description_entry *e, struct server_description *d,
+                       struct text *problem) {
+    uint64_t min, max;
+    if (!parse_range(e->value, HOST_NODE_MAX, &min, &max) || min < 1)
+        return description_fail(problem, e->line,
+                                "expected a size such as 3, or a range such as 3..5");
+    d->nodes_min = (uint32_t)min;
+    d->nodes_max = (uint32_t)max;
+    return true;
+}
+
+static bool read_restart(const struct description_entry *e, struct server_description *d,
+                         struct text *problem) {
+    uint64_t status;
+    const char *rest = parse_number(e->value, UINT8_MAX, &status);
+    if (rest == NULL || (*rest != 0 && strspn(rest, BLANKS) == 0))
+        return description_fail(
+            problem, e->line,
+            "expected an exit status, and then any text that the server prints before it");
+    d->restart_status = (uint32_t)status;
+    d->restart_text = rest + strspn(rest, BLANKS);
+    return true;
+}
+
 static bool read_option(const struct description_entry *e, struct host_impl *impl,
                         struct text *problem) {
     struct host_option *option = impl->options;
@@ -234,6 +258,8 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "processors") == 0)
         return read_count(e, PROCESSORS_MAX, &d->processors, problem);
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
+    if (strcmp(key, "nodes") == 0) return read_nodes(e, d, problem);
+    if (strcmp(key, "restart-after") == 0) return read_restart(e, d, problem);
     return strcmp(key, "absent-calls") == 0 || strcmp(key, "messages") == 0 ||
            description_fail(problem, e->line, "unknown key '%.60s'", key);
 }
@@ -264,6 +290,11 @@ bool description_read(const char *path, struct server_description *out, struct t
             return description_fail(problem, 0, "it lacks the line '%s = ...'", required[i]);
     if ((out->allowances & ALLOWS_REPEATED_WRITES) && (out->operations & HOST_KV_COMPARE_AND_SET))
         return description_fail(problem, 0, "with repeated-writes, cas has no reliable result");
+    if (out->restart_text != NULL && (out->impl.requirements & HOST_NO_CRASHES))
+        return description_fail(problem, 0,
+                                "with no-crashes, restart-after cannot restart a server");
+    if (out->nodes_min == 1 && (out->impl.requirements & HOST_TWO_VOTERS))
+        return description_fail(problem, 0, "with two-voters, nodes cannot be 1");
     out->impl.kv_types = out->operations & ~(uint32_t)(CLIENT_READY | CLIENT_LEADER);
     return true;
 }

@@ -27,6 +27,10 @@ struct server_description {
     uint32_t entry_count;
     uint32_t operations, processors, allowances;
     const struct wire_decoder *decoder; /* NULL: its messages are not decoded. */
+    uint32_t nodes_min, nodes_max;      /* 0: any size will do. */
+    /* A supervisor restarts a server that prints this text, and then exits with this status. */
+    const char *restart_text; /* NULL: no exit is declared. */
+    uint32_t restart_status;
     uint64_t hash; /* Of its text, and of the programs and files that it names. */
 };
 

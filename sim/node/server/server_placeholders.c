@@ -9,13 +9,26 @@ static bool is_name(const char *text, size_t length, const char *name) {
 
 static bool find_number(const char *name, size_t length, const struct host_option *options,
                         const struct host_config *config, uint64_t *out) {
-    *out = is_name(name, length, "id") ? config->id : config->node_count;
     for (size_t i = 0; i < HOST_OPTIONS_MAX && options[i].count > 0; i++) {
         if (!is_name(name, length, options[i].name)) continue;
         *out = config->options[i];
         return true;
     }
-    return is_name(name, length, "id") || is_name(name, length, "count");
+    if (is_name(name, length, "id")) *out = config->id;
+    else if (is_name(name, length, "id-1")) *out = config->id - 1;
+    else if (is_name(name, length, "count")) *out = config->node_count;
+    else return false;
+    return true;
+}
+
+static void add_for_node(const char *at, const char *end, uint32_t id, struct text *out) {
+    static const char from_zero[] = "{#-1}";
+    while (at < end) {
+        const bool is_from_zero = strncmp(at, from_zero, strlen(from_zero)) == 0;
+        if (is_from_zero || *at == '#') text_add(out, "%u", id - is_from_zero);
+        else text_add_bytes(out, at, 1);
+        at += is_from_zero ? strlen(from_zero) : 1;
+    }
 }
 
 /* `list` is "SEPARATOR:TEXT}". Returns its closing brace, or NULL. */
@@ -28,9 +41,7 @@ static const char *repeat(const char *list, uint32_t count, uint32_t omitted, st
         if (id == omitted) continue;
         if (done > 0 && colon == list) text_add(out, ",");
         if (done++ > 0) text_add_bytes(out, list, (size_t)(colon - list));
-        for (const char *at = colon + 1; at < end; at++)
-            if (*at == '#') text_add(out, "%u", id);
-            else text_add_bytes(out, at, 1);
+        add_for_node(colon + 1, end, id, out);
     }
     return end;
 }

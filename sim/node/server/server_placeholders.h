@@ -1,4 +1,4 @@
-/* server_placeholders.h - replaces {id}, {count}, {OPTION}, {each:TEXT} and {others:TEXT}. */
+/* server_placeholders.h - replaces {id}, {id-1}, {count}, {OPTION}, {each:TEXT} and {others:TEXT}. */
 #ifndef SERVER_PLACEHOLDERS_H
 #define SERVER_PLACEHOLDERS_H
 

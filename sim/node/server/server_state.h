@@ -16,6 +16,7 @@ struct program {
     enum link_role role;
     bool is_copy;
     uint64_t wake_us;
+    uint64_t may_exit_until_us; /* It has printed the text of a declared exit shortly before. */
     struct printed_line streams[2];
     struct server_output output;
     struct server_withheld withheld;

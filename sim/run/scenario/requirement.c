@@ -199,6 +199,8 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
         if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;
     }
+    if (!node_fits_cluster(impl, setup_read(s, setup_seed(s)).settings.config.nodes))
+        return "a cluster of this size";
     if (!is_named && has_larger_commands(s, node_declarations(impl)))
         return "commands above `command_max`";
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))

@@ -57,6 +57,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
     in->calls.has_full_labels = node_facts(c->impl)->decoder != NULL;
     in->calls.splits_writes = config->split_writes != 0;
+    in->calls.late_exits = c->processes[options->self].late_exits;
     in->calls.linux_settings =
         (struct linux_settings){.socket_buffer = config->socket_buffer,
                                 .has_linux_timers = config->tcp_timers != 0,
