@@ -463,7 +463,9 @@ struct host_impl {
     /* These need HOST_VERSION_EXTENDED. */
     uint64_t more_capabilities; /* For flags beyond the 32 of `capabilities`. None is defined. */
     /* A store's own operations, such as "compact", with names as for options. Clients call them during faults,
-     * but one that has the name of an option only if that is not 0. None may change a key that starts with 'k'. */
+     * but one that has the name of an option only if that is not 0. None may change a key that starts with 'k'.
+     * One named "checksum" may return the node's applied index as `revision`, and as `value` a hash of its state at
+     * that index, in printable text. Equal indexes must then have equal hashes. */
     char kv_calls[HOST_KV_CALLS_MAX][HOST_OPTION_NAME_SIZE];
 };
 

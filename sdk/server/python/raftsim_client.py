@@ -16,10 +16,20 @@ if TYPE_CHECKING:
     from typing import Any, Callable, Mapping
 
 _own_packages = {"__main__"}  # Their assertions are the user's, wherever they are installed.
+_requests: dict[int, str] = {}  # The number of the request that each thread serves.
 
 
 class Refused(Exception):
     """The request has had no effect, and never will."""
+
+
+def report_revisions(revision: int, store_revision: int = 0) -> None:
+    """Call it within put, get or another function for a key, in that function's thread, if the server numbers its changes.
+
+    `revision` is that of the change which the request has made, or which wrote the value that it has read. `store_revision` is the
+    newest one of the whole store at that time, if all keys share one sequence. Pass 0 for either if it is unknown.
+    """
+    _print(_requests[_thread.get_ident()], f"revision {int(revision)} {int(store_revision)}")
 
 
 def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | None], *,
@@ -28,17 +38,20 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
           local_get: Callable[[str], str | bytes | None] | None = None,
           ready: Callable[[], bool] | None = None,
           leader: Callable[[], int | None] | None = None,
+          checksum: Callable[[], tuple[int, object]] | None = None,
           **own_operations: Callable[[], object]) -> None:
     """Answers requests until the input ends. The description lists the optional functions under `operations`.
 
     get(key) and local_get(key) return None for an absent key; only the second may be stale. cas(key, expected, value) returns whether it
     has set the value, and gets None if the key must be absent. ready() returns whether a new cluster can survive faults. leader() returns
-    the number of the node that this server takes for the leader.
+    the number of the node that this server takes for the leader. checksum() returns this server's applied index, and a hash of its state
+    at exactly that index.
 
     Any other keyword is one of the description's `own-operations`, with "_" for "-". It must change no key that starts with "k".
     """
     functions: Mapping[str, Callable[..., object] | None] = {
         "put": put, "get": get, "delete": delete, "cas": cas, "local-get": local_get, "ready": ready, "leader": leader,
+        "checksum": checksum,
         **{name.replace("_", "-"): function for name, function in own_operations.items()}}
     sys.stdout = sys.stderr  # What the functions print is no answer.
     caller = sys._getframe(1).f_globals
@@ -56,6 +69,7 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
 
 
 def _answer(number: str, operation: str, function: Callable[..., object], arguments: list[str]) -> None:
+    _requests[_thread.get_ident()] = number
     try:
         answer = _describe(operation, function(*(None if word == "-" else word for word in arguments)))
     except Refused as error:
@@ -65,6 +79,7 @@ def _answer(number: str, operation: str, function: Callable[..., object], argume
         os._exit(1)
     except Exception as error:
         answer = _describe_assertion(error) or f"unknown {type(error).__name__}: {error}"
+    del _requests[_thread.get_ident()]
     _print(number, answer)
 
 
@@ -138,6 +153,8 @@ def _describe(operation: str, result: object) -> str:
         return "ok" if result else "mismatch"
     if operation == "ready":
         return "ok" if result else "refused not yet"
+    if operation == "checksum" and isinstance(result, tuple) and len(result) == 2:
+        return f"ok {result[0]} {result[1].hex() if isinstance(result[1], bytes) else result[1]}"
     if operation not in ("get", "local-get", "leader") or result is None:
         return "ok"
     return f"ok {result.decode(errors='replace') if isinstance(result, bytes) else result}"

@@ -242,6 +242,8 @@ MESSAGE(STATE_MACHINE_SAFETY, POSITION_SHARED, "two-values-at-position", OUTCOME
     "two values have one position at {node}: {reason}") \
 MESSAGE(STATE_MACHINE_SAFETY, VALUE_CORRUPT, "stored-value-corrupt", OUTCOME, 0, \
     "a value is corrupt at {node}: {reason}") \
+MESSAGE(STATE_MACHINE_SAFETY, CHECKSUM_DIFFERS, "checksum-differs", OUTCOME, 0, \
+    "~{node}one index has two states: {other_entry}, but {entry}") \
 MESSAGE(STATE_MACHINE_SAFETY, APPLY_UNCOMMITTED, "apply-uncommitted-entry", EARLY_WARNING, SEES_APPLIED_ENTRIES, \
     WHEN(other_entry, "{node} applied entry {index} of term {entry_term}, but {other_entry} was committed there" BY_OTHER) \
     "{node} applied entry {index} of term {entry_term}, but no leader has committed beyond index {leader_commit}") \

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 #include <stdlib.h>
+#include <string.h>
 
 void kv_checker_reset(struct kv_checker *k) {
     k->sightings.count = k->changes.count = k->deletions.count = k->first_reports.count = 0;
@@ -348,15 +349,36 @@ static void check_change(const struct reply *r) {
     for (uint32_t watch = 1; watch < r->k->first_reports.count; watch++) check_not_passed(r, watch);
 }
 
+/* ---- checksums ---- */
+
+static void clear_verdict(struct kv_verdict *v) {
+    v->count = 0;
+    v->limit = NULL;
+    v->variant = VARIANT_NONE;
+}
+
+/* The earlier checksums of one index agree with each other, so the last one stands for all. */
+const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct kv_history *h,
+                                            kv_id id) {
+    const struct kv_operation *o = kv_at(h, id);
+    assert(kv_is_checksum(o));
+    clear_verdict(&k->verdict);
+    kv_id other = o->previous;
+    while (other != 0 && kv_at(h, other)->revision != o->revision)
+        other = kv_at(h, other)->previous;
+    if (other != 0 && strcmp(kv_at(h, other)->note, o->note) != 0)
+        fail(&(struct reply){k, h, id, o, READS_ALL}, MESSAGE_CHECKSUM_DIFFERS,
+             (kv_id[CITED_MAX]){id, other});
+    return &k->verdict;
+}
+
 /* ---- all of them ---- */
 
 const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id, bool has_watches) {
     const struct kv_operation *o = kv_at(h, id);
     const struct reply r = {k, h, id, o, READS_ALL};
-    k->verdict.count = 0;
-    k->verdict.limit = NULL;
-    k->verdict.variant = VARIANT_NONE;
+    clear_verdict(&k->verdict);
     if (o->key == KV_GARBAGE) FAIL(&r, UNWRITTEN, id);
     if (o->key == KV_GARBAGE || o->result == KV_UNKNOWN || o->type == KV_CALL) return &k->verdict;
     if (o->value != KV_ABSENT) check_value(&r);

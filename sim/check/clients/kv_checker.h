@@ -38,6 +38,10 @@ void kv_checker_free(struct kv_checker *k);
 const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id, bool has_watches);
 
+/* Compares a checksum with the earlier ones, of all nodes and incarnations (5.4.3). The result is borrowed as above. */
+const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct kv_history *h,
+                                            kv_id id);
+
 /* These two judge a successful get that began after a verdict with VARIANT_ANOMALY_UNDECIDED. The first
  * takes all other reads of the key for possibly stale. It returns the variant of the contradiction that
  * remains, or VARIANT_NONE. */

@@ -1,6 +1,6 @@
 /* check_outcomes.c - gives the requests, replies and executions to client_checker.h, and reports its
  * verdicts (acknowledged, linearizable-reads). A position is an index of the log. The replies of a key-value
- * store go to kv_checker.h (key-value).
+ * store go to kv_checker.h (key-value, state-machine-safety).
  *
  * A node of node.h applies every entry, and replies only in that step. Its replies therefore name their
  * positions, and the checker need not follow its commands. Only check_client.c asks for the quoted ones. */
@@ -79,10 +79,17 @@ void check_outcomes_serve(struct checks *k, const struct observation *o) {
     if (verdict.fault != CLIENT_FAULT_NONE) client_report_stale_read(k, o, position, verdict);
 }
 
+static void check_checksum(struct checks *k, const struct kv_history *h, kv_id id) {
+    if (!(k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))) return;
+    const struct kv_verdict *verdict = kv_checker_compare(&k->store, h, id);
+    if (verdict->count > 0 && k->miss.state != MISS_READING) kv_report_verdict(k, verdict);
+}
+
 void check_outcomes_store(struct checks *k, const struct observation *o) {
     const struct kv_history *h = &o->cluster->kv_history;
     if (kv_history_is_full(h))
         findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
+    if (kv_is_checksum(kv_at(h, o->fact->u.operation))) check_checksum(k, h, o->fact->u.operation);
     if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
     k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
     const struct kv_verdict *verdict =

@@ -37,6 +37,13 @@ struct kv_maintenance {
     struct kv_lane lane;
 };
 
+/* kv_checksums.c */
+struct kv_checksums {
+    node_set due;      /* The nodes that this round has yet to ask. */
+    kv_id last_before; /* The last operation before a final round. */
+    uint64_t begun_us; /* Of that round. */
+};
+
 /* The steps of one node in the final reads, in their order. The first three are repeated for each key. */
 enum audit_step {
     AUDIT_GET,       /* The node serves a get, or declines to. */
@@ -59,6 +66,7 @@ enum final_step {
     FINAL_REPORT,      /* The watch reports that put. */
     FINAL_CALL,        /* Each own operation succeeds, or causes a warning. */
     FINAL_NODE_PUT,    /* Each voter of the live quorum answers a put. */
+    FINAL_CHECKSUMS,   /* They return checksums of one index, or that counts as a failure. */
     FINAL_DONE
 };
 
@@ -102,6 +110,7 @@ struct kv_clients {
     kv_id crashed_at[NODE_MAX + 1]; /* No operation up to this one is pending at the node. */
     struct kv_contention contention;
     struct kv_maintenance maintenance;
+    struct kv_checksums checksums;
     struct kv_audit audit;
 };
 

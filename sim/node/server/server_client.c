@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/kv/kv_operation.h"
 #include "base/common/parse.h"
 #include "base/common/result_counts.h"
 #include "compat/driver_verdict.h"
@@ -11,6 +12,7 @@
 struct client_request {
     uint32_t operation; /* 0: it has been answered. */
     uint64_t id, asked_us;
+    uint64_t revision, store_revision;
     char name[HOST_OPTION_NAME_SIZE];
 };
 
@@ -61,6 +63,23 @@ static bool take_leader(struct server_client *c, const char *value) {
     return rest != NULL && *rest == 0;
 }
 
+/* The value is "INDEX HASH". */
+static void take_checksum(struct host_kv_result *result) {
+    const char *rest =
+        result->value != NULL ? parse_number(result->value, UINT64_MAX, &result->revision) : NULL;
+    if (rest != NULL && rest[0] == ' ' && rest[1] != 0) result->value = rest + 1;
+    else
+        *result =
+            (struct host_kv_result){HOST_UNKNOWN, .error = "the answer lacks an index and a hash"};
+}
+
+/* The text is "REVISION" or "REVISION STORE-REVISION". */
+static bool take_revisions(struct client_request *r, const char *text) {
+    const char *rest = text != NULL ? parse_number(text, UINT64_MAX, &r->revision) : NULL;
+    if (rest != NULL && *rest == ' ') rest = parse_number(rest + 1, UINT64_MAX, &r->store_revision);
+    return rest != NULL && *rest == 0;
+}
+
 static bool finish(struct server_client *c, struct client_request *r,
                    struct host_kv_result result) {
     const uint32_t operation = r->operation;
@@ -75,7 +94,11 @@ static bool finish(struct server_client *c, struct client_request *r,
             snprintf(c->not_ready_reason, sizeof c->not_ready_reason, "ready: %s", result.error);
         return true;
     }
-    if (!(operation & (HOST_KV_GET | HOST_KV_LOCAL_GET))) result.value = NULL;
+    const bool is_checksum = (c->operations & CLIENT_CHECKSUM) && strcmp(r->name, KV_CHECKSUM) == 0;
+    result.revision = r->revision;
+    result.store_revision = r->store_revision;
+    if (is_checksum && result.outcome == HOST_OK) take_checksum(&result);
+    else if (!(operation & (HOST_KV_GET | HOST_KV_LOCAL_GET))) result.value = NULL;
     if (result.value != NULL) result.value_size = strlen(result.value);
     if (result.outcome != HOST_OK && c->leader != c->config->id) result.leader = c->leader;
     c->has_succeeded |= result.outcome == HOST_OK;
@@ -83,7 +106,7 @@ static bool finish(struct server_client *c, struct client_request *r,
     return true;
 }
 
-void server_client_poll(struct server_client *c, uint32_t operations, struct text *out) {
+void server_client_poll(struct server_client *c, struct text *out) {
     enum { PATIENCE_ELECTIONS = 5 };
     for (; c->expired_number < c->last_number; c->expired_number++) {
         struct client_request *r = request_at(c, c->expired_number + 1);
@@ -94,7 +117,7 @@ void server_client_poll(struct server_client *c, uint32_t operations, struct tex
         r->operation = 0; /* Its answer would be outdated. */
         c->leader = 0;
     }
-    const uint32_t query = operations & (c->is_ready ? CLIENT_LEADER : CLIENT_READY);
+    const uint32_t query = c->operations & (c->is_ready ? CLIENT_LEADER : CLIENT_READY);
     if (query != 0 && count_open(c, query) == 0 && begin(c, query, NULL, 0, out))
         text_add(out, "\n");
 }
@@ -121,7 +144,7 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
     if (strcmp(line, "copyable") == 0) return true;
     struct host_kv_result result = {.outcome = HOST_OK};
     uint64_t number;
-    const char *text = parse_number(line, c->last_number, &number), *assertion;
+    const char *text = parse_number(line, c->last_number, &number), *assertion, *revisions;
     if (text == NULL) return false;
     if (starts_with(text, " violation", &assertion)) {
         report_violation(c, number, assertion);
@@ -133,6 +156,7 @@ bool server_client_take_answer(struct server_client *c, const char *line) {
                               assertion != NULL ? assertion : "");
     if (number == 0) return is_uncounted;
     struct client_request *r = request_at(c, number);
+    if (starts_with(text, " revision", &revisions)) return take_revisions(r, revisions);
     if (starts_with(text, " refused", &result.error)) result.outcome = HOST_REFUSED;
     else if (starts_with(text, " unknown", &result.error)) result.outcome = HOST_UNKNOWN;
     else if (strcmp(text, " mismatch") == 0) result.is_mismatch = true;

@@ -8,6 +8,7 @@
 struct server_client {
     struct host *host;
     const struct host_config *config;
+    uint32_t operations;          /* Those of the description. */
     struct sparse_array requests; /* By number. Even the latest answer is checked. */
     uint64_t expired_number;      /* The requests up to this one no longer count as open. */
     uint64_t last_number;
@@ -21,7 +22,7 @@ struct server_client {
 void server_client_request(struct server_client *, const struct host_kv_request *,
                            struct text *out);
 /* It also stops waiting for the requests that have taken too long. */
-void server_client_poll(struct server_client *, uint32_t operations, struct text *out);
+void server_client_poll(struct server_client *, struct text *out);
 /* Returns false if the line is no answer. */
 bool server_client_take_answer(struct server_client *, const char *line);
 

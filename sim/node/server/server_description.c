@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/kv/kv_operation.h"
 #include "base/common/parse.h"
 
 #define BLANKS " \t\r"
@@ -22,6 +23,7 @@ static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
                                               {"local-get", HOST_KV_LOCAL_GET},
                                               {"ready", CLIENT_READY},
                                               {"leader", CLIENT_LEADER},
+                                              {KV_CHECKSUM, CLIENT_CHECKSUM},
                                               {NULL, 0}};
 static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
                                                 {"no-crashes", HOST_NO_CRASHES},
@@ -229,12 +231,24 @@ static bool read_calls(const struct description_entry *e, struct host_impl *impl
             return description_fail(problem, e->line,
                                     "there may be %d operations, with names of %d bytes",
                                     HOST_KV_CALLS_MAX, HOST_OPTION_NAME_SIZE - 1);
-        for (const struct named_bit *row = operations; row->name != NULL; row++)
+        /* Released descriptions may use the names of the later rows. */
+        for (const struct named_bit *row = operations; row->bit != CLIENT_CHECKSUM; row++)
             if (strcmp(row->name, word) == 0)
                 return description_fail(problem, e->line, "'%s' belongs under operations", word);
         stpcpy(impl->kv_calls[count], word);
     }
     return true;
+}
+
+/* To the rest of the simulator, a checksum is an own operation. */
+static bool add_checksum_call(struct host_impl *impl, struct text *problem) {
+    for (uint32_t i = 0; i < HOST_KV_CALLS_MAX; i++) {
+        if (impl->kv_calls[i][0] != 0 && strcmp(impl->kv_calls[i], KV_CHECKSUM) != 0) continue;
+        stpcpy(impl->kv_calls[i], KV_CHECKSUM);
+        return true;
+    }
+    return description_fail(problem, 0, "with checksum, there may be %d own-operations",
+                            HOST_KV_CALLS_MAX - 1);
 }
 
 /* Commands and files are checked when a launch is prepared. */
@@ -295,6 +309,6 @@ bool description_read(const char *path, struct server_description *out, struct t
                                 "with no-crashes, restart-after cannot restart a server");
     if (out->nodes_min == 1 && (out->impl.requirements & HOST_TWO_VOTERS))
         return description_fail(problem, 0, "with two-voters, nodes cannot be 1");
-    out->impl.kv_types = out->operations & ~(uint32_t)(CLIENT_READY | CLIENT_LEADER);
-    return true;
+    out->impl.kv_types = out->operations & (CLIENT_READY - 1);
+    return !(out->operations & CLIENT_CHECKSUM) || add_checksum_call(&out->impl, problem);
 }

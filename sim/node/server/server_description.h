@@ -10,7 +10,7 @@
 enum { DESCRIPTION_SIZE_MAX = 64 << 10, DESCRIPTION_ENTRIES_MAX = 256 };
 
 /* The requests that a client may answer beside those of enum host_kv_type. */
-enum { CLIENT_READY = 1 << 16, CLIENT_LEADER = 1 << 17 };
+enum { CLIENT_READY = 1 << 16, CLIENT_LEADER = 1 << 17, CLIENT_CHECKSUM = 1 << 18 };
 
 enum { ALLOWS_REPEATED_WRITES = 1, ALLOWS_EARLY_FAULTS = 2, ALLOWS_COPIED_CLIENT = 4 };
 

@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include "base/common/text.h"
 
@@ -73,6 +74,12 @@ void kv_history_end(struct kv_history *h, kv_id id, const struct kv_reply *r,
     struct text note = text_begin(o->note, sizeof o->note);
     if (r->note != NULL) text_add_printable(&note, r->note);
     text_mark_cut(&note, "...");
+    if (r->result == KV_OK && strcmp(o->name, KV_CHECKSUM) == 0 && o->note[0] != 0 &&
+        r->revision != 0) {
+        o->revision = r->revision;
+        o->previous = h->last_checksum;
+        h->last_checksum = id;
+    }
     if (r->result >= KV_REFUSED || o->type == KV_WATCH || o->type == KV_CALL) return;
     if (!kv_is_write(o->type)) o->value = r->value;
     const bool is_of_no_change =

@@ -23,6 +23,7 @@ struct kv_history {
     kv_id final_put;          /* It has succeeded after the faults, once the cluster had settled. */
     uint64_t newest_revision; /* The highest that any client has seen. */
     kv_id newest;             /* The reply with the highest store_revision, except of local gets. */
+    kv_id last_checksum;
 };
 
 /* What a node has replied or reported. */

@@ -78,6 +78,10 @@ void kv_add_operation(struct text *t, const struct kv_operation *o) {
     if (o->type == KV_CALL) r.name = o->name;
     else r.start = (int64_t)o->revision;
     kv_add_request(t, o->node, &r);
+    if (kv_is_checksum(o)) {
+        text_add(t, " returns %s at index %" PRIu64, o->note, o->revision);
+        return;
+    }
     if (is_watch) {
         text_add(t, o->result == KV_PENDING ? " is open" : " ends");
     } else if (kv_is_read(o->type) && o->result == KV_OK) {

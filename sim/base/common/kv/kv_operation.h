@@ -25,6 +25,9 @@ enum kv_type {
 };
 extern const char *const kv_type_names[];
 
+/* An own operation of this name may return a hash of its node's state, and as its revision the applied index. */
+#define KV_CHECKSUM "checksum"
+
 enum kv_result { KV_PENDING, KV_OK, KV_MISMATCH, KV_REFUSED, KV_UNKNOWN };
 extern const char *const kv_result_names[];
 
@@ -63,14 +66,15 @@ struct kv_operation {
     uint32_t key, watch;
     uint32_t value; /* It is written, or has been read. */
     uint32_t expected;
-    uint64_t revision; /* As in host.h. For KV_WATCH, this is the first revision. */
+    uint64_t
+        revision; /* As in host.h. For KV_WATCH, this is the first revision; for a checksum, its index. */
     uint64_t store_revision;
     struct kv_moment begun, ended;
-    kv_id
-        previous; /* The request before it with the same key, or the report before it of its watch. */
+    /* The request before it with the same key, the report before it of its watch, or the checksum before it. */
+    kv_id previous;
     kv_id newest;            /* The reply with the highest store_revision when it began. */
     char name[KV_NAME_SIZE]; /* Of KV_CALL. */
-    char note[KV_NOTE_SIZE]; /* The beginning of its error, or of its KV_GARBAGE. */
+    char note[KV_NOTE_SIZE]; /* The beginning of its error, its KV_GARBAGE or its hash. */
 };
 
 static inline bool kv_sets_value(enum kv_type type) { return type == KV_PUT || type == KV_CAS; }
@@ -78,6 +82,9 @@ static inline bool kv_is_write(enum kv_type type) {
     return kv_sets_value(type) || type == KV_DELETE;
 }
 static inline bool kv_is_read(enum kv_type type) { return type == KV_GET || type == KV_LOCAL_GET; }
+static inline bool kv_is_checksum(const struct kv_operation *o) {
+    return o->type == KV_CALL && o->revision != 0;
+}
 
 /* True if its client does not know whether it takes effect. */
 static inline bool kv_is_open(const struct kv_operation *o) {

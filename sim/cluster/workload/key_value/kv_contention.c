@@ -1,8 +1,11 @@
 /* kv_contention.c - chooses keys, operations and watches. */
 #include "kv_contention.h"
 
+#include <string.h>
+
 #include "cluster/world/kv_requests.h"
 #include "cluster/world/perform.h"
+#include "kv_checksums.h"
 #include "node/catalog/declared_options.h"
 
 static uint32_t choose(struct cluster *c, enum choice_label label, uint32_t bound) {
@@ -82,7 +85,11 @@ static bool chooses_call(struct cluster *c, node_id id) {
     while (host_kv_call(node_declarations(c->impl), count) != NULL) count++;
     const uint32_t chosen = choose(c, CHOICE_KV_CALL, count + 1);
     const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : NULL;
-    return name != NULL && send(c, id, (struct kv_request){.type = KV_CALL, .name = name});
+    if (name == NULL || !send(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
+        return false;
+    if (strcmp(name, KV_CHECKSUM) == 0 && kv_checksums_exist(c))
+        kv_checksums_begin(c, cluster_voters(c) & ~node_bit(id));
+    return true;
 }
 
 void kv_contention_send(struct cluster *c, enum kv_type type, node_id id) {
@@ -210,12 +217,13 @@ bool kv_contention_next(struct cluster *c, node_id leader) {
         ask_awaited_voter(c);
         return false;
     }
+    if (kv_checksums_next(c)) return true;
     /* The rest of the history is kept for the final reads and watches. */
     if (c->kv_history.last > KV_OPERATIONS_MAX / (cluster_count(c) + 2)) return false;
     const node_id chosen = (node_id)choose(c, CHOICE_KV_NODE, c->config.nodes + 1);
     const node_id id = chosen != 0 ? chosen : leader;
     if (c->is_warming_up) return put_new_key(c, id);
-    if (chooses_call(c, id)) return false;
+    if (chooses_call(c, id)) return c->kv.checksums.due != 0;
     struct kv_watcher *ended = NULL;
     for (struct kv_watcher *watcher = w->watchers; watcher < w->watchers + KV_WATCHERS; watcher++)
         if (watcher->watch != 0 && watch_of(c, watcher)->result != KV_PENDING) ended = watcher;

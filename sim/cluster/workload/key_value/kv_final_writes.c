@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/common/text.h"
+#include "kv_checksums.h"
 #include "kv_contention.h"
 #include "kv_lane.h"
 #include "kv_maintenance.h"
@@ -50,6 +51,7 @@ static bool applies(const struct cluster *c, const struct kv_final_writes *w) {
     case FINAL_WATCHED_PUT:
     case FINAL_REPORT: return node_has_kv(c->impl, KV_WATCH);
     case FINAL_CALL: return kv_contention_call_name(c, w->item) != NULL;
+    case FINAL_CHECKSUMS: return kv_checksums_exist(c);
     case FINAL_NODE_PUT: return node_set_has(c->live_quorum & cluster_voters(c), (node_id)w->item);
     }
     assert(false);
@@ -180,10 +182,32 @@ static void hear(struct cluster *c, struct kv_final_writes *w) {
 
 /* ---- requests ---- */
 
+/* A store that writes by itself may never have one index everywhere. A campaign warns if no comparison succeeds. */
+static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
+    enum { ROUNDS_MAX = 8 };
+    const node_set nodes = c->live_quorum & cluster_voters(c);
+    if (w->attempts > 0) {
+        if (kv_checksums_next(c)) return true;
+        const bool is_compared = kv_checksums_are_compared(c, nodes);
+        if (!is_compared && kv_checksums_wait(c)) return false;
+        if (is_compared || w->attempts == ROUNDS_MAX) {
+            result_counts_note(&c->results, "comparison of checksums",
+                               is_compared ? NULL : "the nodes have returned no common index");
+            finish(c, w);
+            return false;
+        }
+    }
+    w->attempts++;
+    c->kv.audit.has_advanced = true;
+    kv_checksums_begin(c, nodes);
+    return kv_checksums_next(c);
+}
+
 static bool send(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
     kv_lane_find_listener(c, &c->kv.audit.reader);
     if (w->step == FINAL_WATCH) return send_watch(c, w);
+    if (w->step == FINAL_CHECKSUMS) return compare_replicas(c, w);
     struct kv_request r = {.type = KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
     if (w->step == FINAL_REWRITE) r.key = w->item;
     if (w->step == FINAL_CREATE) r.type = KV_CAS;

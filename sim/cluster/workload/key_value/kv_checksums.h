@@ -1,0 +1,21 @@
+/* kv_checksums.h - asks all nodes of a store for their checksums at one instant, when their indexes are most likely
+ * to be equal. A later write or a restart may repair a replica, so such rounds also take place during the faults. */
+#ifndef KV_CHECKSUMS_H
+#define KV_CHECKSUMS_H
+
+#include "cluster/world/cluster.h"
+
+/* True if some node has returned a checksum. The name of an operation alone does not promise that. */
+static inline bool kv_checksums_exist(const struct cluster *c) {
+    return c->kv_history.last_checksum != 0;
+}
+
+void kv_checksums_begin(struct cluster *c, node_set nodes);
+/* Sends the next request of the round. Returns false if none is left. */
+bool kv_checksums_next(struct cluster *c);
+/* True if all nodes have returned checksums of one index since the round began. */
+bool kv_checksums_are_compared(const struct cluster *c, node_set nodes);
+/* True if the round is so recent that a reply may still come, or a follower may still catch up. */
+bool kv_checksums_wait(const struct cluster *c);
+
+#endif
