@@ -39,6 +39,8 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
           ready: Callable[[], bool] | None = None,
           leader: Callable[[], int | None] | None = None,
           checksum: Callable[[], tuple[int, object]] | None = None,
+          leave: Callable[[int], object] | None = None,
+          join: Callable[[int], object] | None = None,
           **own_operations: Callable[[], object]) -> None:
     """Answers requests until the input ends. The description lists the optional functions under `operations`.
 
@@ -47,11 +49,14 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
     the number of the node that this server takes for the leader. checksum() returns this server's applied index, and a hash of its state
     at exactly that index.
 
+    leave(node) removes the node with that number from the cluster, and join(node) adds it again. Each returns once that is committed,
+    also if it was already, and is repeated at other nodes until it does.
+
     Any other keyword is one of the description's `own-operations`, with "_" for "-". It must change no key that starts with "k".
     """
     functions: Mapping[str, Callable[..., object] | None] = {
         "put": put, "get": get, "delete": delete, "cas": cas, "local-get": local_get, "ready": ready, "leader": leader,
-        "checksum": checksum,
+        "checksum": checksum, "leave": leave, "join": join,
         **{name.replace("_", "-"): function for name, function in own_operations.items()}}
     sys.stdout = sys.stderr  # What the functions print is no answer.
     caller = sys._getframe(1).f_globals
@@ -71,7 +76,8 @@ def serve(put: Callable[[str, str], object], get: Callable[[str], str | bytes | 
 def _answer(number: str, operation: str, function: Callable[..., object], arguments: list[str]) -> None:
     _requests[_thread.get_ident()] = number
     try:
-        answer = _describe(operation, function(*(None if word == "-" else word for word in arguments)))
+        values = map(int, arguments) if operation in ("leave", "join") else (None if word == "-" else word for word in arguments)
+        answer = _describe(operation, function(*values))
     except Refused as error:
         answer = f"refused {error}"
     except (NameError, TypeError, AttributeError, ImportError) as error:  # These are mistakes in the client.

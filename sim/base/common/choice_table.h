@@ -490,7 +490,17 @@ struct choice_row {
     /* 1: this node crashes just after its vote. */ \
     ROW(CRASH_VOTER, "crash-voter", PARAMETER, .percent = 15) \
     /* The same, in a term with two candidates. */ \
-    ROW(CRASH_RIVALS_VOTER, "crash-rivals-voter", PARAMETER, .percent = 60)
+    ROW(CRASH_RIVALS_VOTER, "crash-rivals-voter", PARAMETER, .percent = 60) \
+    /* The member of a store that leaves, is wiped, and joins again (none). */ \
+    ROW(REPLACE, "replace", DISTURBANCE) \
+    /* The node that is down meanwhile (none). */ \
+    ROW(REPLACE_AWAY, "replace-away", PARAMETER, .percent = 80) \
+    /* 1: that node also misses the removal (only the addition). */ \
+    ROW(REPLACE_EARLY, "replace-early", PARAMETER, .percent = 40) \
+    /* 1: leaders crash until the new member leads. */ \
+    ROW(REPLACE_ELECT, "replace-elect", PARAMETER, .percent = 70) \
+    /* 1: the fault phase lasts until all of that has happened. */ \
+    ROW(REPLACE_WHOLE, "replace-whole", PARAMETER, .percent = 80)
 /* clang-format on */
 
 #define CHOICE_ID(label, ...) CHOICE_##label,

@@ -168,6 +168,8 @@
     ROW(SNAPSHOT_SENT, "snapshot sent") \
     ROW(RIVAL, "two candidates of one term") \
     ROW(VOTER_CRASH, "crash just after a vote") \
+    ROW(MEMBER_REPLACED, "member replaced") \
+    ROW(NEW_MEMBER_LEADS, "new member leads a node that was away") \
     /* A correct node has none of these, so they are only counted. */ \
     ROW(SHUTDOWN_KILLED, "shutdown had to be killed")
 /* clang-format on */

@@ -54,6 +54,7 @@ VARIANT(STALL, WATCH, "watch-lags", "a watch neither reports the last put nor en
 VARIANT(STALL, WRITE, "write-fails", "a put of a new key succeeds, but a put of an old key, a delete or a compare-and-set never does") \
 VARIANT(STALL, NEW_WATCH, "no-watch", "every new watch is refused, or ends before it reports a put") \
 VARIANT(STALL, ANSWER, "put-unanswered", "puts succeed, but one node neither serves nor refuses them") \
+VARIANT(STALL, REPLACEMENT, "replacement-fails", "puts succeed, but no leave or no join of a member does") \
 \
 USES(TWO_LEADERS, LEADERS) \
 VARIANT(LEADERS, DOUBLE_VOTE, "double-vote", "a node has voted for both leaders") \

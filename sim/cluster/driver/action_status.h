@@ -34,6 +34,11 @@
     ROW(WATCH_USED, "an earlier watch has that name")                                              \
     ROW(NO_WATCH, "no such watch is open at the node")                                             \
     ROW(KV_LIMIT, "the run has too many operations, keys or values")                               \
+    ROW(CANNOT_LEAVE, "a node can leave only a cluster of three or more, after its first write")   \
+    ROW(REPLACED, "only one node can leave in a run, and only once")                               \
+    ROW(LEAVE_PENDING, "an earlier `leave` has no result yet")                                     \
+    ROW(MAY_VOTE, "the node may be a voter, so a `leave` must succeed first")                      \
+    ROW(NOT_WIPED, "the node must leave and be wiped first")                                       \
     ROW(WALL_RANGE, "the wall clock would be off by more than 50 years")
 
 #define ACTION_STATUS_ID(status, text) ACTION_##status,

@@ -82,6 +82,13 @@ void fault_begin_outage(struct cluster *c, node_id id);
 /* Takes the place of all other faults at the ticks of an outage. */
 void fault_continue_outage(struct cluster *c);
 
+/* ---- member_fault.c ---- */
+
+bool fault_may_replace(const struct cluster *c);
+void fault_begin_replacement(struct cluster *c, node_id id);
+/* Call this at each tick. */
+void fault_continue_replacement(struct cluster *c);
+
 /* ---- shutdown.c ---- */
 
 /* Chooses whether the node is shut down cleanly in place of a crash. True: it will be. */

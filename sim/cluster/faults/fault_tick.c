@@ -135,6 +135,12 @@ static void stop(struct cluster *c) {
     fault_stop(c, id);
 }
 
+static void replace(struct cluster *c) {
+    const node_id id = fault_may_replace(c) ? choose_victim(c, CHOICE_REPLACE) : 0;
+    if (id != 0) fault_begin_replacement(c, id);
+    fault_continue_replacement(c);
+}
+
 /* ---- clients ---- */
 
 /* A client that waits for a read asks for it again, under the same number and at any node. */
@@ -170,6 +176,7 @@ void fault_tick(struct cluster *c) {
         upgrade(c);
         start_again(c);
         stop(c);
+        replace(c);
     }
     repeat_read(c); /* It comes last, because it makes a node take a step. */
 }

@@ -191,6 +191,7 @@ struct cluster {
     /* Faults that last (sim/cluster/faults). */
     struct isolation isolation;
     struct long_outage long_outage;
+    struct member_fault member_fault;
     uint64_t aftermath_us; /* The fault phase should last until then, for a long fault to show. */
     struct episode episode;
     node_set rolling; /* The nodes that a rolling restart has yet to shut down. */

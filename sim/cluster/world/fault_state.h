@@ -20,6 +20,15 @@ struct long_outage {
     uint64_t due_us; /* Of its next part. */
 };
 
+/* The faults around the replacement of a member (member_fault.c). */
+struct member_fault {
+    node_id away; /* The node that misses a part of it; 0: none, or it has returned. */
+    bool is_away, misses_leave, is_over;
+    bool extends_faults; /* The fault phase lasts until all of this has happened. */
+    uint32_t elections;  /* The leaders that may yet crash in favour of the new member. */
+    uint64_t due_us;     /* The end of the present wait. */
+};
+
 /* The episode that ends the fault phase (episode.c). No checkpoint is taken during one. */
 struct episode {
     const struct episode_step *step; /* The one that waits; NULL: there is no episode. */

@@ -37,6 +37,26 @@ struct kv_maintenance {
     struct kv_lane lane;
 };
 
+/* The steps by which a member is replaced, in their order. */
+enum replacement_step {
+    REPLACEMENT_NONE,
+    REPLACEMENT_LEAVING, /* A client has been asked to remove it, so it may or may not be a voter. */
+    REPLACEMENT_LEFT,    /* Its removal is committed, and no other request for that is pending. */
+    REPLACEMENT_WIPED,   /* It has lost its disk, and starts as a node that joins. */
+    REPLACEMENT_JOINED,  /* Its addition is committed. */
+    REPLACEMENT_SERVING  /* It has served a request since. */
+};
+
+/* replacement.c */
+struct kv_replacement {
+    enum replacement_step step;
+    node_id node;
+    uint64_t step_us; /* The time at which it has reached that step. */
+    kv_id request,
+        failed; /* The last leave or join of that step, and the last one that has failed; 0: none. */
+    bool has_open_leave; /* The result of a leave is unknown, so the node may be removed again. */
+};
+
 /* kv_checksums.c */
 struct kv_checksums {
     node_set due;      /* The nodes that this round has yet to ask. */
@@ -110,6 +130,8 @@ struct kv_clients {
     kv_id crashed_at[NODE_MAX + 1]; /* No operation up to this one is pending at the node. */
     struct kv_contention contention;
     struct kv_maintenance maintenance;
+    struct kv_replacement replacement;
+    node_id replaced; /* The node that the clients are to replace during the faults; 0: none. */
     struct kv_checksums checksums;
     struct kv_audit audit;
 };

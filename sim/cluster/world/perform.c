@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "cluster/world/key_value/replacement.h"
 #include "cluster/world/kv_requests.h"
 #include "connection.h"
 #include "crash_point.h"
@@ -178,6 +179,14 @@ static enum action_status stop(struct cluster *c, const struct action *a) {
     c->gone |= node_bit(a->node);
     queue_remove(&c->queue, event_key(EVENT_RESTART, a->node));
     if (is_alive) process_crash(c, a->node, count_kept(c, a));
+    return ACTION_OK;
+}
+
+static enum action_status wipe(struct cluster *c, node_id id) {
+    const enum action_status status = replacement_begin_wipe(c, id);
+    if (status != ACTION_OK) return status;
+    wipe_note(c, id);
+    downtime_wipe(c, id);
     return ACTION_OK;
 }
 
@@ -367,10 +376,7 @@ static enum action_status perform(struct cluster *c, const struct action *a) {
     case ACTION_STOP: return stop(c, a);
     case ACTION_STORE: return store(c, a->node);
     case ACTION_STORE_CRASH: return interrupt_store(c, a);
-    case ACTION_WIPE:
-        wipe_note(c, a->node);
-        downtime_wipe(c, a->node);
-        return ACTION_OK;
+    case ACTION_WIPE: return wipe(c, a->node);
     case ACTION_UPGRADE: return upgrade(c, a);
     case ACTION_PAUSE: return pause_node(c, a);
     case ACTION_HANG: writes_hang(c, a->node, a->u.until_us); return ACTION_OK;

@@ -81,7 +81,7 @@ struct process {
     bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
     bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */
     bool has_quit; /* It exits, and neither its start, its disk nor a shutdown explains that. */
-    /* How often it has quit after the faults while it reached a quorum, in all its incarnations. */
+    /* How often it has quit after the faults as a member that reached a quorum, in all its incarnations. */
     uint32_t late_exits;
     uint32_t backlog; /* The events that it has not finished, including one that blocks it. */
     /* The requests of clients that it has not ended, as the time at which the last one is presumed to be

@@ -32,6 +32,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->decoder = loaded.decoder;
     f->has_library = loaded.has_library;
     f->repeats_writes = loaded.repeats_writes;
+    f->replaces_members = loaded.replaces_members;
     f->nodes_min = loaded.nodes_min;
     f->nodes_max = loaded.nodes_max;
     f->workload = is_store ? WORKLOAD_KEY_VALUE : WORKLOAD_COMMANDS;

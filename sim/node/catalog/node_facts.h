@@ -22,7 +22,8 @@ struct node_facts {
         const void *packet); /* NULL, or it tells the packets of TCP from those of UDP. */
     const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
     bool has_library;                   /* Some node of the cluster is a shared library. */
-    bool repeats_writes; /* The store may execute a write several times before it answers. */
+    bool repeats_writes;   /* The store may execute a write several times before it answers. */
+    bool replaces_members; /* The store takes KV_LEAVE and KV_JOIN. */
     uint32_t nodes_min, nodes_max; /* The sizes of its clusters; 0: any. */
 
     enum { WORKLOAD_COMMANDS, WORKLOAD_KEY_VALUE } workload;

@@ -139,6 +139,7 @@ static void add_impl(struct node_impl *all, const struct node_impl *one) {
     if (node_facts(one)->runtime > facts.runtime) facts.runtime = node_facts(one)->runtime;
     if (node_facts(one)->decoder == NULL) facts.decoder = NULL;
     facts.has_library |= node_facts(one)->has_library;
+    facts.replaces_members &= node_facts(one)->replaces_members;
     facts.repeats_writes |= node_facts(one)->repeats_writes;
     if (facts.nodes_min < node_facts(one)->nodes_min) facts.nodes_min = node_facts(one)->nodes_min;
     if (node_facts(one)->nodes_max != 0 &&

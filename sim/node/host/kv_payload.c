@@ -39,6 +39,11 @@ struct host_kv_request kv_payload_request(const struct payload_sizes *sizes,
     memory->size = 0;
     char *bytes = arena_add(memory, NAME_SIZE + 2 * room);
     if (bytes == NULL) shortage_exit("store a value");
+    if (o->member != 0) {
+        snprintf(bytes, NAME_SIZE, "%u", o->member);
+        return (struct host_kv_request){
+            .id = id, .type = HOST_KV_CALL, .key = o->name, .value = bytes, .expected = ""};
+    }
     snprintf(bytes, NAME_SIZE, "k%.0u", o->key);
     return (struct host_kv_request){.id = o->type == KV_CANCEL ? kv_names(h, o->watch).watch : id,
                                     .type = (enum host_kv_type)(1 << o->type),

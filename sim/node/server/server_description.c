@@ -24,6 +24,8 @@ static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
                                               {"ready", CLIENT_READY},
                                               {"leader", CLIENT_LEADER},
                                               {KV_CHECKSUM, CLIENT_CHECKSUM},
+                                              {KV_LEAVE, CLIENT_LEAVE},
+                                              {KV_JOIN, CLIENT_JOIN},
                                               {NULL, 0}};
 static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
                                                 {"no-crashes", HOST_NO_CRASHES},
@@ -75,7 +77,9 @@ const struct description_entry *description_find(const struct server_description
 const struct description_entry *description_command(const struct server_description *d,
                                                     const char *key,
                                                     const struct host_config *config) {
-    return description_find(d, key, config->id);
+    if (!description_is_joining(config)) return description_find(d, key, config->id);
+    const struct description_entry *own = find_in(d, "join", key);
+    return own != NULL ? own : find_in(d, "", key);
 }
 
 /* ---- the syntax ---- */
@@ -95,7 +99,7 @@ static bool is_number(const char *text, uint64_t least, uint64_t most, uint64_t 
 static bool is_section(const char *name) {
     uint64_t node;
     return strcmp(name, "options") == 0 || strcmp(name, "files") == 0 ||
-           strcmp(name, "templates") == 0 ||
+           strcmp(name, "templates") == 0 || strcmp(name, "join") == 0 ||
            (name[0] == 'n' && name[1] != '0' && is_number(name + 1, 1, HOST_NODE_MAX, &node));
 }
 
@@ -116,7 +120,7 @@ static bool split_entries(struct server_description *d, char *rest, struct text 
             if (!is_section(section))
                 return description_fail(
                     problem, number,
-                    "expected [options], [files], [templates] or a node such as [n1]");
+                    "expected [options], [files], [templates], [join] or a node such as [n1]");
         } else {
             const char *key = trim(strsep(&line, "="));
             if (line == NULL) return description_fail(problem, number, "expected KEY = VALUE");
@@ -278,6 +282,19 @@ static bool read_entry(struct server_description *d, const struct description_en
            description_fail(problem, e->line, "unknown key '%.60s'", key);
 }
 
+static bool check_replacement(const struct server_description *d, struct text *problem) {
+    const uint32_t both = CLIENT_LEAVE | CLIENT_JOIN, offered = d->operations & both;
+    bool has_section = false;
+    for (uint32_t i = 0; i < d->entry_count; i++)
+        has_section |= strcmp(d->entries[i].section, "join") == 0;
+    if (offered == 0 && !has_section) return true;
+    if (offered != both)
+        return description_fail(problem, 0,
+                                "replacing a member needs both operations, leave and join");
+    return !(d->impl.requirements & HOST_NO_CRASHES) ||
+           description_fail(problem, 0, "with no-crashes, no member can be replaced");
+}
+
 static bool read_text(const char *path, struct server_description *out, struct text *problem) {
     char real[PATH_MAX];
     FILE *file = realpath(path, real) != NULL ? fopen(path, "re") : NULL;
@@ -309,6 +326,7 @@ bool description_read(const char *path, struct server_description *out, struct t
                                 "with no-crashes, restart-after cannot restart a server");
     if (out->nodes_min == 1 && (out->impl.requirements & HOST_TWO_VOTERS))
         return description_fail(problem, 0, "with two-voters, nodes cannot be 1");
+    if (!check_replacement(out, problem)) return false;
     out->impl.kv_types = out->operations & (CLIENT_READY - 1);
     return !(out->operations & CLIENT_CHECKSUM) || add_checksum_call(&out->impl, problem);
 }

@@ -10,7 +10,13 @@
 enum { DESCRIPTION_SIZE_MAX = 64 << 10, DESCRIPTION_ENTRIES_MAX = 256 };
 
 /* The requests that a client may answer beside those of enum host_kv_type. */
-enum { CLIENT_READY = 1 << 16, CLIENT_LEADER = 1 << 17, CLIENT_CHECKSUM = 1 << 18 };
+enum {
+    CLIENT_READY = 1 << 16,
+    CLIENT_LEADER = 1 << 17,
+    CLIENT_CHECKSUM = 1 << 18,
+    CLIENT_LEAVE = 1 << 19,
+    CLIENT_JOIN = 1 << 20
+};
 
 enum { ALLOWS_REPEATED_WRITES = 1, ALLOWS_EARLY_FAULTS = 2, ALLOWS_COPIED_CLIENT = 4 };
 
@@ -39,6 +45,10 @@ bool description_read(const char *path, struct server_description *out, struct t
 /* Returns the entry of that node's section, or else of the first one, or NULL. */
 const struct description_entry *description_find(const struct server_description *, const char *key,
                                                  uint32_t node);
+/* True if the node has lost its disk after it left, and so gets the section [join] instead of its own. */
+static inline bool description_is_joining(const struct host_config *config) {
+    return (config->voters >> config->id & 1) == 0;
+}
 /* Returns the command with that key for the node that starts with this configuration, or NULL. */
 const struct description_entry *description_command(const struct server_description *,
                                                     const char *key, const struct host_config *);

@@ -21,7 +21,7 @@ void draw_plain(struct draw *d);
 typedef void kind_draw(struct draw *d);
 kind_draw draw_fixed, draw_swarm, draw_reads, draw_changes, draw_load, draw_independent, draw_moves,
     draw_rounds, draw_pairs, draw_warm_up, draw_late_warm_up, draw_absence, draw_fill, draw_hot_key,
-    draw_silence, draw_long_outage, draw_large_snapshot;
+    draw_silence, draw_long_outage, draw_replacement, draw_large_snapshot;
 /* These follow the draw of every kind. The second depends on the final fault rates of the plan. */
 void draw_clocks(struct draw *d);
 void draw_environment(struct draw *d);

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "draw.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_traits.h"
 
 static bool hides_logs(const struct profile_request *r) { return r->hides_logs; }
@@ -28,6 +29,11 @@ static bool may_fill(const struct profile_request *r) { return r->is_store && ma
 static bool sends_snapshots(const struct profile_request *r) {
     return r->has_slow_installs && has_default_steps(r) &&
            profile_usual_nodes(r) == PLAN_USUAL_NODES;
+}
+
+static bool may_replace(const struct profile_request *r) {
+    return r->impl != NULL && node_facts(r->impl)->replaces_members &&
+           r->nodes_max >= PLAN_USUAL_NODES;
 }
 
 #define NEED(function, text)                                                                       \
@@ -100,6 +106,10 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
     [PROFILE_LARGE_SNAPSHOT] = {"large-snapshot", "a follower needs a snapshot of more than 4 MiB",
         draw_large_snapshot, NEED(sends_snapshots, "a node of host.h with snapshots, the default steps, and 3 nodes"),
         .share = {5, 5, 5}, .first_seed = 900, AIM(COVERAGE_SNAPSHOT_INSTALLED)},
+    [PROFILE_REPLACEMENT] = {"replacement", "a member of a server leaves, loses its disk and joins again, often while another "
+        "node is away, and may then become the leader; half of the seeds also have the faults of swarm",
+        draw_replacement, NEED(may_replace, "an executable with leave and join, and 3 or more nodes"),
+        .share = {1500, 0, 0}, AIM(COVERAGE_MEMBER_REPLACED)},
 };
 /* clang-format on */
 

@@ -29,6 +29,7 @@ enum profile {
     PROFILE_SILENCE,
     PROFILE_LONG_OUTAGE,
     PROFILE_LARGE_SNAPSHOT,
+    PROFILE_REPLACEMENT,
     PROFILE_COUNT,
     PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/evidence/benchmarks.md. */
 };

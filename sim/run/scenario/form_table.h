@@ -114,6 +114,11 @@ FORM(KV_CANCEL, DOES(KV), "cancel NODE WATCH", "cancel n2 w1", "end the watch",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(KV_CALL, DOES(KV), "call NODE OPERATION", "call n1 compact", "begin one of the store's own operations",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+FORM(KV_LEAVE, DOES(KV), "leave SOURCE via NODE", "leave n3 via n1",
+     "ask the client of an executable at the second node to remove the first from the cluster",
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+FORM(KV_JOIN, DOES(KV), "join SOURCE via NODE", "join n3 via n1", "ask it to add a node that has left and was wiped",
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(SYNC_HANG, DOES(HANG), "sync NODE hang [until TIME]", "sync n1 hang", "hang the disk: no write completes",
      .traits = TRAIT_SYNCS | TRAIT_EACH)
 FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME] [free NTH]", "disk n1 full until 2s",

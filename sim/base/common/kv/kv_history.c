@@ -46,6 +46,7 @@ kv_id kv_history_begin(struct kv_history *h, uint32_t node, const struct kv_requ
     kv_history_reserve(h, r);
     if (r->type == KV_CALL) {
         snprintf(o->name, sizeof o->name, "%s", r->name);
+        o->member = r->member;
         return h->last;
     }
     if (r->type >= KV_WATCH) {

@@ -22,6 +22,10 @@ void kv_add_start(struct text *t, int64_t start, bool is_relative) {
 }
 
 void kv_add_request(struct text *t, uint32_t node, const struct kv_request *r) {
+    if (r->member != 0) {
+        text_add(t, "%s n%u via n%u", r->name, r->member, node);
+        return;
+    }
     if (r->type == KV_CALL) {
         text_add(t, "call n%u %s", node, r->name);
         return;
@@ -73,8 +77,8 @@ void kv_add_operation(struct text *t, const struct kv_operation *o) {
         return;
     }
     const bool is_watch = o->type == KV_WATCH || o->type == KV_CANCEL;
-    struct kv_request r = {(uint8_t)o->type, .key = is_watch ? o->watch : o->key, o->value,
-                           o->expected};
+    struct kv_request r = {(uint8_t)o->type, .member = (uint8_t)o->member,
+                           .key = is_watch ? o->watch : o->key, o->value, o->expected};
     if (o->type == KV_CALL) r.name = o->name;
     else r.start = (int64_t)o->revision;
     kv_add_request(t, o->node, &r);

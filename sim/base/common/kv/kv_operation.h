@@ -27,6 +27,9 @@ extern const char *const kv_type_names[];
 
 /* An own operation of this name may return a hash of its node's state, and as its revision the applied index. */
 #define KV_CHECKSUM "checksum"
+/* With a member, calls of these names remove it from the cluster, and add it again. */
+#define KV_LEAVE "leave"
+#define KV_JOIN "join"
 
 enum kv_result { KV_PENDING, KV_OK, KV_MISMATCH, KV_REFUSED, KV_UNKNOWN };
 extern const char *const kv_result_names[];
@@ -40,6 +43,7 @@ enum {
 struct kv_request {
     uint8_t type;     /* enum kv_type */
     bool is_relative; /* `start` is added to the newest revision that any client has seen. */
+    uint8_t member;   /* The node that KV_LEAVE or KV_JOIN is about; otherwise 0. */
     uint32_t key;     /* For KV_WATCH and KV_CANCEL, this is the number of the watch. */
     uint32_t value, expected;
     union {
@@ -63,6 +67,7 @@ struct kv_operation {
     enum kv_result result;
     uint32_t node;
     uint32_t leader; /* The node that a failure has named. */
+    uint32_t member; /* As in its request. */
     uint32_t key, watch;
     uint32_t value; /* It is written, or has been read. */
     uint32_t expected;

@@ -2,6 +2,7 @@
 #include "hosted_options.h"
 
 #include "base/common/hash.h"
+#include "cluster/world/key_value/replacement.h"
 #include "cluster/world/node_options.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/library.h"
@@ -45,6 +46,8 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         .file_corruption = config->file_corruption != 0,
         .has_commands = c->is_scripted && c->has_scripted_commands,
     };
+    if (replacement_step_of(c, options->self) >= REPLACEMENT_WIPED)
+        in->config.voters &= ~node_bit(options->self);
     for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);

@@ -1,7 +1,8 @@
 /* key_value.c - the workload of a store. Its only client is client 0, which sends the requests of
- * kv_contention.h, in some runs those of kv_maintenance.h, and then those of kv_audit.h and kv_final_writes.h. */
+ * kv_contention.h, in some runs those of kv_maintenance.h or kv_operator.h, and then those of kv_audit.h and kv_final_writes.h. */
 #include "cluster/workload/routing.h"
 #include "cluster/workload/workload.h"
+#include "cluster/world/key_value/replacement.h"
 #include "cluster/world/kv_requests.h"
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
@@ -9,6 +10,7 @@
 #include "kv_contention.h"
 #include "kv_final_writes.h"
 #include "kv_maintenance.h"
+#include "kv_operator.h"
 #include "kv_stall.h"
 
 static bool is_done(const struct cluster *c, uint32_t number) {
@@ -34,6 +36,7 @@ static bool must_back_off(struct cluster *c) {
 static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
     enum { PATIENCES = 3 };
     if (kv_maintenance_is_running(c)) return kv_maintenance_next(c);
+    if (kv_operator_next(c)) return true;
     if (!may_ask || is_done(c, number)) return false;
     if (c->clients[0].has_written) {
         const uint64_t written_us = kv_at(&c->kv_history, c->kv.last_write)->ended.at_us;
@@ -67,6 +70,8 @@ static void hear_reply(struct cluster *c, const struct fact *fact) {
     if (!c->is_liveness_phase || client->has_written ||
         (goal_has_final_requests(&c->goal) && fact->u.operation <= c->kv.audit.last_before))
         return;
+    if (replacement_is_between_members(c->kv.replacement.step))
+        return; /* The final reads must include the new one. */
     client->has_written = true;
     if (goal_has_final_requests(&c->goal)) kv_audit_begin(c, fact->u.operation);
 }

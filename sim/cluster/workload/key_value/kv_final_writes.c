@@ -139,7 +139,8 @@ static bool send_watch(struct cluster *c, struct kv_final_writes *w) {
 static bool has_any_attempt_passed(const struct cluster *c, const struct kv_final_writes *w) {
     for (kv_id id = c->kv_history.last; id > w->last_before; id--) {
         const struct kv_operation *o = kv_at(&c->kv_history, id);
-        if (w->step == FINAL_CALL && o->type == KV_CALL && o->result == KV_OK) return true;
+        if (w->step == FINAL_CALL && o->type == KV_CALL && o->member == 0 && o->result == KV_OK)
+            return true;
         if (w->step == FINAL_NODE_PUT && o->type == KV_PUT && o->node == w->item &&
             kv_lane_is_answered(c, o))
             return true;

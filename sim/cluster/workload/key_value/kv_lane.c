@@ -13,12 +13,11 @@ bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id, struct kv
 
 /* A store that has answered too late gets more time from then on. */
 bool kv_lane_waits(struct cluster *c, const struct kv_lane *lane) {
-    enum { TIMEOUT_ELECTIONS = 6 };
     const struct kv_operation *o = kv_at(&c->kv_history, lane->request);
     const struct kv_operation *late = lane->failed != 0 ? kv_at(&c->kv_history, lane->failed) : o;
     if (late->result == KV_OK && c->kv.audit.slowest_us < late->ended.at_us - late->begun.at_us)
         c->kv.audit.slowest_us = late->ended.at_us - late->begun.at_us;
-    const uint64_t timeout_us = (uint64_t)TIMEOUT_ELECTIONS * c->config.election_us_max;
+    const uint64_t timeout_us = (uint64_t)KV_LANE_ELECTIONS * c->config.election_us_max;
     return o->result == KV_PENDING &&
            c->clock_us < o->begun.at_us + timeout_us + c->kv.audit.slowest_us;
 }

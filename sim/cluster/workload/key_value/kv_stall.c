@@ -1,6 +1,7 @@
 /* kv_stall.c - finds the request that the final reads cannot get past. */
 #include "kv_stall.h"
 
+#include "cluster/world/key_value/replacement.h"
 #include "kv_audit.h"
 
 enum variant_id kv_stall_variant(enum kv_wait wait) {
@@ -10,6 +11,8 @@ enum variant_id kv_stall_variant(enum kv_wait wait) {
                                                [KV_WAITS_FOR_WATCH] = VARIANT_STALL_WATCH,
                                                [KV_WAITS_FOR_WRITE] = VARIANT_STALL_WRITE,
                                                [KV_WAITS_FOR_NEW_WATCH] = VARIANT_STALL_NEW_WATCH,
+                                               [KV_WAITS_FOR_REPLACEMENT] =
+                                                   VARIANT_STALL_REPLACEMENT,
                                                [KV_WAITS_FOR_ANSWER] = VARIANT_STALL_ANSWER};
     return variants[wait];
 }
@@ -42,8 +45,21 @@ static struct kv_stall find_in_final_writes(const struct cluster *c) {
         KV_WAITS_FOR_WATCH, id, {watch.watch, watch.last_report, w->watched_put}};
 }
 
+/* If the puts fail too, the change of the members is not to blame. */
+static bool awaits_only_replacement(const struct cluster *c) {
+    enum { RECENT_ELECTIONS = 16 };
+    if (!replacement_is_between_members(c->kv.replacement.step) || c->kv.last_write == 0)
+        return false;
+    return c->clock_us < kv_at(&c->kv_history, c->kv.last_write)->ended.at_us +
+                             (uint64_t)RECENT_ELECTIONS * c->config.election_us_max;
+}
+
 struct kv_stall kv_stall_find(const struct cluster *c) {
     const struct kv_history *h = &c->kv_history;
+    const struct kv_replacement *r = &c->kv.replacement;
+    if (awaits_only_replacement(c))
+        return (struct kv_stall){
+            KV_WAITS_FOR_REPLACEMENT, r->node, {r->failed != 0 ? r->failed : r->request}};
     if (h->final_put == 0) return (struct kv_stall){KV_WAITS_FOR_PUT, 0, {last_put(c)}};
     if (kv_audit_unfinished(c) == 0) return find_in_final_writes(c);
     const node_id id = node_set_first(kv_audit_unfinished(c));
@@ -63,6 +79,7 @@ void kv_stall_describe(const struct cluster *c, struct text *t) {
     const struct kv_stall found = kv_stall_find(c), *s = &found;
     const struct audit_node *n = &c->kv.audit.nodes[s->node];
     if (s->wait == KV_WAITS_FOR_PUT) text_add(t, "no put succeeds");
+    else if (s->wait == KV_WAITS_FOR_REPLACEMENT) text_add(t, "n%u cannot be replaced", s->node);
     else if (s->wait == KV_WAITS_FOR_ANSWER)
         text_add(t, "n%u neither serves nor refuses a put", s->node);
     else if (s->wait == KV_WAITS_FOR_NEW_WATCH) text_add(t, "no node serves a new watch");

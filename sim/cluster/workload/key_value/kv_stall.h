@@ -12,6 +12,7 @@ enum kv_wait {
     KV_WAITS_FOR_WATCH,
     KV_WAITS_FOR_WRITE,
     KV_WAITS_FOR_NEW_WATCH,
+    KV_WAITS_FOR_REPLACEMENT,
     KV_WAITS_FOR_ANSWER /* One node leaves its puts unanswered. */
 };
 

@@ -5,7 +5,15 @@
 
 static_assert(FORM_KV_CALL - FORM_KV_PUT == KV_CALL, "the forms are in the order of enum kv_type");
 
+static bool is_of_member(const struct statement *s) {
+    return s->form == FORM_KV_LEAVE || s->form == FORM_KV_JOIN;
+}
+
 struct kv_request kv_statement_request(const struct scenario *scenario, const struct statement *s) {
+    if (is_of_member(s))
+        return (struct kv_request){.type = KV_CALL,
+                                   .member = s->source,
+                                   .name = s->form == FORM_KV_LEAVE ? KV_LEAVE : KV_JOIN};
     struct kv_request r = {.type = (uint8_t)(s->form - FORM_KV_PUT), .key = s->key};
     if (kv_sets_value(r.type)) r.value = (uint32_t)s->written;
     if (r.type == KV_CAS) r.expected = (uint32_t)s->stored;
@@ -40,6 +48,8 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
     if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return NULL;
     if (!node_has_kv(impl, KV_PUT)) return "a key-value store";
     if (!statement_has(s, TRAIT_KV_REQUEST)) return NULL;
+    if (is_of_member(s))
+        return node_facts(impl)->replaces_members ? NULL : "the operations leave and join";
     const struct kv_request r = kv_statement_request(scenario, s);
     if (r.type == KV_CALL) return node_has_call(impl, r.name) ? NULL : "the operation of a `call`";
     return node_has_kv(impl, r.type) ? NULL : names[r.type];
