@@ -207,7 +207,9 @@ static const struct field summary_rows[] = {
     {"recovery",
      "the recovery times of the runs that passed, in election timeouts, or `null`: their `runs`, "
      "`median`, `worst` and `worst_seed`; `distribution` has a pair for each range of times, with "
-     "its lower end and its runs; `timeouts_us` is the sum of the runs' election timeouts"},
+     "its lower end and its runs; `timeouts_us` is the sum of the runs' election timeouts; "
+     "`longest_wait` and `longest_wait_seed` exist if a connected node of a store has left a "
+     "request unanswered for some time after the faults"},
     {"digest", "the digest of all runs, which equals the sum of the shards' digests"},
     {"interrupted, seconds, killed", "whether a signal stopped the campaign; its duration; the "
                                      "number of workers that were killed externally"},

@@ -237,8 +237,12 @@ static void print_recovery(FILE *out, const struct recovery_times *r) {
     if (r->runs == 0) return;
     fputs("recovery (for information): ", out);
     if (r->runs > 1) fprintf(out, "median %.1f, worst ", recovery_times_median(r));
-    fprintf(out, "%.1f election timeouts (seed %" PRIu64 ")\n", recovery_timeouts(r->worst),
+    fprintf(out, "%.1f election timeouts (seed %" PRIu64 ")", recovery_timeouts(r->worst),
             r->worst_seed);
+    if (r->longest_wait != 0)
+        fprintf(out, "; longest wait for an answer %.1f (seed %" PRIu64 ")",
+                recovery_timeouts(r->longest_wait), r->longest_wait_seed);
+    fputc('\n', out);
 }
 
 void summary_print_settings(FILE *out, const struct summary *s) {

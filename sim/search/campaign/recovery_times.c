@@ -25,10 +25,17 @@ static void note_worst(struct recovery_times *r, uint64_t time, uint64_t seed) {
     r->worst_seed = seed;
 }
 
+static void note_wait(struct recovery_times *r, uint64_t time, uint64_t seed) {
+    if (time < r->longest_wait || (time == r->longest_wait && seed > r->longest_wait_seed)) return;
+    r->longest_wait = time;
+    r->longest_wait_seed = seed;
+}
+
 void recovery_times_add(struct recovery_times *r, uint64_t seed, const struct run_result *result) {
     if (result->timeout_us == 0) return;
     const uint64_t time = result->recovery_us * RECOVERY_UNITS / result->timeout_us;
     note_worst(r, time, seed);
+    note_wait(r, result->longest_wait_us * RECOVERY_UNITS / result->timeout_us, seed);
     r->runs++;
     r->timeouts_us += result->timeout_us;
     r->buckets[bucket_of(time)]++;
@@ -37,6 +44,7 @@ void recovery_times_add(struct recovery_times *r, uint64_t seed, const struct ru
 void recovery_times_merge(struct recovery_times *sum, const struct recovery_times *r) {
     if (r->runs == 0) return;
     note_worst(sum, r->worst, r->worst_seed);
+    note_wait(sum, r->longest_wait, r->longest_wait_seed);
     sum->runs += r->runs;
     sum->timeouts_us += r->timeouts_us;
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) sum->buckets[i] += r->buckets[i];
@@ -64,6 +72,10 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     json_put_double(w, "worst", recovery_timeouts(r->worst), 2);
     json_put_uint(w, "worst_seed", r->worst_seed);
     json_put_uint(w, "timeouts_us", r->timeouts_us);
+    if (r->longest_wait != 0) {
+        json_put_double(w, "longest_wait", recovery_timeouts(r->longest_wait), 2);
+        json_put_uint(w, "longest_wait_seed", r->longest_wait_seed);
+    }
     json_begin_array(w, "distribution");
     for (uint32_t i = 0; i < RECOVERY_BUCKETS; i++) {
         if (r->buckets[i] == 0) continue;
@@ -94,6 +106,11 @@ bool recovery_times_add_json(struct recovery_times *sum, const char *member) {
         r.buckets[bucket_of(time)] += runs;
         r.runs += runs;
     }
+    const char *wait = json_member(member, "longest_wait");
+    if (wait != NULL &&
+        !(read_time(wait, &r.longest_wait) &&
+          json_number(json_member(member, "longest_wait_seed"), &r.longest_wait_seed)))
+        return false;
     const bool is_whole = read_time(json_member(member, "worst"), &r.worst) &&
                           json_number(json_member(member, "worst_seed"), &r.worst_seed) &&
                           json_number(json_member(member, "timeouts_us"), &r.timeouts_us);
