@@ -163,6 +163,7 @@ static const struct field kinds_rows[] = {
     {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
                   "with its command"},
     {"no-write", "exit 3: no write to an executable succeeds in a run without faults"},
+    {"trial", "exit 0: an executable fails in another way in a run without faults"},
     {"election-timeout",
      "exit 0: an executable replaces its leader much sooner or later than it declares"},
     {"preemption", "exit 0: the threads of a library can almost never be preempted"},

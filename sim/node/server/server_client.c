@@ -85,6 +85,10 @@ static bool finish(struct server_client *c, struct client_request *r,
     const uint32_t operation = r->operation;
     r->operation = 0;
     if (result.is_mismatch && operation != HOST_KV_COMPARE_AND_SET) return false;
+    if (result.error != NULL && strlen(result.error) >= KV_NOTE_SIZE) {
+        snprintf(c->long_error, sizeof c->long_error, "%s fails: %s", r->name, result.error);
+        c->host->log(c->host, c->long_error);
+    }
     if (operation == CLIENT_READY || operation == CLIENT_LEADER)
         c->host->count_result(c->host, r->name, result.error);
     if (operation == CLIENT_LEADER) return take_leader(c, result.value);

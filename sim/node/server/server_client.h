@@ -4,6 +4,9 @@
 
 #include "base/common/sparse_array.h"
 #include "server_description.h"
+#include "server_output.h"
+
+enum { CLIENT_ERROR_SIZE = PRINTED_LINE_SIZE + 2 * HOST_OPTION_NAME_SIZE };
 
 struct server_client {
     struct host *host;
@@ -14,6 +17,7 @@ struct server_client {
     uint64_t last_number;
     bool is_ready, has_succeeded;
     char not_ready_reason[200];
+    char long_error[CLIENT_ERROR_SIZE]; /* The last one that the history has cut. */
     uint32_t leader;
     uint64_t term;
 };

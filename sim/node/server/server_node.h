@@ -10,5 +10,7 @@ const struct server_description *server_open(const char *path, struct text *prob
 bool server_is_segment(const void *packet);
 /* Returns the process of that node's server, even if its program has died; NULL: it has none. */
 struct server_process *server_process_of(uint32_t id);
+/* Returns the last error of that node's client that was too long for the history, or "". */
+const char *server_long_error_of(uint32_t id);
 
 #endif
