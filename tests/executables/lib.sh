@@ -33,3 +33,17 @@ template() {
     shift 2
     edit "$edited" edited "$@" && mv edited "$edited"
 }
+
+# member_server NAME BUG [OPERATION]... - writes members/NAME.server, for the template with programs/members.patch.
+member_server() {
+    if [ ! -d members ]; then
+        template members
+        patch --quiet --strip=1 --directory=members --input="$programs/members.patch" || fail 'members.patch does not apply'
+    fi
+    _file=members/$1.server
+    _server="server = BUG=$2 python3 -S /project/server.py 64"
+    shift 2
+    printf '%s\n' "$_server n{id} {others :n#}" 'client = REVISIONS=1 python3 -S /project/client.py' 'election-timeout = 500ms' \
+        'allows = early-faults copied-client' 'own-operations = count' "operations = local-get leader $*" >"$_file"
+    case $* in *join*) printf '%s\n' '[join]' "$_server n{id}x {others :n#}" >>"$_file" ;; esac
+}

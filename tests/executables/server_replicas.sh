@@ -1,0 +1,51 @@
+#!/bin/sh
+# server_replicas.sh RAFTSIM - revisions and checksums show replicas that differ, and the summary shows a long wait.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+require python3 patch
+
+# ---- checksums ----
+
+member_server none none checksum
+member_server skips skips-entry checksum
+member_server unseen skips-entry
+printf '%s\n' 'cluster 3' 'elect n1' 'put n1 k1 v1' 'run 500ms' >start.scn
+{ cat start.scn; yes 'call n1 count' | head -n 4; printf '%s\n' 'run 500ms' liveness; } >count.scn
+expect 1 'state-machine-safety/checksum-differs' replay count.scn --node members/skips.server
+prints 'one index has two states: call n'
+for name in none unseen; do expect 0 '1 passed' replay count.scn --node members/$name.server; done
+
+# A released description may have an own operation of that name, whose result means nothing.
+sed 's/^own-operations.*/& checksum/' members/unseen.server >members/own.server
+expect 0 '1 passed' replay count.scn --node members/own.server
+
+# ---- revisions ----
+
+member_server twice applies-twice
+{ cat start.scn; printf '%s\n' 'crash n2' 'restart n2' 'run 1s' 'elect n2' 'get n2 k1' 'run 500ms'; } >restart.scn
+expect 1 'key-value/two-revisions' replay restart.scn --node members/twice.server
+expect 0 'returns v1 (revision 1)' replay restart.scn --node members/none.server --trace
+sed 's/REVISIONS=1 //' members/twice.server >members/unreported.server
+expect 0 '1 passed' replay restart.scn --node members/unreported.server
+
+# ---- waits ----
+
+# The server holds the connection of its second request open, so only the client's timeout of 20 s ends that.
+template drops client.py 's/settimeout(2)/settimeout(20)/'
+set -- --nodes 1 --seeds 1..2 --steps 60 --profile calm -j 1
+expect_json 0 'summary.recovery.longest_wait < 2' run --node drops/sample.server "$@"
+edit drops/server.py edited 's/^        elif request:/        elif len(self.log) == 3 and not hasattr(self, "dropped"):\n            self.dropped = client\n&/'
+mv edited drops/server.py
+for shard in 1 2; do
+    expect_json 0 'summary.recovery.longest_wait > 10' run --node drops/sample.server "$@" --shard $shard/2
+    mv out $shard.json
+done
+exits 0 merge 1.json 2.json
+matches out 'longest wait for an answer [12][0-9]\.[0-9] \(seed [12]\)'
+
+if is_full; then
+    search 100 '.signature == "state-machine-safety/checksum-differs"' --node members/skips.server
+    search 100 '.signature | test("revision")' --node members/twice.server
+fi
+finish
