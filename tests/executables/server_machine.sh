@@ -54,7 +54,7 @@ done <<'END'
 END
 
 withheld='raftsim has withheld IPv6, symlink(), the start of another program, /sys/class/net'
-describe './machine lack abort' 'absent-calls = fork' && expect 1 "$withheld" replay wait.scn "$@"
+describe './machine lack abort' 'absent-calls = fork' && expect 1 "earlier, $withheld" replay wait.scn "$@" -v
 equal "$(grep -c 'SIGABRT.*SIGABRT' out)" 0 'the lines that repeat the message'
 describe './machine lack' 'absent-calls = fork' 'allows = early-faults'
 expect 3 "$withheld" run "$@" --nodes 1 --seed 1 --steps 10 --set creation-crash=on --set stall-limit=2 --no-shrink

@@ -16,6 +16,7 @@
 #include "command_line.h"
 #include "help.h"
 #include "node/catalog/build_id.h"
+#include "node/server/server_output.h"
 
 static enum exit_code run_command(const struct options *o) {
     if (o->is_brief) help_print_brief(stdout, o->command);
@@ -66,6 +67,7 @@ static int run_program(int argc, char **argv) {
     keep_streams();
     if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
+    server_output_is_complete = options.common.has_trace || options.common.is_verbose;
     enum exit_code code = run_command(&options);
     if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
     if (fflush(stdout) != 0 || ferror(stdout)) {

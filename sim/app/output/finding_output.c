@@ -6,11 +6,13 @@
 #include <string.h>
 
 #include "backtrace_places.h"
+#include "base/os/path.h"
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "last_line.h"
 #include "node/catalog/nodes.h"
 #include "node/catalog/programs.h"
+#include "node/machine/shared_object.h"
 #include "search/campaign/exit_code.h"
 
 void finding_print_known(const char *indent, const struct finding_known *known) {
@@ -196,7 +198,7 @@ static bool is_repeated(const char *text, const char *sentence) {
     return strlen(text) <= length + 1 && memmem(sentence, strlen(sentence), text, length) != NULL;
 }
 
-/* The stacks of a stall are long, and seldom matter unless a task is blocked. */
+/* The stacks of a stall are long, and seldom matter unless a task is blocked. Those of a server are condensed. */
 static void print_shrunk_run(const struct finding_context *context,
                              const struct advice_context *advice) {
     const struct signature *shrunk = context->scenario_failure;
@@ -206,7 +208,8 @@ static void print_shrunk_run(const struct finding_context *context,
     advice_print_evidence(advice->wording, v, context->is_verbose);
     if (!is_repeated(d->waits_for, shrunk->sentence))
         advice_print_lines(advice->wording, "waits for", d->waits_for);
-    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose)
+    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose ||
+        path_has_suffix(context->node, SERVER_SUFFIX))
         finding_print_backtrace(d->backtrace, context->is_verbose);
     advice_print_log_lines(advice->wording, d->log_lines);
     advice_print_cause(advice, v);

@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "json_writer.h"
+#include "panic_text.h"
 #include "text.h"
 
 /* ---- the tables ---- */
@@ -277,8 +278,14 @@ static void add_word(struct text *t, const char *word, size_t length) {
 
 static void add_kind(struct text *t, const char *kind) {
     enum { KIND_MAX = 80 };
+    const char *mark = strstr(kind, KIND_FUNCTION_MARK);
+    const size_t length = mark != NULL ? (size_t)(mark - kind) : strlen(kind);
     text_add(t, "/");
-    add_word(t, kind, strnlen(kind, KIND_MAX));
+    add_word(t, kind, length < KIND_MAX ? length : KIND_MAX);
+    if (mark == NULL) return;
+    text_add(t, SIGNATURE_FUNCTION_MARK);
+    mark += strlen(KIND_FUNCTION_MARK);
+    add_word(t, mark, strlen(mark));
 }
 
 void violation_set_blocked_call(struct violation *v, const char *name) {

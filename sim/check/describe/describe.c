@@ -4,6 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
+#include "base/common/panic_text.h"
 #include "base/common/text.h"
 #include "cluster/liveness/goal.h"
 #include "cluster/liveness/liveness.h"
@@ -11,6 +12,7 @@
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/probe.h"
 #include "node_text.h"
+#include "silent_nodes.h"
 
 typedef unsigned long long ull;
 
@@ -468,12 +470,20 @@ static void describe_nodes(const struct cluster *c, char *text, size_t size) {
     end_lines(&t);
 }
 
+/* The evidence has those lines. */
+static const char *skip_notes(const char *lines) {
+    while (panic_text_after(lines, NOTE_MARK) != NULL ||
+           panic_text_after(lines, DETAIL_MARK) != NULL)
+        lines = panic_text_next_line(lines);
+    return lines;
+}
+
 static void describe_panic(const struct cluster *c, char *text, size_t size) {
     struct text t = text_begin(text, size);
     for (uint32_t i = 0; i < c->record.fact_count; i++) {
         const struct fact *fact = &c->record.facts[i];
         const char *end = fact->type == FACT_PANIC ? strchr(fact->u.panic.text, '\n') : NULL;
-        if (end != NULL) describe_lines(end + 1, &t);
+        if (end != NULL) describe_lines(skip_notes(end + 1), &t);
     }
     const struct probe *probe = probe_last_failure(c);
     if (t.length == 0 && probe != NULL) describe_lines(probe->backtrace, &t);
@@ -482,22 +492,22 @@ static void describe_panic(const struct cluster *c, char *text, size_t size) {
 static void add_stacks(struct text *t, const struct cluster *c, node_id id) {
     if (id == 0 || !c->processes[id].is_alive || t->is_cut) return;
     const char *stacks = c->driver->stacks(c, id);
-    if (stacks == NULL || stacks[0] == 0) return;
+    if (stacks == NULL || skip_notes(stacks)[0] == 0) return;
     text_add(t, "n%u:\n", id);
-    describe_lines(stacks, t);
+    describe_lines(skip_notes(stacks), t);
 }
 
-/* The text may be cut off, so it begins with the leader, or else with the node that should win. */
+/* The text may be cut off, so it begins with the silent nodes, and then the leader or the node that should win. */
 void describe_stall(const struct cluster *c, struct description *out) {
     describe_cluster(c, out);
     struct text t = text_begin(out->backtrace, sizeof out->backtrace);
-    if (node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE)
-        return; /* The evidence has its lines. */
+    const node_set silent = silent_nodes(c);
+    FOR_EACH_NODE (id, silent) add_stacks(&t, c, id);
     node_id first = leader_presumed(c, cluster_ids(c));
     if (first == 0) first = liveness_newest_log(c);
-    add_stacks(&t, c, first);
+    if (first != 0 && !node_set_has(silent, first)) add_stacks(&t, c, first);
     for (node_id id = 1; id <= cluster_count(c); id++)
-        if (id != first) add_stacks(&t, c, id);
+        if (id != first && !node_set_has(silent, id)) add_stacks(&t, c, id);
 }
 
 void describe_cluster(const struct cluster *c, struct description *out) {

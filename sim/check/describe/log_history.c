@@ -60,10 +60,16 @@ static void add_line(struct log_history *h, node_id id, uint64_t step, const cha
     memcpy(line->text, text, strlen(text) + 1);
 }
 
+/* The runtimes of raftsim log their faults, too. */
+static bool is_of_raftsim(const char *line) {
+    return performed_text_remark(line) != NULL || performed_text_delay(line) != NULL ||
+           (strncmp(line, "thread ", strlen("thread ")) == 0 &&
+            strstr(line, " wakes spuriously") != NULL);
+}
+
 static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++)
-        if (f->type == FACT_LOG && performed_text_remark(f->u.text) == NULL &&
-            performed_text_delay(f->u.text) == NULL && !is_repeated_by_panic(p, f->u.text))
+        if (f->type == FACT_LOG && !is_of_raftsim(f->u.text) && !is_repeated_by_panic(p, f->u.text))
             add_line((struct log_history *)self, f->node, c->steps, f->u.text);
 }
 

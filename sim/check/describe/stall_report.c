@@ -3,12 +3,14 @@
 
 #include <string.h>
 
+#include "base/common/panic_text.h"
 #include "base/common/text.h"
 #include "cluster/liveness/liveness.h"
 #include "cluster/workload/client.h"
 #include "cluster/workload/key_value/kv_stall.h"
 #include "cluster/workload/workload.h"
 #include "describe.h"
+#include "silent_nodes.h"
 
 typedef unsigned long long ull;
 
@@ -17,8 +19,9 @@ struct stall {
     const struct stall_watch *watch;
     const struct exchange *exchange;
     enum waiting_for waiting_for;
-    node_id leader; /* 0: there is none, or the nodes do not reveal it. */
-    node_id ahead;  /* The leader or, without the logs, the member that has applied most. */
+    node_id leader;  /* 0: there is none, or the nodes do not reveal it. */
+    node_id ahead;   /* The leader or, without the logs, the member that has applied most. */
+    node_set silent; /* As in silent_nodes.h. */
     struct stall_report *out;
 };
 
@@ -199,10 +202,26 @@ static bool waits_for_clients(const struct stall *s) {
     return s->waiting_for == WAITING_CLIENTS || s->waiting_for == WAITING_REPLIES;
 }
 
+/* The request that the clients happen to wait for may be one that a healthy node refuses, so it is left out. */
+static void add_silent(struct text *t, const struct stall *s) {
+    char wait[sizeof s->out->stuck];
+    describe_goal(s->c, wait, sizeof wait);
+    add_nodes(t, s->silent);
+    text_add(t, " %s stopped serving and refusing requests, and %.*s", has_or_have(s->silent),
+             (int)strcspn(wait, ":\n"), wait);
+}
+
+/* If no node answers, the error of a request says most. If the clients wait for the only silent node, they name it. */
+static bool leads_with_silent(const struct stall *s) {
+    return s->silent != 0 && s->silent != s->c->live_quorum && !client_all_are_done(s->c) &&
+           s->silent != node_bit(kv_stall_find(s->c).node);
+}
+
 static void write_stuck(const struct stall *s) {
     struct text t = text_begin(s->out->stuck, sizeof s->out->stuck);
     node_id lagging = s->out->lagging;
-    if (s->waiting_for == WAITING_ELECTION) add_candidates(&t, s);
+    if (leads_with_silent(s)) add_silent(&t, s);
+    else if (s->waiting_for == WAITING_ELECTION) add_candidates(&t, s);
     else if (s->waiting_for != WAITING_REPLICATION || lagging == 0 || !add_lag(&t, s, lagging))
         add_first_wait(&t, s);
     if (!waits_for_clients(s)) return;
@@ -428,28 +447,35 @@ static void cite_errors(const struct stall *s, node_set nodes) {
 }
 
 /* The lines of the first nodes fill the evidence. Equal ones appear once. */
-static void cite_programs(const struct stall *s, node_set nodes) {
-    FOR_EACH_NODE (id, node_facts(s->c->impl)->runtime == RUNTIME_EXECUTABLE ? nodes : 0) {
-        const char *line = s->c->processes[id].is_alive ? s->c->driver->stacks(s->c, id) : "";
-        for (int length; *line != 0; line += length + (line[length] != 0)) {
-            length = (int)strcspn(line, "\n");
-            bool is_new = true;
-            for (uint32_t i = 0; i < s->out->evidence_count; i++)
-                is_new &= strncmp(s->out->evidence[i].text, line, (size_t)length) != 0;
-            if (!is_new) continue;
-            struct text t = cite(s->out, 0, 0);
-            text_add(&t, "%.*s", length, line);
-        }
+static void cite_notes(const struct stall *s, const char *lines, const char *mark) {
+    for (; *lines != 0; lines = panic_text_next_line(lines)) {
+        const char *note = panic_text_after(lines, mark);
+        if (note == NULL) continue;
+        const int length = (int)strcspn(note, "\n");
+        bool is_new = true;
+        for (uint32_t i = 0; i < s->out->evidence_count; i++)
+            is_new &= strncmp(s->out->evidence[i].text, note, (size_t)length) != 0;
+        if (!is_new || s->out->evidence_count == EVIDENCE_OF_RULE_MAX) continue;
+        struct text t = cite(s->out, 0, 0);
+        text_add(&t, "%.*s", length, note);
+        s->out->evidence[s->out->evidence_count - 1].is_detail = strcmp(mark, DETAIL_MARK) == 0;
     }
+}
+
+static void cite_programs(const struct stall *s, node_set nodes, const char *mark) {
+    FOR_EACH_NODE (id, node_facts(s->c->impl)->runtime == RUNTIME_EXECUTABLE ? nodes : 0)
+        if (s->c->processes[id].is_alive) cite_notes(s, s->c->driver->stacks(s->c, id), mark);
 }
 
 static void cite_store(const struct stall *s) {
     const node_set live = s->c->live_quorum;
     const node_set blamed =
-        client_all_are_done(s->c) ? 0 : live & node_bit(kv_stall_find(s->c).node);
-    cite_programs(s, blamed);
-    cite_errors(s, live);
-    cite_programs(s, live & ~blamed);
+        s->silent | (client_all_are_done(s->c) ? 0 : live & node_bit(kv_stall_find(s->c).node));
+    cite_errors(s, s->silent);
+    cite_programs(s, blamed, NOTE_MARK);
+    cite_errors(s, live & ~s->silent);
+    cite_programs(s, live & ~blamed, NOTE_MARK);
+    cite_programs(s, node_bit(node_set_first(blamed != 0 ? blamed : live)), DETAIL_MARK);
 }
 
 /* ---- all of them ---- */
@@ -470,6 +496,7 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
         .c = c, .watch = w, .exchange = e, .waiting_for = describe_waiting(c), .out = out};
     if (c->level >= LEVEL_ROLE) s.leader = cluster_leader(c, c->live_quorum);
     s.ahead = find_ahead(c, s.leader);
+    s.silent = silent_nodes(c);
     /* Elections may have preceded the time under a stable leader, and are then no part of the stall. */
     const bool is_stable = s.leader != 0 && w->stable_waited_us > w->stable_limit_us / 4;
     const uint64_t from = is_stable && w->stable.step > e->step ? w->stable.step : e->step;

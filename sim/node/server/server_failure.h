@@ -10,7 +10,7 @@ void server_fail(struct server_node *, struct program *, enum blame, const char 
                  const char *reason);
 enum blame server_blame_for_exit(const struct server_node *, const struct program *);
 void server_report_exit(struct server_node *, struct program *, const struct link_call *);
-/* The callback `stacks` of host.h. A stall cites each line. */
+/* The callback `stacks` of host.h. A stall cites its notes (panic_text.h). */
 const char *server_stacks(void *node);
 
 #endif

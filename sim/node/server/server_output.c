@@ -1,6 +1,16 @@
 #include "server_output.h"
 
+#include <assert.h>
+#include <ctype.h>
+#include <inttypes.h>
 #include <string.h>
+
+enum { FIRST_LINES = 15, CAUSE_LINES = 20, LAST_LINES = 20 };
+static_assert(CAUSE_LINES + 1 + LAST_LINES < PRINTED_LINES_SHOWN, "a report has room for them");
+
+bool server_output_is_complete;
+
+/* ---- the program prints ---- */
 
 bool printed_line_add(struct printed_line *line, char byte) {
     const bool is_text = byte != '\n' && byte != '\r' && byte != 0;
@@ -21,28 +31,128 @@ static enum line_severity severity_of(const char *line) {
     return LINE_OTHER;
 }
 
-void server_output_keep(struct server_output *o, const char *line, uint64_t now_us) {
-    enum { MOMENT_US = 100 * 1000 };
-    if (line[0] == 0) return;
-    stpcpy(o->lines[o->count++ % PRINTED_LINES_KEPT], line);
+static void update_cause(struct output_cause *c, const char *line, uint64_t number,
+                         uint64_t now_us) {
     const enum line_severity severity = severity_of(line);
-    if ((o->severity == LINE_FATAL || o->severity > severity) && now_us < o->time_us + MOMENT_US)
+    if ((c->severity == LINE_FATAL || c->severity > severity) && now_us < c->time_us + MOMENT_US)
         return;
-    stpcpy(o->cause, line);
-    o->severity = severity;
-    o->time_us = now_us;
+    stpcpy(c->text, line);
+    c->severity = severity;
+    c->time_us = now_us;
+    c->number = number;
+}
+
+/* The last traceback counts. In Java, that is the one of the root cause. */
+static bool begins_traceback(const char *line) {
+    static const char *const starts[] = {
+        "Traceback (most recent", "panic: ",     "fatal error: ",
+        "Exception in thread",    "Caused by: ", "stack backtrace:"};
+    for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
+        if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
+    return false;
+}
+
+/* Only Python prints the innermost frame last. In Go, the frames before that of panic() have only passed it on. */
+static void take_frame(struct traceback *t, const struct stack_frame *f, uint64_t now_us) {
+    const bool is_first = t->innermost.function[0] == 0 || now_us >= t->time_us + MOMENT_US ||
+                          (f->language == FRAME_GO && strcmp(f->function, "panic") == 0);
+    const bool is_better = f->language == FRAME_PYTHON ? !f->is_generic || t->innermost.is_generic
+                                                       : !f->is_generic && t->innermost.is_generic;
+    if (is_first || is_better) t->innermost = *f;
+    t->time_us = now_us;
+}
+
+static const char *next_line(const char *line) { return line + arena_aligned(strlen(line) + 1); }
+
+/* Drops the older half of the lines that follow the first ones. */
+static void drop_lines(struct server_output *o) {
+    const char *first = (const char *)o->lines.bytes, *end = first + o->lines.size;
+    for (int i = 0; i < FIRST_LINES; i++) first = next_line(first);
+    const char *kept = first;
+    for (; kept - first < end - kept; o->dropped++) kept = next_line(kept);
+    memmove(o->lines.bytes + (first - (const char *)o->lines.bytes), kept, (size_t)(end - kept));
+    o->lines.size -= (size_t)(kept - first);
+}
+
+static void store_line(struct server_output *o, const char *line) {
+    enum { BYTES_MAX = 256 * PRINTED_LINE_SIZE };
+    if (o->lines.size > (server_output_is_complete ? ARENA_BYTES_MAX / 2 : BYTES_MAX))
+        drop_lines(o);
+    o->last_at = o->lines.size;
+    stpcpy(arena_add(&o->lines, strlen(line) + 1), line);
+    o->count++;
+}
+
+void server_output_keep(struct server_output *o, const char *line, uint64_t now_us) {
+    struct stack_frame frame;
+    if (line[0] == 0) return;
+    const char *previous = o->count > 0 ? (const char *)o->lines.bytes + o->last_at : "";
+    const bool is_frame = stack_frame_read(previous, line, &frame);
+    if (is_frame) take_frame(&o->traceback, &frame, now_us);
+    else if (begins_traceback(line)) o->traceback.innermost.function[0] = 0;
+    else if (stack_frame_read_panic(line, &frame)) o->traceback = (struct traceback){frame, now_us};
+    update_cause(&o->any_cause, line, o->count, now_us);
+    /* Only this line shows that the previous one was the first half of a frame. */
+    if (is_frame && frame.language == FRAME_GO) o->cause = o->cause_before;
+    o->cause_before = o->cause;
+    if (!isblank((unsigned char)line[0]) || o->count == 0)
+        update_cause(&o->cause, line, o->count, now_us);
+    store_line(o, line);
+}
+
+void server_output_free(struct server_output *o) { free(o->lines.bytes); }
+
+/* ---- reports ---- */
+
+static bool is_near_end(const struct server_output *o, uint64_t number) {
+    return number + LAST_LINES >= o->count ||
+           (number >= o->cause.number && number < o->cause.number + CAUSE_LINES);
+}
+
+static uint64_t next_number(const struct server_output *o, uint64_t number) {
+    return number + 1 + (number + 1 == FIRST_LINES ? o->dropped : 0);
+}
+
+static void add_line(struct text *t, const char *line) {
+    for (; *line == '\t'; line++) text_add(t, "  ");
+    text_add_printable(t, line);
+}
+
+static void add_omission(struct text *t, uint64_t count) {
+    text_add(t, "... %" PRIu64 " line%s omitted; --trace prints all output ...", count,
+             count == 1 ? "" : "s");
 }
 
 void server_output_add_lines(const struct server_output *o, const char *headline, struct text *t) {
     enum { UNCUT_MAX = 200 };
-    const bool has_cause = strlen(headline) < UNCUT_MAX && strstr(headline, o->cause) != NULL;
-    for (uint64_t i = o->count > PRINTED_LINES_KEPT ? o->count - PRINTED_LINES_KEPT : 0;
-         i < o->count; i++) {
-        const char *line = o->lines[i % PRINTED_LINES_KEPT];
-        if (has_cause && strcmp(line, o->cause) == 0) continue;
+    const bool has_cause = strlen(headline) < UNCUT_MAX && strstr(headline, o->cause.text) != NULL;
+    const char *line = (const char *)o->lines.bytes;
+    for (uint64_t i = 0, shown = 0; i < o->count; i = next_number(o, i), line = next_line(line)) {
+        if (!is_near_end(o, i)) continue;
+        if (shown != 0 && shown < i) {
+            text_add(t, "\n");
+            add_omission(t, i - shown);
+        }
+        shown = i + 1;
+        if (has_cause && strcmp(line, o->cause.text) == 0) continue;
         text_add(t, "\n");
-        for (; *line == '\t'; line++) text_add(t, "  ");
-        text_add_printable(t, line);
+        add_line(t, line);
+    }
+}
+
+void server_output_print_start(const struct server_output *o, FILE *out) {
+    const char *line = (const char *)o->lines.bytes;
+    for (uint64_t i = 0, shown = 0; i < o->count; i = next_number(o, i), line = next_line(line)) {
+        char printable[5 * PRINTED_LINE_SIZE];
+        struct text t = text_begin(printable, sizeof printable);
+        if (i >= FIRST_LINES && !is_near_end(o, i) && !server_output_is_complete) continue;
+        if (shown < i) {
+            add_omission(&t, i - shown);
+            text_add(&t, "\n| ");
+        }
+        shown = i + 1;
+        add_line(&t, line);
+        fprintf(out, "| %s\n", printable);
     }
 }
 
@@ -50,11 +160,18 @@ void server_output_add_lines(const struct server_output *o, const char *headline
 void server_output_add_signature(const struct server_output *o, struct text *t) {
     enum { WORDS_MAX = 10 };
     static const char separators[] = " \t\"'|,:;=()[]{}";
-    const char *at = o->cause;
+    const char *at = o->any_cause.text;
     for (uint32_t count = 0; count < WORDS_MAX && *(at += strspn(at, separators)) != 0;) {
         const size_t length = strcspn(at, separators);
         if (length > 1 && strcspn(at, "0123456789") >= length)
             text_add(t, "%s %.*s", count++ == 0 ? ":" : "", (int)length, at);
         at += length;
     }
+}
+
+/* An earlier traceback is that of an error which the program has survived. */
+const char *server_output_function(const struct server_output *o) {
+    const struct traceback *t = &o->traceback;
+    const bool is_of_cause = t->time_us + MOMENT_US > o->any_cause.time_us;
+    return t->innermost.function[0] != 0 && is_of_cause ? t->innermost.function : NULL;
 }

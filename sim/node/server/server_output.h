@@ -3,12 +3,16 @@
 #define SERVER_OUTPUT_H
 
 #include <stdint.h>
+#include <stdio.h>
 
 #include "base/common/text.h"
+#include "node/host/arena.h"
+#include "stack_frame.h"
 
 enum {
-    PRINTED_LINE_SIZE = 1000 /* The rest of a longer line is dropped. */,
-    PRINTED_LINES_KEPT = 20
+    PRINTED_LINE_SIZE = 1000, /* The rest of a longer line is dropped. */
+    PRINTED_LINES_SHOWN = 42, /* Of server_output_add_lines(), with those that mark omissions. */
+    MOMENT_US = 100 * 1000    /* What a program does within this time may belong to one failure. */
 };
 
 struct printed_line {
@@ -16,21 +20,42 @@ struct printed_line {
     size_t length;
 };
 
-struct server_output {
-    char lines[PRINTED_LINES_KEPT][PRINTED_LINE_SIZE];
-    uint64_t count;
-    /* The last line, unless a fatal or more severe one came a moment before it. */
-    char cause[PRINTED_LINE_SIZE];
+/* The last line, unless a fatal or more severe one came a moment before it. */
+struct output_cause {
+    char text[PRINTED_LINE_SIZE];
     enum line_severity { LINE_ROUTINE, LINE_OTHER, LINE_FATAL } severity;
-    uint64_t time_us;
+    uint64_t time_us, number;
 };
+
+/* All zeros is an empty output. */
+struct server_output {
+    /* Each line ends with a 0. The `dropped` ones would follow the first few. */
+    struct arena lines;
+    size_t last_at;
+    uint64_t count, dropped;
+    /* Released signatures have the words of a cause that may be any line. Readers get one that is no frame. */
+    struct output_cause any_cause, cause, cause_before;
+    struct traceback {
+        struct stack_frame innermost; /* It is generic only if all are. */
+        uint64_t time_us;             /* That of the last frame. */
+    } traceback;
+};
+
+/* With -v or --trace, a death at the start shows everything. Set before any program starts. */
+extern bool server_output_is_complete;
 
 /* Returns true if the byte completes the line, which is then valid until the next call. */
 bool printed_line_add(struct printed_line *, char byte);
 void server_output_keep(struct server_output *, const char *line, uint64_t now_us);
-/* Adds the last lines, each after a line break. It leaves out the cause if the headline shows all of that. */
+void server_output_free(struct server_output *);
+/* Adds the last lines and those from the cause on, each after a line break. It leaves out the cause if the headline shows
+ * all of that. */
 void server_output_add_lines(const struct server_output *, const char *headline, struct text *);
+/* Prints the first lines and those others, each after a bar. */
+void server_output_print_start(const struct server_output *, FILE *);
 /* Adds the words of the cause that do not vary between runs. */
 void server_output_add_signature(const struct server_output *, struct text *);
+/* Returns the function in which the traceback of the cause ends, or NULL. */
+const char *server_output_function(const struct server_output *);
 
 #endif

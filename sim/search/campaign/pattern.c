@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/ignored.h"
+#include "base/common/panic_text.h"
 #include "base/common/text.h"
 #include "compat/driver_verdict.h"
 #include "finding.h"
@@ -152,6 +153,17 @@ static bool matches_former_panic(const char *pattern, const char *signature) {
            glob(pattern, strlen(pattern), "panic/panicked/server:-two-leaders-in-one-term");
 }
 
+/* The signature of a server's exit had no function until 0.9.0. */
+static bool matches_without_function(const char *pattern, const char *signature) {
+    static const char panic[] = "panic/panicked/";
+    char former[FINDING_SIGNATURE_MAX];
+    if (strncmp(signature, panic, strlen(panic)) != 0) return false;
+    const char *mark = strstr(signature + strlen(panic), SIGNATURE_FUNCTION_MARK);
+    if (mark == NULL) return false;
+    snprintf(former, sizeof former, "%.*s", (int)(mark - signature), signature);
+    return glob(pattern, strlen(pattern), former);
+}
+
 /* A pattern for a variant also matches the variants that were split from it. */
 static bool matches_variant(const char *pattern, const char *base, const char *signature) {
     if (glob(pattern, strlen(pattern), signature)) return true;
@@ -173,5 +185,5 @@ bool pattern_matches(const char *pattern, const char *signature) {
     if (pattern[signature_base_length(pattern)] != 0)
         return matches_variant(pattern, base, signature);
     return glob(pattern, strlen(pattern), base) || matches_former(pattern, base) ||
-           matches_former_panic(pattern, base);
+           matches_former_panic(pattern, base) || matches_without_function(pattern, base);
 }

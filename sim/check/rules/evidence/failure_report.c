@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/panic_text.h"
 #include "base/common/text.h"
 #include "check/describe/node_text.h"
 #include "compat/driver_verdict.h"
@@ -66,6 +67,16 @@ static uint64_t count_outage_timeouts(const struct cluster *c) {
     return c->kv.failing_since_us != 0 && count >= TIMEOUTS_MIN ? count : 0;
 }
 
+static void cite_notes(struct checks *k, const char *text) {
+    for (const char *line = panic_text_next_line(text);; line = panic_text_next_line(line)) {
+        const char *detail = panic_text_after(line, DETAIL_MARK);
+        const char *note = detail != NULL ? detail : panic_text_after(line, NOTE_MARK);
+        if (note == NULL) return;
+        struct evidence *e = check_cite(&k->found, 0, 0, "%.*s", (int)strcspn(note, "\n"), note);
+        if (e != NULL) e->is_detail = detail != NULL;
+    }
+}
+
 void failure_report_panic(struct checks *k, const struct observation *o) {
     const char *text = o->fact->u.panic.text, *limit = panic_limit_reason(o->fact->u.panic.kind);
     if (limit != NULL) {
@@ -90,6 +101,7 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     bool is_starting = o->step->effects == NULL || o->step->cause.step == 0;
     if (crash != NULL && (is_starting || crash->lost_count > 0))
         history_cite_restart(k, o->node, 0);
+    cite_notes(k, text);
     k->found.undecided = "a node that has panicked";
 }
 

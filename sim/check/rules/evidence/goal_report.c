@@ -294,6 +294,8 @@ void goal_report_stall(struct checks *k, const struct cluster *c,
                    " has stepped down and won that term again %u times",
                    g->reelections.term, g->reelections.count);
     for (const struct evidence *e = stall->evidence; e < stall->evidence + stall->evidence_count;
-         e++)
-        check_cite(&k->found, e->step, e->node, "%s", e->text);
+         e++) {
+        struct evidence *cited = check_cite(&k->found, e->step, e->node, "%s", e->text);
+        if (cited != NULL) cited->is_detail = e->is_detail;
+    }
 }

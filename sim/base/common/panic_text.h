@@ -1,0 +1,27 @@
+/* panic_text.h - the marks by which a runtime of raftsim adds to the kind and text of a panic, and to a node's stacks. */
+#ifndef PANIC_TEXT_H
+#define PANIC_TEXT_H
+
+#include <string.h>
+
+/* It precedes a function at the end of a kind. The function becomes a part of its own in the signature, so that a
+ * pattern without one still matches. */
+#define KIND_FUNCTION_MARK " | in "
+#define SIGNATURE_FUNCTION_MARK "/in-"
+
+/* A line with one of these marks is evidence, and no part of the backtrace. Only -v shows a detail. */
+#define NOTE_MARK "note of raftsim: "
+#define DETAIL_MARK "detail of raftsim: "
+
+/* Returns what follows the mark, or NULL if the line does not begin with it. */
+static inline const char *panic_text_after(const char *line, const char *mark) {
+    return strncmp(line, mark, strlen(mark)) == 0 ? line + strlen(mark) : NULL;
+}
+
+/* Returns the line after this one, which is empty at the end of the text. */
+static inline const char *panic_text_next_line(const char *line) {
+    line += strcspn(line, "\n");
+    return line + (*line != 0);
+}
+
+#endif

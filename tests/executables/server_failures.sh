@@ -1,0 +1,91 @@
+#!/bin/sh
+# server_failures.sh RAFTSIM - the death or the stall of an executable leads to its reason and its function.
+# suite: all
+# shellcheck source=tests/executables/lib.sh
+. "$(dirname "$0")/lib.sh"
+require python3
+program failing "$programs/failing.c"
+cp "$programs/failing.py" .
+set -- --node test.server
+
+# ---- a death at the start ----
+
+describe './failing config'
+expect 2 'exits with status 1: server.conf: No such file' replay wait.scn "$@"
+prints 'setting 1:' 'frame 1 of' 'frame 60 of' 'lines omitted; --trace prints all output' 'raftsim has withheld /sys/class/net'
+lacks err 'setting 500:'
+lacks err 'symlink()'
+expect 2 'setting 500:' replay wait.scn "$@" --trace
+prints 'frame 30 of' 'earlier, raftsim has withheld symlink()'
+lacks err omitted
+expect 2 'setting 500:' run "$@" --nodes 1 --seed 1 --trace
+describe './failing files'
+expect 2 "a call has failed at raftsim's limit of" replay wait.scn "$@"
+
+# ---- a later death ----
+
+describe './failing late'
+expect 1 'exits with status 1: server.conf: No such file' replay wait.scn "$@"
+prints 'n1 had served no request since its start' 'raftsim has withheld /sys/class/net' 'frame 1 of' 'frame 60 of'
+lacks out 'symlink()'
+lacks out 'a timer'
+equal "$(sed -n '/backtrace:/,$p' out | grep -c withheld)" 0 'the lines of raftsim in the backtrace'
+expect 1 'earlier, raftsim has withheld symlink()' replay wait.scn "$@" -v
+
+# dies COMMAND SIGNATURE - the program's exit has that signature, after panic/panicked/.
+dies() {
+    describe "$1"
+    expect 1 "\"panic/panicked/$2\"" replay wait.scn --node test.server --format json
+}
+index_error='status-1:-IndexError-list-index-out-of-range'
+dies 'python3 -S /project/failing.py append' "$index_error/in-append"
+dies 'python3 -S /project/failing.py load' 'status-1:-json.decoder.JSONDecodeError-Expecting-value-line-column-char/in-load'
+dies 'python3 -S /project/failing.py survive' 'status-1:-the-lease-has-expired'
+dies 'python3 -S /project/failing.py apply' "$index_error/in-apply"
+expect 1 'exits with status 1 in apply: IndexError' replay wait.scn "$@"
+exits 0 explain "panic/panicked/$index_error/in-apply"
+
+# One known crash does not accept another, but the pattern of 0.9.0 accepts both.
+echo 'allows = early-faults' >>test.server
+for entry in '1 /in-append' '0 /in-apply' '0 '; do
+    echo "panic/panicked/$index_error${entry#* } | a reason" >known.txt
+    exits "${entry% *}" run "$@" --nodes 1 --seed 1 --profile calm --no-shrink --known known.txt
+done
+
+# ---- a stall ----
+
+printf '%s\n' 'cluster 1' 'set election-timeout 1s..2s' 'set stall-limit 10' 'run 3s' liveness >stall.scn
+describe 'python3 -S /project/failing.py deadlock'
+expect 3 '1 thread waits in deadlock (failing.py:' replay stall.scn "$@"
+
+describe './probe wait' '[n1]' 'client = ./failing refuse'
+sed 's/cluster 1/cluster 3/' stall.scn >three.scn
+expect 3 'n2,n3 have stopped serving and refusing requests, and no put succeeds' replay three.scn "$@"
+describe './probe wait' '[n1]' 'client = ./failing refuse'
+expect 3 'not the leader' replay stall.scn "$@"
+lacks out 'stopped serving'
+
+# ---- other languages ----
+
+require go java javac rustc
+quick_go_builds
+command_exits 0 env CGO_ENABLED=0 go build -o failing-go "$programs/failing.go"
+dies './failing-go apply' 'status-2:-panic-runtime-error-index-out-of-range-with-length/in-main.raft.apply'
+dies './failing-go commit' 'status-2:-panic-the-log-is-empty-recovered-repanicked/in-main.raft.commit'
+describe './failing-go deadlock'
+expect 3 '4 threads wait in main.raft.vote (failing.go:' replay stall.scn "$@"
+# SIGQUIT ends a Go program, but this one was asked for its stacks more than once.
+lacks out 'exits with'
+
+command_exits 0 javac -d . "$programs/Failing.java"
+java='java -Xshare:auto -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -cp /project Failing'
+dies "$java apply" 'status-1:-Exception-in-thread-main-java.lang.IllegalStateException-it-cannot-con/in-Failing.apply'
+describe "$java deadlock"
+expect 3 '1 thread waits in Failing.vote (Failing.java:' replay stall.scn "$@"
+
+command_exits 0 rustc -o failing-rust "$programs/failing.rs"
+describe 'RUST_BACKTRACE=1 ./failing-rust'
+expect 1 'exits with status 101 in failing::Raft::apply' replay wait.scn "$@"
+describe ./failing-rust
+expect 1 'exits with status 101 in failing.rs:10' replay wait.scn "$@"
+finish
