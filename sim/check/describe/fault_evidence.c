@@ -196,6 +196,21 @@ static void move_earliest_to_front(struct violation *v) {
     }
 }
 
+/* A replacement has lasting effects, so it is cited however long ago it was. */
+static void cite_replacement(const struct cluster *c, struct violation *v) {
+    static const char *const states[] = {
+        [REPLACEMENT_LEAVING] = "was asked to leave the cluster, and may have done so",
+        [REPLACEMENT_LEFT] = "has left the cluster",
+        [REPLACEMENT_WIPED] =
+            "has left the cluster and lost its disk, and may not have joined again",
+        [REPLACEMENT_JOINED] = "has left the cluster, lost its disk, and joined again",
+        [REPLACEMENT_SERVING] =
+            "has left the cluster, lost its disk, joined again, and served a request"};
+    const struct kv_replacement *r = &c->kv.replacement;
+    if (r->step != REPLACEMENT_NONE)
+        violation_add_evidence(v, 0, 0, "n%u %s", r->node, states[r->step]);
+}
+
 void fault_history_cite(const struct fault_history *h, const struct cluster *c,
                         struct violation *v) {
     const bool has_step = v->evidence_count > 0 && v->evidence[0].step != 0;
@@ -217,6 +232,7 @@ void fault_history_cite(const struct fault_history *h, const struct cluster *c,
     qsort(s.chosen, s.count, sizeof s.chosen[0], compare_numbers);
     const struct evidence *previous = NULL;
     for (uint32_t i = 0; i < s.count; i++) previous = cite(h, &s, s.chosen[i], previous);
+    cite_replacement(c, v);
     if (s.is_incomplete && cites_all)
         violation_add_evidence(v, 0, 0, "the trace shows further, earlier faults");
     move_earliest_to_front(v);

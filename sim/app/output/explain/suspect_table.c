@@ -86,6 +86,7 @@ static const char *const variant_causes[VARIANT_COUNT] = {
     [VARIANT_STALL_WRITE] = "A lock or a flag that a fault has left behind is never cleared, or a restart does not restore what this operation needs.",
     [VARIANT_STALL_NEW_WATCH] = "A restart or a snapshot closes the service for watches, and nothing opens it again.",
     [VARIANT_STALL_ANSWER] = "The node forwards writes to an earlier leader, or over a connection that is dead.",
+    [VARIANT_STALL_REPLACEMENT] = "An interrupted change blocks all later ones, or the client fails a leave or a join that has already taken effect.",
     [VARIANT_STALL_IDLE] =
         "A leadership transfer has no timeout, or the leader never leaves a joint configuration.",
 
