@@ -296,8 +296,8 @@ static bool is_within_any(const char *path, const char *const *directories) {
     return *directories != NULL;
 }
 
-/* A library that is installed in such a directory is missing here. The home directory of a program is the root. Any
- * machine has the directories at the top, and servers keep their own data below the others in the list. */
+/* A real directory that the program cannot see may hold a library that it needs. The program's home directory is the
+ * root. Every machine has the top-level directories, and servers create their own below /var and /run, so those do not count. */
 static void note_hidden_directory(const char *name) {
     static const char *const of_data[] = {"/var", "/run", NULL};
     char real[2 * PATH_MAX];

@@ -130,7 +130,8 @@ static void note_refusal(long number, const union argument a[6], long error) {
     else if (name != NULL && snprintf(text, sizeof text, "%s()", name) > 0) link_withhold(text);
 }
 
-/* .NET times a loop of getcpu() before the one that program_clocks.c describes, which it makes as long. */
+/* .NET doubles a loop of getcpu() until it lasts a microsecond, and starts its next loop (program_clocks.c) at that
+ * length. If these calls took no time, the second loop would compute for seconds. */
 static void charge_repeats(long number) {
     enum { CALLS_PER_US = 16 };
     static uint32_t repeats;
