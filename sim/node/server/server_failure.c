@@ -81,7 +81,7 @@ void server_report_exit(struct server_node *n, struct program *p, const struct l
                 kind, reason);
 }
 
-/* The ports and what was withheld at the start matter only if the server has never worked since. */
+/* The ports matter only if they may be the wrong ones, and what was withheld at the start only if the node never worked. */
 const char *server_stacks(void *node) {
     static char lines[PRINTED_LINE_SIZE + WITHHELD_TEXT_SIZE + THREAD_DUMP_TEXT_SIZE];
     struct server_node *n = node;
@@ -96,7 +96,7 @@ const char *server_stacks(void *node) {
     const char *ports = server_process_query(&server->process, LINK_QUERY_PORTS);
     if (ports != NULL && !n->client.has_succeeded)
         text_add(&t, "\n" NOTE_MARK "the server listens on %s", ports);
-    const uint64_t from_us = n->client.has_succeeded ? moment_ago(n) : 0;
+    const uint64_t from_us = n->is_new && !n->client.has_succeeded ? 0 : moment_ago(n);
     server_withheld_add_recent(&server->withheld, from_us, "\n" NOTE_MARK, &t);
     server_withheld_add_earlier(&server->withheld, from_us, "\n" DETAIL_MARK, &t);
     if (ports != NULL && n->config.is_tracing && !n->has_ended)
