@@ -65,6 +65,18 @@ describe './probe wait' '[n1]' 'client = ./failing refuse'
 expect 3 'not the leader' replay stall.scn "$@"
 lacks out 'stopped serving'
 
+# A new error postpones the verdict, whether its request is refused or has an unknown result.
+stall_time() {
+    describe './probe wait' 'allows = early-faults' '[n1]' "client = ./failing errors $1 $2"
+    exits 3 replay stall.scn --node test.server
+    seconds=$(sed -n 's/.*at \([0-9]*\)[.0-9]* s, long after.*/\1/p' out)
+}
+for result in refused unknown; do
+    stall_time $result 9999 && unchanged=$seconds
+    stall_time $result 7
+    [ "$seconds" -gt $((unchanged + 10)) ] || fail "new errors with the result $result end after $seconds s, and one error after $unchanged s"
+done
+
 # ---- other languages ----
 
 require go java javac rustc
