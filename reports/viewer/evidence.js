@@ -20,7 +20,7 @@ const UNCOUNTED = [[/^n\d+ (crashed|stopped|lost power|was killed|went down)/, /
 function citedRow(run, { step, node, text }) {
   const own = run.rowsAt(step, node), action = UNCOUNTED.find(([verb]) => verb.test(text))?.[1], first = lastUpTo(run.step, step - 1) + 1;
   // A fault of the network is cited without a node, although its row may have one.
-  const rows = node === 0 ? Array.from({ length: lastUpTo(run.step, step) + 1 - first }, (_, i) => first + i) : own;
+  const rows = !node ? Array.from({ length: lastUpTo(run.step, step) + 1 - first }, (_, i) => first + i) : own;
   return rows.filter(row => action?.test(run.action.get(row))).pop() ?? own[0] ?? (run.step[first] === step ? first : -1);
 }
 

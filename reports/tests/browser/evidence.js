@@ -244,19 +244,26 @@ async function readIntervals(harness) {
   const { root, work } = harness, library = join(work, 'store.so'), includes = ['include', 'sdk/c/include', 'sdk/c/template'].map(path => `-I${root}/${path}`);
   execFileSync('cc', ['-shared', '-fPIC', ...includes, '-DBUG="stale-get"', join(root, 'tests/data/kv_store.c'), '-o', library]);
   const { page } = await firstScreen(harness, harness.report(join(root, 'tests/checks/key_value/deposed.scn'), '--node', library));
-  /** @type {{ cited: string, clients: string[], leaders: number }} */
-  const shown = await page.evaluate(`(run => ({
-    cited: run.action.get(citationsOf(run).find(({ texts }) => /^a partition/.test(texts[0])).row),
-    clients: run.intervals.filter(({ to }) => to >= 0).map(({ name }) => name),
-    leaders: run.nodes.filter(node => run.state(node, run.lastRow).role === 3).length }))(page.run)`);
-  harness.check(/^(isolate|partition) /.test(shown.cited), `a partition is cited in its own row, not in that of ${shown.cited}`);
-  harness.check(shown.clients.some(name => name.startsWith('put ')) && shown.clients.some(name => name.startsWith('get ')), 'the lane of the clients has puts and gets');
-  harness.check(shown.leaders === 2, 'a deposed leader is drawn as one while it names itself');
   const text = await visibleText(page, '#intervals');
   harness.check(/k1 v2 succeeds.*k1 v4 succeeds.*k1 returns v2/s.test(text), `a store's finding draws its operations: ${text}`);
   const [old, newer, get] = await Promise.all([0, 1, 2].map(nth => page.locator('.interval').nth(nth).boundingBox()));
   harness.check(old.x + old.width < newer.x && newer.x + newer.width < get.x, 'one after the other');
+  await page.locator('#evidence li', { hasText: 'a partition' }).locator('.jump').click();
+  harness.check(/(isolate|partition) /.test(await page.locator('#event').innerText()), 'a partition is cited in its own row');
+  await page.locator('#intervals li').first().locator('a, button').click();
+  harness.check(/The client sent put n1 k1 v2 at/.test(await page.locator('#event').innerText()), 'the reply to a put links to its request');
   await harness.close(page, 'intervals');
+}
+
+/** @param {Harness} harness */
+async function readDeposedServer(harness) {
+  const project = join(harness.work, 'server'), bug = join(harness.root, 'tests/executables/bugs/local_read');
+  execFileSync(harness.raftsim, ['new-node', 'server', project]);
+  execFileSync('patch', ['-s', '-p1', '-d', project, '-i', `${bug}.patch`]);
+  const { page } = await firstScreen(harness, harness.report(`${bug}.scn`, '--node', join(project, 'sample.server')));
+  const roles = await page.locator('#nodes').innerText();
+  harness.check(roles.match(/^n\d\s+leader/gm)?.length === 2, `a deposed server is drawn as a leader while it names itself: ${roles}`);
+  await harness.close(page, 'deposed-server');
 }
 
 /** @param {Harness} harness */
@@ -266,4 +273,5 @@ export async function readHostedFailures(harness) {
     readLoggedStall])
     await read(harness);
   await readIntervals(harness);
+  if (process.arch === 'x64') await readDeposedServer(harness);
 }
