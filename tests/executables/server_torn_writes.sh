@@ -32,6 +32,7 @@ expect 1 'lost write' replay short.scn --node torn.server --expect pass
 exits 0 replay short.scn --node correct.server --expect pass
 
 # has_shrunk - lets the shrinker work for a moment, and leaves it stopped, so that it cannot finish unseen.
+# shellcheck disable=SC2317 # wait_for calls it.
 has_shrunk() {
     child=$(children "$(cat shrinker)") || return 1
     kill -CONT "$child" && sleep 0.05 && kill -STOP "$child" && sleep 0.2

@@ -108,7 +108,8 @@ static bool read_rust(const char *line, struct stack_frame *f) {
     char *method = path[0] == '<' ? strstr(path, ">::") : NULL, *trait = strstr(path, " as ");
     if (method != NULL) {
         for (char *later; (later = strstr(method + 1, ">::")) != NULL;) method = later;
-        memmove(trait != NULL && trait < method ? trait : method, method + 1, strlen(method));
+        memmove(trait != NULL && trait < method ? trait : method, method + 1,
+                strlen(method + 1) + 1);
         path += strspn(path, "<&");
     }
     copy_outside(name, path, strlen(path), '<', '>');
