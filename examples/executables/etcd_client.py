@@ -64,22 +64,23 @@ def checksum() -> tuple[int, int]:
     return int(reply["header"]["revision"]), crc32(json.dumps(reply.get("kvs")).encode())
 
 
-def find_member(node: int) -> str | None:
+def find_member(url: str) -> str | None:
     """The list is a local one, so a linearizable read must bring it up to date first."""
     call("kv/range", key=encode("a"))
     members = call("cluster/member/list")["members"]
-    return next((member["ID"] for member in members if member["peerURLs"] == [f"http://n{node}:2380"]), None)
+    return next((member["ID"] for member in members if member["peerURLs"] == [url]), None)
 
 
 def leave(node: int) -> None:
-    member = find_member(node)
+    member = find_member(f"http://n{node}:2380")
     if member is not None:
         call("cluster/member/remove", ID=member)
 
 
 def join(node: int) -> None:
-    if find_member(node) is None:
-        call("cluster/member/add", peerURLs=[f"http://n{node}:2380"])
+    url = f"http://n{node}:2381"
+    if find_member(url) is None:
+        call("cluster/member/add", peerURLs=[url])
 
 
 def compact() -> None:
