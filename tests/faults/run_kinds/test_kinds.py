@@ -1,9 +1,11 @@
 """Each kind of run reaches its aim, and --coverage says how often."""
 
 import re
+from pathlib import Path
 
 import pytest
 
+from support import ROOT
 from support.simulator import BUDGET_FACTOR
 
 FIXED = ["calm", "lossy", "split", "crashy"]
@@ -15,6 +17,7 @@ KINDS = {
     "hosted:raft --level 0": ["moves", "rounds", "pairs"],
     "./kv_store.so": COMMON + OF_STORES,
     "server/sample.server": COMMON + OF_STORES + ["silence", "long-outage"],
+    "members/sample.server": ["replacement"],
 }
 MEAN_SEEDS = 6  # Every kind reaches its aim in more than one of so many seeds.
 
@@ -28,7 +31,11 @@ def case(node, kind):
 @pytest.mark.parametrize("node, kind", [case(node, kind) for node, kinds in KINDS.items() for kind in kinds])
 def test_a_kind_reaches_its_aim(sim, node, kind):
     if node.endswith(".server"):
-        sim.run("new-node server server")
+        sim.run(f"new-node server {Path(node).parent}")
+    if kind == "replacement":
+        sim.shell(f"patch --strip=1 --directory=members --input='{ROOT}/tests/executables/programs/members.patch'")
+        sim.shell("""sed -i 's/^operations.*/& leave join/; /^messages/d' members/sample.server &&
+                     printf '[join]\\nserver = python3 -S /project/server.py 64 n{id}x {others :n#}\\n' >>members/sample.server""")
 
     def reaches(seed):
         kinds = sim.json(f"run --node {node} --nodes 3 --profile {kind} --seed {seed}").summary["kinds"]
