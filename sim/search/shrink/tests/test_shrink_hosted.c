@@ -217,3 +217,28 @@ Test(hosted, long_runs_shrink_within_a_small_budget) {
         shrink_result_free(&r);
     }
 }
+
+/* Goal: a short scenario gets no further search once the budget is used up. Method: shrinks a result again. */
+Test(hosted, a_spent_budget_allows_no_restructuring) {
+    enum { BUDGET = 1200000, REPLAYS_MAX = 20 };
+    static struct scenario_errors errors;
+    struct scenario shrunk;
+    struct shrink_result r = shrink_seed("hosted:R01", 1, BUDGET);
+    for (uint64_t seed = 2; r.failure == NULL || r.state->length > 30; seed++) {
+        cr_assert_lt(seed, 500);
+        shrink_result_free(&r);
+        r = shrink_seed("hosted:R01", seed, BUDGET);
+    }
+    cr_assert(scenario_parse(r.text, r.size, &shrunk, &errors));
+    shrink_result_free(&r);
+    const struct shrink_input input = {.impl = node_find("hosted:R01"),
+                                       .enabled = CHECK_ALL,
+                                       .scenario = &shrunk,
+                                       .seed = setup_seed(&shrunk),
+                                       .budget = 1};
+    cr_assert(shrink_driver_run(&input, ignore_progress, NULL, &r));
+    cr_expect(r.failure != NULL && r.state->length <= 40);
+    cr_expect_leq(r.state->replays, REPLAYS_MAX, "%d replays", (int)r.state->replays);
+    shrink_result_free(&r);
+    scenario_free(&shrunk);
+}
