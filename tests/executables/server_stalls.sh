@@ -62,7 +62,7 @@ after_restart late-death 'time.sleep(30); raise OSError("out of files")'
 expect 1 'no put had succeeded for' replay restart.scn --node late-death/sample.server
 after_restart death 'print(chr(9) + "at frame", flush=True); raise OSError("out of " + "files")'
 expect 1 panicked replay restart.scn --node death/sample.server
-equal "$(grep -c 'OSError: out of files' out) $(grep -c 'in __init__' out)" '1 1' 'the copies of the message and the backtrace'
+equal "$(grep -c 'OSError: out of files' out) $(grep -c 'line .*, in __init__' out)" '1 1' 'the copies of the message and the backtrace'
 prints '      at frame'
 lacks out 'no put had succeeded'
 lacks out 'have the hash'
