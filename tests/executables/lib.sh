@@ -26,8 +26,10 @@ simulate() {
 program probe "$programs/probe.c"
 
 # template NAME [FILE SCRIPT...] - creates the project of `new-node server` in the directory NAME, and edits one of its files.
+# It has no decoder, whose rules would find a bug before the clients do. The topic `messages` tests those.
 template() {
     exits 0 new-node server "$1"
+    sed -i '/^messages =/d' "$1/sample.server"
     [ $# -gt 1 ] || return 0
     edited=$1/$2
     shift 2

@@ -6,7 +6,7 @@
 
 require python3
 
-exits 0 new-node server 'my server'
+template 'my server'
 expect 0 '1 passed' run --node 'my server/sample.server' --nodes 3 --seed 1 --steps 300
 
 # Each injected bug of the template fails its scenario on three nodes. Without the bug, that scenario passes.
