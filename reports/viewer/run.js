@@ -199,8 +199,10 @@ class Run {
     this.about.fields.forEach((name, i) => { state[name] = values[i]; });
     for (const name of ['commit', 'last', 'applied', 'durable', 'snapshot']) state[name] &&= this.origin + state[name];
     state.letter = state.alive ? LETTERS[state.role] : '-';
-    state.roleText = !state.alive ? 'down' : this.about.hasRoles || state.role === 3 ? ROLES[state.role] : 'up';
-    state.sign = this.about.hasRoles ? state.letter + state.term : state.roleText;
+    // At level 0, only a message shows the role, so a node that has just started has none.
+    const hasRole = this.about.hasRoles && (this.about.level > 0 || state.term > 0);
+    state.roleText = !state.alive ? 'down' : hasRole || state.role === 3 ? ROLES[state.role] : 'up';
+    state.sign = hasRole ? state.letter + state.term : state.roleText;
     return state;
   }
 

@@ -52,7 +52,8 @@ function showWhy(run, citations) {
     make('pre', { class: 'logged', tabindex: 0 }, logLines));
   const observed = observation && make('strong', { id: 'observation' }, observation);
   const cards = check.startsWith('machine-') ? [evidenceCard(run, citations), ...machineWhy(run, run.lastRow, violation.fields, violation.message), stack, logged]
-    : [(waits || observed) && wideCard('What the cluster waits for', observed, ...waits.trim().split('\n')), intervalsCard(run), evidenceCard(run, citations),
+    : [(waits || observed) && wideCard(waits ? 'What the cluster waits for' : 'Variant', observed, ...waits.trim().split('\n')), intervalsCard(run),
+      evidenceCard(run, citations),
       !isStall(run) && stack, comparisonCard(run, citations), lostWritesCard(run), logged, isStall(run) && stack];
   byId('why').replaceChildren(...cards.filter(Boolean));
 }
