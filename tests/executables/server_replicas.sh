@@ -20,6 +20,16 @@ for name in none unseen; do expect 0 '1 passed' replay count.scn --node members/
 sed 's/^own-operations.*/& checksum/' members/unseen.server >members/own.server
 expect 0 '1 passed' replay count.scn --node members/own.server
 
+# store_exits CODE TEXT INDEX HASH - a store of host.h returns these two expressions.
+store_exits() {
+    program store.so -shared -fPIC -I"$root/include" "-DINDEX=$3" "-DHASH=$4" "$programs/checksums.c"
+    expect "$1" "$2" replay calls.scn --node ./store.so
+}
+printf '%s\n' 'cluster 2' 'call n1 checksum' 'call n2 checksum' >calls.scn
+store_exits 1 'n1 checksum returns b at index 7, but call n2 checksum returns c' 7 'n->id'
+store_exits 0 '1 passed' 7 0
+store_exits 0 '1 passed' 'n->id' 'n->id'
+
 # ---- revisions ----
 
 member_server twice applies-twice
