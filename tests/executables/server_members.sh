@@ -48,6 +48,8 @@ refuses 'the node may be a voter' 'isolate n1' 'leave n3 via n1' 'run 3s' 'stop 
 refuses 'has no result yet' 'leave n3 via n1' 'leave n3 via n2'
 refuses 'only one node can leave' 'leave n3 via n1' 'run 500ms' 'leave n2 via n1'
 refuses 'must leave and be wiped first' 'leave n3 via n1' 'run 500ms' 'join n3 via n1'
+printf '%s\n' 'cluster 2' 'elect n1' 'put n1 k1 v1' 'run 500ms' 'leave n2 via n1' >pair.scn
+expect 1 'only a cluster of three or more' replay pair.scn --node members/none.server
 
 # The setup of a joining node starts again on an empty disk after a crash.
 sed -e '/^\[join\]/a setup = python3 -S -c "import os, time; os.makedirs(\x27a/b\x27); os.sync(); time.sleep(1)"' \

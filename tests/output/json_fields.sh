@@ -60,6 +60,7 @@ for type in finding action error summary scenario held situation machine-test kn
         summary) printf '%s\n' seed corpus inputs ;;
         esac
         [ $type != summary ] || echo operations # tests/checks/key_value checks it.
+        [ $type != summary ] || echo decodes_messages # tests/executables/messages checks it.
         [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"

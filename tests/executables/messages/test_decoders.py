@@ -64,6 +64,7 @@ def test_the_summary_says_what_was_decoded_and_checked(sim, template):
 
 def test_a_merge_knows_that_its_shards_have_decoded_messages(sim, template):
     sim.run(f"{CAMPAIGN} --format json >shard.json")
+    assert '"decodes_messages":true' in (sim.work / "shard.json").read_text()
     assert "held in the decoded messages: one leader per term" in sim.run("merge shard.json").out
 
 

@@ -31,7 +31,8 @@ Test(observables, a_node_that_declares_everything_gets_each_message_from_its_lev
     for (enum level level = LEVEL_CALLS; level <= LEVEL_REPLICATION; level++) {
         struct rules_off off = off_for(level, RULE_CAPABILITIES, 0);
         for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
-            cr_assert_eq(off.is_off[m], message_level(m) > level, "%s", message_table[m].id);
+            cr_assert_eq(off.is_off[m], message_level(m) > level || message_is_of_wire(m), "%s",
+                         message_table[m].id);
         for (enum check_id c = 0; c < CHECK_COUNT; c++)
             cr_assert_eq(rules_off_checks(&off) >> c & 1, check_level(c) > level);
     }
@@ -40,8 +41,8 @@ Test(observables, a_node_that_declares_everything_gets_each_message_from_its_lev
 Test(observables, the_built_in_node_lacks_only_the_rules_about_reports) {
     struct rules_off off = rules_off_for(&node_raft, LEVEL_NODE_H);
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
-        cr_assert_eq(off.is_off[m],
-                     (message_table[m].needs & (SEES_CALLS | SEES_STATUS | SEES_PROBES)) != 0);
+        cr_assert_eq(off.is_off[m], (message_table[m].needs & (SEES_CALLS | SEES_STATUS |
+                                                               SEES_PROBES | SEES_MESSAGES)) != 0);
 }
 
 Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
@@ -63,7 +64,8 @@ Test(observables, each_rule_that_is_off_names_the_declaration_at_fault) {
             off_for(LEVEL_REPLICATION, RULE_CAPABILITIES & ~cases[i].omitted, cases[i].variation);
         uint32_t count = 0;
         for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
-            if (!off.is_off[m] || message_level(m) == LEVEL_NODE_H) continue;
+            if (!off.is_off[m] || message_level(m) == LEVEL_NODE_H || message_is_of_wire(m))
+                continue;
             cr_assert_not_null(strstr(rules_off_message_needs(&off, m), cases[i].name),
                                "%s without %s", message_table[m].id, cases[i].name);
             count++;

@@ -1,6 +1,7 @@
 /* test_kinds.c - each seed has one kind of run, which suits its request and keeps what it has drawn. */
 #include <criterion/criterion.h>
 
+#include "node/catalog/node_facts.h"
 #include "node/catalog/nodes.h"
 #include "run/plan/draw.h"
 #include "run/plan/profile.h"
@@ -9,8 +10,14 @@ enum { SEEDS = 20000 };
 
 /* Every kind suits this request at the levels 0 and 1. */
 static struct profile_request request_at(enum level level) {
+    static struct node_facts facts;
+    static struct node_impl impl;
+    facts = *node_facts(&node_raft);
+    facts.replaces_members = true;
+    impl = node_raft;
+    impl.facts = &facts;
     struct profile_request r = PROFILE_REQUEST_DEFAULT;
-    r.impl = &node_raft;
+    r.impl = &impl;
     r.log_max = 256;
     r.has_slow_installs = r.is_store = r.is_server = r.has_tcp_faults = true;
     r.hides_logs = level < LEVEL_LOG;

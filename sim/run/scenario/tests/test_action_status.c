@@ -133,6 +133,8 @@ Test(action_status, each_reason_is_reported) {
         [ACTION_OK] = true, [ACTION_UNKNOWN_NODE] = true, [ACTION_IN_THE_PAST] = true};
     /* These need a store, and tests/checks/key_value has them. */
     for (int i = ACTION_VALUE_USED; i <= ACTION_KV_LIMIT; i++) is_tested[i] = true;
+    /* These need an executable, and tests/executables/server_members.sh has them. */
+    for (int i = ACTION_CANNOT_LEAVE; i <= ACTION_NOT_WIPED; i++) is_tested[i] = true;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         expect_failure(cases[i].node, cases[i].text, cases[i].status);
         is_tested[cases[i].status] = true;
