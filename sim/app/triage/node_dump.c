@@ -32,7 +32,7 @@ static bool copy_blocks(struct files *files, int file, size_t size, int out) {
     char block[FILES_BLOCK];
     for (uint64_t at = 0; (at = files_next_data(files, file, at)) < size; at += sizeof block) {
         const int64_t count = files_pread(files, file, block, sizeof block, at);
-        errno = ENOSPC; /* A short write sets none. */
+        errno = ENOSPC; /* A short write does not set errno. */
         if (pwrite(out, block, (size_t)count, (off_t)at) != count) return false;
     }
     return ftruncate(out, (off_t)size) == 0;

@@ -154,14 +154,14 @@
     ROW(TRY_SNAPSHOT, "node asked for a snapshot") \
     ROW(TRY_RECOVERY, "recovering node hears a leader") \
     /* Only some nodes have these points, so a campaign is complete without them. */ \
-    ROW(FULL_STORE_READ, "full store read after its restart") /* It was asked to compact before. */ \
+    ROW(FULL_STORE_READ, "full store read after its restart") /* The store was first asked to compact. */ \
     ROW(HOT_KEY, "key written 256 times") \
     ROW(SILENCE, "connection silenced") \
     ROW(LONG_OUTAGE, "outage of minutes") \
     ROW(LATE_VOTE, "late reply in a later candidacy") \
     ROW(LATE_ACKNOWLEDGEMENT, "late reply in a later leadership") \
-    ROW(PAIR, "pair of crashes") /* The second one has lost a write. */ \
-    ROW(PAIR_QUORUM, "quorum needs a pair's victim") /* And it has acknowledged a write. */ \
+    ROW(PAIR, "pair of crashes") /* The second crash has lost a write. */ \
+    ROW(PAIR_QUORUM, "quorum needs a pair's victim") /* The victim had acknowledged a write. */ \
     ROW(RECOVERY_INTERRUPTED, "recovery interrupted") \
     ROW(SPLIT_ELECTED, "elected after a split write") \
     ROW(SPLIT_CHANGE_ELECTED, "elected after a split change") \

@@ -3,7 +3,7 @@
 #include <assert.h>
 #include <string.h>
 
-/* The offsets count from its start. */
+/* The offsets in this header count from the start of the header. */
 struct header {
     uint32_t magic;
     uint8_t padding[2], instruction_size, pointer_size;
@@ -69,7 +69,7 @@ bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
 ElfW(Sym) go_functions_symbol(const struct go_functions *g, size_t nth) {
     assert(nth < g->count);
     struct entry e[2] = {{0, 0}, {0, 0}};
-    uint32_t name = UINT32_MAX; /* It is the second word of the function's record. */
+    uint32_t name = UINT32_MAX; /* The name's offset is the second word of the function's record. */
     read_at(g->entries, nth * sizeof e[0], e, sizeof e);
     read_at(g->entries, (uint64_t)e[0].record + sizeof name, &name, sizeof name);
     return (ElfW(Sym)){.st_name = name,

@@ -7,7 +7,7 @@
 struct go_functions {
     size_t count;
     uint64_t text;    /* The address from which the entries count. */
-    uint16_t section; /* The one that has the code. */
+    uint16_t section; /* The number of the ELF section with the code. */
     struct elf_image names, entries;
 };
 

@@ -42,9 +42,10 @@ const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct k
 const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id);
 
-/* These two judge a successful get that began after a verdict with VARIANT_ANOMALY_UNDECIDED. The first
- * takes all other reads of the key for possibly stale. It returns the variant of the contradiction that
- * remains, or VARIANT_NONE. */
+/* In both functions, `get` has succeeded, and began after a verdict with VARIANT_ANOMALY_UNDECIDED.
+ *
+ * kv_checker_find_loss() assumes that all other reads of the key may be stale. It returns the variant of the
+ * contradiction that remains, or VARIANT_NONE. */
 enum variant_id kv_checker_find_loss(struct kv_checker *k, const struct kv_history *h, kv_id get);
 /* True if the get has found a value that precedes `read`, and that `read` has missed. */
 bool kv_checker_shows_stale(struct kv_checker *k, const struct kv_history *h, kv_id get,

@@ -61,7 +61,7 @@ struct kv_replacement {
 struct kv_checksums {
     node_set due;      /* The nodes that this round has yet to ask. */
     kv_id last_before; /* The last operation before a final round. */
-    uint64_t begun_us; /* Of that round. */
+    uint64_t begun_us; /* The time at which the final round has begun. */
 };
 
 /* The steps of one node in the final reads, in their order. The first three are repeated for each key. */

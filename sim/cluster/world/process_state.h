@@ -36,7 +36,7 @@ struct sent_role {
     enum node_role role;
     node_id leader; /* 0: it is not known. */
     uint64_t term;
-    uint64_t step; /* In which a message has first shown this role and term; 0: none has. */
+    uint64_t step; /* The first step with a message of this role and term; 0: there is none. */
 };
 
 struct process {
@@ -67,8 +67,8 @@ struct process {
     struct named_leader named;
     /* Its decoded messages (wire_traffic.c). */
     struct sent_role sent_role;
-    uint64_t acknowledged_index,
-        offered_index; /* The second is that of the last snapshot that it has got. */
+    uint64_t acknowledged_index;
+    uint64_t offered_index; /* The index of the last snapshot that has reached the node. */
     uint64_t
         leads_us; /* At level 0: until when its traffic looks like a leader's (presumed_leader.h). */
     uint64_t

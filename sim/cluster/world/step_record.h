@@ -35,7 +35,7 @@ enum fact_type {
     FACT_UNUSABLE, /* The storage code of a built-in node fails as `u.text` says; the run must end.
                     */
     FACT_SENT,     /* The node sends the decoded `u.messages`. */
-    FACT_ARRIVED,  /* They reach the node. */
+    FACT_ARRIVED,  /* The decoded `u.messages` reach the node. */
     FACT_CONTRACT /* The node breaks the rule of node.h that `u.breach` names. Its remaining effects
                      are not carried out, and the run must end. */
 };

@@ -9,7 +9,8 @@
 
 /* What a driver knows of a packet beside its bytes. */
 struct packet_content {
-    uint32_t size; /* It exceeds that of struct node_packet for a large packet of a hosted node. */
+    /* For a large packet of a hosted node, this exceeds the size in struct node_packet. */
+    uint32_t size;
     bool is_segment;
     struct wire_range messages;
 };

@@ -27,7 +27,7 @@ struct kernel_hooks {
     /* The zeroed pages for mmap(). Without free addresses, the first two return NULL. */
     void *(*take_pages)(size_t size);
     void *(*take_pages_at)(void *at, size_t size);
-    const char *mappings_limit; /* For note_limit(), in that case. */
+    const char *mappings_limit; /* The text that note_limit() gets if no address is free. */
     size_t file_mapping_max;    /* A larger mapping gets no addresses beyond the end of its file. */
     void (*release_pages)(void *at, size_t size);
     void (*zero_pages)(void *at, size_t size);
@@ -36,7 +36,8 @@ struct kernel_hooks {
     /* Only an executable has these. Without the first, all files have one mode and the time 0. */
     struct file_attributes (*change_attributes)(uint64_t id, struct file_attributes change);
     bool (*is_implied_directory)(const char *path); /* It exists, although the disk may lack it. */
-    void (*note_implied_directory)(const char *path); /* The disk has just got it. */
+    /* Reports that such a directory has just been created on the disk. */
+    void (*note_implied_directory)(const char *path);
     uint64_t (*next_data)(int file,
                           uint64_t offset); /* Skips a hole. Without it, holes are read. */
     bool counts_polls_across_waits;

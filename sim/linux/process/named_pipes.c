@@ -17,7 +17,8 @@ enum { CAPACITY = 64 << 10 /* The default of Linux. */ };
 
 /* It exists while any end is open. */
 static struct fifo {
-    struct description *file; /* It is held, so that no other file gets its id. */
+    /* The pipe keeps its file open, so that no other file gets the file's id. */
+    struct description *file;
     struct end *ends;
     uint64_t reader_opens, writer_opens; /* These only grow. */
     size_t size;

@@ -12,7 +12,7 @@
 /* It fills the page after the code. */
 static struct clock_page {
     uint64_t monotonic_ns, wall_offset_ns, readings, calls;
-    uint64_t stack_pointer; /* That of the last reading. */
+    uint64_t stack_pointer; /* The stack pointer at the last reading of a clock. */
     uint64_t repeats;       /* The consecutive readings with that stack pointer. */
     uint64_t leap_ns;
 } *page;

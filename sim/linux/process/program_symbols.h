@@ -12,7 +12,8 @@ void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset);
 void symbols_forget(uint64_t address, size_t size);
 /* From then on, the locks of a mutex and the selects of Go are counted (call_counter.h). */
 void symbols_examine_all(void);
-extern const char *symbols_uncounted; /* The function for which that has failed, or NULL. */
+/* The name of a function whose calls cannot be counted, or NULL. */
+extern const char *symbols_uncounted;
 const char *symbols_function_at(uint64_t address); /* NULL: it has no name. */
 
 void breakpoints_arm(bool are_armed);

@@ -17,10 +17,10 @@ static struct timer {
     int signal; /* 0: it sends none. */
     int task;   /* 0: any task may take the signal. */
     union sigval value;
-    uint64_t deadline_us; /* Of the next expiry; DEADLINE_NEVER: none. */
+    uint64_t deadline_us; /* The time of the next expiry, or DEADLINE_NEVER. */
     uint64_t interval_us;
-    uint64_t expiries; /* Since a signal was last taken. */
-    int overruns;      /* Of the signal that was taken last. */
+    uint64_t expiries; /* The expiries since a task last took its signal. */
+    int overruns;      /* The overrun count of the signal that was taken last. */
 } timers[INTERVAL_TIMERS + TIMERS_MAX] = {
     [ITIMER_REAL] = {.clock = CLOCK_MONOTONIC, .signal = SIGALRM, .deadline_us = DEADLINE_NEVER},
     [ITIMER_VIRTUAL] = {.clock = CLOCK_PROCESS_CPUTIME_ID, .deadline_us = DEADLINE_NEVER},

@@ -67,8 +67,8 @@ struct file_operation {
     uint32_t inode;
     uint32_t directories[DIRECTORY_COUNT]; /* FILE_NAME; each may be INODE_NONE. */
     uint32_t replaced;                     /* FILE_NAME: the inode that loses the name. */
-    uint32_t size;   /* Of the data: the written bytes, or the name with its terminator. */
-    uint64_t offset; /* Of a write, or the new size. */
+    uint32_t size;   /* The size of the written bytes, or of the name with its terminator. */
+    uint64_t offset; /* The offset of a write, or the file's new size. */
     uint64_t number;
     int64_t time_ns;
     uint64_t follows; /* FILE_NAME: it depends on all changes of names up to this operation. */

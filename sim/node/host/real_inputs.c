@@ -23,7 +23,7 @@ static struct input {
 } inputs[INPUTS_MAX];
 static uint32_t known_count, read_count;
 
-/* It is in shared memory, or NULL. */
+/* The list is in memory that the children share; NULL: no list is kept. */
 static struct {
     size_t length;
     char text[LIST_SIZE];

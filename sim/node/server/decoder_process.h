@@ -10,7 +10,7 @@
 #include "base/os/process_group.h"
 
 struct decoder_process {
-    char path[PATH_MAX]; /* Of the decoder. */
+    char path[PATH_MAX]; /* The decoder's Python file. */
     uint32_t line;       /* The line of the description that names it. */
     pid_t owner;         /* The process that has started it. A forked one needs its own. */
     struct process_group group;

@@ -11,13 +11,13 @@ enum { CLIENT_ERROR_SIZE = PRINTED_LINE_SIZE + 2 * HOST_OPTION_NAME_SIZE };
 struct server_client {
     struct host *host;
     const struct host_config *config;
-    uint32_t operations;          /* Those of the description. */
+    uint32_t operations;          /* The operations that the description lists. */
     struct sparse_array requests; /* By number. Even the latest answer is checked. */
     uint64_t expired_number;      /* The requests up to this one no longer count as open. */
     uint64_t last_number;
     bool is_ready, has_succeeded;
     char not_ready_reason[200];
-    char long_error[CLIENT_ERROR_SIZE]; /* The last one that the history has cut. */
+    char long_error[CLIENT_ERROR_SIZE]; /* The last error that was too long for the history. */
     uint32_t leader;
     uint64_t term;
 };

@@ -27,7 +27,7 @@ struct connection {
 struct completion {
     uint64_t start, end;
     struct wire_range messages;
-    uint32_t previous; /* That of the same direction; 0: there is none. */
+    uint32_t previous; /* The previous completion of the same direction; 0: there is none. */
 };
 
 enum { SAMPLE_SIZE = 100 };

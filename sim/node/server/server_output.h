@@ -11,8 +11,9 @@
 
 enum {
     PRINTED_LINE_SIZE = 1000, /* The rest of a longer line is dropped. */
-    PRINTED_LINES_SHOWN = 42, /* Of server_output_add_lines(), with those that mark omissions. */
-    MOMENT_US = 100 * 1000    /* What a program does within this time may belong to one failure. */
+    /* server_output_add_lines() adds at most so many, including the marks of omissions. */
+    PRINTED_LINES_SHOWN = 42,
+    MOMENT_US = 100 * 1000 /* What a program does within this time may belong to one failure. */
 };
 
 struct printed_line {
@@ -36,8 +37,8 @@ struct server_output {
     /* Released signatures have the words of a cause that may be any line. Readers get one that is no frame. */
     struct output_cause any_cause, cause, cause_before;
     struct traceback {
-        struct stack_frame innermost; /* It is generic only if all are. */
-        uint64_t time_us;             /* That of the last frame. */
+        struct stack_frame innermost; /* This frame is generic only if all frames are. */
+        uint64_t time_us;             /* The time at which the last frame was printed. */
     } traceback;
 };
 

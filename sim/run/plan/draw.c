@@ -24,7 +24,8 @@ void profile_uniform(struct choice_probabilities *probabilities) {
 /* A failed send ends a connection, which would hide the faults of those that stay open. */
 void reset_rates(struct draw *d, enum profile profile) {
     fix_rates(profile, d->probabilities);
-    set_percent(d, CHOICE_UPGRADE, 20); /* It is asked only if there are two builds. */
+    /* This choice is taken only if a campaign has two builds. */
+    set_percent(d, CHOICE_UPGRADE, 20);
     set_percent(d, CHOICE_OPTION, 50);
     if (d->request->has_tcp_faults && between(d, 0, 3) != 0) set_percent(d, CHOICE_FAILED_SEND, 0);
 }

@@ -22,7 +22,7 @@ typedef void kind_draw(struct draw *d);
 kind_draw draw_fixed, draw_swarm, draw_reads, draw_changes, draw_load, draw_independent, draw_moves,
     draw_rounds, draw_pairs, draw_warm_up, draw_late_warm_up, draw_absence, draw_fill, draw_hot_key,
     draw_silence, draw_long_outage, draw_replacement, draw_large_snapshot;
-/* These follow the draw of every kind. The second depends on the final fault rates of the plan. */
+/* Both are called after the draw of every kind. draw_environment() needs the final fault rates of the plan. */
 void draw_clocks(struct draw *d);
 void draw_environment(struct draw *d);
 

@@ -54,7 +54,7 @@ struct saved_run {
     uint64_t at_step, digest;
     struct choice_list choices; /* Its items are owned after saved_run_load. */
     char *actions;              /* Text; NULL: it has none. Owned after saved_run_load. */
-    char *inputs;               /* The same. */
+    char *inputs;               /* As in real_inputs.h; NULL: it has none. Owned likewise. */
     bool is_bytes;              /* It has bytes instead of choices; outcome and digest are unknown,
                                  * and the build may be "". */
     uint32_t bytes_version;     /* The format of the bytes. */

@@ -17,8 +17,8 @@ struct recovery_times {
     uint64_t runs;
     uint64_t timeouts_us; /* The sum of their election timeouts. */
     uint64_t worst, worst_seed;
-    uint64_t longest_wait,
-        longest_wait_seed; /* Of a request to a store (request_waits.h); 0: none has waited. */
+    /* The longest wait of a request to a store (request_waits.h); 0: no request has waited. */
+    uint64_t longest_wait, longest_wait_seed;
     uint64_t buckets[RECOVERY_BUCKETS];
 };
 

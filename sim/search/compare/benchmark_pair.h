@@ -15,9 +15,9 @@ struct benchmark_builds {
         struct benchmark_timing timing;
         struct benchmark benchmarks[BENCHMARK_COUNT];
     } node, base;
-    const char *const
-        *old_signatures; /* Those of the base's seeds with default options, followed by NULL. */
-    uint32_t seeds_max;  /* For each benchmark. */
+    /* The signatures that the base has shown with default options, followed by NULL. */
+    const char *const *old_signatures;
+    uint32_t seeds_max; /* For each benchmark. */
 };
 
 /* It is all zeros if the benchmark has not run. */

@@ -36,15 +36,15 @@ struct wire_entry {
 struct wire_message {
     enum wire_kind kind;
     node_id source, target;
-    bool is_granted; /* Of a reply to a vote or a pre-vote. */
+    bool is_granted; /* Only a reply to a vote or a pre-vote sets it. */
     bool is_resent;  /* TCP has repeated the bytes of an earlier message. */
     uint64_t step;
     uint64_t term; /* A pre-vote and its reply have the term that the election would begin. */
     /* The last entry of a candidate or a snapshot, or the entry before those of an append. An acceptance has the
      * index up to which the logs match, and a rejection has the index of its append. */
     uint64_t index, index_term;
-    uint64_t commit; /* Of a snapshot, it equals the index. */
-    uint64_t hint;   /* Of a rejection: no later entry of the follower matches. */
+    uint64_t commit; /* The commit index. For a snapshot, it equals `index`. */
+    uint64_t hint;   /* A rejection says that no entry of the follower after this index matches. */
     uint32_t first_entry, entry_count;
 };
 

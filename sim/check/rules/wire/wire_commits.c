@@ -55,7 +55,8 @@ static bool is_half(const struct wire_checker *w, uint32_t count) {
     return count > 1 && 2 * count == w->voter_count;
 }
 
-/* The first two variants are safe in some designs, so each requires the copies that make it so. */
+/* Some designs safely commit with half of the nodes, or with copies that the leader has not heard of. A commit
+ * gets the variant of such a design only if those copies exist. */
 static enum variant_id select_variant(const struct wire_checker *w, const struct term_record *t,
                                       uint64_t index) {
     const uint32_t copies = most_copies(w, t->tip.entry, index);

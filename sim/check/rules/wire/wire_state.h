@@ -18,8 +18,9 @@ struct wire_node {
     /* Its syncs are numbered from 1. A crash abandons those that have not ended. */
     uint64_t syncs_begun, syncs_over, last_synced;
     uint64_t crash_step;
-    wire_id before_crash;   /* The last message of the run before that crash. */
-    wire_id before_loss;    /* The same for the last crash that may have destroyed durable data. */
+    wire_id before_crash; /* The last message of the run before that crash. */
+    /* The last message of the run before the last crash that may have destroyed durable data. */
+    wire_id before_loss;
     wire_id term_promise;   /* Its first promise in the newest term in which it has made one. */
     uint64_t term_seen;     /* The newest term of any message that has arrived there. */
     uint64_t commit_proven; /* The highest index that acknowledgements have allowed it to commit. */
@@ -34,9 +35,10 @@ struct wire_checker {
     struct findings *found;
     const struct wire_log *log;
     bool judges_syncs;
-    wire_id last;                   /* The last message that has been sent. */
-    uint64_t last_term, last_index; /* The highest that a candidate or a leader has sent. */
-    uint64_t commit_heard;          /* The highest commit index that has arrived at any node. */
+    wire_id last; /* The last message that has been sent. */
+    /* The highest term and index that a candidate or a leader has sent. */
+    uint64_t last_term, last_index;
+    uint64_t commit_heard; /* The highest commit index that has arrived at any node. */
 
     /* The nodes from 1 to this number vote; 0: the voters are unknown. Other voters may have decided the terms and
      * indexes up to the next two. */

@@ -18,22 +18,22 @@ struct shown_entry {
 struct term_record {
     uint64_t term;
 
-    /* Its branch. */
+    /* The branch of this term in the tree. */
     uint64_t lowest;           /* The lowest index that is known to have this term. */
     struct shown_entry parent; /* The entry before its first one. */
 
-    /* Its leader. */
+    /* The leader of the term. */
     node_id leader;               /* 0: none has sent anything. */
     wire_id first_message;        /* The first one of that leader. */
     wire_id request;              /* Its request for votes; 0: its log may be longer than `tip`. */
     struct shown_entry tip;       /* The last entry that its log is known to have. */
     struct shown_entry committed; /* The last entry whose commit it was the first to announce. */
 
-    /* Its followers. */
+    /* The followers of that leader. */
     node_set reached;                          /* A message of the leader has arrived at these. */
     struct shown_entry promises[NODE_MAX + 1]; /* The last entry that each has acknowledged. */
-    wire_id matches[NODE_MAX +
-                    1]; /* The highest acknowledgement of each that has reached the leader. */
+    /* The highest acknowledgement of each follower that has reached the leader. */
+    wire_id matches[NODE_MAX + 1];
 };
 
 /* The records are sorted by term. Adding one moves the others. */

@@ -15,7 +15,7 @@
 /* Each incarnation begins with all fields at 0. */
 struct hosted_node {
     bool wants_exit;          /* It stops at the end of its event. */
-    bool may_exit;            /* It had a reason of its own when it asked for that. */
+    bool may_exit;            /* The node had a permitted reason when it asked to exit. */
     bool is_new;              /* It has started on an empty disk. */
     uint32_t crash_call;      /* It crashes before this file call from now on, from 1; 0: no. */
     bool crashes_in_recovery; /* That crash is cancelled when its recovery ends. */

@@ -13,8 +13,8 @@ static inline bool wire_shows_roles(const struct cluster *c) {
     return wire_is_decoded(c) && cluster_count(c) > 1;
 }
 
-/* These two require wire_is_decoded(). The second returns the messages that the packet completes. */
-void wire_traffic_begin_run(struct cluster *c);
+void wire_traffic_begin_run(struct cluster *c); /* REQUIRES: wire_is_decoded(). */
+/* Returns the messages that the packet completes. REQUIRES: wire_is_decoded(). */
 struct wire_range wire_traffic_send(struct cluster *c, node_id source, node_id target,
                                     const void *packet, size_t size);
 

@@ -46,7 +46,7 @@ static const struct rate move_rates[] = {
     {CHOICE_STALL, {0, 0, 3, 15}},
 };
 
-/* Both kinds with rounds have these, and one of the next two tables. */
+/* Each of the two kinds with rounds has these rates, and those of one of the next two tables. */
 static const struct rate round_rates[] = {
     {CHOICE_ROUND_MUTE, {0, 0, 10, 40}},   {CHOICE_ROUND_OUTAGE, {0, 0, 5, 20}},
     {CHOICE_ROUND_CRASH, {0, 0, 15, 40}},  {CHOICE_ROUND_HASTE, {0, 10, 20, 60}},
