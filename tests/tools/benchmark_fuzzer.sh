@@ -29,6 +29,8 @@ printf '%s\n' '#!/bin/sh' '[ "$1" != run ] || set -- "$@" --check client-order' 
 chmod +x blind
 command_exits 3 "$@" --earlier earlier --trials 1 --seconds 2 --raftsim ./blind hosted:P01
 matches out '^rarer: hosted:P01, from [0-9.]+ \([0-9]+\) to 0.0 \(0\)$'
+# Two equal programs could differ on a busy machine, so now the earlier one is blind.
+ln -sf "$work/blind" earlier/build/raftsim
 command_exits 0 "$@" --earlier earlier --trials 1 --seconds 1 stale-vote.patch hosted:raft
 prints "too few findings to judge: hosted:raft" "0 rarer"
 command_exits 1 "$@" --earlier earlier hosted:unknown
