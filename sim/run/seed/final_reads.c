@@ -43,11 +43,21 @@ static void send(struct reader *r, node_id id, struct kv_request request) {
     if (cluster_listens(r->c, id)) perform(r, (struct action){ACTION_KV, id, .u.kv = request});
 }
 
-/* A liveness phase has no faults, and keeps its live quorum. */
+/* A scenario in manual mode has the actions of its seed, but neither its queue nor its latencies. The reads
+ * select the variant, and so must depend on neither. All pending events therefore get new, fixed times. */
+static void reschedule(struct cluster *c) {
+    enum { DELAYS_PER_TIMEOUT = 150 };
+    struct cluster_config *config = &c->config;
+    config->latency_us_min = config->latency_us_max = config->sync_us_min = config->sync_us_max =
+        config->election_us_min / DELAYS_PER_TIMEOUT;
+    link_quality_restore(c, cluster_ids(c), cluster_ids(c));
+    queue_clear(&c->queue);
+    c->is_manual = true;
+    cluster_release(c, c->choices);
+}
+
 static void end_faults(struct reader *r) {
     struct cluster *c = r->c;
-    if (c->is_liveness_phase) return;
-    link_quality_restore(c, cluster_ids(c), cluster_ids(c));
     perform(r, (struct action){.type = ACTION_END_FAULTS});
     FOR_EACH_NODE (id, r->members)
         if (c->processes[id].is_alive && c->processes[id].is_syncing)
@@ -107,8 +117,11 @@ static bool end_round(struct reader *r) {
 
 /* The first gets may still find the missed write, before a pending one replaces it. */
 static void read_key(struct reader *r, _Atomic uint64_t *heartbeat) {
+    /* A liveness phase has no faults, keeps its live quorum, and may continue afterwards. */
+    const bool has_faults = !r->c->is_liveness_phase;
+    if (has_faults || r->c->is_manual) reschedule(r->c);
     FOR_EACH_NODE (id, r->members) send(r, id, (struct kv_request){KV_GET, .key = r->key});
-    end_faults(r);
+    if (has_faults) end_faults(r);
     for (int round = 0; round < ROUNDS_MAX && !has_ended(r); round++) {
         begin_round(r);
         pass_timeout(r);
@@ -128,13 +141,14 @@ bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t 
                        .gets.first = c->kv_history.last + 1};
     struct choices none = CHOICES_NONE, *choices = c->choices;
     struct observer *observer = c->observer;
+    const struct cluster_config config = c->config;
     c->choices = &none;
     c->observer = NULL;
-    if (c->is_manual) cluster_release(c, &none);
     adversary_end(c);
     episode_end(c);
     read_key(&r, heartbeat);
     schedule_again(c, 0, EVENT_CLIENT, 0);
+    c->config = config;
     c->choices = choices;
     c->observer = observer;
     miss_end_reads(checks, &r.gets);

@@ -44,3 +44,11 @@ def test_an_ignored_stale_read_hides_no_lost_write(sim: Simulator) -> None:
 def test_a_finding_shrinks_to_its_variant(sim: Simulator, variant: str) -> None:
     scenario = sim.shrink(LOSING, f"{SIGNATURE}@{variant}", 10)
     assert sim.json(f"replay {scenario} --expect pass", 1).records("scenario")[0]["variant"] == variant
+
+
+def test_the_final_reads_select_the_same_variant_in_a_seed_and_in_its_scenario(sim: Simulator) -> None:
+    """They would not for about one lost write in ten if they used the seed's queue or latencies."""
+    seeds = [finding["seed"] for finding in sim.findings(LOSING, SIGNATURE, 300) if finding["variant"] == "lost-write"]
+    assert seeds
+    for seed in seeds:
+        assert "does not reproduce" not in sim.run(f"run {LOSING} --seed {seed} --export {seed}.scn --no-shrink", 1).text
