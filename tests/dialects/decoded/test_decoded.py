@@ -10,6 +10,7 @@ import pytest
 from support.simulator import BUDGET_FACTOR
 
 SEEDS = 400 if os.environ.get("FULL") else 15
+NODES_PER_PROCESS = 32  # A process can load only so many dialects.
 UNSEEN = "commit-quorum/announces-(too-early|old-term)@majority-unseen"
 # The signatures that a safe design may get, and the words by which their findings name it.
 DESIGNS = {
@@ -23,7 +24,8 @@ DESIGNS = {
 def judge(sim, seeds, nodes):
     """Returns the signatures of each node."""
     program = Path(shutil.which("raftsim")).resolve().parent / "tests/decoded_core"
-    rows = [line.split() for line in sim.shell(f"'{program}' {seeds} {' '.join(nodes)}").out.splitlines()]
+    groups = (nodes[first : first + NODES_PER_PROCESS] for first in range(0, len(nodes), NODES_PER_PROCESS))
+    rows = [line.split() for group in groups for line in sim.shell(f"'{program}' {seeds} {' '.join(group)}").out.splitlines()]
     assert [row[0] for row in rows if row[1] == "decoded" and int(row[2]) > 10 * seeds] == nodes
     return {node: [row[1] for row in rows if row[0] == node and row[1] != "decoded"] for node in nodes}
 

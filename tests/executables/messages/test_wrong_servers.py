@@ -53,6 +53,8 @@ WRONG_SERVERS = [
      [("os.fsync(file)", "pass"), ("os.fsync(directory)", "pass")]),
     ("promise-durable/acceptance-before-sync@without-restart", "failover", "without waiting for a sync",
      [("self.log[first:] = entries\n            self.save()", "self.log[first:] = entries")]),
+    ("promise-durable/acceptance-before-sync@after-restart", "killed", "reads at its start for durable",
+     [("os.fsync(file)", "pass"), ("self.save()  # A killed process", "pass  # A killed process")]),
     ("promise-durable/accepts-unsent-entry", "failover", None, [('"appended", self.commit)', '"appended", first - 1)')]),
     ("monotonic/acts-in-old-term@after-restart", "rivals", "does not store its term and vote",
      [(READ_STATE, "_, self.vote, self.log = json.load(file)")]),
@@ -70,7 +72,7 @@ def replay(sim, template, scenario, edits, options="", status=1):
     return sim.run(f"replay {scenario}.scn {NODE} {options}", status).out
 
 
-@pytest.mark.parametrize("scenario", ["failover", "rivals", "stale_request"])
+@pytest.mark.parametrize("scenario", ["failover", "killed", "rivals", "stale_request"])
 def test_the_template_passes(sim, template, scenario):
     assert "1 passed" in replay(sim, template, scenario, [], status=0)
 

@@ -15,6 +15,7 @@ def server(sim, recovery=RESAVE):
     source = Path("sample/server.py")
     assert RESAVE in source.read_text()
     source.write_text(source.read_text().replace(RESAVE, recovery))
+    sim.shell("sed -i '/^messages/d' sample/sample.server")  # Its early warnings would come before the harm.
     return "--node sample/sample.server --nodes 3 --steps 500"
 
 

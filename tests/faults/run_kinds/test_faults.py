@@ -28,11 +28,13 @@ EVIDENCE = {
     "shutdown": "shutdown NODE", "final-shutdown": "shutdown NODE", "stall": "stall NODE", "rare-stall": "stall NODE", "stall-crash": CRASH,
     "round-crash": CRASH, "round-outage": CRASH, "round-pause": "pause NODE", "round-mute": "cut SIDE -> OTHER",
     "hold-vote": "late reply in a later candidacy", "hold-acknowledgement": "late reply in a later leadership", "pair": "pair of crashes",
+    "round-rival": "two candidates of one term", "crash-voter": "crash just after a vote", "crash-rivals-voter": "crash just after a vote",
 }
 
 # The faults that need something, and the nodes that lack it. Their choices must never be made.
 LACKS = {
     "leave and join": ("replace", "library store executable"),
+    "decoded messages": ("round-rival crash-voter crash-rivals-voter", "library store"),
     "a second build": ("upgrade", "library store executable"),
     "HOST_WIPES and HOST_LASTING_ERRORS": ("wipe unreadable", "library store executable"),
     "HOST_DISCONNECTS, HOST_SHUTDOWNS and HOST_TASKS": ("reset shutdown final-shutdown stall", "library store"),
@@ -49,7 +51,6 @@ LACKS = {
 def create_server(sim):
     """The template gets a further write for each save, because `interrupt-writes` needs an event with three."""
     sim.run("new-node server server")
-    shutil.copy(ROOT / "sdk/server/python/raftsim_client.py", "server")  # Only the program itself finds its SDK.
     source, flush = Path("server/server.py"), "            file.flush()\n"
     assert flush in source.read_text()
     source.write_text(source.read_text().replace(flush, f"{flush}            file.write(' ')\n{flush}"))
@@ -62,8 +63,11 @@ def test_every_fault_that_is_on_happens(sim, node):
         create_server(sim)
     lacked = {label for labels, nodes in LACKS.values() if node in nodes.split() for label in labels.split()}
     wanted = " ".join(f"'{label}={evidence}'" for label, evidence in EVIDENCE.items() if label not in lacked)
-    census = Path(shutil.which("raftsim")).resolve().parent / "tests/fault_census"
-    out = sim.shell(f"'{census}' {argument} {SEEDS_MAX[node]} {wanted}").out
+    # Like raftsim, the program looks for the SDK beside its own directory.
+    Path("bin").mkdir()
+    Path("sdk").symlink_to(ROOT / "sdk")
+    shutil.copy(Path(shutil.which("raftsim")).resolve().parent / "tests/fault_census", "bin")
+    out = sim.shell(f"bin/fault_census {argument} {SEEDS_MAX[node]} {wanted}").out
     rows = {label: [flag == "1" for flag in flags] for label, *flags in map(str.split, out.splitlines())}
     on = {label for label, (is_fault, is_on, _, _) in rows.items() if is_on and (is_fault or label in EVIDENCE)}
     assert len(on - lacked) > 20

@@ -36,6 +36,8 @@ EXAMPLES = {
     "vote-count": ("../cited_causes/kept_votes.patch", "../cited_causes/kept_votes.scn"),
     "wall-clock": ("polls_wall_clock.patch", "wall-clock.scn"),
 }
+# Only decoded messages show these causes. The wrong servers of tests/executables/messages name them.
+OF_MESSAGES = {"lost-vote", "reply-before-sync", "unchecked-term", "unsynced-recovery"}
 
 
 def causes_in(output: str) -> set[str]:
@@ -59,7 +61,7 @@ def test_the_scenarios_of_the_mutants_name_all_other_causes_and_no_wrong_one(sim
     for head in HEADS:
         assert causes_in(findings[head["id"]]) <= set(head["cause"].split()), head["id"]
     assert len(TEXTS) == TABLE.count("{IF("), "a row of the table was not read"
-    assert causes_in(output) | set(EXAMPLES) == set(TEXTS)
+    assert causes_in(output) | set(EXAMPLES) | OF_MESSAGES == set(TEXTS)
 
 
 def mutants():
