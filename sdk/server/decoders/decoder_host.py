@@ -31,6 +31,8 @@ class Mistake(BaseException):
 def encode(m: object) -> bytes:
     """Returns a struct decoded_words, and the entries."""
     if isinstance(m, Append):
+        if not all(len(entry) == 2 and isinstance(entry[1], (bytes, bytearray, memoryview, str)) for entry in m.entries):
+            raise TypeError("each entry must be a pair of its term and its data, as bytes or str")
         entries = [ENTRY.pack(term, zlib.crc32(data.encode(errors="replace") if isinstance(data, str) else data))
                    for term, data in m.entries]
         return MESSAGE.pack(APPEND, 0, m.term, m.previous_index, m.previous_term, m.commit, 0, len(entries)) + b"".join(entries)

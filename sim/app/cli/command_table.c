@@ -161,7 +161,9 @@ const struct command_row command_table[] = {
      "first. No file is overwritten. The test of a 'new-node' project replays that directory.\n"
      "\n"
      "The test ends with 'expect no violation', so it skips the actions that the fix makes\n"
-     "impossible. It names no library or program; replay it with --node.\n",
+     "impossible. It names no library or program; replay it with --node.\n"
+     "\n"
+     "To measure how reliably the test fails, keep replays it with at least 8 other seeds.\n",
      "  raftsim keep raftsim-out/libnode.so-seed-85-vote-once.scn\n"
      "  raftsim keep bug.run --node ./node.py -o scenarios/lost-vote.scn\n"},
     {"report", command_report, "FILE [OPTION]...", 1, 1, NULL,

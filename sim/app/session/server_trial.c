@@ -181,10 +181,13 @@ static void report_decoded(const struct server_trial *t) {
 
 /* It is only a warning, because the seeds explain the failure, and it may be a known finding. */
 static void report_problem(const struct server_trial *t, struct verdict *verdict) {
+    const bool is_of_messages =
+        t->result.outcome == RUN_VIOLATED && message_is_of_wire(t->result.violation.message);
     verdict_add(verdict, EXIT_PASSED, "trial",
-                "a cluster of %u fails even without faults, so check the description and the "
-                "client%s: %s%s%s",
+                "a cluster of %u fails even without faults, so check %s%s: %s%s%s",
                 t->campaign.request.nodes_max,
+                is_of_messages ? "the decoder, and then the server"
+                               : "the description and the client",
                 t->measures_failover ? "" : ", or state the server's sizes with 'nodes = ...'",
                 t->problem, t->long_error[0] != 0 ? "; in full, " : "", t->long_error);
 }

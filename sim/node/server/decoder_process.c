@@ -25,7 +25,7 @@ void decoder_process_fail(struct decoder_process *p, const char *reason, char *d
         if (t.length > 0) fprintf(stderr, "| %s\n", printable);
     }
     process_group_stop(&p->group);
-    os_fail("line %u: the decoder %s", p->line, reason);
+    os_fail("line %u of the description: the decoder %s", p->line, reason);
     os_error.number = OS_ERROR_DESCRIPTION;
     subprocess_fail();
 }

@@ -12,6 +12,7 @@ READ = "    kind, _sender, term, *arguments = await stream.read_json()\n"
 @pytest.mark.parametrize("old, new, texts", [
     ("arguments[0])", "arguments[1])", ["decoder.py:20: yield Accepted", "IndexError", "in a datagram to port 7000: b'[\"appended\""]),
     ("arguments[0])", "None)", ["decoder.py:20: it yields Accepted(term=1, match_index=None)", "b'[\"appended\""]),
+    ("entries, commit)", "[(1, None)], commit)", ["decoder.py:18: it yields Append(", "each entry must be a pair of its term and"]),
     ("yield VoteReply(term, is_granted=True)", "yield term", ["decoder.py:15: it yields 1: it is no message"]),
     (READ, READ + "    while True: yield VoteReply(term, False)\n", ["decoder.py:11: it yields more messages than it has got bytes"]),
     (READ, READ + "    while True: pass\n", ["decoder.py:11: while True: pass", "it hangs", "b'[\"ask_vote\""]),
@@ -20,7 +21,7 @@ READ = "    kind, _sender, term, *arguments = await stream.read_json()\n"
     ("async def decode(", "async def other(", ["decoder.py has no function decode()"]),
     ("async def decode(", "def decode(stream): return []\nasync def other(", ["must be an 'async def'"]),
     ("async def decode(", "async def decode((", ["SyntaxError", "decoder.py"]),
-], ids=["exception", "field", "type", "flood", "hang", "exit", "module", "function", "not-async", "syntax"])
+], ids=["exception", "field", "entry", "type", "flood", "hang", "exit", "module", "function", "not-async", "syntax"])
 def test_a_mistake_names_its_line_and_the_bytes(sim, template, old, new, texts):
     template("decoder.py", old, new)
     result = sim.run(f"replay rivals.scn {NODE}", 2)
@@ -33,6 +34,12 @@ def test_writes_without_a_decoded_append_are_an_error(sim, template):
     result = sim.run(CAMPAIGN, 2)
     assert "the decoder has found no append with entries, although writes succeed" in result.err
     assert 'with port 7000: ["append"' in result.err
+
+
+def test_a_wrong_message_in_the_trial_run_points_to_the_decoder(sim, template):
+    template("server.py", "os.fsync(file)", "pass")
+    template("server.py", "os.fsync(directory)", "pass")
+    assert "fails even without faults, so check the decoder, and then the server" in sim.run(CAMPAIGN + " --no-shrink", 1).text
 
 
 def test_a_finding_says_if_the_decoder_has_missed_a_kind_of_message(sim, template):

@@ -79,7 +79,8 @@ static const char *const variant_causes[VARIANT_COUNT] = {
         "never reset.",
     [VARIANT_STALL_UNANSWERED] =
         "The leader loses a pending request, or never replies when it applies the command.",
-    [VARIANT_STALL_PUT] = "No leader is elected, or the leader waits for a peer without a deadline.",
+    [VARIANT_STALL_PUT] = 
+        "No leader is elected, the leader waits for a peer without a deadline, or a crash has lost acknowledged entries.",
     [VARIANT_STALL_GET] = "A node never learns of the new leader, or never applies its log up to the read index.",
     [VARIANT_STALL_COPY] = "The node no longer gets entries, or it has skipped or repeated one after a restart or a snapshot.",
     [VARIANT_STALL_WATCH] = "A watch that has fallen behind is not served again after a snapshot or a compaction.",
