@@ -36,7 +36,9 @@ for directory in /dev/shm /run/server; do
 done
 crash_once 'crash n1' legacy && has second 'the size is 3'
 describe './starting memory /dev/shm' 'requires = no-power-loss' && crash_once 'crash n1' && has second 'the size is 3'
-describe './starting memory run' && crash_once 'crash n1' && has second 'the size is 3'
+for directory in run /tmp; do
+    describe "./starting memory $directory" && crash_once 'crash n1' && has second 'the size is 3'
+done
 
 describe './starting huge' && expect 1 'limit of 64 GiB in one file' replay wait.scn "$@"
 describe './starting all-timers' && expect 1 'limit of 256 timers' replay wait.scn "$@"

@@ -97,6 +97,9 @@ static void use_fifo(void) {
     long total = 0;
     for (long size; (size = read(end.fd, bytes, sizeof bytes)) > 0;) total += size;
     assert(total == 100 * 1000 && poll(&end, 1, 0) == 1 && end.revents == POLLHUP);
+    const int writer = open("pipe", O_WRONLY);
+    signal(SIGPIPE, SIG_IGN);
+    assert(close(end.fd) == 0 && write(writer, bytes, 1) < 0 && errno == EPIPE);
     assert(unlink("pipe") == 0);
 }
 
@@ -141,9 +144,11 @@ static void use_interval_timer(void) {
     assert(setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL) == 0 && usleep(30000) == 0);
 }
 
-static timer_t start_timer(clockid_t clock, struct sigevent event, int flags, struct itimerspec setting) {
+static timer_t start_timer(clockid_t clock, struct sigevent event, int flags,
+                           struct itimerspec setting) {
     timer_t timer;
-    assert(timer_create(clock, &event, &timer) == 0 && timer_settime(timer, flags, &setting, NULL) == 0);
+    assert(timer_create(clock, &event, &timer) == 0 &&
+           timer_settime(timer, flags, &setting, NULL) == 0);
     return timer;
 }
 
@@ -153,8 +158,10 @@ static void use_posix_timers(void) {
     struct signalfd_siginfo record;
     struct itimerspec left, at = {0};
     sigemptyset(&set), sigaddset(&set, SIGRTMIN), sigprocmask(SIG_BLOCK, &set, NULL);
-    struct sigevent event = {.sigev_value.sival_int = 7, .sigev_signo = SIGRTMIN, .sigev_notify = SIGEV_SIGNAL};
-    const timer_t periodic = start_timer(CLOCK_MONOTONIC, event, 0, (struct itimerspec){{0, MS}, {0, MS}});
+    struct sigevent event = {
+        .sigev_value.sival_int = 7, .sigev_signo = SIGRTMIN, .sigev_notify = SIGEV_SIGNAL};
+    const timer_t periodic =
+        start_timer(CLOCK_MONOTONIC, event, 0, (struct itimerspec){{0, MS}, {0, MS}});
     usleep(10500);
     assert(sigwaitinfo(&set, &info) == SIGRTMIN && info.si_code == SI_TIMER && info.si_int == 7);
     assert(info.si_overrun >= 9 && timer_getoverrun(periodic) == info.si_overrun);
@@ -164,9 +171,15 @@ static void use_posix_timers(void) {
     clock_gettime(CLOCK_REALTIME, &at.it_value);
     at.it_value.tv_sec++;
     const timer_t absolute = start_timer(CLOCK_REALTIME, event, TIMER_ABSTIME, at);
-    assert(timer_gettime(absolute, &left) == 0 && (left.it_value.tv_sec > 0 || left.it_value.tv_nsec > 0));
+    assert(timer_gettime(absolute, &left) == 0 &&
+           (left.it_value.tv_sec > 0 || left.it_value.tv_nsec > 0));
     assert(read(signalfd(-1, &set, 0), &record, sizeof record) > 0 && record.ssi_int == 7);
     assert(time(NULL) >= at.it_value.tv_sec - 1);
+
+    const timer_t silent =
+        start_timer(CLOCK_MONOTONIC, (struct sigevent){.sigev_notify = SIGEV_NONE}, 0,
+                    (struct itimerspec){{0}, {0, MS}});
+    assert(usleep(2000) == 0 && timer_gettime(silent, &left) == 0 && left.it_value.tv_nsec == 0);
 
     /* The C library serves both with one signal. */
     for (int i = 0; i < 2; i++) {
@@ -194,7 +207,8 @@ static void *finish_later(void *unused) {
 
 /* With PROLOGUE, the program has a mutex function of its own, which begins with those instructions, and returns 0. */
 #ifdef PROLOGUE
-__asm__(".text\n.type pthread_mutex_lock, @function\npthread_mutex_lock: " PROLOGUE "\n.size pthread_mutex_lock, . - pthread_mutex_lock");
+__asm__(".text\n.type pthread_mutex_lock, @function\npthread_mutex_lock: " PROLOGUE
+        "\n.size pthread_mutex_lock, . - pthread_mutex_lock");
 #endif
 
 static void poll_under_lock(void) {
