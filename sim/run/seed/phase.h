@@ -35,6 +35,7 @@ struct phase {
     struct {
         bool is_late, has_absence;
         uint64_t applied, end; /* The highest applied index, and the one that ends the warm-up. */
+        uint64_t events;       /* The cluster's count of events when the warm-up began. */
     } warm_up;
 };
 

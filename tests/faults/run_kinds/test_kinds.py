@@ -46,6 +46,17 @@ def test_a_kind_reaches_its_aim(sim, node, kind):
     assert any(map(reaches, range(1, 1 + BUDGET_FACTOR * MEAN_SEEDS)))
 
 
+def test_an_executable_that_floods_the_network_has_a_short_warm_up(sim):
+    sim.run("new-node server flood")
+    source, line = sim.work / "flood/server.py", "        self.broadcast()\n        self.advance_commit()\n"
+    assert line in source.read_text()
+    source.write_text(source.read_text().replace(line, line + """        for _ in range(300 if 10 < len(self.log) < 100 else 0):
+            self.replicate(self.peers[0]), self.replicate(self.peers[1])
+"""))
+    summary = sim.json("run --node flood/sample.server --nodes 3 --profile absence --seed 1").summary
+    assert summary["kinds"]["absence"]["runs"] == 1 and summary["sometimes"]["warm-up completed"] == 0
+
+
 def test_every_kind_is_tested(sim):
     profiles = {line.split()[0] for line in sim.run("list profiles").out.splitlines() if line[0] != " "}
     assert profiles - {"adversary", "mixed"} == {kind for kinds in KINDS.values() for kind in kinds}
