@@ -57,5 +57,6 @@ states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) r
 states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
 states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
 states ../docs/evidence/rediscovery.md "find $(found blind-executables.tsv 4) regressions"
+states ../docs/evidence/rediscovery.md "they find $(found blind-executables.tsv 6),"
 states ../README.md "**$(found blind-executables.tsv 4)** other regressions"
 exit $code
