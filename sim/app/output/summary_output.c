@@ -309,7 +309,8 @@ void summary_print_caveats(FILE *out, const struct summary *s) {
     const struct tally *t = &r->tally;
     const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
     unchecked_print(out, c, &t->exemptions, s->is_verbose);
-    if (campaign_rules_off(c).has_messages && t->runs > 0 && t->failures == 0 && t->counts[COVERAGE_SNAPSHOT_SENT] == 0)
+    if (campaign_rules_off(c).has_messages && t->runs > 0 && t->failures == 0 &&
+        t->counts[COVERAGE_SNAPSHOT_SENT] == 0)
         fputs("note: no snapshot was ever sent; make the server compact its log sooner to test "
               "that\n",
               out);

@@ -158,7 +158,7 @@ struct rules_off rules_off_for(const struct node_impl *impl, enum level level) {
 
 check_set rules_off_checks(const struct rules_off *off) {
     check_set set = CHECK_ALL;
-    for (int m = 0; m < MESSAGE_COUNT; m++)
+    for (enum message_id m = 0; m < MESSAGE_COUNT; m++)
         if (!off->is_off[m] && rules_off_applies(off, m)) set &= ~check_bit(message_table[m].check);
     return set;
 }
