@@ -16,6 +16,11 @@ for mode in exe $(is_full && echo pie); do
     done
 done
 
+# This program has text relocations, so the dynamic linker changes the protection of its code.
+command_exits 0 go build -ldflags='-s -w -linkmode=external -extldflags=-pie' -o selecting "$programs/selecting.go"
+readelf --dynamic selecting >dynamic && has dynamic TEXTREL
+simulate wait.scn && has simulated laps
+
 # The last build is stripped. Earlier releases did not stall such a program at its locks.
 describe './selecting lock'
 printf '%s\n' 'cluster 1' 'set kernel-model linux' 'run 100ms' 'stall n1 7ms in "main.lock"' 'run 1s' >stall.scn

@@ -189,9 +189,22 @@ void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset) 
     if (!processor_hides_rdrand) replace_random_device(c);
 }
 
+static bool overlaps(const struct code *c, uint64_t address, size_t size) {
+    return c->address < address + size && address < c->address + c->size;
+}
+
+/* The dynamic linker makes code writable if the file has text relocations. That is harmless before the
+ * first breakpoint, but afterwards the protection could keep us from removing one. */
+void symbols_protect(uint64_t address, size_t size) {
+    bool is_examined = false;
+    for (const struct code *c = codes; c != NULL; c = c->next)
+        is_examined |= c->is_examined && overlaps(c, address, size);
+    if (is_examined) symbols_forget(address, size);
+}
+
 void symbols_forget(uint64_t address, size_t size) {
     for (struct code **link = &codes, *c; (c = *link) != NULL;) {
-        if (c->address >= address + size || address >= c->address + c->size) {
+        if (!overlaps(c, address, size)) {
             link = &c->next;
             continue;
         }

@@ -10,6 +10,8 @@
 /* These addresses now hold code of this real file, or they may hold anything else. */
 void symbols_add(uint64_t address, size_t size, int real_file, uint64_t offset);
 void symbols_forget(uint64_t address, size_t size);
+/* The program changes the protection of these addresses, and they remain executable. */
+void symbols_protect(uint64_t address, size_t size);
 /* From then on, the locks of a mutex and the selects of Go are counted (call_counter.h). */
 void symbols_examine_all(void);
 /* The name of a function whose calls cannot be counted, or NULL. */
