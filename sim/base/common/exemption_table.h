@@ -144,8 +144,8 @@ EXEMPTION(TIMEOUT_IN_TICKS, "timeout-in-ticks", SAFE, "hosted:raft+ticks", \
     "A node may count its timeout in ticks of a heartbeat interval, of which the first can come at once.", \
     MESSAGE_TIMER_NOT_RESET) \
 EXEMPTION(REQUEST_OF_WINNER, "request-of-winner", SAFE, "hosted:raft+late-vote-requests", \
-    "A request for votes may leave when its sender has already won, as that of a sole voter to its learners does. It is no heartbeat.", \
-    MESSAGE_TIMER_NOT_RESET) \
+    "A request for votes may leave when its sender has already won, as that of a sole voter to its learners does. It is no heartbeat, and its reply grants no lease.", \
+    MESSAGE_TIMER_NOT_RESET, MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \
 EXEMPTION(AMBIGUOUS_REPLY, "ambiguous-reply", OFF, "hosted:raft+adopts-commit", \
     "A follower's packet may be no reply if it leaves with another, before a sync ends, or as the follower enters the term. Its later packets count.", \
     MESSAGE_NEEDLESS_STEP_DOWN, MESSAGE_VOTE_WITHIN_LEASE, MESSAGE_PREVOTE_WITHIN_LEASE) \

@@ -102,12 +102,6 @@ static bool has_ambiguous_reply(const struct checks *k, const struct observation
            (count == 1 && may_wait_for_disk(o->cluster, o->node));
 }
 
-static bool may_be_vote_request(const struct checks *k, const struct cause *cause) {
-    if (sees(k, SEES_PLAIN_REPLIES)) return false;
-    const struct leader_record *r = leader_of(k, cause->led_term);
-    return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
-}
-
 /* A task may sleep until a timer that is overdue. A deferred status may also hide the event that has
  * ended a role. */
 static bool has_delayed_task(const struct checks *k, const struct observation *o) {
@@ -143,7 +137,7 @@ void check_contact_step(struct checks *k, const struct observation *o) {
         *last = (struct last_contact){.leader = cause->source,
                                       .at_us = cause->now_us,
                                       .step = cause->step,
-                                      .is_request = may_be_vote_request(k, cause),
+                                      .is_request = unseen_may_be_vote_request(k, cause),
                                       .is_delayed = is_delayed};
     }
 }

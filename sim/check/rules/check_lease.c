@@ -50,6 +50,8 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (is_exempt(k, EXEMPTION_RELEASED_LEASE, message, is_released(k, l, candidate, term))) return;
     if (is_exempt(k, EXEMPTION_LATE_REPLY, message, r->reply == LEASE_REPLY_LATE)) return;
     if (is_exempt(k, EXEMPTION_AMBIGUOUS_REPLY, message, r->reply == LEASE_REPLY_AMBIGUOUS)) return;
+    if (is_exempt(k, EXEMPTION_REQUEST_OF_WINNER, message, r->reply == LEASE_REPLY_TO_WINNER))
+        return;
     if (is_exempt(k, EXEMPTION_UNSEEN_TRANSFER, message,
                   unseen_may_have_transferred(k, l->term, 0)))
         return;
@@ -95,7 +97,9 @@ static void note_election(struct checks *k, const struct observation *o) {
 
 static enum lease_reply classify_reply(const struct checks *k, const struct observation *o) {
     if (cluster_may_have_delayed_task(o->cluster, o->node)) return LEASE_REPLY_LATE;
-    return unseen_reply_may_be_request(k, o) ? LEASE_REPLY_AMBIGUOUS : LEASE_REPLY_PROMPT;
+    if (unseen_reply_may_be_request(k, o)) return LEASE_REPLY_AMBIGUOUS;
+    return unseen_may_be_vote_request(k, &o->step->cause) ? LEASE_REPLY_TO_WINNER
+                                                          : LEASE_REPLY_PROMPT;
 }
 
 /* The promise of a node of node.h ends when its timer fires, which a scenario or a slack in the order

@@ -103,6 +103,7 @@ struct read_shadow {
     enum lease_reply {
         LEASE_REPLY_LATE,      /* It may have left after the event of the leader's packet. */
         LEASE_REPLY_AMBIGUOUS, /* It may have been a request, which promises nothing. */
+        LEASE_REPLY_TO_WINNER, /* It may have answered a late request for votes. */
         LEASE_REPLY_PROMPT,
     } reply;
     uint64_t requested_term; /* The last term in which it started an election on request. */

@@ -99,6 +99,13 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
            unseen_still_leads(k, cause->source, v->term);
 }
 
+/* True if a packet of a leader may be a request for votes that left late. */
+static inline bool unseen_may_be_vote_request(const struct checks *k, const struct cause *cause) {
+    if (sees(k, SEES_PLAIN_REPLIES)) return false;
+    const struct leader_record *r = leader_of(k, cause->led_term);
+    return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
+}
+
 /* True if what looks like a reply may be a request. Packets are opaque, and a node that learns a term
  * from the leader's refusal may ask for pre-votes again at once. */
 static inline bool unseen_reply_may_be_request(const struct checks *k,
