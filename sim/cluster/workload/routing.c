@@ -21,6 +21,17 @@ void routing_follow(struct cluster *c, struct client *client, node_id named) {
     client->leader = client->is_named ? named : after(c, client->turn);
 }
 
+/* A node that reports no commit index shows a commit only by applying a command, so its other entries
+ * would count for ever. */
+static bool has_many_uncommitted(const struct cluster *c, node_id id) {
+    const struct node_view *v = cluster_view(c, id);
+    const uint64_t limit = c->log_max[id] / 4;
+    uint64_t count = v->last - v->commit;
+    for (uint64_t i = v->last; i > v->commit && count > limit && !node_knows_commit(c->impl); i--)
+        count -= c->impl->entry(cluster_node(c, id), i).type != NODE_COMMAND;
+    return count > limit;
+}
+
 /* A log without limit would outgrow the simulator's if clients continued while nothing is committed.
  * Clients also wait for a hosted node that is slower than they are, because its heartbeats queue up
  * behind their requests. A leader without an entry of its term gets one in spite of uncommitted
@@ -32,7 +43,7 @@ bool client_may_ask(const struct cluster *c, node_id id) {
         return false;
     const struct node_view *v = cluster_view(c, id);
     return !cluster_supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
-           v->last - v->commit <= c->log_max[id] / 4 || v->last_term != v->term;
+           v->last_term != v->term || !has_many_uncommitted(c, id);
 }
 
 /* A node outside the live quorum may be blocked by its disk for ever, so no client waits for it. Nor
