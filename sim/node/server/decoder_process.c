@@ -68,7 +68,8 @@ static void transfer(struct decoder_process *p, short direction, void *bytes, si
             fail_with_output(p, "fails");
         } else if (poll(files, 2, POLL_MS) == 0) {
             subprocess_beat();
-            if ((waited_ms += POLL_MS) > 1000 * WAIT_SECONDS_MAX) fail_with_output(p, "hangs");
+            waited_ms += POLL_MS;
+            if (waited_ms > 1000 * WAIT_SECONDS_MAX) fail_with_output(p, "hangs");
         }
     }
 }
