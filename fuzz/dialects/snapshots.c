@@ -35,11 +35,14 @@ static bool catch_up_first(struct layer *l, struct item *item) {
     return false;
 }
 
-/* Restoring may take long, so it needs a cause that ends with the faults. */
+/* Restoring may take long, so it needs a cause that ends with the faults. A follower whose log is full
+ * asks for the leader's snapshot until it has it, so that snapshot is no such cause. */
 static bool is_outdated(const struct raft *r, const struct item *event) {
     const struct raft_message *chunk = message_of(event, EVENT_PACKET, RAFT_CHUNK);
     const struct raft_message *append = message_of(event, EVENT_PACKET, RAFT_APPEND);
-    return chunk != NULL ? chunk->index < r->commit : append != NULL && append->term < r->term;
+    if (chunk == NULL) return append != NULL && append->term < r->term;
+    const bool is_full = r->last - r->snapshot.index >= RAFT_LOG_MAX - RAFT_TAIL_MAX;
+    return chunk->index < r->commit && !is_full;
 }
 
 static void roll_back(struct layer *l, const struct item *event) {
