@@ -6,10 +6,11 @@
 
 void tentative_begin(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    bool is_sole_voter = shadow_is_sole_voter(shadow_acting(k, o->node), o->node);
+    bool may_be_sole_voter =
+        !shadow_knows_voters(k) || shadow_is_sole_voter(shadow_acting(k, o->node), o->node);
     bool is_durable = n->term >= o->after->term; /* Without SEES_DISK, only a crash shows that. */
     bool continues_series = n->tentative.term > n->term;
-    n->tentative.term = is_sole_voter && !is_durable ? o->after->term : 0;
+    n->tentative.term = may_be_sole_voter && !is_durable ? o->after->term : 0;
     n->tentative.revealing_write = UINT64_MAX;
     if (!continues_series) n->first_tentative = n->tentative;
 }
