@@ -31,7 +31,7 @@ const char *explanation_design(enum variant_id variant) {
         return "your leader uses its match indexes only to commit later entries";
     if (variant == VARIANT_ANNOUNCED_UNSEEN)
         return "your leader learns of commits in another way, such as from its followers or "
-               "through a relay";
+               "through a relay, or half of an even number of voters may commit";
     if (variant == VARIANT_ANNOUNCED_HALF)
         return "half of an even number of voters may commit in your design";
     if (variant == VARIANT_DISRUPTION_SUCCESSOR) return "your leader chooses its successor itself";

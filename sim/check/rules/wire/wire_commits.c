@@ -60,9 +60,7 @@ static bool is_half(const struct wire_checker *w, uint32_t count) {
 static enum variant_id select_variant(const struct wire_checker *w, const struct term_record *t,
                                       uint64_t index) {
     const uint32_t copies = most_copies(w, t->tip.entry, index);
-    if (copies >= wire_majority(w))
-        return is_half(w, node_set_count(counted(w, t, index))) ? VARIANT_ANNOUNCED_HALF
-                                                                : VARIANT_ANNOUNCED_UNSEEN;
+    if (copies >= wire_majority(w)) return VARIANT_ANNOUNCED_UNSEEN;
     return is_half(w, copies) ? VARIANT_ANNOUNCED_HALF : VARIANT_ANNOUNCED_OTHER;
 }
 
