@@ -70,7 +70,9 @@ void draw_environment(struct draw *d) {
     draw_file_calls(d, impl);
     if (d->request->is_server) draw_sockets(d, impl);
     assert(!has_rate(d, CHOICE_KV_CALL));
-    if (d->request->is_store) set_percent(d, CHOICE_KV_CALL, call_percents[between(d, 0, 3)]);
+    /* Calls of own operations would use up the steps that a hot key needs for its writes. */
+    if (d->request->is_store && d->kind != PROFILE_HOT_KEY)
+        set_percent(d, CHOICE_KV_CALL, call_percents[between(d, 0, 3)]);
     for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT; f++)
         assert(config_get(&of_kind, f) == 0 || config_get(&of_kind, f) == config_get(d->config, f));
 }

@@ -194,10 +194,20 @@ static void ask_awaited_voter(struct cluster *c) {
                              .key = kv_at(&c->kv_history, c->kv.first_write)->key});
 }
 
+/* A stall of the server would leave so many writes open that the clients must give up their key. */
+static bool has_pending_writes(const struct kv_history *h, uint32_t key) {
+    enum { PENDING_MAX = 2 };
+    uint32_t count = 0;
+    FOR_EACH_OF_KEY (id, h, key)
+        count += kv_at(h, id)->result == KV_PENDING && kv_is_write(kv_at(h, id)->type);
+    return count >= PENDING_MAX;
+}
+
 static bool contend(struct cluster *c, node_id id) {
     struct kv_contention *w = &c->kv.contention;
     const bool is_hot = choose(c, CHOICE_KV_HOT, 2) != 0;
     if (w->rivals == 0) w->slot = is_hot ? 0 : choose(c, CHOICE_KV_KEY, KV_KEYS);
+    if (is_hot && has_pending_writes(&c->kv_history, w->keys[w->slot])) return false;
     struct kv_request r = {.key = use_key(c, &w->keys[w->slot], is_hot)};
     const enum kind kind = choose_kind(c, r.key);
     r.type = (uint8_t)type_of(c, kind);

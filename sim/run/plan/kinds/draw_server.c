@@ -7,6 +7,8 @@ void draw_hot_key(struct draw *d) {
     struct cluster_config *config = d->config;
     draw_features(d);
     set_percent(d, CHOICE_KV_HOT, 100);
+    set_percent(d, CHOICE_KV_TYPE, 30); /* Most requests are puts at the leader. */
+    set_percent(d, CHOICE_KV_NODE, 10);
     set_percent(d, CHOICE_CRASH, between(d, 0, 4));
     config->nodes = profile_usual_nodes(d->request);
     config->latency_us_min = config->sync_us_min = 10;
