@@ -6,7 +6,8 @@ static bool is_majority(raft_set voters, raft_set set) {
     return 2 * __builtin_popcountll(voters & set) > __builtin_popcountll(voters);
 }
 
-/* The leader sends only durable entries, and replaces none of its own term. */
+/* The leader sends only durable entries, and replaces none of its own term. After a corruption the core
+ * recovers only what its leader has committed, so this dialect does not declare that fault. */
 static void commit_with_leader(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
     if (event->type != EVENT_SYNCED) return;

@@ -20,7 +20,7 @@ const struct dialect dialect_table[] = {
      "A follower commits an entry of its term if it and the leader are a quorum, and both have "
      "synced it. It shows that entry to no client.",
      .includes = "durable-appends leader-reads", .conflicts = "replies-everywhere",
-     .removes = HOST_MEMBERSHIP, .hooks = &follower_commits},
+     .removes = HOST_MEMBERSHIP | HOST_FILE_CORRUPTION, .hooks = &follower_commits},
     {"adopts-commit", "A leader adopts the commit index of a follower that is ahead of it.",
      .hooks = &adopts_commit},
     {"quorum-per-entry",
