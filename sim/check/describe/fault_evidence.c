@@ -87,7 +87,10 @@ static bool is_related_in_store(const struct choice_of_faults *s, const struct p
 
 static void add_clues(const struct fault_history *h, struct choice_of_faults *s,
                       const struct past_fault *f, enum past_kind kind) {
-    if (kind == PAST_CLOCK && f->action == ACTION_WALL) clue_add(s->v, CLUE_WALL_JUMP);
+    /* A jump before the leader's message cannot shorten the timeout that begins with it. */
+    if (kind == PAST_CLOCK && f->action == ACTION_WALL &&
+        (s->v->message != MESSAGE_TIMER_NOT_RESET || f->step >= s->first_step))
+        clue_add(s->v, CLUE_WALL_JUMP);
     if (s->v->variant == VARIANT_VICTORY_EARLY) return; /* No write bears on missing votes. */
     if (kind == PAST_CALL && strstr(f->text, "() fails for ") != NULL &&
         strstr(f->text, "pread()") == NULL && h->crashes[f->node].step < f->step)

@@ -127,12 +127,13 @@ static enum variant_id classify_copies(const struct checks *k, node_id leader, u
 
 /* The copy of a learner explains the commit only if it would complete the quorum. Any other node may have
  * been a voter until this very commit. */
-static void cite_non_voter(struct checks *k, node_id id, const struct node_members *members,
-                           node_set durable) {
+static void cite_non_voter(struct checks *k, node_id id, uint64_t index, tree_id record,
+                           const struct node_members *members, node_set durable) {
     if (id == 0 || node_set_has(members_voting(members), id)) return;
     const bool is_learner = node_set_has(members->learners, id);
     check_clue(&k->found, CLUE_NON_VOTER,
                is_learner && members->outgoing == 0 &&
+                   chain_record_in(&k->chain, &k->nodes[id].memory, index) == record &&
                    shadow_is_majority_with_others(members, durable | node_bit(id)));
     check_cite(&k->found, 0, id,
                "n%u, whose packet has led to the commit, is %s of that configuration", id,
@@ -160,7 +161,7 @@ void commit_report_too_few_copies(struct checks *k, const struct observation *o,
     check_cite(&k->found, 0, 0, "entry %llu is durable on %s of %s",
                (ull)cluster_own_index(k->cluster, index), nodes_text(voters & durable).text,
                members_text(members).text);
-    cite_non_voter(k, source, members, durable);
+    cite_non_voter(k, source, index, record, members, durable);
     if (variant != VARIANT_COPIES_UNSYNCED) history_cite_reelection(k, by.id, by.term);
     if (node_set_has(missing, source)) cite_missing_copy(k, source, index, record);
     FOR_EACH_NODE (id, missing)
