@@ -61,7 +61,7 @@ Test(kinds, a_rare_kind_has_an_early_seed) {
         const struct profile_row *row = &profile_table[k];
         if (row->share[LEVEL_CALLS] == 0 || row->share[LEVEL_CALLS] > 100) continue;
         cr_assert(row->first_seed >= 1 && row->first_seed <= 1000, "%s", row->name);
-        cr_assert_eq(profile_of(&r, row->first_seed), k, "%s", row->name);
+        cr_assert_eq(profile_of(&r, row->first_seed), (enum profile)k, "%s", row->name);
     }
 }
 
