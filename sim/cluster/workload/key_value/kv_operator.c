@@ -23,8 +23,8 @@ static bool ask(struct cluster *c, const char *name, node_id member,
     if (last != NULL &&
         c->clock_us < last->ended.at_us + c->config.election_us_max / cluster_count(c))
         return false;
-    node_id id = last != NULL ? (node_id)(last->node % cluster_count(c) + 1)
-                              : leader_presumed(c, cluster_ids(c));
+    node_id id = (node_id)(last != NULL ? last->node % cluster_count(c) + 1
+                                        : leader_presumed(c, cluster_ids(c)));
     if (id == 0) id = 1;
     kv_lane_find_listener(c, &id);
     return kv_lane_send(c, &(struct kv_lane){0}, id,
