@@ -13,8 +13,8 @@ scenario() {
     printf '%s\n' 'cluster 3' 'set stall-limit 10' 'elect n1' 'put n1 k1 v1' 'run 500ms' "$@" >"$name.scn"
 }
 
-# n3 misses the addition, and returns under the new member.
-scenario whole 'leave n2 via n1' 'run 500ms' 'stop n2' 'stop n3' 'wipe n2' 'join n2 via n1' 'restart n2' 'run 1s' 'elect n2' \
+# n3 misses the addition, and returns under the new member. n2 stops first, because it could depose n1 once it is removed.
+scenario whole 'stop n2' 'leave n2 via n1' 'run 500ms' 'stop n3' 'wipe n2' 'join n2 via n1' 'restart n2' 'run 1s' 'elect n2' \
     'restart n3' 'run 1s' liveness
 expect 0 '1 passed' replay whole.scn --node members/none.server --trace
 prints 'leave n2 via n1 succeeds' 'join n2 via n1 succeeds'

@@ -61,8 +61,8 @@ echo 'key-value/never-written* | The client returns null' >known.txt
 expect_json 0 'any(records("warning")[]; .kind == "trial")' run --node null/sample.server "$@" --known known.txt
 
 template raises client.py 's/return ask(f"get {key}")/& or {}[key]/'
-expect 0 'no node can read an absent key' run --node raises/sample.server "$@"
-prints KeyError
+"$raftsim" run --node raises/sample.server "$@" >out 2>err # A run also stalls if its final reads meet such a key.
+prints 'no node can read an absent key' KeyError
 
 template unread client.py 's/ask(f"local {key}")/None/'
 expect 3 'fails even without faults' run --node unread/sample.server "$@" --set stall-limit=5

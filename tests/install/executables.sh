@@ -5,7 +5,7 @@ set -eu
 . "$(dirname "$0")/debian_root.sh"
 
 fresh executables testing
-install_packages executables 'sudo ca-certificates g++ gdb golang-go procps python3-venv python3-msgpack python3-protobuf default-jdk-headless'
+install_packages executables 'sudo ca-certificates g++ gdb golang-go procps python3-venv python3-msgpack python3-protobuf default-jdk-headless rustc'
 echo 'user ALL=(ALL) NOPASSWD: ALL' >"$work/executables/etc/sudoers.d/user"
 clone_into "$work/executables/opt/raftsim"
 as_user executables <<'SCRIPT'
