@@ -77,6 +77,20 @@ static void expect(bool is_wrong, enum message_id message) {
     if (is_wrong) cr_assert_eq(found.violation.message, message, "%s", found.violation.text);
 }
 
+Test(wire_checker, a_crash_may_leave_the_last_vote_in_the_next_term) {
+    enum { RECOVERED, NO_CRASH, OTHER_CANDIDATE, LATER_TERM, CASE_COUNT };
+    for (int which = 0; which < CASE_COUNT; which++) {
+        const node_id candidate = which == OTHER_CANDIDATE ? 3 : 1;
+        const uint64_t term = which == LATER_TERM ? 3 : 2;
+        begin();
+        elect(1, 2, 1, (struct log_key){0});
+        if (which != NO_CRASH) wire_checker_crash(&checker, 2, DISK_IS_DURABLE);
+        DELIVER(LINK(candidate, 2, VOTE, term));
+        SEND(LINK(2, candidate, VOTE_REPLY, term), .is_granted = true);
+        expect(which != RECOVERED, MESSAGE_WIRE_UNSYNCED_VOTE);
+    }
+}
+
 Test(wire_checker, a_sync_must_begin_after_the_entry_has_arrived) {
     for (int is_early = 0; is_early < 2; is_early++) {
         begin_with_entry();

@@ -125,5 +125,6 @@ void wire_checker_crash(struct wire_checker *w, node_id id, enum crashed_disk di
     n->before_crash = w->last;
     n->at_crash.term_promise = n->term_promise;
     n->at_crash.term_seen = n->term_seen;
+    n->at_crash.last_choice = n->last_choice;
     n->at_crash.held = wire_promised(w, id, UINT64_MAX);
 }

@@ -85,7 +85,7 @@ static bool cast_vote(struct wire_checker *w, wire_id id, node_id choice) {
     const struct wire_message *m = wire_at(w->log, id);
     struct ballot *b = wire_ballot(w, m->source, m->term);
     if (b->choice == 0) {
-        b->choice = choice;
+        b->choice = w->nodes[m->source].last_choice = choice;
         b->vote = id;
         return true;
     }
@@ -117,8 +117,15 @@ static void report_unrequested(struct wire_checker *w, wire_id id) {
     wire_cite_absence(w, WIRE_VOTE, "request for a vote");
 }
 
-/* A vote for the node that already leads the term elects nobody. A node that had met the term before its last crash
- * may have recovered with that vote, and so need not write it again. */
+/* A node that had met the term before its last crash may have recovered with that vote. So may one that crashed as it
+ * began the next term itself, after writing that term but before replacing its last vote. */
+static bool may_have_recovered_vote(const struct wire_checker *w, const struct wire_message *m) {
+    const uint64_t term_seen = w->nodes[m->source].at_crash.term_seen;
+    return m->term <= term_seen ||
+           (m->term == term_seen + 1 && m->target == w->nodes[m->source].at_crash.last_choice);
+}
+
+/* A vote for the node that already leads the term elects nobody. */
 void wire_judge_vote(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     const struct arrival request =
@@ -134,7 +141,7 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
     if (!cast_vote(w, id, m->target)) return;
     require_up_to_date(w, id, &request, wire_promised(w, m->source, m->term));
     if (!w->judges_syncs || wire_has_synced_since(w, m->source, &request)) return;
-    if (m->term <= w->nodes[m->source].at_crash.term_seen) return;
+    if (may_have_recovered_vote(w, m)) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_VOTE, .node = m->source, .candidate = m->target,
                .term = m->term);
     wire_cite_arrival(w, &request);

@@ -23,10 +23,12 @@ struct wire_node {
     wire_id before_loss;
     wire_id term_promise;   /* Its first promise in the newest term in which it has made one. */
     uint64_t term_seen;     /* The newest term of any message that has arrived there. */
+    node_id last_choice;    /* The node that got its last vote. */
     uint64_t commit_proven; /* The highest index that acknowledgements have allowed it to commit. */
     struct {
         wire_id term_promise;
         uint64_t term_seen;
+        node_id last_choice;
         struct held_entry held;
     } at_crash;
 };
