@@ -29,6 +29,11 @@ def test_a_mistake_names_its_line_and_the_bytes(sim, template, old, new, texts):
     assert not [text for text in texts if text not in result.err]
 
 
+def test_a_decoder_that_disables_its_watchdog_and_hangs_is_an_error(sim, template):
+    template("decoder.py", READ, READ + "    import signal, time; signal.setitimer(signal.ITIMER_REAL, 0); time.sleep(3600)\n")
+    assert "hangs" in sim.run(f"replay rivals.scn {NODE}", 2).err
+
+
 def test_writes_without_a_decoded_append_are_an_error(sim, template):
     template("decoder.py", 'kind == "append"', 'kind == "apend"')
     result = sim.run(CAMPAIGN, 2)

@@ -121,6 +121,17 @@ Test(kinds, every_seed_that_fills_a_server_has_its_absence) {
     }
 }
 
+Test(kinds, the_clients_of_a_hot_key_call_no_own_operations) {
+    struct profile_request r = request_at(LEVEL_CALLS);
+    r.profile = PROFILE_HOT_KEY;
+    for (uint32_t seed = 1; seed <= 100; seed++) {
+        struct cluster_config config;
+        struct choice_probabilities rates;
+        profile_draw(&r, seed, &config, &rates);
+        cr_assert_eq(rates.by_label[CHOICE_KV_CALL], CHOICE_NEVER);
+    }
+}
+
 Test(kinds, every_kind_is_valid_for_any_range_of_nodes_and_any_log) {
     static const uint32_t log_max[] = {8, 16, 256, 1024};
     for (uint32_t seed = 0; seed < 4000; seed++)
