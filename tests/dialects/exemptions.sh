@@ -13,8 +13,8 @@ awk '/^[a-z]/ { name = substr($1, 1, length($1) - 1) } /^  needed by:/ { node = 
     /^  signatures:/ { $1 = ""; print name, node $0 }' out >rows
 [ "$(wc -l <rows)" -ge 30 ] || fail "the list has fewer than 30 exemptions"
 
-grep -rhow --exclude-dir=tests 'EXEMPTION_[A-Z_]*' "$root/sim/check/rules" >used
-sed -n 's/^EXEMPTION(\([A-Z_]*\),.*/EXEMPTION_\1/p' "$root/sim/base/common/exemption_table.h" >ids
+grep -rhow --exclude-dir=tests 'EXEMPTION_[A-Z_]*' "$root/sim/check" >used
+sed -n 's/^EXEMPTION(\([A-Z_]*\),.*/EXEMPTION_\1/p' "$root"/sim/check/properties/*/*.def >ids
 equal "$(wc -l <ids)" "$(wc -l <rows)" "the number of ids"
 equal "$(grep -vxFf used ids)" "" "the exemptions that no rule uses"
 

@@ -14,17 +14,13 @@ done
 xargs -n 1 "$raftsim" explain <names >all || fail "a signature or a variant has no explanation"
 equal "$(grep -c '^Message: [^][{}~|]*$' all)" "$(wc -l <names)" "the number of messages"
 
-# Each variant is a sentence of its own, and its explanation begins with its possible causes.
+# Each variant is a sentence of its own, and has causes.
 equal "$(grep -E '^Variant: (its? |such |neither |none )|^Variant: .* (then|that|one)$' all | grep -v 'committed one$')" "" "fragments"
-equal "$(awk '/^[a-z].*@/ { name = $0; getline; getline; if (!/^Possible causes: [A-Z]/) print name }' all)" "" "variants without a cause"
-expect 0 "Possible causes: A follower truncates its log on a late" explain commit-quorum/too-few-copies@deleted
-expect 0 "Possible causes: The state file is truncated or overwritten in place" explain monotonic/durable-term-lost
+equal "$(grep -c '^Usual causes in an implementation:' all)" "$(wc -l <names)" "the number of findings with causes"
+expect 0 "A follower deletes entries that do not conflict" explain commit-quorum/too-few-copies@deleted
+lacks out "figure 8)."
+expect 0 "The state file is truncated or overwritten in place" explain monotonic/durable-term-lost
 for text in Exemptions 6.5840; do lacks all "$text"; done
-
-# The text of a signature is shown only while that signature exists.
-sed -n 's,^ *\.name = "\([^/"]*/[^/"]*\).*,\1,p' "$root/sim/app/output/explain/explanation_table.c" >explained
-[ -s explained ] || fail "no signature has a text of its own"
-equal "$(grep -vxFf signatures.txt explained)" "" "texts without a signature"
 
 expect 0 "Source: the Raft paper, section 5.4.2" explain -v commit-quorum/too-few-copies@not-synced
 prints "Message: leader NODE of term TERM committed" "Needs: level 2" "Variant: a node has a copy that is not durable yet" "first-entries: "

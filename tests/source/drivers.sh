@@ -20,7 +20,7 @@ node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 # the checks can see. The dialects and the executable servers are nodes, and have a host, as sim/linux does.
 branches() {
     (cd "$1" && grep -rnE --include='*.[ch]' --exclude-dir=tests -e "$ways" sim reports fuzz |
-        grep -vE '^sim/(cluster/driver|node/host|node/catalog)/|^fuzz/dialects/|^sim/linux/|^sim/node/server/|^sim/node/machine/directory\.c:' |
+        grep -vE '^sim/(cluster/driver|node/host|node/catalog|key_value/host)/|^fuzz/dialects/|^sim/linux/|^sim/node/server/|^sim/node/machine/directory\.c:' |
         grep -vE '^sim/check/rules/observables\.c:|[/"](check_disk|(hosted|stepped)_(log|observe))\.h"$') || true
 }
 

@@ -1,19 +1,22 @@
 #!/bin/sh
-# module_layers.sh FOLDER - calls inside a module go down: each file includes its own header and headers
+# module_layers.sh ROOT MODULE - calls inside a module go down: each file includes its own header and headers
 # of the layers below its own, and a header declares only functions that its own file defines. The file
-# FOLDER/layers has one layer a line, from the bottom to the top; files of one line do not see each other.
+# MODULE/layers has one layer a line, from the bottom to the top; files of one line do not see each other. A name may have a *.
 # The files of a line that begins with NAME: share the header NAME.h, and must not call each other either.
 # shellcheck disable=SC2035 # awk compares the bare names
 set -eu
-folder=$1
+cd "$1"
+folder=$2
+folders=$(grep "^$folder\>" sim/layers)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# flatten - copies the sources into one directory, because the layers of a module span its subdirectories.
+# flatten - copies the sources into one directory, because the layers of a module span its directories.
+# shellcheck disable=SC2086 # The directories are words.
 flatten() {
     rm -rf "$work/copy"
     mkdir "$work/copy"
-    find "$folder" -name tests -prune -o '(' -name layers -o -name '*.[ch]' ')' -exec cp -t "$work/copy" {} +
+    find $folders -name tests -prune -o '(' -name layers -o -name '*.[ch]' ')' -exec cp -t "$work/copy" {} +
 }
 
 # Prints the faults of the files in the folder $1, one a line. A single awk reads all files, headers
@@ -23,8 +26,14 @@ judge() {
         FILENAME == "layers" {
             shared = sub(/:$/, "", $1) ? $1 : ""
             for (i = 1; i <= NF; i++) {
-                layer[$i] = FNR
-                header[$i] = shared != "" ? shared : $i
+                for (j = 2; j < ARGC; j++) {
+                    noun = substr(ARGV[j], 1, length(ARGV[j]) - 2)
+                    pattern = $i
+                    sub(/\*/, ".*", pattern)
+                    if (noun !~ "^" pattern "$" || (noun in layer && noun != $i)) continue
+                    layer[noun] = FNR
+                    header[noun] = shared != "" ? shared : noun
+                }
             }
             next
         }
@@ -78,7 +87,7 @@ breaks() { # FILE LINE EXPECTED
     judge "$work/copy" | grep -q "$3" || { echo "FAILED: not found: $3"; exit 1; }
 }
 bottom=$(head -1 "$folder/layers" | cut -d' ' -f1) top=$(tail -1 "$folder/layers" | cut -d' ' -f1)
-side=$(grep -v : "$folder/layers" | grep ' ' | tail -1)
+side=$(grep -v : "$folder/layers" | grep -v '\*' | grep ' ' | tail -1)
 left=$(echo "$side" | cut -d' ' -f1) right=$(echo "$side" | cut -d' ' -f2)
 breaks "$bottom.h" "#include \"$top.h\"" "$bottom.h: includes $top.h"
 breaks "$left.c" "#include \"$right.h\"" "$left.c: includes $right.h"

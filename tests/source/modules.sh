@@ -10,7 +10,7 @@ export LC_ALL=C
 
 # includes - prints each quoted include outside of tests as FILE LINE HEADER. HEADER starts at the root, or with "?" if it is not found.
 includes() {
-    find sim reports fuzz raft include '(' -name tests -o -name corpus ')' -prune -o -name '*.[ch]' -print | sort | xargs awk -F'"' '
+    find sim reports fuzz raft include '(' -name tests -o -name corpus ')' -prune -o '(' -name '*.[ch]' -o -name '*.def' ')' -print | sort | xargs awk -F'"' '
         BEGIN { for (i = 1; i < ARGC; i++) exists[ARGV[i]] }
         /^# *include "/ && FILENAME !~ /^(raft|include)\// && $2 !~ /^(raftsim|raft\/tests)\// {
             beside = FILENAME
@@ -23,10 +23,12 @@ includes() {
 unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|system_call_names)\.h$'; }
 
 # No include goes up in sim/layers. A file belongs to the module with the longest path. sim/compat serves two of them.
+# The rows of a .def file are only data, so they belong to the lowest module.
 upward() {
     includes | awk '
-        NR == FNR { level[$1] = FNR; next }
+        NR == FNR { for (i = 1; i <= NF; i++) level[$i] = FNR; next }
         function level_of(path) {
+            if (path ~ /\.def$/) return level["sim/base/common"]
             if (path ~ /^sim\/compat\//) return level[path ~ /older_release/ ? "sim/run/scenario" : "sim/base/common"]
             while (sub(/\/[^\/]*$/, "", path)) if (path in level) return level[path]
             return 0
@@ -64,15 +66,18 @@ from_examples() {
 
 # A coverage counter decides nothing in a cluster or a rule. Only cluster_cover() touches one there, and a reset clears them all.
 counter_reads() {
-    grep -rnE --exclude-dir=tests '(->|\.)counts\>' sim/cluster sim/check/rules |
+    grep -rnE --exclude-dir=tests '(->|\.)counts\>' sim/cluster sim/check/rules sim/check/properties sim/key_value/requests \
+        sim/key_value/clients sim/key_value/rules |
         grep -vE '/cluster\.h:[0-9]+: *c->counts\[event\]\+\+;$|: *memset\(c->counts, 0, '
 }
 
 # A rule asks for the facts that it needs, so that the list of the checks that are off stays true. It does not compare levels, read
-# declarations, or guess what is unseen.
+# declarations, or guess what is unseen. check_applied_quorum.c is about a status that is held back.
 bypassed_facts() {
-    grep -rnE --exclude-dir=tests --exclude-dir=hosted --exclude=observables.c 'LEVEL_[A-Z]|cluster_hides_writes' sim/check/rules
-    grep -nE '[.>]supports|variations|node_declarations|HOST_[A-Z_]+\)|[.>](unseen|held|is_behind)\>' sim/check/rules/check_*.c
+    grep -rnE --exclude-dir=tests --exclude-dir=hosted --exclude=observables.c 'LEVEL_[A-Z]|cluster_hides_writes' \
+        sim/check/rules sim/check/properties sim/key_value/rules
+    grep -nE --exclude=check_applied_quorum.c '[.>]supports|variations|node_declarations|HOST_[A-Z_]+\)|[.>](unseen|held|is_behind)\>' \
+        sim/check/properties/*/check_*.c sim/key_value/rules/check_*.c
 }
 
 cd "$root"
@@ -109,8 +114,8 @@ finds namesakes sim/base/os/text.c '' text.c
 finds from_examples sim/base/os/path.c '#include "examples/server/files.h"'
 finds from_examples sim/base/os/meson.build "module_sources += files('../../../examples/server/client.c')"
 finds counter_reads sim/cluster/liveness/goal.c 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }'
-finds bypassed_facts sim/check/rules/check_vote.c 'if (o->cluster->level < LEVEL_LOG) return;'
-finds bypassed_facts sim/check/rules/check_log.c 'if (o->cluster->impl->supports != 0) return;'
+finds bypassed_facts sim/check/properties/election/check_vote.c 'if (o->cluster->level < LEVEL_LOG) return;'
+finds bypassed_facts sim/check/properties/log/check_log.c 'if (o->cluster->impl->supports != 0) return;'
 seq -f tests/%g.c 60 | xargs touch
 finds crowded tests/61.c '' tests
 echo "the sources keep all rules of their structure"

@@ -10,7 +10,7 @@ CDPATH='' cd -- "$(dirname -- "$0")/../.."
 export LC_ALL=C
 
 list() {
-    printf '%s\n' fuzz/*mutants/*.patch sim/*/*/tests/*.c reports/tests/*.c
+    printf '%s\n' fuzz/*mutants/*.patch sim/*/*/tests/*.c sim/check/properties/*/tests/*.c reports/tests/*.c
     printf '%s\n' adapters/*/needs
     sdks=$(find sdk -path 'sdk/*/tests/run.sh') # A pipeline would hide a failure.
     printf '%s\n' "$sdks" | sort

@@ -1,6 +1,7 @@
 /* explanation.c - finds the explanations of a signature. */
 #include "explanation.h"
 
+#include <limits.h>
 #include <string.h>
 
 bool explanation_is_within(const char *signature, const char *name) {
@@ -10,32 +11,80 @@ bool explanation_is_within(const char *signature, const char *name) {
     return next == 0 || next == '/' || next == VARIANT_SEPARATOR[0];
 }
 
-const struct explanation *explanation_of_kind(const char *signature) {
-    for (const struct explanation *e = kind_explanations; e->name != NULL; e++)
-        if (explanation_is_within(signature, e->name)) return e;
+static enum scope_kind kind_for(const struct scope *s, const struct topic *t) {
+    switch (s->kind) {
+    case SCOPE_NONE: break;
+    case SCOPE_CHECK: return s->check == t->check ? SCOPE_CHECK : SCOPE_NONE;
+    case SCOPE_MESSAGE: return s->message == t->message ? SCOPE_MESSAGE : SCOPE_NONE;
+    case SCOPE_VARIANT: return s->variant == t->variant ? SCOPE_VARIANT : SCOPE_NONE;
+    case SCOPE_FINDING:
+        return explanation_is_within(t->name, s->finding) ? SCOPE_FINDING : SCOPE_NONE;
+    case SCOPE_SELECTION:
+        if (s->message != t->message) return SCOPE_NONE;
+        if (s->variant == VARIANT_NONE || t->variant == VARIANT_NONE) return SCOPE_MESSAGE;
+        return s->variant == t->variant ? SCOPE_VARIANT : SCOPE_NONE;
+    }
+    assert(false);
+    return SCOPE_NONE;
+}
+
+enum scope_kind explanation_scope(const struct explanation *e, const struct topic *topic) {
+    enum scope_kind narrowest = SCOPE_NONE;
+    for (const struct scope *s = e->scopes; s->kind != SCOPE_NONE; s++)
+        if (kind_for(s, topic) > narrowest) narrowest = kind_for(s, topic);
+    return narrowest;
+}
+
+static const struct explanation *find(enum explanation_part part, struct topic topic) {
+    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+        if (e->part == part && explanation_scope(e, &topic) != SCOPE_NONE) return e;
     return NULL;
 }
 
-const char *explanation_rule(const char *signature) {
-    for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
-        if (e->rule != NULL && explanation_is_within(signature, e->name)) return e->rule;
-    const struct explanation *kind = explanation_of_kind(signature);
-    return kind != NULL ? kind->rule : NULL;
+static const char *text_of(const struct explanation *e) { return e != NULL ? e->text : NULL; }
+
+static const struct explanation *find_rule(const char *signature) {
+    return find(PART_RULE, (struct topic){signature, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE});
+}
+
+const struct explanation *explanation_of_kind(const char *signature) {
+    const struct explanation *e = find_rule(signature);
+    return e != NULL && strchr(e->name, '/') == NULL ? e : NULL;
+}
+
+const char *explanation_rule(const char *signature) { return text_of(find_rule(signature)); }
+
+static bool selects(const struct scope *s, const struct violation *v) {
+    return s->kind == SCOPE_SELECTION && s->message == v->message &&
+           (s->variant == VARIANT_NONE || s->variant == v->variant) &&
+           (s->clue == CLUE_NONE || clue_is_in(v, s->clue));
+}
+
+const struct explanation *explanation_cause(const struct violation *v) {
+    const struct explanation *best = NULL;
+    unsigned best_rank = UINT_MAX;
+    for (const struct explanation *e = explanation_table; v->is_found && e->text != NULL; e++)
+        for (const struct scope *s = e->scopes; s->kind != SCOPE_NONE; s++) {
+            const unsigned rank = s->clue == CLUE_NONE ? CLUE_COUNT : s->clue;
+            if (!selects(s, v) || rank >= best_rank) continue;
+            best = e;
+            best_rank = rank;
+        }
+    return best;
+}
+
+const char *explanation_cause_name(const struct violation *v) {
+    const struct explanation *cause = explanation_cause(v);
+    return cause != NULL ? cause->name : NULL;
 }
 
 const char *explanation_design(enum variant_id variant) {
-    if (variant == VARIANT_CLEARED_HAS_ENTRY || variant == VARIANT_VICTORY_HAS_ENTRY)
-        return "your winner relies on its first entry, with which it refuses every rival of its "
-               "term";
-    if (variant == VARIANT_MATCH_AT_COMMIT)
-        return "your leader uses its match indexes only to commit later entries";
-    if (variant == VARIANT_ANNOUNCED_UNSEEN)
-        return "your leader learns of commits in another way, such as from its followers or "
-               "through a relay, or half of an even number of voters may commit";
-    if (variant == VARIANT_ANNOUNCED_HALF)
-        return "half of an even number of voters may commit in your design";
-    if (variant == VARIANT_DISRUPTION_SUCCESSOR) return "your leader chooses its successor itself";
-    return NULL;
+    return text_of(find(PART_DESIGN, (struct topic){"", CHECK_COUNT, MESSAGE_COUNT, variant}));
+}
+
+const char *explanation_message_design(enum message_id message) {
+    return text_of(
+        find(PART_DESIGN, (struct topic){"", message_table[message].check, message, VARIANT_NONE}));
 }
 
 const char *explanation_of_class(enum message_class class) {

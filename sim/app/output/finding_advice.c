@@ -3,7 +3,6 @@
 
 #include <string.h>
 
-#include "cause_table.h"
 #include "explanation.h"
 #include "node/catalog/programs.h"
 #include "output.h"
@@ -37,7 +36,10 @@ void advice_print_evidence(enum wording wording, const struct violation *v, bool
     for (uint32_t i = 0; i < lines.count; i++) advice_print_line(wording, "  ", lines.texts[i]);
 }
 
-const char *advice_cause(const struct violation *v) { return cause_of(v).text; }
+const char *advice_cause(const struct violation *v) {
+    const struct explanation *cause = explanation_cause(v);
+    return cause != NULL ? cause->text : NULL;
+}
 
 void advice_print_log_lines(enum wording wording, const char *lines) {
     char reworded[OUTPUT_COMMAND_MAX], head[64];
@@ -90,15 +92,11 @@ static void print_half_done(enum wording wording, const struct violation *v) {
 
 /* Returns the known design in which the step would be safe, or NULL. */
 static const char *safe_design(const struct violation *v) {
-    if (v->message == MESSAGE_STALE_LEASE || message_table[v->message].check == CHECK_LEASE_PROMISE)
-        return "a new leader waits for the end of the old lease";
-    if (v->message == MESSAGE_VOTE_FOR_STALE_LOG)
-        return "the winner of an election fetches its voters' best log, or lets its owner lead";
     const bool lacks_votes =
         v->variant == VARIANT_VOTES_TOO_FEW || v->variant == VARIANT_VICTORY_EARLY;
     if (lacks_votes && advice_cause(v) == NULL)
         return "the winner of an election may appoint another node as leader";
-    return NULL;
+    return explanation_message_design(v->message);
 }
 
 /* Most findings are bugs, so an option without its condition would talk users out of them. */
@@ -131,7 +129,7 @@ void advice_print_way_out(enum wording wording, const char *label, const struct 
 static bool is_noticed_by_clients(enum message_id message) {
     const struct check *check = &check_table[message_table[message].check];
     return check->group == CHECK_GROUP_CLIENT ||
-           ((check->traits & NEEDS_TIMING) && !message_is_minor(message));
+           ((check->traits & NEEDS_TIMING) && !message_has(message, IS_MINOR));
 }
 
 /* A consequence says more than the class of the message, and the step of a safe design is not unsafe. */

@@ -5,7 +5,7 @@
 
 #include "backtrace_places.h"
 #include "base/common/json_writer.h"
-#include "cause_table.h"
+#include "explanation.h"
 #include "search/campaign/circumstances_json.h"
 
 /* Writes how the process died, and the call of a node that was in progress. */
@@ -82,7 +82,7 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     finding_put_signature(&w, f);
     json_put_string(&w, "section", v->is_found ? check_table[v->check].section : NULL);
     json_put_string(&w, "text", text.message);
-    json_put_string(&w, "cause", cause_of(v).name);
+    json_put_string(&w, "cause", explanation_cause_name(v));
     json_put_uint(&w, "seed", f->seed);
     json_put_string(&w, "profile", context->profile);
     json_put_uint(&w, "nodes", f->nodes);

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/common/json_writer.h"
-#include "cause_table.h"
+#include "explanation.h"
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "finding_output.h"
@@ -213,7 +213,8 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     json_put_string(w, "text", line);
     json_put_string(w, "check", v->is_found ? check_table[v->check].name : NULL);
     scenario_put_signature(w, r);
-    json_put_string(w, "cause", cause_of(report->traced != NULL ? report->traced : v).name);
+    json_put_string(w, "cause",
+                    explanation_cause_name(report->traced != NULL ? report->traced : v));
     json_put_string(w, "again", report->again);
     if (report->nondeterminism != NULL) nondeterminism_put(w, report->nondeterminism);
     json_put_lines(w, "state", r->description.state);

@@ -72,7 +72,7 @@ static void put_exempted_cases(struct json_writer *w, const struct exemption_cou
     }
     json_close(w);
     json_begin_array(w, "signatures_partly_off");
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+    FOR_EACH_MESSAGE (i)
         if (exemption_cases_of(counts, i, EFFECT_OFF).count > 0)
             json_put_string(w, NULL, message_signature(i).text);
     json_close(w);
@@ -86,7 +86,7 @@ static void put_exemptions(struct json_writer *w, const struct exemption_counts 
     json_close(w);
     put_exempted_cases(w, counts);
     json_begin_object(w, "rule_cases");
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+    FOR_EACH_MESSAGE (i)
         if (counts->cases[i] > 0) json_put_uint(w, message_signature(i).text, counts->cases[i]);
     json_close(w);
 }
@@ -129,7 +129,7 @@ static void put_level(struct json_writer *w, const struct campaign *c) {
         if (checks & check_bit(i)) json_put_string(w, NULL, check_table[i].name);
     json_close(w);
     json_begin_array(w, "signatures_off");
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
+    FOR_EACH_MESSAGE (i)
         if (off.is_off[i] && rules_off_applies(&off, i) &&
             !(checks & check_bit(message_table[i].check)))
             json_put_string(w, NULL, message_signature(i).text);

@@ -13,7 +13,7 @@
 /* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
 static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
     const char *before = "off in some cases: ";
-    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+    FOR_EACH_MESSAGE (m) {
         const struct exempted_cases off = exemption_cases_of(counts, m, EFFECT_OFF);
         if (off.count == 0) continue;
         fprintf(out, "%s%s (%" PRIu64 " x %s)", before, message_signature(m).text, off.count,
@@ -71,7 +71,7 @@ static void list_off(const struct rules_off *off, struct items_off *checks,
         if (set & check_bit(i))
             checks->items[checks->count++] =
                 (struct item_off){check_table[i].name, NULL, rules_off_check_needs(off, i)};
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++) {
+    FOR_EACH_MESSAGE (i) {
         const struct violation_message *m = &message_table[i];
         if (!off->is_off[i] || !rules_off_applies(off, i) || (set & check_bit(m->check)) ||
             message_level(i) > off->level)

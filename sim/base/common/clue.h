@@ -1,7 +1,7 @@
-/* clue.h - facts of a run that select the cause of its violation (sim/app/output/cause_table.c).
+/* clue.h - facts of a run that select the cause of its violation (explanation_table.c).
  *
  * Unlike a variant, a clue is no part of the signature, so it may differ between runs of one bug. The
- * evidence states each clue in words. */
+ * evidence states each clue in words. If several clues select a cause, the first of this list decides. */
 #ifndef CLUE_H
 #define CLUE_H
 
@@ -10,16 +10,22 @@
 enum clue {
     CLUE_NONE,
 
+    /* Faults, which only an observed run cites. */
+    CLUE_FAILED_WRITE, /* A cited node has continued after a write or a sync failed. */
+    CLUE_WALL_JUMP,    /* The wall clock of the failing node has just jumped. */
+
     /* The failing step. */
-    CLUE_RUNNING,    /* It is no start of a node. */
-    CLUE_OLD_LEADER, /* It handles a packet of the leader of an earlier term. */
-    CLUE_OLD_REPLY,  /* A leader handles a reply from one of its earlier terms. */
+    CLUE_OLD_LEADER,      /* It handles a packet of the leader of an earlier term. */
+    CLUE_OLD_REPLY,       /* A leader handles a reply from one of its earlier terms. */
+    CLUE_OLD_INCARNATION, /* The last packet was sent before its target restarted. */
 
     /* Elections. */
-    CLUE_ASKED,        /* The node has voted on a packet from the candidate. */
-    CLUE_NO_RESTART,   /* The voter has not restarted since it showed its own log. */
-    CLUE_CARRIED_VOTE, /* The node has entered the term with the vote of an earlier one. */
-    CLUE_FEW_REPLIES,  /* Too few voters have replied to the winner in any way. */
+    CLUE_STALE_VOTE,    /* A reply to an earlier election has made the winner. */
+    CLUE_REPEATED_VOTE, /* The repetition of a reply has done so. */
+    CLUE_ASKED,         /* The node has voted on a packet from the candidate. */
+    CLUE_NO_RESTART,    /* The voter has not restarted since it showed its own log. */
+    CLUE_CARRIED_VOTE,  /* The node has entered the term with the vote of an earlier one. */
+    CLUE_FEW_REPLIES,   /* Too few voters have replied to the winner in any way. */
 
     /* Storage. */
     CLUE_UNWRITTEN, /* The sender has written nothing that could hold its term or vote. */
@@ -35,12 +41,8 @@ enum clue {
     CLUE_SNAPSHOT_STATE, /* A snapshot has the state of another index. */
     CLUE_NO_OWN_COMMIT,  /* The leader has committed no entry of its term. */
 
-    /* Only an observed run has these. */
-    CLUE_FAILED_WRITE,    /* A cited node has continued after a write or a sync failed. */
-    CLUE_WALL_JUMP,       /* The wall clock of the failing node has just jumped. */
-    CLUE_OLD_INCARNATION, /* The last packet was sent before its target restarted. */
-    CLUE_STALE_VOTE,      /* A reply to an earlier election has made the winner. */
-    CLUE_REPEATED_VOTE,   /* The repetition of a reply has done so. */
+    CLUE_RUNNING, /* The failing step is no start of a node. */
+
     CLUE_COUNT
 };
 static_assert(CLUE_COUNT <= 64, "a violation has a bit for each clue");

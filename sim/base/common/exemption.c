@@ -4,10 +4,11 @@
 #include <string.h>
 
 #define COUNT_OF(...) (sizeof((enum message_id[]){__VA_ARGS__}) / sizeof(enum message_id))
-#define X(id, name, effect, node, argument, ...)                                                   \
+const struct exemption exemption_table[EXEMPTION_COUNT] = {
+#define EXEMPTION(id, name, effect, node, argument, ...)                                           \
     {name, node, argument, EFFECT_##effect, COUNT_OF(__VA_ARGS__), {__VA_ARGS__}},
-const struct exemption exemption_table[EXEMPTION_COUNT] = {EXEMPTION_TABLE(X)};
-#undef X
+#include "check/properties/properties.def"
+};
 
 enum exemption_id exemption_disabled = EXEMPTION_COUNT;
 

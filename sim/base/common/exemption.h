@@ -1,13 +1,14 @@
-/* exemption.h - the exemptions of exemption_table.h, and how often runs have used them. */
+/* exemption.h - the exemptions of properties.def, and how often runs have used them. */
 #ifndef EXEMPTION_H
 #define EXEMPTION_H
 
-#include "exemption_table.h"
 #include "violation.h"
 
-#define X(id, ...) EXEMPTION_##id,
-enum exemption_id { EXEMPTION_TABLE(X) EXEMPTION_COUNT };
-#undef X
+enum exemption_id {
+#define EXEMPTION(id, ...) EXEMPTION_##id,
+#include "check/properties/properties.def"
+    EXEMPTION_COUNT
+};
 
 /* What becomes of a case that is exempted. An exemption for something that raftsim has not seen is
  * never of the first kind. */

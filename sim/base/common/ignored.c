@@ -6,8 +6,6 @@
 #include "text.h"
 #include "violation.h"
 
-static_assert(MESSAGE_COUNT <= UINT8_MAX && VARIANT_COUNT <= UINT8_MAX, "each fits a byte");
-
 bool ignored_allows(unsigned message) {
     const enum message_class class = message_table[message].class;
     return class == CLASS_EARLY_WARNING || class == CLASS_AVAILABILITY ||
@@ -17,19 +15,11 @@ bool ignored_allows(unsigned message) {
 bool ignored_keeps_rules(unsigned message) {
     if (check_table[message_table[message].check].traits & IS_IGNORABLE) return true;
     if (message_is_of_wire(message)) return true;
-    return message_is_minor(message) || message == MESSAGE_TOO_FEW_VOTES ||
-           message == MESSAGE_VOTE_NEVER_CAST || message == MESSAGE_MATCH_DECREASED ||
-           message == MESSAGE_CONCURRENT_CHANGE || message == MESSAGE_EARLY_CHANGE ||
-           message == MESSAGE_LEADER_NOT_VOTER || message == MESSAGE_EARLY_ELECTION ||
-           message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_TRANSFER_BY_NON_LEADER ||
-           message == MESSAGE_TRANSFER_TO_NON_VOTER || message == MESSAGE_NEEDLESS_EXIT ||
-           message == MESSAGE_VOTE_FORGOTTEN || message == MESSAGE_VOTE_CHANGED ||
-           message == MESSAGE_SECOND_VOTE_SENT || message == MESSAGE_VOTE_FOR_STALE_LOG;
+    return message_has(message, IS_MINOR | KEEPS_RULES);
 }
 
-/* A stale vote would mostly be reported again, as the election that it causes. */
 bool ignored_may_be_automatic(unsigned message) {
-    return ignored_keeps_rules(message) && message != MESSAGE_VOTE_FOR_STALE_LOG;
+    return ignored_keeps_rules(message) && !message_has(message, RECURS);
 }
 
 bool ignored_covers(const struct ignored *list, unsigned message, unsigned variant) {
@@ -59,7 +49,7 @@ bool ignored_has(const struct ignored *list, const struct violation *v) {
 }
 
 bool ignored_add(struct ignored *list, const struct violation *v) {
-    const struct ignored_signature item = {(uint8_t)v->message, (uint8_t)v->variant};
+    const struct ignored_signature item = {(uint16_t)v->message, (uint16_t)v->variant};
     return v->is_found && !ignored_has(list, v) && add(list, item) == NULL;
 }
 
@@ -79,7 +69,7 @@ const char *ignored_parse(struct ignored *list, const char *signature) {
         const char *check = check_table[message_table[message].check].name;
         if (strncmp(signature, check, strlen(check)) != 0) continue;
         for (enum variant_id variant = VARIANT_NONE; variant < VARIANT_COUNT; variant++) {
-            const struct ignored_signature item = {(uint8_t)message, (uint8_t)variant};
+            const struct ignored_signature item = {(uint16_t)message, (uint16_t)variant};
             bool exists = variant == VARIANT_NONE || variant_is_of(variant, message);
             if (exists && is_named(item, signature)) return add(list, item);
         }

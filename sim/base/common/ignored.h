@@ -17,8 +17,8 @@ enum { IGNORED_MAX = 16, IGNORED_SIGNATURE_SIZE = 96 };
 struct ignored {
     uint32_t count;
     struct ignored_signature {
-        uint8_t message; /* enum message_id */
-        uint8_t variant; /* enum variant_id; VARIANT_NONE stands for all. */
+        uint16_t message; /* enum message_id */
+        uint16_t variant; /* enum variant_id; VARIANT_NONE stands for all. */
     } items[IGNORED_MAX];
 };
 

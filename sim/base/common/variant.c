@@ -1,11 +1,11 @@
 /* variant.c - expands the table of variants. */
 #include "variant.h"
 
-#define SKIP(...)
-#define X(family, id, name, meaning) [VARIANT_##family##_##id] = {#family, name, meaning},
-const struct variant_row variant_table[VARIANT_COUNT] = {VARIANT_TABLE(X, SKIP)};
-#undef X
-#undef SKIP
+const struct variant_row variant_table[VARIANT_COUNT] = {
+#define VARIANT(family, id, name, meaning)                                                         \
+    [VARIANT_##family##_##id] = {FAMILY_##family, name, meaning},
+#include "check/properties/properties.def"
+};
 
 bool variant_includes(enum variant_id whole, enum variant_id part) {
     if (part == VARIANT_MATCH_AT_COMMIT) return whole >= part && whole <= VARIANT_MATCH_ABSENT;

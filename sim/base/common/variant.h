@@ -1,10 +1,8 @@
-/* variant.h - the part of a signature that distinguishes the causes of one message (variant_table.h). */
+/* variant.h - the part of a signature that distinguishes the causes of one message (properties.def). */
 #ifndef VARIANT_H
 #define VARIANT_H
 
 #include <stdbool.h>
-
-#include "variant_table.h"
 
 /* It separates a variant from the rest of its signature. No other part of a violation's signature
  * contains it. */
@@ -14,14 +12,24 @@
 #define VARIANT_BLOCKED_MEANING                                                                    \
     "the node that should act has nothing to do, and one of its tasks is blocked in that call"
 
-#define X(family, id, ...) VARIANT_##family##_##id,
-#define SKIP(...)
-enum variant_id { VARIANT_NONE, VARIANT_TABLE(X, SKIP) VARIANT_COUNT };
-#undef SKIP
-#undef X
+enum family_id {
+#define FAMILY(family, number, ...) FAMILY_##family = (number),
+#include "check/properties/properties.def"
+    FAMILY_COUNT = 0
+#define FAMILY(...) +1 /* NOLINT(bugprone-macro-parentheses) */
+#include "check/properties/properties.def"
+};
+
+enum variant_id {
+    VARIANT_NONE,
+#define VARIANT(family, id, ...) VARIANT_##family##_##id,
+#include "check/properties/properties.def"
+    VARIANT_COUNT
+};
 
 struct variant_row {
-    const char *family, *name, *meaning;
+    enum family_id family;
+    const char *name, *meaning;
 };
 /* The row of VARIANT_NONE is empty. */
 extern const struct variant_row variant_table[VARIANT_COUNT];

@@ -12,15 +12,18 @@
 
 /* ---- the tables ---- */
 
-#define X(id, name, section, group, example, traits, property)                                     \
-    {name, section, CHECK_GROUP_##group, example, traits, property},
-const struct check check_table[CHECK_COUNT] = {VIOLATION_TABLE(X, VIOLATION_SKIP)};
-#undef X
+/* The compiler rejects a number that is repeated or too high. */
+const struct check check_table[CHECK_COUNT] = {
+#define CHECK(id, number, name, section, group, example, traits, property)                         \
+    [number] = {name, section, CHECK_GROUP_##group, example, traits, property},
+#include "check/properties/properties.def"
+};
 
-#define X(check, symbol, id, class, needs, template)                                               \
-    {CHECK_##check, CLASS_##class, needs, id, template},
-const struct violation_message message_table[MESSAGE_COUNT] = {VIOLATION_TABLE(VIOLATION_SKIP, X)};
-#undef X
+const struct violation_message message_table[MESSAGE_COUNT] = {
+#define MESSAGE(check, symbol, id, class, needs, traits, template)                                 \
+    {CHECK_##check, CLASS_##class, needs, traits, id, template},
+#include "check/properties/properties.def"
+};
 
 enum field_type { FIELD_NODE, FIELD_NUMBER, FIELD_TEXT };
 
@@ -40,6 +43,18 @@ struct message_signature message_signature(enum message_id message) {
     struct text t = text_begin(out.text, sizeof out.text);
     text_add(&t, "%s/%s", check_table[m->check].name, m->id);
     return out;
+}
+
+enum message_id message_first(uint32_t check) {
+    enum message_id message = 0;
+    while (message < MESSAGE_COUNT && message_table[message].check != check) message++;
+    return message;
+}
+
+enum message_id message_next(enum message_id message) {
+    const enum check_id check = message_table[message].check;
+    const bool is_last = message + 1 == MESSAGE_COUNT || message_table[message + 1].check != check;
+    return is_last ? message_first(check + 1) : message + 1;
 }
 
 bool check_find(const char *name, enum check_id *out) {
@@ -88,7 +103,7 @@ static uint64_t number_of(const struct rendering *r, uint32_t name) {
 
 /* The fields `previous` and `value` are terms or serial numbers in some messages. */
 static bool is_index(enum message_id message, size_t offset) {
-    bool is_decrease = message == MESSAGE_COMMIT_DECREASED || message == MESSAGE_MATCH_DECREASED;
+    bool is_decrease = message_has(message, COMPARES_INDEXES);
     enum check_id check = message_table[message].check;
     if (offset == AT(value)) return is_decrease;
     if (offset == AT(previous))
@@ -255,17 +270,17 @@ uint64_t violation_nodes(const struct violation *v) {
     return nodes;
 }
 
-#define X(message, family) [MESSAGE_##message] = #family,
-static const char *const families[MESSAGE_COUNT] = {VARIANT_TABLE(VIOLATION_SKIP, X)};
-#undef X
+static const enum message_id *const family_messages[FAMILY_COUNT] = {
+#define FAMILY(family, number, ...)                                                                \
+    [number] = (const enum message_id[]){__VA_ARGS__, MESSAGE_COUNT},
+#include "check/properties/properties.def"
+};
 
 bool variant_is_of(enum variant_id variant, unsigned message) {
-    return variant != VARIANT_NONE && families[message] != NULL &&
-           strcmp(families[message], variant_table[variant].family) == 0;
-}
-
-bool variant_may_be_blocked(unsigned message) {
-    return variant_is_of(VARIANT_STALL_REFUSED, message) || message == MESSAGE_TRANSFER_REFUSED;
+    if (variant == VARIANT_NONE) return false;
+    const enum message_id *m = family_messages[variant_table[variant].family];
+    while (*m != message && *m != MESSAGE_COUNT) m++;
+    return *m != MESSAGE_COUNT;
 }
 
 /* A signature is one word of a known-findings file, so it has no spaces, slashes or wildcards. */

@@ -5,7 +5,7 @@
  *         text       n1 and n2 were both elected leader in term 5
  *         fields     {"other":1,"node":2,"term":5}
  *
- * All three are rendered from one row of violation_table.h. Programs compare signatures and read
+ * All three are rendered from one row of properties.def. Programs compare signatures and read
  * fields; the text is only for people. The check that finds a violation adds evidence: the earlier
  * events that made each side of the contradiction true, such as "step 31: n3 voted for n1". A
  * violation holds no pointers, so it can be copied between processes. */
@@ -17,21 +17,45 @@
 #include <stddef.h>
 #include <stdint.h>
 
-#include "base/common/kv/kv_operation.h"
+#include "key_value/history/kv_operation.h"
 #include "observable.h"
 #include "variant.h"
-#include "violation_table.h"
 
 struct json_writer;
 struct text;
 
-#define VIOLATION_SKIP(...)
+/* clang-format off */
+#define VIOLATION_FIELDS(NODE, NUMBER, TEXT) \
+    NODE(node) /* The node at fault, if there is one. */ \
+    NODE(candidate) NODE(leader) NODE(other) NODE(peer) NODE(previous_vote) NODE(target) NODE(vote) \
+    NODE(voter) TEXT(voters) TEXT(members) TEXT(other_members) TEXT(rule) NUMBER(repeats_kind) NUMBER(is_observed) \
+    NUMBER(client) NUMBER(command) NUMBER(commit) NUMBER(commit_term) NUMBER(count) \
+    NUMBER(declared_first) NUMBER(declared_last) NUMBER(disk_term) NUMBER(entry_term) \
+    NUMBER(events) NUMBER(first) NUMBER(index) NUMBER(last) NUMBER(last_term) NUMBER(leader_commit) \
+    NUMBER(leader_term) NUMBER(limit) NUMBER(match) NUMBER(new_term) NUMBER(next) NUMBER(observed) \
+    NUMBER(offset) NUMBER(previous) NUMBER(size) NUMBER(snapshot) NUMBER(term) NUMBER(time_us) \
+    NUMBER(value) \
+    TEXT(actual) TEXT(event) TEXT(expected) TEXT(field) TEXT(function) TEXT(group) TEXT(reason) \
+    TEXT(request) TEXT(role) TEXT(call) \
+    TEXT(entry) TEXT(other_entry) /* A command or an entry, on each side of a contradiction. */ \
+    NUMBER(node_step) NUMBER(other_step) /* When each side came about. */ \
+    TEXT(stuck) TEXT(cycle) /* What does not advance in a stall, and what repeats. */ \
+    TEXT(anomaly) /* Its usual name, such as "stale read". */ \
+    TEXT(kind) /* Only panics have it. It is the third part of their signature. */ \
+    TEXT(waiting_for) /* Only stalls have it. It is the third part of their signature. */
+
+#define WORDING_SEPARATOR " | "
+/* clang-format on */
 
 /* ---- checks ---- */
 
-#define X(id, ...) CHECK_##id,
-enum check_id { VIOLATION_TABLE(X, VIOLATION_SKIP) CHECK_COUNT };
-#undef X
+enum check_id {
+#define CHECK(id, number, ...) CHECK_##id = (number),
+#include "check/properties/properties.def"
+    CHECK_COUNT = 0
+#define CHECK(...) +1 /* NOLINT(bugprone-macro-parentheses) */
+#include "check/properties/properties.def"
+};
 
 /* A set of checks has bit i for check i. */
 typedef uint64_t check_set;
@@ -80,9 +104,11 @@ check_set check_group_set(enum check_group group);
 
 /* ---- messages ---- */
 
-#define X(check, id, ...) MESSAGE_##id,
-enum message_id { VIOLATION_TABLE(VIOLATION_SKIP, X) MESSAGE_COUNT };
-#undef X
+enum message_id {
+#define MESSAGE(check, id, ...) MESSAGE_##id,
+#include "check/properties/properties.def"
+    MESSAGE_COUNT
+};
 
 /* What a violation with the message means for the users of a cluster. */
 enum message_class {
@@ -93,10 +119,24 @@ enum message_class {
     CLASS_RETIRED       /* No rule reports it any more, but stored files may name it. */
 };
 
+enum message_trait {
+    /* The rule is about speed. Its violation may be the first symptom of a stall or of lost data, so the run
+     * continues, and reports it only if it then reaches its goal without another one. */
+    IS_MINOR = 1,
+    KEEPS_RULES = 2,      /* It has what IS_IGNORABLE says of a whole check. */
+    RECURS = 4,           /* If it is ignored, another rule mostly reports the same mistake. */
+    COMPARES_INDEXES = 8, /* Its fields `previous` and `value` are indexes of the log. */
+    MAY_BE_BLOCKED = 16,  /* A blocked call can take the place of its variant. */
+    CITES_REQUEST = 32,   /* Its evidence includes the packet that the last reply has answered. */
+    LACKS_SYNC = 64,      /* A probe of the sender lacks what a packet has promised. */
+    HAS_SUCCESSOR = 128   /* Its witness is a node that has been elected, or was asked to be. */
+};
+
 struct violation_message {
     enum check_id check;
     enum message_class class;
     observable_set needs;
+    uint32_t traits; /* enum message_trait */
     const char *id, *template;
 };
 extern const struct violation_message message_table[MESSAGE_COUNT];
@@ -107,11 +147,14 @@ struct message_signature {
 };
 struct message_signature message_signature(enum message_id message);
 
-/* A minor rule is about speed. Its violation may be the first symptom of a stall or of lost data, so
- * the run continues, and reports it only if it then reaches its goal without another one. */
-static inline bool message_is_minor(enum message_id message) {
-    return message == MESSAGE_SLOW_CATCH_UP || message == MESSAGE_REPLICATION_IDLE ||
-           message == MESSAGE_ELECTION_STORM;
+/* Visits the messages in the order of their checks' numbers, in which all output lists them. */
+#define FOR_EACH_MESSAGE(m)                                                                        \
+    for (enum message_id m = message_first(0); (m) < MESSAGE_COUNT; (m) = message_next(m))
+enum message_id message_first(uint32_t check);
+enum message_id message_next(enum message_id message);
+
+static inline bool message_has(enum message_id message, uint32_t any_trait) {
+    return (message_table[message].traits & any_trait) != 0;
 }
 
 /* Such a rule judges the decoded messages of an executable, and means nothing for other nodes. */
@@ -235,8 +278,6 @@ const char *violation_waiting_for(const struct violation *v);
 uint64_t violation_nodes(const struct violation *v);
 /* `message` is an enum message_id. */
 bool variant_is_of(enum variant_id variant, unsigned message);
-/* True if a violation with that message can name a blocked call. */
-bool variant_may_be_blocked(unsigned message);
 /* Takes the name of a function, which ends at the first blank or newline. */
 void violation_set_blocked_call(struct violation *v, const char *name);
 /* Adds CHECK/MESSAGE, or CHECK/MESSAGE/WAITING-FOR for a stall, or CHECK/MESSAGE/KIND for a panic, and

@@ -7,7 +7,7 @@
 #include "base/common/clue.h"
 #include "base/common/text.h"
 #include "cluster/workload/client.h"
-#include "cluster/workload/key_value/kv_stall.h"
+#include "key_value/clients/kv_stall.h"
 #include "node/files/lost_files.h"
 #include "node_text.h"
 

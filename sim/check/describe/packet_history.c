@@ -140,8 +140,7 @@ void packet_history_cite(const struct packet_history *h, struct violation *v) {
     /* The evidence of a stall consists of packets, and quotes their labels itself. */
     if (violation_waiting_for(v) != NULL) return;
     if (is_wrong_victory(h, v)) cite_suspect_votes(h, v);
-    if (v->message == MESSAGE_TOO_FEW_COPIES || v->message == MESSAGE_MATCH_NOT_DURABLE)
-        cite_request(h, v);
+    if (message_has(v->message, CITES_REQUEST)) cite_request(h, v);
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         const struct evidence_packet *packet = packet_of(h, e);
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)

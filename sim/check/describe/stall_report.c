@@ -7,9 +7,9 @@
 #include "base/common/text.h"
 #include "cluster/liveness/liveness.h"
 #include "cluster/workload/client.h"
-#include "cluster/workload/key_value/kv_stall.h"
 #include "cluster/workload/workload.h"
 #include "describe.h"
+#include "key_value/clients/kv_stall.h"
 #include "silent_nodes.h"
 
 typedef unsigned long long ull;

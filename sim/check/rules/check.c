@@ -173,7 +173,7 @@ void checks_conclude(struct checks *k, const struct cluster *c) {
     attach(k, c);
     /* Without clients, a new leader need not commit the entries of earlier terms (5.4.2). */
     if (cluster_has_clients(c)) check_outcomes_conclude(k);
-    check_completion_end(k, c);
+    check_goal_replies(k, c);
     checks_compare(k, c);
     if (k->found.minor.is_found && k->found.undecided == NULL) findings_report_minor(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);

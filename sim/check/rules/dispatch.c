@@ -2,18 +2,18 @@
  *
  *     fact --> stepped_observe.c or hosted_observe.c --> observation, shadows --> rules (rules.h)
  *
- * A rule runs if the nodes offer the facts that it needs (observable.h). Where one rule uses the result
- * of another, the order is made here. The steps to add a rule are in docs/contributing/recipes.md. */
+ * This file updates what all rules share, and names each occasion (rules.h) on which rules run. Where one rule uses
+ * the result of another, the order is made here. The steps to add a rule are in docs/contributing/recipes.md. */
 #include "dispatch.h"
 
 #include <assert.h>
 
-#include "check/rules/evidence/failure_report.h"
+#include "check/properties/contract/failure_report.h"
+#include "check/properties/log/check_log.h"
 #include "check/rules/evidence/half_done.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/hosted/hosted_observe.h"
 #include "check/rules/stepped/stepped_observe.h"
-#include "check_log.h"
 #include "election_start.h"
 #include "observables.h"
 #include "round_trips.h"
@@ -25,6 +25,14 @@ static bool is_undecided(const struct checks *k) { return k->found.undecided != 
 static bool has_leases(const struct checks *k) {
     return k->cluster->config.lease_us > 0 && sees(k, SEES_REPLICATION | SEES_CONTACT) &&
            round_trips_are_known(k);
+}
+
+/* The occasion is a constant, so only the calls of its own rows remain. */
+static inline __attribute__((always_inline)) void
+run_rules(enum occasion occasion, struct checks *k, const struct observation *o) {
+#define RULE(on, function, condition)                                                              \
+    if (occasion == ON_##on && (condition)) function(k, o);
+#include "check/properties/properties.def"
 }
 
 static void observe_machine(struct checks *k, const struct observation *o) {
@@ -41,17 +49,11 @@ static bool resumes_term(const struct checks *k, const struct observation *o) {
 /* An election raises the term, so no rival can win term 0 or an earlier one. Its leader needs no votes,
  * but must still be the only one. */
 static void observe_victory(struct checks *k, const struct observation *o) {
-    check_election_unique(k, o);
-    if (sees(k, SEES_PROBES)) count_case(k, MESSAGE_VOTES_NOT_DURABLE);
-    if (o->after->term > 0 && !resumes_term(k, o)) {
-        if (sees(k, SEES_REPLICATION)) check_election_sent_votes(k, o);
-        if (sees(k, SEES_PROBES)) check_election_durable_votes(k, o);
-        if (sees(k, SEES_PROBES | SEES_LOG)) check_recovered_vote_victory(k, o);
-    }
+    run_rules(ON_LEADERSHIP, k, o);
+    if (o->after->term > 0 && !resumes_term(k, o)) run_rules(ON_VICTORY, k, o);
     tentative_begin(k, o);
     leaders_add(k, o);
-    check_completeness_leader(k, o);
-    check_match_reset(k, o);
+    run_rules(ON_NEW_LEADER, k, o);
 }
 
 /* A leader that resumes its term after a restart has started none. */
@@ -62,13 +64,12 @@ static bool has_started_election(const struct checks *k, const struct observatio
 }
 
 static void observe_election(struct checks *k, const struct observation *o) {
-    if (sees(k, SEES_LOG)) check_vote_candidacy(k, o);
     if (o->is_first_of_incarnation) history_record_start(k, o);
-    if (sees(k, SEES_PROBES)) check_recovered_vote_step(k, o);
+    run_rules(ON_NEW_STANDING, k, o);
     bool has_voted = check_vote_step(k, o);
     if (!o->is_first_of_incarnation) history_record_change(k, o, has_voted);
-    if (has_voted && o->after->vote != o->node && sees(k, SEES_LOG)) check_vote_up_to_date(k, o);
-    if (sees(k, SEES_LOG) && has_started_election(k, o)) check_change_election(k, o);
+    if (has_voted) run_rules(ON_VOTE, k, o);
+    if (has_started_election(k, o)) run_rules(ON_ELECTION, k, o);
     if (o->after->role == NODE_LEADER && !observed_same_leader(o)) observe_victory(k, o);
 }
 
@@ -80,23 +81,17 @@ static void observe_commit(struct checks *k, const struct observation *o) {
     if (o->has_compacted_commit || findings_ignore_latest(&k->found, CHECK_COMMIT_QUORUM))
         check_durability_probed(k);
     if (k->chain.last > last) check_durability_all(k);
-    if (has_committed) check_completeness_commit(k, o);
+    if (has_committed) run_rules(ON_LEADER_COMMIT, k, o);
     check_commit_prefix(k, o);
 }
 
 static void observe_log(struct checks *k, const struct observation *o) {
     bool has_new_snapshot = o->after->snapshot.index != o->before->snapshot.index;
-    if (!sees(k, SEES_EVERY_STEP)) check_vote_candidate_log(k, o);
-    if (sees(k, SEES_PROBES)) check_promise_replicated(k, o);
+    run_rules(ON_LOG, k, o);
     if (!is_undecided(k)) observe_commit(k, o);
     if (is_undecided(k)) return;
-    if (o->changed_from != 0 || has_new_snapshot) check_durability_memory(k, o);
     if (!sees(k, SEES_APPLIED_ENTRIES)) check_apply_committed(k);
-    if (o->changed_from != 0 || has_new_snapshot) check_change_step(k, o);
-    if (o->changed_from != 0 && sees(k, SEES_STATUS | SEES_WHOLE_EVENTS))
-        check_old_leader_step(k, o);
-    check_config_step(k, o);
-    check_step_down_removed(k, o);
+    run_rules(ON_COMMITTED_LOG, k, o);
     bool has_recovered = o->before->is_recovering && !o->after->is_recovering;
     if (o->is_first_of_incarnation || has_recovered) check_durability_all(k);
     if (has_new_snapshot && !sees(k, SEES_DISK)) shadow_forget_compacted(k);
@@ -105,57 +100,32 @@ static void observe_log(struct checks *k, const struct observation *o) {
 /* These rules compare the view with the one before, and with the shadows. */
 static inline __attribute__((always_inline)) void observe_view(struct checks *k,
                                                                const struct observation *o) {
-    const struct node_shadow *n = &k->nodes[o->node];
     if (is_undecided(k) || !sees(k, SEES_ROLE)) return;
-    if (n->grant.asker != 0) check_grant_step(k, o);
-    if (sees(k, SEES_REPLICATION) && !check_prevote_is_routine(k, o)) check_prevote_step(k, o);
+    run_rules(ON_ANY_VIEW, k, o);
     if (!unseen_has_view(k, o->node)) return;
     if (!sees(k, SEES_WHOLE_EVENTS) && !o->is_quiet) half_done_follow(k, o);
-    if (sees(k, SEES_STATUS | SEES_LOG) && check_retention_is_due(k, o)) check_retention_step(k, o);
     if (!o->is_same_election) observe_election(k, o);
-    if (check_goal_is_due(o)) check_goal_step(k, o);
+    run_rules(ON_VIEW, k, o);
     if (!o->is_quiet && sees(k, SEES_LOG)) observe_log(k, o);
-    /* The new entries may have removed a peer and added it again, which resets its match index. */
-    if (o->after->role == NODE_LEADER && sees(k, SEES_REPLICATION) && !is_undecided(k))
-        check_match_step(k, o);
+    if (o->after->role == NODE_LEADER && !is_undecided(k)) run_rules(ON_LEADER_VIEW, k, o);
 }
 
-/* These rules measure time or follow packets, so they also see the steps whose view is behind. */
 static void observe_event(struct checks *k, const struct observation *o) {
-    const struct cluster *c = o->cluster;
     if (is_undecided(k)) return;
-    if (k->nodes[o->node].rollback.from != 0) check_rollback_step(k, o);
-    if (sees(k, SEES_CALLS)) check_leak_step(k, o);
-    if (!sees(k, SEES_ROLE)) return;
-    if (k->nodes[o->node].handover.term != 0) check_step_down_handover(k, o);
-    if (sees(k, SEES_CALLS)) check_exit_step(k, o);
-    if (k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
-    if (sees(k, SEES_STATUS | SEES_LOG)) check_growth_step(k, o, o->after->last);
-    if (o->step->command != 0 && !sees(k, SEES_LOCAL_PROPOSALS)) check_client_proposal(k, o);
-    if (o->after->role == NODE_LEADER) {
-        if (c->config.check_quorum != 0 && sees(k, SEES_CHECK_QUORUM | SEES_DIRECT_REPLIES))
-            check_step_down(k, o);
-        if (c->is_liveness_phase && sees(k, SEES_LOG | SEES_PROMPT_REPLICATION))
-            check_catch_up_step(k, o);
-    }
-    if (round_trips_are_known(k) && !is_undecided(k)) {
-        round_trips_step(k, o);
-        if (check_completion_is_due(k, o)) check_completion_step(k, o);
-    }
-    if (!unseen_has_view(k, o->node) || !sees(k, SEES_LOG | SEES_TIMER)) return;
-    check_contact_step(k, o);
-    if (has_leases(k)) check_lease_step(k, o);
+    if (sees(k, SEES_ROLE) && k->nodes[o->node].tentative.term != 0) tentative_note_packets(k, o);
+    if (sees(k, SEES_ROLE) && round_trips_are_known(k)) round_trips_step(k, o);
+    run_rules(ON_EVENT, k, o);
+    if (o->after->role == NODE_LEADER && sees(k, SEES_ROLE)) run_rules(ON_LEADER_EVENT, k, o);
 }
 
 static void observe_step(struct checks *k, struct observation *o) {
     o->before = o->step->before;
-    if (o->step->command != 0) check_outcomes_proposal(k, o);
+    if (o->step->command != 0) run_rules(ON_PROPOSAL, k, o);
     history_record_step(k, o);
     if (sees(k, SEES_STATUS)) hosted_observe_step(k, o);
     else stepped_observe_step(k, o);
-    if (sees(k, SEES_REPLICATION) && !sees(k, SEES_PLAIN_REPLIES)) check_match_note_doubt(k, o);
+    run_rules(ON_STEP, k, o);
     observe_view(k, o);
-    if (!sees(k, SEES_ROLE) && sees(k, SEES_LEADERS)) check_election_named(k, o);
     observe_event(k, o);
     if (k->has_machine && check_machine_is_due(k, o)) check_machine_fact(k, o);
 }
@@ -164,7 +134,7 @@ static void observe_step(struct checks *k, struct observation *o) {
 
 static void observe_durable(struct checks *k, const struct observation *o) {
     struct disk_change change = check_disk_durable(k, o);
-    if (change.is_rewrite) check_match_rewritten(k, o);
+    if (change.is_rewrite) run_rules(ON_REWRITE, k, o);
     if (change.is_recovery) check_durability_all(k);
     else if (change.has_log) check_durability_disk(k, o, change.before);
 }
@@ -193,7 +163,7 @@ static void observe_wipe(struct checks *k, const struct observation *o) {
     provenance_crash(k, o);
     history_record_loss(k, o);
     shadow_wipe(k, o->node);
-    check_exit_wipe(k, o);
+    run_rules(ON_WIPE, k, o);
     if (sees(k, SEES_DISK)) check_durability_all(k);
     observe_machine(k, o);
 }
@@ -204,8 +174,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
     struct observation o = *start;
     shadow_begin_incarnation(&k->nodes[o.node]);
     provenance_start(k, &o);
-    check_prevote_start(k, o.node);
-    check_catch_up_start(k, o.node);
+    run_rules(ON_START, k, &o);
     if (sees(k, SEES_STATUS)) {
         hosted_observe_start(k, &o);
         observe_view(k, &o);
@@ -219,7 +188,7 @@ static void observe_start(struct checks *k, const struct observation *start) {
 
 static void observe_crash(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
-    if (n->is_alive) check_recovered_vote_crash(k, o);
+    run_rules(ON_CRASH, k, o);
     n->is_alive = false;
     provenance_crash(k, o);
     history_record_loss(k, o);
@@ -232,29 +201,17 @@ static void observe_crash(struct checks *k, const struct observation *o) {
 
 static void observe_promise(struct checks *k, const struct observation *o) {
     if (o->fact->u.promise.type == PROMISE_VOTE) history_record_vote(k, o);
-    if (sees(k, SEES_PROBES)) check_recovered_vote_grant(k, o);
     provenance_promise(k, o);
-    check_promise_leave(k, o);
-    if (!sees(k, SEES_EFFECTS) && has_leases(k)) check_lease_promise(k, o);
+    run_rules(ON_PROMISE, k, o);
 }
 
 static void observe_prevote(struct checks *k, const struct observation *o) {
     history_record_prevote(k, o);
-    check_prevote_grant(k, o);
-    if (sees(k, SEES_PROMPT_STEPS)) check_grant_note(k, o);
-    if (has_leases(k)) check_lease_prevote(k, o);
-}
-
-static void observe_read(struct checks *k, const struct observation *o) {
-    check_outcomes_read(k, o);
-    check_read_begin(k, o);
-    check_completion_begin(k, o);
+    run_rules(ON_PREVOTE, k, o);
 }
 
 static void observe_serve(struct checks *k, const struct observation *o) {
-    check_outcomes_serve(k, o);
-    if (sees(k, SEES_READ_INDEXES)) check_read_index(k, o);
-    if (sees(k, SEES_LOG)) check_read_serve(k, o);
+    run_rules(ON_SERVE, k, o);
     observe_machine(k, o);
 }
 
@@ -263,7 +220,7 @@ static void observe_serve(struct checks *k, const struct observation *o) {
 static void observe_restore(struct checks *k, const struct observation *o) {
     const struct node_snapshot *snapshot = &o->fact->u.restore.snapshot;
     provenance_restore(k, o);
-    check_rollback_restore(k, o);
+    run_rules(ON_RESTORE, k, o);
     if (o->fact->u.restore.is_whole && !sees(k, SEES_APPLIED_ENTRIES))
         check_apply_state(k, o, snapshot->index, snapshot->state);
     k->nodes[o->node].applied = snapshot->index;
@@ -276,21 +233,15 @@ static void observe_apply(struct checks *k, const struct observation *o) {
         bool is_first = sees_entries ? check_entry_apply(k, o) : check_apply_command(k, o);
         k->nodes[o->node].applied = o->fact->u.applied.index;
         provenance_apply(k, o);
-        if (is_first && sees(k, SEES_CALLS | SEES_LOG) && !unseen_has_view(k, o->node))
-            check_applied_quorum(k, o);
-        if (is_first && !sees_entries) check_outcomes_apply(k, o);
-        if (sees(k, SEES_CALLS)) check_leak_apply(k, o);
-        if (is_first) check_client_apply(k, o);
+        run_rules(ON_APPLY, k, o);
+        if (is_first) run_rules(ON_FIRST_APPLY, k, o);
     }
     observe_machine(k, o);
 }
 
 /* An expired command is not executed, and its answer acknowledges nothing. */
 static void observe_answer(struct checks *k, const struct observation *o) {
-    if (o->fact->u.applied.verdict == NODE_EXPIRED) return;
-    check_outcomes_answer(k, o);
-    if (sees(k, SEES_APPLIED_ENTRIES)) check_entry_answer(k, o);
-    else if (sees(k, SEES_LOG)) check_acknowledged_answer(k, o);
+    if (o->fact->u.applied.verdict != NODE_EXPIRED) run_rules(ON_ANSWER, k, o);
 }
 
 /* ---- failures, after which nothing is known of a node ---- */
@@ -310,7 +261,7 @@ static void observe_breach(struct checks *k, const struct observation *o) {
     const struct contract_breach *b = &o->fact->u.breach;
     if (b->is_full && (o->cluster->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0) {
         if (sees(k, SEES_STATUS | SEES_LOG) && o->step->effects != NULL)
-            check_growth_step(k, o, b->value);
+            check_growth_to(k, o, b->value);
         findings_reach_limit(&k->found, describe_full_log(k, o));
         return;
     }
@@ -324,9 +275,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
     switch (o->fact->type) {
     case FACT_START: observe_start(k, o); return;
     case FACT_STEP: observe_step(k, o); return;
-    case FACT_WRITE:
-        if (sees(k, SEES_DISK)) check_disk_write(k, o);
-        return;
+    case FACT_WRITE: run_rules(ON_WRITE, k, o); return;
     case FACT_GONE:
     case FACT_DURABLE:
         if (sees(k, SEES_DISK)) observe_durable(k, o);
@@ -347,15 +296,15 @@ static void observe_fact(struct checks *k, struct observation *o) {
     case FACT_RESTORE: observe_restore(k, o); return;
     case FACT_APPLY: observe_apply(k, o); return;
     case FACT_ANSWER: observe_answer(k, o); return;
-    case FACT_REFUSE: check_outcomes_refusal(k, o); return;
-    case FACT_KV: check_outcomes_store(k, o); return;
-    case FACT_READ: observe_read(k, o); return;
+    case FACT_REFUSE: run_rules(ON_REFUSAL, k, o); return;
+    case FACT_KV: run_rules(ON_OPERATION, k, o); return;
+    case FACT_READ: run_rules(ON_READ, k, o); return;
     case FACT_SERVE: observe_serve(k, o); return;
     case FACT_CRASH: observe_crash(k, o); return;
     case FACT_WIPE: observe_wipe(k, o); return;
     case FACT_CONTRACT: observe_breach(k, o); return;
     case FACT_PANIC:
-        check_leak_panic(k, o);
+        run_rules(ON_PANIC, k, o);
         failure_report_panic(k, o);
         return;
     case FACT_UNUSABLE: failure_report_unusable_files(k, o); return;

@@ -3,7 +3,7 @@
 
 #include <assert.h>
 
-#include "check/rules/evidence/failure_report.h"
+#include "check/properties/contract/failure_report.h"
 #include "cluster/world/probe.h"
 #include "node/host/panic_limit.h"
 

@@ -33,7 +33,7 @@ static struct violation *claim_slot(struct findings *f, enum message_id message)
     /* Otherwise the summary of the campaign would say that this message is off. */
     assert((message_table[message].needs & ~f->observables) == 0);
     if (!(f->enabled >> check & 1)) return NULL;
-    if (message_is_minor(message)) return f->minor.is_found ? NULL : &f->minor;
+    if (message_has(message, IS_MINOR)) return f->minor.is_found ? NULL : &f->minor;
     return claim_result(f, message);
 }
 

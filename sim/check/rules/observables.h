@@ -1,5 +1,5 @@
 /* observables.h - the facts that an implementation offers to the checks, and the rules that are off
- * because it lacks others. Each message declares what it needs in violation_table.h. */
+ * because it lacks others. Each message declares what it needs in properties.def. */
 #ifndef OBSERVABLES_H
 #define OBSERVABLES_H
 

@@ -51,6 +51,10 @@ static inline bool observed_new_vote(const struct observation *o) {
     return o->after->vote != 0 &&
            (o->after->vote != o->before->vote || o->after->term != o->before->term);
 }
+static inline bool observed_new_log(const struct observation *o) {
+    return o->changed_from != 0 || o->after->snapshot.index != o->before->snapshot.index;
+}
+
 /* True if the node was the leader of one term both before the step and after it. */
 static inline bool observed_same_leader(const struct observation *o) {
     return o->before->role == NODE_LEADER && o->after->role == NODE_LEADER &&

@@ -5,13 +5,16 @@
 #include "base/common/config.h"
 #include "base/common/exemption.h"
 #include "check/clients/client_checker.h"
-#include "check/clients/kv_checker.h"
 #include "check/describe/performed_text.h"
 #include "check/log_tree/chain.h"
+#include "check/properties/election/election_state.h"
+#include "check/properties/liveness/liveness_state.h"
+#include "check/properties/reads/reads_state.h"
 #include "check/rules/evidence/node_history.h"
 #include "check/rules/wire/wire_state.h"
 #include "findings.h"
 #include "idle_time.h"
+#include "key_value/checker/kv_checker.h"
 #include "observation.h"
 #include "raftsim/disk.h"
 
@@ -48,112 +51,12 @@ struct unseen_cluster {
     bool has_transfer_request;    /* Some node was asked for a leadership transfer. */
 };
 
-/* The last election that a view has shown the node starting. */
-struct candidacy {
-    uint64_t term;
-    struct log_key first; /* Its log then. */
-    struct log_key best;  /* Of a node that reports: its most up-to-date log since. */
-    bool is_weaker;       /* Pre-votes may have been granted for a better log than `first`. */
-};
-
-/* The pre-votes that a node has asked for (D 9.6). A voter's step writes `granted`, and a leader's step
- * writes `requested_term`. */
-struct prevote_shadow {
-    uint64_t term;       /* The highest term in which it may have asked. */
-    struct log_key best; /* The most up-to-date log with which it may have asked in `term`. */
-    node_set granted;    /* The voters that rightly granted it a pre-vote in `term`. */
-    node_set received;   /* The voters whose grants it has received in this incarnation. */
-    uint64_t first_step; /* Of a node that reports: it has not asked in `term` before this step. */
-    uint64_t requested_term; /* A leader may have asked it to start an election up to this term. */
-};
-
-/* The pre-vote that a node has granted last, if nothing has changed since (check_grant.c). */
-struct grant {
-    node_id asker; /* 0: there is none. */
-    uint64_t term; /* The asker's term. */
-};
-
-/* What check_vote.c knows of the votes of a node that reports. */
-struct vote_history {
-    uint64_t cast_term;          /* The last term in which a view showed it casting a vote. */
-    uint64_t voteless_term;      /* Its disk has held this term without a vote. */
-    uint64_t durable_term;       /* A probe has shown a vote of this term, or a later term. */
-    struct log_key crashed_log;  /* Its log in the last view before its last crash. */
-    uint64_t recovered_term;     /* The last term whose vote a start was the first to show, */
-    struct log_key compared_log; /* and `crashed_log` at that start. */
-};
-
 /* A sole voter leads a term that may not be durable yet (tentative.h). */
 struct tentative_leadership {
     uint64_t term; /* 0: there is none. */
     /* The first packet since the election leaves once this write is durable; UINT64_MAX: the node has
      * sent none. */
     uint64_t revealing_write;
-};
-
-/* What the rules on reads and leases know of a node. It is not in checkpoints. */
-struct read_shadow {
-    uint64_t confirmed;       /* As leader, it is confirmed since this stamp; 0: it never was. */
-    uint64_t confirmed_stamp; /* It may serve the reads that began up to this stamp. */
-    uint64_t led_stamp;       /* The last step in which it may have led. */
-    node_set ahead;           /* The peers whose echo is above `confirmed`. */
-    node_set no_quorum;       /* This set is no quorum of its configuration; it only saves time. */
-    /* Its last reply to a leader, by its own clock. Term 0: it has promised nothing. */
-    uint64_t replied_term, replied_us;
-    enum lease_reply {
-        LEASE_REPLY_LATE,      /* It may have left after the event of the leader's packet. */
-        LEASE_REPLY_AMBIGUOUS, /* It may have been a request, which promises nothing. */
-        LEASE_REPLY_TO_WINNER, /* It may have answered a late request for votes. */
-        LEASE_REPLY_PROMPT,
-    } reply;
-    uint64_t requested_term; /* The last term in which it started an election on request. */
-    uint64_t transfer_term;  /* The last term in which it led and began a transfer. */
-    uint64_t succeeded_term; /* The last one in which `successor` started an election for that. */
-    node_id successor;
-    uint64_t awaited, awaited_us; /* Its pending read of the liveness phase; 0: none. */
-    uint64_t replied_step, succeeded_step, awaited_step; /* These are only evidence. */
-    uint64_t echo[NODE_MAX + 1]; /* The newest of its stamps that each peer has echoed. */
-};
-
-/* What check_contact.c knows of a node. It is not in checkpoints. */
-struct last_contact {
-    node_id leader;    /* Follower: it has replied to this one, and not reset its timer. */
-    node_set answered; /* Leader: the peers that have replied since its last timer. */
-    node_set certain;  /* Leader: the same, without the packets that may be no reply. */
-    uint64_t at_us;    /* Its own clock at that reply, or at the first of these. */
-    uint64_t step;     /* Follower: the step that delivered the packet to which it replied. */
-    bool is_request;   /* Follower: that packet may have been a request for its vote. */
-    bool is_delayed;   /* A task has been delayed since then. */
-};
-
-/* What check_step_down.c knows of a leader. It is not in checkpoints. */
-struct quorum_contact {
-    uint64_t term; /* 0: the other fields are unused. */
-    struct node_members members;
-    struct idle_time idle;           /* Since the node has led this term with these members. */
-    uint64_t heard_us[NODE_MAX + 1]; /* The idle time at the last packet of each peer. */
-};
-
-/* What check_catch_up.c knows of a leader in the liveness phase. */
-struct catch_up {
-    uint64_t term;    /* 0: the other fields are unused. */
-    node_set replied; /* The peers that it has heard from. The arrays are valid only for these. */
-    /* The peer at its first packet in this term, after which only this leader can change its log. */
-    struct first_reply {
-        uint64_t term, last_term, last, at_us;
-    } first[NODE_MAX + 1];
-    uint64_t contact_us[NODE_MAX + 1];      /* The last heartbeat to the peer, or packet from it. */
-    uint64_t due[NODE_MAX + 1];             /* The end of its log at the last heartbeat. */
-    uint32_t idle_heartbeats[NODE_MAX + 1]; /* The late ones, and those that await a resend. */
-    uint32_t late_heartbeats[NODE_MAX + 1];
-    uint64_t late_step[NODE_MAX + 1]; /* The step of the first of these. */
-};
-
-/* What check_growth.c knows of a leader: its log and the requests that cannot be waiting when it was first seen to
- * lead the term, and the timers that have fired since. */
-struct log_growth {
-    uint64_t term, last, request_count, timer_count;
-    uint64_t batched; /* The entries that timers have appended beyond their usual share. */
 };
 
 /* What check_leak.c knows of a node. It is not in checkpoints. */
@@ -228,7 +131,7 @@ struct rollback {
     struct idle_time idle;
 };
 
-/* A leader that is no voter has committed that configuration (check_step_down.c). */
+/* A leader that is no voter has committed that configuration (check_removed_leader.c). */
 struct handover {
     uint64_t term;         /* 0: the other fields are unused. */
     uint64_t index, last;  /* The configuration, and the end of the leader's log at that time. */
@@ -318,18 +221,6 @@ struct proposal {
     node_id leader;
 };
 enum { CHECK_PROPOSALS_MAX = 16 }; /* For each client; an older one may have been forwarded. */
-
-/* A read, and the stamp of its first request. */
-struct read_record {
-    uint64_t handle, stamp;
-    uint64_t step; /* That request was delivered to the node `asked` in this step. */
-    node_id asked;
-    /* The configuration of the asked node if it was a leader then, and otherwise the committed one. */
-    struct node_members members;
-    node_id leader; /* The asked node, if it was a leader then; else 0. */
-};
-/* A read is not checked once its client is this far ahead. That outlasts a few elections. */
-enum { CHECK_READS_MAX = 256 };
 
 /* The leader of a term, with the log that it had when elected. */
 struct leader_record {

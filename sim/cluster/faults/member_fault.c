@@ -2,9 +2,9 @@
  * hard: another node is away meanwhile, and returns under a leader that it has never heard of. */
 #include "fault.h"
 
-#include "cluster/world/key_value/replacement.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/presumed_leader.h"
+#include "key_value/requests/replacement.h"
 
 static bool chooses(struct cluster *c, enum choice_label label) {
     return choice_take(c->choices, label, 0, 2) != 0;

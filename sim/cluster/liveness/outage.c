@@ -1,7 +1,7 @@
 /* outage.c - waits for the first reply to a client, and for the last member to catch up. */
 #include "outage.h"
 
-#include "cluster/world/kv_requests.h"
+#include "key_value/requests/kv_requests.h"
 #include "liveness.h"
 
 struct outage outage_begin(const struct cluster *c) {

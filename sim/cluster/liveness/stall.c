@@ -5,9 +5,9 @@
 
 #include "base/common/result_counts.h"
 #include "cluster/workload/client.h"
-#include "cluster/world/kv_requests.h"
 #include "cluster/world/presumed_leader.h"
 #include "goal.h"
+#include "key_value/requests/kv_requests.h"
 #include "liveness.h"
 
 static struct progress_point point_now(const struct stall_watch *w, const struct cluster *c) {

@@ -12,7 +12,7 @@
 #ifndef ACTION_H
 #define ACTION_H
 
-#include "base/common/kv/kv_operation.h"
+#include "key_value/history/kv_operation.h"
 #include "node/files/files.h"
 #include "node/machine/directory.h"
 #include "raftsim/host.h"

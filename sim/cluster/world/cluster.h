@@ -23,7 +23,7 @@
 #include "cluster/driver/driver.h"
 #include "fault_state.h"
 #include "goal_state.h"
-#include "kv_state.h"
+#include "key_value/requests/kv_state.h"
 #include "network.h"
 #include "node/catalog/node_facts.h"
 #include "node/catalog/node_traits.h"

@@ -4,12 +4,12 @@
 #include <assert.h>
 #include <string.h>
 
-#include "cluster/world/key_value/replacement.h"
-#include "cluster/world/kv_requests.h"
 #include "connection.h"
 #include "crash_point.h"
 #include "downtime.h"
 #include "guarantee.h"
+#include "key_value/requests/kv_requests.h"
+#include "key_value/requests/replacement.h"
 #include "machine.h"
 #include "node/catalog/node_mixed.h"
 #include "process.h"

@@ -4,10 +4,10 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "base/common/kv/kv_operation.h"
 #include "base/common/parse.h"
 #include "base/common/result_counts.h"
 #include "compat/driver_verdict.h"
+#include "key_value/history/kv_operation.h"
 
 struct client_request {
     uint32_t operation; /* 0: it has been answered. */

@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/kv/kv_operation.h"
 #include "base/common/parse.h"
+#include "key_value/history/kv_operation.h"
 
 #define BLANKS " \t\r"
 

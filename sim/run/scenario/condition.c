@@ -10,11 +10,11 @@
 #include "check/describe/log_text.h"
 #include "cluster/liveness/liveness.h"
 #include "cluster/world/presumed_leader.h"
+#include "key_value/scenario/kv_commands.h"
+#include "key_value/scenario/kv_statement.h"
 #include "node/machine/excerpt.h"
 #include "node/machine/replicas.h"
 #include "player_alias.h"
-#include "run/scenario/kv/kv_commands.h"
-#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/packets/packet_type.h"
 #include "run/scenario/syntax/argument.h"
 

@@ -10,9 +10,9 @@
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/transport.h"
 #include "condition.h"
+#include "key_value/scenario/kv_commands.h"
+#include "key_value/scenario/kv_statement.h"
 #include "player_alias.h"
-#include "run/scenario/kv/kv_commands.h"
-#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/packets/packet_origin.h"
 #include "variation.h"
 

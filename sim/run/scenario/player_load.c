@@ -3,8 +3,8 @@
 
 #include "cluster/world/command.h"
 #include "cluster/world/node_options.h"
+#include "key_value/scenario/kv_commands.h"
 #include "player_action.h"
-#include "run/scenario/kv/kv_commands.h"
 
 /* Its number is above those of sessions and of named commands (client_history.c). */
 enum { LOAD_CLIENT = 99 };

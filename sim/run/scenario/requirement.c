@@ -6,10 +6,10 @@
 #include "base/common/node_set.h"
 #include "check/rules/observables.h"
 #include "check_list.h"
+#include "key_value/scenario/kv_statement.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
 #include "node/machine/shared_object.h"
-#include "run/scenario/kv/kv_statement.h"
 
 /* ---- capabilities ---- */
 

@@ -7,22 +7,22 @@
 #include <string.h>
 
 #include "check/describe/performed_text.h"
-#include "check/rules/miss.h"
 #include "check_list.h"
 #include "cluster/engine/engine.h"
 #include "cluster/liveness/goal.h"
 #include "cluster/world/link_quality.h"
 #include "condition.h"
+#include "key_value/final_reads/final_reads.h"
+#include "key_value/rules/miss.h"
+#include "key_value/scenario/kv_commands.h"
+#include "key_value/scenario/kv_statement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_pair.h"
 #include "player_action.h"
 #include "player_alias.h"
 #include "player_elect.h"
 #include "player_load.h"
-#include "run/scenario/kv/kv_commands.h"
-#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/liveness/pending.h"
-#include "run/seed/final_reads.h"
 
 /* ---- time ---- */
 

@@ -54,7 +54,7 @@ static bool is_one_crash(const char *rest) {
 static bool has_variant(unsigned message, const char *pattern) {
     size_t fixed = strcspn(pattern, "*"), prefix = strlen(VARIANT_BLOCKED);
     bool may_be_call = fixed > prefix || pattern[fixed] == '*';
-    if (variant_may_be_blocked(message) && may_be_call &&
+    if (message_has(message, MAY_BE_BLOCKED) && may_be_call &&
         strncmp(pattern, VARIANT_BLOCKED, fixed < prefix ? fixed : prefix) == 0)
         return true;
     for (enum variant_id v = VARIANT_NONE; v < VARIANT_COUNT; v++)

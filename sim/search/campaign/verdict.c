@@ -136,7 +136,7 @@ void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result 
 void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
                               bool names_them) {
     enum { CASES_MIN = 100, PERCENT_MIN = 95 };
-    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+    FOR_EACH_MESSAGE (m) {
         const uint64_t cases = counts->cases[m];
         const struct exempted_cases exempted = exemption_cases_of(counts, m, EFFECT_SAFE);
         if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;

@@ -111,7 +111,7 @@ struct trial {
 };
 
 static bool is_stall(const struct violation *v) {
-    return v->is_found && v->check == CHECK_PROGRESS && !message_is_minor(v->message);
+    return v->is_found && v->check == CHECK_PROGRESS && !message_has(v->message, IS_MINOR);
 }
 
 /* The run continues past other checks, since the base may have other bugs on the way. */

@@ -6,8 +6,8 @@
 
 #include "base/common/setting.h"
 #include "base/os/interrupt.h"
+#include "key_value/scenario/kv_commands.h"
 #include "node/catalog/needs.h"
-#include "run/scenario/kv/kv_commands.h"
 #include "run/scenario/requirement.h"
 #include "search/campaign/worker_pool.h"
 

@@ -68,10 +68,8 @@ static bool names_voter(const struct violation *v) {
 
 /* Only these messages rest on a probe alone. If no voter is named, the leader may have miscounted. */
 static const char *find_in_probes(const struct violation *v) {
-    bool is_of_probe =
-        v->message == MESSAGE_VOTE_NOT_DURABLE || v->message == MESSAGE_TERM_NOT_DURABLE ||
-        v->message == MESSAGE_ENTRY_NOT_DURABLE || v->message == MESSAGE_LEADER_TERM_NOT_DURABLE ||
-        (v->message == MESSAGE_VOTES_NOT_DURABLE && names_voter(v));
+    bool is_of_probe = message_has(v->message, LACKS_SYNC) ||
+                       (v->message == MESSAGE_VOTES_NOT_DURABLE && names_voter(v));
     if (!v->is_found || !is_of_probe) return NULL;
     return "a copy of the node, started on its synced files, lacks this: sync before send(), and "
            "read everything back in start()";

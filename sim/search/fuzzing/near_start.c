@@ -4,10 +4,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "key_value/scenario/kv_statement.h"
 #include "near_input.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
-#include "run/scenario/kv/kv_statement.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_parse.h"
 #include "search/campaign/exit_code.h"

@@ -10,7 +10,7 @@
 #include <stdlib.h>
 
 #include "base/common/hash.h"
-#include "check/clients/kv_checker.h"
+#include "key_value/checker/kv_checker.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/campaign_parameters.h"
 

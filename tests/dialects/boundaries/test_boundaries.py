@@ -11,7 +11,7 @@ from support.simulator import Simulator
 
 SCENARIOS = sorted(Path(__file__).parent.glob("*.scn"))
 
-# These cases are part of a rule, and have no row in exemption_table.h.
+# These cases are part of a rule, and have no EXEMPTION row.
 OUTSIDE_THE_TABLE = {
     "early-commit",       # postpone_if_early()
     "joint-election",     # election_decides_joint()

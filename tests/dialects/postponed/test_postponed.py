@@ -9,7 +9,7 @@ from support import ROOT
 
 NAMES = ["brief-rollback", "lost-leadership", "released-lease", "replaced-lost-entry", "restored-entries", "unseen-candidate",
          "unseen-commit", "vote-before-append", "withdrawn-candidacy"]
-POSTPONING = re.findall(r'"([a-z-]+)", POSTPONED', (ROOT / "sim/base/common/exemption_table.h").read_text())
+POSTPONING = [name for table in ROOT.glob("sim/**/*.def") for name in re.findall(r'"([a-z-]+)", POSTPONED', table.read_text())]
 
 
 def violation(sim, name):

@@ -12,8 +12,8 @@ from support.simulator import Simulator
 FINDINGS = 8  # Of each campaign, so that a frequent bug does not outweigh the others.
 MUTANT_SEEDS = 40  # At each level. The scenarios cover the rarer mutants.
 SEEDS_MAX = 150
-TABLE = (ROOT / "sim/app/output/cause_table.c").read_text()
-TEXTS = {name: re.sub(r'"\s+"', "", text) for name, text in re.findall(r'(?ms)^    {"([a-z-]+)",\s+"(.*?)",$', TABLE)}
+TABLE = "".join(table.read_text() for table in ROOT.glob("sim/**/*_causes.def"))
+TEXTS = {name: re.sub(r'"\s+"', "", text) for name, text in re.findall(r'(?ms)^NAMED_CAUSE\("([a-z-]+)",\s+"(.*?)",$', TABLE)}
 HEADS = [dict(re.findall(r"(?m)^([\w.-]+): (.*)", path.read_text().partition("\n---")[0]))
          for path in sorted(ROOT.glob("fuzz/mutants/*.patch"))]
 
@@ -60,7 +60,7 @@ def test_the_scenarios_of_the_mutants_name_all_other_causes_and_no_wrong_one(sim
     findings = dict(re.findall(r"(?m)^FAIL .*/(\w+)\.scn:.*((?:\n(?!FAIL ).*)*)", output))
     for head in HEADS:
         assert causes_in(findings[head["id"]]) <= set(head["cause"].split()), head["id"]
-    assert len(TEXTS) == TABLE.count("{IF("), "a row of the table was not read"
+    assert len(TEXTS) == TABLE.count("NAMED_CAUSE("), "a row of the table was not read"
     assert causes_in(output) | set(EXAMPLES) | OF_MESSAGES == set(TEXTS)
 
 

@@ -16,5 +16,5 @@ def test_a_finding_guesses_no_cause(sim: Simulator, node: str, signature: str, m
     found = sim.search(options, lambda f: f["signature"] == signature and not f["cause"], mean)
     out = sim.run(f"run {options} --seed {found['seed']} --no-shrink", 1).out
     explanation = sim.run(f"explain {signature}@{found['variant']}").out
-    [causes] = re.findall(r"(?m)^Possible causes: (.*)", explanation)
+    [causes] = re.findall(r"(?m)^Usual causes in an implementation:\n  - (.*)", explanation)
     assert causes not in out and "cause:" not in out and "  rule: " in out

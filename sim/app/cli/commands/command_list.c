@@ -35,8 +35,8 @@ static void list_checks(void) {
 
 static void list_signatures(void) {
     enum { WIDTH = 49 }; /* The longest signature. */
-    for (const struct violation_message *m = message_table; m < message_table + MESSAGE_COUNT;
-         m++) {
+    FOR_EACH_MESSAGE (id) {
+        const struct violation_message *m = &message_table[id];
         const char *check = check_table[m->check].name;
         printf("%s/%-*s %s\n", check, WIDTH - 1 - (int)strlen(check), m->id, m->template);
     }
@@ -46,29 +46,29 @@ static void list_signatures(void) {
 static void list_family(enum variant_id first) {
     enum { WIDTH = 28 }; /* The longest name. */
     bool may_be_blocked = false;
-    for (unsigned i = 0; i < MESSAGE_COUNT; i++) {
+    FOR_EACH_MESSAGE (i) {
         if (!variant_is_of(first, i)) continue;
         puts(message_signature(i).text);
-        may_be_blocked = variant_may_be_blocked(i);
+        may_be_blocked = message_has(i, MAY_BE_BLOCKED);
     }
     if (may_be_blocked)
         printf("  " VARIANT_SEPARATOR "%-*s %s\n", WIDTH, VARIANT_BLOCKED "CALL",
                VARIANT_BLOCKED_MEANING);
     for (const struct variant_row *v = &variant_table[first];
-         v < variant_table + VARIANT_COUNT && strcmp(v->family, variant_table[first].family) == 0;
-         v++)
+         v < variant_table + VARIANT_COUNT && v->family == variant_table[first].family; v++)
         printf("  " VARIANT_SEPARATOR "%-*s %s\n", WIDTH, v->name, v->meaning);
 }
 
 static void list_variants(void) {
-    for (enum variant_id v = VARIANT_NONE + 1; v < VARIANT_COUNT; v++)
-        if (v == VARIANT_NONE + 1 ||
-            strcmp(variant_table[v].family, variant_table[v - 1].family) != 0)
-            list_family(v);
+    for (enum family_id family = 0; family < FAMILY_COUNT; family++) {
+        enum variant_id first = VARIANT_NONE + 1;
+        while (variant_table[first].family != family) first++;
+        list_family(first);
+    }
 }
 
 static void list_ignorable(void) {
-    for (unsigned i = 0; i < MESSAGE_COUNT; i++)
+    FOR_EACH_MESSAGE (i)
         if (ignored_allows(i)) puts(message_signature(i).text);
 }
 

@@ -10,31 +10,30 @@
 #include "base/common/spelling.h"
 #include "check/rules/observables.h"
 
-/* What a name stands for. Each member is more specific than the one before it. */
-struct topic {
-    const char *name;
-    enum check_id check;     /* CHECK_COUNT: none. */
-    enum message_id message; /* MESSAGE_COUNT: all of the check. */
-    const char *variant;     /* The text after the separator; NULL: all of the message. */
-};
-
 /* ---- names ---- */
 
-static bool is_blocked(const struct topic *topic) {
-    return topic->variant != NULL && variant_may_be_blocked(topic->message) &&
-           strncmp(topic->variant, VARIANT_BLOCKED, strlen(VARIANT_BLOCKED)) == 0;
+/* Returns the text after the separator, or NULL. */
+static const char *variant_name(const struct topic *topic) {
+    const char *separator = strstr(topic->name, VARIANT_SEPARATOR);
+    return separator != NULL ? separator + 1 : NULL;
 }
 
-/* Returns VARIANT_NONE if the topic names no variant of its message. */
+static bool is_blocked(const struct topic *topic) {
+    return variant_name(topic) != NULL && message_has(topic->message, MAY_BE_BLOCKED) &&
+           strncmp(variant_name(topic), VARIANT_BLOCKED, strlen(VARIANT_BLOCKED)) == 0;
+}
+
+/* Returns VARIANT_NONE if the name has no variant of its message. */
 static enum variant_id variant_of(const struct topic *topic) {
-    for (enum variant_id v = 0; v < VARIANT_COUNT && topic->variant != NULL; v++)
-        if (variant_is_of(v, topic->message) && strcmp(variant_table[v].name, topic->variant) == 0)
+    for (enum variant_id v = 0; v < VARIANT_COUNT && variant_name(topic) != NULL; v++)
+        if (variant_is_of(v, topic->message) &&
+            strcmp(variant_table[v].name, variant_name(topic)) == 0)
             return v;
     return VARIANT_NONE;
 }
 
 static const char *variant_meaning(const struct topic *topic) {
-    return is_blocked(topic) ? VARIANT_BLOCKED_MEANING : variant_table[variant_of(topic)].meaning;
+    return is_blocked(topic) ? VARIANT_BLOCKED_MEANING : variant_table[topic->variant].meaning;
 }
 
 /* The signature of a stall continues with what it waits for, and that of a panic with its kind. */
@@ -45,15 +44,15 @@ static bool has_third_part(enum message_id message) {
 
 /* Fills in as much of the topic as the name has right. Returns true if that is all of it. */
 static bool read_topic(const char *name, struct topic *out) {
-    *out = (struct topic){name, CHECK_COUNT, MESSAGE_COUNT, NULL};
+    *out = (struct topic){name, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE};
     if (check_find(name, &out->check)) return true;
     for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
         const struct message_signature signature = message_signature(m);
         if (!explanation_is_within(name, signature.text)) continue;
-        const char *separator = strstr(name, VARIANT_SEPARATOR);
-        *out = (struct topic){name, message_table[m].check, m, separator ? separator + 1 : NULL};
+        *out = (struct topic){name, message_table[m].check, m, VARIANT_NONE};
+        out->variant = variant_of(out);
         if (name[strlen(signature.text)] == '/' && !has_third_part(m)) return false;
-        return out->variant == NULL || variant_meaning(out) != NULL;
+        return variant_name(out) == NULL || variant_meaning(out) != NULL;
     }
     return false;
 }
@@ -87,9 +86,10 @@ void explanation_suggest(const char *name, struct text *out) {
         if (explanation_is_within(name, c->name)) text_add(out, "%s", c->name);
     for (const struct check *c = check_table; c < check_table + CHECK_COUNT; c++)
         if (strchr(name, '/') == NULL) consider(&s, c->name, c->name);
-    for (const struct explanation *e = kind_explanations; e->name != NULL; e++)
-        consider(&s, e->name, e->name);
-    for (enum message_id m = 0; m < MESSAGE_COUNT; m++) {
+    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+        if (e->part == PART_RULE && explanation_of_kind(e->name) != NULL)
+            consider(&s, e->name, e->name);
+    FOR_EACH_MESSAGE (m) {
         const struct message_signature signature = message_signature(m);
         consider(&s, signature.text, signature.text);
         consider(&s, message_table[m].id, signature.text);
@@ -120,39 +120,54 @@ __attribute__((format(printf, 2, 3))) static void print_item(struct section *s, 
     output_wrapped(stdout, "  - ", item);
 }
 
-/* `items` may be NULL. `subject` is the signature that they are about, unless it is NULL. */
+/* `subject` is the part of a signature that the text is about, unless it is NULL. */
 static void print_items(struct section *s, const char *subject, const char *items) {
-    for (const char *at = items; at != NULL && *at != 0; at = strchr(at, '\n') + 1) {
-        int length = (int)strcspn(at, "\n");
+    for (const char *at = items; *at != 0; at += strspn(at, "\n")) {
+        const int length = (int)strcspn(at, "\n");
         if (subject != NULL) print_item(s, "%s: %.*s", subject, length, at);
         else print_item(s, "%.*s", length, at);
+        at += length;
     }
 }
 
-enum part { PART_DETAILS, PART_IMPLEMENTATION, PART_ADAPTER, PART_LAB, PART_COUNT };
-
-static const char *part_of(const struct explanation *e, enum part part) {
-    const char *const parts[] = {e->details, e->implementation, e->adapter, e->lab};
-    return parts[part];
+static void print_scope(struct section *s, const struct topic *topic, enum explanation_part part,
+                        enum scope_kind scope) {
+    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+        if (e->part == part && explanation_scope(e, topic) == scope) print_items(s, NULL, e->text);
 }
 
-/* A signature adds its details to those of its check, but its own causes replace those of the check.
- * A check includes the texts of all its signatures. */
-static void print_parts(const char *name, const struct explanation *general, bool is_verbose) {
-    static const char *const headings[] = {"Details", "Usual causes in an implementation",
-                                           "Usual causes in an adapter",
-                                           "Usual causes in the Raft lab of MIT 6.5840"};
-    for (enum part part = 0; part < PART_COUNT; part++) {
-        if (part == PART_LAB && !is_verbose) continue;
-        struct section s = {headings[part]};
-        for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
-            if (explanation_is_within(name, e->name)) print_items(&s, NULL, part_of(e, part));
-        bool has_own_causes = part != PART_DETAILS && s.heading == NULL;
-        if (!has_own_causes) print_items(&s, NULL, part_of(general, part));
-        for (const struct explanation *e = signature_explanations; e->name != NULL; e++)
-            if (explanation_is_within(e->name, name) && strcmp(e->name, name) != 0)
-                print_items(&s, e->name + strlen(name) + 1, part_of(e, part));
+/* A check includes the details of all its messages. */
+static void print_details(const struct topic *topic) {
+    struct section s = {"Details"};
+    for (enum scope_kind scope = SCOPE_FINDING; scope > SCOPE_NONE; scope--)
+        print_scope(&s, topic, PART_DETAILS, scope);
+    if (topic->message != MESSAGE_COUNT) return;
+    for (const struct explanation *e = explanation_table; e->text != NULL; e++) {
+        if (e->part != PART_DETAILS || e->scopes->kind != SCOPE_MESSAGE) continue;
+        const struct violation_message *m = &message_table[e->scopes->message];
+        if (m->check == topic->check) print_items(&s, m->id, e->text);
     }
+}
+
+/* Only the narrowest scope with causes is printed, but an implementation gets all unless a variant rules some out. */
+static void print_causes(const struct topic *topic, enum explanation_part part,
+                         const char *heading) {
+    struct section s = {heading};
+    if (part == PART_CAUSE && is_blocked(topic)) {
+        print_item(&s, "A task waits in that call for a lock or a reply that never comes.");
+        return;
+    }
+    const bool is_open = part == PART_CAUSE && topic->variant == VARIANT_NONE;
+    for (enum scope_kind scope = SCOPE_FINDING; scope > SCOPE_NONE; scope--)
+        if (s.heading != NULL || is_open) print_scope(&s, topic, part, scope);
+}
+
+static void print_parts(const struct topic *topic, bool is_verbose) {
+    print_details(topic);
+    print_causes(topic, PART_CAUSE, "Usual causes in an implementation");
+    print_causes(topic, PART_ADAPTER_CAUSE, "Usual causes in an adapter");
+    if (is_verbose)
+        print_causes(topic, PART_LAB_CAUSE, "Usual causes in the Raft lab of MIT 6.5840");
 }
 
 static void print_source(const char *section) {
@@ -209,7 +224,7 @@ static void print_signatures(enum check_id check) {
 
 static void print_variants(enum message_id message) {
     struct section s = {"Variants, of which the first that applies is reported"};
-    if (variant_may_be_blocked(message))
+    if (message_has(message, MAY_BE_BLOCKED))
         print_item(&s, VARIANT_SEPARATOR VARIANT_BLOCKED "CALL: " VARIANT_BLOCKED_MEANING);
     for (enum variant_id v = 0; v < VARIANT_COUNT; v++)
         if (variant_is_of(v, message))
@@ -238,7 +253,7 @@ static void print_ignore_option(const struct topic *topic) {
     if (class != CLASS_EARLY_WARNING && class != CLASS_AVAILABILITY) return;
     if (message == MESSAGE_PROBE_PANICKED) return;
     struct section s = {"Only if your design makes this harmless"};
-    const char *design = explanation_design(variant_of(topic));
+    const char *design = explanation_design(topic->variant);
     if (design != NULL) print_item(&s, "%s", design);
     print_item(&s, "run with --ignore %s",
                design != NULL ? topic->name : message_signature(message).text);
@@ -247,21 +262,17 @@ static void print_ignore_option(const struct topic *topic) {
 static void print_topic(const struct topic *topic, bool is_verbose) {
     const struct check *check = &check_table[topic->check];
     bool is_signature = topic->message != MESSAGE_COUNT;
-    const char *cause =
-        is_signature ? explanation_suspects(topic->message, variant_of(topic), is_blocked(topic))
-                     : NULL;
-    if (cause != NULL) output_wrapped(stdout, "Possible causes: ", cause);
     output_wrapped(stdout, "Rule: ", check->holds);
     print_source(check->section);
     if (is_signature) print_message(topic->message);
-    if (topic->variant != NULL) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
+    if (variant_name(topic) != NULL) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
     const char *note =
         is_signature ? explanation_of_class(message_table[topic->message].class) : NULL;
-    if (note != NULL && explanation_design(variant_of(topic)) == NULL)
+    if (note != NULL && explanation_design(topic->variant) == NULL)
         output_wrapped(stdout, "Note: ", note);
-    print_parts(topic->name, check_explanations[topic->check], is_verbose);
+    print_parts(topic, is_verbose);
     if (!is_signature) print_signatures(topic->check);
-    else if (topic->variant == NULL) print_variants(topic->message);
+    else if (variant_name(topic) == NULL) print_variants(topic->message);
     if (is_verbose) print_exemptions(topic);
     if (is_signature) print_ignore_option(topic);
 }
@@ -278,7 +289,7 @@ bool explanation_print(const char *name, bool is_verbose) {
         print_topic(&topic, is_verbose);
         return true;
     }
-    output_wrapped(stdout, "Rule: ", kind->rule);
-    print_parts(name, kind, is_verbose);
+    output_wrapped(stdout, "Rule: ", kind->text);
+    print_parts(&(struct topic){name, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE}, is_verbose);
     return true;
 }

@@ -1,11 +1,11 @@
 /* hosted_log.c - finds the changes of a hosted node's log. */
 #include "hosted_log.h"
 
-#include "check/rules/check_log.h"
-#include "check/rules/evidence/log_report.h"
+#include "check/properties/commit/compacted_commit.h"
+#include "check/properties/log/check_log.h"
+#include "check/properties/log/log_report.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/shadow_members.h"
-#include "compacted_commit.h"
 
 /* Entries that stay behind a snapshot of another log get new records, which shows the mismatch. */
 static void follow_base(struct checks *k, struct observation *o) {

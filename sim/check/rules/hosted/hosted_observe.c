@@ -4,9 +4,9 @@
  * the last have a view that is behind. These steps are quiet, and the last one shows all changes. */
 #include "hosted_observe.h"
 
+#include "check/properties/commit/inferred_commit.h"
 #include "check/rules/rules.h"
 #include "hosted_log.h"
-#include "inferred_commit.h"
 
 /* Finds the last committed configuration that equals the one which the node reports. If there is none,
  * check_config_step() reports that. */

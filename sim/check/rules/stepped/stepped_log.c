@@ -2,9 +2,9 @@
 #include "stepped_log.h"
 
 #include "base/common/text.h"
-#include "check/rules/check_log.h"
+#include "check/properties/log/check_log.h"
+#include "check/properties/log/log_report.h"
 #include "check/rules/evidence/history_cite.h"
-#include "check/rules/evidence/log_report.h"
 #include "check/rules/evidence/provenance.h"
 #include "check/rules/shadow_members.h"
 

@@ -4,9 +4,9 @@
 #include <assert.h>
 #include <stdlib.h>
 
-#include "wire_commits.h"
-#include "wire_elections.h"
-#include "wire_replication.h"
+#include "check/properties/commit/wire_commits.h"
+#include "check/properties/election/wire_elections.h"
+#include "check/properties/log/wire_replication.h"
 
 void wire_checker_reset(struct wire_checker *w, struct findings *found, const struct wire_log *log,
                         bool judges_syncs) {

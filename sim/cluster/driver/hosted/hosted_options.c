@@ -2,8 +2,8 @@
 #include "hosted_options.h"
 
 #include "base/common/hash.h"
-#include "cluster/world/key_value/replacement.h"
 #include "cluster/world/node_options.h"
+#include "key_value/requests/replacement.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/library.h"
 #include "node/catalog/node_hosted.h"

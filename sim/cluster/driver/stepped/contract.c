@@ -1,5 +1,5 @@
 /* contract.c - the rules of node.h, one line each: the field, its value, and the message that
- * states the rule (violation_table.h).
+ * states the rule (properties.def).
  *
  * The rules are checked at every step, and so they are cheap: comparisons that nearly always hold,
  * and loops only over the entries and packets of the effects. */

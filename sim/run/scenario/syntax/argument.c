@@ -5,12 +5,12 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "argument_kv.h"
 #include "argument_node.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "base/common/violation.h"
 #include "check/describe/action_text.h"
+#include "key_value/scenario/argument_kv.h"
 
 typedef unsigned long long ull; /* For printf. */
 

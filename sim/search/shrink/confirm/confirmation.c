@@ -190,8 +190,7 @@ static struct continuation make_plan(const struct shrinker *k, const struct viol
                              .voters = v->election.voters | node_bit(v->election.winner),
                              .all = cluster_ids(c),
                              .has_same_term = v->election.rival != 0,
-                             .is_electing = v->message == MESSAGE_STALE_LEASE ||
-                                            v->message == MESSAGE_LEASE_AFTER_TRANSFER};
+                             .is_electing = message_has(v->message, HAS_SUCCESSOR)};
     if (p.rival == 0) p.rival = cluster_leader(c, p.all & ~node_bit(p.witness));
     if (p.rival == 0) p.rival = (node_id)(p.witness % cluster_count(c) + 1);
     /* A forgetful rival could vote for the witness, but would then no longer lead. */

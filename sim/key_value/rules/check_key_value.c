@@ -1,0 +1,25 @@
+/* check_key_value.c - gives the replies of a store to kv_checker.h (key-value, state-machine-safety). */
+#include "check/rules/rules.h"
+#include "kv_report.h"
+#include "miss.h"
+
+static void check_checksum(struct checks *k, const struct kv_history *h, kv_id id) {
+    if (!(k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))) return;
+    const struct kv_verdict *verdict = kv_checker_compare(&k->store, h, id);
+    if (verdict->count > 0 && k->miss.state != MISS_READING) kv_report_verdict(k, verdict);
+}
+
+void check_key_value(struct checks *k, const struct observation *o) {
+    const struct kv_history *h = &o->cluster->kv_history;
+    if (kv_history_is_full(h))
+        findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
+    if (kv_is_checksum(kv_at(h, o->fact->u.operation))) check_checksum(k, h, o->fact->u.operation);
+    if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
+    k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
+    const struct kv_verdict *verdict =
+        kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));
+    if (k->miss.state == MISS_READING) return;
+    if (verdict->variant == VARIANT_ANOMALY_UNDECIDED) miss_observe(k, verdict);
+    else if (verdict->count > 0) kv_report_verdict(k, verdict);
+    else if (verdict->limit != NULL) findings_reach_limit(&k->found, verdict->limit);
+}
