@@ -12,7 +12,7 @@ for file in "$released"/*/continue; do
     expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 done
 
-for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759; do
+for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
     expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
@@ -23,8 +23,8 @@ done
 
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
-    # In three of them no seed has passed, which is inconclusive.
-    case $base in */5884eeef/* | */e3e6a047/* | */b1f9f759/*) old=4 status=3 ;; *) old=1 status=0 ;; esac
+    # From 0.7.0 on, no seed has passed, which is inconclusive.
+    case $base in */dabf38cc/* | */2429cd91/*) old=1 status=0 ;; *) old=4 status=3 ;; esac
     expect $status "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"
@@ -36,6 +36,16 @@ for file in "$released"/*/campaign.summary; do
     exits 0 report campaign
     has campaign/index.html "promise-durable/"
 done
+
+# These campaigns have run a server with a decoder.
+decoded=$released/3ba52132/decoded
+expect 0 "$(cat "$decoded/held.digest")" merge -v "$decoded"/held-*.json
+prints "one leader per term" "commits by a quorum" "comparison of checksums 8" "join 1"
+expect 1 "signatures: 1 new, 0 undecided, 0 fixed, 0 old" merge "$decoded"/new-*.json
+prints "leader-completeness/grants-stale-log"
+rm -rf campaign && mkdir campaign && cp "$decoded/campaign.summary" campaign
+exits 0 report campaign
+has campaign/index.html "leader-completeness/grants-stale-log"
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.

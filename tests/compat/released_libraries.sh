@@ -66,7 +66,7 @@ kept() {
     expect 1 "violation $2" replay --node "./$1.so" "$released/$release/kept/$1.scn"
 }
 
-for release in dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759; do
+for release in dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
     mkdir "../$release" && cd "../$release" || exit 1
     tar -xzf "$released/$release/libraries.tar.gz"
     for file in adapters/*/known.txt; do exits 0 merge "$released/$release"/shards/*.json --known "$file"; done

@@ -28,7 +28,7 @@ project() {
     builds_and_passes
 }
 
-for release in f0943179 ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759; do
+for release in f0943179 ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
     mkdir "$work/$release"
     tar -xzf "$root/tests/compat/released/$release/projects.tar.gz" -C "$work/$release"
     project c include ./libnode.so 'make -B'
@@ -48,7 +48,7 @@ command_exits 0 go run raftsim/cmd/buildnode
 exits 0 run --node ./libnode.so --seeds 1..20
 
 jdk=$("$root/sdk/java/threads/java.sh" --jdk 2>/dev/null) || skip "JDK 25 is not installed"
-for release in 2429cd91 5884eeef e3e6a047 b1f9f759; do
+for release in 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
     project java-threads 'src/main/java/raftsim threads' ./node.sh \
         "rm -rf target && threads/java.sh --prepare && '$jdk/bin/javac' -d target/classes src/main/java/*/*.java"
 done

@@ -32,6 +32,7 @@ release 2429cd91 23
 release 5884eeef 20
 release e3e6a047 8
 release b1f9f759 3
+release 3ba52132 3
 
 sed 's/|.*//; s,^,f9b74b4/,' edits | sort -u >listed
 for file in $(sort failed | comm -13 listed -); do fail "$file no longer passes: $("$raftsim" replay "$file" | head -n 3)"; done

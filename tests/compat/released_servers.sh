@@ -27,7 +27,7 @@ opens() {
     done
 }
 
-for release in e3e6a047 b1f9f759; do
+for release in e3e6a047 b1f9f759 3ba52132; do
     released=$root/tests/compat/released/$release
     mkdir "$work/$release" && cd "$work/$release" || exit 1
     for archive in libraries executables projects; do tar -xzf "$released/$archive.tar.gz"; done
@@ -49,17 +49,34 @@ for release in e3e6a047 b1f9f759; do
     expect 0 '1 passed' run --node server/sample.server --nodes 3 --seed 1 --steps 300
     cp server/server.py correct.py
     apply_patch local_read --directory server
+    # The last release that has saved this finding is 0.9.0.
+    [ -e "$released/servers/local-read.run" ] || released=$root/tests/compat/released/b1f9f759
     stays_red local-read server/sample.server key-value/not-linearizable
     opens local-read server/sample.server
 done
 
 # This client of 0.9.0 has an operation of its own, with an assertion.
+cd "$work/b1f9f759" && released=$root/tests/compat/released/b1f9f759 || exit 1
 tar -xzf "$released/own-operations.tar.gz"
 cp correct.py own/server.py
 exits 0 replay "$released/servers/short-values-kept.scn" --node own/sample.server
 apply_patch short_values --directory own
 stays_red short-values own/sample.server 'a long value has changed'
 opens short-values own/sample.server
+
+# This server of 0.10.0 has a decoder, and its client offers checksum, leave and join. Two of its descriptions select a bug.
+cd "$work/3ba52132" && released=$root/tests/compat/released/3ba52132 || exit 1
+tar -xzf "$released/members.tar.gz"
+expect 0 'held in the decoded messages' run --node members/correct.server --nodes 3 --seed 1 --steps 300 --profile replacement
+prints 'comparison of checksums' ', join ' ', leave '
+for name in skips-entry dies-leaving stale-vote; do exits 0 replay "$released/servers/$name-kept.scn" --node members/correct.server --seed 1; done
+stays_red skips-entry members/skips-entry.server state-machine-safety/checksum-differs
+opens skips-entry members/skips-entry.server
+stays_red dies-leaving members/dies-leaving.server panic/panicked/status-3
+opens dies-leaving members/dies-leaving.server
+apply_patch stale_vote --directory members
+stays_red stale-vote members/correct.server leader-completeness/grants-stale-log
+opens stale-vote members/correct.server
 
 # driver RELEASE SDK - the Go server of the release passes with that SDK, and its bug fails the test that 0.8.0 has kept.
 driver() {
@@ -72,7 +89,7 @@ driver() {
     stays_red late-reply ./libnode.so key-value/revision-goes-back
     opens late-reply ./libnode.so
 }
-for release in e3e6a047 b1f9f759; do
+for release in e3e6a047 b1f9f759 3ba52132; do
     driver $release "$root/sdk/go/raftsim"
     if is_full; then driver $release "$work/$release/go/raftsim"; fi
 done
