@@ -67,6 +67,6 @@ for type in finding action error summary scenario held situation machine-test kn
 done
 
 # Each kind of warning and error in the sources is listed.
-kinds=$(find "$root/sim" -name '*.c' ! -path '*/tests/*' -exec cat {} + | tr -d '\n' | grep -oE 'verdict_add\([^";]*"[a-z-]+"' | cut -d '"' -f 2 | sort -u)
+kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE 'verdict_add\([^";]*"[a-z-]+"' | cut -d '"' -f 2 | sort -u)
 equal "$(documented 'The kinds' | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish
