@@ -83,8 +83,8 @@ static bool is_shown(const struct cluster *c, const struct report_event *e) {
     switch (e->performed->action->type) {
     case ACTION_HEARTBEAT:
     case ACTION_SYNC: return false;
-    case ACTION_CONTINUE: return !node_traits(c->impl)->has_long_events;
-    case ACTION_TIMER: return !node_traits(c->impl)->has_own_timers || c->driver->sent(c) > 0;
+    case ACTION_CONTINUE: return !node_facts(c->impl)->has_long_events;
+    case ACTION_TIMER: return !node_facts(c->impl)->has_own_timers || c->driver->sent(c) > 0;
     case ACTION_PROPOSE:
     case ACTION_OPEN: return !c->effects.refused;
     default: return true;

@@ -187,7 +187,7 @@ static void show_node(struct perfetto *p, const struct cluster *c, node_id id) {
     show(p, id, TRACK_ROLE, state.role);
     snprintf(text, sizeof text, "term %llu", (unsigned long long)state.term);
     if (cluster_reported_level(c) >= LEVEL_ROLE) show(p, id, TRACK_TERM, text);
-    snprintf(text, sizeof text, "%u %s%s pending", pending, node_traits(c->impl)->write_noun,
+    snprintf(text, sizeof text, "%u %s%s pending", pending, node_facts(c->impl)->write_noun,
              pending == 1 ? "" : "s");
     show(p, id, TRACK_DISK, pending > 0 ? text : "");
 }

@@ -139,7 +139,7 @@ static void write_message(struct raft_trace *t, const struct cluster *c,
     json_begin_object(&w, "msg");
     json_put_string(&w, "type", type->type);
     /* A hosted node chooses its labels, so a number that they lack is unknown, and not 0. */
-    bool is_known = !node_traits(c->impl)->has_own_labels,
+    bool is_known = !node_facts(c->impl)->has_own_labels,
          has_entry = is_known || strchr(e->words, '/') != NULL;
     if (is_known || strstr(e->words, " term ") != NULL) json_put_uint(&w, "term", m.term);
     put_id(&w, "from", from);

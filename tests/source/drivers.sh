@@ -1,16 +1,16 @@
 #!/bin/sh
 # drivers.sh ROOT - no code branches on the kind of node or disk, except the drivers and the two modules below them that load and
-# host nodes. All other code calls sim/cluster/driver/driver.h, or asks sim/node/catalog/node_traits.h for the property that it depends on.
+# host nodes. All other code calls sim/cluster/driver/driver.h, or asks sim/node/catalog/node_facts.h for the property that it depends on.
 set -eu
 root=$(realpath "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
 # The ways to find out the kind: the field that only a hosted node has, the setting of a running cluster, the address of a driver
-# or of its traits, the level that only node.h has, and the private state of a driver.
+# or of its record, the level that only node.h has, and the private state of a driver.
 ways='(->|\.)host\>([^ ]|$| [^=]| ==)
 ->config\.disk\>
-\<(hosted|stepped|record|format)(_disk)?_(driver|traits|declarations)\>
+\<(hosted|stepped|record|format)(_disk)?_(driver|facts|declarations)\>
 node_level\([^()]*\) *([!=]=|<|>=) *LEVEL_NODE_H
 node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 ->driver_state\>
@@ -39,7 +39,7 @@ if (!job.impl->host) return;
 if (c->config.disk != DISK_RECORDS) return;
 if (c->driver == &hosted_driver) return;
 if (c->disk_driver == &record_disk_driver) return;
-if (node_traits(impl) == &stepped_traits) return;
+if (node_facts(impl) == &stepped_facts) return;
 if (node_level(c->impl) == LEVEL_NODE_H) return;
 if (node_level(impl) > LEVEL_REPLICATION) return;
 struct hosted *h = c->driver_state;

@@ -80,8 +80,14 @@ bypassed_facts() {
         sim/check/properties/*/check_*.c sim/key_value/rules/check_*.c
 }
 
+# Only sim/node tests for a runtime. Other code asks for a column of its table.
+named_runtimes() {
+    grep -rnE --include='*.[ch]' --exclude-dir=tests '\<RUNTIME_(BUILT_IN|LIBRARY|GO|PIPE|EXECUTABLE)\>|(\.|\)->|facts->)(machine_)?runtime\>' \
+        sim reports fuzz | grep -vE '^sim/(node|linux)/'
+}
+
 cd "$root"
-for rule in unqualified upward private cycles crowded namesakes from_examples counter_reads bypassed_facts; do
+for rule in unqualified upward private cycles crowded namesakes from_examples counter_reads bypassed_facts named_runtimes; do
     found=$($rule || true)
     [ -z "$found" ] || { printf 'FAILED: the rule %s of %s:\n%s\n' "$rule" "$0" "$found"; exit 1; }
 done
@@ -116,6 +122,8 @@ finds from_examples sim/base/os/meson.build "module_sources += files('../../../e
 finds counter_reads sim/cluster/liveness/goal.c 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }'
 finds bypassed_facts sim/check/properties/election/check_vote.c 'if (o->cluster->level < LEVEL_LOG) return;'
 finds bypassed_facts sim/check/properties/log/check_log.c 'if (o->cluster->impl->supports != 0) return;'
+finds named_runtimes sim/run/seed/run.c 'if (id == RUNTIME_GO) return;'
+finds named_runtimes sim/run/seed/phase.c 'if (node_facts(impl)->runtime > 2) return;'
 seq -f tests/%g.c 60 | xargs touch
 finds crowded tests/61.c '' tests
 echo "the sources keep all rules of their structure"

@@ -66,7 +66,7 @@ static bool check_settings(const struct campaign *c) {
         return fail("--set disk=%s: only 'raft' and its mutants support that, and '%s' does not",
                     disk, c->impl->name);
     if ((given.file_errors != 0 || given.file_corruption != 0) &&
-        !node_traits(c->impl)->has_own_files)
+        !node_facts(c->impl)->has_own_files)
         return fail("--set %s: only a node of host.h supports that, and '%s' is none",
                     given.file_errors != 0 ? "file-errors" : "file-corruption", c->impl->name);
     uint32_t voters = given.nodes > given.voters_min ? given.nodes : given.voters_min;
@@ -122,7 +122,7 @@ static bool fit_sizes(struct common_options *o) {
 static bool check_profile(const struct campaign *c) {
     const struct profile_request request = campaign_request(c);
     const struct profile_row *row = &profile_table[request.profile];
-    return profile_suits(&request) || fail("--profile %s needs %s", row->name, row->need->text);
+    return profile_suits(&request) || fail("--profile %s needs %s", row->name, row->needs_text);
 }
 
 /* The argument is NAME=VALUE, with a name that option_table.c has found valid. */

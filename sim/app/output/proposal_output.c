@@ -6,7 +6,7 @@
 #include "base/common/json_writer.h"
 #include "finding_advice.h"
 #include "node/catalog/declaration_code.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 static const struct {
     const char *label, *json;

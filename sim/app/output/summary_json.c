@@ -4,7 +4,7 @@
 #include "base/common/json_writer.h"
 #include "compat/released_names.h"
 #include "node/catalog/needs.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "search/campaign/known.h"
 #include "search/campaign/results_json.h"
 #include "search/compare/differential_json.h"
@@ -137,7 +137,7 @@ static void put_level(struct json_writer *w, const struct campaign *c) {
 }
 
 static void put_faults(struct json_writer *w, const struct campaign *c) {
-    if (!node_traits(c->impl)->has_own_files || !node_may_crash(c->impl)) return;
+    if (!node_facts(c->impl)->has_own_files || !node_may_crash(c->impl)) return;
     json_begin_array(w, "faults_off");
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
         if (campaign_omits_fault(c, fault)) json_put_string(w, NULL, fault->field);

@@ -14,7 +14,7 @@
 #include "last_line.h"
 #include "line_wrap.h"
 #include "node/catalog/needs.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "summary_json.h"
 #include "unchecked_output.h"
 

@@ -6,7 +6,7 @@
 
 #include "last_line.h"
 #include "node/catalog/needs.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
 #include "output.h"
 

@@ -179,7 +179,7 @@ static void print_untested(const struct common_options *o, const struct node_imp
     guide_print(stdout, impl, level_of(o, impl));
     unchecked_print_faults(stdout, &(struct campaign){.impl = impl});
     write_command(o, "check-node --propose", impl, command);
-    if (node_traits(impl)->has_declarations)
+    if (node_facts(impl)->has_declarations)
         printf("to find the flags that need no code: %s\n", command);
 }
 

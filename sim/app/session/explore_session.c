@@ -45,7 +45,7 @@ static enum exit_code fail(enum exit_code code, const char *what, const char *wh
 /* ---- the initial state ---- */
 
 static enum exit_code open_simulator(struct session *s, const char *name) {
-    if (node_traits(s->impl)->has_own_files)
+    if (node_facts(s->impl)->has_own_files)
         return fail(
             EXIT_USAGE, name,
             "cannot explore a node of host.h, because the model checker must copy the state "

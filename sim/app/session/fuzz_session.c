@@ -28,7 +28,7 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "search/fuzzing/corpus.h"
 #include "search/fuzzing/counters.h"
 #include "search/fuzzing/near_corpus.h"

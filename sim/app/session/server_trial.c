@@ -8,6 +8,7 @@
 #include "check/describe/log_history.h"
 #include "cluster/engine/engine.h"
 #include "cluster/world/presumed_leader.h"
+#include "key_value/requests/kv_state.h"
 #include "node/server/server_client.h"
 #include "node/server/server_node.h"
 #include "search/campaign/supervisor.h"
@@ -101,7 +102,7 @@ static uint64_t measure_failover(struct simulator *s, node_id away) {
     const kv_id last = c->kv_history.last;
     cluster_perform(c, &(struct action){ACTION_PARTITION, .at_us = from_us,
                                         .u.links = {node_bit(away), others}});
-    while (c->kv.last_write <= last && c->clock_us < from_us + TIMEOUTS_MAX * timeout_us) {
+    while (c->kv->last_write <= last && c->clock_us < from_us + TIMEOUTS_MAX * timeout_us) {
         FOR_EACH_NODE (id, others)
             send_request(s, id,
                          (struct kv_request){KV_PUT, .key = c->kv_history.key_max + 1,
@@ -109,8 +110,8 @@ static uint64_t measure_failover(struct simulator *s, node_id away) {
         if (!run_for(s, timeout_us / PUTS_PER_TIMEOUT)) return 0;
     }
     cluster_perform(c, &(struct action){ACTION_HEAL, .at_us = c->clock_us});
-    return (c->kv.last_write > last ? kv_at(&c->kv_history, c->kv.last_write)->ended.at_us
-                                    : c->clock_us) -
+    return (c->kv->last_write > last ? kv_at(&c->kv_history, c->kv->last_write)->ended.at_us
+                                     : c->clock_us) -
            from_us;
 }
 
@@ -130,7 +131,7 @@ static void try_in_child(void *context) {
     struct cluster *c = s.cluster;
     c->observer = log_history_begin(&t->output, NULL);
     run_execute(&s, &config, &choices, &t->result);
-    t->has_written = c->kv.write_count > 0;
+    t->has_written = c->kv->write_count > 0;
     const bool has_passed = check_reads(&s, t);
     FOR_EACH_NODE (id, cluster_ids(c))
         if (server_long_error_of(id)[0] != 0)
@@ -211,7 +212,7 @@ static enum subprocess_state try_size(struct server_trial *t, const struct campa
  * sizes, because a list of peers may be written for a smaller one. */
 bool server_trial_run(const struct campaign *c, struct verdict *verdict,
                       struct campaign_result *result) {
-    if (node_facts(c->impl)->runtime != RUNTIME_EXECUTABLE || c->first == c->last) return true;
+    if (!node_runtime(c->impl)->has_description || c->first == c->last) return true;
     struct server_trial *t = exit_if_null(shared_memory_new(sizeof *t));
     const uint32_t usual = profile_usual_nodes(&c->request), largest = c->request.nodes_max;
     enum subprocess_state state = try_size(t, c, usual);

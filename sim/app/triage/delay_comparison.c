@@ -5,7 +5,7 @@
 
 #include "base/os/shared_memory.h"
 #include "check/describe/performed_text.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "search/campaign/job.h"
 
 enum { DELAYS_MAX = 4096 };

@@ -96,7 +96,7 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
 
 bool node_dump_run(struct job job, const char *directory) {
     static struct job_result result;
-    if (!node_traits(job.impl)->has_own_files)
+    if (!node_facts(job.impl)->has_own_files)
         return output_fail("--dump: the node %s has no files", job.impl->name);
     if (mkdir(directory, 0777) != 0)
         return output_fail("--dump: cannot create %s: %s", directory, strerror(errno));

@@ -163,8 +163,7 @@ static void add_command(const void *context, const char *program, const struct s
 static bool passes_as_command(const struct repetition *r, struct run_end *out) {
     const struct campaign *c = &r->options->campaign;
     if (r->finding.kind == FINDING_HUNG || r->finding.kind == FINDING_UNDECIDED) return false;
-    if (!shared_is_meant(c->impl->name) || node_facts(c->impl)->runtime >= RUNTIME_PIPE)
-        return false;
+    if (!shared_is_meant(c->impl->name) || node_runtime(c->impl)->is_program) return false;
     const struct trial_subject subject = {
         .impl = c->impl, .earlier = &c->after, .add_command = add_command, .context = r};
     return trial_process_passes(&subject, out);

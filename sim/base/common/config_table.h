@@ -4,7 +4,7 @@
  *     ROW(name, member, values, default in scenarios, description)
  *
  * Every member is a uint32_t: times are in microseconds, and sizes in bytes. A campaign draws its
- * values in profile.c and leaves the others 0. A saved run that predates a setting gets its
+ * values in sim/run/plan and leaves the others 0. A saved run that predates a setting gets its
  * minimum, so the minimum of a new setting must mean the behaviour before it. Saved runs list the
  * settings in this order. */
 #ifndef CONFIG_TABLE_H

@@ -8,6 +8,7 @@
 #include "base/common/text.h"
 #include "cluster/workload/client.h"
 #include "key_value/clients/kv_stall.h"
+#include "key_value/requests/kv_state.h"
 #include "node/files/lost_files.h"
 #include "node_text.h"
 
@@ -32,7 +33,7 @@ static void add_crash(struct text *t, const struct cluster *c, const struct past
     const struct files *files = c->disk_driver->files(c, f->node);
     char missed[EVIDENCE_TEXT_SIZE];
     struct text m = text_begin(missed, sizeof missed);
-    const bool has_own_files = node_traits(c->impl)->has_own_files;
+    const bool has_own_files = node_facts(c->impl)->has_own_files;
     const bool is_probed = has_own_files && c->level >= LEVEL_ROLE &&
                            !c->processes[f->node].is_alive &&
                            f->crash == lost_files_last_crash(files);
@@ -209,7 +210,7 @@ static void cite_replacement(const struct cluster *c, struct violation *v) {
         [REPLACEMENT_JOINED] = "has left the cluster, lost its disk, and joined again",
         [REPLACEMENT_SERVING] =
             "has left the cluster, lost its disk, joined again, and served a request"};
-    const struct kv_replacement *r = &c->kv.replacement;
+    const struct kv_replacement *r = &c->kv->replacement;
     if (r->step != REPLACEMENT_NONE)
         violation_add_evidence(v, 0, 0, "n%u %s", r->node, states[r->step]);
 }

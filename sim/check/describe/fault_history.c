@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cluster/world/presumed_leader.h"
+#include "key_value/requests/kv_state.h"
 #include "node/files/lost_files.h"
 #include "node_text.h"
 #include "performed_text.h"
@@ -241,7 +242,7 @@ static void note_leader(struct fault_history *h, const struct cluster *c) {
     const node_id id = leader_acting(c);
     const bool is_sure = id == leader_reported(c, cluster_ids(c));
     const bool has_written =
-        c->kv.last_write != 0 && kv_at(&c->kv_history, c->kv.last_write)->ended.step == c->steps;
+        c->kv->last_write != 0 && kv_at(&c->kv_history, c->kv->last_write)->ended.step == c->steps;
     if (id == 0 || id == h->leader || cluster_count(c) == 1) return;
     if (!has_written && !(is_sure && leader_named_by(c, id).step == c->record.number)) return;
     char line[EVIDENCE_TEXT_SIZE];

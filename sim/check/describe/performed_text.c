@@ -236,7 +236,7 @@ static bool add_crash(const struct cluster *c, const struct fact *crash, struct 
     ull count = crash->u.write;
     text_add(out, "n%u loses %llu write%s", crash->node, count, count == 1 ? "" : "s");
     if (lost[0] != '\0')
-        text_add(out, node_traits(c->impl)->has_own_files ? " (%s)" : " (in its files: %s)", lost);
+        text_add(out, node_facts(c->impl)->has_own_files ? " (%s)" : " (in its files: %s)", lost);
     if (unsynced > 0) text_add(out, " (%u still unsynced)", unsynced);
     return count > 0 || lost[0] != '\0' || unsynced > 0;
 }
@@ -302,7 +302,7 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
     case FACT_UNUSABLE: ADD(l, "n%u cannot use its files", f->node); return;
     case FACT_PANIC: ADD(l, "panics"); return;
     case FACT_WRITE:
-        if (node_traits(c->impl)->has_own_files) ADD(l, "begins sync %llu", (ull)f->u.write);
+        if (node_facts(c->impl)->has_own_files) ADD(l, "begins sync %llu", (ull)f->u.write);
         return;
     case FACT_LOG:
     case FACT_SENT:
@@ -339,7 +339,7 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     if (p->action->type == ACTION_DELIVER && p->fact_count == 0)
         ADD(l, "is dropped: the target is down, or the link is cut");
     char durable[32];
-    snprintf(durable, sizeof durable, "durable: %s", node_traits(c->impl)->write_noun);
+    snprintf(durable, sizeof durable, "durable: %s", node_facts(c->impl)->write_noun);
     add_range(l, durable, durable_from, durable_to);
     bool is_sync = p->action->type == ACTION_SYNC || p->action->type == ACTION_FAIL;
     if (is_sync && p->facts[0].type != FACT_DURABLE && p->facts[0].type != FACT_GONE)
@@ -357,7 +357,7 @@ void performed_text_caused(const struct operation_names *names, const struct clu
     for (uint32_t i = 0; has_step && c->record.has_answers && i < c->effects.read_count; i++)
         if (!c->effects.reads[i].is_served)
             add_command(l, "refuses the read", c->effects.reads[i].handle);
-    if (has_step && p->action->type == ACTION_DELIVER && !node_traits(c->impl)->has_long_events)
+    if (has_step && p->action->type == ACTION_DELIVER && !node_facts(c->impl)->has_long_events)
         add_refusal(l, c, p->packet);
     if (applied_from != 0)
         add_range(l, "applies", cluster_own_index(c, applied_from),

@@ -463,7 +463,7 @@ static void cite_notes(const struct stall *s, const char *lines, const char *mar
 }
 
 static void cite_programs(const struct stall *s, node_set nodes, const char *mark) {
-    FOR_EACH_NODE (id, node_facts(s->c->impl)->runtime == RUNTIME_EXECUTABLE ? nodes : 0)
+    FOR_EACH_NODE (id, node_runtime(s->c->impl)->has_kernel ? nodes : 0)
         if (s->c->processes[id].is_alive) cite_notes(s, s->c->driver->stacks(s->c, id), mark);
 }
 
@@ -520,7 +520,7 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
                                      : "a voter has applied no command");
     }
     write_stuck(&s);
-    const bool is_store = node_facts(c->impl)->workload == WORKLOAD_KEY_VALUE;
+    const bool is_store = node_is_store(c->impl);
     if (is_store) cite_store(&s);
     /* The labels of a store's packets do not distinguish a fruitless exchange from heartbeats. */
     if (is_store && !out->is_storm) {

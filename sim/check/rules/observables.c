@@ -3,7 +3,6 @@
 
 #include "base/common/wire/wire_log.h"
 #include "node/catalog/node_facts.h"
-#include "node/catalog/node_traits.h"
 
 static observable_set of_level(enum level level) {
     observable_set set = 0;

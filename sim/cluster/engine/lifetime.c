@@ -6,6 +6,7 @@
 
 #include "cluster/workload/workload.h"
 #include "cluster/world/probe.h"
+#include "key_value/requests/kv_state.h"
 #include "node/catalog/node_mixed.h"
 
 /* The distance between two nodes in memory is a number of whole pages and 21 cache lines. With
@@ -22,14 +23,14 @@ struct cluster *cluster_new(const struct node_impl *impl) {
     assert(impl->log_max >= NODE_LOG_MIN && impl->log_max <= NODE_LOG_MAX);
     c->impl = impl;
     c->driver = driver_of(impl);
-    c->workload =
-        node_facts(impl)->workload == WORKLOAD_KEY_VALUE ? &key_value_workload : &command_workload;
+    c->workload = node_is_store(impl) ? &key_value_workload : &command_workload;
     c->level = LEVEL_NODE_H;
     for (node_id id = 1; id <= NODE_MAX; id++) c->log_max[id] = node_log_max(impl, id);
     c->stride = stride_of(impl->size);
     c->memory = aligned_alloc(64, c->stride * (NODE_MAX + 1));
     c->probes = probes_new();
-    if (c->memory != NULL && c->driver->open(c) && c->probes != NULL) {
+    c->kv = calloc(1, sizeof *c->kv);
+    if (c->memory != NULL && c->kv != NULL && c->driver->open(c) && c->probes != NULL) {
         c->disk_driver = c->driver->reset(c);
         return c;
     }
@@ -43,6 +44,7 @@ void cluster_free(struct cluster *c) {
     if (c->memory != NULL) c->driver->close(c);
     network_clear(&c->network);
     kv_history_free(&c->kv_history);
+    free(c->kv);
     wire_log_free(&c->wire);
     free(c->probes);
     free(c->memory);

@@ -7,6 +7,7 @@
 #include "cluster/world/schedule.h"
 #include "cluster/world/wipe.h"
 #include "fault.h"
+#include "key_value/requests/kv_state.h"
 #include "operator.h"
 
 struct episode_step {
@@ -362,7 +363,7 @@ static const struct episode_step empty_voter[] = {
 /* clang-format on */
 
 static bool has_snapshots(const struct cluster *c) {
-    return !node_traits(c->impl)->has_own_snapshots ||
+    return !node_facts(c->impl)->has_own_snapshots ||
            (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
 }
 
@@ -438,7 +439,7 @@ void episode_observe(struct cluster *c) {
     for (uint32_t i = 0; i < c->record.fact_count; i++)
         is_answer = is_answer || c->record.facts[i].type == FACT_ANSWER ||
                     (c->record.facts[i].type == FACT_KV &&
-                     c->record.facts[i].u.operation == c->kv.last_write);
+                     c->record.facts[i].u.operation == c->kv->last_write);
     e->has_answer = e->has_answer || (is_answer && c->record.node != e->leader);
     if (e->step->is_due(c)) schedule_again(c, 0, EVENT_FAULT, 0);
     else if (e->step->is_due == has_commits && c->record.node == e->leader &&

@@ -4,6 +4,7 @@
 
 #include "cluster/world/perform.h"
 #include "cluster/world/presumed_leader.h"
+#include "key_value/requests/kv_state.h"
 #include "key_value/requests/replacement.h"
 
 static bool chooses(struct cluster *c, enum choice_label label) {
@@ -16,14 +17,14 @@ static void wait_elections(struct cluster *c, uint32_t count) {
 
 bool fault_may_replace(const struct cluster *c) {
     return node_facts(c->impl)->replaces_members && c->config.nodes >= REPLACEMENT_NODES_MIN &&
-           c->kv.replaced == 0 && c->kv.replacement.step == REPLACEMENT_NONE;
+           c->kv->replaced == 0 && c->kv->replacement.step == REPLACEMENT_NONE;
 }
 
 void fault_begin_replacement(struct cluster *c, node_id id) {
     enum { ELECTIONS_MAX = 3 };
     struct member_fault *f = &c->member_fault;
     assert(fault_may_replace(c));
-    c->kv.replaced = id;
+    c->kv->replaced = id;
     *f = (struct member_fault){0};
     const uint32_t distance = choice_take(c->choices, CHOICE_REPLACE_AWAY, id, c->config.nodes);
     if (distance != 0) f->away = (node_id)((id - 1 + distance) % c->config.nodes + 1);
@@ -44,7 +45,7 @@ static void keep_away(struct cluster *c, struct member_fault *f) {
     enum { PATIENCE_ELECTIONS = 4 };
     const enum replacement_step first = f->misses_leave ? REPLACEMENT_NONE : REPLACEMENT_LEFT;
     if (f->is_away && c->clock_us >= f->due_us) bring_back(c, f);
-    if (f->is_away || f->away == 0 || c->kv.replacement.step < first) return;
+    if (f->is_away || f->away == 0 || c->kv->replacement.step < first) return;
     fault_stop(c, f->away);
     f->is_away = true;
     wait_elections(c, PATIENCE_ELECTIONS);
@@ -58,7 +59,7 @@ static bool favour_new_member(struct cluster *c, struct member_fault *f, node_id
     if (leader == id && f->is_away) cluster_cover(c, COVERAGE_NEW_MEMBER_LEADS);
     if (leader == id) return false;
     if (c->clock_us <
-            c->kv.replacement.step_us + (uint64_t)CATCH_UP_ELECTIONS * c->config.election_us_max ||
+            c->kv->replacement.step_us + (uint64_t)CATCH_UP_ELECTIONS * c->config.election_us_max ||
         c->clock_us < f->due_us)
         return true;
     if (f->elections == 0) return false;
@@ -71,10 +72,10 @@ static bool favour_new_member(struct cluster *c, struct member_fault *f, node_id
 
 void fault_continue_replacement(struct cluster *c) {
     struct member_fault *f = &c->member_fault;
-    if (c->kv.replaced == 0) return;
-    if (c->kv.replacement.step < REPLACEMENT_JOINED) {
+    if (c->kv->replaced == 0) return;
+    if (c->kv->replacement.step < REPLACEMENT_JOINED) {
         keep_away(c, f);
-    } else if (f->is_over || !favour_new_member(c, f, c->kv.replaced)) {
+    } else if (f->is_over || !favour_new_member(c, f, c->kv->replaced)) {
         bring_back(c, f);
         f->is_over = true;
         return;

@@ -58,7 +58,7 @@ static node_set find_missing(const struct cluster *c, struct node_members m) {
  * only on applied configurations and has lost its commit index, it restarts with an earlier
  * configuration than the others have. */
 node_set liveness_missing_voters(const struct cluster *c) {
-    if (!c->has_changed || !node_traits(c->impl)->has_long_events) return 0;
+    if (!c->has_changed || !node_facts(c->impl)->has_long_events) return 0;
     node_id newest = liveness_newest_log(c);
     if (newest == 0) return 0;
     node_set missing = find_missing(c, active_members_latest(c, newest));

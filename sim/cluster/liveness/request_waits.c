@@ -1,11 +1,12 @@
 /* request_waits.c - finds the waits in the history of a store. */
 #include "request_waits.h"
+#include "key_value/requests/kv_state.h"
 
 #include <sys/param.h>
 
 static bool counts(const struct cluster *c, const struct kv_operation *o) {
     return o->type < KV_WATCH && node_set_has(c->live_quorum, (node_id)o->node) &&
-           o->node != c->kv.replacement.node;
+           o->node != c->kv->replacement.node;
 }
 
 kv_id request_waits_find_pending(const struct cluster *c, kv_id first) {

@@ -150,7 +150,7 @@ static void begin_load(struct cluster *c) {
     struct removal *r = &c->goal.removal;
     if (c->goal.stage != GOAL_REMOVAL || c->config.liveness_load == 0 || r->has_loaded) return;
     if (!r->is_of_leader || !is_in_office(c) || has_voter(c, r->voter)) return;
-    if (!cluster_has_clients(c) || !node_traits(c->impl)->has_long_events) return;
+    if (!cluster_has_clients(c) || !node_facts(c->impl)->has_long_events) return;
     /* The load has a command for each latency, which a very fast network would make too expensive. */
     if (c->config.latency_us_min < c->config.election_us_max / COMMANDS_PER_ELECTION_MAX) return;
     r->has_loaded = true;

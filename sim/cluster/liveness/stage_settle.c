@@ -8,6 +8,7 @@
 #include "cluster/world/command.h"
 #include "cluster/world/schedule.h"
 #include "goal.h"
+#include "key_value/requests/kv_state.h"
 #include "liveness.h"
 
 /* ---- the load ---- */
@@ -64,8 +65,8 @@ static void count_unanswered(struct cluster *c) {
 
 void goal_observe_clients(struct cluster *c) {
     count_unanswered(c);
-    if (c->kv.audit.has_advanced) stage_extend(c); /* A long run has many keys to read. */
-    c->kv.audit.has_advanced = false;
+    if (c->kv->audit.has_advanced) stage_extend(c); /* A long run has many keys to read. */
+    c->kv->audit.has_advanced = false;
 }
 
 /* Counts the leaders that the whole live quorum has followed, so that a check can report needless

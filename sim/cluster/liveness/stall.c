@@ -8,6 +8,7 @@
 #include "cluster/world/presumed_leader.h"
 #include "goal.h"
 #include "key_value/requests/kv_requests.h"
+#include "key_value/requests/kv_state.h"
 #include "liveness.h"
 
 static struct progress_point point_now(const struct stall_watch *w, const struct cluster *c) {
@@ -88,7 +89,7 @@ static bool may_hide_elections(struct stall_watch *w, const struct cluster *c,
                                const struct progress_point *now) {
     enum { GAP_ELECTIONS = 8 };
     const uint64_t gap_us = now->clock_us - w->executed.clock_us;
-    const uint64_t applied = c->processes[c->record.node].applied + c->kv.write_count;
+    const uint64_t applied = c->processes[c->record.node].applied + c->kv->write_count;
     if (applied > w->executed_index) {
         w->executed_index = applied;
         w->executed = *now;
@@ -106,7 +107,7 @@ static bool keeps_leader(struct stall_watch *w, const struct cluster *c) {
 /* The long limit is for elections among changing members. An executable cannot show that it elects, but its
  * errors show that nothing changes. */
 static bool is_judged_by_errors(const struct cluster *c) {
-    return node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE;
+    return node_runtime(c->impl)->answers_at_timeout;
 }
 
 /* Returns true if no request of this phase has failed with such an error before. */
@@ -182,7 +183,7 @@ void stall_begin(struct stall_watch *w, const struct cluster *c, bool is_screeni
         w->stable_limit_us = 2 * c->clock_us;
     w->limit_us = UINT64_MAX;
     /* A setup that has used up this limit gets only the time to collect evidence. */
-    if (is_judged_by_errors(c) && c->kv.write_count == 0 && c->setup_awaits != 0)
+    if (is_judged_by_errors(c) && c->kv->write_count == 0 && c->setup_awaits != 0)
         w->limit_us = EVIDENCE_ELECTIONS * w->timeout_us + goal_stable_limit_us(c) -
                       MIN(c->clock_us, goal_stable_limit_us(c));
     w->storm_elections = goal_stable_elections(c);

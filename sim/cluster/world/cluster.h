@@ -23,10 +23,9 @@
 #include "cluster/driver/driver.h"
 #include "fault_state.h"
 #include "goal_state.h"
-#include "key_value/requests/kv_state.h"
+#include "key_value/history/kv_history.h"
 #include "network.h"
 #include "node/catalog/node_facts.h"
-#include "node/catalog/node_traits.h"
 #include "process_state.h"
 #include "request_state.h"
 #include "step_record.h"
@@ -182,7 +181,7 @@ struct cluster {
 
     /* Clients (client.c) and the operator (operator.c). */
     struct client clients[CONFIG_CLIENTS_MAX + 1];
-    uint64_t acknowledged_count; /* Of writes. Only the adversary reads it. */
+    uint64_t acknowledged_count; /* Of writes. */
     struct {
         struct action request; /* The membership change that it asks for. */
         uint32_t tries;        /* Remaining attempts to get it accepted; 0: there is no request. */
@@ -225,7 +224,7 @@ struct cluster {
 
     /* Only servers have these (kv_requests.c). */
     struct kv_history kv_history;
-    struct kv_clients kv;
+    struct kv_clients *kv; /* kv_state.h */
     struct result_counts results;
 
     /* Only nodes with a decoder have these (wire_traffic.c). */
@@ -308,7 +307,7 @@ static inline bool cluster_listens(const struct cluster *c, node_id id) {
 
 /* True if the kernel of a paused node still gets its packets. */
 static inline bool cluster_pauses_processes(const struct cluster *c) {
-    return c->config.pause_model != 0 && node_facts(c->impl)->runtime == RUNTIME_EXECUTABLE;
+    return c->config.pause_model != 0 && node_runtime(c->impl)->has_kernel;
 }
 
 /* The time until which a pause of its node holds the event back. */
@@ -369,7 +368,7 @@ static inline struct node_members cluster_members(const struct cluster *c, node_
  * committed: it cannot take a snapshot. */
 static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
     return c->processes[id].applied <= cluster_view(c, id)->commit ||
-           node_traits(c->impl)->has_own_snapshots;
+           node_facts(c->impl)->has_own_snapshots;
 }
 /* An index as the nodes count it, for texts and state machines. */
 static inline uint64_t cluster_own_index(const struct cluster *c, uint64_t index) {

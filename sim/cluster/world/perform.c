@@ -162,8 +162,8 @@ static enum action_status restart(struct cluster *c, node_id id) {
  * means all of them. */
 static uint32_t count_kept(const struct cluster *c, const struct action *a) {
     uint32_t unsynced = c->disk_driver->unsynced(c, a->node);
-    return node_traits(c->impl)->has_own_files && a->u.crash.kept > unsynced ? unsynced
-                                                                             : a->u.crash.kept;
+    return node_facts(c->impl)->has_own_files && a->u.crash.kept > unsynced ? unsynced
+                                                                            : a->u.crash.kept;
 }
 
 static enum action_status crash(struct cluster *c, const struct action *a) {

@@ -68,7 +68,7 @@ static uint64_t election_us(struct cluster *c, node_id id) {
  * short one it shows only the rest of the election timeout. */
 static bool may_be_election(const struct cluster *c, node_id id, uint64_t own_us) {
     bool may_be_rest =
-        node_traits(c->impl)->has_long_events && cluster_view(c, id)->role == NODE_CANDIDATE;
+        node_facts(c->impl)->has_long_events && cluster_view(c, id)->role == NODE_CANDIDATE;
     return own_us >= c->config.election_us_min / (may_be_rest ? 2 : 1);
 }
 

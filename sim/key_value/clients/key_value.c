@@ -5,6 +5,7 @@
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "key_value/requests/kv_requests.h"
+#include "key_value/requests/kv_state.h"
 #include "key_value/requests/replacement.h"
 #include "kv_audit.h"
 #include "kv_contention.h"
@@ -21,7 +22,7 @@ static bool is_done(const struct cluster *c, uint32_t number) {
 /* The puts of the liveness phase become rarer while they fail, so that they do not overload a stalled store. */
 static bool must_back_off(struct cluster *c) {
     enum { SHARE = 8 };
-    struct kv_clients *kv = &c->kv;
+    struct kv_clients *kv = c->kv;
     if (!c->is_liveness_phase) return false;
     if (kv->failing_since_us == 0) kv->failing_since_us = c->clock_us;
     if (c->clock_us < kv->next_put_us) return true;
@@ -39,7 +40,7 @@ static bool next_request(struct cluster *c, uint32_t number, bool may_ask) {
     if (kv_operator_next(c)) return true;
     if (!may_ask || is_done(c, number)) return false;
     if (c->clients[0].has_written) {
-        const uint64_t written_us = kv_at(&c->kv_history, c->kv.last_write)->ended.at_us;
+        const uint64_t written_us = kv_at(&c->kv_history, c->kv->last_write)->ended.at_us;
         if (kv_audit_unfinished(c) == 0) return kv_final_writes_next(c);
         if (kv_audit_next(c)) return true;
         if (c->clock_us < written_us + PATIENCES * routing_patience_us(c)) return false;
@@ -55,22 +56,22 @@ static void hear_reply(struct cluster *c, const struct fact *fact) {
     const struct kv_operation *o = kv_of_fact(c, fact);
     struct client *client = &c->clients[0];
     if (c->kv_history.final_put != 0 &&
-        (o->type != KV_PUT || fact->u.operation == c->kv.audit.writes.lane.request))
+        (o->type != KV_PUT || fact->u.operation == c->kv->audit.writes.lane.request))
         schedule_again(c, 0, EVENT_CLIENT, 0);
     if (o->type < KV_LOCAL_GET && o->result >= KV_REFUSED && o->node == client->leader) {
         cluster_cover(c, COVERAGE_REFUSED);
         routing_follow(c, client, (node_id)o->leader);
     }
     if (!kv_has_written(o)) return;
-    c->kv.failing_since_us = c->kv.next_put_us = 0;
+    c->kv->failing_since_us = c->kv->next_put_us = 0;
     leader_note_write(c, fact->node);
     client->leader = client->turn = fact->node;
     client->is_named = false;
     client->retry_us = c->clock_us + routing_patience_us(c);
     if (!c->is_liveness_phase || client->has_written ||
-        (goal_has_final_requests(&c->goal) && fact->u.operation <= c->kv.audit.last_before))
+        (goal_has_final_requests(&c->goal) && fact->u.operation <= c->kv->audit.last_before))
         return;
-    if (replacement_is_between_members(c->kv.replacement.step))
+    if (replacement_is_between_members(c->kv->replacement.step))
         return; /* The final reads must include the new one. */
     client->has_written = true;
     if (goal_has_final_requests(&c->goal)) kv_audit_begin(c, fact->u.operation);
@@ -88,7 +89,7 @@ static void hear(struct cluster *c) {
 
 static void begin_final_requests(struct cluster *c) {
     c->kv_history.final_put = 0;
-    c->kv.audit = (struct kv_audit){.last_before = c->kv_history.last};
+    c->kv->audit = (struct kv_audit){.last_before = c->kv_history.last};
 }
 
 const struct workload key_value_workload = {next_request,           send,    hear,

@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "key_value/requests/kv_state.h"
 #include "kv_lane.h"
 
 /* A node that has just started may fail requests for this long. */
@@ -22,19 +23,19 @@ static bool has_write(const struct kv_history *h, uint32_t key) {
 
 static void next_key(struct cluster *c, struct audit_node *n) {
     uint32_t key = n->key + 1;
-    while (key <= c->kv.audit.key_max && !has_write(&c->kv_history, key)) key++;
+    while (key <= c->kv->audit.key_max && !has_write(&c->kv_history, key)) key++;
     *n = (struct audit_node){.step = AUDIT_GET, .key = key};
-    if (key > c->kv.audit.key_max)
+    if (key > c->kv->audit.key_max)
         n->step = node_has_kv(c->impl, KV_WATCH) ? AUDIT_WATCH_ALL : AUDIT_DONE;
-    c->kv.audit.has_advanced = true;
+    c->kv->audit.has_advanced = true;
 }
 
 void kv_audit_begin(struct cluster *c, kv_id put) {
     c->kv_history.final_put = put;
-    c->kv.audit = (struct kv_audit){.key_max = c->kv_history.key_max,
-                                    .reader = (node_id)kv_at(&c->kv_history, put)->node};
-    c->kv.contention.final_key = 0;
-    FOR_EACH_NODE (id, cluster_ids(c)) next_key(c, &c->kv.audit.nodes[id]);
+    c->kv->audit = (struct kv_audit){.key_max = c->kv_history.key_max,
+                                     .reader = (node_id)kv_at(&c->kv_history, put)->node};
+    c->kv->contention.final_key = 0;
+    FOR_EACH_NODE (id, cluster_ids(c)) next_key(c, &c->kv->audit.nodes[id]);
 }
 
 kv_id kv_audit_reference(const struct cluster *c, uint32_t key) {
@@ -63,7 +64,7 @@ uint32_t kv_audit_lagging_watch(const struct cluster *c, node_id id) {
 node_set kv_audit_unfinished(const struct cluster *c) {
     node_set set = 0;
     FOR_EACH_NODE (id, c->live_quorum & cluster_voters(c))
-        if (c->kv.audit.nodes[id].step != AUDIT_DONE) set |= node_bit(id);
+        if (c->kv->audit.nodes[id].step != AUDIT_DONE) set |= node_bit(id);
     return set;
 }
 
@@ -88,8 +89,8 @@ static void hear(struct cluster *c, struct audit_node *n) {
     } else if (o->result == KV_OK || (n->step == AUDIT_GET && has_declined(c, o))) {
         n->step = AUDIT_REFERENCE;
         n->lane.request = 0;
-    } else if (n->step == AUDIT_REFERENCE && o->node == c->kv.audit.reader) {
-        kv_lane_move_on(c, &n->lane, &c->kv.audit.reader);
+    } else if (n->step == AUDIT_REFERENCE && o->node == c->kv->audit.reader) {
+        kv_lane_move_on(c, &n->lane, &c->kv->audit.reader);
     } else {
         kv_lane_retry(c, &n->lane);
     }
@@ -133,14 +134,14 @@ static bool advance(struct cluster *c, node_id id, struct audit_node *n) {
     if (n->step == AUDIT_CATCH_UP && kv_audit_lagging_watch(c, id) == 0) n->step = AUDIT_DONE;
     if (n->step >= AUDIT_CATCH_UP || c->clock_us < n->lane.resume_us) return false;
     if (n->step >= AUDIT_WATCH_ALL) return send_watch(c, id, n);
-    kv_lane_find_listener(c, &c->kv.audit.reader);
+    kv_lane_find_listener(c, &c->kv->audit.reader);
     const struct kv_request r = {.type = n->step == AUDIT_LOCAL ? KV_LOCAL_GET : KV_GET,
                                  .key = n->key};
-    return kv_lane_send(c, &n->lane, n->step == AUDIT_REFERENCE ? c->kv.audit.reader : id, r);
+    return kv_lane_send(c, &n->lane, n->step == AUDIT_REFERENCE ? c->kv->audit.reader : id, r);
 }
 
 bool kv_audit_next(struct cluster *c) {
     FOR_EACH_NODE (id, kv_audit_unfinished(c))
-        if (advance(c, id, &c->kv.audit.nodes[id])) return true;
+        if (advance(c, id, &c->kv->audit.nodes[id])) return true;
     return false;
 }

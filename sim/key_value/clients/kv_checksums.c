@@ -2,16 +2,17 @@
 #include "kv_checksums.h"
 
 #include "cluster/world/perform.h"
+#include "key_value/requests/kv_state.h"
 
 void kv_checksums_begin(struct cluster *c, node_set nodes) {
-    c->kv.checksums = (struct kv_checksums){nodes, c->kv_history.last, c->clock_us};
+    c->kv->checksums = (struct kv_checksums){nodes, c->kv_history.last, c->clock_us};
 }
 
 bool kv_checksums_next(struct cluster *c) {
-    FOR_EACH_NODE (id, c->kv.checksums.due) {
+    FOR_EACH_NODE (id, c->kv->checksums.due) {
         const struct action a = {
             .type = ACTION_KV, .node = id, .u.kv = {.type = KV_CALL, .name = KV_CHECKSUM}};
-        c->kv.checksums.due &= ~node_bit(id);
+        c->kv->checksums.due &= ~node_bit(id);
         if (cluster_listens(c, id) && action_perform(c, &a) == ACTION_OK) return true;
     }
     return false;
@@ -20,7 +21,7 @@ bool kv_checksums_next(struct cluster *c) {
 bool kv_checksums_are_compared(const struct cluster *c, node_set nodes) {
     const struct kv_history *h = &c->kv_history;
     assert(kv_checksums_exist(c));
-    for (kv_id id = h->last; id > c->kv.checksums.last_before; id--) {
+    for (kv_id id = h->last; id > c->kv->checksums.last_before; id--) {
         const struct kv_operation *o = kv_at(h, id);
         if (kv_is_checksum(o) && o->revision == kv_at(h, h->last_checksum)->revision)
             nodes &= ~node_bit((node_id)o->node);
@@ -30,7 +31,7 @@ bool kv_checksums_are_compared(const struct cluster *c, node_set nodes) {
 
 /* A follower learns of the last commit with the next heartbeat. */
 bool kv_checksums_wait(const struct cluster *c) {
-    const struct kv_checksums *round = &c->kv.checksums;
+    const struct kv_checksums *round = &c->kv->checksums;
     uint64_t wait_us = 2 * (uint64_t)c->config.heartbeat_us;
     for (kv_id id = c->kv_history.last; id > round->last_before; id--)
         if (kv_at(&c->kv_history, id)->result == KV_PENDING)

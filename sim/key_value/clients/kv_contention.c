@@ -5,6 +5,7 @@
 
 #include "cluster/world/perform.h"
 #include "key_value/requests/kv_requests.h"
+#include "key_value/requests/kv_state.h"
 #include "kv_checksums.h"
 #include "node/catalog/declared_options.h"
 
@@ -67,10 +68,10 @@ static uint32_t seen_value(const struct kv_history *h, uint32_t key, bool is_out
 /* No later put can hide the loss of a new key. One that was only refused is still new. */
 static bool put_new_key(struct cluster *c, node_id id) {
     const struct kv_history *h = &c->kv_history;
-    const kv_id last = kv_names(h, c->kv.contention.new_key).last_request;
+    const kv_id last = kv_names(h, c->kv->contention.new_key).last_request;
     if (last == 0 || kv_at(h, last)->type != KV_PUT || kv_at(h, last)->result != KV_REFUSED)
-        c->kv.contention.new_key = h->key_max + 1;
-    return send(c, id, (struct kv_request){.type = KV_PUT, .key = c->kv.contention.new_key});
+        c->kv->contention.new_key = h->key_max + 1;
+    return send(c, id, (struct kv_request){.type = KV_PUT, .key = c->kv->contention.new_key});
 }
 
 const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
@@ -93,8 +94,8 @@ static bool chooses_call(struct cluster *c, node_id id) {
 }
 
 void kv_contention_send(struct cluster *c, enum kv_type type, node_id id) {
-    struct kv_contention *w = &c->kv.contention;
-    uint32_t key = c->kv.last_write != 0 ? kv_at(&c->kv_history, c->kv.last_write)->key : 0;
+    struct kv_contention *w = &c->kv->contention;
+    uint32_t key = c->kv->last_write != 0 ? kv_at(&c->kv_history, c->kv->last_write)->key : 0;
     if (type == KV_PUT && choose(c, CHOICE_KV_NEW_KEY, 2) != 0) {
         put_new_key(c, id);
         return;
@@ -146,7 +147,7 @@ static bool resume_watch(struct cluster *c, struct kv_watcher *w, node_id id) {
 static bool change_watch(struct cluster *c, node_id id) {
     enum { FROM_NOW = 100, FROM_FIRST };
     static const int starts[] = {1, 0, -1, -2, -4, -8, -16, 3, 8, FROM_NOW, FROM_FIRST};
-    struct kv_watcher *w = &c->kv.contention.watchers[choose(c, CHOICE_KV_WATCHER, KV_WATCHERS)];
+    struct kv_watcher *w = &c->kv->contention.watchers[choose(c, CHOICE_KV_WATCHER, KV_WATCHERS)];
     if (w->watch == 0) {
         const int start = starts[choose(c, CHOICE_KV_START, sizeof starts / sizeof starts[0])];
         if (start >= FROM_NOW) return begin_watch(c, w, id, start == FROM_FIRST, false);
@@ -191,7 +192,7 @@ static void ask_awaited_voter(struct cluster *c) {
     while (!node_set_has(c->setup_awaits, id));
     send(c, id,
          (struct kv_request){.type = (uint8_t)type_of(c, LOCAL),
-                             .key = kv_at(&c->kv_history, c->kv.first_write)->key});
+                             .key = kv_at(&c->kv_history, c->kv->first_write)->key});
 }
 
 /* A stall of the server would leave so many writes open that the clients must give up their key. */
@@ -204,7 +205,7 @@ static bool has_pending_writes(const struct kv_history *h, uint32_t key) {
 }
 
 static bool contend(struct cluster *c, node_id id) {
-    struct kv_contention *w = &c->kv.contention;
+    struct kv_contention *w = &c->kv->contention;
     const bool is_hot = choose(c, CHOICE_KV_HOT, 2) != 0;
     if (w->rivals == 0) w->slot = is_hot ? 0 : choose(c, CHOICE_KV_KEY, KV_KEYS);
     if (is_hot && has_pending_writes(&c->kv_history, w->keys[w->slot])) return false;
@@ -218,8 +219,8 @@ static bool contend(struct cluster *c, node_id id) {
 }
 
 bool kv_contention_next(struct cluster *c, node_id leader) {
-    struct kv_contention *w = &c->kv.contention;
-    if (c->is_liveness_phase || (c->setup_awaits != 0 && c->kv.first_write == 0)) {
+    struct kv_contention *w = &c->kv->contention;
+    if (c->is_liveness_phase || (c->setup_awaits != 0 && c->kv->first_write == 0)) {
         kv_contention_send(c, KV_PUT, leader);
         return false;
     }
@@ -233,7 +234,7 @@ bool kv_contention_next(struct cluster *c, node_id leader) {
     const node_id chosen = (node_id)choose(c, CHOICE_KV_NODE, c->config.nodes + 1);
     const node_id id = chosen != 0 ? chosen : leader;
     if (c->is_warming_up) return put_new_key(c, id);
-    if (chooses_call(c, id)) return c->kv.checksums.due != 0;
+    if (chooses_call(c, id)) return c->kv->checksums.due != 0;
     struct kv_watcher *ended = NULL;
     for (struct kv_watcher *watcher = w->watchers; watcher < w->watchers + KV_WATCHERS; watcher++)
         if (watcher->watch != 0 && watch_of(c, watcher)->result != KV_PENDING) ended = watcher;

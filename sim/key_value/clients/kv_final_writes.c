@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "base/common/text.h"
+#include "key_value/requests/kv_state.h"
 #include "kv_checksums.h"
 #include "kv_contention.h"
 #include "kv_lane.h"
@@ -65,7 +66,7 @@ static void finish(struct cluster *c, struct kv_final_writes *w) {
     w->last_before = c->kv_history.last;
     w->attempts = 0;
     /* The watch may yet miss its put, so that put is no progress. */
-    if (w->step != FINAL_REPORT) c->kv.audit.has_advanced = true;
+    if (w->step != FINAL_REPORT) c->kv->audit.has_advanced = true;
 }
 
 /* ---- the watch ---- */
@@ -121,7 +122,7 @@ static uint32_t find_open_watch(const struct kv_history *h, node_id id) {
 static bool send_watch(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
     if (w->watcher != 0) kv_lane_find_listener(c, &w->watcher);
-    const node_id id = w->watcher != 0 ? w->watcher : c->kv.audit.reader;
+    const node_id id = w->watcher != 0 ? w->watcher : c->kv->audit.reader;
     const uint32_t open = w->watcher != 0 ? find_open_watch(h, id) : 0;
     if (open != 0)
         return kv_lane_send(c, &w->lane, id, (struct kv_request){.type = KV_CANCEL, .key = open});
@@ -154,10 +155,10 @@ static void hear_failed_call(struct cluster *c, struct kv_final_writes *w) {
     enum { PATIENCE_ELECTIONS = 16 };
     const struct kv_operation *o = kv_at(&c->kv_history, w->lane.request);
     const uint64_t begun_us = kv_at(&c->kv_history, w->last_before + 1)->begun.at_us;
-    c->kv.audit.has_advanced = true;
+    c->kv->audit.has_advanced = true;
     if (w->attempts < cluster_count(c) ||
         c->clock_us < begun_us + (uint64_t)PATIENCE_ELECTIONS * c->config.election_us_max) {
-        kv_lane_move_on(c, &w->lane, &c->kv.audit.reader);
+        kv_lane_move_on(c, &w->lane, &c->kv->audit.reader);
         return;
     }
     char error[KV_NAME_SIZE + KV_NOTE_SIZE + 2];
@@ -178,7 +179,7 @@ static void hear(struct cluster *c, struct kv_final_writes *w) {
     if (has_passed) finish(c, w);
     else if (w->step == FINAL_CALL) hear_failed_call(c, w);
     else if (w->step == FINAL_NODE_PUT) kv_lane_retry(c, &w->lane);
-    else kv_lane_move_on(c, &w->lane, &c->kv.audit.reader);
+    else kv_lane_move_on(c, &w->lane, &c->kv->audit.reader);
 }
 
 /* ---- requests ---- */
@@ -199,14 +200,14 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
         }
     }
     w->attempts++;
-    c->kv.audit.has_advanced = true;
+    c->kv->audit.has_advanced = true;
     kv_checksums_begin(c, nodes);
     return kv_checksums_next(c);
 }
 
 static bool send(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
-    kv_lane_find_listener(c, &c->kv.audit.reader);
+    kv_lane_find_listener(c, &c->kv->audit.reader);
     if (w->step == FINAL_WATCH) return send_watch(c, w);
     if (w->step == FINAL_CHECKSUMS) return compare_replicas(c, w);
     struct kv_request r = {.type = KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
@@ -215,17 +216,17 @@ static bool send(struct cluster *c, struct kv_final_writes *w) {
     if (w->step == FINAL_DELETE) r = (struct kv_request){.type = KV_DELETE, .key = h->key_max};
     if (w->step == FINAL_CALL)
         r = (struct kv_request){.type = KV_CALL, .name = kv_contention_call_name(c, w->item)};
-    const node_id id = w->step == FINAL_NODE_PUT ? (node_id)w->item : c->kv.audit.reader;
+    const node_id id = w->step == FINAL_NODE_PUT ? (node_id)w->item : c->kv->audit.reader;
     if (!kv_lane_send(c, &w->lane, id, r)) return false;
     w->attempts++;
     return true;
 }
 
 bool kv_final_writes_next(struct cluster *c) {
-    struct kv_final_writes *w = &c->kv.audit.writes;
+    struct kv_final_writes *w = &c->kv->audit.writes;
     if (w->step == FINAL_NOT_BEGUN) {
         kv_maintenance_count_read(c);
-        *w = (struct kv_final_writes){.step = FINAL_REWRITE, .item = c->kv.audit.key_max + 1};
+        *w = (struct kv_final_writes){.step = FINAL_REWRITE, .item = c->kv->audit.key_max + 1};
         finish(c, w);
     }
     if (w->lane.request != 0 && kv_lane_waits(c, &w->lane)) return false;

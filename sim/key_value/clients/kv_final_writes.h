@@ -3,12 +3,13 @@
 #define KV_FINAL_WRITES_H
 
 #include "cluster/world/cluster.h"
+#include "key_value/requests/kv_state.h"
 
 /* Sends at most one request. Returns true if it has. REQUIRES: the final reads are done. */
 bool kv_final_writes_next(struct cluster *c);
 
 static inline bool kv_final_writes_are_done(const struct cluster *c) {
-    return c->kv.audit.writes.step == FINAL_DONE;
+    return c->kv->audit.writes.step == FINAL_DONE;
 }
 
 #endif

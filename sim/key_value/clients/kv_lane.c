@@ -2,6 +2,7 @@
 #include "kv_lane.h"
 
 #include "cluster/world/perform.h"
+#include "key_value/requests/kv_state.h"
 
 bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id, struct kv_request r) {
     const kv_id request = c->kv_history.last + 1;
@@ -15,11 +16,11 @@ bool kv_lane_send(struct cluster *c, struct kv_lane *lane, node_id id, struct kv
 bool kv_lane_waits(struct cluster *c, const struct kv_lane *lane) {
     const struct kv_operation *o = kv_at(&c->kv_history, lane->request);
     const struct kv_operation *late = lane->failed != 0 ? kv_at(&c->kv_history, lane->failed) : o;
-    if (late->result == KV_OK && c->kv.audit.slowest_us < late->ended.at_us - late->begun.at_us)
-        c->kv.audit.slowest_us = late->ended.at_us - late->begun.at_us;
+    if (late->result == KV_OK && c->kv->audit.slowest_us < late->ended.at_us - late->begun.at_us)
+        c->kv->audit.slowest_us = late->ended.at_us - late->begun.at_us;
     const uint64_t timeout_us = (uint64_t)KV_LANE_ELECTIONS * c->config.election_us_max;
     return o->result == KV_PENDING &&
-           c->clock_us < o->begun.at_us + timeout_us + c->kv.audit.slowest_us;
+           c->clock_us < o->begun.at_us + timeout_us + c->kv->audit.slowest_us;
 }
 
 static void back_off(struct cluster *c, struct kv_lane *lane, uint64_t longest_us) {

@@ -3,6 +3,7 @@
 #define KV_LANE_H
 
 #include "cluster/world/cluster.h"
+#include "key_value/requests/kv_state.h"
 
 enum { KV_LANE_ELECTIONS = 6 }; /* The timeout of a request, in the longest election timeouts. */
 

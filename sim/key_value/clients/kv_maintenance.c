@@ -5,17 +5,18 @@
 
 #include "cluster/workload/workload.h"
 #include "cluster/world/perform.h"
+#include "key_value/requests/kv_state.h"
 #include "kv_contention.h"
 #include "kv_lane.h"
 
 bool kv_maintenance_begin(struct cluster *c) {
     if (c->workload != &key_value_workload) return false;
-    c->kv.maintenance = (struct kv_maintenance){.node = 1};
+    c->kv->maintenance = (struct kv_maintenance){.node = 1};
     return true;
 }
 
 bool kv_maintenance_is_running(const struct cluster *c) {
-    const struct kv_maintenance *m = &c->kv.maintenance;
+    const struct kv_maintenance *m = &c->kv->maintenance;
     if (m->node == 0 || c->is_liveness_phase) return false;
     return m->node <= cluster_count(c) || c->clock_us < m->end_us;
 }
@@ -32,7 +33,7 @@ static void end_turn(struct cluster *c, struct kv_maintenance *m) {
 }
 
 bool kv_maintenance_next(struct cluster *c) {
-    struct kv_maintenance *m = &c->kv.maintenance;
+    struct kv_maintenance *m = &c->kv->maintenance;
     assert(kv_maintenance_is_running(c));
     if (m->lane.request != 0 && kv_lane_waits(c, &m->lane)) return false;
     m->lane.request = 0;
@@ -49,9 +50,9 @@ bool kv_maintenance_next(struct cluster *c) {
 }
 
 void kv_maintenance_count_read(struct cluster *c) {
-    const struct kv_maintenance *m = &c->kv.maintenance;
+    const struct kv_maintenance *m = &c->kv->maintenance;
     FOR_EACH_NODE (id, m->asked & c->live_quorum & cluster_voters(c)) {
-        if (c->kv.crashed_at[id] < m->last) continue;
+        if (c->kv->crashed_at[id] < m->last) continue;
         cluster_cover(c, COVERAGE_FULL_STORE_READ);
         return;
     }

@@ -3,6 +3,7 @@
 
 #include "cluster/world/perform.h"
 #include "cluster/world/presumed_leader.h"
+#include "key_value/requests/kv_state.h"
 #include "key_value/requests/replacement.h"
 #include "kv_lane.h"
 
@@ -40,7 +41,7 @@ static bool remove_member(struct cluster *c, node_id id, const struct kv_operati
 
 /* The node first runs on for a while, so that it can learn of its removal, or disturb the others. */
 static bool wipe_member(struct cluster *c, node_id id) {
-    if (c->clock_us < c->kv.replacement.step_us + c->config.election_us_min) return false;
+    if (c->clock_us < c->kv->replacement.step_us + c->config.election_us_min) return false;
     return perform(c, node_set_has(c->gone, id) ? ACTION_WIPE : ACTION_STOP, id);
 }
 
@@ -62,8 +63,8 @@ static bool add_member(struct cluster *c, const struct kv_replacement *r,
 }
 
 bool kv_operator_next(struct cluster *c) {
-    const struct kv_replacement *r = &c->kv.replacement;
-    const node_id id = c->is_liveness_phase ? r->node : c->kv.replaced;
+    const struct kv_replacement *r = &c->kv->replacement;
+    const node_id id = c->is_liveness_phase ? r->node : c->kv->replaced;
     if (id == 0) return false;
     assert(r->node == 0 || r->node == id);
     const struct kv_operation *last = r->request != 0 ? kv_at(&c->kv_history, r->request) : NULL;

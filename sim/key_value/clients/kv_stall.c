@@ -1,6 +1,7 @@
 /* kv_stall.c - finds the request that the final reads cannot get past. */
 #include "kv_stall.h"
 
+#include "key_value/requests/kv_state.h"
 #include "key_value/requests/replacement.h"
 #include "kv_audit.h"
 
@@ -19,9 +20,9 @@ enum variant_id kv_stall_variant(enum kv_wait wait) {
 
 /* An error says more than a request that is still pending. */
 static kv_id last_put(const struct cluster *c) {
-    FOR_EACH_OF_KEY (id, &c->kv_history, c->kv.contention.final_key)
+    FOR_EACH_OF_KEY (id, &c->kv_history, c->kv->contention.final_key)
         if (kv_at(&c->kv_history, id)->result >= KV_REFUSED) return id;
-    return kv_names(&c->kv_history, c->kv.contention.final_key).last_request;
+    return kv_names(&c->kv_history, c->kv->contention.final_key).last_request;
 }
 
 static kv_id last_attempt(const struct kv_lane *lane) {
@@ -29,7 +30,7 @@ static kv_id last_attempt(const struct kv_lane *lane) {
 }
 
 static struct kv_stall find_in_final_writes(const struct cluster *c) {
-    const struct kv_final_writes *w = &c->kv.audit.writes;
+    const struct kv_final_writes *w = &c->kv->audit.writes;
     if (w->step == FINAL_NODE_PUT)
         return (struct kv_stall){KV_WAITS_FOR_ANSWER, (node_id)w->item, {last_attempt(&w->lane)}};
     /* A leader may refuse some puts at random, so a put is to blame only if each node has failed it. */
@@ -48,22 +49,22 @@ static struct kv_stall find_in_final_writes(const struct cluster *c) {
 /* If the puts fail too, the change of the members is not to blame. */
 static bool awaits_only_replacement(const struct cluster *c) {
     enum { RECENT_ELECTIONS = 16 };
-    if (!replacement_is_between_members(c->kv.replacement.step) || c->kv.last_write == 0)
+    if (!replacement_is_between_members(c->kv->replacement.step) || c->kv->last_write == 0)
         return false;
-    return c->clock_us < kv_at(&c->kv_history, c->kv.last_write)->ended.at_us +
+    return c->clock_us < kv_at(&c->kv_history, c->kv->last_write)->ended.at_us +
                              (uint64_t)RECENT_ELECTIONS * c->config.election_us_max;
 }
 
 struct kv_stall kv_stall_find(const struct cluster *c) {
     const struct kv_history *h = &c->kv_history;
-    const struct kv_replacement *r = &c->kv.replacement;
+    const struct kv_replacement *r = &c->kv->replacement;
     if (awaits_only_replacement(c))
         return (struct kv_stall){
             KV_WAITS_FOR_REPLACEMENT, r->node, {r->failed != 0 ? r->failed : r->request}};
     if (h->final_put == 0) return (struct kv_stall){KV_WAITS_FOR_PUT, 0, {last_put(c)}};
     if (kv_audit_unfinished(c) == 0) return find_in_final_writes(c);
     const node_id id = node_set_first(kv_audit_unfinished(c));
-    const struct audit_node *n = &c->kv.audit.nodes[id];
+    const struct audit_node *n = &c->kv->audit.nodes[id];
     if (n->step >= AUDIT_WATCH_ALL) {
         const struct kv_names watch = kv_names(h, kv_audit_lagging_watch(c, id));
         return (struct kv_stall){
@@ -77,7 +78,7 @@ struct kv_stall kv_stall_find(const struct cluster *c) {
 
 void kv_stall_describe(const struct cluster *c, struct text *t) {
     const struct kv_stall found = kv_stall_find(c), *s = &found;
-    const struct audit_node *n = &c->kv.audit.nodes[s->node];
+    const struct audit_node *n = &c->kv->audit.nodes[s->node];
     if (s->wait == KV_WAITS_FOR_PUT) text_add(t, "no put succeeds");
     else if (s->wait == KV_WAITS_FOR_REPLACEMENT) text_add(t, "n%u cannot be replaced", s->node);
     else if (s->wait == KV_WAITS_FOR_ANSWER)

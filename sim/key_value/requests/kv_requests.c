@@ -1,13 +1,14 @@
 /* kv_requests.c - writes the history of a key-value store, and counts its results. */
 #include "kv_requests.h"
 
+#include "kv_state.h"
 #include "replacement.h"
 
 void kv_requests_clear(struct cluster *c) {
     c->results.count = 0;
     if (!node_has_kv(c->impl, KV_PUT)) return;
     kv_history_clear(&c->kv_history);
-    c->kv = (struct kv_clients){0};
+    *c->kv = (struct kv_clients){0};
 }
 
 /* The driver counts a step only when it has ended. */
@@ -68,8 +69,8 @@ void kv_requests_reply(struct cluster *c, node_id id, kv_id request, const struc
     if (o->result == KV_OK && o->value != KV_ABSENT) c->setup_awaits &= ~node_bit(id);
     if (!kv_has_written(o)) return;
     c->setup_awaits &= ~(node_set)1;
-    if (c->kv.write_count++ == 0) c->kv.first_write = request;
-    c->kv.last_write = request;
+    if (c->kv->write_count++ == 0) c->kv->first_write = request;
+    c->kv->last_write = request;
 }
 
 void kv_requests_report(struct cluster *c, node_id id, kv_id request, const struct kv_reply *r) {
@@ -81,8 +82,8 @@ void kv_requests_report(struct cluster *c, node_id id, kv_id request, const stru
 
 void kv_requests_crash(struct cluster *c, node_id id) {
     const struct kv_reply lost = {.result = KV_UNKNOWN, .note = "the node went down"};
-    while (c->kv.crashed_at[id] < c->kv_history.last) {
-        const kv_id request = ++c->kv.crashed_at[id];
+    while (c->kv->crashed_at[id] < c->kv_history.last) {
+        const kv_id request = ++c->kv->crashed_at[id];
         if (!is_pending_at(c, id, request)) continue;
         kv_history_end(&c->kv_history, request, &lost,
                        (struct kv_moment){.step = c->steps, .at_us = c->clock_us});
@@ -94,8 +95,8 @@ void kv_requests_crash(struct cluster *c, node_id id) {
 /* A follower need not serve any request, and then nothing shows when it has the first write. */
 void kv_requests_limit_setup(struct cluster *c) {
     enum { ELECTIONS = 4 };
-    if (c->kv.first_write == 0) return;
-    const uint64_t written_us = kv_at(&c->kv_history, c->kv.first_write)->ended.at_us;
+    if (c->kv->first_write == 0) return;
+    const uint64_t written_us = kv_at(&c->kv_history, c->kv->first_write)->ended.at_us;
     if (c->clock_us >= written_us + (uint64_t)ELECTIONS * c->config.election_us_max)
         c->setup_awaits = 0;
 }

@@ -1,19 +1,20 @@
 /* replacement.c - takes the steps of enum replacement_step, and refuses any other order. */
 #include "replacement.h"
+#include "kv_state.h"
 
 #include <string.h>
 
 static void reach(struct cluster *c, enum replacement_step step) {
-    struct kv_replacement *r = &c->kv.replacement;
+    struct kv_replacement *r = &c->kv->replacement;
     assert(step == r->step + 1);
     r->step = step;
     r->step_us = c->clock_us;
     if (step < REPLACEMENT_JOINED) r->request = r->failed = 0;
-    c->kv.audit.has_advanced |= c->is_liveness_phase;
+    c->kv->audit.has_advanced |= c->is_liveness_phase;
 }
 
 static enum action_status begin_leave(struct cluster *c, node_id id) {
-    struct kv_replacement *r = &c->kv.replacement;
+    struct kv_replacement *r = &c->kv->replacement;
     if (r->step != REPLACEMENT_NONE) {
         if (replacement_step_of(c, id) != REPLACEMENT_LEAVING) return ACTION_REPLACED;
         return kv_at(&c->kv_history, r->request)->result == KV_PENDING ? ACTION_LEAVE_PENDING
@@ -35,13 +36,13 @@ enum action_status replacement_begin_request(struct cluster *c, const struct kv_
     enum action_status status = ACTION_OK;
     if (strcmp(r->name, KV_LEAVE) == 0) status = begin_leave(c, r->member);
     else if (replacement_step_of(c, r->member) < REPLACEMENT_WIPED) status = ACTION_NOT_WIPED;
-    if (status == ACTION_OK) c->kv.replacement.request = c->kv_history.last + 1;
+    if (status == ACTION_OK) c->kv->replacement.request = c->kv_history.last + 1;
     return status;
 }
 
 void replacement_end_request(struct cluster *c, kv_id id) {
     const struct kv_operation *o = kv_at(&c->kv_history, id);
-    struct kv_replacement *r = &c->kv.replacement;
+    struct kv_replacement *r = &c->kv->replacement;
     if (o->member == 0) {
         if (o->result == KV_OK && replacement_step_of(c, (node_id)o->node) == REPLACEMENT_JOINED)
             reach(c, REPLACEMENT_SERVING);

@@ -10,6 +10,7 @@
 #define REPLACEMENT_H
 
 #include "cluster/world/cluster.h"
+#include "kv_state.h"
 
 /* The other nodes are then a majority, whether or not the node is a member. */
 enum { REPLACEMENT_NODES_MIN = 3 };
@@ -18,12 +19,12 @@ enum { REPLACEMENT_NODES_MIN = 3 };
 enum action_status replacement_begin_request(struct cluster *c, const struct kv_request *r);
 /* Call this for each operation that ends. */
 void replacement_end_request(struct cluster *c, kv_id id);
-/* Returns why the node cannot be wiped now. Otherwise it is about to be. */
+/* Records that the node is being wiped, or returns why it cannot be. */
 enum action_status replacement_begin_wipe(struct cluster *c, node_id id);
 
 /* Returns the step that this node has reached. */
 static inline enum replacement_step replacement_step_of(const struct cluster *c, node_id id) {
-    return c->kv.replacement.node == id ? c->kv.replacement.step : REPLACEMENT_NONE;
+    return c->kv->replacement.node == id ? c->kv->replacement.step : REPLACEMENT_NONE;
 }
 static inline bool replacement_is_between_members(enum replacement_step step) {
     return step != REPLACEMENT_NONE && step < REPLACEMENT_JOINED;
@@ -32,7 +33,7 @@ static inline bool replacement_is_between_members(enum replacement_step step) {
 static inline bool replacement_may_exclude(const struct cluster *c, node_id id) {
     const enum replacement_step step = replacement_step_of(c, id);
     return step != REPLACEMENT_NONE &&
-           (step != REPLACEMENT_SERVING || c->kv.replacement.has_open_leave);
+           (step != REPLACEMENT_SERVING || c->kv->replacement.has_open_leave);
 }
 
 #endif

@@ -3,6 +3,7 @@
 
 #include <string.h>
 
+#include "key_value/requests/kv_state.h"
 #include "run/scenario/player_alias.h"
 
 bool kv_commands_translates(const struct cluster *c, const struct statement *s) {
@@ -26,7 +27,7 @@ enum action_status kv_commands_send(struct player *p, const struct statement *s)
     const struct kv_name named = {s->form == FORM_READ ? s->value : s->name, h->last + 1};
     struct kv_request r = {.type = s->form == FORM_READ ? KV_GET : KV_PUT, .key = h->key_max + 1};
     if (r.type == KV_PUT) r.value = h->value_max + 1;
-    else if (c->kv.last_write != 0) r.key = kv_at(h, c->kv.last_write)->key;
+    else if (c->kv->last_write != 0) r.key = kv_at(h, c->kv->last_write)->key;
     const enum action_status status =
         player_act(p, &(struct action){.type = ACTION_KV, .node = s->node, .u.kv = r});
     if (status == ACTION_OK && named.name != 0)
@@ -47,7 +48,7 @@ static const struct kv_operation *last_local_get(const struct cluster *c, node_i
     FOR_EACH_OF_KEY (request, &c->kv_history, key) {
         const struct kv_operation *o = kv_at(&c->kv_history, request);
         if (o->type == KV_LOCAL_GET && o->node == id)
-            return request > c->kv.crashed_at[id] ? o : NULL;
+            return request > c->kv->crashed_at[id] ? o : NULL;
     }
     return NULL;
 }
@@ -66,8 +67,8 @@ static node_id find_lacking(const struct player *p, const struct statement *s,
         *write = find(p, scenario_items(p->scenario, s)[i].name);
         if (!has_copy(c, s->node, *write)) return s->node;
     }
-    if (s->form != FORM_CONVERGED || c->kv.last_write == 0) return 0;
-    *write = kv_at(&c->kv_history, c->kv.last_write);
+    if (s->form != FORM_CONVERGED || c->kv->last_write == 0) return 0;
+    *write = kv_at(&c->kv_history, c->kv->last_write);
     FOR_EACH_NODE (id, cluster_voters(c))
         if (c->processes[id].is_alive && !has_copy(c, id, *write)) return id;
     return 0;

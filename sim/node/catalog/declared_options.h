@@ -18,6 +18,8 @@ const char *declared_options_problem(const struct host_impl *host);
 uint32_t declared_options_count(const struct host_impl *host);
 /* Returns NULL if the node has no such option. */
 const struct host_option *declared_option_find(const struct node_impl *impl, const char *name);
+/* Returns the option that makes a node of level 0 change its members by itself unless it is 0, or NULL. */
+const struct host_option *declared_replacement(const struct node_impl *impl);
 /* Returns the position of the value among those of the option, or their count. */
 uint32_t declared_option_position(const struct host_option *option, uint64_t value);
 /* Returns the listed value, or else the default. In a mixed cluster, an implementation also gets its

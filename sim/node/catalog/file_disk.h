@@ -68,7 +68,7 @@ struct node_format {
 /* Removes all files. */
 void file_disk_clear(struct file_disk *d, bool is_bare);
 void file_disk_free(struct file_disk *d);
-/* Ends the process as `current` says. A power loss takes all unsynced writes, or only the planned
+/* Changes the files as the crash in `current` does. A power loss takes all unsynced writes, or only the planned
  * tears if there are any. */
 void file_disk_crash(struct file_disk *d);
 

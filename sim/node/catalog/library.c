@@ -96,7 +96,7 @@ static void take_impl(struct library *l) {
     else memcpy(&l->impl, l->object.symbol, offsetof(struct node_impl, is_strict));
     l->impl.name = l->name;
     l->impl.is_strict = true;
-    const enum node_runtime runtime = l->object.is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
+    const enum runtime_id runtime = l->object.is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
     node_facts_fill(
         &l->impl, (struct node_facts){.runtime = runtime, .build = l->build, .has_library = true});
     if (is_hosted(l)) return;

@@ -1,7 +1,7 @@
 /* needs.c - the flags of node.h and host.h that stand for settings. */
 #include "needs.h"
 
-#include "node_traits.h"
+#include "node_facts.h"
 
 const struct node_need node_needs[] = {
     {NODE_NEEDS_TCP, "links", LINKS_TCP},

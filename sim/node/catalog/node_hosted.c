@@ -5,7 +5,6 @@
 #include "node/host/host_flags.h"
 #include "node/host/instance.h"
 #include "node_facts.h"
-#include "node_traits.h"
 
 /* ---- reports ---- */
 

@@ -13,7 +13,6 @@
 #include "node/host/host_flags.h"
 #include "node_facts.h"
 #include "node_redeclared.h"
-#include "node_traits.h"
 #include "raftsim/host.h"
 
 enum { MIXTURES_MAX = 32, BUILDS = 2 };

@@ -71,7 +71,7 @@ void server_report_exit(struct server_node *n, struct program *p, const struct l
     if (link_call_data(call)[0] != 0) text_add(&t, " in %s", link_call_data(call));
     snprintf(reason, sizeof reason, "exits with %s%s%s%s%s", words, function != NULL ? " in " : "",
              function != NULL ? function : "", is_explained ? ": " : "",
-             is_explained ? p->output.cause.text : "");
+             is_explained ? p->output.headline.text : "");
     if (is_explained) server_output_add_signature(&p->output, &t);
     t = text_begin(kind, sizeof kind);
     text_add(&t, "%s", words);

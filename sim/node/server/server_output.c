@@ -91,12 +91,12 @@ void server_output_keep(struct server_output *o, const char *line, uint64_t now_
     if (is_frame) take_frame(&o->traceback, &frame, now_us);
     else if (begins_traceback(line)) o->traceback.innermost.function[0] = 0;
     else if (stack_frame_read_panic(line, &frame)) o->traceback = (struct traceback){frame, now_us};
-    update_cause(&o->any_cause, line, o->count, now_us);
+    update_cause(&o->signature_line, line, o->count, now_us);
     /* Only this line shows that the previous one was the first half of a frame. */
-    if (is_frame && frame.language == FRAME_GO) o->cause = o->cause_before;
-    o->cause_before = o->cause;
+    if (is_frame && frame.language == FRAME_GO) o->headline = o->headline_before_frame;
+    o->headline_before_frame = o->headline;
     if (!isblank((unsigned char)line[0]) || o->count == 0)
-        update_cause(&o->cause, line, o->count, now_us);
+        update_cause(&o->headline, line, o->count, now_us);
     store_line(o, line);
 }
 
@@ -106,7 +106,7 @@ void server_output_free(struct server_output *o) { free(o->lines.bytes); }
 
 static bool is_near_end(const struct server_output *o, uint64_t number) {
     return number + LAST_LINES >= o->count ||
-           (number >= o->cause.number && number < o->cause.number + CAUSE_LINES);
+           (number >= o->headline.number && number < o->headline.number + CAUSE_LINES);
 }
 
 static uint64_t next_number(const struct server_output *o, uint64_t number) {
@@ -125,7 +125,8 @@ static void add_omission(struct text *t, uint64_t count) {
 
 void server_output_add_lines(const struct server_output *o, const char *headline, struct text *t) {
     enum { UNCUT_MAX = 200 };
-    const bool has_cause = strlen(headline) < UNCUT_MAX && strstr(headline, o->cause.text) != NULL;
+    const bool has_cause =
+        strlen(headline) < UNCUT_MAX && strstr(headline, o->headline.text) != NULL;
     const char *line = (const char *)o->lines.bytes;
     for (uint64_t i = 0, shown = 0; i < o->count; i = next_number(o, i), line = next_line(line)) {
         if (!is_near_end(o, i)) continue;
@@ -134,7 +135,7 @@ void server_output_add_lines(const struct server_output *o, const char *headline
             add_omission(t, i - shown);
         }
         shown = i + 1;
-        if (has_cause && strcmp(line, o->cause.text) == 0) continue;
+        if (has_cause && strcmp(line, o->headline.text) == 0) continue;
         text_add(t, "\n");
         add_line(t, line);
     }
@@ -160,7 +161,7 @@ void server_output_print_start(const struct server_output *o, FILE *out) {
 void server_output_add_signature(const struct server_output *o, struct text *t) {
     enum { WORDS_MAX = 10 };
     static const char separators[] = " \t\"'|,:;=()[]{}";
-    const char *at = o->any_cause.text;
+    const char *at = o->signature_line.text;
     for (uint32_t count = 0; count < WORDS_MAX && *(at += strspn(at, separators)) != 0;) {
         const size_t length = strcspn(at, separators);
         if (length > 1 && strcspn(at, "0123456789") >= length)
@@ -172,6 +173,6 @@ void server_output_add_signature(const struct server_output *o, struct text *t) 
 /* An earlier traceback is that of an error which the program has survived. */
 const char *server_output_function(const struct server_output *o) {
     const struct traceback *t = &o->traceback;
-    const bool is_of_cause = t->time_us + MOMENT_US > o->any_cause.time_us;
+    const bool is_of_cause = t->time_us + MOMENT_US > o->signature_line.time_us;
     return t->innermost.function[0] != 0 && is_of_cause ? t->innermost.function : NULL;
 }

@@ -35,7 +35,7 @@ struct server_output {
     size_t last_at;
     uint64_t count, dropped;
     /* Released signatures have the words of a cause that may be any line. Readers get one that is no frame. */
-    struct output_cause any_cause, cause, cause_before;
+    struct output_cause signature_line, headline, headline_before_frame;
     struct traceback {
         struct stack_frame innermost; /* This frame is generic only if all frames are. */
         uint64_t time_us;             /* The time at which the last frame was printed. */

@@ -4,7 +4,6 @@
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "node/catalog/node_pair.h"
-#include "node/catalog/node_traits.h"
 #include "node/machine/machines.h"
 
 /* No built-in node reads a wall clock. */
@@ -52,7 +51,7 @@ static void draw_file_calls(struct draw *d, const struct node_impl *impl) {
 static void draw_sockets(struct draw *d, const struct node_impl *impl) {
     struct cluster_config *config = d->config;
     config->tcp_model = between(d, 0, 3) == 0 ? TCP_SILENT : TCP_LINUX;
-    if (node_facts(impl)->runtime != RUNTIME_EXECUTABLE) return;
+    if (!node_runtime(impl)->has_kernel) return;
     if (coin(d)) config->socket_buffer = 1024u << 2 * between(d, 1, 3);
     config->tcp_timers = between(d, 0, 3) == 0;
     config->stall_calls = coin(d);
@@ -68,10 +67,10 @@ void draw_environment(struct draw *d) {
     if (impl == NULL) return;
     draw_declared_faults(d, impl);
     draw_file_calls(d, impl);
-    if (d->request->is_server) draw_sockets(d, impl);
+    if (profile_node(d->request, node_is_server)) draw_sockets(d, impl);
     assert(!has_rate(d, CHOICE_KV_CALL));
     /* Calls of own operations would use up the steps that a hot key needs for its writes. */
-    if (d->request->is_store && d->kind != PROFILE_HOT_KEY)
+    if (profile_node(d->request, node_is_store) && d->kind != PROFILE_HOT_KEY)
         set_percent(d, CHOICE_KV_CALL, call_percents[between(d, 0, 3)]);
     for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT; f++)
         assert(config_get(&of_kind, f) == 0 || config_get(&of_kind, f) == config_get(d->config, f));

@@ -5,39 +5,9 @@
 
 #include "draw.h"
 #include "node/catalog/node_facts.h"
-#include "node/catalog/node_traits.h"
 
-static bool hides_logs(const struct profile_request *r) { return r->hides_logs; }
-static bool is_store(const struct profile_request *r) { return r->is_store; }
-static bool has_tcp_faults(const struct profile_request *r) { return r->has_tcp_faults; }
-
-static bool may_have_pairs(const struct profile_request *r) {
-    if (!r->hides_logs || r->impl == NULL) return r->hides_logs;
-    return node_may_crash(r->impl) && !node_requires(r->impl, HOST_NO_POWER_LOSS);
-}
-
-static bool may_warm_up(const struct profile_request *r) {
-    return has_default_steps(r) && !r->lacks_warm_ups && r->nodes_min <= WARM_UP_NODES_MAX;
-}
-
-static bool may_miss_warm_up(const struct profile_request *r) {
-    return may_warm_up(r) && profile_usual_nodes(r) == PLAN_USUAL_NODES;
-}
-
-static bool may_fill(const struct profile_request *r) { return r->is_store && may_miss_warm_up(r); }
-
-static bool sends_snapshots(const struct profile_request *r) {
-    return r->has_slow_installs && has_default_steps(r) &&
-           profile_usual_nodes(r) == PLAN_USUAL_NODES;
-}
-
-static bool may_replace(const struct profile_request *r) {
-    return r->impl != NULL && node_facts(r->impl)->replaces_members &&
-           r->nodes_max >= PLAN_USUAL_NODES;
-}
-
-#define NEED(function, text)                                                                       \
-    .need = &(const struct kind_need) { function, text }
+#define NEED(set, text) .needs = (set), .needs_text = (text)
+#define WARM_UP (NEEDS_WARM_UPS | NEEDS_DEFAULT_STEPS)
 #define AIM(...)                                                                                   \
     .aim = {__VA_ARGS__},                                                                          \
     .aim_count = sizeof(enum coverage_point[]){__VA_ARGS__} / sizeof(enum coverage_point)
@@ -76,39 +46,39 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
         draw_moves, .share = {2300, 2540, 3820}, .is_adversary = true, AIM(COVERAGE_DROP_CUT, COVERAGE_ACKNOWLEDGED, COVERAGE_TRUNCATED)},
     [PROFILE_ROUNDS] = {"rounds", "the leader is cut off or crashes, and each acknowledged write begins another such round; "
         "some replies arrive only when their target is a candidate or the leader again",
-        draw_rounds, NEED(hides_logs, "a level below 2"),
+        draw_rounds, NEED(NEEDS_HIDDEN_LOGS, "a level below 2"),
         .share = {2700, 860, 0}, .is_adversary = true, AIM(COVERAGE_LATE_VOTE, COVERAGE_LATE_ACKNOWLEDGEMENT)},
     [PROFILE_PAIRS] = {"pairs", "rounds in which a node is killed before a sync, restarts, and loses power before its next "
         "sync; the next quorum then needs that node",
-        draw_pairs, NEED(may_have_pairs, "a level below 2, and power losses"),
+        draw_pairs, NEED(NEEDS_HIDDEN_LOGS | NEEDS_POWER_LOSS, "a level below 2, and power losses"),
         .share = {1900, 420, 0}, .is_adversary = true, AIM(COVERAGE_PAIR, COVERAGE_PAIR_QUORUM)},
     [PROFILE_WARM_UP] = {"warm-up", "thousands of commands precede the faults of swarm",
-        draw_warm_up, NEED(may_warm_up, "warm-ups, the default steps, and at most 7 nodes"),
+        draw_warm_up, NEED(WARM_UP, "warm-ups, the default steps, and at most 7 nodes"),
         .share = {25, 25, 25}, .first_seed = 150, AIM(COVERAGE_WARM_UP)},
     [PROFILE_LATE_WARM_UP] = {"late-warm-up", "thousands of commands follow a long series of partitions",
-        draw_late_warm_up, NEED(may_warm_up, "warm-ups, the default steps, and at most 7 nodes"),
+        draw_late_warm_up, NEED(WARM_UP, "warm-ups, the default steps, and at most 7 nodes"),
         .share = {25, 25, 25}, .first_seed = 350, AIM(COVERAGE_DROP_CUT, COVERAGE_WARM_UP)},
     [PROFILE_ABSENCE] = {"absence", "one follower misses hundreds of commands",
-        draw_absence, NEED(may_miss_warm_up, "warm-ups, the default steps, and 3 nodes"),
+        draw_absence, NEED(WARM_UP | NEEDS_USUAL_NODES, "warm-ups, the default steps, and 3 nodes"),
         .share = {50, 50, 50}, .first_seed = 50, AIM(COVERAGE_WARM_UP_AWAY, COVERAGE_WARM_UP)},
     [PROFILE_FILL] = {"fill", "a store gets 2,100 keys while a follower is away, compacts, and restarts its leader",
-        draw_fill, NEED(may_fill, "a key-value store, warm-ups, the default steps, and 3 nodes"),
+        draw_fill, NEED(NEEDS_STORE | WARM_UP | NEEDS_USUAL_NODES, "a key-value store, warm-ups, the default steps, and 3 nodes"),
         .share = {50, 50, 50}, .first_seed = 21, AIM(COVERAGE_WARM_UP_AWAY, COVERAGE_WARM_UP, COVERAGE_FULL_STORE_READ)},
     [PROFILE_HOT_KEY] = {"hot-key", "fast clients of a store write one key hundreds of times, with a few crashes",
-        draw_hot_key, NEED(is_store, "a key-value store"),
+        draw_hot_key, NEED(NEEDS_STORE, "a key-value store"),
         .share = {100, 100, 100}, .first_seed = 35, AIM(COVERAGE_HOT_KEY)},
     [PROFILE_SILENCE] = {"silence", "TCP connections fall silent, in half of the seeds as the only fault",
-        draw_silence, NEED(has_tcp_faults, "a node with TCP, and a tcp-model other than simple"),
+        draw_silence, NEED(NEEDS_TCP_FAULTS, "a node with TCP, and a tcp-model other than simple"),
         .share = {500, 1000, 1000}, AIM(COVERAGE_SILENCE)},
     [PROFILE_LONG_OUTAGE] = {"long-outage", "a node with TCP is cut off for minutes, under the faults of swarm",
-        draw_long_outage, NEED(has_tcp_faults, "a node with TCP, and a tcp-model other than simple"),
+        draw_long_outage, NEED(NEEDS_TCP_FAULTS, "a node with TCP, and a tcp-model other than simple"),
         .share = {500, 1000, 1000}, AIM(COVERAGE_LONG_OUTAGE)},
     [PROFILE_LARGE_SNAPSHOT] = {"large-snapshot", "a follower needs a snapshot of more than 4 MiB",
-        draw_large_snapshot, NEED(sends_snapshots, "a node of host.h with snapshots, the default steps, and 3 nodes"),
+        draw_large_snapshot, NEED(NEEDS_SNAPSHOTS | NEEDS_DEFAULT_STEPS | NEEDS_USUAL_NODES, "a node of host.h with snapshots, the default steps, and 3 nodes"),
         .share = {5, 5, 5}, .first_seed = 900, AIM(COVERAGE_SNAPSHOT_INSTALLED)},
     [PROFILE_REPLACEMENT] = {"replacement", "a member of a server leaves, loses its disk and joins again, often while another "
         "node is away, and may then become the leader; half of the seeds also have the faults of swarm",
-        draw_replacement, NEED(may_replace, "an executable with leave and join, and 3 or more nodes"),
+        draw_replacement, NEED(NEEDS_REPLACEMENT, "an executable with leave and join, and 3 or more nodes"),
         .share = {1500, 0, 0}, AIM(COVERAGE_MEMBER_REPLACED)},
 };
 /* clang-format on */
@@ -124,8 +94,25 @@ bool profile_find(const char *name, enum profile *out) {
 
 /* ---- the kind of a seed ---- */
 
+static uint32_t met_needs(const struct profile_request *r) {
+    const struct node_impl *impl = r->impl;
+    uint32_t met = 0;
+    if (r->hides_logs) met |= NEEDS_HIDDEN_LOGS;
+    if (impl == NULL || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS))
+        met |= NEEDS_POWER_LOSS;
+    if (profile_node(r, node_is_store)) met |= NEEDS_STORE;
+    if (r->has_tcp_faults) met |= NEEDS_TCP_FAULTS;
+    if (profile_node(r, node_installs_snapshots)) met |= NEEDS_SNAPSHOTS;
+    if (impl != NULL && node_facts(impl)->replaces_members && r->nodes_max >= PLAN_USUAL_NODES)
+        met |= NEEDS_REPLACEMENT;
+    if (!r->lacks_warm_ups && r->nodes_min <= WARM_UP_NODES_MAX) met |= NEEDS_WARM_UPS;
+    if (has_default_steps(r)) met |= NEEDS_DEFAULT_STEPS;
+    if (profile_usual_nodes(r) == PLAN_USUAL_NODES) met |= NEEDS_USUAL_NODES;
+    return met;
+}
+
 static bool suits(const struct profile_row *row, const struct profile_request *request) {
-    return row->need == NULL || row->need->is_met(request);
+    return row->needs == 0 || (row->needs & ~met_needs(request)) == 0;
 }
 
 bool profile_suits(const struct profile_request *request) {

@@ -14,16 +14,26 @@
 #include "profile_request.h"
 
 enum { KIND_AIM_MAX = 3 };
+/* What a kind needs of the node or of the request. */
+enum kind_need {
+    NEEDS_HIDDEN_LOGS = 1,
+    NEEDS_POWER_LOSS = 2,
+    NEEDS_STORE = 4,
+    NEEDS_TCP_FAULTS = 8,
+    NEEDS_SNAPSHOTS = 16,
+    NEEDS_REPLACEMENT = 32,
+    NEEDS_WARM_UPS = 64,
+    NEEDS_DEFAULT_STEPS = 128,
+    NEEDS_USUAL_NODES = 256
+};
+
 struct draw;
 
 struct profile_row {
     const char *name, *help;
     void (*draw)(struct draw *d); /* NULL: the profile has several kinds. */
-    /* The function tests what the text says; NULL: the kind suits every request. */
-    const struct kind_need {
-        bool (*is_met)(const struct profile_request *request);
-        const char *text;
-    } *need;
+    uint32_t needs;               /* enum kind_need */
+    const char *needs_text;       /* The same in words; NULL: the kind suits every request. */
     /* The kind's seeds among about 10,000 of `mixed`, at the levels 0, 1, and 2 or above. The seeds of a
      * kind that does not suit the request go to the other kinds. */
     uint16_t share[LEVEL_LOG + 1];

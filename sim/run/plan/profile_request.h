@@ -1,4 +1,4 @@
-/* profile_request.h - what a campaign asks of the draw of a seed, and what the draw knows of the node. */
+/* profile_request.h - what a campaign asks of the draw of a seed. */
 #ifndef PROFILE_REQUEST_H
 #define PROFILE_REQUEST_H
 
@@ -48,13 +48,7 @@ struct profile_request {
      * three seeds has a node seed, and with it the machine kv: it costs 9 % of a step. */
     bool has_node_seed;
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
-    bool may_lack_clients;  /* The node is one of host.h that reports its role. */
-    bool has_slow_installs; /* It is one of host.h with snapshots, so `install-time` blocks it. */
-    bool has_slow_reads;    /* It declares HOST_SLOW_READS. */
-    bool is_store;
-    /* It is a whole server, at level 0 and with TCP. The rules of the higher levels expect a node to react
-     * within an election timeout or two, which a correct one cannot do on a silent connection. */
-    bool is_server;
+
     /* The settings of the campaign decide the remaining fields. */
     bool has_tcp_faults;  /* The node has TCP, and `tcp-model` is not `simple`. */
     bool hides_logs;      /* The run is below level 2. */
@@ -70,6 +64,12 @@ struct profile_request {
      .nodes_max = 5,                                                                               \
      .steps = PROFILE_STEPS_MAX,                                                                   \
      .steps_min = PROFILE_STEPS_MIN}
+
+/* True if the request has a node, and that question of node_facts.h is true of it. */
+static inline bool profile_node(const struct profile_request *request,
+                                bool (*question)(const struct node_impl *)) {
+    return request->impl != NULL && question(request->impl);
+}
 
 /* The smallest of the usual cluster sizes of the request, for searches that cannot vary it by seed. */
 static inline uint32_t profile_usual_nodes(const struct profile_request *request) {

@@ -284,7 +284,7 @@ void client_history_note_request(struct client_history *l, const struct cluster 
 static void note_appended(struct client_history *l, const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     uint64_t from = c->record.effects->save_from;
-    if (!node_traits(c->impl)->has_long_events || from == 0 || v->role != NODE_LEADER) return;
+    if (!node_facts(c->impl)->has_long_events || from == 0 || v->role != NODE_LEADER) return;
     for (uint64_t index = from; index <= v->last && index > v->snapshot.index; index++) {
         struct node_entry entry = c->impl->entry(cluster_node(c, id), index);
         struct client_history_command *command = command_of_number(l, entry.command);

@@ -389,7 +389,7 @@ static bool needs_node_seed(const struct cluster *c, int check) {
 /* A hosted node may compact by itself, even in manual mode. */
 static void add_host_settings(struct recorder *r, const struct cluster *c) {
     size_t first = r->scenario->statement_count;
-    if (node_traits(c->impl)->has_own_snapshots)
+    if (node_facts(c->impl)->has_own_snapshots)
         add_setting(r->scenario, &r->config, "compact-after");
     move_to_head(r->scenario, first);
 }

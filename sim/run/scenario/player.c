@@ -138,7 +138,7 @@ static bool finish_step(struct player *p, node_id id) {
     const struct process *process = &c->processes[id];
     struct action a = {.type = ACTION_SYNC, .node = id, .u.count = c->disks[id].pending};
     if (a.u.count == 0 || process->hung_us > c->clock_us) {
-        if (!node_traits(c->impl)->has_long_events || !process->has_more) return false;
+        if (!node_facts(c->impl)->has_long_events || !process->has_more) return false;
         a = (struct action){.type = ACTION_CONTINUE, .node = id};
     }
     return process->is_alive && perform(p, &a) == ACTION_OK;
@@ -215,7 +215,7 @@ enum action_status player_time_out(struct player *p, node_id id) {
     const struct cluster *c = p->simulator->cluster;
     const struct process *process = &c->processes[id];
     const struct node_view before = process->view, *now = &process->view;
-    if (!node_traits(c->impl)->has_own_timers || c->level < LEVEL_ROLE || !process->is_alive)
+    if (!node_facts(c->impl)->has_own_timers || c->level < LEVEL_ROLE || !process->is_alive)
         return player_act(p, &(struct action){.type = ACTION_TIMEOUT, .node = id});
     enum { FIRINGS_MAX = 256 }; /* Timers that are overdue do not advance the clock. */
     const uint64_t first_us = c->driver->event_clocks(c, id).monotonic_us;

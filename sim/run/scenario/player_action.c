@@ -52,8 +52,8 @@ static const char *set_packet(struct player *p, const struct statement *s, struc
 static const char *check_timer(const struct player *p, enum form form, node_id id) {
     const struct process *process = &p->simulator->cluster->processes[id];
     const struct node_impl *impl = p->simulator->cluster->impl;
-    bool is_heartbeat = node_traits(impl)->has_own_timers ? process->view.role == NODE_LEADER
-                                                          : process->timer == NODE_TIMER_HEARTBEAT;
+    bool is_heartbeat = node_facts(impl)->has_own_timers ? process->view.role == NODE_LEADER
+                                                         : process->timer == NODE_TIMER_HEARTBEAT;
     if (!process->is_alive) return player_status_texts[ACTION_NODE_DOWN];
     if (cluster_reported_level(p->simulator->cluster) < LEVEL_ROLE) return NULL;
     if (form == FORM_HEARTBEAT) return is_heartbeat ? NULL : "it does not lead";

@@ -94,7 +94,7 @@ static void hasten(struct player *p, node_id id) {
 static void let_peers_run(struct player *p, node_id id) {
     enum { FIRINGS_MAX = 64 };
     const struct cluster *c = p->simulator->cluster;
-    if (!c->is_manual || node_facts(c->impl)->runtime != RUNTIME_EXECUTABLE) return;
+    if (!c->is_manual || !node_runtime(c->impl)->has_kernel) return;
     FOR_EACH_NODE (peer, running_peers(c, id)) {
         uint64_t passed_us = 0;
         for (int i = 0; i < FIRINGS_MAX && !p->has_ended &&

@@ -7,6 +7,7 @@
 #include "check/rules/observables.h"
 #include "check_list.h"
 #include "key_value/scenario/kv_statement.h"
+#include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
 #include "node/machine/shared_object.h"
@@ -86,7 +87,7 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     if (s->form == FORM_SILENCE && !node_facts(impl)->has_tcp) return "simulated TCP";
     if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
     if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
-    if (node_traits(impl)->has_own_files) return ruled_out_by_host(s, impl);
+    if (node_facts(impl)->has_own_files) return ruled_out_by_host(s, impl);
     if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
         return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
@@ -242,7 +243,7 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
     /* The Go SDK of 0.7.0 declares large quorums for such a node, which does not need them. */
-    if (node_facts(node->impl)->replacement != NULL) return setup;
+    if (declared_replacement(node->impl) != NULL) return setup;
     return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
 }
 
@@ -251,9 +252,8 @@ const char *requirement_broken(const struct scenario *s, const struct subject *n
     if (result->broken == 0 || is_written_for(s, node)) return NULL;
     /* An executable has a setup phase without asking for one, so that excuses only scenarios for any Raft. */
     if (result->broken == guarantee_bit(GUARANTEE_SETUP_PHASE) && !node->must_be_tested &&
-        node_facts(node->impl)->runtime == RUNTIME_EXECUTABLE &&
-        scenario_find(s, FORM_REFERENCE) == NULL && scenario_find(s, FORM_COVERS) == NULL &&
-        scenario_find(s, FORM_FOUND) == NULL)
+        node_runtime(node->impl)->has_description && scenario_find(s, FORM_REFERENCE) == NULL &&
+        scenario_find(s, FORM_COVERS) == NULL && scenario_find(s, FORM_FOUND) == NULL)
         return NULL;
     return guarantees_rule_out(result->broken);
 }

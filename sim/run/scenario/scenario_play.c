@@ -321,7 +321,7 @@ static void fill_disk(struct player *p, const struct statement *s) {
         for (uint64_t index = items[i].index; index <= items[i].index_last; index++)
             entries[count++] = entry_of(p, &items[i], index);
     if (s->node > cluster_count(c)) return;
-    if (node_traits(c->impl)->has_own_files) {
+    if (node_facts(c->impl)->has_own_files) {
         p->result->statement = p->next - 1;
         fail(p, PLAY_IMPOSSIBLE, "a scenario cannot write the files of a node of host.h");
         return;

@@ -1,7 +1,7 @@
 /* capability.c - the evidence of an attempt and of a success, for each capability. */
 #include "capability.h"
 
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 #define FLAG(flag, name) flag, name, #flag
 #define ONLY(counter) {counter, counter}

@@ -12,13 +12,6 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->request.log_max = impl->log_max;
     c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
     c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
-    c->request.may_lack_clients = node_traits(impl)->has_own_timers &&
-                                  node_level(impl) >= LEVEL_ROLE &&
-                                  !node_requires(impl, HOST_SETUP_PHASE);
-    const uint32_t declared = node_declarations(impl)->capabilities;
-    c->request.has_slow_installs =
-        node_traits(impl)->has_own_snapshots && (declared & HOST_SNAPSHOTS) != 0;
-    c->request.has_slow_reads = (declared & HOST_SLOW_READS) != 0;
 }
 
 const struct campaign_override *campaign_override_of(const struct campaign *c,
@@ -84,10 +77,8 @@ struct profile_request campaign_request(const struct campaign *c) {
         c->override_count > 0 ? campaign_override_of(c, config_find("tcp-model")) : NULL;
     struct profile_request request = c->request;
     request.impl = c->impl;
-    request.is_store = node_facts(c->impl)->workload == WORKLOAD_KEY_VALUE;
-    request.is_server = node_level(c->impl) == LEVEL_CALLS && node_facts(c->impl)->has_tcp;
-    request.has_tcp_faults =
-        tcp != NULL ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp : request.is_server;
+    request.has_tcp_faults = tcp != NULL ? tcp->value != TCP_SIMPLE && node_facts(c->impl)->has_tcp
+                                         : node_is_server(c->impl);
     request.hides_logs = campaign_level(c) < LEVEL_LOG;
     request.hides_roles = campaign_level(c) < LEVEL_ROLE;
     request.lacks_warm_ups = campaign_turns_off(c, "warm-up");

@@ -8,7 +8,7 @@
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "node/catalog/declared_options.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 /* ---- parsing ---- */
 

@@ -53,8 +53,8 @@ double known_rate_probability(const struct known_rate *rate, uint64_t runs, uint
     return tail / (tail + rest);
 }
 
-/* Returns why the campaign is no fair sample, or NULL. The default profile cycles through other
- * profiles by seed, so a shard or a few seeds may have only one of them. */
+/* Returns why the campaign is no fair sample, or NULL. Each seed has its own kind of run,
+ * so a shard or a few seeds may lack some kinds. */
 static const char *find_obstacle(const struct campaign *c, const struct campaign_result *r) {
     enum { SEEDS_MIN = 16 };
     if (c->shards > 1) return "a shard is not a fair sample; merge all shards";

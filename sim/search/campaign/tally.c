@@ -1,7 +1,7 @@
 /* tally.c - adds runs to a tally, and merges tallies. */
 #include "tally.h"
 
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
     tally->runs++;
@@ -32,7 +32,8 @@ static bool can_show(const struct profile_request *r, enum coverage_point point)
     case COVERAGE_CHANGE: return !r->hides_logs && !r->has_fixed_members;
     case COVERAGE_TRUNCATED: return !r->hides_logs;
     case COVERAGE_SNAPSHOT_INSTALLED:
-        return !r->is_store && (r->has_slow_installs || !node_traits(r->impl)->has_own_snapshots);
+        return !node_is_store(r->impl) &&
+               (node_installs_snapshots(r->impl) || !node_facts(r->impl)->has_own_snapshots);
     default: return true;
     }
 }

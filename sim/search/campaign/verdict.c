@@ -7,7 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
  * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/common/setting.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "run/scenario/scenario_parse.h"
 
 /* Servers usually run with both extensions. Of the campaign's settings, only switches apply, because the times

@@ -57,7 +57,7 @@ enum decision_rule {
     RULE_END
 };
 
-/* DIFF_NEW fails the job. An old bug gets it too, if only the change can have made it so frequent. */
+/* DIFF_NEW fails the job. An old bug is also DIFF_NEW if the change has made it much more frequent. */
 enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
 
 struct decision {

@@ -8,8 +8,7 @@
 #include "base/os/interrupt.h"
 #include "search/campaign/exit_code.h"
 
-/* The default profile cycles through other profiles by seed. The distance between the sampled seeds
- * is a prime, so that the sample has all of them. */
+/* The distance between the sampled seeds is a prime, so that the sample has all kinds of run. */
 enum { SAMPLE_DISTANCE = 17 };
 
 /* ---- seeds ---- */

@@ -102,7 +102,7 @@ static bool needs_hint(const struct node_test *test) {
     const struct violation *v = &test->result.play.violation;
     if (test->hint != NULL || !test->result.has_failed || test->result.has_died) return false;
     if (v->is_found && (v->check == CHECK_PANIC || v->check == CHECK_CONTRACT)) return false;
-    return node_traits(test->job.impl)->has_declarations;
+    return node_facts(test->job.impl)->has_declarations;
 }
 
 /* The checks are off, because a violation would end the trial before the node has shown what it does. */

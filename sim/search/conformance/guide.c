@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "check/rules/observables.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
 #include "node/host/host_flags.h"
 #include "proposal.h"
@@ -69,7 +69,7 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
 
 /* The levels and features above level 0 are those of commands. */
 static bool can_reveal_more(const struct node_impl *impl) {
-    return node_traits(impl)->has_declarations && node_facts(impl)->workload == WORKLOAD_COMMANDS;
+    return node_facts(impl)->has_declarations && node_facts(impl)->workload == WORKLOAD_COMMANDS;
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {

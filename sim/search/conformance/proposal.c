@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "node/catalog/needs.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_redeclared.h"
-#include "node/catalog/node_traits.h"
 
 #define COUNT(array) (sizeof(array) / sizeof((array)[0]))
 #define DURABLE (HOST_NO_CRASHES | HOST_NO_POWER_LOSS)

@@ -6,7 +6,7 @@
 #include "app/triage/known_policy.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 
 static bool check_options(const struct options *o) {
     if (o->proposes && o->common.campaign.has_known_bugs)
@@ -21,7 +21,7 @@ static enum exit_code run_session(const struct options *o, const struct node_imp
     common.campaign.known = known;
     if (common.campaign.has_known_bugs) return known_bug_session_run(&common, impl, o->file);
     if (!o->proposes) return conformance_session_run(&common, impl);
-    if (!node_traits(impl)->has_declarations) {
+    if (!node_facts(impl)->has_declarations) {
         output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
         return EXIT_USAGE;
     }

@@ -114,7 +114,7 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         const struct profile_request request = campaign_request(&row->campaign);
         if (profile_suits(&request)) continue;
         fprintf(stderr, "raftsim: --method %s needs %s\n", profile_table[request.profile].name,
-                profile_table[request.profile].need->text);
+                profile_table[request.profile].needs_text);
         return EXIT_USAGE;
     }
     struct watch watch = {.is_quiet = o->common.is_quiet};

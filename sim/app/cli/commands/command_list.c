@@ -16,7 +16,7 @@
 #include "commands.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/node_dialect.h"
-#include "node/catalog/node_traits.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/nodes.h"
 #include "node/host/host_flags.h"
 #include "run/scenario/client_history.h"

@@ -9,6 +9,7 @@
 #include "check/describe/node_text.h"
 #include "check/rules/evidence/history_cite.h"
 #include "compat/driver_verdict.h"
+#include "key_value/requests/kv_state.h"
 #include "node/host/panic_limit.h"
 
 void failure_report_breach(struct checks *k, const struct observation *o) {
@@ -63,8 +64,8 @@ void failure_report_named_leaders(struct checks *k, const struct observation *o,
 /* A store that has stalled may run out of some resource, which is then only a symptom. Returns 0 for a short outage. */
 static uint64_t count_outage_timeouts(const struct cluster *c) {
     enum { TIMEOUTS_MIN = 20 };
-    const uint64_t count = (c->clock_us - c->kv.failing_since_us) / c->config.election_us_min;
-    return c->kv.failing_since_us != 0 && count >= TIMEOUTS_MIN ? count : 0;
+    const uint64_t count = (c->clock_us - c->kv->failing_since_us) / c->config.election_us_min;
+    return c->kv->failing_since_us != 0 && count >= TIMEOUTS_MIN ? count : 0;
 }
 
 static void cite_notes(struct checks *k, const char *text) {

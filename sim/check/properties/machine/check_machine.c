@@ -62,7 +62,7 @@ static void apply_entry(struct checks *k, const struct observation *o) {
 /* A hosted node passes a snapshot on as a whole. */
 static void restore_machine(struct checks *k, const struct observation *o) {
     uint64_t state = o->fact->u.restore.snapshot.state;
-    if (node_traits(o->cluster->impl)->has_own_snapshots)
+    if (node_facts(o->cluster->impl)->has_own_snapshots)
         replicas_stage(k->replicas, o->node, state, 1, 0, 1);
     replicas_restore(k->replicas, o->node, state);
 }

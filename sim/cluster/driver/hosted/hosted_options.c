@@ -55,7 +55,6 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     /* An upgrade may add this flag, and so may a trial (node_redeclared.h). */
     in->calls.handles_errors =
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
-    in->calls.has_read_indexes = (impl->capabilities & HOST_READ_INDEXES) != 0;
     in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
     in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
     in->calls.has_full_labels = node_facts(c->impl)->decoder != NULL;

@@ -91,7 +91,7 @@ Test(kv_checker, a_value_that_only_a_get_has_shown_can_be_lost) {
     cr_assert(final_get(KV_ABSENT) == VARIANT_ANOMALY_LOST);
 }
 
-Test(kv_checker, a_write_that_returns_for_good_is_repeated) {
+Test(kv_checker, an_overwritten_value_that_returns_is_a_repeated_write) {
     cr_assert(end(begin(KV_PUT, 1), KV_UNKNOWN, 0, 0) == LEGAL && get(1) == LEGAL);
     cr_assert(put(2) == LEGAL && final_get(1) == VARIANT_ANOMALY_REPEATED);
 }

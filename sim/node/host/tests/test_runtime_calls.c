@@ -12,10 +12,13 @@ static void write_pages(void) {
     for (uint64_t i = 0; i < 4; i++) h->pwrite(h, file, "x", 1, i * page);
 }
 
+static void synced(void *node, uint64_t token) { (void)node, (void)token; }
+static const struct host_impl with_synced = {.synced = synced};
+
 static void set_up(void) {
     calls_init(&calls);
     calls.mode = CALLS_EVENT;
-    calls.has_synced = true;
+    calls.impl = &with_synced;
     files_set_model(calls.files,
                     (struct files_model){.has_range_syncs = true, .directory_order = 7});
     file = h->open(h, "mapped", HOST_CREATE);

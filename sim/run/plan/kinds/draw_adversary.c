@@ -1,5 +1,6 @@
 /* draw_adversary.c - the kinds of the profile `adversary`, whose fault phase consists of moves or of
  * rounds (cluster/adversary/adversary.h). Each seed has its own weights of moves, and lacks some of them. */
+#include "node/catalog/node_facts.h"
 #include "run/plan/draw.h"
 
 /* A seed has one of these probabilities for each label, in percent. */
@@ -121,7 +122,8 @@ static void draw_adversary(struct draw *d) {
     config->sync_us_max = scaled(d, 20, 1 * MS);
     config->down_us_max = 2 * MS;
     set_percent(d, CHOICE_SNAPSHOT_TIME, 0);
-    if (d->request->is_server) set_percent(d, CHOICE_CLIENT_READ, between(d, 10, 40));
+    if (profile_node(d->request, node_is_server))
+        set_percent(d, CHOICE_CLIENT_READ, between(d, 10, 40));
 }
 
 /* A larger cluster spends its steps on heartbeats. */
@@ -143,11 +145,12 @@ static void draw_timed_moves(struct draw *d) {
 void draw_moves(struct draw *d) {
     enum { SERVER_LENGTH = 3, REQUESTS_PER_ELECTION = 20 };
     draw_adversary(d);
-    const uint32_t steps = between(d, 800, 1700) * (d->request->is_server ? SERVER_LENGTH : 1);
+    const uint32_t steps =
+        between(d, 800, 1700) * (profile_node(d->request, node_is_server) ? SERVER_LENGTH : 1);
     if (has_default_steps(d->request)) d->config->steps = steps;
     if (d->request->hides_logs) draw_timed_moves(d);
     draw_rare_stalls(d, 3);
-    if (!d->request->is_server) return;
+    if (!profile_node(d->request, node_is_server)) return;
     prefer_usual_size(d);
     limit(&d->config->client_us, d->config->election_us_min / REQUESTS_PER_ELECTION);
 }

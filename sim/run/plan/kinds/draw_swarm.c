@@ -1,4 +1,5 @@
 /* draw_swarm.c - the kind `swarm`, in which each seed has its own faults and times. */
+#include "node/catalog/node_facts.h"
 #include "run/plan/draw.h"
 
 static void draw_rates(struct draw *d) {
@@ -91,7 +92,7 @@ void draw_swarm_faults(struct draw *d) {
  * to commit the entries of earlier terms. So one seed in four has no clients until its final requests, and its
  * leader must stay. */
 static void draw_no_clients(struct draw *d) {
-    if (between(d, 0, 3) != 0 || !d->request->may_lack_clients) return;
+    if (between(d, 0, 3) != 0 || !profile_node(d->request, node_may_lack_clients)) return;
     d->config->client_us = 0;
     set_percent(d, CHOICE_STAY, 100);
 }
@@ -112,9 +113,10 @@ static void draw_slow_catch_up(struct draw *d) {
     enum { SLOW_INSTALL, SLOW_READS, ONE_IN = 8 };
     uint32_t kind = between(d, 0, ONE_IN - 1);
     if (d->config->client_us == 0) return;
-    if (kind == SLOW_INSTALL && d->request->has_slow_installs)
+    if (kind == SLOW_INSTALL && profile_node(d->request, node_installs_snapshots))
         d->config->install_us = between(d, 300 * MS, 2000 * MS);
-    else if (kind == SLOW_READS && d->request->has_slow_reads) draw_slow_reads(d);
+    else if (kind == SLOW_READS && profile_node(d->request, node_has_slow_reads))
+        draw_slow_reads(d);
     else return;
     set_percent(d, CHOICE_ISOLATION, between(d, 40, 80));
     set_percent(d, CHOICE_PARTITION, 0);

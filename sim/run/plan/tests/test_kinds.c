@@ -8,18 +8,23 @@
 
 enum { SEEDS = 20000 };
 
+static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS}, without_snapshots;
+
 /* Every kind suits this request at the levels 0 and 1. */
 static struct profile_request request_at(enum level level) {
     static struct node_facts facts;
     static struct node_impl impl;
-    facts = *node_facts(&node_raft);
+    facts = hosted_facts;
+    facts.workload = WORKLOAD_KEY_VALUE;
+    facts.has_tcp = true;
     facts.replaces_members = true;
     impl = node_raft;
     impl.facts = &facts;
+    impl.host = &with_snapshots;
     struct profile_request r = PROFILE_REQUEST_DEFAULT;
     r.impl = &impl;
     r.log_max = 256;
-    r.has_slow_installs = r.is_store = r.is_server = r.has_tcp_faults = true;
+    r.has_tcp_faults = true;
     r.hides_logs = level < LEVEL_LOG;
     r.hides_roles = level < LEVEL_ROLE;
     return r;
@@ -68,9 +73,12 @@ Test(kinds, a_rare_kind_has_an_early_seed) {
 Test(kinds, a_seed_has_only_a_kind_that_suits_the_request) {
     const struct profile_request all = request_at(LEVEL_CALLS);
     struct profile_request requests[] = {all, all, all, all, all, all};
-    requests[0].is_store = false;
+    struct node_impl no_store = *all.impl, no_snapshots = *all.impl;
+    no_store.facts = &hosted_facts;
+    no_snapshots.host = &without_snapshots;
+    requests[0].impl = &no_store;
     requests[1].has_tcp_faults = false;
-    requests[2].has_slow_installs = false;
+    requests[2].impl = &no_snapshots;
     requests[3].lacks_warm_ups = true;
     requests[4].steps_min = 0;
     requests[5].nodes_min = requests[5].nodes_max = WARM_UP_NODES_MAX + 1;

@@ -515,8 +515,11 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
         struct profile_request r = request(PROFILE_MIXED, 3, 5);
         struct cluster_config usual, config;
         struct choice_probabilities probabilities;
+        struct host_impl host = {.level = LEVEL_CALLS};
+        const struct node_impl impl = {.host = &host};
+        r.impl = &impl;
         profile_draw(&r, seed, &usual, &probabilities);
-        r.may_lack_clients = true;
+        host.level = LEVEL_ROLE;
         profile_draw(&r, seed, &config, &probabilities);
         if (config.client_us == usual.client_us) continue;
         cr_assert_eq(config.client_us, 0);

@@ -90,7 +90,7 @@ static inline bool shrink_is_long(const struct shrinker *k) {
 }
 /* Removing one action changes when and what such a node sends, so later statements no longer fit. */
 static inline bool shrink_has_own_timers(const struct shrinker *k) {
-    return node_traits(k->simulator->cluster->impl)->has_own_timers;
+    return node_facts(k->simulator->cluster->impl)->has_own_timers;
 }
 /* Only the scenarios of timed_scenario.h are. */
 static inline bool shrink_is_timed(const struct scenario *s) {

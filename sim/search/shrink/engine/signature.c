@@ -7,8 +7,8 @@
 
 #include "base/common/text.h"
 #include "base/os/function_name.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_pair.h"
-#include "node/catalog/node_traits.h"
 #include "node/machine/shared_object.h"
 #include "search/campaign/crash_trap.h"
 #include "search/campaign/known.h"

@@ -23,17 +23,13 @@ struct search {
 
 /* ---- work ---- */
 
-/* Loading a server and its client takes about as long as so many steps. */
-static uint64_t process_start_steps(const struct node_impl *impl) {
-    return node_facts(impl)->runtime == RUNTIME_EXECUTABLE ? 250 : 0;
-}
-
 void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
-    steps += node_facts(impl)->starts_slowly && process_start_steps(impl) == 0 ? SLOW_START_STEPS
-                                                                               : START_STEPS;
+    steps += node_facts(impl)->starts_slowly && node_runtime(impl)->start_steps == 0
+                 ? SLOW_START_STEPS
+                 : START_STEPS;
     t->replays++;
     budget->spent += steps * node_facts(impl)->event_cost_us;
     if (t->progress != NULL) t->progress(t->context, *budget);
@@ -96,7 +92,8 @@ static void execute(void *context) {
     t->events = s->cluster->events;
     t->steps = s->cluster->steps;
     FOR_EACH_NODE (id, cluster_ids(s->cluster))
-        t->steps += s->cluster->processes[id].start_count * process_start_steps(s->cluster->impl);
+        t->steps +=
+            s->cluster->processes[id].start_count * node_runtime(s->cluster->impl)->start_steps;
     t->has_ended = true;
 }
 

@@ -17,7 +17,7 @@ static void fire_timer(struct implied_delays *t, const struct cluster *c, const 
     struct timing_node *node = &t->nodes[a->node];
     uint64_t own_us = at_least(own_clock_us(c, a->node), node->own_fired_us);
     uint64_t length_us = own_us - node->own_fired_us;
-    if (!node_traits(c->impl)->has_own_timers)
+    if (!node_facts(c->impl)->has_own_timers)
         length_us = a->type == ACTION_TIMEOUT ? c->config.election_us_min : c->config.heartbeat_us;
     t->now_us = at_least(t->now_us, node->fired_us + length_us);
     node->fired_us = t->now_us;

@@ -36,7 +36,7 @@ void simplify_times(struct shrinker *k) { halve_times(k, 0, k->scenario.statemen
 void simplify_syncs(struct shrinker *k) {
     shrink_copy(k);
     bool is_manual = false;
-    const bool has_long_events = node_traits(k->simulator->cluster->impl)->has_long_events;
+    const bool has_long_events = node_facts(k->simulator->cluster->impl)->has_long_events;
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         struct statement *s = &k->candidate[i];
         bool is_disk = shrink_is_setting(k, s, "disk") &&

@@ -174,7 +174,7 @@ static bool find_seed(struct simulator *s, struct recording *recording) {
         scenario->statements[0].seed++;
         vary_wall_jumps(recording);
         if (reproduces(s, recording, &played)) return true;
-        if (node_traits(s->cluster->impl)->has_own_timers) events += s->cluster->events;
+        if (node_facts(s->cluster->impl)->has_own_timers) events += s->cluster->events;
     }
     return false;
 }

@@ -7,8 +7,8 @@
 
 #include "search/shrink/record/recording.h"
 
-/* Uses the kind of tear with that index; the most frequent one has index 0. Returns false if there is none. n1 stands
- * for the leader (timed_follow.h). The scenario need not fail. */
+/* Builds the scenario for the recording's nth most frequent kind of tear, from 0. Returns false if there is none. n1
+ * stands for the leader (timed_follow.h). The scenario need not fail. */
 bool timed_tears_isolate(const struct recording *recording, const char *node, size_t index,
                          struct scenario *out);
 
