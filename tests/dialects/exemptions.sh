@@ -33,8 +33,7 @@ done
 expect 0 "$count passed, 0 failed (" replay "$scenarios"
 exits 0 fmt --check "$scenarios"/*.scn
 
-# These correct nodes pass too.
-exits 0 replay "$root/tests/dialects/safe"
+# The test `dialect_scenarios` replays this one with a single seed.
 exits 0 replay "$root/tests/dialects/safe/acknowledged-before-applied.scn" --seeds 1..30 # A quarter of them end with such a command.
 
 command_exits 2 env RAFTSIM_WITHOUT_EXEMPTION=nothing "$raftsim" run --seed 1
