@@ -41,12 +41,12 @@ const char *kv_statement_missing(const struct scenario *scenario, const struct s
     if (!node_takes_commands(impl)) {
         const bool needs_copies = s->form == FORM_APPLIED || s->form == FORM_CONVERGED;
         if (needs_copies && !node_has_kv(impl, KV_LOCAL_GET)) return names[KV_LOCAL_GET];
-        if (s->form == FORM_APPLIED_NONE || s->form == FORM_EXPIRED || s->form == FORM_REPLY ||
-            s->form == FORM_REPLY_READ)
+        if (s->form == FORM_APPLIED_NONE || s->form == FORM_REPLY || s->form == FORM_REPLY_READ)
             return "the host's state machine";
     }
     if (!statement_has(s, TRAIT_KV_REQUEST | TRAIT_KV_CONDITION)) return NULL;
     if (!node_has_kv(impl, KV_PUT)) return "a key-value store";
+    if (s->form == FORM_KV_WATCHED && !node_has_kv(impl, KV_WATCH)) return names[KV_WATCH];
     if (!statement_has(s, TRAIT_KV_REQUEST)) return NULL;
     if (is_of_member(s))
         return node_facts(impl)->replaces_members ? NULL : "the operations leave and join";

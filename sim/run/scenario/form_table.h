@@ -239,7 +239,8 @@ FORM(RECONFIGURE, DOES(RECONFIGURE), "reconfigure SET [learners OTHER] [JOINT] [
 FORM(TRANSFER, DOES(TRANSFER), "transfer SOURCE -> NODE", "transfer n1 -> n3", "request a leadership transfer",
      .capability = NODE_HAS_TRANSFERS)
 FORM(SNAPSHOT_BEGIN, DOES(SNAPSHOT_BEGIN), "begin snapshot NODE", "begin snapshot n1",
-     "capture the state machine now for the next `snapshot n1`", .traits = TRAIT_EACH)
+     "capture the state machine now for the next `snapshot n1`; a node of host.h captures it only then",
+     .traits = TRAIT_EACH)
 FORM(SNAPSHOT, DOES(SNAPSHOT), "snapshot NODE", "snapshot n1", "take a snapshot and compact the log",
      .traits = TRAIT_EACH)
 FORM(CONTINUE, DOES(CONTINUE), "continue NODE", "continue n1", "run the next step of a node that has more work to do",
@@ -339,12 +340,14 @@ FORM(COMMITTED, CONDITION, "committed COMMAND", "expect committed \"x=1\"",
      "a node has applied or acknowledged the command or, from level 2, committed its entry", .traits = TRAIT_AS_KV)
 FORM(ACKNOWLEDGED, CONDITION, "acknowledged COMMAND", "expect acknowledged \"x=1\"",
      "the client got an acknowledgement", .traits = TRAIT_AS_KV)
-FORM(REFUSED_CHANGE, CONDITION, "refused change", "expect refused change", "the last membership change was refused")
+FORM(REFUSED_CHANGE, CONDITION, "refused change", "expect refused change", "the last membership change was refused",
+     .capability = NODE_HAS_CHANGES)
 FORM(REFUSED_TRANSFER, CONDITION, "refused transfer", "expect refused transfer",
-     "the last leadership transfer was refused")
+     "the last leadership transfer was refused", .capability = NODE_HAS_TRANSFERS)
 FORM(REFUSED, CONDITION, "refused COMMAND", "expect refused \"x=1\"", "the last proposal of the command was refused",
      .traits = TRAIT_AS_KV)
-FORM(EXPIRED, CONDITION, "expired COMMAND", "expect expired \"x=1\"", "its session had expired when it was applied")
+FORM(EXPIRED, CONDITION, "expired COMMAND", "expect expired \"x=1\"", "its session had expired when it was applied",
+     .capability = NODE_HAS_SESSIONS)
 FORM(LOST_DISK, CONDITION, "lost disk NODE", "expect lost disk n3",
      "a leader has reported that the node lacks entries that it acknowledged", .traits = TRAIT_ALSO_DOWN,
      .level = LEVEL_NODE_H)

@@ -10,6 +10,7 @@
 #include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
+#include "node/catalog/node_pair.h"
 #include "node/machine/shared_object.h"
 
 /* ---- capabilities ---- */
@@ -55,20 +56,7 @@ static const char *missing_effect(const struct statement *s, const struct node_i
     return needs_next && !(impl->supports & NODE_HAS_NEXT) ? "next indexes" : NULL;
 }
 
-/* ---- what a node rules out ---- */
-
-static const char *ruled_out_by_host(const struct statement *s, const struct node_impl *impl) {
-    if (statement_has(s, TRAIT_CRASH) && !node_may_crash(impl)) return "crashes";
-    if (statement_has(s, TRAIT_SYNCS) && node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
-        return "synced writes";
-    switch (s->form) {
-    case FORM_START: return "a prepared disk (`start`)";
-    case FORM_NEXT: return impl->supports & NODE_HAS_NEXT ? NULL : "next indexes";
-    case FORM_CORRUPT: return "a known place of an entry in the files";
-    case FORM_SPARE: return name_capability(NODE_HAS_CHANGES & ~impl->supports);
-    default: return NULL;
-    }
-}
+/* ---- what a node cannot perform ---- */
 
 static bool fails_file_call(const struct statement *s) {
     const struct grammar_row *row = &grammar_table[s->form];
@@ -76,23 +64,103 @@ static bool fails_file_call(const struct statement *s) {
            action_table[row->action].fails != FILES_NO_CALL;
 }
 
+static const char *missing_of_disk(const struct statement *s, const struct node_impl *impl) {
+    if (node_facts(impl)->has_own_files) {
+        if (s->form == FORM_START) return "a prepared disk (`start`)";
+        return s->form == FORM_CORRUPT ? "a known place of an entry in the files" : NULL;
+    }
+    if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
+        return "the files of host.h";
+    bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
+                       s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
+    return is_of_files && !(impl->supports & NODE_HAS_FORMAT) ? "files" : NULL;
+}
+
+static bool has_snapshots(const struct node_impl *impl) {
+    return !node_facts(impl)->has_own_snapshots || declares(impl, HOST_SNAPSHOTS);
+}
+
+static bool compacts_on_request(const struct node_impl *impl) {
+    return !node_facts(impl)->has_own_snapshots ||
+           (declares(impl, HOST_SNAPSHOTS) && node_declarations(impl)->compact != NULL);
+}
+
+static bool names_packet_type(const struct statement *s) {
+    const enum action_type type = grammar_table[s->form].action;
+    const bool is_of_packets = grammar_table[s->form].kind == KIND_ACTION &&
+                               type != ACTION_TYPE_COUNT &&
+                               action_table[type].operand == OPERAND_PACKET;
+    return s->word != 0 && (is_of_packets || s->form == FORM_WAITING);
+}
+
+/* The links of an executable are those of TCP, unless the scenario sets others. */
+static bool may_duplicate(const struct scenario *s, const struct node_impl *impl) {
+    if (impl->supports & NODE_NEEDS_TCP) return false;
+    return node_facts(impl)->is_segment == NULL ||
+           setup_read(s, setup_seed(s)).settings.assigned.links;
+}
+
+static const char *unless(bool has_it, const char *need) { return has_it ? NULL : need; }
+
+static const char *missing_of_round(enum round_kind kind, const struct node_impl *impl) {
+    if (kind == ROUND_TRANSFER) return name_capability(NODE_HAS_TRANSFERS & ~impl->supports);
+    return unless(kind != ROUND_RESTART || node_may_crash(impl), "crashes");
+}
+
+/* Without this, the statement is impossible in every state, or does nothing, or does something else. */
+static const char *missing_means(const struct scenario *scenario, const struct statement *s,
+                                 const struct node_impl *impl) {
+    const struct node_facts *facts = node_facts(impl);
+    if (names_packet_type(s) && node_runtime(impl)->has_description && facts->decoder == NULL)
+        return "a decoder that names the types of packets";
+    if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
+    switch (s->form) {
+    case FORM_SET_OPTION: return unless(declares(impl, HOST_OPTIONS), "declared options");
+    case FORM_SPARE:
+        return facts->has_own_files ? name_capability(NODE_HAS_CHANGES & ~impl->supports) : NULL;
+    case FORM_STALL:
+        return unless(s->name == 0 || node_runtime(impl)->names_stall_places,
+                      "delays in a named function");
+    case FORM_DUPLICATE:
+    case FORM_DUPLICATE_LINK:
+    case FORM_DUPLICATE_NEXT:
+        return unless(may_duplicate(scenario, impl),
+                      guarantees_rule_out(guarantee_bit(GUARANTEE_ORDERED_LINKS)));
+    case FORM_DELAY_RESET:
+    case FORM_DISCONNECT: return unless(declares(impl, HOST_DISCONNECTS), "connection resets");
+    case FORM_SILENCE: return unless(facts->has_tcp, "simulated TCP");
+    case FORM_SHUTDOWN: return unless(declares(impl, HOST_SHUTDOWNS), "clean shutdowns");
+    case FORM_STORE_KILL:
+    case FORM_STORE_POWER_LOSS:
+        return unless(node_machine(impl)->open != NULL, "a state machine with files");
+    case FORM_SNAPSHOT_BEGIN:
+    case FORM_SNAPSHOT: return unless(compacts_on_request(impl), "log compaction on request");
+    case FORM_SNAPSHOT_AT: return unless(s->index == 0 || has_snapshots(impl), "snapshots");
+    case FORM_REPLY:
+    case FORM_REPLY_READ: return unless(node_has_machine(impl), "a state machine");
+    case FORM_NEXT:
+        return unless(!facts->has_own_files || (impl->supports & NODE_HAS_NEXT), "next indexes");
+    case FORM_OUTSIDE_LINKED:
+        if (!(impl->supports & NODE_HAS_PRE_VOTE)) return name_capability(NODE_HAS_PRE_VOTE);
+        return name_capability(NODE_HAS_CHECK_QUORUM & ~impl->supports);
+    case FORM_OUTSIDE_HUNG: return name_capability(NODE_HAS_CHECK_QUORUM & ~impl->supports);
+    case FORM_FINALLY_ROUND: return missing_of_round((enum round_kind)(s->word - 1), impl);
+    case FORM_LIVENESS: return unless(s->source == 0 || node_may_crash(impl), "crashes");
+    default: return missing_of_disk(s, impl);
+    }
+}
+
+/* ---- what a node rules out ---- */
+
 /* The statement would break a promise that raftsim makes to the node. */
 static const char *ruled_out(const struct statement *s, const struct node_impl *impl) {
     bool has_one_voter =
         (s->form == FORM_CLUSTER && s->size == 1) ||
         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1 && s->set_aliases == 0);
     if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
-    if (s->form == FORM_SET_OPTION && !declares(impl, HOST_OPTIONS)) return "declared options";
-    if (s->form == FORM_DISCONNECT && !declares(impl, HOST_DISCONNECTS)) return "connection resets";
-    if (s->form == FORM_SILENCE && !node_facts(impl)->has_tcp) return "simulated TCP";
-    if (s->form == FORM_SHUTDOWN && !declares(impl, HOST_SHUTDOWNS)) return "clean shutdowns";
-    if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
-    if (node_facts(impl)->has_own_files) return ruled_out_by_host(s, impl);
-    if ((fails_file_call(s) && !fails_save(s)) || s->form == FORM_TEAR_KILL)
-        return "the files of host.h";
-    bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
-                       s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
-    if (is_of_files && !(impl->supports & NODE_HAS_FORMAT)) return "files";
+    if (statement_has(s, TRAIT_CRASH) && !node_may_crash(impl)) return "crashes";
+    if (statement_has(s, TRAIT_SYNCS) && node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
+        return "synced writes";
     if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
         return "a log that does not begin with a configuration";
     return NULL;
@@ -123,6 +191,17 @@ static enum level level_of_form(const struct statement *s, const struct node_imp
     case FORM_LEADER: return level_of_leader(impl);
     case FORM_RECONFIGURE: return s->source == 0 ? level_of_leader(impl) : LEVEL_CALLS;
     default: return grammar_table[s->form].level;
+    }
+}
+
+/* Below this level, the liveness phase leaves out the stage that the statement asks for. */
+static enum level level_of_stage(const struct statement *s) {
+    switch (s->form) {
+    case FORM_FINALLY_IDLE: return LEVEL_LOG;
+    case FORM_LIVENESS:
+        if (s->count != 0) return LEVEL_LOG;
+        return s->has_option || s->source != 0 || s->node != 0 ? LEVEL_ROLE : LEVEL_CALLS;
+    default: return statement_has(s, TRAIT_STAGE) ? LEVEL_ROLE : LEVEL_CALLS;
     }
 }
 
@@ -183,11 +262,14 @@ static bool has_mixed_pre_vote(const struct scenario *s) {
 }
 
 /* The recording of a run names its node. It may hold whatever a campaign does to every node, such as
- * options that the node ignores. A regression test is such a recording without the name. */
+ * options that the node ignores. A regression test is such a recording without the name. Any other
+ * scenario that names its node may break promises to that node, but not ask for what it cannot do. */
 const char *requirement_missing(const struct scenario *s, const struct subject *node) {
     const struct node_impl *impl = node->impl;
     bool is_named = is_written_for(s, node) || scenario_is_regression_test(s) ||
                     is_recorded_from_other_build(s, node);
+    const bool is_recording = is_named && scenario_is_reproducer(s);
+    const enum level level = level_of_run(s, node);
     uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
     bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
     if (!node_takes_commands(impl)) supports |= NODE_HAS_READS; /* They become gets. */
@@ -197,6 +279,9 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
         const char *missing = name_capability(setup_capability(s, line) & ~supports);
         if (missing == NULL) missing = kv_statement_missing(s, line, impl);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
+        if (missing == NULL && !is_recording) missing = missing_means(s, line, impl);
+        if (missing == NULL && !is_recording && level_of_stage(line) > level)
+            missing = levels[level_of_stage(line)];
         if (missing == NULL && must_be_tested) missing = missing_effect(line, impl);
         if (missing != NULL) return missing;
     }
@@ -207,7 +292,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
         return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
     enum level needed = level_of_scenario(s, impl);
-    return needed > level_of_run(s, node) ? levels[needed] : NULL;
+    return needed > level ? levels[needed] : NULL;
 }
 
 static bool has_other_quorums(const struct scenario *s, const struct host_impl *host) {
