@@ -121,8 +121,8 @@ static bool fit_sizes(struct common_options *o) {
 
 static bool check_profile(const struct campaign *c) {
     const struct profile_request request = campaign_request(c);
-    const struct profile_row *row = &profile_table[request.profile];
-    return profile_suits(&request) || fail("--profile %s needs %s", row->name, row->needs_text);
+    const char *need = profile_unmet_need(&request, request.profile).text;
+    return need == NULL || fail("--profile %s needs %s", profile_table[request.profile].name, need);
 }
 
 /* The argument is NAME=VALUE, with a name that option_table.c has found valid. */

@@ -5,7 +5,9 @@
 
 #include "profile_request.h"
 
-enum { MS = 1000, SPARES_MAX = 3, WARM_UP_NODES_MAX = 7 };
+enum { MS = 1000, SPARES_MAX = 3 };
+/* The lengths of the kinds suit clusters of up to this size. */
+enum { DRAW_TUNED_NODES = 5 };
 
 struct draw {
     uint64_t random;

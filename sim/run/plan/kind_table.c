@@ -6,8 +6,42 @@
 #include "draw.h"
 #include "node/catalog/node_facts.h"
 
-#define NEED(set, text) .needs = (set), .needs_text = (text)
-#define WARM_UP (NEEDS_WARM_UPS | NEEDS_DEFAULT_STEPS)
+/* The needs of the node come first, because no option could meet them. */
+enum need {
+    NEED_STORE,
+    NEED_REPLACEMENT,
+    NEED_SNAPSHOTS,
+    NEED_TCP,
+    NEED_HIDDEN_LOGS,
+    NEED_POWER_LOSS,
+    NEED_STATED_SIZE,
+    NEED_FIRST_OF_OPTIONS,
+    NEED_SIZE = NEED_FIRST_OF_OPTIONS,
+    NEED_DEFAULT_STEPS,
+    NEED_WARM_UPS,
+    NEED_TCP_MODEL,
+    NEED_COUNT
+};
+
+static const char *const need_texts[NEED_COUNT] = {
+    [NEED_STORE] = "a key-value store",
+    [NEED_REPLACEMENT] = "an executable with leave and join",
+    [NEED_SNAPSHOTS] = "a node of host.h with snapshots",
+    [NEED_TCP] = "a node with TCP",
+    [NEED_HIDDEN_LOGS] = "a level below 2",
+    [NEED_POWER_LOSS] = "a node that survives power losses",
+    [NEED_STATED_SIZE] = "a description that allows 3 or more nodes",
+    [NEED_SIZE] = "3 or more nodes",
+    [NEED_DEFAULT_STEPS] = "the default steps",
+    [NEED_WARM_UPS] = "a warm-up other than 0",
+    [NEED_TCP_MODEL] = "a tcp-model other than simple",
+};
+
+#define NEED(name) (1u << NEED_##name)
+#define WARM_UP (NEED(WARM_UPS) | NEED(DEFAULT_STEPS))
+#define TCP_FAULTS (NEED(TCP) | NEED(TCP_MODEL))
+/* A smaller cluster has no quorum while one of its nodes is away. */
+#define SPARE_VOTER (NEED(STATED_SIZE) | NEED(SIZE))
 #define AIM(...)                                                                                   \
     .aim = {__VA_ARGS__},                                                                          \
     .aim_count = sizeof(enum coverage_point[]){__VA_ARGS__} / sizeof(enum coverage_point)
@@ -46,39 +80,39 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
         draw_moves, .share = {2300, 2540, 3820}, .is_adversary = true, AIM(COVERAGE_DROP_CUT, COVERAGE_ACKNOWLEDGED, COVERAGE_TRUNCATED)},
     [PROFILE_ROUNDS] = {"rounds", "the leader is cut off or crashes, and each acknowledged write begins another such round; "
         "some replies arrive only when their target is a candidate or the leader again",
-        draw_rounds, NEED(NEEDS_HIDDEN_LOGS, "a level below 2"),
+        draw_rounds, .needs = NEED(HIDDEN_LOGS),
         .share = {2700, 860, 0}, .is_adversary = true, AIM(COVERAGE_LATE_VOTE, COVERAGE_LATE_ACKNOWLEDGEMENT)},
     [PROFILE_PAIRS] = {"pairs", "rounds in which a node is killed before a sync, restarts, and loses power before its next "
         "sync; the next quorum then needs that node",
-        draw_pairs, NEED(NEEDS_HIDDEN_LOGS | NEEDS_POWER_LOSS, "a level below 2, and power losses"),
+        draw_pairs, .needs = NEED(HIDDEN_LOGS) | NEED(POWER_LOSS),
         .share = {1900, 420, 0}, .is_adversary = true, AIM(COVERAGE_PAIR, COVERAGE_PAIR_QUORUM)},
     [PROFILE_WARM_UP] = {"warm-up", "thousands of commands precede the faults of swarm",
-        draw_warm_up, NEED(WARM_UP, "warm-ups, the default steps, and at most 7 nodes"),
+        draw_warm_up, .needs = WARM_UP,
         .share = {25, 25, 25}, .first_seed = 150, AIM(COVERAGE_WARM_UP)},
     [PROFILE_LATE_WARM_UP] = {"late-warm-up", "thousands of commands follow a long series of partitions",
-        draw_late_warm_up, NEED(WARM_UP, "warm-ups, the default steps, and at most 7 nodes"),
+        draw_late_warm_up, .needs = WARM_UP,
         .share = {25, 25, 25}, .first_seed = 350, AIM(COVERAGE_DROP_CUT, COVERAGE_WARM_UP)},
     [PROFILE_ABSENCE] = {"absence", "one follower misses hundreds of commands",
-        draw_absence, NEED(WARM_UP | NEEDS_USUAL_NODES, "warm-ups, the default steps, and 3 nodes"),
+        draw_absence, .needs = WARM_UP | SPARE_VOTER,
         .share = {50, 50, 50}, .first_seed = 50, AIM(COVERAGE_WARM_UP_AWAY, COVERAGE_WARM_UP)},
     [PROFILE_FILL] = {"fill", "a store gets 2,100 keys while a follower is away, compacts, and restarts its leader",
-        draw_fill, NEED(NEEDS_STORE | WARM_UP | NEEDS_USUAL_NODES, "a key-value store, warm-ups, the default steps, and 3 nodes"),
+        draw_fill, .needs = NEED(STORE) | WARM_UP | SPARE_VOTER,
         .share = {50, 50, 50}, .first_seed = 21, AIM(COVERAGE_WARM_UP_AWAY, COVERAGE_WARM_UP, COVERAGE_FULL_STORE_READ)},
     [PROFILE_HOT_KEY] = {"hot-key", "fast clients of a store write one key hundreds of times, with a few crashes",
-        draw_hot_key, NEED(NEEDS_STORE, "a key-value store"),
+        draw_hot_key, .needs = NEED(STORE),
         .share = {100, 100, 100}, .first_seed = 35, AIM(COVERAGE_HOT_KEY)},
     [PROFILE_SILENCE] = {"silence", "TCP connections fall silent, in half of the seeds as the only fault",
-        draw_silence, NEED(NEEDS_TCP_FAULTS, "a node with TCP, and a tcp-model other than simple"),
+        draw_silence, .needs = TCP_FAULTS,
         .share = {500, 1000, 1000}, AIM(COVERAGE_SILENCE)},
     [PROFILE_LONG_OUTAGE] = {"long-outage", "a node with TCP is cut off for minutes, under the faults of swarm",
-        draw_long_outage, NEED(NEEDS_TCP_FAULTS, "a node with TCP, and a tcp-model other than simple"),
+        draw_long_outage, .needs = TCP_FAULTS,
         .share = {500, 1000, 1000}, AIM(COVERAGE_LONG_OUTAGE)},
     [PROFILE_LARGE_SNAPSHOT] = {"large-snapshot", "a follower needs a snapshot of more than 4 MiB",
-        draw_large_snapshot, NEED(NEEDS_SNAPSHOTS | NEEDS_DEFAULT_STEPS | NEEDS_USUAL_NODES, "a node of host.h with snapshots, the default steps, and 3 nodes"),
+        draw_large_snapshot, .needs = NEED(SNAPSHOTS) | WARM_UP | SPARE_VOTER,
         .share = {5, 5, 5}, .first_seed = 900, AIM(COVERAGE_SNAPSHOT_INSTALLED)},
     [PROFILE_REPLACEMENT] = {"replacement", "a member of a server leaves, loses its disk and joins again, often while another "
         "node is away, and may then become the leader; half of the seeds also have the faults of swarm",
-        draw_replacement, NEED(NEEDS_REPLACEMENT, "an executable with leave and join, and 3 or more nodes"),
+        draw_replacement, .needs = NEED(REPLACEMENT) | SPARE_VOTER,
         .share = {1500, 0, 0}, AIM(COVERAGE_MEMBER_REPLACED)},
 };
 /* clang-format on */
@@ -94,33 +128,43 @@ bool profile_find(const char *name, enum profile *out) {
 
 /* ---- the kind of a seed ---- */
 
-static uint32_t met_needs(const struct profile_request *r) {
+static bool is_met(enum need need, const struct profile_request *r) {
     const struct node_impl *impl = r->impl;
-    uint32_t met = 0;
-    if (r->hides_logs) met |= NEEDS_HIDDEN_LOGS;
-    if (impl == NULL || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS))
-        met |= NEEDS_POWER_LOSS;
-    if (profile_node(r, node_is_store)) met |= NEEDS_STORE;
-    if (r->has_tcp_faults) met |= NEEDS_TCP_FAULTS;
-    if (profile_node(r, node_installs_snapshots)) met |= NEEDS_SNAPSHOTS;
-    if (impl != NULL && node_facts(impl)->replaces_members && r->nodes_max >= PLAN_USUAL_NODES)
-        met |= NEEDS_REPLACEMENT;
-    if (!r->lacks_warm_ups && r->nodes_min <= WARM_UP_NODES_MAX) met |= NEEDS_WARM_UPS;
-    if (has_default_steps(r)) met |= NEEDS_DEFAULT_STEPS;
-    if (profile_usual_nodes(r) == PLAN_USUAL_NODES) met |= NEEDS_USUAL_NODES;
-    return met;
+    switch (need) {
+    case NEED_STORE: return profile_node(r, node_is_store);
+    case NEED_REPLACEMENT: return impl != NULL && node_facts(impl)->replaces_members;
+    case NEED_SNAPSHOTS: return profile_node(r, node_installs_snapshots);
+    case NEED_TCP: return r->has_tcp_faults || profile_node(r, node_is_server);
+    case NEED_HIDDEN_LOGS: return r->hides_logs;
+    case NEED_POWER_LOSS:
+        return impl == NULL || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS);
+    case NEED_STATED_SIZE:
+        return impl == NULL || node_facts(impl)->nodes_max == 0 ||
+               node_facts(impl)->nodes_max >= PLAN_USUAL_NODES;
+    case NEED_SIZE: return r->nodes_max >= PLAN_USUAL_NODES;
+    case NEED_DEFAULT_STEPS: return has_default_steps(r);
+    case NEED_WARM_UPS: return !r->lacks_warm_ups;
+    case NEED_TCP_MODEL: return r->has_tcp_faults;
+    case NEED_COUNT: break;
+    }
+    assert(false);
+    return false;
 }
 
-static bool suits(const struct profile_row *row, const struct profile_request *request) {
-    return row->needs == 0 || (row->needs & ~met_needs(request)) == 0;
+struct unmet_need profile_unmet_need(const struct profile_request *request, enum profile kind) {
+    for (enum need need = 0; profile_table[kind].needs >> need != 0; need++)
+        if ((profile_table[kind].needs >> need & 1) && !is_met(need, request))
+            return (struct unmet_need){need_texts[need], need >= NEED_FIRST_OF_OPTIONS};
+    return (struct unmet_need){0};
 }
 
-bool profile_suits(const struct profile_request *request) {
-    return suits(&profile_table[request->profile], request);
+static bool suits(const struct profile_request *request, enum profile kind) {
+    return profile_unmet_need(request, kind).text == NULL;
 }
 
-static bool is_allowed(const struct profile_row *row, const struct profile_request *request) {
-    return suits(row, request) && (row->is_adversary || request->profile != PROFILE_ADVERSARY);
+static bool is_allowed(const struct profile_request *request, enum profile kind) {
+    return suits(request, kind) &&
+           (profile_table[kind].is_adversary || request->profile != PROFILE_ADVERSARY);
 }
 
 /* The shares divide the range of `position` among the kinds. */
@@ -138,16 +182,16 @@ static enum profile kind_at(enum level level, uint64_t position) {
  * shard, have each kind in about its share. */
 enum profile profile_of(const struct profile_request *request, uint64_t seed) {
     const uint64_t golden_ratio = 0x9e3779b97f4a7c15u;
-    if (profile_table[request->profile].draw != NULL && profile_suits(request))
+    if (profile_table[request->profile].draw != NULL && suits(request, request->profile))
         return request->profile;
     for (int i = 0; i < PROFILE_COUNT && seed != 0; i++)
-        if (profile_table[i].first_seed == seed && is_allowed(&profile_table[i], request))
+        if (profile_table[i].first_seed == seed && is_allowed(request, (enum profile)i))
             return (enum profile)i;
     const enum level level = request->hides_roles  ? LEVEL_CALLS
                              : request->hides_logs ? LEVEL_ROLE
                                                    : LEVEL_LOG;
     enum profile kind = kind_at(level, seed * golden_ratio);
-    for (uint64_t random = ~seed; !is_allowed(&profile_table[kind], request);)
+    for (uint64_t random = ~seed; !is_allowed(request, kind);)
         kind = kind_at(level, random_next(&random));
     return kind;
 }

@@ -3,6 +3,14 @@
 
 #include "draw.h"
 
+/* Each event of a leader causes a step of every follower, so a large cluster would spend the usual length on
+ * a few heartbeats. A request that also allows small clusters reaches its aims with those. */
+static void lengthen_for_size(struct draw *d) {
+    if (!has_default_steps(d->request) || d->request->nodes_min <= DRAW_TUNED_NODES) return;
+    d->config->steps = d->config->steps * d->request->nodes_min / DRAW_TUNED_NODES;
+    limit(&d->config->steps, PROFILE_STEPS_MAX * PROFILE_LOAD_LENGTH);
+}
+
 static void draw_kind(struct draw *d, uint64_t seed) {
     assert(d->request->nodes_min >= 1 && d->request->nodes_min <= d->request->nodes_max);
     d->kind = profile_of(d->request, seed);
@@ -10,6 +18,7 @@ static void draw_kind(struct draw *d, uint64_t seed) {
     random_next(&d->random);
     draw_plain(d);
     profile_table[d->kind].draw(d);
+    lengthen_for_size(d);
     draw_clocks(d);
 }
 

@@ -14,26 +14,12 @@
 #include "profile_request.h"
 
 enum { KIND_AIM_MAX = 3 };
-/* What a kind needs of the node or of the request. */
-enum kind_need {
-    NEEDS_HIDDEN_LOGS = 1,
-    NEEDS_POWER_LOSS = 2,
-    NEEDS_STORE = 4,
-    NEEDS_TCP_FAULTS = 8,
-    NEEDS_SNAPSHOTS = 16,
-    NEEDS_REPLACEMENT = 32,
-    NEEDS_WARM_UPS = 64,
-    NEEDS_DEFAULT_STEPS = 128,
-    NEEDS_USUAL_NODES = 256
-};
-
 struct draw;
 
 struct profile_row {
     const char *name, *help;
     void (*draw)(struct draw *d); /* NULL: the profile has several kinds. */
-    uint32_t needs;               /* enum kind_need */
-    const char *needs_text;       /* The same in words; NULL: the kind suits every request. */
+    uint32_t needs;               /* The bits of kind_table.c; 0: it suits every request. */
     /* The kind's seeds among about 10,000 of `mixed`, at the levels 0, 1, and 2 or above. The seeds of a
      * kind that does not suit the request go to the other kinds. */
     uint16_t share[LEVEL_LOG + 1];
@@ -49,7 +35,15 @@ extern const struct profile_row profile_table[PROFILE_COUNT];
  * profile has that kind. A profile that does not suit the request stands for `mixed`. */
 enum profile profile_of(const struct profile_request *request, uint64_t seed);
 bool profile_find(const char *name, enum profile *out);
-bool profile_suits(const struct profile_request *request);
+
+struct unmet_need {
+    const char *text; /* It completes "the kind needs ..."; NULL: the kind suits the request. */
+    /* The node could have the kind, but --nodes, --steps or --set has turned it off. No level does
+     * that: a lower one only adds kinds. */
+    bool is_of_options;
+};
+/* Returns the first need of the kind that the request does not meet. Those of the node come first. */
+struct unmet_need profile_unmet_need(const struct profile_request *request, enum profile kind);
 
 /* Draws the plan that a seed stands for. REQUIRES: nodes_min <= nodes_max. */
 void profile_plan(const struct profile_request *request, uint64_t seed, struct plan *plan);

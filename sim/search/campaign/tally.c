@@ -21,8 +21,27 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->steps_to_failure += result->steps;
 }
 
+/* A single node sends no packet. With two, nothing is committed without the follower. */
+static uint32_t least_nodes(enum coverage_point point) {
+    switch (point) {
+    case COVERAGE_LOSS:
+    case COVERAGE_DELAY:
+    case COVERAGE_DROP_CUT:
+    case COVERAGE_HEAL:
+    case COVERAGE_DEPOSED:
+    case COVERAGE_TRUNCATED:
+    case COVERAGE_LATE_VOTE:
+    case COVERAGE_LATE_ACKNOWLEDGEMENT:
+    case COVERAGE_SILENCE:
+    case COVERAGE_LONG_OUTAGE: return 2;
+    case COVERAGE_SNAPSHOT_INSTALLED: return 3;
+    default: return 1;
+    }
+}
+
 /* An aim leaves out the points that the node does not reveal, or whose feature it lacks. */
 static bool can_show(const struct profile_request *r, enum coverage_point point) {
+    if (r->nodes_max < least_nodes(point)) return false;
     switch (point) {
     case COVERAGE_CRASH:
     case COVERAGE_FULL_STORE_READ: return node_may_crash(r->impl);
@@ -38,10 +57,12 @@ static bool can_show(const struct profile_request *r, enum coverage_point point)
     }
 }
 
-/* The liveness phase also crashes nodes and cuts links, which says nothing about the kind of a run. */
+/* The liveness phase also crashes nodes and cuts links, which says nothing about the kind of a run. But a
+ * node that the faults have left behind may return only then. */
 static bool is_hit(const struct run_result *result, enum coverage_point point) {
-    return point == COVERAGE_FULL_STORE_READ ? result->counts[point] > 0
-                                             : result->is_hit_early[point];
+    const bool may_be_late =
+        point == COVERAGE_FULL_STORE_READ || point == COVERAGE_SNAPSHOT_INSTALLED;
+    return may_be_late ? result->counts[point] > 0 : result->is_hit_early[point];
 }
 
 void tally_add_kind(struct tally *tally, const struct campaign *campaign, uint64_t seed,

@@ -11,5 +11,6 @@ def test_a_correct_node_passes(sim, node):
     sim.run(f"run --node {node} --profile large-snapshot --seeds 1..{4 if IS_FULL else 2} --no-shrink")
 
 
-def test_a_limit_on_messages_is_found(sim):
-    sim.search("--node ./limited.so --profile large-snapshot", lambda finding: "too large" in finding["text"], 2)
+@pytest.mark.parametrize("nodes", [3, 5])
+def test_a_limit_on_messages_is_found(sim, nodes):
+    sim.search(f"--node ./limited.so --nodes {nodes} --profile large-snapshot", lambda finding: "too large" in finding["text"], 1)

@@ -28,6 +28,16 @@ def case(node, kind):
     return pytest.param(node, kind, marks=[pytest.mark.full] if is_slow else [])
 
 
+def reaches_aim(sim, options, kind):
+    def reaches(seed):
+        kinds = sim.json(f"run {options} --profile {kind} --seed {seed}").summary["kinds"]
+        assert list(kinds) == [kind]
+        assert kinds[kind]["aim"]
+        return kinds[kind]["reached"] == 1
+
+    return any(map(reaches, range(1, 1 + BUDGET_FACTOR * MEAN_SEEDS)))
+
+
 @pytest.mark.parametrize("node, kind", [case(node, kind) for node, kinds in KINDS.items() for kind in kinds])
 def test_a_kind_reaches_its_aim(sim, node, kind):
     if node.endswith(".server"):
@@ -36,14 +46,24 @@ def test_a_kind_reaches_its_aim(sim, node, kind):
         sim.shell(f"patch --strip=1 --directory=members --input='{ROOT}/tests/executables/programs/members.patch'")
         sim.shell("""sed -i 's/^operations.*/& leave join/; /^messages/d' members/sample.server &&
                      printf '[join]\\nserver = python3 -S /project/server.py 64 n{id}x {others :n#}\\n' >>members/sample.server""")
+    assert reaches_aim(sim, f"--node {node} --nodes 3", kind)
 
-    def reaches(seed):
-        kinds = sim.json(f"run --node {node} --nodes 3 --profile {kind} --seed {seed}").summary["kinds"]
-        assert list(kinds) == [kind]
-        assert kinds[kind]["aim"]
-        return kinds[kind]["reached"] == 1
 
-    assert any(map(reaches, range(1, 1 + BUDGET_FACTOR * MEAN_SEEDS)))
+@pytest.mark.parametrize("nodes", [4, 21])
+@pytest.mark.parametrize("kind", KINDS["hosted:raft"])
+def test_a_kind_reaches_its_aim_in_a_larger_cluster(sim, kind, nodes):
+    assert reaches_aim(sim, f"--node hosted:raft --nodes {nodes}", kind)
+
+
+@pytest.mark.parametrize("kind", OF_STORES)
+def test_a_kind_of_stores_reaches_its_aim_with_five_nodes(sim, kind):
+    assert reaches_aim(sim, "--node ./kv_store.so --nodes 5", kind)
+
+
+def test_an_executable_that_states_five_nodes_has_an_absence(sim):
+    sim.run("new-node server five")
+    sim.shell("sed -i '/^election-timeout/a nodes = 5' five/sample.server")
+    assert reaches_aim(sim, "--node five/sample.server --set warm-up=10", "absence")
 
 
 def test_an_executable_that_floods_the_network_has_a_short_warm_up(sim):
@@ -76,6 +96,7 @@ def test_an_aim_has_only_the_points_that_the_node_can_show(sim):
     assert aim("--node hosted:raft") == ["packet dropped at a cut link", "leader deposed", "configuration appended"]
     assert aim("--node ./template.so") == ["packet dropped at a cut link", "leader deposed"]
     assert aim("--node hosted:raft --level 0") == ["packet dropped at a cut link"]
+    assert aim("--node hosted:raft --nodes 1") == ["configuration appended"]
 
 
 def test_coverage_lists_the_kinds_also_after_a_merge(sim):
@@ -97,7 +118,7 @@ def test_coverage_lists_the_kinds_also_after_a_merge(sim):
 
 
 @pytest.mark.parametrize("options, need", [("fill", "a key-value store"), ("rounds", "a level below 2"), ("silence", "a node with TCP"),
-                                           ("warm-up --steps 100", "the default steps"), ("absence --nodes 5", "3 nodes")])
+                                           ("warm-up --steps 100", "the default steps"), ("absence --nodes 2", "3 or more nodes")])
 def test_a_kind_that_does_not_suit_the_node_is_refused(sim, options, need):
     assert need in sim.run(f"run --profile {options}", 2).err
 

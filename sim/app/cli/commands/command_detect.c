@@ -112,9 +112,10 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
     }
     for (const struct detect_experiment *row = d->rows; row < d->rows + d->row_count; row++) {
         const struct profile_request request = campaign_request(&row->campaign);
-        if (profile_suits(&request)) continue;
+        const char *need = profile_unmet_need(&request, request.profile).text;
+        if (need == NULL) continue;
         fprintf(stderr, "raftsim: --method %s needs %s\n", profile_table[request.profile].name,
-                profile_table[request.profile].needs_text);
+                need);
         return EXIT_USAGE;
     }
     struct watch watch = {.is_quiet = o->common.is_quiet};

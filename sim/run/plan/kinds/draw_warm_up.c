@@ -3,15 +3,17 @@
 
 /* Such a seed costs as much as about twenty others, and more with many nodes, each of which handles each
  * entry. A bounded warm-up still overflows a counter of 10 bits, and that of three nodes one of 11. Slow
- * clients would add many heartbeats to each command. */
+ * clients would add many heartbeats to each command. A cluster is large only if the request allows no other,
+ * and its warm-up is then bounded. */
 static void draw_length(struct draw *d) {
     enum { ENTRIES_MIN = 1100, ENTRIES_MAX = 4 * ENTRIES_MIN - 1, COPIES_MAX = 6 * ENTRIES_MIN };
+    enum { NODES_MAX = 7 };
     struct cluster_config *config = d->config;
-    limit(&config->nodes, WARM_UP_NODES_MAX);
+    limit(&config->nodes, d->request->nodes_min > NODES_MAX ? d->request->nodes_min : NODES_MAX);
     limit(&config->client_us, 10 * MS);
     config->warm_up = scaled(d, ENTRIES_MIN, ENTRIES_MAX);
     const uint32_t share = COPIES_MAX / config->nodes;
-    if (d->request->bounds_warm_ups)
+    if (d->request->bounds_warm_ups || config->nodes > NODES_MAX)
         limit(&config->warm_up, share > ENTRIES_MIN ? share : ENTRIES_MIN);
 }
 
@@ -47,7 +49,7 @@ static void leave_follower_out(struct draw *d, uint32_t entries) {
     set_percent(d, CHOICE_LATE_WARM_UP, 100);
     set_percent(d, CHOICE_WARM_UP_AWAY, 100);
     set_percent(d, CHOICE_LIVE_QUORUM, 0);
-    config->nodes = PLAN_USUAL_NODES;
+    config->nodes = profile_usual_nodes(d->request);
     config->spares = config->reserve = 0;
     config->steps = PROFILE_STEPS_MIN;
     config->warm_up = entries;

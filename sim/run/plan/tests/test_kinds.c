@@ -81,21 +81,63 @@ Test(kinds, a_seed_has_only_a_kind_that_suits_the_request) {
     requests[2].impl = &no_snapshots;
     requests[3].lacks_warm_ups = true;
     requests[4].steps_min = 0;
-    requests[5].nodes_min = requests[5].nodes_max = WARM_UP_NODES_MAX + 1;
+    requests[5].nodes_max = 2;
     for (size_t i = 0; i < sizeof requests / sizeof requests[0]; i++) {
         uint32_t replaced = 0;
         for (uint64_t seed = 1; seed <= SEEDS; seed++) {
             struct profile_request usual = requests[i], chosen = requests[i];
             usual.profile = profile_of(&all, seed);
             chosen.profile = profile_of(&requests[i], seed);
-            cr_assert(profile_suits(&chosen));
-            cr_assert_eq(chosen.profile == usual.profile, profile_suits(&usual));
+            cr_assert_null(profile_unmet_need(&chosen, chosen.profile).text);
+            cr_assert_eq(chosen.profile == usual.profile,
+                         profile_unmet_need(&usual, usual.profile).text == NULL);
             /* A stored plan may name a kind that does not suit another node. */
             cr_assert_eq(profile_of(&usual, seed), chosen.profile);
             replaced += chosen.profile != usual.profile;
         }
         cr_assert_gt(replaced, 0, "request %zu", i);
     }
+}
+
+Test(kinds, only_a_cluster_below_three_nodes_lacks_a_kind) {
+    struct profile_request r = request_at(LEVEL_CALLS);
+    for (r.nodes_min = 1; r.nodes_min <= CONFIG_NODES_MAX; r.nodes_min++)
+        for (enum profile k = 0; k < PROFILE_COUNT; k++) {
+            const bool needs_spare = k == PROFILE_ABSENCE || k == PROFILE_FILL ||
+                                     k == PROFILE_LARGE_SNAPSHOT || k == PROFILE_REPLACEMENT;
+            r.nodes_max = r.nodes_min;
+            cr_assert_eq(profile_unmet_need(&r, k).text != NULL, needs_spare && r.nodes_max < 3,
+                         "%s with %u nodes", profile_table[k].name, r.nodes_max);
+        }
+}
+
+static void expect_need(const struct profile_request *r, enum profile kind, const char *text,
+                        bool is_of_options) {
+    const struct unmet_need need = profile_unmet_need(r, kind);
+    cr_assert_str_eq(need.text, text);
+    cr_assert_eq(need.is_of_options, is_of_options, "%s", text);
+}
+
+Test(kinds, an_option_is_blamed_only_if_the_node_could_have_the_kind) {
+    struct profile_request r = request_at(LEVEL_CALLS);
+    struct node_impl impl = *r.impl;
+    struct node_facts facts = *impl.facts;
+    impl.facts = &facts;
+    r.impl = &impl;
+    r.has_tcp_faults = false;
+    r.lacks_warm_ups = true;
+    expect_need(&r, PROFILE_SILENCE, "a tcp-model other than simple", true);
+    expect_need(&r, PROFILE_FILL, "a warm-up other than 0", true);
+    r.steps_min = 0;
+    expect_need(&r, PROFILE_FILL, "the default steps", true);
+    r.nodes_max = 2;
+    facts.nodes_max = 3;
+    expect_need(&r, PROFILE_FILL, "3 or more nodes", true);
+    facts.nodes_max = 2;
+    expect_need(&r, PROFILE_FILL, "a description that allows 3 or more nodes", false);
+    facts = hosted_facts;
+    expect_need(&r, PROFILE_FILL, "a key-value store", false);
+    expect_need(&r, PROFILE_SILENCE, "a node with TCP", false);
 }
 
 Test(kinds, a_seed_of_mixed_is_the_same_run_in_each_profile_that_has_its_kind) {
