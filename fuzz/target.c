@@ -127,8 +127,15 @@ static void parse_option(char *argument, check_set *checks) {
 }
 
 static void print_totals(void) {
-    fprintf(stderr, "raftsim-totals %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", totals.passed,
-            totals.undecided, totals.steps);
+    char
+        line[(3 + CASE_COUNT + DECODED_TOTAL_COUNT) * 21 + 1]; /* A number has at most 20 digits. */
+    struct text t = text_begin(line, sizeof line);
+    text_add(&t, " %" PRIu64 " %" PRIu64 " %" PRIu64, totals.passed, totals.undecided,
+             totals.steps);
+    for (int i = 0; i < CASE_COUNT; i++) text_add(&t, " %" PRIu64, totals.cases.of[i]);
+    for (int i = 0; i < DECODED_TOTAL_COUNT; i++)
+        text_add(&t, " %" PRIu64, totals.cases.decoded[i]);
+    fprintf(stderr, "raftsim-totals%s\n", line);
 }
 
 void target_initialize(int argc, char **argv) {
@@ -238,6 +245,7 @@ int target_end_run(const struct violation *violation, bool is_undecided, uint64_
     int result = violation->is_found ? REJECTED : 0;
     if (!violation->is_found) {
         ++*(is_undecided ? &totals.undecided : &totals.passed);
+        case_counts_add(&totals.cases, checks_cases(target.simulator.checks));
         behaviour_note_counts(target.simulator.cluster);
     }
     if (clock_seconds() < report_due) return result;

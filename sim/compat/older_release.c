@@ -45,7 +45,8 @@ static bool sends_or_waits_after_early_commit(const struct simulator *s, const c
 
 static bool counts_unmarked_pre_votes(const struct simulator *s, const char *title) {
     (void)title;
-    return exemption_uses(checks_exemptions(s->checks), EXEMPTION_PREVOTES_WITHOUT_PROMISES) > 0;
+    return exemption_uses(&checks_cases(s->checks)->exemptions,
+                          EXEMPTION_PREVOTES_WITHOUT_PROMISES) > 0;
 }
 
 static bool follows_blamed_node(const struct simulator *s, const char *title) {

@@ -43,7 +43,7 @@ exits 0 run --seed 1 --set pre-vote=1
 has err "warning: --set pre-vote selects only n8"
 printf 'cluster 3..5\nset pre-vote 1\n' >mask.scn
 exits 0 replay mask.scn
-has err "mask.scn:2: warning: pre-vote selects only n8, but the cluster ends at n5"
+has err "warning: mask.scn:2: pre-vote selects only n8, but the cluster ends at n5"
 exits 0 run --seed 1 --set disk=manual
 has err "warning: --set disk=manual has no effect"
 

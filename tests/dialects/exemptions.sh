@@ -43,10 +43,10 @@ prints RAFTSIM_WITHOUT_EXEMPTION nothing
 exits 0 list exemptions
 equal "$(grep -A 1 '^unseen' out | grep -c 'effect: none')" 0 "the number of unseen cases that count as safe"
 
-# ---- counts and warnings ----
+# ---- counts and notes ----
 
-warnings='records("warning") | map(select(.kind == "exemption"))'
-expect_json 0 "($warnings) == []" run --node hosted:raft --seeds 1..100
+notes='summary | .notes | map(select(contains("exempted")))'
+expect_json 0 "($notes) == []" run --node hosted:raft --seeds 1..100
 
 # A lost disk exempts only the commits and elections that need it, and not all that follow its loss.
 expect_json 0 'summary | . as $all | ["commit-quorum/too-few-copies", "promise-durable/elected-by-volatile-votes"] |
@@ -54,15 +54,15 @@ expect_json 0 'summary | . as $all | ["commit-quorum/too-few-copies", "promise-d
 
 # Each election of a sole voter is exempt.
 set -- run --node hosted:raft --nodes 1 --set spares=0 --profile crashy --steps 300 --seeds 1..80
-warns="$warnings | any(.text | contains(\"most often by sole-voter\"))"
-expect_json 0 "$warns" "$@" --warnings-as-errors
+noted="$notes | any(contains(\"most often by sole-voter\"))"
+expect_json 0 "$noted" "$@" --warnings-as-errors
 holds 'summary | .exemptions["sole-voter"] >= 100 and .exemptions["sole-voter"] == .rule_cases["promise-durable/elected-by-volatile-votes"]'
 holds 'summary | .exempted_cases["sole-voter"]["promise-durable/elected-by-volatile-votes"] == .exemptions["sole-voter"]'
 holds 'summary | .signatures_partly_off == []'
 counts=$(query 'summary | [.exemptions, .exempted_cases, .rule_cases]')
 
 for shard in 1 2; do "$raftsim" "$@" --shard "$shard/2" --format json >"part-$shard.json" 2>err; done
-expect_json 0 "$warns" merge part-1.json part-2.json
+expect_json 0 "$noted" merge part-1.json part-2.json
 equal "$(query 'summary | [.exemptions, .exempted_cases, .rule_cases]')" "$counts" "the merged counts"
 
 # The first of these exemptions applies in one of 3 seeds, and the second in one of 14.

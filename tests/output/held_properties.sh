@@ -18,7 +18,7 @@ lacks out 'not checked'
 set -- run --node hosted:raft --seeds 1..5
 held "held: election safety, $logs, state machine safety" "$@"
 held 'held: election safety, state machine safety' "$@" --level 1
-prints 'not checked: logs'
+prints "not checked: $logs (logs are hidden)"
 held 'held: state machine safety' "$@" --level 0
 held 'held: log matching' "$@" --check log-matching
 held '' "$@" --check vote-once

@@ -67,6 +67,7 @@ for type in finding action error summary scenario held situation machine-test kn
 done
 
 # Each kind of warning and error in the sources is listed.
-kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE 'verdict_add\([^";]*"[a-z-]+"' | cut -d '"' -f 2 | sort -u)
+kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE '(verdict_add(_warning)?|warning_print)\([^";]*"[a-z-]+"' | cut -d '"' -f 2 |
+    grep -vxE 'kept-test|nondeterminism|timings' | sort -u) # These three come from commands without such records.
 equal "$(documented 'The kinds' | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish

@@ -17,6 +17,7 @@
 #include "base/common/setting.h"
 #include "base/os/cpu_count.h"
 #include "base/os/dependencies.h"
+#include "base/os/warning.h"
 #include "help.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
@@ -75,7 +76,7 @@ static bool check_settings(const struct campaign *c) {
         char warning[160];
         struct text t = text_begin(warning, sizeof warning);
         if (setting_misses_nodes(set->field, set->value, voters + given.spares, &t))
-            fprintf(stderr, "raftsim: warning: --set %s\n", warning);
+            warning_print("options", "--set %s", warning);
     }
     return true;
 }
@@ -165,9 +166,9 @@ static void note_project(const struct options *o) {
     if (o->common.has_node) project_note_print(o->common.campaign.impl->name);
     else if (strcmp(o->command->name, "check-node") == 0) project_note_print(o->file);
     else if (o->base != NULL && node_name_parse(o->base->name, &base) && shared_is_meant(base.node))
-        output_remark(
-            "warning: this compares the built-in Raft with %s; for your new build, add --node",
-            base.node);
+        warning_print("options",
+                      "this compares the built-in Raft with %s; for your new build, add --node",
+                      base.node);
     else if (is_campaign && o->common.machine == NULL) project_note_print(NULL);
 }
 

@@ -13,6 +13,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/large_stack.h"
 #include "base/os/os_error.h"
+#include "base/os/warning.h"
 #include "command_line.h"
 #include "help.h"
 #include "node/catalog/build_id.h"
@@ -53,7 +54,7 @@ static bool disable_exemption(void) {
     const char *name = getenv("RAFTSIM_WITHOUT_EXEMPTION");
     if (name == NULL || name[0] == 0) return true;
     if (exemption_disable(name)) {
-        output_line(stderr, "raftsim: warning: RAFTSIM_WITHOUT_EXEMPTION disables ", name);
+        output_line(stderr, "raftsim: note: RAFTSIM_WITHOUT_EXEMPTION disables ", name);
         return true;
     }
     output_line(
@@ -69,6 +70,10 @@ static int run_program(int argc, char **argv) {
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
     server_output_is_complete = options.common.has_trace || options.common.is_verbose;
     enum exit_code code = run_command(&options);
+    if (code == EXIT_PASSED && options.common.warnings_are_errors && warning_at(0) != NULL) {
+        output_remark("--warnings-as-errors: %s", warning_at(0)->text);
+        code = EXIT_UNREACHED;
+    }
     if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
     if (fflush(stdout) != 0 || ferror(stdout)) {
         int why = errno;

@@ -10,6 +10,7 @@
 #include "app/output/report/report_formats.h"
 #include "base/common/parse.h"
 #include "base/common/setting.h"
+#include "base/os/warning.h"
 #include "search/bench/detect.h"
 #include "search/campaign/shard.h"
 
@@ -108,7 +109,7 @@ static bool set_override(struct options *o, const char *value) {
     if (field == NULL) return set_node_option(o, name, value, &problem);
     if (!setting_apply(field, 0, value + strlen(name) + 1, &given, &problem)) return false;
     if (given.is_disk_manual)
-        fputs("raftsim: warning: --set disk=manual has no effect outside manual mode\n", stderr);
+        warning_print("options", "--set disk=manual has no effect outside manual mode");
     for (field = config_fields; field < config_fields + CONFIG_FIELD_COUNT; field++)
         if (config_get(&given.assigned, field))
             add_override(&o->common.campaign, field, config_get(&given.config, field));
@@ -184,7 +185,12 @@ static bool set_model(struct options *o, const char *value) {
 /* ---- checks ---- */
 
 /* "NAME", "-NAME", "all" or "-all". */
-static bool add_check(const char *name, bool is_first, check_set *enabled) {
+static bool add_check(const char *name, bool is_first, struct campaign *c) {
+    check_set *enabled = &c->enabled;
+    if (strcmp(name, "paper") == 0) {
+        if (is_first) *enabled = CHECK_ALL;
+        return ignored_parse(&c->ignored, IGNORED_OUTSIDE_PAPER_NAME) == NULL;
+    }
     bool is_without = *name == '-';
     enum check_id check;
     check_set bits = CHECK_ALL;
@@ -203,12 +209,20 @@ static bool set_check(struct options *o, const char *value) {
     char name[NAME_SIZE];
     for (;;) {
         if (!copy_name(value, ",", name)) return false;
-        if (!add_check(name, !o->common.has_checks, &o->common.campaign.enabled)) return false;
+        if (!add_check(name, !o->common.has_checks, &o->common.campaign)) return false;
         o->common.has_checks = true;
         value += strlen(name);
         if (*value == 0) return true;
         value++;
     }
+}
+
+static bool set_named_checks(struct options *o, const char *value) {
+    return set_check(o, value) && !ignored_selects_paper(&o->common.campaign.ignored);
+}
+
+static bool set_paper(struct options *o, const char *value) {
+    return strcmp(value, "paper") == 0 && set_check(o, value);
 }
 
 static bool set_ignore(struct options *o, const char *value) {
@@ -470,12 +484,15 @@ const struct option_row option_table[] = {
            "compare the state machine's replies with those of this one",
            CUSTOM("NAME", set_model, "one of 'raftsim list machines', or a shared library"),
            .is_reproduced = true, .loads_code = true),
-    OPTION(CHECKS, "check", "run explore fuzz",
-           "enable only these checks, or all except some; may be repeated",
-           CUSTOM("A,B  all,-A", set_check, a_check_list), .is_reproduced = true),
-    OPTION(CHECKS, "check", "replay shrink report",
-           "enable only these checks; a scenario may disable more",
-           CUSTOM("A,B  all,-A", set_check, a_check_list)),
+    OPTION(CHECKS, "check", "run fuzz",
+           "enable only these checks; paper has the rules that assume no design",
+           CUSTOM("A,B  all,-A  paper", set_check, a_check_list), .is_reproduced = true),
+    OPTION(CHECKS, "check", "replay", "enable only these checks; a scenario may disable more",
+           CUSTOM("A,B  all,-A  paper", set_check, a_check_list)),
+    OPTION(CHECKS, "check", "explore shrink report", "enable only these checks, or all except some",
+           CUSTOM("A,B  all,-A", set_named_checks, a_check_list)),
+    OPTION(CHECKS, "check", "check-node", "enable only the rules that assume no design",
+           CUSTOM("paper", set_paper, "'paper'")),
     OPTION(CHECKS, "ignore", "run replay check-node",
            "continue past violations with this signature; may be repeated",
            CUSTOM("SIGNATURE", set_ignore, "one of 'raftsim list ignorable'"),
@@ -532,9 +549,8 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "github", "run replay merge",
            "annotate failures for GitHub Actions (default if GITHUB_ACTIONS=true)",
            FLAG(common.is_github)),
-    OPTION(CHECKS, "warnings-as-errors", "run merge",
-           "fail for a capability that never worked, a slow seed or a stale known finding",
-           FLAG(common.warnings_are_errors)),
+    OPTION(CHECKS, "warnings-as-errors", "run merge replay fuzz check-node",
+           "fail for any warning; notes fail nothing", FLAG(common.warnings_are_errors)),
     OPTION(OUTPUT, "quiet", "run replay detect explore fuzz", "print only failures and warnings",
            FLAG(common.is_quiet), .letter = 'q'),
     OPTION(OUTPUT, "threads", "new-node",

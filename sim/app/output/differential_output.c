@@ -171,8 +171,8 @@ static void check_passes(const struct differential *d, const struct campaign_res
 }
 
 void differential_add_notices(const struct differential *d, const struct campaign_result *result,
-                              bool is_stopped, bool warnings_are_errors, struct verdict *v) {
-    const enum exit_code warning = warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED;
+                              bool is_stopped, struct verdict *v) {
+    const enum exit_code warning = EXIT_PASSED;
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         if (is_stopped && !differential_is_shown(row)) continue;
         char evidence[OUTPUT_COMMAND_MAX];

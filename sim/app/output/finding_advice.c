@@ -128,22 +128,24 @@ void advice_print_way_out(enum wording wording, const char *label, const struct 
 /* Nobody needs to be told why something matters that clients notice, such as an outage. */
 static bool is_noticed_by_clients(enum message_id message) {
     const struct check *check = &check_table[message_table[message].check];
+    if (explanation_assumes_design(message)) return false;
     return check->group == CHECK_GROUP_CLIENT ||
            ((check->traits & NEEDS_TIMING) && !message_has(message, IS_MINOR));
 }
 
-/* A consequence says more than the class of the message, and the step of a safe design is not unsafe. */
+/* A consequence says more than the class of the message, and a safe design has its own note. */
 static void print_class(const struct advice_context *advice, const struct violation *v) {
-    const enum message_class class = message_table[v->message].class;
     const bool is_lab = advice->wording == WORDING_LAB;
     const bool names_harm = v->witness > WITNESS_NONE;
-    if (explanation_design(v->variant) != NULL) return;
-    if (names_harm || explanation_of_class(class) == NULL || is_noticed_by_clients(v->message))
+    const char *note = explanation_of_class(v->message);
+    if (explanation_design(v->variant) != NULL || names_harm || note == NULL ||
+        is_noticed_by_clients(v->message))
         return;
-    if (advice->is_verbose && class == CLASS_EARLY_WARNING && advice->at_level_0 != NULL && !is_lab)
-        output_line(stdout, "  note: this is an early warning; to see what clients can lose, run: ",
-                    advice->at_level_0);
-    else output_line(stdout, "  note: ", explanation_of_class(class));
+    output_line(stdout, "  note: ", note);
+    if (!explanation_assumes_design(v->message) || is_lab) return;
+    if (advice->with_paper != NULL)
+        output_line(stdout, "  to look for real harm, run: ", advice->with_paper);
+    else puts("  to look for real harm, run a campaign with --check paper");
 }
 
 void advice_print_cause(const struct advice_context *advice, const struct violation *v) {

@@ -188,7 +188,7 @@ static struct advice_context advice_of(const struct finding_context *context,
                                        const char *signature) {
     return (struct advice_context){.wording = wording_of(context->node),
                                    .signature = signature,
-                                   .at_level_0 = context->at_level_0,
+                                   .with_paper = context->with_paper,
                                    .is_verbose = context->is_verbose};
 }
 

@@ -25,7 +25,7 @@ struct finding_context {
     const char *continuation; /* The text of the scenario that confirms its failure. */
     const char *shrink_again; /* The command that resumes an unfinished shrink. */
     const char *again;        /* The command that reproduces the run from its seed. */
-    const char *at_level_0;   /* That of its campaign, with only the checks that clients can see. */
+    const char *with_paper;   /* That of its campaign, with only the rules that assume no design. */
     const struct description *description; /* The final state of the cluster; may be empty. */
     bool is_verbose;                /* The text includes the rule, the logs and the original run. */
     const struct trace_ring *trace; /* The last actions; may be empty. */

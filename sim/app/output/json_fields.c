@@ -121,24 +121,27 @@ static const struct field action_rows[] = {
 };
 
 static const struct field error_rows[] = {
-    {"kind, exit", "one of the kinds below, and its exit code"},
+    {"kind, exit", "one of the kinds below, and its exit code. With --warnings-as-errors, a 0 "
+                   "becomes 3 unless its kind says otherwise"},
     {"text", "the message"},
     {0},
 };
 
 static const struct field kinds_rows[] = {
-    {"capability", "exit 0, or 3 with --warnings-as-errors: a declared capability or an operation "
+    {"capability", "exit 0: a declared capability or an operation "
                    "of a server never worked"},
     {"fault", "exit 0: a fault that the node declares never happened in 1,000 or more runs"},
     {"shutdown", "exit 0: a node had not exited four election timeouts after a shutdown began"},
-    {"exemption", "exit 0: a rule was exempted in nearly all of its cases"},
-    {"known",
-     "exit 0: every run ended in a known finding, or the rates were measured with other options. "
-     "With --base: most runs have old findings (3 with --warnings-as-errors)"},
+    {"decoder", "exit 0: writes succeed, but hardly any vote, entry or commit is decoded"},
+    {"options, description",
+     "exit 0: an option, a setting or the description of a server may be a mistake"},
+    {"counters", "exit 0: the code under test has no coverage counters for the fuzzer"},
+    {"known", "exit 0: every run ended in a known finding, or an entry has doubtful conditions. "
+              "With --base: most runs have old findings"},
     {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
                        "a fault that the node rules out (0)"},
-    {"known-conditions", "an accepted run lacks the conditions of its entry once it is shrunk "
-                         "(exit 1), or --no-shrink has prevented that test (0)"},
+    {"known-conditions",
+     "exit 1: an accepted run lacks the conditions of its entry once it is shrunk"},
     {"stale-entry",
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
@@ -152,15 +155,14 @@ static const struct field kinds_rows[] = {
              "--update-rates had no fair sample (3) or could not write the file (5)"},
     {"new-finding, undecided-finding", "with --base: a signature is new by the counts of all "
                                        "shards or in a benchmark (exit 1 or 3), or may be new or "
-                                       "old (0, or 3 with --warnings-as-errors)"},
+                                       "old (0)"},
     {"more-frequent", "exit 0, 1 or 3: with --base, an old bug has become more frequent"},
     {"inconclusive", "exit 3: with --base, no seed has passed"},
     {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
                         "that the base lacks in that seed"},
-    {"slow-recovery",
-     "exit 0, or 3 with --warnings-as-errors: with --base, a recovery benchmark has become worse"},
+    {"slow-recovery", "exit 0: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
-    {"slow-seed", "exit 0, or 3 with --warnings-as-errors: a slow run was cut off; the text ends "
+    {"slow-seed", "exit 0: a slow run was cut off; the text ends "
                   "with its command"},
     {"no-write", "exit 3: no write to an executable succeeds in a run without faults"},
     {"trial", "exit 0: an executable fails in another way in a run without faults"},
@@ -235,6 +237,13 @@ static const struct field summary_rows[] = {
      "`failed`, and the counts of its commonest `errors`; each event of a watch is a success"},
     {"exemptions, rule_cases",
      "the uses of each exemption, and the cases of the rules that have one; both omit what is 0"},
+    {"held, not_checked",
+     "the properties that have held in their `cases`, and the others with their `reason`; each "
+     "object names its `property`, and says whether that is `in_messages`"},
+    {"cases", "how often the rules could have failed, by the situation; it omits what is 0"},
+    {"decoded", "with a decoder: the successful `writes`, and the `entries` and `commits` that its "
+                "messages have shown"},
+    {"notes", "the texts of the notes, which never fail a campaign"},
     {"exempted_cases", "the same uses, by the signature that each one has suppressed"},
     {"signatures_partly_off", "the rules that an exemption has turned off for some cases"},
     {"level, checks_off", "the level of the checks, and those that it leaves off; absent if a node "
@@ -262,6 +271,7 @@ static const struct field scenario_rows[] = {
      "the steps, virtual time and duration, and the implementation"},
     {"line, column, statement, text, again, state, waits_for, backtrace, log_lines, logs, trace",
      "after a failure: where and why it failed, as for a finding"},
+    {"held, not_checked, cases, decoded, notes", "as for run"},
     {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},
@@ -334,6 +344,7 @@ static const struct field declaration_rows[] = {
 static const struct field fuzzing_rows[] = {
     {"runs, steps, failures, known, undecided, interrupted, seconds, node, build", "as for run"},
     {"seed", "the value of --seed, or the one that was drawn"},
+    {"held, not_checked, cases, decoded, notes", "as for run"},
     {"corpus, inputs", "the directory of the inputs, and their number"},
     {0},
 };

@@ -3,6 +3,7 @@
  *     19990 passed, 1 failed, 9 known (21.8M steps, 4.2 s) */
 #ifndef LAST_LINE_H
 #define LAST_LINE_H
+#include "base/common/text.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -24,6 +25,4 @@ void last_line_print_counts(FILE *out, const struct last_line *line);
 bool last_line_has_failed(const struct last_line *line);
 
 /* Returns the ending of a regular noun after that number. */
-static inline const char *plural(uint64_t count) { return count == 1 ? "" : "s"; }
-
 #endif

@@ -6,6 +6,7 @@
 #include <unistd.h>
 
 #include "base/os/path.h"
+#include "base/os/warning.h"
 #include "output.h"
 
 static const struct project {
@@ -60,7 +61,7 @@ void project_note_print(const char *node) {
     if (p == NULL) return;
     const char *built = p->built != NULL ? p->built : p->node;
     if (node == NULL)
-        output_remark("warning: this tests the built-in Raft; for yours, add --node %s", p->node);
+        warning_print("options", "this tests the built-in Raft; for yours, add --node %s", p->node);
     else if (is_outdated(node, p, built))
         output_remark("note: %s is older than %s; build it again", built, p->source);
 }
@@ -68,7 +69,8 @@ void project_note_print(const char *node) {
 void project_note_print_bundled(void) {
     const struct project *p = find_project();
     if (p == NULL) return;
-    output_remark("warning: this tests the built-in Raft with the bundled scenarios; for yours, "
+    warning_print("options",
+                  "this tests the built-in Raft with the bundled scenarios; for yours, "
                   "add: scenarios --node %s",
                   p->node);
 }

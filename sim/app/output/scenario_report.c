@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "base/common/json_writer.h"
+#include "claims_output.h"
 #include "explanation.h"
 #include "finding_advice.h"
 #include "finding_json.h"
@@ -236,7 +237,16 @@ static void print_json(const struct scenario_report *report) {
     json_put_double(&w, "seconds", r->seconds, 3);
     json_put_string(&w, "node", report->job->impl->name);
     if (r->failure != NULL) put_failure(&w, report);
+    if (report->verdict != NULL) claims_put(&w, report->verdict, &r->judged.cases);
     json_end_line(&w);
+}
+
+static void print_claims(const struct scenario_report *report) {
+    struct output_buffer lines;
+    FILE *out = output_buffer_begin(&lines);
+    if (report->is_verbose) claims_print_held(out, &report->verdict->claims, true);
+    if (report->names_unchecked) claims_print_unchecked(out, &report->verdict->claims, false);
+    output_buffer_print(&lines, stdout);
 }
 
 void scenario_report_print(enum output_format format, const struct scenario_report *report) {
@@ -245,6 +255,7 @@ void scenario_report_print(enum output_format format, const struct scenario_repo
     } else {
         print_line(report);
         if (report->result->failure != NULL) print_failure(report);
+        else if (report->verdict != NULL) print_claims(report);
     }
     fflush(stdout);
 }

@@ -6,13 +6,15 @@
 #include "nondeterminism.h"
 #include "output.h"
 #include "search/campaign/scenario_batch.h"
+#include "search/campaign/verdict.h"
 
 /* The result of one scenario. All pointers are borrowed. */
 struct scenario_report {
     const char *path;
     const struct job *job;
     const struct batch_result *result;
-    const char *again; /* The command that reproduces a failure; NULL: none does. */
+    const struct verdict *verdict; /* It has the claims of a pass; may be NULL. */
+    const char *again;             /* The command that reproduces a failure; NULL: none does. */
     const struct nondeterminism *nondeterminism; /* The repetition differed; NULL: it did not. */
     const struct trace_ring *trace; /* The last actions before the failure; NULL: none. */
     const char *program;            /* The name of the program, as it was typed. */
@@ -21,7 +23,8 @@ struct scenario_report {
     const struct violation *traced;
     const char *log_lines; /* As in struct description; may be NULL. */
     const char *logs;      /* The logs that explain its violation; NULL: none. */
-    bool is_verbose;       /* The text includes the last actions and the node states. */
+    bool is_verbose; /* The text includes the last actions and the node states, or what has held. */
+    bool names_unchecked; /* The text of a pass says what was not checked. */
 };
 
 /* Returns "held", "unmet", "impossible", "violation", "undecided", "aborted" or "hung". */

@@ -2,6 +2,7 @@
 #include "summary_json.h"
 
 #include "base/common/json_writer.h"
+#include "claims_output.h"
 #include "compat/released_names.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
@@ -78,7 +79,8 @@ static void put_exempted_cases(struct json_writer *w, const struct exemption_cou
     json_close(w);
 }
 
-static void put_exemptions(struct json_writer *w, const struct exemption_counts *counts) {
+static void put_exemptions(struct json_writer *w, const struct case_counts *cases) {
+    const struct exemption_counts *counts = &cases->exemptions;
     json_begin_object(w, "exemptions");
     for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
         if (exemption_uses(counts, i) > 0)
@@ -87,7 +89,8 @@ static void put_exemptions(struct json_writer *w, const struct exemption_counts 
     put_exempted_cases(w, counts);
     json_begin_object(w, "rule_cases");
     FOR_EACH_MESSAGE (i)
-        if (counts->cases[i] > 0) json_put_uint(w, message_signature(i).text, counts->cases[i]);
+        if (exemption_covers(i) && case_count_of(cases, i) > 0)
+            json_put_uint(w, message_signature(i).text, case_count_of(cases, i));
     json_close(w);
 }
 
@@ -173,7 +176,7 @@ static void put_time_use(struct json_writer *w, const struct time_use *use) {
     json_close(w);
 }
 
-void summary_print_json(const struct summary *s) {
+void summary_print_json(const struct summary *s, const struct verdict *v) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
     const struct tally *t = &r->tally;
@@ -220,7 +223,8 @@ void summary_print_json(const struct summary *s) {
     put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);
-    put_exemptions(&w, &t->exemptions);
+    put_exemptions(&w, &t->cases);
+    claims_put(&w, v, &t->cases);
     results_put(&w, &t->results);
     json_end_line(&w);
 }

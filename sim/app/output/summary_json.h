@@ -2,8 +2,9 @@
 #ifndef SUMMARY_JSON_H
 #define SUMMARY_JSON_H
 
+#include "search/campaign/verdict.h"
 #include "summary.h"
 
-void summary_print_json(const struct summary *summary);
+void summary_print_json(const struct summary *summary, const struct verdict *verdict);
 
 #endif

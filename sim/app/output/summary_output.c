@@ -7,16 +7,15 @@
 #include "base/common/json_writer.h"
 #include "base/common/setting.h"
 #include "base/common/text.h"
+#include "claims_output.h"
 #include "differential_output.h"
 #include "finding_advice.h"
 #include "github.h"
-#include "held_output.h"
 #include "last_line.h"
 #include "line_wrap.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "summary_json.h"
-#include "unchecked_output.h"
 
 /* The signature comes last, so that a long one does not push the numbers off the screen. */
 void summary_print_groups(const struct finding_table *t) {
@@ -62,6 +61,13 @@ static void print_kinds(FILE *out, const struct tally *t) {
     }
 }
 
+static void print_cases(FILE *out, const struct case_counts *counts) {
+    fprintf(out, "\ncases that the rules have judged\n");
+    for (int i = 0; i < CASE_COUNT; i++)
+        if (counts->of[i] > 0)
+            fprintf(out, "%14" PRIu64 "  %s\n", counts->of[i], case_table[i].meaning);
+}
+
 static void print_exemptions(FILE *out, const struct exemption_counts *counts) {
     fprintf(out, "\nexemptions that were used\n");
     for (enum exemption_id i = 0; i < EXEMPTION_COUNT; i++)
@@ -83,53 +89,7 @@ static void print_sequences(FILE *out, const struct tally *t) {
     }
 }
 
-/* A campaign shows nothing about a declared capability that it never saw work. */
-static void print_unobserved(FILE *out, const struct campaign *c, const struct tally *t) {
-    const char *before = "warning: declared but never exercised: ";
-    for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
-        const struct capability *capability = &capability_table[i];
-        if (!(capability_declared(c->impl) & capability->flag)) continue;
-        if (capability_has_worked(capability, t->counts)) continue;
-        fprintf(out, "%s%s", before, capability->name);
-        before = ", ";
-    }
-    if (before[0] == ',') fputc('\n', out);
-}
-
-void summary_print_disabled(FILE *out, check_set enabled) {
-    /* The shorter of the two lists fits a line. */
-    bool lists_enabled = __builtin_popcountll(enabled) <= CHECK_COUNT / 2;
-    const char *before =
-        lists_enabled ? "warning: all checks are disabled except " : "warning: disabled checks: ";
-    if (enabled == CHECK_ALL) return;
-    for (int i = 0; i < CHECK_COUNT; i++) {
-        if (((enabled >> i & 1) != 0) != lists_enabled) continue;
-        fprintf(out, "%s%s", before, check_table[i].name);
-        before = ", ";
-    }
-    fputc('\n', out);
-}
-
-static bool is_unmatched(const struct known_entry *e) { return e->count == 0 && e->line != 0; }
-
-/* Most entries of a library's file are too rare for a short campaign. */
-static void print_unmatched(FILE *out, const struct known_list *list, bool is_verbose) {
-    enum { LISTED_MAX = 5 };
-    size_t count = 0;
-    for (size_t i = 0; i < list->count; i++) count += is_unmatched(&list->entries[i]);
-    if (count == 0) return;
-    const bool lists = is_verbose || count <= LISTED_MAX;
-    const char *before = "note: no finding matched line ";
-    for (size_t i = 0; lists && i < list->count; i++) {
-        if (!is_unmatched(&list->entries[i])) continue;
-        fprintf(out, "%s%u", before, list->entries[i].line);
-        before = ", ";
-    }
-    if (!lists) fprintf(out, "note: no finding matched %zu lines (see -v)", count);
-    output_line(out, " of ", list->path);
-}
-
-void summary_print_known(FILE *out, const struct known_list *list, bool is_verbose) {
+void summary_print_known(FILE *out, const struct known_list *list) {
     if (list == NULL) return;
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
@@ -138,60 +98,11 @@ void summary_print_known(FILE *out, const struct known_list *list, bool is_verbo
         output_printable(out, e->name);
         output_line(out, ": ", e->reason);
     }
-    print_unmatched(out, list, is_verbose);
 }
 
 static void print_range(FILE *out, uint64_t first, uint64_t last) {
     if (first != last) fprintf(out, "%" PRIu64 "..", first);
     fprintf(out, "%" PRIu64, last);
-}
-
-void summary_print_ignored(FILE *out, const struct ignored *list) {
-    char ignored[IGNORED_MAX * IGNORED_SIGNATURE_SIZE];
-    struct text t = text_begin(ignored, sizeof ignored);
-    ignored_print(list, " ", "", &t);
-    if (t.length > 0) fprintf(out, "warning: ignored signatures:%s\n", ignored);
-}
-
-void summary_print_ignored_harm(FILE *out, uint64_t runs) {
-    if (runs == 0) return;
-    fprintf(out,
-            "warning: clients were harmed in %" PRIu64
-            " run%s: they saw wrong results whose signatures are ignored\n",
-            runs, plural(runs));
-}
-
-/* A comparison continues past every finding, although the user has not ignored it. */
-static void print_compared_harm(FILE *out, const struct summary *s) {
-    const uint64_t runs = s->result->tally.ignored_harm;
-    if (runs == 0) return;
-    fprintf(out,
-            "warning: clients were harmed in %" PRIu64
-            " run%s: they saw wrong results of %s findings%s\n",
-            runs, plural(runs),
-            s->result->known == s->differential->affected ? "old" : "old or new",
-            s->campaign->ignored.count > 0 ? ", or of ignored signatures" : "");
-}
-
-static void print_ignored_and_undecided(FILE *out, const struct summary *s) {
-    const struct campaign *c = s->campaign;
-    const struct campaign_result *r = s->result;
-    summary_print_ignored(out, &c->ignored);
-    if (s->differential != NULL) print_compared_harm(out, s);
-    else summary_print_ignored_harm(out, r->tally.ignored_harm);
-    if (r->tally.lost_track > 0)
-        fprintf(out,
-                "note: in %" PRIu64
-                " run%s the rules lost track of a node, and judged only outcomes\n",
-                r->tally.lost_track, plural(r->tally.lost_track));
-    if (r->continued > 0)
-        fprintf(out, "note: %" PRIu64 " run%s continued past a harmless finding\n", r->continued,
-                plural(r->continued));
-    if (r->undecided == 0) return;
-    fprintf(out,
-            "note: %" PRIu64 " run%s ended undecided at a limit of raftsim, first at seed %" PRIu64,
-            r->undecided, plural(r->undecided), r->undecided_seed);
-    output_line(out, ": ", r->undecided_reason);
 }
 
 static void print_time_use(FILE *out, const struct time_use *use) {
@@ -281,78 +192,6 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     fputc('\n', out);
 }
 
-/* Fewer than three nodes can never do without one. */
-static bool needs_all_nodes(const struct campaign *c) {
-    const struct host_impl *host = node_declarations(c->impl);
-    for (uint32_t n = c->request.nodes_min; n <= c->request.nodes_max; n++)
-        if (n >= 3 && host->commit_quorum[n] < n && host->election_quorum[n] < n) return false;
-    return c->request.nodes_max >= 3;
-}
-
-static void print_unrequired_progress(FILE *out, const struct campaign *c) {
-    const struct campaign_override *set = campaign_override_of(c, config_find("final-requests"));
-    const struct campaign_override *excess =
-        campaign_override_of(c, config_find("excess-corruption"));
-    if (needs_all_nodes(c))
-        fputs("note: with the declared quorums, no run requires progress while a node is down\n",
-              out);
-    if (set != NULL ? set->value == 0 : campaign_turns_off(c, "client") && !c->is_lab)
-        fputs("note: with these settings, a run passes without a final write and read\n", out);
-    else if (excess != NULL && excess->value != 0)
-        fputs("note: if corruption leaves no quorum, a run passes without a final write and read\n",
-              out);
-}
-
-void summary_print_caveats(FILE *out, const struct summary *s) {
-    const struct campaign *c = s->campaign;
-    const struct campaign_result *r = s->result;
-    const struct tally *t = &r->tally;
-    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
-    unchecked_print(out, c, &t->exemptions, s->is_verbose);
-    if (campaign_rules_off(c).has_messages && t->runs > 0 && t->failures == 0 &&
-        t->counts[COVERAGE_SNAPSHOT_SENT] == 0)
-        fputs("note: no snapshot was ever sent; make the server compact its log sooner to test "
-              "that\n",
-              out);
-    print_unrequired_progress(out, c);
-    summary_print_disabled(out, c->enabled);
-    print_ignored_and_undecided(out, s);
-    if (t->runs > 0 && t->failures == 0) print_unobserved(out, c, t);
-    if (r->gaps > 0)
-        fprintf(out,
-                "note: %" PRIu64 " of these seeds did not finish, and neither passed nor failed\n",
-                r->gaps);
-    if (r->kills > 0)
-        fprintf(out, "note: %" PRIu64 " worker%s killed externally; those seeds were run again\n",
-                r->kills, r->kills == 1 ? " was" : "s were");
-    if (r->is_covered)
-        fprintf(out, "note: every coverage point was hit, and %u more seed%s added no coverage\n",
-                c->until_covered, plural(c->until_covered));
-    if (summary_is_out_of_seeds(s))
-        fprintf(out,
-                "note: the seeds ran out before the time limit; use --seeds %" PRIu64 "..%" PRIu64
-                " to continue until then\n",
-                c->first, c->first + enough);
-}
-
-/* A merge loads no node, so only the results show that it is a store. */
-static bool has_gets(const struct result_counts *results) {
-    for (uint32_t i = 0; i < results->count; i++)
-        if (strcmp(results->items[i].name, kv_type_names[KV_GET]) == 0) return true;
-    return false;
-}
-
-static void print_held(FILE *out, const struct summary *s, const struct verdict *v) {
-    const struct tally *t = &s->result->tally;
-    const uint64_t passed = summary_last_line(s, v).passed;
-    if (v->code != EXIT_PASSED || passed == 0) return;
-    held_print(out, &(struct held_runs){.campaign = s->campaign,
-                                        .known = s->campaign->known,
-                                        .is_store = has_gets(&t->results),
-                                        .has_lost_track = t->lost_track > 0,
-                                        .has_other_runs = passed < t->runs});
-}
-
 static void print_totals(const struct summary *s, const struct verdict *v) {
     const struct campaign_result *r = s->result;
     struct output_buffer lines;
@@ -363,9 +202,8 @@ static void print_totals(const struct summary *s, const struct verdict *v) {
     summary_print_achieved(out, &r->tally);
     print_recovery(out, &r->tally.recovery);
     if (r->time_use != NULL) print_time_use(out, r->time_use);
-    summary_print_known(out, s->campaign->known, s->is_verbose);
-    print_held(out, s, v);
-    summary_print_caveats(out, s);
+    summary_print_known(out, s->campaign->known);
+    claims_print(out, v, s->is_verbose);
     output_buffer_print(&lines, stdout);
 }
 
@@ -382,8 +220,9 @@ static void print_notice(const struct notice *n, const struct summary_options *o
     }
     fflush(stdout);
     if (!is_warning) output_line(stderr, "raftsim: ", n->text);
-    else if (o->format == OUTPUT_JSON) output_line(stderr, "raftsim: warning: ", n->text);
-    else output_line(stdout, "warning: ", n->text);
+    else if (!n->is_shown && o->format == OUTPUT_JSON)
+        output_line(stderr, "raftsim: warning: ", n->text);
+    else if (!n->is_shown) output_line(stdout, "warning: ", n->text);
     if (o->is_github) github_show_notice(o->format, n);
 }
 
@@ -434,13 +273,14 @@ void summary_print(const struct summary *s, const struct verdict *v,
         github_show_differential(s->differential);
     if (o->format == OUTPUT_JSON) {
         print_notices(v, o);
-        if (has_totals) summary_print_json(s); /* It must be the last line. */
+        if (has_totals) summary_print_json(s, v); /* It must be the last line. */
     } else {
         if (has_totals && s->has_counts) {
             puts("\ncoverage points");
             summary_print_coverage(stdout, &s->result->tally);
             print_kinds(stdout, &s->result->tally);
-            print_exemptions(stdout, &s->result->tally.exemptions);
+            print_cases(stdout, &s->result->tally.cases);
+            print_exemptions(stdout, &s->result->tally.cases.exemptions);
         }
         if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
         if (has_totals) print_totals(s, v);

@@ -18,16 +18,11 @@ struct summary_options {
 /* Prints the table on stdout after an empty line. */
 void summary_print_groups(const struct finding_table *table);
 
-/* Prints a warning unless all checks are enabled. */
-void summary_print_disabled(FILE *out, check_set enabled);
-
-/* Prints how many runs each entry has accepted, and the entries that matched nothing. */
-void summary_print_known(FILE *out, const struct known_list *list, bool is_verbose);
+/* Prints how many runs each entry has accepted. */
+void summary_print_known(FILE *out, const struct known_list *list);
 
 /* Prints the line with the seeds, the node and the settings. */
 void summary_print_settings(FILE *out, const struct summary *s);
-/* Prints the lines that say what the campaign has left untested. */
-void summary_print_caveats(FILE *out, const struct summary *s);
 /* These print the main counts in one line, and all coverage points in one line each. */
 void summary_print_achieved(FILE *out, const struct tally *t);
 void summary_print_coverage(FILE *out, const struct tally *t);
@@ -37,8 +32,4 @@ struct last_line summary_last_line(const struct summary *s, const struct verdict
 /* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
 void summary_print(const struct summary *summary, const struct verdict *verdict,
                    const struct summary_options *options);
-void summary_print_ignored(FILE *out, const struct ignored *list);
-/* Warns that so many runs had a wrong outcome that is ignored, unless none had. */
-void summary_print_ignored_harm(FILE *out, uint64_t runs);
-
 #endif

@@ -20,7 +20,9 @@
 #include "base/os/os_error.h"
 #include "base/os/path.h"
 #include "base/os/threaded_library.h"
+#include "base/os/warning.h"
 #include "base_session.h"
+#include "conclusion.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/resume_file.h"
 #include "server_trial.h"
@@ -109,14 +111,13 @@ static void check_slow_seed(struct run_session *s, const struct slow_seed *slow)
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     repro_command(&o->campaign, o->program, slow->seed, &t);
-    verdict_add(&s->verdict, o->warnings_are_errors ? EXIT_UNREACHED : EXIT_PASSED, "slow-seed",
+    verdict_add(&s->verdict, EXIT_PASSED, "slow-seed",
                 "seed %" PRIu64 " was cut off without a verdict after %.1f s, at step %" PRIu64
                 "%s%s",
                 slow->seed, slow->seconds, slow->steps,
                 t.is_cut ? "" : "; run it with: ", t.is_cut ? "" : command);
 }
 
-/* It stays a warning with --warnings-as-errors, under which such libraries have always passed. */
 static void check_preemption(struct verdict *v) {
     const char *library = threaded_library_without_preemption();
     if (library == NULL) return;
@@ -133,16 +134,10 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     const struct campaign *c = &s->options->campaign;
     struct verdict *v = &s->verdict;
     bool is_stopped = r->findings > 0 && !c->keep_going;
-    verdict_check_capabilities(v, capability_declared(c->impl), &r->tally,
-                               s->options->warnings_are_errors);
     verdict_check_faults(v, c, &r->tally);
-    if (!c->is_lab)
-        verdict_check_exemptions(v, &r->tally.exemptions,
-                                 s->options->is_verbose || s->options->format == OUTPUT_JSON);
     check_preemption(v);
     verdict_check_real_files(v, r);
     verdict_check_packet_bytes(v, r);
-    known_policy_check_undecided(s->options, c, r, v);
     for (uint32_t i = 0; i < r->slow_seed_count; i++) check_slow_seed(s, &r->slow_seeds[i]);
     if (r->is_failed && r->error.number == ENOMEM)
         verdict_add(v, EXIT_INTERNAL, "worker", "a worker of raftsim is out of memory: %s",
@@ -170,14 +165,18 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
 
 /* A campaign that has saved nothing creates no directory. The run of one seed usually reproduces a
  * finding of the recorded campaign, and so leaves that record alone. */
-static void save_record(const struct run_session *s, const struct summary *summary) {
+static bool save_record(struct run_session *s, const struct summary *summary) {
     const struct common_options *o = s->options;
     struct store_error error;
-    if (o->campaign.first == o->campaign.last || !path_is_directory(o->out_dir)) return;
-    if (!campaign_record_save(o->out_dir, summary, &s->groups, &s->verdict, &error)) {
-        output_remark("warning: --out: %s", error.text);
-        return;
-    }
+    if (o->campaign.first == o->campaign.last || !path_is_directory(o->out_dir)) return false;
+    if (campaign_record_save(o->out_dir, summary, &s->groups, &s->verdict, &error)) return true;
+    warning_print("output", "--out: %s", error.text);
+    verdict_conclude(&s->verdict, o->warnings_are_errors);
+    return false;
+}
+
+static void print_overview_command(const struct run_session *s) {
+    const struct common_options *o = s->options;
     if (s->findings < 2 || o->is_quiet || o->format != OUTPUT_TEXT) return;
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
@@ -194,14 +193,7 @@ static void report_result(struct run_session *s, const struct campaign_result *r
     known_policy_apply_rates(o, &o->campaign, result, &s->verdict, run_findings_investigate, s);
     run_findings_test_conditions(s);
     check_result(s, result);
-    bool is_stopped = result->findings > 0 && !o->campaign.keep_going;
-    if (differential == NULL) verdict_check_known(&s->verdict, result);
-    else if (!result->is_interrupted)
-        differential_add_notices(differential, result, is_stopped, o->warnings_are_errors,
-                                 &s->verdict);
     recheck_end(&s->recheck, &s->verdict);
-    verdict_conclude(&s->verdict);
-    end_junit(s, result, differential, seconds);
     finding_table_sort(&s->groups.table);
     if (differential == NULL) run_findings_print_groups(s);
     struct summary summary = {.campaign = &o->campaign,
@@ -213,7 +205,9 @@ static void report_result(struct run_session *s, const struct campaign_result *r
                               .seconds = seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = o->is_verbose};
-    save_record(s, &summary);
+    conclusion_draw(o, &summary, &s->verdict);
+    if (save_record(s, &summary)) print_overview_command(s);
+    end_junit(s, result, differential, seconds);
     /* If the first seed already has an invalid setting, the error is all there is to print. */
     bool is_quiet = o->is_quiet || (result->has_invalid_seed && result->tally.runs == 0);
     summary_print(&summary, &s->verdict,

@@ -6,11 +6,11 @@
 #include <string.h>
 
 #include "app/output/benchmark_output.h"
+#include "app/output/claims_output.h"
 #include "app/output/finding_advice.h"
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
 #include "app/output/summary_output.h"
-#include "app/output/unchecked_output.h"
 #include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
@@ -19,6 +19,8 @@
 #include "node/catalog/needs.h"
 #include "node/catalog/programs.h"
 #include "node_check.h"
+#include "search/campaign/claims/notes.h"
+#include "search/campaign/claims/unchecked.h"
 #include "search/conformance/diagnosis.h"
 #include "search/conformance/guide.h"
 #include "search/conformance/node_suite.h"
@@ -177,7 +179,7 @@ static bool print_benchmarks(const struct common_options *o, const struct node_i
 static void print_untested(const struct common_options *o, const struct node_impl *impl) {
     char command[NODE_CHECK_TEXT_MAX];
     guide_print(stdout, impl, level_of(o, impl));
-    unchecked_print_faults(stdout, &(struct campaign){.impl = impl});
+    unchecked_write_faults(stdout, &(struct campaign){.impl = impl});
     write_command(o, "check-node --propose", impl, command);
     if (node_facts(impl)->has_declarations)
         printf("to find the flags that need no code: %s\n", command);
@@ -221,11 +223,15 @@ enum exit_code conformance_session_run(const struct common_options *o,
     totals.line.seconds = clock_seconds() - start;
     if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
     if (o->is_verbose || totals.line.failed > 0) putchar('\n');
-    struct output_buffer known;
-    summary_print_known(output_buffer_begin(&known), o->campaign.known, o->is_verbose);
-    output_buffer_print(&known, stdout);
-    summary_print_ignored(stdout, &o->campaign.ignored);
-    summary_print_ignored_harm(stdout, totals.ignored_harm);
+    struct verdict notes = {0};
+    notes_add_options(&notes, &o->campaign, o->campaign.known, o->is_verbose);
+    notes_add_ignored_harm(&notes, totals.ignored_harm);
+    struct output_buffer lines;
+    FILE *out = output_buffer_begin(&lines);
+    summary_print_known(out, o->campaign.known);
+    claims_print_notes(out, &notes);
+    output_buffer_print(&lines, stdout);
+    verdict_free(&notes);
     if (o->is_verbose) print_untested(o, impl);
     enum exit_code code = conclude_tests(o, &totals);
     last_line_print(&totals.line);

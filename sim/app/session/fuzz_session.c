@@ -14,12 +14,11 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include "app/output/held_output.h"
+#include "app/output/claims_output.h"
 #include "app/output/junit.h"
 #include "app/output/last_line.h"
 #include "app/output/progress_line.h"
 #include "app/output/summary_output.h"
-#include "app/output/unchecked_output.h"
 #include "app/triage/fuzz_finding.h"
 #include "app/triage/known_policy.h"
 #include "base/common/hash.h"
@@ -28,7 +27,9 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
+#include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
+#include "search/campaign/claims/notes.h"
 #include "search/fuzzing/corpus.h"
 #include "search/fuzzing/counters.h"
 #include "search/fuzzing/near_corpus.h"
@@ -99,7 +100,8 @@ static void warn_without_counters(const struct node_impl *impl) {
     const char *const paths[] = {parts.node, parts.upgrade, parts.machine};
     for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
         if (shared_is_meant(paths[i]) && !counters_are_in(paths[i]))
-            output_remark("warning: %s has no coverage counters, so its code does not guide the "
+            warning_print("counters",
+                          "%s has no coverage counters, so its code does not guide the "
                           "fuzzer; docs/topics/fuzzing.md lists the compiler flags",
                           paths[i]);
 }
@@ -129,6 +131,7 @@ static void add_totals(struct fuzzer_totals *sum, const struct fuzzer_totals *to
     sum->passed += totals->passed;
     sum->undecided += totals->undecided;
     sum->steps += totals->steps;
+    case_counts_add(&sum->cases, &totals->cases);
 }
 
 static struct fuzzer_totals count_totals(const struct fuzzing *f) {
@@ -411,6 +414,22 @@ static void check_result(struct fuzzing *f, uint32_t lost) {
                     : "no run was completed; try a longer --time");
 }
 
+static void conclude(struct fuzzing *f) {
+    const struct common_options *o = f->options;
+    const struct fuzzer_totals totals = count_totals(f);
+    struct verdict *v = &f->verdict;
+    verdict_check_decoder(v, &totals.cases, is_near(f) ? 0 : totals.passed);
+    notes_add_options(v, &o->campaign, &f->known, o->is_verbose);
+    v->claims =
+        claims_make(&(struct claimed_runs){.campaign = &o->campaign,
+                                           .known = &f->known,
+                                           .counts = &totals.cases,
+                                           .has_passed = v->code == EXIT_PASSED,
+                                           .has_other_runs = f->known_runs + totals.undecided > 0,
+                                           .is_store = node_is_store(o->campaign.impl)});
+    verdict_conclude(v, o->warnings_are_errors);
+}
+
 static void print_settings(struct fuzzing *f, uint64_t inputs) {
     const struct campaign *c = &f->options->campaign;
     if (f->failed > 0) putchar('\n');
@@ -438,15 +457,8 @@ static void print_settings(struct fuzzing *f, uint64_t inputs) {
                 c->option_overrides.items[i].value);
     fprintf(out, ", %" PRIu64 " input%s", inputs, plural(inputs));
     output_line(out, " in ", f->corpus);
-    if (f->verdict.code == EXIT_PASSED)
-        held_print(out, &(struct held_runs){.campaign = c,
-                                            .known = &f->known,
-                                            .is_store = node_has_kv(c->impl, KV_GET),
-                                            .has_other_runs =
-                                                f->known_runs + count_totals(f).undecided > 0});
-    unchecked_print(out, c, NULL, f->options->is_verbose);
-    summary_print_disabled(out, c->enabled);
-    summary_print_known(out, &f->known, f->options->is_verbose);
+    summary_print_known(out, &f->known);
+    claims_print(out, &f->verdict, f->options->is_verbose);
     output_buffer_print(&lines, stdout);
 }
 
@@ -465,6 +477,8 @@ static void print_json(const struct fuzzing *f, const struct last_line *line, ui
     json_put_uint(&w, "seed", f->seed);
     json_put_uint(&w, "inputs", inputs);
     json_put_string(&w, "corpus", f->corpus);
+    const struct fuzzer_totals totals = count_totals(f);
+    claims_put(&w, &f->verdict, &totals.cases);
     json_end_line(&w);
 }
 
@@ -472,7 +486,8 @@ static void print_json(const struct fuzzing *f, const struct last_line *line, ui
 static uint64_t count_errors(const struct verdict *v) {
     uint64_t count = 0;
     for (size_t i = 0; i < v->notice_count; i++)
-        count += v->notices[i].code != EXIT_INTERRUPTED && v->notices[i].code != EXIT_VIOLATED;
+        count += v->notices[i].code != EXIT_PASSED && v->notices[i].code != EXIT_INTERRUPTED &&
+                 v->notices[i].code != EXIT_VIOLATED;
     return count;
 }
 
@@ -517,6 +532,7 @@ static enum exit_code fuzz(struct fuzzing *f) {
     if (!is_near(f) || f->starts->fitting > 0) run_fuzzers(f);
     uint32_t lost = corpus_clean(f->corpus);
     check_result(f, lost);
+    conclude(f);
     if (o->junit != NULL) save_junit(f);
     print_summary(f, lost);
     return f->verdict.code;

@@ -16,6 +16,8 @@
 #include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
+#include "base/os/warning.h"
+#include "conclusion.h"
 #include "search/campaign/merge.h"
 #include "search/compare/differential_merge.h"
 
@@ -105,7 +107,7 @@ static void save_page(const struct common_options *o, struct merge *m,
         .directory = o->out_dir, .record = record, .site = o->out_dir, .name = "merged.html"};
     const bool is_saved = record != NULL && campaign_page_save(&page, &error);
     free(record);
-    if (m->finding_count == 0 && !is_saved) output_remark("warning: --out: %s", error.text);
+    if (m->finding_count == 0 && !is_saved) warning_print("output", "--out: %s", error.text);
     if (m->finding_count == 0) return;
     if (!is_saved) report_error(m, "--out", &error);
     else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", path);
@@ -156,22 +158,11 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (is_merged && merge_has_base(&m)) is_merged = differential_merge(&counts, &m);
     bool has_totals = is_merged && m.shard_count > 0;
     const struct differential *differential = has_totals && merge_has_base(&m) ? &counts : NULL;
-    if (differential != NULL)
-        differential_add_notices(differential, &m.result, false, o->warnings_are_errors,
-                                 &m.verdict);
-    if (has_totals)
-        verdict_check_capabilities(&m.verdict, m.node.supports, &m.result.tally,
-                                   o->warnings_are_errors);
-    if (has_totals) verdict_check_exemptions(&m.verdict, &m.result.tally.exemptions, true);
-    if (has_totals && differential == NULL) verdict_check_known(&m.verdict, &m.result);
-    if (has_totals) known_policy_check_undecided(o, &m.campaign, &m.result, &m.verdict);
     if (has_totals)
         known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
                                  &(struct advice){o, &m});
     struct finding_groups groups = {0};
     if (is_merged) show_findings(o, &m, &groups);
-    if (o->warnings_are_errors) verdict_fail_stale_entries(&m.verdict);
-    verdict_conclude(&m.verdict);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
                               .groups = &groups,
@@ -181,7 +172,9 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
                               .seconds = m.seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = o->is_verbose};
+    if (has_totals) conclusion_draw(o, &summary, &m.verdict);
     if (is_merged) save_page(o, &m, has_totals ? &summary : NULL, &groups);
+    verdict_conclude(&m.verdict, o->warnings_are_errors);
     save_junit(o, &m, has_totals, differential);
     summary_print(
         has_totals ? &summary : NULL, &m.verdict,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/output/claims_output.h"
 #include "app/output/github.h"
 #include "app/output/junit.h"
 #include "app/output/summary_output.h"
@@ -13,9 +14,11 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/warning.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
+#include "search/campaign/claims/notes.h"
 
 /* All files of the command line that could be read. */
 struct session {
@@ -164,8 +167,34 @@ static void warn_of_clients(const struct scenario_report *report) {
         char line[RESULT_WARNING_SIZE];
         struct text t = text_begin(line, sizeof line);
         result_add_warning(&t, &items[i]);
-        output_remark("warning: %s: %s", report->path, line);
+        warning_print("client", "%s: %s", report->path, line);
     }
+}
+
+/* A scenario that expects a violation shows nothing to hold. */
+static struct verdict judge_pass(const struct scenario_report *report) {
+    const struct job *job = report->job;
+    const struct batch_result *r = report->result;
+    const struct rules_off off = rules_off_for(job->impl, r->judged.level);
+    const struct campaign runs = {.impl = job->impl,
+                                  .enabled = r->judged.enabled,
+                                  .ignored = r->judged.ignored,
+                                  .rules_off = &off};
+    struct verdict v = {0};
+    v.claims = claims_make(
+        &(struct claimed_runs){.campaign = &runs,
+                               .counts = &r->judged.cases,
+                               .has_passed = r->failure == NULL && job->verdict != JOB_VIOLATED &&
+                                             !scenario_expects_failure(job->scenario),
+                               .has_lost_track = r->judged.has_lost_track,
+                               .is_store = node_is_store(job->impl)});
+    /* The faults of a scenario are its own. */
+    free(v.claims.others);
+    v.claims.others = NULL;
+    verdict_check_decoder(&v, &r->judged.cases, 0);
+    for (size_t i = 0; i < v.notice_count; i++)
+        warning_print(v.notices[i].kind, "%s: %s", report->path, v.notices[i].text);
+    return v;
 }
 
 static void on_finished(void *context, size_t job, const struct batch_result *result) {
@@ -188,6 +217,9 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
         s->code = exit_code_worse(s->code, EXIT_NONDETERMINISTIC);
     }
     if (o->has_trace) tracing_end(&s->tracing, o);
+    struct verdict verdict = judge_pass(&report);
+    report.verdict = &verdict;
+    report.names_unchecked = o->is_verbose || node_facts(report.job->impl)->decoder != NULL;
     if (!o->is_quiet || result->failure != NULL) scenario_report_print(o->format, &report);
     warn_of_broken_guarantee(&report);
     warn_of_clients(&report);
@@ -200,6 +232,7 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     s->totals.runs += result->runs;
     s->ignored_harm += result->ignored_harm;
     s->totals.steps += result->steps;
+    verdict_free(&verdict);
 }
 
 static bool save_junit(struct session *s) {
@@ -216,8 +249,9 @@ static void report_nothing_tested(struct session *s) {
     for (size_t i = 0; i < s->own->path_count; i++)
         if (!path_is_directory(s->own->paths[i])) is_inconclusive = true;
     fflush(stdout);
-    output_remark("%s: every scenario was skipped, so nothing was tested",
-                  is_inconclusive ? "inconclusive" : "warning");
+    if (is_inconclusive)
+        output_remark("inconclusive: every scenario was skipped, so nothing was tested");
+    else warning_print("inconclusive", "every scenario was skipped, so nothing was tested");
     if (is_inconclusive) s->code = EXIT_UNREACHED;
 }
 
@@ -246,8 +280,10 @@ static enum exit_code run_files(struct session *s) {
     size_t files = s->totals.files + s->totals.unreadable + s->totals.skipped;
     if (files > 0 && files == s->totals.skipped && is_done && !interrupt_signal)
         report_nothing_tested(s);
-    summary_print_ignored_harm(s->options->format == OUTPUT_TEXT ? stdout : stderr,
-                               s->ignored_harm);
+    struct verdict notes = {0};
+    notes_add_ignored_harm(&notes, s->ignored_harm);
+    claims_print_notes(o->format == OUTPUT_TEXT ? stdout : stderr, &notes);
+    verdict_free(&notes);
     /* Programs expect the JSON of a single scenario to be one record. */
     bool has_totals = files > 1 || (o->format == OUTPUT_TEXT && files > s->totals.unreadable);
     if ((has_totals && !o->is_quiet) || interrupt_signal)

@@ -12,6 +12,7 @@
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/warning.h"
 #include "compat/older_release.h"
 #include "repro_command.h"
 #include "run/scenario/scenario_file.h"
@@ -34,10 +35,10 @@ static bool may_update(const struct common_options *o) {
 static void warn_of_reasons(const struct known_list *list) {
     for (size_t i = 0; i < list->count; i++)
         if (list->entries[i].has_doubtful_reason)
-            output_remark(
-                "warning: %s:%u: '%s' is no list of conditions, so it counts as the reason, and "
-                "the entry accepts every finding of its pattern",
-                list->path, list->entries[i].line, list->entries[i].reason);
+            warning_print("known",
+                          "%s:%u: '%s' is no list of conditions, so it counts as the reason, and "
+                          "the entry accepts every finding of its pattern",
+                          list->path, list->entries[i].line, list->entries[i].reason);
 }
 
 bool known_policy_load(const struct common_options *o, struct known_list *out) {
@@ -194,7 +195,6 @@ enum exit_code known_policy_replay(const struct common_options *o, const struct 
     for (size_t i = 0; i < list->count && code != EXIT_INTERRUPTED; i++)
         if (list->entries[i].scenario != NULL)
             code = exit_code_worse(code, check_entry(o, list, &list->entries[i], impl, v));
-    if (o->warnings_are_errors) verdict_fail_stale_entries(v);
     return code;
 }
 
@@ -202,7 +202,7 @@ enum exit_code known_policy_verify(const struct common_options *o, const struct 
                                    const struct node_impl *impl) {
     struct verdict v = {0};
     enum exit_code code = known_policy_replay(o, list, impl, &v);
-    verdict_conclude(&v);
+    verdict_conclude(&v, o->warnings_are_errors);
     summary_print(NULL, &v, &(struct summary_options){.format = o->format, .is_quiet = true});
     code = exit_code_worse(code, v.code);
     verdict_free(&v);
@@ -232,7 +232,7 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
         investigate(context, entry, &t);
         known_rate_report(list, entry, sample, advice, v);
     }
-    if (is_testable) known_rates_check_adversary(list, sample, o->warnings_are_errors, v);
+    if (is_testable) known_rates_check_adversary(list, sample, v);
 }
 
 void known_policy_advise(const char *program, const struct campaign *c,

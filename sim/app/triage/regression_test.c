@@ -12,6 +12,7 @@
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/warning.h"
 #include "node/catalog/build_id.h"
 #include "node/catalog/node_name.h"
 #include "node/catalog/programs.h"
@@ -230,7 +231,8 @@ static void print_failure(const struct test_trial *t) {
     if (r->trials > 0 && !r->is_reliable) {
         output_line(stdout, "  it fails now, with ", t->signature);
         fflush(stdout);
-        output_remark("warning: the test is not reliable: it fails with %u of %u other seeds, so a "
+        warning_print("kept-test",
+                      "the test is not reliable: it fails with %u of %u other seeds, so a "
                       "harmless change may make it pass; keep another finding of this bug too",
                       r->failures, r->trials);
         return;
@@ -245,13 +247,13 @@ static void print_outcome(const struct test_trial *t) {
     fflush(stdout);
     if (t->impl == NULL) puts("  it was not tried; add --node to check that it fails reliably");
     else if (t->need != NULL)
-        output_remark("warning: the test will be skipped, because it needs %s", t->need);
+        warning_print("kept-test", "the test will be skipped, because it needs %s", t->need);
     else if (!t->result.has_failed)
-        output_remark("warning: the test passes on %s, which is right only if the bug is fixed",
+        warning_print("kept-test", "the test passes on %s, which is right only if the bug is fixed",
                       t->impl->name);
     else if (t->signature[0] != 0) print_failure(t);
     else if (t->result.play.outcome == PLAY_UNDECIDED)
-        output_remark("warning: the test is undecided: %s", t->result.play.text);
+        warning_print("kept-test", "the test is undecided: %s", t->result.play.text);
     else output_line(stdout, "  it fails until the bug is fixed: ", t->result.play.text);
 }
 

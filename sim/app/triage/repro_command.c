@@ -61,7 +61,11 @@ void repro_add_checks(const struct campaign *c, struct text *out) {
 }
 
 static void add_ignored(const struct campaign *c, struct text *out) {
-    ignored_print(&c->ignored, " --ignore ", "", out);
+    for (const struct ignored_signature *s = c->ignored.items;
+         s < c->ignored.items + c->ignored.count; s++) {
+        text_add(out, s->message == IGNORED_OUTSIDE_PAPER ? " --check paper" : " --ignore ");
+        if (s->message != IGNORED_OUTSIDE_PAPER) ignored_add_signature(out, *s);
+    }
 }
 
 static void add_overrides(const struct campaign *c, struct text *out) {
@@ -127,12 +131,11 @@ void repro_command(const struct campaign *campaign, const char *program, uint64_
     if (campaign->request.bounds_warm_ups) add_warm_up(campaign, seed, out);
 }
 
-/* A later option replaces an earlier setting of `observe`. */
-void repro_at_level_0(const struct campaign *campaign, const char *program, struct text *out) {
+void repro_with_paper(const struct campaign *campaign, const char *program, struct text *out) {
     text_add_quoted(out, program);
     text_add(out, " run");
     repro_add_options(campaign, out);
-    text_add(out, " --level 0");
+    text_add(out, " --check paper");
 }
 
 const char *repro_options(const struct campaign *campaign) {

@@ -19,8 +19,8 @@ void repro_add_relaxations(const struct common_options *o, struct text *out);
  * every option that affects the result. */
 void repro_command(const struct campaign *campaign, const char *program, uint64_t seed,
                    struct text *out);
-/* Adds the command of the same campaign with only the checks of what clients can see. */
-void repro_at_level_0(const struct campaign *campaign, const char *program, struct text *out);
+/* Adds the command of the same campaign with only the rules that assume no design. */
+void repro_with_paper(const struct campaign *campaign, const char *program, struct text *out);
 
 /* Returns the options of that command other than the seed, or NULL if they are too long. The text is
  * valid until the next call. */

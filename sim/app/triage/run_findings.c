@@ -91,10 +91,9 @@ static void describe_finding(struct run_session *s, struct shown_finding *out) {
                                  .description = &r->description,
                                  .trace = tracing_of_finding(&s->tracing, s->options),
                                  .known = c->known};
-    struct text at_level_0 = text_begin(out->at_level_0, sizeof out->at_level_0);
-    repro_at_level_0(&s->options->campaign, s->options->program, &at_level_0);
-    if (campaign_level(c) > LEVEL_CALLS && !at_level_0.is_cut)
-        out->about.at_level_0 = out->at_level_0;
+    struct text with_paper = text_begin(out->with_paper, sizeof out->with_paper);
+    repro_with_paper(&s->options->campaign, s->options->program, &with_paper);
+    if (!with_paper.is_cut) out->about.with_paper = out->with_paper;
     if (r->finding.divergence.is_found) out->about.nondeterminism = &r->nondeterminism;
     out->files = (struct failure_files){0};
 }
@@ -293,9 +292,9 @@ void run_findings_test_conditions(struct run_session *s) {
                      entry->line, entry->seeds[0]);
     }
     if (untested.length > 0)
-        verdict_add(&s->verdict, EXIT_PASSED, "known-conditions",
-                    "%s: with --no-shrink, a new bug may have met the conditions of%s by accident",
-                    list->path, seeds);
+        verdict_note(&s->verdict,
+                     "%s: with --no-shrink, a new bug may have met the conditions of%s by accident",
+                     list->path, seeds);
 }
 
 /* ---- the end ---- */

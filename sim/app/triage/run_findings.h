@@ -29,7 +29,7 @@ struct run_session {
 
 /* The last finding of the repetition, with all that is printed of it. */
 struct shown_finding {
-    char origin[96], command[OUTPUT_COMMAND_MAX], at_level_0[OUTPUT_COMMAND_MAX];
+    char origin[96], command[OUTPUT_COMMAND_MAX], with_paper[OUTPUT_COMMAND_MAX];
     struct option_values node_options;
     struct finding_context about;
     struct failure_files files;

@@ -29,7 +29,12 @@ void exemption_count_use(struct exemption_counts *counts, enum exemption_id exem
 void exemption_counts_add(struct exemption_counts *sum, const struct exemption_counts *counts) {
     for (int i = 0; i < EXEMPTION_COUNT; i++)
         for (int m = 0; m < EXEMPTION_MESSAGES_MAX; m++) sum->uses[i][m] += counts->uses[i][m];
-    for (int i = 0; i < MESSAGE_COUNT; i++) sum->cases[i] += counts->cases[i];
+}
+
+bool exemption_covers(enum message_id message) {
+    for (const struct exemption *e = exemption_table; e < exemption_table + EXEMPTION_COUNT; e++)
+        if (find_message(e, message) < e->message_count) return true;
+    return false;
 }
 
 uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption) {

@@ -28,15 +28,15 @@ struct exemption {
 };
 extern const struct exemption exemption_table[EXEMPTION_COUNT];
 
-/* Cases are counted only for the rules that have an exemption. */
 struct exemption_counts {
     uint64_t uses[EXEMPTION_COUNT][EXEMPTION_MESSAGES_MAX]; /* In the order of `messages`. */
-    uint64_t cases[MESSAGE_COUNT];
 };
 /* REQUIRES: the row of the exemption lists the message. */
 void exemption_count_use(struct exemption_counts *counts, enum exemption_id exemption,
                          enum message_id message);
 void exemption_counts_add(struct exemption_counts *sum, const struct exemption_counts *counts);
+/* True if some exemption can suppress the message. */
+bool exemption_covers(enum message_id message);
 /* The uses of the exemption for all of its messages. */
 uint64_t exemption_uses(const struct exemption_counts *counts, enum exemption_id exemption);
 

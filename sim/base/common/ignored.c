@@ -22,7 +22,18 @@ bool ignored_may_be_automatic(unsigned message) {
     return ignored_keeps_rules(message) && !message_has(message, RECURS);
 }
 
+bool ignored_selects_paper(const struct ignored *list) {
+    for (uint32_t i = 0; i < list->count; i++)
+        if (list->items[i].message == IGNORED_OUTSIDE_PAPER) return true;
+    return false;
+}
+
+bool ignored_is_outside_paper(const struct ignored *list, unsigned message) {
+    return message_table[message].basis != BASIS_PAPER && ignored_selects_paper(list);
+}
+
 bool ignored_covers(const struct ignored *list, unsigned message, unsigned variant) {
+    if (ignored_is_outside_paper(list, message)) return true;
     for (const struct ignored_signature *s = list->items; s < list->items + list->count; s++)
         if (s->message == message &&
             (s->variant == VARIANT_NONE || variant_includes(s->variant, variant)))
@@ -30,7 +41,15 @@ bool ignored_covers(const struct ignored *list, unsigned message, unsigned varia
     return false;
 }
 
+static const char *append(struct ignored *list, struct ignored_signature item) {
+    if (list->count == IGNORED_MAX) return "at most 16 signatures can be ignored";
+    list->items[list->count++] = item;
+    return NULL;
+}
+
 static const char *add(struct ignored *list, struct ignored_signature item) {
+    if (item.message == IGNORED_OUTSIDE_PAPER)
+        return ignored_selects_paper(list) ? NULL : append(list, item);
     if (!ignored_allows(item.message))
         return "that message is no early warning and no rule about availability; see 'raftsim list "
                "ignorable'";
@@ -38,10 +57,7 @@ static const char *add(struct ignored *list, struct ignored_signature item) {
         item.variant == VARIANT_ANOMALY_REPEATED)
         return "a run cannot continue after the final reads that select this variant; ignore the "
                "whole signature, or make the variant a known finding";
-    if (ignored_covers(list, item.message, item.variant)) return NULL;
-    if (list->count == IGNORED_MAX) return "at most 16 signatures can be ignored";
-    list->items[list->count++] = item;
-    return NULL;
+    return ignored_covers(list, item.message, item.variant) ? NULL : append(list, item);
 }
 
 bool ignored_has(const struct ignored *list, const struct violation *v) {
@@ -65,6 +81,8 @@ static bool is_named(struct ignored_signature item, const char *signature) {
 }
 
 const char *ignored_parse(struct ignored *list, const char *signature) {
+    if (strcmp(signature, IGNORED_OUTSIDE_PAPER_NAME) == 0)
+        return add(list, (struct ignored_signature){.message = IGNORED_OUTSIDE_PAPER});
     for (unsigned message = 0; message < MESSAGE_COUNT; message++) {
         const char *check = check_table[message_table[message].check].name;
         if (strncmp(signature, check, strlen(check)) != 0) continue;
@@ -78,6 +96,10 @@ const char *ignored_parse(struct ignored *list, const char *signature) {
 }
 
 void ignored_add_signature(struct text *out, struct ignored_signature item) {
+    if (item.message == IGNORED_OUTSIDE_PAPER) {
+        text_add(out, IGNORED_OUTSIDE_PAPER_NAME);
+        return;
+    }
     const struct violation_message *m = &message_table[item.message];
     text_add(out, "%s/%s", check_table[m->check].name, m->id);
     if (item.variant != VARIANT_NONE)

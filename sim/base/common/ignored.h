@@ -13,11 +13,15 @@ struct violation;
 
 enum { IGNORED_MAX = 16, IGNORED_SIGNATURE_SIZE = 96 };
 
+/* This item stands for all rules that assume a design. Files name it by IGNORED_OUTSIDE_PAPER_NAME. */
+enum { IGNORED_OUTSIDE_PAPER = UINT16_MAX };
+#define IGNORED_OUTSIDE_PAPER_NAME "all-but-paper"
+
 /* An empty list is all zeros, and so are unused items. */
 struct ignored {
     uint32_t count;
     struct ignored_signature {
-        uint16_t message; /* enum message_id */
+        uint16_t message; /* enum message_id, or IGNORED_OUTSIDE_PAPER */
         uint16_t variant; /* enum variant_id; VARIANT_NONE stands for all. */
     } items[IGNORED_MAX];
 };
@@ -30,6 +34,10 @@ bool ignored_keeps_rules(unsigned message);
 /* True if raftsim may ignore the message unasked, to look for a later finding. */
 bool ignored_may_be_automatic(unsigned message);
 
+/* True for the list of `--check paper`. */
+bool ignored_selects_paper(const struct ignored *list);
+/* True if that list leaves the message out. */
+bool ignored_is_outside_paper(const struct ignored *list, unsigned message);
 /* `variant` is an enum variant_id. */
 bool ignored_covers(const struct ignored *list, unsigned message, unsigned variant);
 bool ignored_has(const struct ignored *list, const struct violation *v);

@@ -6,6 +6,7 @@
 #include <stdarg.h>
 #include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
 struct text {
     char *out; /* Borrowed; always ends with a 0. */
@@ -50,5 +51,7 @@ void text_add_quoted(struct text *t, const char *word);
 /* Adds the word as a part of a file name, at most `max` bytes: letters, digits, '_', '-' and '.'
  * stay; any other byte becomes '_', and so does a first '-' or '.'. */
 void text_add_file_name(struct text *t, const char *word, size_t max);
+
+static inline const char *plural(uint64_t count) { return count == 1 ? "" : "s"; }
 
 #endif

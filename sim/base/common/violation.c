@@ -20,8 +20,8 @@ const struct check check_table[CHECK_COUNT] = {
 };
 
 const struct violation_message message_table[MESSAGE_COUNT] = {
-#define MESSAGE(check, symbol, id, class, needs, traits, template)                                 \
-    {CHECK_##check, CLASS_##class, needs, traits, id, template},
+#define MESSAGE(check, symbol, id, class, basis, judges, needs, traits, template)                  \
+    {CHECK_##check, CLASS_##class, BASIS_##basis, CASE_##judges, needs, traits, id, template},
 #include "check/properties/properties.def"
 };
 

@@ -110,10 +110,16 @@ enum message_id {
     MESSAGE_COUNT
 };
 
+enum case_id {
+#define CASE(id, ...) CASE_##id,
+#include "check/properties/properties.def"
+    CASE_COUNT
+};
+
 /* What a violation with the message means for the users of a cluster. */
 enum message_class {
     CLASS_OUTCOME, /* The harm has happened: a client can see it, or a term has two leaders. */
-    CLASS_EARLY_WARNING, /* An unsafe step has taken effect, but may not have harmed any client yet. */
+    CLASS_EARLY_WARNING, /* A step is unsafe in the usual design, but may not have harmed a client. */
     CLASS_AVAILABILITY, /* Something is late, needless or missing, but no result is wrong. */
     CLASS_INTERFACE,    /* The node has broken a contract with raftsim. */
     CLASS_RETIRED       /* No rule reports it any more, but stored files may name it. */
@@ -135,6 +141,8 @@ enum message_trait {
 struct violation_message {
     enum check_id check;
     enum message_class class;
+    enum { BASIS_PAPER, BASIS_USUAL } basis;
+    enum case_id judges;
     observable_set needs;
     uint32_t traits; /* enum message_trait */
     const char *id, *template;

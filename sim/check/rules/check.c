@@ -60,6 +60,7 @@ void checks_free(struct checks *k) {
 bool checks_add_machine(struct checks *k, const struct machine_impl *machine,
                         const struct machine_impl *model, bool is_own) {
     k->replicas = replicas_new(machine, model);
+    if (k->replicas != NULL) replicas_count_in(k->replicas, &k->found.cases);
     k->has_own_machine = is_own;
     return k->replicas != NULL;
 }
@@ -72,8 +73,9 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     limit_forget();
     real_inputs_forget();
     k->found = (struct findings){.enabled = enabled, .ignored = config->ignored};
-    k->own_exemptions = (struct exemption_counts){0};
-    k->exemptions = &k->own_exemptions;
+    k->cases = &k->found.cases;
+    k->found.skips_stages =
+        ignored_selects_paper(&config->ignored); /* Each stage assumes a design. */
     k->cluster = NULL;
     k->has_history = true;
     k->compare_at = 0;
@@ -171,6 +173,7 @@ void checks_compare(struct checks *k, const struct cluster *c) {
 
 void checks_conclude(struct checks *k, const struct cluster *c) {
     attach(k, c);
+    count_case(k, CASE_LIVENESS_PHASE);
     /* Without clients, a new leader need not commit the entries of earlier terms (5.4.2). */
     if (cluster_has_clients(c)) check_outcomes_conclude(k);
     check_goal_replies(k, c);
@@ -213,6 +216,7 @@ void checks_stalled(struct checks *k, const struct cluster *c, const struct stal
     const char *limit = k->found.undecided;
     k->found.undecided = NULL;
     if (k->found.skips_stages) k->found.ignored.count = 0; /* Clients must be served. */
+    count_case(k, CASE_LIVENESS_PHASE);
     check_goal_stalled(k, c, stall);
     findings_settle(&k->found);
     if (k->found.violation.is_found) withdraw_if_untimely(k, c);
@@ -247,4 +251,6 @@ const char *checks_undecided(const struct checks *k) { return k->found.undecided
 
 bool checks_are_at_limit(const struct checks *k) { return k->found.is_at_limit; }
 
-const struct exemption_counts *checks_exemptions(const struct checks *k) { return k->exemptions; }
+const struct case_counts *checks_cases(const struct checks *k) { return k->cases; }
+
+check_set checks_enabled(const struct checks *k) { return k->found.enabled; }

@@ -9,7 +9,7 @@
 #ifndef CHECK_H
 #define CHECK_H
 
-#include "base/common/exemption.h"
+#include "base/common/case_counts.h"
 #include "cluster/world/cluster.h"
 #include "findings.h"
 
@@ -93,7 +93,8 @@ bool checks_have_ignored_harm(const struct checks *k);
 /* True if the remaining stages of the liveness phase cannot be judged, as after an ignored stall. The
  * final requests must follow, and their stall is never ignored. */
 bool checks_skip_stages(const struct checks *k);
+check_set checks_enabled(const struct checks *k);
 /* The cases and the exemptions of the run so far. */
-const struct exemption_counts *checks_exemptions(const struct checks *k);
+const struct case_counts *checks_cases(const struct checks *k);
 
 #endif

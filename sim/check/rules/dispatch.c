@@ -332,6 +332,7 @@ bool dispatch_resume(struct checks *k) {
 void dispatch_record(struct checks *k, const struct cluster *c, const struct step_record *record) {
     struct observation o = {.cluster = c, .step = record, .before = record->before};
     const struct fact *fact = record->facts, *end = fact + record->fact_count;
+    if (fact < end) count_case(k, CASE_STEP);
     for (; fact < end && (!is_undecided(k) || dispatch_resume(k)); fact++) {
         o.fact = fact;
         o.node = fact->node;

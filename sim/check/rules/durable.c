@@ -48,6 +48,7 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
     if (!durable_is_probed(c))
         return (struct answer){unseen_has_view(k, id) ? cluster_view(c, id) : &everything, NULL};
     const struct probe *p = probe_durable(c, id);
+    count_case(k, CASE_PROBE);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
     const char *limit = p->is_too_long ? "a durable log that is longer than the simulator can hold"
                                        : panic_limit_reason(p->kind);

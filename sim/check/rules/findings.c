@@ -52,6 +52,9 @@ static void pass_over(struct findings *f, enum message_id message) {
         f->skips_stages = true;
         return;
     }
+    /* The rules of the paper rest on nothing else but the configurations, which node.h prescribes. */
+    const bool is_basis = m->check == CHECK_CONFIGURATION && (f->observables & SEES_STATUS);
+    if (ignored_is_outside_paper(&f->ignored, message) && !is_basis) return;
     if (f->lost_track == NULL) f->is_lost_on_request = true;
     findings_lose_track(f,
                         "an ignored warning, which a node of node.h can pass only with --level 3");
@@ -68,6 +71,9 @@ void findings_settle(struct findings *f) {
 }
 
 static struct violation *begin_report(struct findings *f, enum message_id message) {
+#ifdef ASSERTS_CASES /* Only tests do, because a wrong count must not hide a user's finding. */
+    assert(case_count_of(&f->cases, message) > 0);
+#endif
     findings_settle(f);
     bool may_be_ignored = f->ignored.count > 0 && ignored_allows(message);
     f->latest = may_be_ignored ? &f->pending : claim_slot(f, message);

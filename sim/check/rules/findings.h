@@ -2,6 +2,7 @@
 #ifndef FINDINGS_H
 #define FINDINGS_H
 
+#include "base/common/case_counts.h"
 #include "base/common/ignored.h"
 #include "base/common/violation.h"
 
@@ -31,6 +32,7 @@ struct findings {
     bool has_awaited_resend;    /* See checks_have_awaited_resend(). */
     bool has_asked_early;       /* See checks_have_early_request(). */
     struct ignored ignored;
+    struct case_counts cases;
     struct violation violation;
     struct violation postponed; /* The first violation of a postponing check. */
     struct violation minor;     /* The first minor one (violation.h), which ends no run. */
@@ -42,6 +44,8 @@ struct findings {
      * the compiler would no longer inline them. */
     struct violation_fields arguments;
 };
+
+static inline void findings_count(struct findings *f, enum case_id id) { f->cases.of[id]++; }
 
 /* Marks a function that only reports a violation. Its texts must not enlarge the stack frame of its rule. */
 #define REPORTER __attribute__((cold, noinline))

@@ -3,7 +3,6 @@
 #define SHADOW_H
 
 #include "base/common/config.h"
-#include "base/common/exemption.h"
 #include "check/clients/client_checker.h"
 #include "check/describe/performed_text.h"
 #include "check/log_tree/chain.h"
@@ -247,8 +246,8 @@ enum { CHECK_TERMS_MAX = 65536 };
 
 struct checks {
     struct findings found;
-    /* It points to `own_exemptions`, so that a rule which only reads the checks can count. */
-    struct exemption_counts *exemptions, own_exemptions;
+    struct case_counts
+        *cases; /* Those of `found`, so that a rule which only reads the checks can count. */
     const struct cluster *cluster; /* The one that is being observed. */
     struct replicas *replicas;     /* The state machines; NULL: the nodes have none. */
     bool has_own_machine;          /* The machine was asked for, and is in every run. */
@@ -295,16 +294,14 @@ static inline bool sees(const struct checks *k, observable_set facts) {
     return (k->found.observables & facts) == facts;
 }
 
-/* Counts a case of a rule that has exemptions, whether the rule then decides it or not. */
-static inline void count_case(const struct checks *k, enum message_id message) {
-    k->exemptions->cases[message]++;
-}
+/* Counts a situation in which a rule could fail, whether the rule then accepts it, exempts it or reports it. */
+static inline void count_case(const struct checks *k, enum case_id id) { k->cases->of[id]++; }
 /* Every exemption goes through this function, which counts its use for the message that it suppresses.
  * Ask as late as possible, ideally only if the rule would fail otherwise. */
 static inline bool is_exempt(const struct checks *k, enum exemption_id exemption,
                              enum message_id message, bool applies) {
     if (!applies || exemption == exemption_disabled) return false;
-    exemption_count_use(k->exemptions, exemption, message);
+    exemption_count_use(&k->cases->exemptions, exemption, message);
     return true;
 }
 

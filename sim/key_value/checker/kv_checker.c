@@ -353,6 +353,7 @@ static void check_change(const struct reply *r) {
 
 static void clear_verdict(struct kv_verdict *v) {
     v->count = 0;
+    v->has_compared = false;
     v->limit = NULL;
     v->variant = VARIANT_NONE;
 }
@@ -366,6 +367,7 @@ const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct k
     kv_id other = o->previous;
     while (other != 0 && kv_at(h, other)->revision != o->revision)
         other = kv_at(h, other)->previous;
+    k->verdict.has_compared = other != 0;
     if (other != 0 && strcmp(kv_at(h, other)->note, o->note) != 0)
         fail(&(struct reply){k, h, id, o, READS_ALL}, MESSAGE_CHECKSUM_DIFFERS,
              (kv_id[CITED_MAX]){id, other});

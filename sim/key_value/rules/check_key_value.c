@@ -6,7 +6,20 @@
 static void check_checksum(struct checks *k, const struct kv_history *h, kv_id id) {
     if (!(k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))) return;
     const struct kv_verdict *verdict = kv_checker_compare(&k->store, h, id);
+    if (verdict->has_compared) count_case(k, CASE_KV_CHECKSUM);
     if (verdict->count > 0 && k->miss.state != MISS_READING) kv_report_verdict(k, verdict);
+}
+
+static void count_reply(struct checks *k, const struct kv_history *h,
+                        const struct kv_operation *o) {
+    if (o->type == KV_EVENT || o->type == KV_PROGRESS) count_case(k, CASE_KV_WATCH);
+    if (o->type == KV_CALL || kv_is_open(o)) return;
+    count_case(k, CASE_KV_REPLY);
+    if (o->revision != 0 || o->store_revision != 0) count_case(k, CASE_KV_REVISION);
+    if (o->type != KV_GET && o->type != KV_CAS) return;
+    while (o->previous != 0 && !kv_sets_value(kv_at(h, o->previous)->type))
+        o = kv_at(h, o->previous);
+    if (o->previous != 0) count_case(k, CASE_KV_READ);
 }
 
 void check_key_value(struct checks *k, const struct observation *o) {
@@ -15,6 +28,7 @@ void check_key_value(struct checks *k, const struct observation *o) {
         findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
     if (kv_is_checksum(kv_at(h, o->fact->u.operation))) check_checksum(k, h, o->fact->u.operation);
     if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
+    count_reply(k, h, kv_at(h, o->fact->u.operation));
     k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
     const struct kv_verdict *verdict =
         kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));

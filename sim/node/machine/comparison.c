@@ -130,6 +130,7 @@ uint32_t comparison_recall(struct replicas *r, uint32_t record) {
     if (record + 1 == h->record_count || !comparison_start_empty(r, SCRATCH)) return REFERENCE;
     if (record == 0) return SCRATCH;
     struct replica *scratch = comparison_machine(r, SCRATCH);
+    comparison_count(r, CASE_MACHINE_LOAD);
     bool is_loaded = replica_load(scratch, history_data(h, bytes), bytes.size);
     if (is_loaded && history_equals(h, bytes, r->saved, comparison_save(r, SCRATCH)))
         return SCRATCH;

@@ -3,6 +3,7 @@
 #ifndef COMPARISON_H
 #define COMPARISON_H
 
+#include "base/common/case_counts.h"
 #include "base/common/violation.h"
 #include "history.h"
 
@@ -20,6 +21,7 @@ struct position {
 };
 
 struct replicas {
+    struct case_counts *counts; /* May be NULL. */
     const struct machine_impl *impl, *model;
     struct files_model files_model;
     uint32_t node_seed, start_count;
@@ -38,6 +40,9 @@ struct replicas {
 /* Keeps the first violation of the run. */
 __attribute__((cold)) void comparison_report(struct replicas *r, enum message_id message,
                                              struct violation_fields fields);
+static inline void comparison_count(struct replicas *r, enum case_id id) {
+    if (r->counts != NULL) r->counts->of[id]++;
+}
 #define REPORT(r, message, ...)                                                                    \
     comparison_report(r, message, (struct violation_fields){__VA_ARGS__})
 

@@ -18,6 +18,7 @@ static void compare(struct replicas *r, enum message_id message, const char *req
 }
 
 void model_advance(struct replicas *r) {
+    comparison_count(r, CASE_MODEL);
     const struct record *record = last_record(r);
     const struct history *h = &r->history;
     size_t size = comparison_apply(r, MODEL, record, &record->entry, r->again);
@@ -30,6 +31,7 @@ void model_advance(struct replicas *r) {
 }
 
 void model_query(struct replicas *r, const struct request *request) {
+    comparison_count(r, CASE_MODEL);
     size_t size = comparison_query(r, REFERENCE, request, r->reply);
     size_t model_size = comparison_query(r, MODEL, request, r->again);
     compare(r, MESSAGE_MODEL_QUERY_REPLY, request->bytes, request->size, r->reply, size,

@@ -27,6 +27,7 @@ static void check_recovery(struct replicas *r, uint32_t node) {
     struct position *p = &r->positions[node];
     const char *crash = reopen_last_crash(r, node);
     const char *event = crash != NULL ? crash : "a start without files";
+    comparison_count(r, CASE_MACHINE_RECOVERY);
     if (!comparison_start(r, node, event)) return;
     uint64_t index = replica_applied(comparison_machine(r, node));
     p->record = record_at(&r->history, index);

@@ -42,6 +42,8 @@ static bool add_record(struct replicas *r, struct record *record) {
            history_add(&r->history, record);
 }
 
+void replicas_count_in(struct replicas *r, struct case_counts *counts) { r->counts = counts; }
+
 void replicas_set_files_model(struct replicas *r, struct files_model model) {
     r->files_model = model;
 }
@@ -124,6 +126,7 @@ static void load(struct replicas *r, uint32_t node, uint32_t record, const void 
     uint64_t index = r->history.records[record].entry.index;
     p->applied = record;
     if (r->impl->open != NULL && p->record >= record) return;
+    comparison_count(r, CASE_MACHINE_LOAD);
     reopen_begin_change(p, record);
     if (!replica_load(comparison_machine(r, node), bytes, size)) {
         REPORT(r, MESSAGE_LOAD_FAILED, .node = node, .index = index, .event = event);
@@ -210,6 +213,7 @@ static void execute(struct replicas *r, uint32_t node, const struct record *reco
     size_t size = comparison_apply(r, node, record, entry, r->reply);
     bool has_reply = history_equals(h, record->reply, r->reply, size);
     bool has_state = comparison_has_state(r, node);
+    comparison_count(r, entry->is_again ? CASE_MACHINE_RETRY : CASE_MACHINE_COMMAND);
     if (has_reply && has_state) {
         *called = NULL;
         return;
@@ -241,6 +245,7 @@ static void apply_again(struct replicas *r, uint32_t node, const struct replica_
 static void check_invariant(struct replicas *r, uint32_t node, const struct replica_entry *entry) {
     char text[MACHINE_TEXT_MAX];
     size_t size = replica_invariant(comparison_machine(r, node), r->reply);
+    comparison_count(r, CASE_MACHINE_INVARIANT);
     if (size == 0) return;
     if (size > sizeof r->reply) {
         REPORT(r, MESSAGE_MACHINE_OVERFLOW, .function = "invariant", .size = size,
@@ -284,6 +289,7 @@ void replicas_query(struct replicas *r, uint32_t node, uint64_t operation) {
         return;
     uint32_t others[] = {comparison_recall(r, p->record), node};
     size_t size = comparison_query(r, node, &request, r->reply);
+    comparison_count(r, CASE_MACHINE_QUERY);
     for (int i = 0; i < 2; i++) {
         size_t other_size = comparison_query(r, others[i], &request, r->again);
         if (other_size == size && memcmp(r->again, r->reply, size) == 0) continue;

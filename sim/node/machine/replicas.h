@@ -24,6 +24,9 @@ void replicas_free(struct replicas *r);
 /* Applies to the files of machines that start later. */
 void replicas_set_files_model(struct replicas *r, struct files_model model);
 /* Begins a run. Commands that nobody has named follow from `node_seed`; 0: they are the plainest. */
+/* From now on, the cases of the rules are counted there. */
+struct case_counts;
+void replicas_count_in(struct replicas *r, struct case_counts *counts);
 void replicas_reset(struct replicas *r, uint32_t node_seed);
 /* Stops all machines. The texts and replies of the run stay available. */
 void replicas_stop(struct replicas *r);

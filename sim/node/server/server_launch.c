@@ -2,7 +2,6 @@
 
 #include <elf.h>
 #include <errno.h>
-#include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -13,6 +12,7 @@
 #include "base/common/shortage.h"
 #include "base/os/go_functions.h"
 #include "base/os/path.h"
+#include "base/os/warning.h"
 #include "node/host/real_inputs.h"
 #include "server_placeholders.h"
 
@@ -33,7 +33,7 @@ struct launch {
     enum link_role role;
     char *out;
     size_t size;    /* It may exceed the room in `out`. */
-    uint64_t *hash; /* May be NULL. */
+    uint64_t *hash; /* NULL except in launch_check(), which also warns. */
     struct text *problem;
 };
 
@@ -116,27 +116,6 @@ static bool is_binary(const char *path) {
     return path_peek(path, magic, SELFMAG) == SELFMAG && memcmp(magic, ELFMAG, SELFMAG) == 0;
 }
 
-/* launch_check() is the only caller with a hash. A description may name one program in many commands. */
-__attribute__((format(printf, 2, 3))) static void warn(const struct launch *l, const char *format,
-                                                       ...) {
-    enum { WARNINGS_MAX = 16 };
-    static uint64_t printed[WARNINGS_MAX];
-    char words[3 * PATH_MAX], line[sizeof words];
-    if (l->hash == NULL) return;
-    va_list arguments;
-    va_start(arguments, format);
-    vsnprintf(words, sizeof words, format, arguments);
-    va_end(arguments);
-    const uint64_t hash = XXH3_64bits(words, strlen(words));
-    size_t i = 0;
-    while (i < WARNINGS_MAX - 1 && printed[i] != 0 && printed[i] != hash) i++;
-    if (printed[i] == hash) return;
-    printed[i] = hash;
-    struct text t = text_begin(line, sizeof line);
-    text_add_printable(&t, words);
-    fprintf(stderr, "raftsim: warning: %s\n", line);
-}
-
 /* It prefers a binary, because the shims of version managers are scripts. As in a shell, a relative or empty entry
  * starts at the working directory. */
 static void search_path(const struct launch *l, const char *name, char out[LONG_PATH_SIZE]) {
@@ -156,11 +135,12 @@ static void search_path(const struct launch *l, const char *name, char out[LONG_
             stpcpy(out, path);
             if (first[0] == 0) stpcpy(first, path);
         }
-    if (is_binary(out) && strcmp(first, out) != 0)
-        warn(l,
-             "the shell would run %s, which is a script, so raftsim runs %s instead; put the "
-             "directory of the right binary first on the PATH",
-             first, out);
+    if (l->hash != NULL && is_binary(out) && strcmp(first, out) != 0)
+        warning_print(
+            "description",
+            "the shell would run %s, which is a script, so raftsim runs %s instead; put the "
+            "directory of the right binary first on the PATH",
+            first, out);
 }
 
 /* Locks are found by their names. A dynamic program finds those of pthreads in its C library. */
@@ -177,10 +157,11 @@ static void check_symbols(const struct launch *l, const char *path, const char *
     struct elf_image file;
     if (l->hash == NULL || !elf_map(path, &file)) return;
     if (hides_locks(&file))
-        warn(l,
-             "%s has no symbols, so raftsim can neither stall a thread at a lock nor suspend a "
-             "loop around one; build it without stripping",
-             name);
+        warning_print(
+            "description",
+            "%s has no symbols, so raftsim can neither stall a thread at a lock nor suspend a "
+            "loop around one; build it without stripping",
+            name);
     munmap(file.bytes, file.size);
 }
 

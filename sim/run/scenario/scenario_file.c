@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/warning.h"
 #include "scenario_parse.h"
 #include "setup.h"
 
@@ -96,7 +97,7 @@ static const char *problem_of(const char *text, size_t size) {
     return is_marked || is_wide ? "the file is text in UTF-16; save it as UTF-8" : NULL;
 }
 
-static void warn_of_masks(const char *path, const struct scenario *s, FILE *out) {
+static void warn_of_masks(const char *path, const struct scenario *s) {
     struct cluster_config config = setup_read(s, 1).settings.config;
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     if (cluster != NULL) config.nodes = (uint32_t)cluster->size_max;
@@ -110,7 +111,7 @@ static void warn_of_masks(const char *path, const struct scenario *s, FILE *out)
         if (setting_apply(field, 0, scenario_text(s, line->value), &given, &t) &&
             setting_misses_nodes(field, config_get(&given.config, field),
                                  config.nodes + config.spares, &t))
-            fprintf(out, "%s:%u: warning: %s\n", path, line->line, warning);
+            warning_print("options", "%s:%u: %s", path, line->line, warning);
     }
 }
 
@@ -123,7 +124,7 @@ bool scenario_load_text(const char *path, struct scenario *out, char **text, siz
     if (*text == NULL && errno == EFBIG) problem = "the file is larger than 64 MiB";
     if (problem != NULL) fprintf(errors, "raftsim: %s: %s\n", path, problem);
     if (problem == NULL && scenario_parse(*text, *size, out, &found)) {
-        warn_of_masks(path, out, errors);
+        warn_of_masks(path, out);
         return true;
     }
     if (problem == NULL) show_errors(path, *text, *size, &found, errors);

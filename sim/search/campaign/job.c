@@ -94,6 +94,14 @@ static void play_expecting_crash(struct play_call *a) {
     snprintf(a->result->text, sizeof a->result->text, "a node hangs");
 }
 
+void judged_add(struct judged *sum, const struct judged *more) {
+    case_counts_add(&sum->cases, &more->cases);
+    sum->has_lost_track |= more->has_lost_track;
+    sum->enabled = more->enabled;
+    sum->ignored = more->ignored;
+    sum->level = more->level;
+}
+
 static void play_seed(const struct job *job, struct simulator *s, struct job_result *out) {
     struct play_call a = {.job = job, .simulator = s, .result = &out->play};
     a.options.seed = out->seed;
@@ -107,6 +115,10 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
     out->runs++;
     out->ignored_harm += checks_have_ignored_harm(s->checks);
+    judged_add(&out->judged,
+               &(struct judged){*checks_cases(s->checks), checks_lost_track(s->checks) != NULL,
+                                checks_enabled(s->checks), s->cluster->config.ignored,
+                                s->cluster->level});
     result_warnings_add(&out->warnings, s->cluster->results.items, s->cluster->results.count);
     out->steps += out->play.steps;
     out->clock_us += out->play.clock_us;

@@ -57,6 +57,17 @@ struct job job_of_scenario(const struct scenario *s, const struct node_impl *imp
 const char *job_name_of(const void *scenario, uint64_t operation);
 
 /* Written by the child, in shared memory. */
+/* What the runs of a scenario have judged. Its statements can narrow the options. */
+struct judged {
+    struct case_counts cases;
+    bool has_lost_track;
+    check_set enabled;
+    struct ignored ignored;
+    enum level level;
+};
+
+void judged_add(struct judged *sum, const struct judged *more);
+
 struct job_result {
     struct subprocess_progress progress;
     struct cluster_place place;
@@ -73,6 +84,7 @@ struct job_result {
     uint64_t runs;         /* The number of seeds that were run. */
     uint64_t ignored_harm; /* Those with a wrong outcome whose signature is ignored. */
     struct result_warnings warnings;
+    struct judged judged;
     uint64_t steps, clock_us; /* Sums over them. */
     uint64_t leaked_bytes;    /* `finds_leaks`: the bytes that each run leaks. */
     uint64_t first_digest;    /* `is_repeated`: that of the first of the two runs. */

@@ -82,9 +82,9 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->rate.seeds == 0 || applies(list, e)) continue;
-        verdict_add(v, EXIT_PASSED, "known",
-                    "the rates that were measured with %s are not checked in a campaign with %s",
-                    name_options(e->rate.options), name_options(list->options));
+        verdict_note(v,
+                     "the rates that were measured with %s are not checked in a campaign with %s",
+                     name_options(e->rate.options), name_options(list->options));
         break;
     }
     return true;
@@ -138,22 +138,22 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
 }
 
 void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
-                                 bool warnings_are_errors, struct verdict *v) {
+                                 struct verdict *v) {
     char names[KNOWN_LINE_MAX];
     struct text t = text_begin(names, sizeof names);
-    enum exit_code code = EXIT_PASSED;
+    enum exit_code code = EXIT_UNREACHED;
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->is_excessive || !exceeds(list, e, observed_rate(e, sample, true))) continue;
         text_add(&t, "%s%s (%" PRIu64 " runs)", t.length > 0 ? ", " : "", e->name, e->count);
-        if (warnings_are_errors && e->rate.runs == 0)
-            code = exit_code_worse(code, exit_code_of_pattern(e->name));
+        if (e->rate.runs == 0) code = exit_code_worse(code, exit_code_of_pattern(e->name));
     }
     if (t.length == 0) return;
-    verdict_add(v, code, "rate",
-                "these entries exceed rates that were measured without the adversary's seeds: %s. "
-                "If those runs show the known bugs, measure again with --update-rates",
-                names);
+    verdict_add_warning(
+        v, code, "rate",
+        "these entries exceed rates that were measured without the adversary's seeds: %s. "
+        "If those runs show the known bugs, measure again with --update-rates",
+        names);
 }
 
 /* ---- rewriting ---- */

@@ -44,7 +44,7 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
 /* Adds a warning if rates are exceeded only with the adversary's seeds, which they leave out. If such a
  * rate is 0, the warning can be an error. */
 void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
-                                 bool warnings_are_errors, struct verdict *v);
+                                 struct verdict *v);
 
 /* Replaces the rates in the file by the counts of the campaign, and keeps all other bytes. If that is
  * impossible, the file stays as it is, and the verdict gets an error. */

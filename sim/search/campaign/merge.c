@@ -238,9 +238,9 @@ static void add_capabilities(struct merge *m, const char *line) {
 /* The earliest versions have none of these objects, and all omit what is 0. Before "exempted_cases"
  * existed, each use counted against the first message of its exemption. */
 static void add_exemptions(const char *line, struct exemption_counts *counts) {
-    const char *uses = json_member(line, "exemptions"), *cases = json_member(line, "rule_cases");
+    const char *uses = json_member(line, "exemptions");
     const char *exempted = json_member(line, "exempted_cases");
-    if (uses == NULL || cases == NULL) return;
+    if (uses == NULL) return;
     for (int i = 0; i < EXEMPTION_COUNT; i++) {
         const struct exemption *e = &exemption_table[i];
         const char *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
@@ -248,8 +248,24 @@ static void add_exemptions(const char *line, struct exemption_counts *counts) {
         for (uint32_t m = 0; of_rules != NULL && m < e->message_count; m++)
             counts->uses[i][m] += number_member(of_rules, message_signature(e->messages[m]).text);
     }
-    for (enum message_id i = 0; i < MESSAGE_COUNT; i++)
-        counts->cases[i] += number_member(cases, message_signature(i).text);
+}
+
+/* Releases up to 0.10.0 counted only the cases of rules with exemptions, by their signatures. */
+static void add_cases(const char *line, struct campaign_result *r) {
+    const char *cases = json_member(line, "cases"), *of_rules = json_member(line, "rule_cases");
+    const char *decoded = json_member(line, "decoded");
+    struct case_counts counts = {0};
+    for (int i = 0; i < CASE_COUNT && cases != NULL; i++)
+        counts.of[i] = number_member(cases, case_table[i].name);
+    for (int i = 0; i < DECODED_TOTAL_COUNT && decoded != NULL; i++)
+        counts.decoded[i] = number_member(decoded, decoded_total_names[i]);
+    for (enum message_id m = 0; m < MESSAGE_COUNT && cases == NULL && of_rules != NULL; m++) {
+        uint64_t *count = &counts.of[message_table[m].judges];
+        if (*count == 0) *count = number_member(of_rules, message_signature(m).text);
+    }
+    add_exemptions(line, &counts.exemptions);
+    case_counts_add(&r->tally.cases, &counts);
+    r->lacks_counts |= cases == NULL;
 }
 
 static void add_kinds(const char *line, struct tally *t) {
@@ -293,7 +309,6 @@ static bool add_counts(const char *line, struct tally *t) {
         if (most > t->most[i]) t->most[i] = most;
     }
     add_kinds(line, t);
-    add_exemptions(line, &t->exemptions);
     results_add_summary(&t->results, line);
     return names == known;
 }
@@ -385,6 +400,7 @@ static bool add_summary(struct merge *m, const struct merged_shard *summary) {
         r->tally.ignored_harm += number_member(line, "ignored_harm");
         r->continued += number_member(line, "continued");
         add_undecided(r, line);
+        add_cases(line, r);
         r->kills += number_member(line, "killed");
         uint64_t last = number_member(line, "seed_last");
         if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;

@@ -113,35 +113,22 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
     return true;
 }
 
-/* Every shard replays the same scenarios of known findings and loads the same libraries, so all
- * have the same notices about them. Each is kept once. */
-static void add_entry_notice(struct merge *m, const char *record, const char *kind,
-                             const char *text) {
-    uint64_t code = EXIT_VIOLATED;
-    for (size_t i = 0; i < m->verdict.notice_count; i++)
-        if (strcmp(m->verdict.notices[i].text, text) == 0) return;
-    json_number(json_member(record, "exit"), &code);
-    if (code != EXIT_PASSED && code != EXIT_USAGE && code != EXIT_UNREACHED) code = EXIT_VIOLATED;
-    verdict_add(&m->verdict, (enum exit_code)code, kind, "%s", text);
-}
+/* The notices that a merge cannot derive again from the totals. All shards load the same node and replay the same
+ * scenarios, so they have the same notices about those. Each is kept once, but merge.c counts those of "fault". */
+static const char *const kept_kinds[] = {
+    "unrepeated",       "slow-seed",     "known-scenario", "stale-entry",  "preemption",
+    "first-violation",  "fault",         "real-file",      "packet-bytes", "trial",
+    "election-timeout", "saved-failure", "options",        "description"};
 
-/* Other notices of a shard are derived again from the merged totals. */
-static void add_notice(struct merge *m, const char *record, enum exit_code code) {
+static void add_notice(struct merge *m, const char *record, uint64_t code) {
     char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
-    if (kind != NULL && text != NULL && strcmp(kind, "unrepeated") == 0)
-        verdict_add(&m->verdict, EXIT_NONDETERMINISTIC, "unrepeated", "%s", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "slow-seed") == 0)
-        verdict_add(&m->verdict, code, "slow-seed", "%s", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "known-scenario") == 0)
-        add_entry_notice(m, record, "known-scenario", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "stale-entry") == 0)
-        add_entry_notice(m, record, "stale-entry", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "preemption") == 0)
-        add_entry_notice(m, record, "preemption", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "first-violation") == 0)
-        verdict_add(&m->verdict, EXIT_PASSED, "first-violation", "%s", text);
-    if (kind != NULL && text != NULL && strcmp(kind, "fault") == 0)
-        verdict_add(&m->verdict, EXIT_PASSED, "fault", "%s", text);
+    json_number(json_member(record, "exit"), &code);
+    if (code > EXIT_NONDETERMINISTIC) code = EXIT_VIOLATED;
+    for (size_t i = 0; kind != NULL && text != NULL && i < sizeof kept_kinds / sizeof kept_kinds[0];
+         i++)
+        if (strcmp(kind, kept_kinds[i]) == 0 &&
+            (strcmp(kind, "fault") == 0 || !verdict_has_notice(&m->verdict, text)))
+            verdict_add(&m->verdict, (enum exit_code)code, kept_kinds[i], "%s", text);
     free(kind);
     free(text);
 }

@@ -17,6 +17,7 @@ struct batch_result {
     size_t broken_at;
     uint32_t skipped; /* The impossible actions of a regression test in the last seed. */
     struct result_warnings warnings;
+    struct judged judged;
 };
 
 struct scenario_batch {

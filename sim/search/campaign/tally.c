@@ -11,7 +11,7 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->events += result->events;
     tally->digest += result->digest;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) tally->counts[i] += result->counts[i];
-    exemption_counts_add(&tally->exemptions, &result->exemptions);
+    case_counts_add(&tally->cases, &result->cases);
     /* A run that failed may have ended before an attempt could succeed. */
     for (int i = 0; i < CAPABILITY_COUNT && !has_failed; i++)
         tally->attempted[i] += result->counts[capability_table[i].attempt] > 0;
@@ -108,7 +108,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     }
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     sum->opt_in_faults |= tally->opt_in_faults;
-    exemption_counts_add(&sum->exemptions, &tally->exemptions);
+    case_counts_add(&sum->cases, &tally->cases);
     result_counts_merge(&sum->results, &tally->results);
     recovery_times_merge(&sum->recovery, &tally->recovery);
     tally_add_sequences(sum, tally->completions, tally->most);

@@ -19,7 +19,7 @@ struct tally {
         uint64_t runs, findings, reached; /* `findings` includes known ones. */
         uint32_t aim;                     /* Bit i: the node can show point i of the kind's aim. */
     } kinds[PROFILE_COUNT];
-    struct exemption_counts exemptions;
+    struct case_counts cases;
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
     uint32_t opt_in_faults;               /* Those of any passing run (circumstances.h). */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */

@@ -7,33 +7,76 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
 
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
  * happened in every second run, 30 runs would cause a false warning once in 10^9 campaigns. */
 enum { ATTEMPTED_RUNS_MIN = 30 };
 
-void verdict_add(struct verdict *v, enum exit_code code, const char *kind, const char *format,
-                 ...) {
-    struct notice notice = {.kind = kind, .code = code};
-    va_list args;
-    va_start(args, format);
-    if (vasprintf(&notice.text, format, args) < 0) exit_if_null(NULL);
-    va_end(args);
+__attribute__((format(printf, 1, 0))) static char *format_text(const char *format, va_list args) {
+    char *text;
+    if (vasprintf(&text, format, args) < 0) exit_if_null(NULL);
+    return text;
+}
+
+/* A new bug may be the reason why the scenario of an entry no longer shows its finding, so such an error sets the
+ * exit code only if nothing else has failed. The shards of released versions report it as a known-scenario. */
+static bool is_stale(const struct notice *n) {
+    return strcmp(n->kind, "stale-entry") == 0 ||
+           (n->code == EXIT_USAGE && strcmp(n->kind, "known-scenario") == 0);
+}
+
+static void append(struct verdict *v, struct notice notice) {
     v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
     v->notices[v->notice_count++] = notice;
-    /* The shards of released versions report a stale entry as a known-scenario. */
-    bool is_stale = strcmp(kind, "stale-entry") == 0 ||
-                    (code == EXIT_USAGE && strcmp(kind, "known-scenario") == 0);
-    if (!is_stale) v->code = exit_code_worse(code, v->code);
+    if (!is_stale(&notice)) v->code = exit_code_worse(notice.code, v->code);
 }
 
-void verdict_fail_stale_entries(struct verdict *v) {
+void verdict_add(struct verdict *v, enum exit_code code, const char *kind, const char *format,
+                 ...) {
+    va_list args;
+    va_start(args, format);
+    append(v,
+           (struct notice){kind, code, format_text(format, args), .strict_code = EXIT_UNREACHED});
+    va_end(args);
+}
+
+void verdict_add_warning(struct verdict *v, enum exit_code strict_code, const char *kind,
+                         const char *format, ...) {
+    va_list args;
+    va_start(args, format);
+    append(v, (struct notice){kind, EXIT_PASSED, format_text(format, args),
+                              .strict_code = strict_code});
+    va_end(args);
+}
+
+void verdict_note(struct verdict *v, const char *format, ...) {
+    va_list args;
+    va_start(args, format);
+    v->notes = exit_if_null(realloc(v->notes, (v->note_count + 1) * sizeof *v->notes));
+    v->notes[v->note_count++] = format_text(format, args);
+    va_end(args);
+}
+
+bool verdict_has_notice(const struct verdict *v, const char *text) {
     for (size_t i = 0; i < v->notice_count; i++)
-        if (strcmp(v->notices[i].kind, "stale-entry") == 0) v->notices[i].code = EXIT_USAGE;
+        if (strcmp(v->notices[i].text, text) == 0) return true;
+    return false;
 }
 
-void verdict_conclude(struct verdict *v) {
+void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
+    const struct warning *w;
+    for (size_t i = 0; (w = warning_at(i)) != NULL; i++)
+        if (!verdict_has_notice(v, w->text))
+            append(v, (struct notice){w->kind, EXIT_PASSED, exit_if_null(strdup(w->text)),
+                                      EXIT_UNREACHED, .is_shown = true});
+    for (size_t i = 0; i < v->notice_count && warnings_are_errors; i++) {
+        struct notice *n = &v->notices[i];
+        if (n->code != EXIT_PASSED) continue;
+        n->code = is_stale(n) ? EXIT_USAGE : n->strict_code;
+        if (!is_stale(n)) v->code = exit_code_worse(n->code, v->code);
+    }
     for (size_t i = 0; i < v->notice_count && v->code == EXIT_PASSED; i++)
         v->code = v->notices[i].code;
 }
@@ -43,7 +86,7 @@ void verdict_add_finding(struct verdict *v, const struct finding *finding) {
 }
 
 void verdict_check_known(struct verdict *v, const struct campaign_result *result) {
-    if (result->known > 0 && result->known == result->tally.runs)
+    if (result->known > 1 && result->known == result->tally.runs)
         verdict_add(v, EXIT_PASSED, "known", "every run ended early, at a known finding");
 }
 
@@ -57,17 +100,19 @@ void verdict_check_undecided(struct verdict *v, const struct campaign_result *r,
                 r->undecided, r->tally.runs, percent, r->undecided_reason, again);
 }
 
-/* The campaigns of servers are short, so a few runs are enough for a warning, but not for an error. */
-static void check_operations(struct verdict *v, const struct tally *tally, bool is_error) {
+/* The campaigns of servers are short, so a few runs are enough for a note, but not for a warning. */
+static void check_operations(struct verdict *v, const struct tally *tally) {
     enum { FAILURES_MIN = 10 };
     const uint64_t passed = tally->runs - tally->failures;
     for (uint32_t i = 0; i < tally->results.count && passed > 0; i++) {
         const struct result_count *r = &tally->results.items[i];
         if (r->successes > 0 || r->failures < FAILURES_MIN || result_is_warning(r)) continue;
-        verdict_add(v, is_error && passed >= ATTEMPTED_RUNS_MIN ? EXIT_UNREACHED : EXIT_PASSED,
-                    "capability", "%s never succeeded in %" PRIu64 " attempts%s%s", r->name,
-                    r->failures, r->errors[0].count > 0 ? "; its commonest error: " : "",
-                    r->errors[0].text);
+        char line[RESULT_WARNING_SIZE];
+        snprintf(line, sizeof line, "%s never succeeded in %" PRIu64 " attempts%s%s", r->name,
+                 r->failures, r->errors[0].count > 0 ? "; its commonest error: " : "",
+                 r->errors[0].text);
+        if (passed >= ATTEMPTED_RUNS_MIN) verdict_add(v, EXIT_PASSED, "capability", "%s", line);
+        else verdict_note(v, "%s", line);
     }
 }
 
@@ -81,17 +126,16 @@ static void check_clients(struct verdict *v, const struct result_counts *results
     }
 }
 
-void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally,
-                                bool is_error) {
+void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally) {
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
         const struct capability *c = &capability_table[i];
         if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
         if (capability_has_worked(c, tally->counts)) continue;
-        verdict_add(v, is_error ? EXIT_UNREACHED : EXIT_PASSED, "capability",
+        verdict_add(v, EXIT_PASSED, "capability",
                     "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
                     c->name, tally->attempted[i]);
     }
-    check_operations(v, tally, is_error);
+    check_operations(v, tally);
     check_clients(v, &tally->results);
     if (tally->counts[COVERAGE_SHUTDOWN_KILLED] > 0)
         verdict_add(v, EXIT_PASSED, "shutdown",
@@ -100,19 +144,21 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
                     tally->counts[COVERAGE_SHUTDOWN_KILLED]);
 }
 
+#define NEVER_HAPPENED "the node declares %s, but this fault never happened"
+
 /* The rarest of these faults is in about one seed of 100, and other profiles leave some out by design.
- * The options may rule a fault out on purpose, so this is never an error. */
+ * An option may rule a fault out on purpose. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally) {
     enum { RUNS_MIN = 1000 };
     if (tally->runs - tally->failures < RUNS_MIN || c->request.profile != PROFILE_DEFAULT) return;
     const uint32_t missed = node_declarations(c->impl)->capabilities & ~tally->opt_in_faults;
     for (const struct declared_fault *fault = declared_faults; fault->flag != 0; fault++)
-        if (missed & fault->flag)
-            verdict_add(v, EXIT_PASSED, "fault",
-                        "the node declares %s, but this fault never happened", fault->name);
+        if ((missed & fault->flag) && c->override_count > 0)
+            verdict_note(v, NEVER_HAPPENED, fault->name);
+        else if (missed & fault->flag)
+            verdict_add(v, EXIT_PASSED, "fault", NEVER_HAPPENED, fault->name);
 }
 
-/* The file may be only a log, so this is never an error. */
 void verdict_check_real_files(struct verdict *v, const struct campaign_result *result) {
     if (result->real_file[0] == 0) return;
     char path[REAL_FILE_PATH_SIZE];
@@ -132,25 +178,26 @@ void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result 
                 "the instruction rdrand");
 }
 
-/* A correct node may need an exemption in every case, so this is never an error. */
-void verdict_check_exemptions(struct verdict *v, const struct exemption_counts *counts,
-                              bool names_them) {
-    enum { CASES_MIN = 100, PERCENT_MIN = 95 };
-    FOR_EACH_MESSAGE (m) {
-        const uint64_t cases = counts->cases[m];
-        const struct exempted_cases exempted = exemption_cases_of(counts, m, EFFECT_SAFE);
-        if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;
-        char detail[160] = " (see -v)";
-        if (names_them)
-            snprintf(detail, sizeof detail, ", most often by %s; see 'raftsim list exemptions'",
-                     exempted.most_used->name);
-        verdict_add(v, EXIT_PASSED, "exemption",
-                    "the rule %s was exempted in nearly all of its %" PRIu64 " cases%s",
-                    message_signature(m).text, cases, detail);
-    }
+/* A server may put several writes into one entry, and a short run need have no election. */
+void verdict_check_decoder(struct verdict *v, const struct case_counts *counts, uint64_t runs) {
+    enum { WRITES_MIN = 10, WRITES_PER_ENTRY_MAX = 10, RUNS_MIN = 5 };
+    const uint64_t writes = counts->decoded[DECODED_WRITES], votes = counts->of[CASE_WIRE_VOTE];
+    const uint64_t entries = counts->decoded[DECODED_ENTRIES],
+                   commits = counts->decoded[DECODED_COMMITS];
+    const bool lacks_entries =
+        (entries < commits ? entries : commits) * WRITES_PER_ENTRY_MAX < writes;
+    if (writes < WRITES_MIN || !(lacks_entries || (votes == 0 && runs >= RUNS_MIN))) return;
+    verdict_add(v, EXIT_PASSED, "decoder",
+                "%" PRIu64 " writes succeeded, but the decoder has found only %" PRIu64
+                " entries, the commits of %" PRIu64 ", and %" PRIu64
+                " votes; it may skip some messages, or follow another Raft group",
+                writes, entries, commits, votes);
 }
 
 void verdict_free(struct verdict *v) {
     for (size_t i = 0; i < v->notice_count; i++) free(v->notices[i].text);
     free(v->notices);
+    for (size_t i = 0; i < v->note_count; i++) free(v->notes[i]);
+    free(v->notes);
+    claims_free(&v->claims);
 }

@@ -172,6 +172,9 @@ static void read_totals(struct fuzzer *f, const char *text) {
     f->totals.passed = strtoull(text, &rest, 10);
     f->totals.undecided = strtoull(rest, &rest, 10);
     f->totals.steps = strtoull(rest, &rest, 10);
+    for (int i = 0; i < CASE_COUNT; i++) f->totals.cases.of[i] = strtoull(rest, &rest, 10);
+    for (int i = 0; i < DECODED_TOTAL_COUNT; i++)
+        f->totals.cases.decoded[i] = strtoull(rest, &rest, 10);
     f->totals_time = clock_seconds();
 }
 

@@ -15,6 +15,7 @@
 #include <limits.h>
 #include <stdio.h>
 
+#include "base/common/case_counts.h"
 #include "base/os/subprocess.h"
 #include "search/campaign/campaign_parameters.h"
 #include "search/campaign/finding.h"
@@ -53,6 +54,7 @@ struct fuzzer_options {
 struct fuzzer_totals {
     uint64_t passed, undecided; /* Runs. */
     uint64_t steps;
+    struct case_counts cases; /* The uses of exemptions are left out. */
 };
 
 struct fuzzer {

@@ -6,7 +6,7 @@ import pytest
 def warnings(sim, node, file, mode):
     """The campaign also has inherited files open, among them its standard error, and writes files of its own."""
     result = sim.shell(f"FILE={file} MODE={mode} PYTHON='{sys.executable}' raftsim run --node {node} --seeds 1..4 --steps 50 -j 2 "
-                       "--warnings-as-errors --check-determinism --junit junit.xml --format json 7>inherited 2>errors")
+                       "--check-determinism --junit junit.xml --format json 7>inherited 2>errors")
     return [warning["text"] for warning in result.records("warning") if warning["kind"] == "real-file"]
 
 

@@ -98,4 +98,4 @@ def test_the_page_has_the_faults_and_needs_no_option_for_its_details(sim):
     counts = sim.json("run --node hosted:raft --level 1 --seeds 1..10").summary["sometimes"]
     text = page(sim)
     assert f"<dt>crashes</dt><dd>{counts['crash']}</dd>" in text
-    assert "not checked: logs" in text and "checks that are off" in text and "see -v" not in text
+    assert "(logs are hidden)" in text and "checks that are off" in text and "see -v" not in text

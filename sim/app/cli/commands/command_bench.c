@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 
 #include "base/common/json_writer.h"
+#include "base/os/warning.h"
 #include "commands.h"
 #include "search/bench/bench_checkpoint.h"
 #include "search/bench/bench_step.h"
@@ -109,6 +110,6 @@ enum exit_code command_bench(const struct options *o) {
     for (uint32_t i = 0; i < checkpoint_count; i++)
         show_checkpoint(&checkpoints[i], o->common.format);
     if (!is_settled)
-        fprintf(stderr, "raftsim: warning: the timings vary too much; repeat on an idle machine\n");
+        warning_print("timings", "the timings vary too much; repeat on an idle machine");
     return EXIT_PASSED;
 }

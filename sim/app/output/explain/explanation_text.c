@@ -6,6 +6,7 @@
 
 #include "app/output/explanation.h"
 #include "app/output/output.h"
+#include "base/common/case_counts.h"
 #include "base/common/exemption.h"
 #include "base/common/spelling.h"
 #include "check/rules/observables.h"
@@ -209,6 +210,8 @@ static void print_message(enum message_id message) {
     t = text_begin(line, sizeof line);
     add_needs(&t, message);
     output_wrapped(stdout, "Needs: ", line);
+    output_wrapped(stdout, "Judged when: ", case_table[message_table[message].judges].meaning);
+    printf("In --check paper: %s\n", message_table[message].basis == BASIS_PAPER ? "yes" : "no");
 }
 
 static void print_signatures(enum check_id check) {
@@ -266,8 +269,7 @@ static void print_topic(const struct topic *topic, bool is_verbose) {
     print_source(check->section);
     if (is_signature) print_message(topic->message);
     if (variant_name(topic) != NULL) output_wrapped(stdout, "Variant: ", variant_meaning(topic));
-    const char *note =
-        is_signature ? explanation_of_class(message_table[topic->message].class) : NULL;
+    const char *note = is_signature ? explanation_of_class(topic->message) : NULL;
     if (note != NULL && explanation_design(topic->variant) == NULL)
         output_wrapped(stdout, "Note: ", note);
     print_parts(topic, is_verbose);

@@ -6,10 +6,10 @@
 #include <string.h>
 #include <sys/stat.h>
 
+#include "app/output/claims_output.h"
 #include "app/output/differential_output.h"
 #include "app/output/finding_output.h"
 #include "app/output/summary_output.h"
-#include "app/output/unchecked_output.h"
 #include "base/common/json_reader.h"
 #include "base/os/path.h"
 
@@ -125,7 +125,8 @@ static void put_verdict(struct json_writer *w, const struct summary *s, const st
     for (size_t i = 0; i < v->notice_count; i++)
         output_line(
             out, v->notices[i].code == EXIT_PASSED ? "warning: " : "error: ", v->notices[i].text);
-    if (s != NULL) summary_print_caveats(out, s);
+    claims_print_unchecked(out, &v->claims, false);
+    claims_print_notes(out, v);
     put_caveats(w, &b);
 }
 
@@ -155,7 +156,7 @@ static void put_faults(struct json_writer *w, const struct tally *t) {
     json_close(w);
 }
 
-static void put_totals(struct json_writer *w, const struct summary *s) {
+static void put_totals(struct json_writer *w, const struct summary *s, const struct verdict *v) {
     struct output_buffer b;
     summary_print_settings(output_buffer_begin(&b), s);
     put_buffer(w, "settings", &b);
@@ -163,7 +164,7 @@ static void put_totals(struct json_writer *w, const struct summary *s) {
     put_buffer(w, "achieved", &b);
     summary_print_coverage(output_buffer_begin(&b), &s->result->tally);
     put_buffer(w, "coverage", &b);
-    unchecked_print(output_buffer_begin(&b), s->campaign, &s->result->tally.exemptions, true);
+    claims_print_unchecked(output_buffer_begin(&b), &v->claims, true);
     put_buffer(w, "unchecked", &b);
     put_faults(w, &s->result->tally);
     json_put_string(w, "build", s->build);
@@ -182,7 +183,7 @@ bool campaign_record_save(const char *directory, const struct summary *summary,
     if (out == NULL) return false;
     struct record r = {json_begin_line(out, NULL), directory, groups};
     put_verdict(&r.json, summary, verdict);
-    if (summary != NULL) put_totals(&r.json, summary);
+    if (summary != NULL) put_totals(&r.json, summary, verdict);
     put_signatures(&r, summary);
     json_end_line(&r.json);
     return store_close(&store, out, true, error);

@@ -29,7 +29,7 @@ void check_apply_committed(struct checks *k) {
         uint64_t index = ++chain->compared;
         const struct chain_entry *e = chain_at(chain, index);
         if (index <= k->tree.base || record_of(k, e->record)->body == TREE_UNKNOWN) continue;
-        count_case(k, MESSAGE_COMMAND_NOT_APPLIED);
+        count_case(k, CASE_APPLIED_COMMIT);
         if (e->is_skipped && !may_be_skipped(k, e)) apply_report_passed(k, index);
         if (e->command != 0 && e->command != record_of(k, e->record)->command)
             apply_report_uncommitted_command(k, e->applied, index, e->command);
@@ -52,6 +52,7 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
     enum node_verdict verdict = o->fact->u.applied.verdict;
     uint64_t index = o->fact->u.applied.index, previous = n->applied;
     if (!is_in_reach(k, index)) return false;
+    count_case(k, CASE_APPLICATION);
     if (index <= previous) {
         apply_report_order(k, o);
         return false;
@@ -62,6 +63,7 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
     bool is_first = index > k->chain.applied;
     if (is_first) chain_skip(&k->chain, index - 1, origin_now(k, o));
     uint64_t skipped = chain_at(&k->chain, index - 1)->executed_at;
+    if (!is_first || skipped > previous) count_case(k, CASE_REPEATED_APPLICATION);
     if (skipped > previous) apply_report_skipped(k, o, skipped);
     if (is_first) {
         chain_apply(&k->chain, entry, verdict, origin_now(k, o));

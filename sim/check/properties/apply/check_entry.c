@@ -25,11 +25,13 @@ static bool check_verdict(struct checks *k, const struct observation *o) {
     }
     const struct chain_entry *e = chain_at(&k->chain, index);
     bool is_same = (e->verdict == NODE_EXECUTED) == (verdict == NODE_EXECUTED);
+    count_case(k, CASE_REPEATED_APPLICATION);
     if (index <= k->chain.applied && !is_same) apply_report_result(k, o);
     return false;
 }
 
 bool check_entry_apply(struct checks *k, const struct observation *o) {
+    count_case(k, CASE_APPLICATION);
     if (o->fact->u.applied.index != k->nodes[o->node].applied + 1) apply_report_order(k, o);
     if (is_of_chain(k, o->fact)) return check_verdict(k, o);
     apply_report_uncommitted_entry(k, o);

@@ -11,7 +11,6 @@ static void note_rollback(struct checks *k, const struct observation *o, uint64_
     uint64_t applied = n->applied;
     if (!sees(k, SEES_VOLATILE_MACHINE) && o->before->commit < applied) applied = o->before->commit;
     uint64_t executed_at = chain_at(&k->chain, applied)->executed_at;
-    count_case(k, MESSAGE_SNAPSHOT_ROLLBACK);
     if (index >= executed_at || n->rollback.from != 0) return;
     if (!is_exempt(k, EXEMPTION_BRIEF_ROLLBACK, MESSAGE_SNAPSHOT_ROLLBACK, true))
         apply_report_rollback(k, o, &n->provenance.restore, executed_at);
@@ -24,6 +23,7 @@ static void note_rollback(struct checks *k, const struct observation *o, uint64_
 void check_rollback_restore(struct checks *k, const struct observation *o) {
     const struct node_shadow *n = &k->nodes[o->node];
     uint64_t index = o->fact->u.restore.snapshot.index, commit = o->before->commit;
+    count_case(k, CASE_RESTORE);
     if (!sees(k, SEES_EVERY_STEP)) note_rollback(k, o, index);
     else if (index < n->applied && index < commit && o->step->effects->apply_to < commit)
         apply_report_rollback(k, o, &n->provenance.restore, n->applied);

@@ -48,7 +48,6 @@ static bool may_be_forwarded_twice(struct checks *k, const struct node_entry *en
 
 static void check_once(struct checks *k, const struct observation *o, bool is_again) {
     const struct node_entry *entry = &o->fact->u.applied.entry;
-    count_case(k, MESSAGE_EXECUTED_TWICE);
     if (is_again && !is_exempt(k, EXEMPTION_FORWARDED_TWICE, MESSAGE_EXECUTED_TWICE,
                                may_be_forwarded_twice(k, entry)))
         client_report_command(k, o, MESSAGE_EXECUTED_TWICE, number_of(entry->command));
@@ -57,27 +56,27 @@ static void check_once(struct checks *k, const struct observation *o, bool is_ag
 /* These come in any order. A scenario may also use one id twice, in its first logs or under a recorded name. */
 static void check_quoted(struct checks *k, const struct observation *o) {
     const uint64_t command = o->fact->u.applied.entry.command, index = o->fact->u.applied.index;
-    if (o->fact->u.applied.verdict == NODE_EXECUTED &&
-        client_checker_has_one_request(&k->outcomes, command))
-        check_once(k, o, chain_find_execution(&k->chain, command, index) != 0);
+    if (o->fact->u.applied.verdict != NODE_EXECUTED ||
+        !client_checker_has_one_request(&k->outcomes, command))
+        return;
+    count_case(k, CASE_EXECUTION);
+    check_once(k, o, chain_find_execution(&k->chain, command, index) != 0);
 }
 
-/* Every log has the commands of a client in the order of their numbers, even if the client does not
- * wait for answers or has given a command up. The client proposes in the order of its numbers, and
- * proposes copies of a command only before the next one. When a leader appends an entry, all
- * entries that come before it in any log that will ever hold it are there already (5.3): every log
- * has its entries in the order in which they were proposed. */
+/* In the usual design, a node appends a proposal at once or never. Every log then has the commands of a client in the
+ * order of their numbers, even if the client does not wait for answers or has given a command up (5.3). */
 static void check_executed(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     uint64_t command = fact->u.applied.entry.command, number = number_of(command);
     struct client_shadow *s = &k->clients[client_of(command)];
-    bool is_old = number <= s->number, is_again = may_be_executed(s, number);
-    bool is_far = is_old && s->number - number >= WINDOW;
-    if (sees(k, SEES_CLIENT_ORDER) && is_old && (is_far || !is_again))
+    const bool is_old = number <= s->number;
+    /* A command before the window may be late instead of repeated. */
+    const bool is_again = is_old && s->number - number >= WINDOW
+                              ? chain_find_execution(&k->chain, command, fact->u.applied.index) != 0
+                              : may_be_executed(s, number);
+    count_case(k, CASE_EXECUTION);
+    if (sees(k, SEES_CLIENT_ORDER) && is_old && !is_again)
         client_report_command(k, o, MESSAGE_COMMAND_REORDERED, s->number);
-    /* Where commands may be reordered, one before the window may be late instead of repeated. */
-    if (is_far && !sees(k, SEES_CLIENT_ORDER))
-        is_again = chain_find_execution(&k->chain, command, fact->u.applied.index) != 0;
     check_once(k, o, is_again);
     note_executed(s, number);
 }
@@ -85,6 +84,7 @@ static void check_executed(struct checks *k, const struct observation *o) {
 static void check_duplicate(struct checks *k, const struct observation *o) {
     uint64_t command = o->fact->u.applied.entry.command;
     const struct client_shadow *s = &k->clients[client_of(command)];
+    count_case(k, CASE_DUPLICATE);
     if (!may_be_executed(s, number_of(command)))
         client_report_command(k, o, MESSAGE_FALSE_DUPLICATE, s->number);
 }

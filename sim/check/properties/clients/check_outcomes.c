@@ -47,6 +47,7 @@ void check_outcomes_apply(struct checks *k, const struct observation *o) {
 
 void check_outcomes_answer(struct checks *k, const struct observation *o) {
     const uint64_t command = o->fact->u.applied.entry.command;
+    count_case(k, CASE_ACKNOWLEDGEMENT);
     if (sees(k, SEES_APPLIED_ENTRIES))
         client_checker_show(&k->outcomes,
                             (struct client_reply){command, OPERATION_COMMAND,
@@ -57,9 +58,10 @@ void check_outcomes_answer(struct checks *k, const struct observation *o) {
 
 void check_outcomes_refusal(struct checks *k, const struct observation *o) {
     const struct refusal *refusal = &o->fact->u.refusal;
-    if (refusal->is_definite)
-        report_command(k, client_checker_refuse(&k->outcomes, refusal->operation, refusal->is_late,
-                                                origin_now(k, o)));
+    if (!refusal->is_definite) return;
+    count_case(k, CASE_REFUSAL);
+    report_command(k, client_checker_refuse(&k->outcomes, refusal->operation, refusal->is_late,
+                                            origin_now(k, o)));
 }
 
 void check_outcomes_read(struct checks *k, const struct observation *o) {
@@ -73,6 +75,7 @@ void check_outcomes_serve(struct checks *k, const struct observation *o) {
     const uint64_t position = served_position(k, o);
     const struct client_verdict verdict =
         client_checker_serve(&k->outcomes, o->fact->u.read.handle, position, origin_now(k, o));
+    count_case(k, CASE_READ);
     if (verdict.fault != CLIENT_FAULT_NONE) client_report_stale_read(k, o, position, verdict);
 }
 

@@ -52,6 +52,7 @@ void check_applied_quorum(struct checks *k, const struct observation *o) {
         if (is_in_view(k, id, index, command) && probe_is_synced(c, id, index) &&
             (id != o->node || c->disks[id].pending == 0))
             durable |= node_bit(id);
+    count_case(k, CASE_COMMIT);
     const node_set turns[] = {node_bit(o->node), cluster_ids(c) & ~node_bit(o->node)};
     for (size_t i = 0; i < sizeof turns / sizeof turns[0]; i++)
         FOR_EACH_NODE (id, turns[i] & ~durable) {

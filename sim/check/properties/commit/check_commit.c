@@ -168,8 +168,7 @@ static void check_quorum(struct checks *k, const struct observation *o) {
     uint64_t index = o->after->commit, oldest = oldest_config_index(k, o);
     tree_id record = shadow_at(&k->nodes[o->node].memory, index);
     k->found.reach |= REACH_PROJECTIONS;
-    count_case(k, MESSAGE_OLD_TERM_ENTRY);
-    count_case(k, MESSAGE_TOO_FEW_COPIES);
+    count_case(k, CASE_COMMIT);
     if (record_of(k, record)->term != observed_commit_term(o) &&
         !is_exempt(k, EXEMPTION_OLD_ENTRY_EVERYWHERE, MESSAGE_OLD_TERM_ENTRY,
                    is_known_on_all_voters(k, o, record)) &&
@@ -229,8 +228,7 @@ static bool has_recovered_commit(const struct checks *k, const struct observatio
 static bool check_inferred_quorum(struct checks *k, const struct observation *o, bool is_hidden) {
     struct inferred_commit commit = {o->node, o->after->commit, 0};
     tree_id record = shadow_at(&k->nodes[o->node].memory, commit.index);
-    count_case(k, MESSAGE_OLD_TERM_ENTRY);
-    count_case(k, MESSAGE_TOO_FEW_COPIES);
+    count_case(k, CASE_COMMIT);
     const uint64_t oldest = inferred_commit_oldest_config(k, o->node);
     node_set durable = copies_of_commit(k, o, record, oldest);
     if (is_exempt(k, EXEMPTION_UNSEEN_COMMIT, MESSAGE_TOO_FEW_COPIES,
@@ -271,6 +269,7 @@ static void check_announced_commit(struct checks *k, const struct observation *o
     if (o->after->role != NODE_LEADER || e->term != term || record_of(k, e->record)->term == term)
         return;
     if (!shadow_holds(log, index) || shadow_at(log, index) != e->record) return;
+    count_case(k, CASE_COMMIT);
     if (!inferred_commit_was_accepted(k, (struct inferred_commit){o->node, index, 0}))
         commit_report_old_term(k, o, e->record);
 }
@@ -300,6 +299,8 @@ bool check_commit_step(struct checks *k, const struct observation *o) {
     uint64_t commit = o->after->commit;
     bool has_risen = commit > o->before->commit;
     k->nodes[o->node].early_commit = 0;
+    if (commit != o->before->commit || (o->changed_from != 0 && o->changed_from <= commit))
+        count_case(k, CASE_COMMIT_INDEX);
     if (commit < o->before->commit) commit_report_decrease(k, o);
     if (has_risen) k->nodes[o->node].provenance.committed = origin_now(k, o);
     if (has_risen && commit == k->chain.last && sees(k, SEES_COMMIT) && !sees(k, SEES_EVERY_STEP))
@@ -324,6 +325,7 @@ void check_commit_prefix(struct checks *k, const struct observation *o) {
     if (index <= o->before->commit && !is_rewritten) return;
     if (k->nodes[o->node].early_commit != 0) index = k->chain.last;
     if (index > k->chain.last && unseen_may_hide_commit(k, o, index)) index = k->chain.last;
+    if (o->after->role != NODE_LEADER && index > 0) count_case(k, CASE_ADOPTED_COMMIT);
     if (index > k->chain.last) commit_report_ahead(k, o);
     else if (!chain_is_held(&k->chain, &k->nodes[o->node].memory, index))
         commit_report_wrong_entry(k, o, index);

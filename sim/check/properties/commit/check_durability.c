@@ -44,7 +44,7 @@ static bool is_electable(struct checks *k, const struct node_members *members, s
 static void check_candidate(struct checks *k, node_id id, const struct log_shadow *log) {
     if (k->nodes[id].is_recovering || chain_is_held(&k->chain, log, k->chain.last)) return;
     struct log_key key = shadow_key(&k->tree, log);
-    count_case(k, MESSAGE_ELECTABLE);
+    count_case(k, CASE_INCOMPLETE_LOG);
     if (!is_electable(k, shadow_members(k, id, log), key)) return;
     if (is_exempt(k, EXEMPTION_APPLIED_CONFIGURATION, MESSAGE_ELECTABLE,
                   shadow_acts_on_apply(&k->nodes[id]) &&
@@ -70,6 +70,7 @@ void check_durability_probed(struct checks *k) {
     if (k->chain.last <= k->tree.base || !k->has_history) return;
     const struct witness_query query = {.voters = cluster_ids(k->cluster),
                                         .entry = chain_at(&k->chain, k->chain.last)->record};
+    count_case(k, CASE_INCOMPLETE_LOG);
     const struct witness w = witness_find(k, query);
     if (w.node != 0) durability_report_witness(k, w);
 }

@@ -26,6 +26,7 @@ void check_retention_step(struct checks *k, const struct observation *o) {
     if (n->synced_index > log->base &&
         chain_record_in(&k->chain, log, n->synced_index) != n->synced_record) {
         uint64_t index = k->chain.last;
+        count_case(k, CASE_DELETION);
         if (n->synced_index >= index && !chain_is_held(&k->chain, log, index) &&
             has_all_committed(k, n->synced_record, o->before->term))
             durability_report_deletion(k, o, index);

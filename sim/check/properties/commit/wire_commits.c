@@ -1,5 +1,6 @@
 /* wire_commits.c - derives what each leader may commit from the replies that have reached it. */
 #include "wire_commits.h"
+#include "check/describe/node_text.h"
 
 #include <assert.h>
 
@@ -87,14 +88,30 @@ void wire_judge_commit(struct wire_checker *w, wire_id id) {
     struct term_record *t = terms_find(&w->terms, m->term);
     assert(t != NULL && t->leader == m->source);
     if (m->commit > w->last_index) w->last_index = m->commit;
+    wire_note_total(w, DECODED_COMMITS, m->commit);
     if (m->commit <= w->commit_heard || m->commit <= t->committed.entry.index) return;
     const bool is_judged = w->voter_count > 1 && m->commit > w->unjudged_index;
+    if (is_judged) findings_count(w->found, CASE_WIRE_COMMIT);
     if (is_judged && m->commit > w->nodes[m->source].commit_proven) report(w, id, t);
     const struct log_key entry = {terms_term_at(&w->terms, t->tip.entry, m->commit), m->commit};
-    if (entry.term == 0) return;
+    if (entry.term == 0 || (m->kind == WIRE_SNAPSHOT && m->index_term != entry.term)) return;
     t->committed = (struct shown_entry){entry, id};
     /* Without its own copy, the leader would have had no majority, so it has promised that copy. */
     if (is_judged && entry.term == t->term &&
         node_set_count(counted(w, t, m->commit)) == wire_majority(w))
         t->promises[m->source] = t->committed;
+}
+
+/* A leader may count its own copy only once that is durable (D 10.2.1). No message shows when it has appended an entry,
+ * but the entry of a write cannot be older than its request. */
+void wire_judge_write(struct wire_checker *w, node_id node, uint64_t request_step) {
+    if (!w->judges_syncs || w->voter_count <= 1 || request_step <= w->unjudged_step) return;
+    node_set synced = 0;
+    FOR_EACH_NODE (id, node_set_up_to(w->voter_count))
+        if (w->nodes[id].synced_step >= request_step) synced |= node_bit(id);
+    findings_count(w->found, CASE_WIRE_WRITE);
+    if (node_set_count(synced) >= wire_majority(w)) return;
+    check_fail(w->found, MESSAGE_WIRE_UNSYNCED_WRITE, .node = node, .count = node_set_count(synced),
+               .size = w->voter_count, .voters = synced != 0 ? nodes_text(synced).text : NULL);
+    check_cite(w->found, request_step, node, "n%u got the write", node);
 }

@@ -7,5 +7,7 @@
 /* The acknowledgement arrives. */
 void wire_count_acknowledgement(struct wire_checker *w, wire_id id);
 void wire_judge_commit(struct wire_checker *w, wire_id id);
+/* A write that the node got in that step succeeds now. */
+void wire_judge_write(struct wire_checker *w, node_id node, uint64_t request_step);
 
 #endif

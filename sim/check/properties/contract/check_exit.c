@@ -38,6 +38,7 @@ void check_exit_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     if (c->has_changed) follow_removals(k, o);
     if (!c->processes[o->node].has_quit || k->nodes[o->node].was_wiped) return;
+    count_case(k, CASE_EXIT);
     const struct node_view *v = o->before;
     const node_id leader = v->role == NODE_LEADER     ? o->node
                            : v->role == NODE_FOLLOWER ? v->leader

@@ -8,7 +8,8 @@
 
 void check_election_unique(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->after->term);
-    if (sees(k, SEES_PROBES)) count_case(k, MESSAGE_VOTES_NOT_DURABLE);
+    count_case(k, CASE_VICTORY);
+    if (k->node_count > 1) count_case(k, CASE_LEADERSHIP);
     if (r != NULL && r->leader != o->node) election_report_two_leaders(k, o, r->leader);
 }
 
@@ -16,6 +17,7 @@ void check_election_named(struct checks *k, const struct observation *o) {
     const struct named_leader *named = &o->cluster->processes[o->node].named;
     if (named->id == 0 || named->term == 0) return;
     const struct leader_record *r = leader_of(k, named->term);
+    if (k->node_count > 1 && (r == NULL || r->leader != named->id)) count_case(k, CASE_LEADERSHIP);
     if (r == NULL) leaders_add_named(k, named);
     else if (r->leader != named->id) failure_report_named_leaders(k, o, r);
 }
@@ -27,7 +29,6 @@ void check_election_sent_votes(struct checks *k, const struct observation *o) {
     node_set votes = node_bit(o->node), later = 0;
     bool has_promises = false;
     k->found.reach |= REACH_PROJECTIONS;
-    count_case(k, MESSAGE_TOO_FEW_VOTES);
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct node_shadow *n = &k->nodes[id];
         if (n->promised_term == term && n->promised_candidate == o->node) votes |= node_bit(id);

@@ -27,6 +27,7 @@ static void check_request(struct checks *k, const struct observation *o,
     if (o->step->source != grant->asker || request->candidate != grant->asker) return;
     k->found.reach |= REACH_PROJECTIONS;
     if (request->term != grant->term + 1 || !is_due(k, o, request)) return;
+    count_case(k, CASE_PREVOTED_REQUEST);
     if (o->after->term != request->term || o->after->vote != grant->asker)
         prevote_report_refusal(k, o);
 }

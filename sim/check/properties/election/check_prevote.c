@@ -136,7 +136,7 @@ static void check_election(struct checks *k, const struct observation *o) {
         node_bit(o->node) | (p->term == o->before->term ? p->granted & p->received : 0);
     if (election_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, node_bit(o->node)) || is_transfer(k, o))
         return;
-    count_case(k, MESSAGE_TOO_FEW_PREVOTES);
+    count_case(k, CASE_PREVOTED_ELECTION);
     if (election_has_votes(k, o, MESSAGE_TOO_FEW_PREVOTES, valid) || may_be_transfer(k, o)) return;
     if (is_exempt(k, EXEMPTION_FORGOTTEN_PREVOTES, MESSAGE_TOO_FEW_PREVOTES,
                   p->term > o->before->term))
@@ -145,7 +145,7 @@ static void check_election(struct checks *k, const struct observation *o) {
                    may_have_unmarked_quorum(k, o))) {
         prevote_report_election(k, o, valid);
     } else if (k->has_lease_read) { /* Nor has lease-promise seen these pre-votes. */
-        count_case(k, MESSAGE_PREVOTE_WITHIN_LEASE);
+        count_case(k, CASE_PREVOTE_AFTER_REPLY);
         is_exempt(k, EXEMPTION_PREVOTES_WITHOUT_PROMISES, MESSAGE_PREVOTE_WITHIN_LEASE, true);
     }
 }

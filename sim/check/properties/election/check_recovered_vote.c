@@ -23,7 +23,7 @@ static void note_voteless_term(struct checks *k, const struct observation *o) {
 /* A restart without a vote that a probe has shown means that a later write has destroyed it. */
 static void check_term(struct checks *k, const struct observation *o) {
     uint64_t term = k->nodes[o->node].votes.durable_term;
-    count_case(k, MESSAGE_DURABLE_TERM_LOST);
+    count_case(k, CASE_RECOVERED_TERM);
     if (o->after->term >= term) return;
     if (is_exempt(k, EXEMPTION_CORRUPTED_TERM, MESSAGE_DURABLE_TERM_LOST,
                   o->cluster->config.file_corruption != 0))
@@ -37,6 +37,7 @@ static void check_term(struct checks *k, const struct observation *o) {
  * vote in the event that the crash has interrupted. */
 static void check_vote(struct checks *k, const struct observation *o) {
     const struct node_view *v = o->after;
+    count_case(k, CASE_RECOVERED_VOTE);
     if (v->term == 0 || v->term != k->nodes[o->node].votes.voteless_term) return;
     if (unseen_may_have_stood(k, v->vote, v->term)) return;
     if (is_exempt(k, EXEMPTION_UNSEEN_CANDIDATE, MESSAGE_VOTE_NEVER_CAST,
@@ -69,6 +70,7 @@ static bool must_refuse(const struct checks *k, node_id voter, node_id candidate
     const struct candidacy *candidacy = &k->nodes[candidate].candidacy;
     if (voter == candidate || !unseen_has_view(k, voter) || v->term != term) return false;
     if (k->nodes[voter].votes.cast_term == term || candidacy->term != term) return false;
+    count_case(k, CASE_RECOVERED_VOTE);
     struct log_key log = {v->last_term, v->last};
     const struct vote_history *votes = &k->nodes[voter].votes;
     return log.term < term && is_below(candidacy->best, log) &&

@@ -10,7 +10,9 @@
 
 void wire_require_term(struct wire_checker *w, wire_id id, uint64_t term, wire_id earlier) {
     const node_id node = wire_at(w->log, id)->source;
-    if (earlier == 0 || term >= wire_at(w->log, earlier)->term) return;
+    if (earlier == 0) return;
+    findings_count(w->found, CASE_WIRE_LATER_PROMISE);
+    if (term >= wire_at(w->log, earlier)->term) return;
     check_fail(w->found, MESSAGE_WIRE_OLD_TERM, .node = node, .term = term,
                .previous = wire_at(w->log, earlier)->term);
     check_variant(w->found, earlier <= w->nodes[node].before_crash ? VARIANT_BACK_RESTART
@@ -45,6 +47,7 @@ void wire_judge_request(struct wire_checker *w, wire_id id) {
         held = wire_promised(w, m->source, m->term);
     }
     const struct log_key entry = wire_still_held(w, m->source, held);
+    if (entry.index > 0) findings_count(w->found, CASE_WIRE_HELD_ENTRY);
     if (!is_below(wire_key(m), entry)) return;
     check_fail(w->found, MESSAGE_WIRE_SHORTER_LOG, .node = m->source, .last = m->index,
                .last_term = m->index_term, .index = entry.index, .entry_term = entry.term);
@@ -77,7 +80,9 @@ void wire_judge_pre_vote(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     const struct arrival request =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_PRE_VOTE, m->term, m->target});
-    if (request.message != 0) require_up_to_date(w, id, &request, request.held);
+    if (request.message == 0) return;
+    findings_count(w->found, CASE_WIRE_PREVOTE);
+    require_up_to_date(w, id, &request, request.held);
 }
 
 /* "Each server will vote for at most one candidate in a given term" (5.2). Returns true for its first vote. */
@@ -132,6 +137,7 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_VOTE, m->term, m->target});
     const struct term_record *t = terms_find(&w->terms, m->term);
     if (t != NULL && t->leader == m->target) return;
+    findings_count(w->found, CASE_WIRE_VOTE);
     if (request.message == 0) {
         report_unrequested(w, id);
         return;
@@ -140,8 +146,9 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
     wire_promise_term(w, id);
     if (!cast_vote(w, id, m->target)) return;
     require_up_to_date(w, id, &request, wire_promised(w, m->source, m->term));
-    if (!w->judges_syncs || wire_has_synced_since(w, m->source, &request)) return;
-    if (may_have_recovered_vote(w, m)) return;
+    if (!w->judges_syncs || may_have_recovered_vote(w, m)) return;
+    findings_count(w->found, CASE_WIRE_SYNCED_VOTE);
+    if (wire_has_synced_since(w, m->source, &request)) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_VOTE, .node = m->source, .candidate = m->target,
                .term = m->term);
     wire_cite_arrival(w, &request);
@@ -150,16 +157,29 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
 
 /* ---- leaders ---- */
 
+/* The candidate has begun its election after it had answered the appends of an earlier term. */
+static bool has_synced_own_vote(const struct wire_checker *w, const struct wire_message *m) {
+    const struct wire_node *n = &w->nodes[m->source];
+    const uint64_t syncs_before = n->answered.term < m->term ? n->answered.syncs_begun : 0;
+    return !w->judges_syncs || n->last_synced > syncs_before;
+}
+
 static void require_majority(struct wire_checker *w, wire_id id, const struct ballot *b) {
     const struct wire_message *m = wire_at(w->log, id);
-    const node_set votes = b->grants | node_bit(m->source);
-    if (w->voter_count == 0 || m->term <= w->unjudged_term ||
-        node_set_count(votes) >= wire_majority(w))
-        return;
+    const bool has_own_vote = has_synced_own_vote(w, m);
+    const node_set votes = b->grants | (has_own_vote ? node_bit(m->source) : 0);
+    if (w->voter_count <= 1 || m->term <= w->unjudged_term) return;
+    findings_count(w->found, CASE_WIRE_VICTORY);
+    if (node_set_count(votes) >= wire_majority(w)) return;
     check_fail(w->found, MESSAGE_WIRE_TOO_FEW_VOTES, .node = m->source, .term = m->term,
                .count = node_set_count(votes), .size = w->voter_count,
                .voters = nodes_text(votes).text);
     wire_cite(w, b->request);
+    if (!has_own_vote)
+        check_cite(w->found, 0, m->source,
+                   "the vote of n%u for itself does not count, because it has completed no sync "
+                   "since its election began",
+                   m->source);
     wire_id reply = id;
     for (; reply > b->request; reply--) {
         const struct wire_message *r = wire_at(w->log, reply);
@@ -174,8 +194,12 @@ static void require_majority(struct wire_checker *w, wire_id id, const struct ba
  * higher-numbered terms" (figure 3). */
 static void require_complete(struct wire_checker *w, wire_id id, wire_id request) {
     const struct wire_message *m = wire_at(w->log, id);
+    bool is_counted = false;
     for (uint32_t position = terms_below(&w->terms, m->term); position-- > 0;) {
         const struct term_record *t = terms_at(&w->terms, position);
+        if (t->committed.message == 0) continue;
+        if (!is_counted) findings_count(w->found, CASE_WIRE_LEADER_AFTER_COMMIT);
+        is_counted = true;
         if (!terms_lack(&w->terms, wire_key(wire_at(w->log, request)), t->committed.entry))
             continue;
         check_fail(w->found, MESSAGE_WIRE_INCOMPLETE_LEADER, .node = m->source, .term = m->term,
@@ -194,6 +218,9 @@ bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
     struct term_record *t = terms_add(&w->terms, m->term);
     wire_promise_term(w, id);
     if (t->leader == m->source) return true;
+    const struct ballot b = *wire_ballot(w, m->source, m->term);
+    if (w->has_leader || b.request != 0) findings_count(w->found, CASE_WIRE_LEADER);
+    w->has_leader = true;
     if (t->leader != 0) {
         check_fail(w->found, MESSAGE_WIRE_TWO_LEADERS, .node = m->source, .other = t->leader,
                    .term = m->term);
@@ -201,7 +228,6 @@ bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
         wire_cite(w, id);
         return false;
     }
-    const struct ballot b = *wire_ballot(w, m->source, m->term);
     t->leader = m->source;
     t->first_message = id;
     t->request = b.request;

@@ -42,7 +42,7 @@ static bool has_traffic(const struct network *n, node_id a, node_id b) {
 
 static bool lacks_entry(const struct checks *k, node_id leader, node_id peer, uint64_t index) {
     const struct log_shadow *log = &k->nodes[peer].memory;
-    count_case(k, MESSAGE_SLOW_CATCH_UP);
+    count_case(k, CASE_HEARTBEAT);
     if (index <= log->base || chain_record_in(&k->chain, log, index) ==
                                   chain_record_in(&k->chain, &k->nodes[leader].memory, index))
         return false;

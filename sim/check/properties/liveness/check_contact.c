@@ -30,7 +30,7 @@ static void check_follower(struct checks *k, const struct observation *o) {
     const struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cluster_config *config = &o->cluster->config;
     if (last->leader == 0 || is_follower(o) || !election_is_begun(k, o)) return;
-    count_case(k, MESSAGE_TIMER_NOT_RESET);
+    count_case(k, CASE_TIMEOUT);
     uint64_t since_us = o->step->cause.now_us - last->at_us;
     uint64_t ticks = config->election_us_min / config->heartbeat_us;
     if (since_us >= config->election_us_min) return;
@@ -58,7 +58,7 @@ static void check_leader(struct checks *k, const struct observation *o) {
     if (c->processes[o->node].shutdown == SHUTDOWN_BEGUN) return;
     const struct node_members *m = shadow_acting(k, o->node);
     node_set heard = last->answered | node_bit(o->node);
-    count_case(k, MESSAGE_NEEDLESS_STEP_DOWN);
+    count_case(k, CASE_STEP_DOWN);
     if (last->answered != 0 && o->step->cause.now_us - last->at_us >= c->config.election_us_min)
         return;
     if (!node_set_has(m->voters, o->node) || !cluster_is_working_quorum(c, m, heard)) return;

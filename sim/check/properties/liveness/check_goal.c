@@ -98,7 +98,10 @@ static void check_transfer(struct checks *k, const struct observation *o) {
 
 void check_goal_step(struct checks *k, const struct observation *o) {
     const struct goal *g = &o->cluster->goal;
+    if (o->after->transfer != 0 || g->stage == GOAL_TRANSFER) count_case(k, CASE_TRANSFER_STEP);
     if (o->after->transfer != 0 && sees(k, SEES_REPLICATION)) check_transfer(k, o);
+    if (g->stage != GOAL_SETTLE || g->established.count + g->reelections.count > 0)
+        count_case(k, CASE_SETTLED_STEP);
     if (g->stage == GOAL_STAY || g->stage == GOAL_MATCH) check_stability(k, o);
     if (g->stage == GOAL_TRANSFER) check_final_transfer(k, o);
     if (o->cluster->clock_us < g->no_election_us) check_budget(k, o);

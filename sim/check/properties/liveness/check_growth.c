@@ -21,6 +21,7 @@ void check_growth_to(struct checks *k, const struct observation *o, uint64_t las
     struct log_growth *g = &k->nodes[o->node].growth;
     if (is_request(o->step->event)) k->request_count++;
     if (o->after->role != NODE_LEADER) return;
+    count_case(k, CASE_LEADER_STEP);
     if (g->term != o->after->term) {
         /* Earlier requests that exceed the length of the log may all be waiting in a queue. */
         uint64_t spent = k->request_count < o->after->last ? k->request_count : o->after->last;

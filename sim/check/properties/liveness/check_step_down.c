@@ -44,7 +44,7 @@ void check_step_down(struct checks *k, const struct observation *o) {
     /* A leader that shuts down may hold its office until it exits. */
     if (c->processes[o->node].shutdown == SHUTDOWN_BEGUN) return;
 
-    count_case(k, MESSAGE_LEADS_WITHOUT_QUORUM);
+    count_case(k, CASE_QUORUM_TIMER);
     node_set heard = node_bit(o->node);
     for (node_id id = 1; id <= k->node_count; id++)
         if (now_us - contact->heard_us[id] <= limit_us(&c->config)) heard |= node_bit(id);

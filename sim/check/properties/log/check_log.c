@@ -43,7 +43,7 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     tree_id record = parent == 0 ? 0 : tree_add(&k->tree, parent, entry, &rival);
     bool is_new = k->tree.used != used || k->tree.free_first != free_first;
     if (is_new) {
-        count_case(k, MESSAGE_LOGS_DIFFER);
+        count_case(k, CASE_NEW_ENTRY);
         k->tree.records[record].origin = origin_now(k, o);
         k->tree.records[record].origin.is_start = o->is_first_of_incarnation;
     }
@@ -64,6 +64,7 @@ void check_log_append_only(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     const struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t from = o->changed_from;
+    if (from != 0 || after->last < before->last) count_case(k, CASE_LEADER_LOG);
     if (after->last < before->last) log_report_truncation(k, o);
     if (from == 0 || from > before->last) return;
     for (uint64_t i = from; i <= before->last && i <= after->last; i++) {

@@ -21,7 +21,7 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     uint64_t term = cluster_view(c, id)->term;
     k->found.reach |= REACH_PROJECTIONS;
     if (peer > k->node_count) return;
-    count_case(k, MESSAGE_MATCH_NOT_DURABLE);
+    count_case(k, CASE_MATCH);
     bool is_gone = !sees(k, SEES_DISK) && node_set_has(c->unrecoverable, peer);
     if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_MATCH_NOT_DURABLE,
                   is_gone || (n->is_recovering && n->corrupted_in == term)))
@@ -91,9 +91,10 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     struct node_progress p = impl->progress(observed_node(o), peer);
     struct node_shadow *n = &k->nodes[id];
     uint64_t previous = n->match[peer];
+    count_case(k, CASE_PROGRESS_OF_PEER);
     if (is_next_too_low(k, p)) match_report_next(k, o, peer, p);
     if (p.match == previous) return;
-    count_case(k, MESSAGE_MATCH_DECREASED);
+    count_case(k, CASE_CHANGED_MATCH);
     if (p.match < previous) check_lowered(k, o, peer, p.match);
     n->match[peer] = p.match;
     n->provenance.matched |= node_bit(peer);

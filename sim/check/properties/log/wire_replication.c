@@ -22,6 +22,9 @@ static void match_entry(struct wire_checker *w, wire_id id, struct log_key previ
     struct term_record *t = terms_find(&w->terms, e->term);
     const bool knows_previous = previous.term != 0 || previous.index == 0;
     if (t == NULL || !knows_previous) return;
+    if (t->has_sent_entry || previous.term > e->term)
+        findings_count(w->found, CASE_WIRE_KNOWN_ENTRY);
+    t->has_sent_entry = true;
     if (t->parent.message == 0 && previous.term < e->term)
         t->parent = (struct shown_entry){previous, id};
     struct sent_entry *sent =
@@ -55,6 +58,14 @@ static void extend_tip(struct wire_checker *w, wire_id id, struct log_key last) 
     wire_cite(w, id);
 }
 
+static void report_later_entry(struct wire_checker *w, wire_id id, struct log_key last) {
+    const struct wire_message *m = wire_at(w->log, id);
+    check_fail(w->found, MESSAGE_WIRE_LATER_ENTRY, .node = m->source, .term = m->term,
+               .index = last.index, .entry_term = last.term);
+    wire_cite(w, terms_find(&w->terms, m->term)->first_message);
+    wire_cite(w, id);
+}
+
 void wire_judge_entries(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     assert(m->kind == WIRE_APPEND || m->kind == WIRE_SNAPSHOT);
@@ -62,6 +73,7 @@ void wire_judge_entries(struct wire_checker *w, wire_id id) {
     if (m->entry_count > 0)
         last = (struct log_key){wire_entry_at(w->log, m, m->entry_count - 1)->term,
                                 m->index + m->entry_count};
+    findings_count(w->found, CASE_WIRE_APPEND);
     terms_note_entry(&w->terms, previous);
     for (uint32_t i = 0; i < m->entry_count; i++) {
         const struct wire_entry *e = wire_entry_at(w->log, m, i);
@@ -69,29 +81,18 @@ void wire_judge_entries(struct wire_checker *w, wire_id id) {
         previous = (struct log_key){e->term, previous.index + 1};
     }
     if (last.index > w->last_index) w->last_index = last.index;
+    wire_note_total(w, DECODED_ENTRIES, last.index);
     if (last.term > m->term) {
-        check_fail(w->found, MESSAGE_WIRE_LATER_ENTRY, .node = m->source, .term = m->term,
-                   .index = last.index, .entry_term = last.term);
-        wire_cite(w, terms_find(&w->terms, m->term)->first_message);
-        wire_cite(w, id);
-        terms_find(&w->terms, m->term)->request =
-            0; /* Its followers may now acknowledge more than its tip. */
+        /* A snapshot is committed, so it may be filled in when its sender has left the term. */
+        if (m->kind == WIRE_APPEND) report_later_entry(w, id, last);
+        /* Its followers may now acknowledge more than its tip. */
+        terms_find(&w->terms, m->term)->request = 0;
     } else if (last.term != 0) {
         extend_tip(w, id, last);
     }
 }
 
 /* ---- acknowledgements ---- */
-
-/* A follower that has learnt of a later term may put that into its reply. */
-static struct term_record *answered_term(const struct wire_checker *w,
-                                         const struct wire_message *m) {
-    for (uint32_t position = w->terms.records.count; position-- > 0;) {
-        struct term_record *t = terms_at(&w->terms, position);
-        if (t->term <= m->term && t->leader == m->target) return t;
-    }
-    return NULL;
-}
 
 static void report_unsent(struct wire_checker *w, wire_id id, const struct term_record *t,
                           uint64_t index) {
@@ -124,6 +125,7 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
         return false;
     }
     wire_require_term(w, id, t->term, first->term_promise);
+    if (w->judges_syncs) findings_count(w->found, CASE_WIRE_SYNCED_ENTRY);
     if (!w->judges_syncs || wire_has_synced_since(w, node, first)) return snapshot == NULL;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_ENTRY, .node = node, .index = index,
                .entry_term = term);
@@ -135,14 +137,16 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
     return false;
 }
 
+/* A reply binds its sender only towards a leader that could count it. One of a later term only deposes its target. */
 void wire_judge_acknowledgement(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
-    struct term_record *t = answered_term(w, m);
-    if (t == NULL) return;
+    struct term_record *t = terms_find(&w->terms, m->term);
+    if (t == NULL || t->leader != m->target) return;
     wire_promise_term(w, id);
     struct shown_entry *promise = &t->promises[m->source];
     if (promise->message > w->nodes[m->source].before_loss && m->index <= promise->entry.index)
         return;
+    findings_count(w->found, CASE_WIRE_ACKNOWLEDGEMENT);
     if (m->index > t->tip.entry.index && t->request != 0) report_unsent(w, id, t, m->index);
     const uint64_t term = terms_term_at(&w->terms, t->tip.entry, m->index);
     if (term != 0) *promise = (struct shown_entry){{term, m->index}, id};
@@ -160,6 +164,7 @@ void wire_judge_rejection(struct wire_checker *w, wire_id id) {
     const struct arrival append =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_APPEND, m->term, m->index});
     const struct log_key entry = wire_still_held(w, m->source, append.held);
+    if (entry.index > 0) findings_count(w->found, CASE_WIRE_HELD_ENTRY);
     if (append.held.term > m->term || m->hint >= entry.index) return;
     check_fail(w->found, MESSAGE_WIRE_ENTRY_DENIED, .node = m->source, .last = m->hint,
                .index = entry.index, .entry_term = entry.term);

@@ -90,6 +90,7 @@ void check_machine_fact(struct checks *k, const struct observation *o) {
     const struct fact *fact = o->fact;
     const struct node_effects *e = o->step->effects;
     bool was_found = replicas_violation(k->replicas) != NULL;
+    count_case(k, CASE_MACHINE_EVENT);
     if (o->cluster->place != NULL) note_place(o);
     uint64_t now_us = cluster_node_us(o->cluster, o->node);
     replicas_set_clocks(k->replicas, now_us, now_us + cluster_wall_offset_us(o->cluster, o->node));

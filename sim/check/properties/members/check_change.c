@@ -93,7 +93,7 @@ static bool chains_joint_changes(const struct checks *k, const struct observatio
 static void check_one_at_a_time(struct checks *k, const struct observation *o, uint64_t index,
                                 uint64_t past) {
     const struct log_shadow *log = &k->nodes[o->node].memory;
-    count_case(k, MESSAGE_CONCURRENT_CHANGE);
+    count_case(k, CASE_CHANGE);
     if (is_committed(k, log, past)) return;
     uint64_t pending = last_change_of_voters(k, log, past);
     if (is_exempt(k, EXEMPTION_LEARNER_CHANGE, MESSAGE_CONCURRENT_CHANGE,
@@ -126,7 +126,7 @@ static void check_right_to_change(struct checks *k, const struct observation *o,
     const struct node_members *before = &record_of(k, shadow_at(log, index - 1))->members;
     if (view->role != NODE_LEADER || now->term != view->term || o->is_first_of_incarnation) return;
     if (now->members.voters == before->voters || !shadow_holds(log, view->commit)) return;
-    count_case(k, MESSAGE_EARLY_CHANGE);
+    count_case(k, CASE_CHANGE_OF_VOTERS);
     if (has_committed_in_term(k, o, index)) return;
     bool is_safe = now->members.outgoing != 0 || before->outgoing != 0 ||
                    shadow_acts_on_apply(&k->nodes[o->node]) || before->voters == node_bit(o->node);
@@ -183,6 +183,7 @@ void check_change_election(struct checks *k, const struct observation *o) {
     uint64_t index = record_of(k, shadow_at(log, log->last))->members_index;
     while (index > log->base && index > shadow_config_index(n)) {
         const struct node_members *later = &record_of(k, shadow_at(log, index))->members;
+        count_case(k, CASE_UNAPPLIED_CHANGE);
         if (same_members(shadow_acting(k, o->node), later)) return;
         if (!quorums_meet(o->cluster, shadow_acting(k, o->node), later)) {
             config_report_election(k, o, index);

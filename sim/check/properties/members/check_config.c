@@ -23,7 +23,7 @@ void check_config_compare(struct checks *k, const struct observation *o) {
     bool may_differ = !sees(k, SEES_FIRST_MEMBERS) && may_lack_members(k, o, &members);
     enum message_id message = shadow_acts_on_apply(&k->nodes[o->node]) ? MESSAGE_MEMBERS_NOT_APPLIED
                                                                        : MESSAGE_MEMBERS_NOT_OF_LOG;
-    count_case(k, message);
+    count_case(k, CASE_CONFIGURATION);
     if (same_members(&members, shadow_acting(k, o->node)) || stored_members_allow(k, o, &members))
         return;
     if (is_exempt(k, EXEMPTION_FIRST_CONFIGURATION, message, may_differ)) return;

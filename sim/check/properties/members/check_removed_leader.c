@@ -13,6 +13,7 @@ void check_removed_leader(struct checks *k, const struct observation *o) {
     uint64_t config_index = shadow_config_index(&k->nodes[o->node]);
     uint64_t index = record_of(k, shadow_at(log, config_index))->members_index;
     if (node_set_has(members_voting(members), o->node) || !shadow_holds(log, view->commit)) return;
+    count_case(k, CASE_OUTSIDE_LEADER);
     bool is_ready = record_of(k, shadow_at(log, view->commit))->term == view->term;
     if (members->voters != 0 && (view->commit < index || !is_ready)) return;
     struct handover *h = &k->nodes[o->node].handover;

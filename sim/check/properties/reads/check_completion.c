@@ -15,6 +15,7 @@ void check_completion_begin(struct checks *k, const struct observation *o) {
     struct read_shadow *r = &k->nodes[o->step->node].read;
     if (c->goal.stage != GOAL_STAY && o->fact->u.read.handle != c->goal.read) return;
     if (!node_set_has(c->live_quorum, o->step->node)) return;
+    count_case(k, CASE_AWAITED_READ);
     r->awaited = o->fact->u.read.handle;
     r->awaited_us = c->clock_us;
     r->awaited_step = k->found.step;

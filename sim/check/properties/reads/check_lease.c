@@ -41,7 +41,7 @@ static void check_support(struct checks *k, const struct observation *o, enum me
     if (r->replied_term == 0 || l == NULL || term <= l->term || candidate == o->node) return;
     if (candidate == l->leader) return;
     if (!k->has_lease_read) return;
-    count_case(k, message);
+    count_case(k, message_table[message].judges);
     /* A late pre-vote may have been granted within the lease, even if it leaves after it. */
     if (is_exempt(k, EXEMPTION_LATE_REPLY, message,
                   message == MESSAGE_PREVOTE_WITHIN_LEASE && !is_prompt_reply(o, candidate)))

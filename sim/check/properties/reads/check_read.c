@@ -82,6 +82,7 @@ void check_read_index(struct checks *k, const struct observation *o) {
     uint64_t index = o->fact->u.read.read_index;
     if (index == 0 || read == NULL) return;
     const struct client_reply *floor = client_checker_floor(&k->outcomes, read->replies);
+    count_case(k, CASE_READ_INDEX);
     if (floor != NULL && index < floor->position) client_report_read_index(k, o, read, floor);
 }
 
@@ -91,8 +92,10 @@ void check_read_serve(struct checks *k, const struct observation *o) {
     if (read != NULL && read->handle != o->fact->u.read.handle) read = NULL;
     bool is_lease = o->fact->u.read.is_lease && o->after->role == NODE_LEADER &&
                     unseen_still_leads(k, o->node, o->after->term);
+    if (is_lease) count_case(k, CASE_LEASE_READ);
     if (is_lease && sees(k, SEES_CONTACT)) check_newer_leader(k, o, read);
     if (read == NULL || !round_trips_are_known(k)) return;
+    if (!is_lease && sees(k, SEES_DIRECT_REPLIES)) count_case(k, CASE_CONFIRMED_READ);
     if (is_lease) check_lease(k, o, read);
     else if (sees(k, SEES_DIRECT_REPLIES) && !is_confirmed(k, o, read))
         read_report_unconfirmed(k, o, read);

@@ -19,6 +19,7 @@ static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
 /* A vote that the disk holds for a term does not change in that term. */
 static void check_vote(struct checks *k, node_id id, const struct pending_write *w) {
     const struct node_shadow *n = &k->nodes[id];
+    count_case(k, CASE_STORED_VOTE);
     if (w->term == n->term && n->vote != 0 && w->vote != n->vote) {
         check_fail(&k->found, MESSAGE_VOTE_OVERWRITTEN, .node = id, .previous_vote = n->vote,
                    .term = n->term, .vote = w->vote);
@@ -220,6 +221,7 @@ bool check_disk_lags(const struct checks *k, const struct observation *o) {
 
 void check_disk_recovered(struct checks *k, const struct observation *o) {
     k->nodes[o->node].pending = 0;
+    count_case(k, CASE_READ_DISK);
     if (holds_disk(k, o)) return;
     report_difference(k, o, MESSAGE_RECOVERED_WRONG);
     k->found.undecided = "a disk that holds what was never written";
@@ -242,5 +244,6 @@ void check_disk_corrupted(struct checks *k, const struct observation *o) {
 }
 
 void check_disk_compare(struct checks *k, const struct observation *o) {
+    count_case(k, CASE_READ_DISK);
     if (!holds_disk(k, o)) report_difference(k, o, MESSAGE_DISK_DIFFERS);
 }

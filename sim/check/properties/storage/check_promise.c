@@ -101,7 +101,6 @@ static bool is_of_leader(const struct checks *k, const struct observation *o,
 
 static bool has_entry(struct checks *k, const struct observation *o, const struct promise *p) {
     const struct cluster *c = o->cluster;
-    count_case(k, MESSAGE_ENTRY_NOT_DURABLE);
     if (durable_has_entry(k, c, o->node, p->index, p->index_term, PROOF_ANY)) return true;
     return is_exempt(k, EXEMPTION_OVERTAKEN_ACKNOWLEDGEMENT, MESSAGE_ENTRY_NOT_DURABLE,
                      !sees(k, SEES_PROMPT_STEPS) && durable_has_term(k, c, o->node, p->term + 1));
@@ -111,6 +110,7 @@ static bool has_entry(struct checks *k, const struct observation *o, const struc
  * that keeps an earlier leader from replacing them. node.h requires it of all. */
 static void check_append(struct checks *k, const struct observation *o, const struct promise *p) {
     bool needs_term = p->index_term >= p->term || sees(k, SEES_EFFECTS);
+    count_case(k, CASE_SENT_ACKNOWLEDGEMENT);
     if (needs_term && !durable_has_term(k, o->cluster, o->node, p->term))
         promise_report_term(k, o, p);
     else if (!has_entry(k, o, p)) promise_report_entry(k, o, p);
@@ -124,6 +124,7 @@ void check_promise_leave(struct checks *k, const struct observation *o) {
         return;
     }
     if (is_request_of_non_voter(k, o, p)) return;
+    count_case(k, CASE_SENT_VOTE);
     check_only_vote(k, o, p);
     check_durable_vote(k, o, p);
 }
@@ -147,7 +148,7 @@ void check_promise_replicated(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, term);
     const node_id leader = r != NULL ? r->leader : find_blocked_winner(k, term);
     if (leader == 0 || leader == o->node) return;
-    count_case(k, MESSAGE_LEADER_TERM_NOT_DURABLE);
+    count_case(k, CASE_REPLICATED_TERM);
     /* A node that cannot recover leads no term again. */
     if (node_set_has(c->unrecoverable, leader) || durable_has_term(k, c, leader, term)) return;
     bool has_crashed =

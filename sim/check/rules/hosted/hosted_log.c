@@ -21,6 +21,7 @@ static void follow_base(struct checks *k, struct observation *o) {
                      : snapshot->index <= k->chain.last
                          ? chain_at(&k->chain, snapshot->index)->record
                          : 0;
+    count_case(k, CASE_SNAPSHOT);
     if (record == 0 || record_of(k, record)->term != snapshot->term) {
         log_report_wrong_snapshot(k, o);
         k->found.undecided = "a snapshot of what was never committed";

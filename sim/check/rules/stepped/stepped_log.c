@@ -44,6 +44,7 @@ static void rebase_log(struct checks *k, const struct observation *o) {
     }
     bool is_applied = snapshot->index <= k->chain.applied && snapshot->index >= log->base;
     tree_id record = is_applied ? chain_at(&k->chain, snapshot->index)->record : 0;
+    count_case(k, CASE_SNAPSHOT);
     if (!is_applied || !is_of_chain(k, snapshot)) log_report_wrong_snapshot(k, o);
     else if (!is_continued(log, snapshot, o->step->effects, record)) log_report_conflict(k, o);
     if (!is_applied) k->found.undecided = "a snapshot of what was never applied";

@@ -7,7 +7,7 @@
 enum { MS = 1000, LEASE_US = 100 * MS, DEFERS = HOST_TASKS | HOST_DEFERRED_STATUS };
 
 static uint64_t uses(enum exemption_id exemption) {
-    return exemption_uses(checks_exemptions(scripted_checks()), exemption);
+    return exemption_uses(&checks_cases(scripted_checks())->exemptions, exemption);
 }
 
 static void begin_with(uint32_t capabilities, uint32_t variations) {

@@ -98,6 +98,7 @@ Test(observables, tasks_may_reorder_commands) {
 static bool reports_wrong_commit(observable_set observables) {
     static struct findings f;
     f = (struct findings){.enabled = CHECK_ALL, .observables = observables};
+    findings_count(&f, CASE_COMMIT_INDEX);
     check_fail(&f, MESSAGE_COMMIT_WRONG_ENTRY, .node = 1, .index = 2, .entry = "a",
                .other_entry = "b");
     return f.violation.is_found;

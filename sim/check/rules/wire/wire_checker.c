@@ -32,9 +32,12 @@ void wire_checker_free(struct wire_checker *w) {
     key_map_free(&w->ballots);
 }
 
-void wire_checker_set_voters(struct wire_checker *w, uint32_t count) {
-    if (count == w->voter_count) return;
+void wire_checker_set_voters(struct wire_checker *w, uint32_t count, uint32_t least) {
+    assert(least <= count);
+    if (count == w->voter_count && least == w->least_voters) return;
     w->voter_count = count;
+    w->least_voters = least;
+    w->unjudged_step = w->found->step;
     w->unjudged_term = w->last_term;
     w->unjudged_index = w->last_index;
 }
@@ -49,11 +52,30 @@ static void send_as_leader(struct wire_checker *w, wire_id id) {
     wire_judge_commit(w, id);
 }
 
+/* If appends are lost within the node, it never catches up, and the earlier moment stays. */
+static void note_reply(struct wire_node *n, const struct wire_message *m) {
+    if (m->term != n->appends.term || n->appends.unanswered == 0 || --n->appends.unanswered > 0)
+        return;
+    n->answered.term = m->term;
+    n->answered.syncs_begun = n->appends.syncs_begun;
+}
+
+static void note_append(struct wire_node *n, const struct wire_message *m) {
+    if (m->term < n->appends.term) return;
+    if (m->term > n->appends.term) n->appends.unanswered = 0;
+    n->appends.term = m->term;
+    n->appends.unanswered++;
+    n->appends.syncs_begun = n->syncs_begun;
+}
+
 void wire_checker_send(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     assert(id > w->last);
     w->last = id;
     if (m->is_resent) return;
+    if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE)
+        w->asked |= node_bit(m->source) | node_bit(m->target);
+    if (m->kind == WIRE_ACCEPTED || m->kind == WIRE_REJECTED) note_reply(&w->nodes[m->source], m);
     if (m->term > w->last_term && (m->kind == WIRE_VOTE || wire_is_of_leader(m)))
         w->last_term = m->term;
     if (wire_is_of_leader(m)) send_as_leader(w, id);
@@ -78,6 +100,7 @@ static void arrive_from_leader(struct wire_checker *w, wire_id id) {
     terms_find(&w->terms, m->term)->reached |= node_bit(m->target);
     if (m->commit > w->commit_heard) w->commit_heard = m->commit;
     if (m->kind == WIRE_SNAPSHOT) wire_note_snapshot(w, id);
+    note_append(&w->nodes[m->target], m);
     if (m->kind != WIRE_APPEND) return;
     arrive(w, id, (struct arrival_name){m->target, ARRIVED_APPEND, m->term, m->index});
     for (uint32_t i = 0; i < m->entry_count; i++)
@@ -104,6 +127,10 @@ void wire_checker_arrive(struct wire_checker *w, wire_id id) {
     else if (wire_is_acknowledgement(m)) wire_count_acknowledgement(w, id);
 }
 
+void wire_checker_acknowledge(struct wire_checker *w, node_id node, uint64_t request_step) {
+    wire_judge_write(w, node, request_step);
+}
+
 /* ---- disks ---- */
 
 void wire_checker_begin_sync(struct wire_checker *w, node_id id) { w->nodes[id].syncs_begun++; }
@@ -112,14 +139,19 @@ void wire_checker_end_sync(struct wire_checker *w, node_id id) {
     struct wire_node *n = &w->nodes[id];
     assert(n->syncs_over < n->syncs_begun);
     n->last_synced = ++n->syncs_over;
+    n->synced_step = w->found->step;
 }
 
 /* Whatever has survived a power loss is durable, as after a sync. */
 void wire_checker_crash(struct wire_checker *w, node_id id, enum crashed_disk disk) {
     struct wire_node *n = &w->nodes[id];
     if (disk == DISK_IS_WIPED) *n = (struct wire_node){.disk = n->disk + 1};
+    if (disk == DISK_IS_WIPED) w->asked = 0;
     if (disk >= DISK_MAY_BE_CORRUPT) n->before_loss = w->last;
-    if (disk != DISK_HAS_UNSYNCED) n->last_synced = ++n->syncs_begun;
+    if (disk != DISK_HAS_UNSYNCED) {
+        n->last_synced = ++n->syncs_begun;
+        n->synced_step = w->found->step;
+    }
     n->syncs_over = n->syncs_begun;
     n->crash_step = w->found->step;
     n->before_crash = w->last;

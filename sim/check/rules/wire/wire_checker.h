@@ -17,10 +17,13 @@
 void wire_checker_reset(struct wire_checker *w, struct findings *found, const struct wire_log *log,
                         bool judges_syncs);
 void wire_checker_free(struct wire_checker *w);
-void wire_checker_set_voters(struct wire_checker *w, uint32_t count);
+/* At least `least` of the nodes from 1 to `count` vote. Both are 0 if the voters are unknown. */
+void wire_checker_set_voters(struct wire_checker *w, uint32_t count, uint32_t least);
 
 void wire_checker_send(struct wire_checker *w, wire_id id);
 void wire_checker_arrive(struct wire_checker *w, wire_id id);
+/* A put that the node got in that step succeeds now. */
+void wire_checker_acknowledge(struct wire_checker *w, node_id node, uint64_t request_step);
 
 /* The syncs of a node end in the order in which they have begun. */
 void wire_checker_begin_sync(struct wire_checker *w, node_id id);

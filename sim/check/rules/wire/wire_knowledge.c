@@ -54,13 +54,12 @@ struct ballot *wire_ballot(struct wire_checker *w, node_id node, uint64_t term) 
                       sizeof(struct ballot));
 }
 
-/* A leader may send entries before they are durable, so those bind it only until it crashes. */
+/* A leader may send entries whose write then fails, so only its commits bind it (wire_commits.c). */
 struct held_entry wire_promised(const struct wire_checker *w, node_id node, uint64_t term) {
     const struct wire_node *n = &w->nodes[node];
     for (uint32_t position = terms_below(&w->terms, term); position-- > 0;) {
         const struct term_record *t = terms_at(&w->terms, position);
-        const bool has_led = t->leader == node && t->tip.message > n->before_crash;
-        const struct shown_entry shown = has_led ? t->tip : t->promises[node];
+        const struct shown_entry shown = t->promises[node];
         if (shown.message > n->before_loss) return (struct held_entry){shown, t->term};
     }
     return (struct held_entry){0};

@@ -54,7 +54,13 @@ static inline struct log_key wire_key(const struct wire_message *m) {
     return (struct log_key){m->index_term, m->index};
 }
 static inline uint32_t wire_majority(const struct wire_checker *w) {
-    return w->voter_count / 2 + 1;
+    return w->least_voters / 2 + 1;
+}
+
+static inline void wire_note_total(struct wire_checker *w, enum decoded_total total,
+                                   uint64_t index) {
+    uint64_t *highest = &w->found->cases.decoded[total];
+    if (index > *highest) *highest = index;
 }
 
 /* These add evidence to the preceding check_fail(). They leave out a message whose id is 0. */

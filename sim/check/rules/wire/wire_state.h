@@ -17,6 +17,14 @@ struct wire_node {
     uint32_t disk; /* The number of disks that it has lost. With each, it becomes a new member. */
     /* Its syncs are numbered from 1. A crash abandons those that have not ended. */
     uint64_t syncs_begun, syncs_over, last_synced;
+    uint64_t synced_step; /* The last step in which a sync has ended. */
+    /* The appends of the newest term that have reached it, and the last moment at which it had answered them all. */
+    struct {
+        uint64_t term, unanswered, syncs_begun;
+    } appends;
+    struct {
+        uint64_t term, syncs_begun; /* The syncs are those before the arrival of the last append. */
+    } answered;
     uint64_t crash_step;
     wire_id before_crash; /* The last message of the run before that crash. */
     /* The last message of the run before the last crash that may have destroyed durable data. */
@@ -36,17 +44,18 @@ struct wire_node {
 struct wire_checker {
     struct findings *found;
     const struct wire_log *log;
-    bool judges_syncs;
+    bool judges_syncs, has_leader;
     wire_id last; /* The last message that has been sent. */
     /* The highest term and index that a candidate or a leader has sent. */
     uint64_t last_term, last_index;
     uint64_t commit_heard; /* The highest commit index that has arrived at any node. */
 
-    /* The nodes from 1 to this number vote; 0: the voters are unknown. Other voters may have decided the terms and
-     * indexes up to the next two. */
-    uint32_t voter_count;
-    uint64_t unjudged_term, unjudged_index;
-
+    /* The voters are at least `least_voters` of the nodes from 1 to `voter_count`; 0: they are unknown. Other voters may
+     * have decided the terms, indexes and steps up to the next three. */
+    uint32_t voter_count, least_voters;
+    uint64_t unjudged_term, unjudged_index, unjudged_step;
+    node_set
+        asked; /* The nodes that have sent or been sent a request for a vote or a pre-vote, since the last wipe. */
     struct wire_terms terms;
     struct key_map entries, arrivals, ballots;
     struct sparse_array snapshots;

@@ -21,6 +21,7 @@ struct term_record {
     /* The branch of this term in the tree. */
     uint64_t lowest;           /* The lowest index that is known to have this term. */
     struct shown_entry parent; /* The entry before its first one. */
+    bool has_sent_entry;
 
     /* The leader of the term. */
     node_id leader;               /* 0: none has sent anything. */

@@ -110,11 +110,6 @@ bool wire_packet_has(const struct cluster *c, const struct packet *p,
 
 /* ---- the whole run ---- */
 
-bool wire_knows_voters(const struct cluster *c) {
-    const bool may_change = c->has_changed || c->hides_members || c->config.spares > 0;
-    return !may_change && c->setup_awaits == 0 && c->acknowledged_count > 0;
-}
-
 void wire_traffic_conclude(const struct cluster *c) {
     const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
     if (decoder == NULL || c->config.nodes == 1 || c->acknowledged_count == 0) return;

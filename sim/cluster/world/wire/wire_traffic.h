@@ -27,8 +27,6 @@ bool wire_packet_has(const struct cluster *c, const struct packet *p,
 
 /* The live node that has sent as the leader of the newest term, and not stepped down visibly; 0: there is none. */
 node_id wire_leader(const struct cluster *c, node_set among);
-/* True if all nodes vote, so that a majority of them is needed. A new cluster may add its voters one by one. */
-bool wire_knows_voters(const struct cluster *c);
 /* The run has passed. It ends the process if the decoder has evidently missed the replication. */
 void wire_traffic_conclude(const struct cluster *c);
 

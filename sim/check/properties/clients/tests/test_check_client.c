@@ -175,8 +175,8 @@ static bool checks_contract(const uint64_t *numbers, uint32_t count, enum check_
 }
 
 /* Goal: the window of executed commands slides correctly. Method: numbers that rise by jumps of
- * all sizes, and then one more number anywhere: it is in order, or was executed, or neither, or
- * too far back to decide, which breaks both checks. */
+ * all sizes, and then one more number anywhere: it is in order, or was executed, or neither, however far
+ * back it is. */
 Test(client_order, does_as_the_definition) {
     uint64_t random = 1;
     for (uint32_t round = 0; round < 300; round++) {
@@ -192,12 +192,10 @@ Test(client_order, does_as_the_definition) {
         }
         uint64_t last = 1 + (random_next(&random) >> 32) % (NUMBERS - 1);
         uint64_t top = numbers[count - 1];
-        bool is_far = last + 64 <= top;
         numbers[count++] = last;
-        cr_assert_eq(checks_contract(numbers, count, CHECK_EXACTLY_ONCE),
-                     was_there[last] || is_far);
+        cr_assert_eq(checks_contract(numbers, count, CHECK_EXACTLY_ONCE), was_there[last]);
         cr_assert_eq(checks_contract(numbers, count, CHECK_CLIENT_ORDER),
-                     last < top && (!was_there[last] || is_far));
+                     last < top && !was_there[last]);
     }
 }
 

@@ -1,14 +1,17 @@
-/* unchecked_output.c - prints one plain line, or with -v the name and the need of each item. */
-#include "unchecked_output.h"
+/* unchecked.c - compares the needs of rules and faults with the node. */
+#include "unchecked.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
-#include "last_line.h"
+#include "base/common/text.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
-#include "output.h"
+#include "search/campaign/exit_code.h"
+
+enum { WORDS_SIZE = 512 };
 
 /* These cases were exempted for something that raftsim could not see, and nothing has settled them. */
 static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
@@ -24,7 +27,7 @@ static void print_partly_off(FILE *out, const struct exemption_counts *counts) {
 }
 
 static void print_worded(FILE *out, enum wording wording, const char *text) {
-    char words[OUTPUT_TEXT_MAX];
+    char words[WORDS_SIZE];
     struct text t = text_begin(words, sizeof words);
     wording_add(&t, wording, text);
     fputs(words, out);
@@ -88,7 +91,7 @@ static bool is_set(const struct campaign *c, const char *field) {
 }
 
 /* A declaration would not help against an explicit setting. */
-void unchecked_print_faults(FILE *out, const struct campaign *c) {
+void unchecked_write_faults(FILE *out, const struct campaign *c) {
     const char *before = "faults that are off: ";
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (!campaign_omits_fault(c, fault)) continue;
@@ -113,53 +116,49 @@ static bool lacks_optional_rules(const struct rules_off *off) {
     return false;
 }
 
-static void print_plainly(FILE *out, const struct campaign *c, const struct rules_off *off) {
-    char items[OUTPUT_COMMAND_MAX];
-    struct text t = text_begin(items, sizeof items);
+/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
+static void add_parts_of_lab(struct text *t, const struct campaign *c) {
+    if (node_installs_snapshots(c->impl)) return;
+    if (campaign_turns_off(c, "client")) text_add(t, ", commands (part B)");
+    if (!node_may_crash(c->impl)) text_add(t, ", crashes (part C)");
+    text_add(t, ", snapshots (part D)");
+}
+
+static void add_rules_and_faults(struct text *t, const struct campaign *c) {
+    const struct rules_off off = campaign_rules_off(c);
     size_t faults = 0;
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
         faults += campaign_omits_fault(c, fault);
-    if (off->has_messages) {
-        if (off->is_off[MESSAGE_WIRE_EARLY_COMMIT]) text_add(&t, ", quorums of votes and commits");
-        if (off->is_off[MESSAGE_WIRE_UNSYNCED_VOTE]) text_add(&t, ", syncs");
-        text_add(&t, ", state that no message shows");
-    } else {
-        if (off->level == LEVEL_CALLS) text_add(&t, ", terms, votes");
-        if (off->level < LEVEL_LOG) text_add(&t, ", logs");
-        if (off->level <= LEVEL_LOG) text_add(&t, ", match indexes");
-    }
-    if (lacks_optional_rules(off)) text_add(&t, ", some optional rules");
-    if (faults > 0) text_add(&t, ", %zu kind%s of disk fault", faults, plural(faults));
-    if (t.length > 0) fprintf(out, "not checked: %s (see -v)\n", items + strlen(", "));
+    if (off.has_messages) text_add(t, ", state that no message shows");
+    else if (off.level == LEVEL_LOG) text_add(t, ", match indexes");
+    if (lacks_optional_rules(&off)) text_add(t, ", some optional rules");
+    if (faults > 0) text_add(t, ", %zu kind%s of disk fault", faults, plural(faults));
+    if (t->length > 0) text_add(t, " (see -v)");
 }
 
-/* A solution of the lab reaches at most level 2, and its student can declare nothing. */
-static void print_off_in_lab(FILE *out, const struct campaign *c, enum level level) {
-    if (!(node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS))
-        fprintf(out, "not tested: %s%ssnapshots (part D)\n",
-                campaign_turns_off(c, "client") ? "commands (part B), " : "",
-                node_may_crash(c->impl) ? "" : "crashes (part C), ");
-    if (level >= LEVEL_LOG) return;
-    fprintf(out, "level %d: the checks do not see the %s of the peers, and so find fewer bugs\n",
-            level, level == LEVEL_CALLS ? "votes and logs" : "logs");
+char *unchecked_list(const struct campaign *c) {
+    char items[WORDS_SIZE];
+    struct text t = text_begin(items, sizeof items);
+    if (wording_of(c->impl->name) == WORDING_LAB) add_parts_of_lab(&t, c);
+    else add_rules_and_faults(&t, c);
+    return t.length > 0 ? exit_if_null(strdup(items + strlen(", "))) : NULL;
 }
 
-void unchecked_print(FILE *out, const struct campaign *c, const struct exemption_counts *exemptions,
-                     bool is_verbose) {
+char *unchecked_details(const struct campaign *c, const struct exemption_counts *exemptions) {
     const struct rules_off off = campaign_rules_off(c);
-    enum wording wording = wording_of(c->impl->name);
+    const enum wording wording = wording_of(c->impl->name);
+    if (wording == WORDING_LAB) return NULL;
     struct items_off checks, rules;
+    char *text;
+    size_t size;
+    FILE *out = exit_if_null(open_memstream(&text, &size));
     list_off(&off, &checks, &rules);
-    if (wording == WORDING_LAB) {
-        print_off_in_lab(out, c, off.level);
-    } else if (!is_verbose) {
-        print_plainly(out, c, &off);
-    } else {
-        if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
-        if (checks.count > 0) print_items_off(out, wording, &checks);
-        if (rules.count > 0) fputs("rules that are off:", out);
-        if (rules.count > 0) print_items_off(out, wording, &rules);
-        unchecked_print_faults(out, c);
-        if (exemptions != NULL) print_partly_off(out, exemptions);
-    }
+    if (checks.count > 0) fprintf(out, "level %d; checks that are off:", off.level);
+    if (checks.count > 0) print_items_off(out, wording, &checks);
+    if (rules.count > 0) fputs("rules that are off:", out);
+    if (rules.count > 0) print_items_off(out, wording, &rules);
+    unchecked_write_faults(out, c);
+    print_partly_off(out, exemptions);
+    fclose(out);
+    return exit_if_null(text);
 }
