@@ -390,6 +390,15 @@ static void cite_outsiders(const struct stall *s) {
     text_add(&t, ", because raftsim takes the other nodes for a majority of the voters");
 }
 
+static void cite_overflow(const struct stall *s) {
+    const struct network *n = &s->c->network;
+    if (n->overflow_step <= s->watch->progress.step) return;
+    struct text t = cite(s->out, 0, 0);
+    text_add(&t,
+             "the simulated network was full, and has dropped %llu packets, the last in step %llu",
+             (ull)n->overflow_count, (ull)n->overflow_step);
+}
+
 static void cite_term(const struct stall *s) {
     const struct exchange *e = s->exchange;
     if (s->c->level < LEVEL_ROLE || exchange_term(s->c) <= e->term) return;
@@ -509,6 +518,7 @@ void stall_report_write(const struct cluster *c, const struct stall_watch *w,
     out->stuck[0] = out->cycle[0] = 0;
     out->evidence_count = 0;
     cite_outsiders(&s);
+    cite_overflow(&s);
     if (full != NULL) {
         struct text t = cite(out, 0, 0);
         text_add(&t, "the run ends before the limit of a stall: %s", full);

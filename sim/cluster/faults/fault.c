@@ -3,6 +3,7 @@
 
 #include <assert.h>
 
+#include "cluster/world/link_quality.h"
 #include "cluster/world/perform.h"
 #include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
@@ -37,16 +38,8 @@ void fault_favour_candidate(struct cluster *c, node_id id, node_id leader) {
 }
 
 void fault_expedite(struct cluster *c, node_id id) {
-    uint64_t soon_us = c->clock_us + c->config.latency_us_max;
-    for (uint32_t i = 0; i < c->queue.count; i++) {
-        struct event event = queue_at(&c->queue, i);
-        if (event.key != event_key(EVENT_PACKET, id) || event.due_us <= soon_us) continue;
-        queue_take(&c->queue, i);
-        event.due_us = soon_us;
-        bool has_room = queue_push(&c->queue, event);
-        assert(has_room);
+    for (uint32_t left = link_quality_hasten(c, cluster_ids(c), node_bit(id)); left > 0; left--)
         cluster_cover(c, COVERAGE_EXPEDITED);
-    }
 }
 
 /* Plans the tears of a crash that follows at once, and returns how many writes it keeps. */

@@ -11,6 +11,12 @@
 #include "liveness.h"
 #include "stage.h"
 
+/* Only a node's own deadline reveals a silent connection, and a minute is a common one. */
+static uint64_t silence_us(const struct cluster *c) {
+    enum { DEADLINE_US = 60 * 1000 * 1000 };
+    return c->has_silence ? DEADLINE_US : 0;
+}
+
 /* ---- the agenda ---- */
 
 /* Both writes and their absence can hide a stall, so some seeds have a load and others have idle
@@ -44,6 +50,7 @@ void goal_begin(struct cluster *c) {
                             .has_stay = agenda.has_stay,
                             .has_transfer = agenda.target != 0,
                             .unanswered.number = c->clients[0].number};
+    if (c->has_silence) c->goal.silence_end_us = c->clock_us + silence_us(c);
     choose_workload(c);
     c->goal.stage = c->goal.load_index != 0 ? GOAL_LOAD : GOAL_SETTLE;
     stage_extend(c);
@@ -143,12 +150,11 @@ uint32_t goal_deadline_elections(const struct cluster *c) {
 }
 
 /* An event of the fault phase may still be on its way: its packet was delayed, and its node was paused
- * or blocked by its disk. Only a node's own deadline reveals a silent connection, and a minute is a common one. */
+ * or blocked by its disk. */
 static uint64_t late_us(const struct cluster *c) {
-    enum { DEADLINE_US = 60 * 1000 * 1000 };
     const struct cluster_config *config = &c->config;
     return (uint64_t)config->latency_us_max + config->delay_us_max + config->pause_us_max +
-           config->hang_us_max + (c->has_silence ? DEADLINE_US : 0);
+           config->hang_us_max + silence_us(c);
 }
 
 /* A snapshot shows no progress until it is installed, and a follower may need a few of them. */

@@ -5,8 +5,18 @@
 
 #include "cluster/faults/fault.h"
 #include "cluster/world/active_members.h"
+#include "cluster/world/link_quality.h"
 #include "cluster/world/node_options.h"
 #include "stage.h"
+
+/* ---- delayed packets ---- */
+
+bool liveness_end_delays(struct cluster *c) {
+    if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return false;
+    if (link_quality_hasten(c, cluster_ids(c), cluster_ids(c)) == 0) return false;
+    c->excused_events = c->events;
+    return true;
+}
 
 /* ---- removed nodes ---- */
 

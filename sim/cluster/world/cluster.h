@@ -153,7 +153,8 @@ struct cluster {
     uint64_t clock_us; /* Never goes back. */
     uint64_t events;
     /* In the liveness phase, the events that cannot belong to a message storm: those of the fault
-     * phase, those of clients and the operator, and an allowance for each accepted request. */
+     * phase, those of clients and the operator, an allowance for each accepted request, and the
+     * retries during a fault that outlasts its phase. */
     uint64_t excused_events;
     uint64_t digest; /* A hash over all events: equal runs have equal digests. */
     uint64_t

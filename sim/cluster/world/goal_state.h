@@ -128,6 +128,8 @@ struct goal {
 
     /* While the leader has that term, the members must also commit its no-ops up to that index; 0: none. */
     uint64_t noop_index, noop_term;
+    /* Until then, a node may wait for a silent connection. Only hosted nodes have one. */
+    uint64_t silence_end_us;
     /* The final requests (client.h). */
     struct final_requests {
         uint64_t first; /* The number of the first one; 0: they have not begun. */

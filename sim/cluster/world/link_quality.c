@@ -21,24 +21,27 @@ void link_quality_set_latency(struct cluster *c, node_set sources, node_set targ
 
 /* A packet only moves towards the front of the queue, so the loop sees each event once, and the packets
  * keep their order. */
-static void hasten_packets(struct cluster *c, node_id source, node_set targets) {
+uint32_t link_quality_hasten(struct cluster *c, node_set sources, node_set targets) {
     const uint64_t due_us = c->clock_us + c->config.latency_us_max;
+    uint32_t count = 0;
     for (uint32_t position = 0; position < c->queue.count; position++) {
         struct event event = queue_at(&c->queue, position);
         if (event_type(event) != EVENT_PACKET || event.due_us <= due_us) continue;
         const struct packet *p = &c->network.packets[event.item];
-        if (p->source != source || !node_set_has(targets, p->target)) continue;
+        if (!node_set_has(sources, p->source) || !node_set_has(targets, p->target)) continue;
         queue_take(&c->queue, position);
         event.due_us = due_us;
         const bool has_room = queue_push(&c->queue, event);
         assert(has_room);
+        count++;
     }
+    return count;
 }
 
 void link_quality_restore(struct cluster *c, node_set sources, node_set targets) {
     FOR_EACH_NODE (source, sources) {
         const node_set slow = c->network.has_latency[source] & targets;
-        if (slow != 0) hasten_packets(c, source, slow);
+        if (slow != 0) link_quality_hasten(c, node_bit(source), slow);
         c->network.has_latency[source] &= ~targets;
         c->network.has_loss[source] &= ~targets;
     }

@@ -11,6 +11,8 @@
 void link_quality_set_loss(struct cluster *c, node_set sources, node_set targets, uint32_t percent);
 void link_quality_set_latency(struct cluster *c, node_set sources, node_set targets,
                               struct latency_range latency);
+/* Lets the packets in flight arrive within the latency of the run. Returns the number of those that were due later. */
+uint32_t link_quality_hasten(struct cluster *c, node_set sources, node_set targets);
 /* Returns the links to the settings of the run. Their packets in flight arrive within its latency, which
  * the deadlines of the liveness phase assume. */
 void link_quality_restore(struct cluster *c, node_set sources, node_set targets);

@@ -238,6 +238,8 @@ __attribute__((flatten)) bool transport_send(struct cluster *c, node_id id,
     if (connection_is_watched(c, id)) connection_send(c, id, packet->target);
     uint32_t slot = network_put(&c->network, id, packet->target, packet->bytes, content.size);
     if (slot == 0) { /* The network is full. */
+        c->network.overflow_count++;
+        c->network.overflow_step = c->record.number;
         cluster_cover(c, COVERAGE_LOSS);
         return true;
     }
