@@ -30,6 +30,25 @@ store_exits 1 'n1 checksum returns b at index 7, but call n2 checksum returns c'
 store_exits 0 '1 passed' 7 0
 store_exits 0 '1 passed' 'n->id' 'n->id'
 
+# ---- copies ----
+
+# In `dirty`, a leader applies a put when it proposes it. In `lacking`, n3 skips the first put.
+template dirty server.py 's/^            self.propose(request)/&\n            self.values.update([request.split()[1:]] if request.startswith("put") else [])/'
+template lacking server.py 's/^            if verb == "put":/            if verb == "put" and (self.name, value) != ("n3", ["v1"]):/'
+printf '%s\n' 'elect n1' 'isolate n1' 'put n1 k1 v1' 'run 100ms' 'elect n2' liveness >uncommitted.scn
+{ cat start.scn; echo liveness; } >written.scn
+expect 1 'state-machine-safety/uncommitted-value' replay uncommitted.scn --node dirty/sample.server
+prints 'n1 holds a write that the cluster has never committed, or has lost: local-get n1 k1 returns v1'
+expect 0 '1 passed' replay uncommitted.scn --node members/none.server
+expect 1 'state-machine-safety/checksum-differs' replay written.scn --node lacking/sample.server
+
+# Without local gets, only checksums show the difference, and the last puts would overwrite it.
+sed 's/ local-get//' lacking/sample.server >lacking/checksums.server
+expect 1 'state-machine-safety/checksum-differs' replay written.scn --node lacking/checksums.server
+# Without checksums, nothing proves that the node does not merely lag.
+sed 's/ checksum$//' lacking/sample.server >lacking/copies.server
+expect 3 'n3 does not catch up' replay written.scn --node lacking/copies.server
+
 # ---- revisions ----
 
 member_server twice applies-twice

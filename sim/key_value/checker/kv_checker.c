@@ -25,6 +25,8 @@ struct reply {
     const struct kv_operation *o;
     /* The reads that take part in the order of the key. Any other one may be stale. */
     enum { READS_ALL, READS_OWN, READS_NONE } reads;
+    /* Unless they are 0, this write has taken effect by the end of that put. */
+    kv_id held_write, later_put;
 };
 
 static uint32_t *number_at(struct sparse_array *a, uint32_t index) {
@@ -125,9 +127,12 @@ static bool make_call(const struct reply *r, kv_id id, bool has_revisions,
                                   .is_optional = is_open,
                                   .begun = o->begun.tick,
                                   .ended = is_open ? UINT64_MAX : o->ended.tick};
-    if (early_sighting(r, o) != 0) {
+    const kv_id put = early_sighting(r, o) != 0 ? r->h->final_put
+                      : id == r->held_write     ? r->later_put
+                                                : 0;
+    if (put != 0) {
         out->is_optional = false;
-        out->ended = kv_at(r->h, r->h->final_put)->ended.tick;
+        out->ended = kv_at(r->h, put)->ended.tick;
     }
     if (o->type == KV_GET) out->effect = REGISTER_READ;
     else if (o->type != KV_CAS) out->effect = REGISTER_WRITE;
@@ -149,6 +154,8 @@ static bool may_reach_window(struct register_call *call, uint64_t window, uint64
 
 static enum register_verdict search_order(const struct reply *r, bool has_revisions) {
     enum { WINDOW_CALLS = REGISTER_CALLS_MAX - 32 };
+    if (r->k->search == NULL) r->k->search = calloc(1, sizeof *r->k->search);
+    if (r->k->search == NULL) shortage_exit("check the history of a key");
     struct register_search *s = r->k->search;
     struct register_call call, *first = s->calls + REGISTER_CALLS_MAX;
     uint64_t window = 0, hidden_before = 0;
@@ -174,15 +181,13 @@ static bool has_order_with_repeats(struct kv_checker *k) {
 /* Returns VARIANT_NONE if the writes and these reads have an order, or may have one. */
 static enum variant_id classify(const struct reply *r, enum variant_id otherwise) {
     if (search_order(r, false) != REGISTER_NO_ORDER) return VARIANT_NONE;
-    const struct reply all = {r->k, r->h, r->id, r->o, READS_ALL};
+    const struct reply all = {r->k, r->h, r->id, r->o, .reads = READS_ALL};
     if (search_order(&all, false) != REGISTER_NO_ORDER) return otherwise;
     return has_order_with_repeats(r->k) ? VARIANT_ANOMALY_REPEATED : otherwise;
 }
 
 static void check_order(const struct reply *r) {
     struct kv_verdict *v = &r->k->verdict;
-    if (r->k->search == NULL) r->k->search = calloc(1, sizeof *r->k->search);
-    if (r->k->search == NULL) shortage_exit("check the history of a key");
     const enum register_verdict verdict = search_order(r, true);
     if (verdict == REGISTER_TOO_HARD) v->limit = "a key has too many concurrent operations";
     if (verdict != REGISTER_NO_ORDER) return;
@@ -192,7 +197,7 @@ static void check_order(const struct reply *r) {
     } else {
         FAIL(r, NOT_LINEARIZABLE, r->id);
         v->fits_repeat = has_order_with_repeats(r->k);
-        const struct reply writes = {r->k, r->h, r->id, r->o, READS_NONE};
+        const struct reply writes = {r->k, r->h, r->id, r->o, .reads = READS_NONE};
         v->variant = classify(&writes, VARIANT_ANOMALY_COMPARE);
         if (v->variant == VARIANT_NONE) v->variant = VARIANT_ANOMALY_UNDECIDED;
     }
@@ -210,7 +215,8 @@ static void check_order(const struct reply *r) {
 
 enum variant_id kv_checker_find_loss(struct kv_checker *k, const struct kv_history *h, kv_id get) {
     assert(kv_at(h, get)->type == KV_GET && kv_at(h, get)->result == KV_OK);
-    return classify(&(struct reply){k, h, get, kv_at(h, get), READS_OWN}, VARIANT_ANOMALY_LOST);
+    return classify(&(struct reply){k, h, get, kv_at(h, get), .reads = READS_OWN},
+                    VARIANT_ANOMALY_LOST);
 }
 
 /* Deletes have no unique values, so all of them must have ended. */
@@ -349,7 +355,7 @@ static void check_change(const struct reply *r) {
     for (uint32_t watch = 1; watch < r->k->first_reports.count; watch++) check_not_passed(r, watch);
 }
 
-/* ---- checksums ---- */
+/* ---- replicas ---- */
 
 static void clear_verdict(struct kv_verdict *v) {
     v->count = 0;
@@ -369,8 +375,42 @@ const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct k
         other = kv_at(h, other)->previous;
     k->verdict.has_compared = other != 0;
     if (other != 0 && strcmp(kv_at(h, other)->note, o->note) != 0)
-        fail(&(struct reply){k, h, id, o, READS_ALL}, MESSAGE_CHECKSUM_DIFFERS,
+        fail(&(struct reply){k, h, id, o, .reads = READS_ALL}, MESSAGE_CHECKSUM_DIFFERS,
              (kv_id[CITED_MAX]){id, other});
+    return &k->verdict;
+}
+
+/* Returns a successful put between the two operations, or 0. */
+static kv_id find_put_between(const struct kv_history *h, kv_id earlier, kv_id later) {
+    for (kv_id id = earlier > h->final_put ? earlier : h->final_put; id < later; id++) {
+        const struct kv_operation *o = kv_at(h, id);
+        if (kv_has_written(o) && o->begun.tick > kv_at(h, earlier)->ended.tick &&
+            o->ended.tick < kv_at(h, later)->begun.tick)
+            return id;
+    }
+    return 0;
+}
+
+/* A replica applies only committed writes (5.4.3). Like the final put, each later one follows them in the log. */
+const struct kv_verdict *kv_checker_compare_copies(struct kv_checker *k, const struct kv_history *h,
+                                                   kv_id get) {
+    const struct reply r = {k, h, get, kv_at(h, get), .reads = READS_ALL};
+    assert(r.o->type == KV_GET && r.o->result == KV_OK && h->final_put != 0);
+    clear_verdict(&k->verdict);
+    FOR_EACH_OF_KEY (id, h, r.o->key) {
+        const struct kv_operation *copy = kv_at(h, id);
+        if (copy->type != KV_LOCAL_GET || copy->result != KV_OK) continue;
+        struct reply held = r;
+        held.held_write = kv_names(h, copy->value).writer;
+        if (held.held_write == 0 || !kv_is_open(kv_at(h, held.held_write))) continue;
+        held.later_put = find_put_between(h, id, get);
+        if (held.later_put == 0) continue;
+        k->verdict.has_compared = true;
+        if (search_order(&held, false) == REGISTER_NO_ORDER &&
+            search_order(&r, false) == REGISTER_LINEARIZABLE)
+            fail(&r, MESSAGE_COPY_UNCOMMITTED,
+                 (kv_id[CITED_MAX]){id, get, held.held_write, held.later_put});
+    }
     return &k->verdict;
 }
 
@@ -379,7 +419,7 @@ const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct k
 const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id, bool has_watches) {
     const struct kv_operation *o = kv_at(h, id);
-    const struct reply r = {k, h, id, o, READS_ALL};
+    const struct reply r = {k, h, id, o, .reads = READS_ALL};
     clear_verdict(&k->verdict);
     if (o->key == KV_GARBAGE) FAIL(&r, UNWRITTEN, id);
     if (o->key == KV_GARBAGE || o->result == KV_UNKNOWN || o->type == KV_CALL) return &k->verdict;

@@ -43,6 +43,11 @@ const struct kv_verdict *kv_checker_observe(struct kv_checker *k, const struct k
 const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id);
 
+/* Compares a successful get after the final put with the values that local gets of its key have shown. The result is borrowed
+ * as above. */
+const struct kv_verdict *kv_checker_compare_copies(struct kv_checker *k, const struct kv_history *h,
+                                                   kv_id get);
+
 /* In both functions, `get` has succeeded, and began after a verdict with VARIANT_ANOMALY_UNDECIDED.
  *
  * kv_checker_find_loss() assumes that all other reads of the key may be stale. It returns the variant of the

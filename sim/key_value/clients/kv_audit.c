@@ -4,6 +4,7 @@
 #include <assert.h>
 
 #include "key_value/requests/kv_state.h"
+#include "kv_checksums.h"
 #include "kv_lane.h"
 
 /* A node that has just started may fail requests for this long. */
@@ -77,19 +78,34 @@ static bool has_declined(const struct cluster *c, const struct kv_operation *o) 
            c->clock_us >= final_put(c)->ended.at_us + grace_us(c);
 }
 
+/* A copy that differs may only lag, so the node is asked again. Meanwhile the clients collect what would prove a wrong
+ * copy to the checker: a get after a later put, or a checksum. */
+static void compare_copy(struct cluster *c, struct audit_node *n, const struct kv_operation *copy) {
+    const struct kv_history *h = &c->kv_history;
+    const kv_id reference = kv_audit_reference(c, n->key);
+    assert(reference != 0);
+    if (copy->result == KV_OK && copy->value == kv_at(h, reference)->value) {
+        next_key(c, n);
+        return;
+    }
+    const kv_id write = copy->result == KV_OK ? kv_names(h, copy->value).writer : 0;
+    const bool needs_put = n->put == 0 && write != 0 && kv_is_open(kv_at(h, write));
+    if (!needs_put && n->lane.failed != 0 && kv_checksums_are_offered(c))
+        kv_checksums_begin(c, c->live_quorum & cluster_voters(c));
+    n->step = needs_put ? AUDIT_PUT : AUDIT_REFERENCE;
+    kv_lane_retry(c, &n->lane);
+}
+
 static void hear(struct cluster *c, struct audit_node *n) {
     const struct kv_operation *o = kv_at(&c->kv_history, n->lane.request);
     if (n->step == AUDIT_LOCAL) {
-        const kv_id reference = kv_audit_reference(c, n->key);
-        assert(reference != 0);
-        n->step = AUDIT_REFERENCE;
-        if (o->result == KV_OK && o->value == kv_at(&c->kv_history, reference)->value)
-            next_key(c, n);
-        else kv_lane_retry(c, &n->lane);
+        compare_copy(c, n, o);
+    } else if (n->step == AUDIT_PUT && o->result == KV_OK) {
+        *n = (struct audit_node){.step = AUDIT_REFERENCE, .key = n->key, .put = n->lane.request};
     } else if (o->result == KV_OK || (n->step == AUDIT_GET && has_declined(c, o))) {
         n->step = AUDIT_REFERENCE;
         n->lane.request = 0;
-    } else if (n->step == AUDIT_REFERENCE && o->node == c->kv->audit.reader) {
+    } else if (n->step != AUDIT_GET && o->node == c->kv->audit.reader) {
         kv_lane_move_on(c, &n->lane, &c->kv->audit.reader);
     } else {
         kv_lane_retry(c, &n->lane);
@@ -99,12 +115,13 @@ static void hear(struct cluster *c, struct audit_node *n) {
 /* ---- requests ---- */
 
 /* A write with an unknown result may take effect even now, and then the local copy is the newer one. */
-static bool has_reference(const struct cluster *c, uint32_t key) {
-    const kv_id id = kv_audit_reference(c, key);
+static bool has_reference(const struct cluster *c, const struct audit_node *n) {
+    const kv_id id = kv_audit_reference(c, n->key);
     if (id == 0) return false;
     const struct kv_operation *get = kv_at(&c->kv_history, id);
+    if (n->put != 0 && get->begun.tick < kv_at(&c->kv_history, n->put)->ended.tick) return false;
     if (c->clock_us < get->ended.at_us + grace_us(c)) return true;
-    FOR_EACH_OF_KEY (other, &c->kv_history, key) {
+    FOR_EACH_OF_KEY (other, &c->kv_history, n->key) {
         const struct kv_operation *o = kv_at(&c->kv_history, other);
         if (kv_may_have_written(o) && (kv_is_open(o) || o->ended.tick > get->begun.tick))
             return false;
@@ -127,7 +144,7 @@ static bool advance(struct cluster *c, node_id id, struct audit_node *n) {
         if (kv_lane_waits(c, &n->lane)) return false;
         hear(c, n);
     }
-    if (n->step == AUDIT_REFERENCE && has_reference(c, n->key)) {
+    if (n->step == AUDIT_REFERENCE && has_reference(c, n)) {
         if (node_has_kv(c->impl, KV_LOCAL_GET)) n->step = AUDIT_LOCAL;
         else next_key(c, n);
     }
@@ -135,12 +152,16 @@ static bool advance(struct cluster *c, node_id id, struct audit_node *n) {
     if (n->step >= AUDIT_CATCH_UP || c->clock_us < n->lane.resume_us) return false;
     if (n->step >= AUDIT_WATCH_ALL) return send_watch(c, id, n);
     kv_lane_find_listener(c, &c->kv->audit.reader);
-    const struct kv_request r = {.type = n->step == AUDIT_LOCAL ? KV_LOCAL_GET : KV_GET,
-                                 .key = n->key};
-    return kv_lane_send(c, &n->lane, n->step == AUDIT_REFERENCE ? c->kv->audit.reader : id, r);
+    const struct kv_history *h = &c->kv_history;
+    struct kv_request r = {.type = n->step == AUDIT_LOCAL ? KV_LOCAL_GET : KV_GET, .key = n->key};
+    if (n->step == AUDIT_PUT)
+        r = (struct kv_request){.type = KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
+    const bool is_for_node = n->step == AUDIT_GET || n->step == AUDIT_LOCAL;
+    return kv_lane_send(c, &n->lane, is_for_node ? id : c->kv->audit.reader, r);
 }
 
 bool kv_audit_next(struct cluster *c) {
+    if (kv_checksums_next(c)) return true;
     FOR_EACH_NODE (id, kv_audit_unfinished(c))
         if (advance(c, id, &c->kv->audit.nodes[id])) return true;
     return false;

@@ -3,6 +3,13 @@
 
 #include "cluster/world/perform.h"
 #include "key_value/requests/kv_state.h"
+#include "node/catalog/declared_options.h"
+
+bool kv_checksums_are_offered(const struct cluster *c) {
+    const struct host_option *option = declared_option_find(c->impl, KV_CHECKSUM);
+    return node_has_call(c->impl, KV_CHECKSUM) &&
+           (option == NULL || declared_option_value(option, &c->config.options) != 0);
+}
 
 void kv_checksums_begin(struct cluster *c, node_set nodes) {
     c->kv->checksums = (struct kv_checksums){nodes, c->kv_history.last, c->clock_us};
@@ -20,7 +27,6 @@ bool kv_checksums_next(struct cluster *c) {
 
 bool kv_checksums_are_compared(const struct cluster *c, node_set nodes) {
     const struct kv_history *h = &c->kv_history;
-    assert(kv_checksums_exist(c));
     for (kv_id id = h->last; id > c->kv->checksums.last_before; id--) {
         const struct kv_operation *o = kv_at(h, id);
         if (kv_is_checksum(o) && o->revision == kv_at(h, h->last_checksum)->revision)

@@ -10,6 +10,9 @@ static inline bool kv_checksums_exist(const struct cluster *c) {
     return c->kv_history.last_checksum != 0;
 }
 
+/* True if the run may call an operation of that name. */
+bool kv_checksums_are_offered(const struct cluster *c);
+
 void kv_checksums_begin(struct cluster *c, node_set nodes);
 /* Sends the next request of the round. Returns false if none is left. */
 bool kv_checksums_next(struct cluster *c);

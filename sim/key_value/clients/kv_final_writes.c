@@ -39,6 +39,10 @@ static void advance(const struct cluster *c, struct kv_final_writes *w) {
     if (has_item) return;
     w->step++;
     w->item = w->step == FINAL_NODE_PUT ? 1 : 0;
+    if (w->step == FINAL_REWRITE) {
+        w->item = c->kv->audit.key_max + 1;
+        advance(c, w);
+    }
 }
 
 static bool applies(const struct cluster *c, const struct kv_final_writes *w) {
@@ -52,6 +56,7 @@ static bool applies(const struct cluster *c, const struct kv_final_writes *w) {
     case FINAL_WATCHED_PUT:
     case FINAL_REPORT: return node_has_kv(c->impl, KV_WATCH);
     case FINAL_CALL: return kv_contention_call_name(c, w->item) != NULL;
+    case FINAL_OLD_CHECKSUMS: return kv_checksums_are_offered(c);
     case FINAL_CHECKSUMS: return kv_checksums_exist(c);
     case FINAL_NODE_PUT: return node_set_has(c->live_quorum & cluster_voters(c), (node_id)w->item);
     }
@@ -192,9 +197,10 @@ static bool compare_replicas(struct cluster *c, struct kv_final_writes *w) {
         if (kv_checksums_next(c)) return true;
         const bool is_compared = kv_checksums_are_compared(c, nodes);
         if (!is_compared && kv_checksums_wait(c)) return false;
-        if (is_compared || w->attempts == ROUNDS_MAX) {
-            result_counts_note(&c->results, "comparison of checksums",
-                               is_compared ? NULL : "the nodes have returned no common index");
+        if (is_compared || w->attempts == ROUNDS_MAX || !kv_checksums_exist(c)) {
+            if (kv_checksums_exist(c))
+                result_counts_note(&c->results, "comparison of checksums",
+                                   is_compared ? NULL : "the nodes have returned no common index");
             finish(c, w);
             return false;
         }
@@ -209,7 +215,7 @@ static bool send(struct cluster *c, struct kv_final_writes *w) {
     const struct kv_history *h = &c->kv_history;
     kv_lane_find_listener(c, &c->kv->audit.reader);
     if (w->step == FINAL_WATCH) return send_watch(c, w);
-    if (w->step == FINAL_CHECKSUMS) return compare_replicas(c, w);
+    if (w->step == FINAL_OLD_CHECKSUMS || w->step == FINAL_CHECKSUMS) return compare_replicas(c, w);
     struct kv_request r = {.type = KV_PUT, .key = h->key_max + 1, .value = h->value_max + 1};
     if (w->step == FINAL_REWRITE) r.key = w->item;
     if (w->step == FINAL_CREATE) r.type = KV_CAS;
@@ -226,7 +232,6 @@ bool kv_final_writes_next(struct cluster *c) {
     struct kv_final_writes *w = &c->kv->audit.writes;
     if (w->step == FINAL_NOT_BEGUN) {
         kv_maintenance_count_read(c);
-        *w = (struct kv_final_writes){.step = FINAL_REWRITE, .item = c->kv->audit.key_max + 1};
         finish(c, w);
     }
     if (w->lane.request != 0 && kv_lane_waits(c, &w->lane)) return false;

@@ -73,6 +73,7 @@ struct kv_stall kv_stall_find(const struct cluster *c) {
     const kv_id failed = last_attempt(&n->lane);
     if (failed == 0 || kv_at(h, failed)->type == KV_GET)
         return (struct kv_stall){KV_WAITS_FOR_GET, id, {failed}};
+    if (kv_at(h, failed)->type == KV_PUT) return (struct kv_stall){KV_WAITS_FOR_WRITE, 0, {failed}};
     return (struct kv_stall){KV_WAITS_FOR_COPY, id, {failed, kv_audit_reference(c, n->key)}};
 }
 

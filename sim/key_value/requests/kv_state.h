@@ -64,11 +64,12 @@ struct kv_checksums {
     uint64_t begun_us; /* The time at which the final round has begun. */
 };
 
-/* The steps of one node in the final reads, in their order. The first three are repeated for each key. */
+/* The steps of one node in the final reads, in their order. The first four are repeated for each key. */
 enum audit_step {
     AUDIT_GET,       /* The node serves a get, or declines to. */
     AUDIT_REFERENCE, /* Some node has served that get. */
     AUDIT_LOCAL,     /* The node's own copy agrees with that get. */
+    AUDIT_PUT, /* If the copy has a write without a result, a put and another get decide that write. */
     AUDIT_WATCH_ALL, /* The node gets a watch from the first revision, */
     AUDIT_WATCH_NEW, /* and one from the revision of the final put. */
     AUDIT_CATCH_UP,  /* Each of its watches reports that put, or ends. */
@@ -78,15 +79,16 @@ enum audit_step {
 /* The steps after the final reads, in their order. */
 enum final_step {
     FINAL_NOT_BEGUN,
-    FINAL_REWRITE,     /* Old keys can be written. */
-    FINAL_CREATE,      /* A compare-and-set succeeds. */
-    FINAL_DELETE,      /* A delete succeeds. */
-    FINAL_WATCH,       /* A watch begins without a first revision. */
-    FINAL_WATCHED_PUT, /* A put succeeds after a pause. */
-    FINAL_REPORT,      /* The watch reports that put. */
-    FINAL_CALL,        /* Each own operation succeeds, or causes a warning. */
-    FINAL_NODE_PUT,    /* Each voter of the live quorum answers a put. */
-    FINAL_CHECKSUMS,   /* They return checksums of one index, or that counts as a failure. */
+    FINAL_OLD_CHECKSUMS, /* The replicas are compared before any write can repair one. */
+    FINAL_REWRITE,       /* Old keys can be written. */
+    FINAL_CREATE,        /* A compare-and-set succeeds. */
+    FINAL_DELETE,        /* A delete succeeds. */
+    FINAL_WATCH,         /* A watch begins without a first revision. */
+    FINAL_WATCHED_PUT,   /* A put succeeds after a pause. */
+    FINAL_REPORT,        /* The watch reports that put. */
+    FINAL_CALL,          /* Each own operation succeeds, or causes a warning. */
+    FINAL_NODE_PUT,      /* Each voter of the live quorum answers a put. */
+    FINAL_CHECKSUMS,     /* They return checksums of one index, or that counts as a failure. */
     FINAL_DONE
 };
 
@@ -117,6 +119,7 @@ struct kv_audit {
     struct audit_node {
         enum audit_step step;
         uint32_t key;
+        kv_id put; /* The put of AUDIT_PUT for this key, once it has succeeded; otherwise 0. */
         struct kv_lane lane;
     } nodes[NODE_MAX + 1];
     struct kv_final_writes writes;

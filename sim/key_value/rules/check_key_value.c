@@ -3,10 +3,13 @@
 #include "kv_report.h"
 #include "miss.h"
 
-static void check_checksum(struct checks *k, const struct kv_history *h, kv_id id) {
-    if (!(k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))) return;
-    const struct kv_verdict *verdict = kv_checker_compare(&k->store, h, id);
-    if (verdict->has_compared) count_case(k, CASE_KV_CHECKSUM);
+static void check_replicas(struct checks *k, const struct kv_history *h, kv_id id) {
+    const struct kv_operation *o = kv_at(h, id);
+    const bool is_final_get = o->type == KV_GET && o->result == KV_OK && h->final_put != 0;
+    if (!kv_is_checksum(o) && !is_final_get) return;
+    const struct kv_verdict *verdict = is_final_get ? kv_checker_compare_copies(&k->store, h, id)
+                                                    : kv_checker_compare(&k->store, h, id);
+    if (verdict->has_compared) count_case(k, is_final_get ? CASE_KV_COPY : CASE_KV_CHECKSUM);
     if (verdict->count > 0 && k->miss.state != MISS_READING) kv_report_verdict(k, verdict);
 }
 
@@ -26,10 +29,11 @@ void check_key_value(struct checks *k, const struct observation *o) {
     const struct kv_history *h = &o->cluster->kv_history;
     if (kv_history_is_full(h))
         findings_reach_limit(&k->found, "more operations on a store than the simulator can hold");
-    if (kv_is_checksum(kv_at(h, o->fact->u.operation))) check_checksum(k, h, o->fact->u.operation);
+    k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
+    if (k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))
+        check_replicas(k, h, o->fact->u.operation);
     if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
     count_reply(k, h, kv_at(h, o->fact->u.operation));
-    k->store.allows_repeats = !sees(k, SEES_SINGLE_WRITES);
     const struct kv_verdict *verdict =
         kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));
     if (k->miss.state == MISS_READING) return;

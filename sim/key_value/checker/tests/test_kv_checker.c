@@ -143,3 +143,42 @@ Test(kv_checker, a_key_is_absent_only_before_its_put_or_after_a_possible_delete)
     begin(KV_DELETE, 0);
     cr_assert(find_absent(6) == LEGAL);
 }
+
+static void put_other_key(void) {
+    const struct kv_request r = {.type = KV_PUT, .key = 2, .value = history.value_max + 10};
+    cr_assert(end(kv_history_begin(&history, 1, &r, (struct kv_moment){0}), KV_OK, 0, 0) == LEGAL);
+}
+
+/* After the final put, a replica shows a write whose result is unknown. */
+static void show_open_write(void) {
+    cr_assert(end(begin(KV_PUT, 1), KV_UNKNOWN, 0, 0) == LEGAL);
+    put_other_key();
+    history.final_put = history.last;
+    cr_assert(end(begin(KV_LOCAL_GET, 0), KV_OK, 1, 0) == LEGAL);
+}
+
+static bool last_get_refutes_copy(void) {
+    return kv_checker_compare_copies(&checker, &history, history.last)->count > 0;
+}
+
+Test(kv_checker, a_replica_may_be_ahead_of_a_get_but_not_of_a_later_put) {
+    show_open_write();
+    cr_assert(get(KV_ABSENT) == LEGAL && !last_get_refutes_copy());
+    put_other_key();
+    cr_assert(get(KV_ABSENT) == LEGAL && last_get_refutes_copy());
+    cr_assert(checker.verdict.message == MESSAGE_COPY_UNCOMMITTED);
+}
+
+Test(kv_checker, a_replica_may_hold_a_write_that_another_has_replaced) {
+    cr_assert(end(begin(KV_PUT, 2), KV_UNKNOWN, 0, 0) == LEGAL);
+    show_open_write();
+    put_other_key();
+    cr_assert(get(2) == LEGAL && !last_get_refutes_copy());
+}
+
+Test(kv_checker, a_replica_is_not_blamed_for_a_get_that_is_wrong_anyway) {
+    cr_assert(put(2) == LEGAL);
+    show_open_write();
+    put_other_key();
+    cr_assert(get(KV_ABSENT) == MESSAGE_KV_NOT_LINEARIZABLE && !last_get_refutes_copy());
+}
