@@ -52,6 +52,25 @@ for entry in '1 /in-append' '0 /in-apply' '0 '; do
     exits "${entry% *}" run "$@" --nodes 1 --seed 1 --profile calm --no-shrink --known known.txt
 done
 
+# ---- a death during a shutdown ----
+
+# stops STATUS TEXT HANDLER - the handler of SIGTERM runs that code. The program has printed a traceback just before the signal.
+printf '%s\n' 'cluster 1' 'set election-timeout 1s..2s' 'run 1050ms' 'shutdown n1' 'run 1s' 'expect down n1' >shutdown.scn
+stops() {
+    printf '%s\n' 'import signal, sys, time' "def stop(*_): $3" 'signal.signal(signal.SIGTERM, stop)' 'time.sleep(1)' \
+        'print("Traceback (most recent call last):", flush=True)' 'time.sleep(9)' >stopping.py
+    describe 'python3 -S /project/stopping.py' 'allows = early-faults'
+    expect "$1" "$2" replay shutdown.scn --node test.server
+}
+stops 1 'exits with status 1 in stop: AttributeError' 'sys.flush()'
+stops 1 'exits with status 1: FATAL: the log is not synced' 'sys.exit("FATAL: the log is not synced")'
+stops 1 'exits with status 1' 'sys.exit("TypeError: log is null\n\nNode.js v20.1.0")'
+for line in 'shutting down' 'FATAL: got signal 15' 'fatal: SIGTERM' 'FATAL: terminating' 'INFO stopping after 0 panics'; do
+    stops 0 '1 passed' "sys.exit('$line')"
+done
+stops 0 '1 passed' 'print("panic: a worker"); sys.exit(0)'
+stops 0 '1 passed' 'print("panic: a worker", flush=True); time.sleep(0.3); sys.exit(1)'
+
 # ---- a stall ----
 
 printf '%s\n' 'cluster 1' 'set election-timeout 1s..2s' 'set stall-limit 10' 'run 3s' liveness >stall.scn

@@ -20,15 +20,19 @@ bool printed_line_add(struct printed_line *line, char byte) {
     return byte == '\n';
 }
 
+static bool is_routine(const char *line) {
+    static const char *const marks[] = {"INFO",  "[INF]", "=info",  "\"info\"",
+                                        "DEBUG", "[DBG]", "=debug", "\"debug\""};
+    for (size_t i = 0; i < sizeof marks / sizeof marks[0]; i++)
+        if (strstr(line, marks[i]) != NULL) return true;
+    return false;
+}
+
 static enum line_severity severity_of(const char *line) {
     static const char *const fatal[] = {"panic", "fatal", "assertion", "exception in"};
-    static const char *const routine[] = {"INFO",  "[INF]", "=info",  "\"info\"",
-                                          "DEBUG", "[DBG]", "=debug", "\"debug\""};
     for (size_t i = 0; i < sizeof fatal / sizeof fatal[0]; i++)
         if (strcasestr(line, fatal[i]) != NULL) return LINE_FATAL;
-    for (size_t i = 0; i < sizeof routine / sizeof routine[0]; i++)
-        if (strstr(line, routine[i]) != NULL) return LINE_ROUTINE;
-    return LINE_OTHER;
+    return is_routine(line) ? LINE_ROUTINE : LINE_OTHER;
 }
 
 static void update_cause(struct output_cause *c, const char *line, uint64_t number,
@@ -50,6 +54,14 @@ static bool begins_traceback(const char *line) {
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
     return false;
+}
+
+/* Node.js ends the report of an uncaught exception with its version. Some servers log SIGTERM itself as fatal. */
+static bool reports_crash(const char *line) {
+    if (begins_traceback(line) || strncmp(line, "Node.js v", strlen("Node.js v")) == 0) return true;
+    return severity_of(line) == LINE_FATAL && !is_routine(line) &&
+           strcasestr(line, "signal") == NULL && strcasestr(line, "sigterm") == NULL &&
+           strcasestr(line, "terminat") == NULL;
 }
 
 /* Only Python prints the innermost frame last. In Go, the frames before that of panic() have only passed it on. */
@@ -91,6 +103,7 @@ void server_output_keep(struct server_output *o, const char *line, uint64_t now_
     if (is_frame) take_frame(&o->traceback, &frame, now_us);
     else if (begins_traceback(line)) o->traceback.innermost.function[0] = 0;
     else if (stack_frame_read_panic(line, &frame)) o->traceback = (struct traceback){frame, now_us};
+    if (reports_crash(line)) o->crash_until_us = now_us + MOMENT_US;
     update_cause(&o->signature_line, line, o->count, now_us);
     /* Only this line shows that the previous one was the first half of a frame. */
     if (is_frame && frame.language == FRAME_GO) o->headline = o->headline_before_frame;

@@ -40,6 +40,7 @@ struct server_output {
         struct stack_frame innermost; /* This frame is generic only if all frames are. */
         uint64_t time_us;             /* The time at which the last frame was printed. */
     } traceback;
+    uint64_t crash_until_us; /* An exit before this time directly follows the report of a crash. */
 };
 
 /* With -v or --trace, a death at the start shows everything. Set before any program starts. */
