@@ -235,6 +235,9 @@ static const struct field summary_rows[] = {
     {"operations",
      "for a server: objects with the `name` of an operation, how often it `succeeded` and "
      "`failed`, and the counts of its commonest `errors`; each event of a watch is a success"},
+    {"points_off", "the coverage points that this node, level or cluster cannot show"},
+    {"kinds_off",
+     "each kind of run that is off, with what it `needs`, and whether it is off `by_options`"},
     {"exemptions, rule_cases",
      "the uses of each exemption, and the cases of the rules that have one; both omit what is 0"},
     {"held, not_checked",

@@ -223,6 +223,7 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     put_level(&w, c);
     put_faults(&w, c);
     put_coverage(&w, c, t);
+    scope_put(&w, &r->scope);
     put_exemptions(&w, &t->cases);
     claims_put(&w, v, &t->cases);
     results_put(&w, &t->results);

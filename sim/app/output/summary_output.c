@@ -29,9 +29,11 @@ void summary_print_groups(const struct finding_table *t) {
 
 /* ---- the totals ---- */
 
-void summary_print_coverage(FILE *out, const struct tally *t) {
+void summary_print_coverage(FILE *out, const struct campaign_result *result) {
+    const struct tally *t = &result->tally;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
-        if (i >= COVERAGE_WANTED_COUNT && t->counts[i] == 0) continue;
+        if (t->counts[i] == 0 && (i >= COVERAGE_WANTED_COUNT || result->scope.is_point_off[i]))
+            continue;
         fprintf(out, "  %-36s", coverage_point_label((enum coverage_point)i));
         if (t->counts[i] == 0) fprintf(out, "%14s\n", "never");
         else fprintf(out, "%14" PRIu64 "\n", t->counts[i]);
@@ -277,7 +279,7 @@ void summary_print(const struct summary *s, const struct verdict *v,
     } else {
         if (has_totals && s->has_counts) {
             puts("\ncoverage points");
-            summary_print_coverage(stdout, &s->result->tally);
+            summary_print_coverage(stdout, s->result);
             print_kinds(stdout, &s->result->tally);
             print_cases(stdout, &s->result->tally.cases);
             print_exemptions(stdout, &s->result->tally.cases.exemptions);

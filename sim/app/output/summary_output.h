@@ -25,7 +25,7 @@ void summary_print_known(FILE *out, const struct known_list *list);
 void summary_print_settings(FILE *out, const struct summary *s);
 /* These print the main counts in one line, and all coverage points in one line each. */
 void summary_print_achieved(FILE *out, const struct tally *t);
-void summary_print_coverage(FILE *out, const struct tally *t);
+void summary_print_coverage(FILE *out, const struct campaign_result *result);
 /* `s` may be NULL. */
 struct last_line summary_last_line(const struct summary *s, const struct verdict *v);
 

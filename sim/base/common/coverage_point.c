@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <stddef.h>
 
-#define COVERAGE_POINT_NAME(point, name) (name),
+#define COVERAGE_POINT_NAME(point, name, needs) (name),
 static const char *const names[COVERAGE_POINT_COUNT] = {COVERAGE_POINT_ROWS(COVERAGE_POINT_NAME)};
 
 const char *coverage_point_name(enum coverage_point event) {
@@ -37,4 +37,12 @@ static const char *const labels[COVERAGE_POINT_COUNT] = {
 const char *coverage_point_label(enum coverage_point event) {
     assert(event < COVERAGE_POINT_COUNT);
     return labels[event] != NULL ? labels[event] : names[event];
+}
+
+#define COVERAGE_POINT_NEEDS(point, name, needs) (needs),
+
+unsigned coverage_point_needs(enum coverage_point event) {
+    static const unsigned needs[COVERAGE_POINT_COUNT] = {COVERAGE_POINT_ROWS(COVERAGE_POINT_NEEDS)};
+    assert(event < COVERAGE_POINT_COUNT);
+    return needs[event];
 }

@@ -266,6 +266,8 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
     uint64_t first = campaign->first + campaign->shard - 1;
     *out = (struct campaign_result){
         .seed_last = campaign->first, .seed_next = first, .time_use = watcher->time_use};
+    const struct profile_request request = campaign_request(campaign);
+    scope_fill(&out->scope, &request);
     struct campaign_state s = {.campaign = campaign,
                                .watcher = watcher,
                                .result = out,

@@ -14,6 +14,7 @@
 #include "base/os/os_error.h"
 #include "base/os/real_files.h"
 #include "campaign_parameters.h"
+#include "claims/scope.h"
 #include "finding.h"
 #include "run/seed/trace.h"
 #include "tally.h"
@@ -28,6 +29,7 @@ enum { CAMPAIGN_SLOW_SEEDS_MAX = 8 };
 
 struct campaign_result {
     struct tally tally;
+    struct campaign_scope scope;
     uint64_t seed_last; /* The last seed whose run is part of the tally. */
     uint64_t seed_next; /* The first seed whose run is not. */
     uint64_t gaps;      /* The number of seeds before seed_last whose runs are not. */

@@ -466,6 +466,7 @@ static bool begin_campaign(struct merge *m) {
         read_rules_off(&m->rules_off, line);
         c->rules_off = &m->rules_off;
     }
+    scope_read(&m->result.scope, line);
     c->impl = &m->node;
     c->shards = (uint32_t)shards;
     c->first = m->result.seed_last = number_member(line, "seed_first");

@@ -1,6 +1,7 @@
 /* tally.c - adds runs to a tally, and merges tallies. */
 #include "tally.h"
 
+#include "claims/scope.h"
 #include "node/catalog/node_facts.h"
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed) {
@@ -21,42 +22,6 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->steps_to_failure += result->steps;
 }
 
-/* A single node sends no packet. With two, nothing is committed without the follower. */
-static uint32_t least_nodes(enum coverage_point point) {
-    switch (point) {
-    case COVERAGE_LOSS:
-    case COVERAGE_DELAY:
-    case COVERAGE_DROP_CUT:
-    case COVERAGE_HEAL:
-    case COVERAGE_DEPOSED:
-    case COVERAGE_TRUNCATED:
-    case COVERAGE_LATE_VOTE:
-    case COVERAGE_LATE_ACKNOWLEDGEMENT:
-    case COVERAGE_SILENCE:
-    case COVERAGE_LONG_OUTAGE: return 2;
-    case COVERAGE_SNAPSHOT_INSTALLED: return 3;
-    default: return 1;
-    }
-}
-
-/* An aim leaves out the points that the node does not reveal, or whose feature it lacks. */
-static bool can_show(const struct profile_request *r, enum coverage_point point) {
-    if (r->nodes_max < least_nodes(point)) return false;
-    switch (point) {
-    case COVERAGE_CRASH:
-    case COVERAGE_FULL_STORE_READ: return node_may_crash(r->impl);
-    case COVERAGE_READ_SERVED: return node_serves_reads(r->impl);
-    case COVERAGE_ELECTION: return !r->hides_roles || node_facts(r->impl)->decoder != NULL;
-    case COVERAGE_DEPOSED: return !r->hides_roles;
-    case COVERAGE_CHANGE: return !r->hides_logs && !r->has_fixed_members;
-    case COVERAGE_TRUNCATED: return !r->hides_logs;
-    case COVERAGE_SNAPSHOT_INSTALLED:
-        return !node_is_store(r->impl) &&
-               (node_installs_snapshots(r->impl) || !node_facts(r->impl)->has_own_snapshots);
-    default: return true;
-    }
-}
-
 /* The liveness phase also crashes nodes and cuts links, which says nothing about the kind of a run. But a
  * node that the faults have left behind may return only then. */
 static bool is_hit(const struct run_result *result, enum coverage_point point) {
@@ -73,7 +38,7 @@ void tally_add_kind(struct tally *tally, const struct campaign *campaign, uint64
     struct kind_counts *counts = &tally->kinds[kind];
     bool has_reached = true;
     for (uint32_t i = 0; i < row->aim_count; i++) {
-        if (!can_show(&request, row->aim[i])) continue;
+        if (!scope_has_point(&request, row->aim[i])) continue;
         counts->aim |= 1u << i;
         has_reached &= is_hit(result, row->aim[i]);
     }

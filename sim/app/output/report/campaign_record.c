@@ -162,7 +162,7 @@ static void put_totals(struct json_writer *w, const struct summary *s, const str
     put_buffer(w, "settings", &b);
     summary_print_achieved(output_buffer_begin(&b), &s->result->tally);
     put_buffer(w, "achieved", &b);
-    summary_print_coverage(output_buffer_begin(&b), &s->result->tally);
+    summary_print_coverage(output_buffer_begin(&b), s->result);
     put_buffer(w, "coverage", &b);
     claims_print_unchecked(output_buffer_begin(&b), &v->claims, true);
     put_buffer(w, "unchecked", &b);

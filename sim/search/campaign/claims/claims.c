@@ -66,18 +66,21 @@ static const char *explain_off(enum message_id rule) {
     return needs & SEES_LOG ? "logs are hidden" : "roles are hidden";
 }
 
-/* A decoder's properties take the place of those that need the state of the nodes. */
-static bool applies(enum message_id rule, const struct claimed_runs *runs,
+/* Unless the nodes show their leaders or logs, a decoder's properties take the place of those about them. */
+static bool applies(const struct property *p, const struct claimed_runs *runs,
                     const struct rules_off *off) {
-    if (message_table[rule].check == CHECK_KEY_VALUE) return runs->is_store;
-    return message_is_of_wire(rule) ? off->has_messages : !off->has_messages || !off->is_off[rule];
+    const struct violation_message *rule = &message_table[p->rule];
+    if (rule->check == CHECK_KEY_VALUE) return runs->is_store;
+    if (message_is_of_wire(p->rule)) return off->has_messages;
+    return !off->has_messages || !(rule->needs & (SEES_LEADERS | SEES_LOG)) ||
+           count_cases(p, runs->counts) > 0;
 }
 
 static struct claim judge(const struct property *p, const struct claimed_runs *runs,
                           const struct rules_off *off) {
     struct claim claim = {.name = p->name, .is_of_messages = message_is_of_wire(p->rule)};
     const bool is_off = off->is_off[p->rule];
-    if (!applies(p->rule, runs, off) || (!is_off && !runs->has_passed)) return claim;
+    if (!applies(p, runs, off) || (!is_off && !runs->has_passed)) return claim;
     claim.cases = count_cases(p, runs->counts);
     claim.reason = is_off ? explain_off(p->rule) : find_excuse(runs, p->rule);
     if (claim.reason == NULL && claim.cases == 0)

@@ -91,6 +91,25 @@ static void note_unrequired_progress(struct verdict *v, const struct campaign *c
                      "if corruption leaves no quorum, a run passes without a final write and read");
 }
 
+/* Kinds with the same need share it. Those that the node rules out are the same in each of its campaigns. */
+static void note_kinds_off(struct verdict *v, const struct campaign_scope *scope, bool names_all) {
+    char names[LIST_SIZE];
+    struct text t = text_begin(names, sizeof names);
+    bool is_named[PROFILE_COUNT] = {0};
+    for (int first = 0; first < PROFILE_COUNT; first++) {
+        const struct kind_off *kind = &scope->kinds[first];
+        if (kind->needs[0] == 0 || is_named[first] || !(kind->is_of_options || names_all)) continue;
+        text_add(&t, "%s%s", t.length > 0 ? "; " : "", profile_table[first].name);
+        for (int i = first + 1; i < PROFILE_COUNT; i++) {
+            if (strcmp(scope->kinds[i].needs, kind->needs) != 0) continue;
+            text_add(&t, ", %s", profile_table[i].name);
+            is_named[i] = true;
+        }
+        text_add(&t, " (only with %s)", kind->needs);
+    }
+    if (t.length > 0) verdict_note(v, "kinds of run that are off: %s", names);
+}
+
 /* ---- counts ---- */
 
 /* A campaign shows nothing about a declared capability that it never saw work. */
@@ -164,6 +183,7 @@ static void note_incomplete_runs(struct verdict *v, const struct campaign_result
 void notes_add_campaign(struct verdict *v, const struct campaign *c,
                         const struct campaign_result *r, bool names_all) {
     note_unrequired_progress(v, c);
+    note_kinds_off(v, &r->scope, names_all);
     note_incomplete_runs(v, r);
     if (r->tally.runs > 0 && r->tally.failures == 0) note_unexercised(v, c, &r->tally);
     note_missed_aims(v, &r->tally);

@@ -1,0 +1,96 @@
+/* scope.c - compares the needs of coverage points and of kinds of run with a request. */
+#include "scope.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/json_reader.h"
+#include "node/catalog/node_facts.h"
+
+static unsigned offered_by_level(const struct profile_request *r) {
+    unsigned set = node_facts(r->impl)->decoder != NULL ? POINT_LEADERS : 0;
+    if (!r->hides_roles) set |= POINT_LEADERS | POINT_ROLES;
+    if (!r->hides_logs) set |= POINT_LOGS;
+    if (node_level(r->impl) == LEVEL_NODE_H) set |= POINT_NODE_H;
+    return set;
+}
+
+/* Only a decoder shows the snapshots of a store. */
+static bool shows_snapshots(const struct node_impl *impl) {
+    if (node_is_store(impl)) return node_facts(impl)->decoder != NULL;
+    return node_installs_snapshots(impl) || !node_facts(impl)->has_own_snapshots;
+}
+
+static unsigned offered_by_node(const struct node_impl *impl) {
+    unsigned set = node_is_store(impl) ? 0 : POINT_COMMANDS;
+    if (impl->supports & NODE_HAS_CHANGES) set |= POINT_CHANGES;
+    if (impl->supports & NODE_HAS_TRANSFERS) set |= POINT_TRANSFERS;
+    if (impl->supports & NODE_HAS_SESSIONS) set |= POINT_SESSIONS;
+    if (impl->supports & NODE_HAS_RECOVERY) set |= POINT_RECOVERY;
+    if (node_serves_reads(impl)) set |= POINT_READS;
+    if (shows_snapshots(impl)) set |= POINT_SNAPSHOTS;
+    if (node_may_crash(impl)) set |= POINT_CRASHES;
+    return set;
+}
+
+bool scope_has_point(const struct profile_request *request, enum coverage_point point) {
+    unsigned offered = offered_by_level(request) | offered_by_node(request->impl);
+    if (request->nodes_max >= 2) offered |= POINT_PEER;
+    if (request->nodes_max >= 3) offered |= POINT_SPARE_VOTER;
+    return (coverage_point_needs(point) & ~offered) == 0;
+}
+
+static void turn_off(struct kind_off *kind, const char *needs, bool is_of_options) {
+    struct text t = text_begin(kind->needs, sizeof kind->needs);
+    if (needs != NULL) text_add_printable(&t, needs);
+    kind->is_of_options = is_of_options;
+}
+
+/* Whoever names a profile has asked for no kind outside it. */
+void scope_fill(struct campaign_scope *scope, const struct profile_request *request) {
+    for (enum coverage_point i = 0; i < COVERAGE_POINT_COUNT; i++)
+        scope->is_point_off[i] = !scope_has_point(request, i);
+    for (enum profile i = 0; i < PROFILE_COUNT; i++) {
+        const bool is_asked =
+            request->profile == PROFILE_MIXED ||
+            (request->profile == PROFILE_ADVERSARY && profile_table[i].is_adversary);
+        const struct unmet_need need =
+            is_asked ? profile_unmet_need(request, i) : (struct unmet_need){0};
+        turn_off(&scope->kinds[i], need.text, need.is_of_options);
+    }
+}
+
+void scope_put(struct json_writer *w, const struct campaign_scope *scope) {
+    json_begin_array(w, "points_off");
+    for (enum coverage_point i = 0; i < COVERAGE_POINT_COUNT; i++)
+        if (scope->is_point_off[i]) json_put_string(w, NULL, coverage_point_name(i));
+    json_close(w);
+    json_begin_object(w, "kinds_off");
+    for (enum profile i = 0; i < PROFILE_COUNT; i++) {
+        if (scope->kinds[i].needs[0] == 0) continue;
+        json_begin_object(w, profile_table[i].name);
+        json_put_string(w, "needs", scope->kinds[i].needs);
+        json_put_bool(w, "by_options", scope->kinds[i].is_of_options);
+        json_close(w);
+    }
+    json_close(w);
+}
+
+/* Releases up to 0.10.0 wrote neither field. */
+void scope_read(struct campaign_scope *scope, const char *summary) {
+    for (const char *at = json_first_element(json_member(summary, "points_off")); at != NULL;
+         at = json_next_element(at)) {
+        char *name = json_string(at);
+        for (enum coverage_point i = 0; name != NULL && i < COVERAGE_POINT_COUNT; i++)
+            scope->is_point_off[i] |= strcmp(name, coverage_point_name(i)) == 0;
+        free(name);
+    }
+    const char *kinds = json_member(summary, "kinds_off");
+    for (enum profile i = 0; kinds != NULL && i < PROFILE_COUNT; i++) {
+        const char *kind = json_member(kinds, profile_table[i].name);
+        if (kind == NULL) continue;
+        char *needs = json_member_string(kind, "needs");
+        turn_off(&scope->kinds[i], needs, json_is_true(json_member(kind, "by_options")));
+        free(needs);
+    }
+}
