@@ -82,5 +82,9 @@ build_node traps_at_commit dying.so
 expect 1 "aborted SIGILL" fuzz --node ./dying.so --no-shrink
 has err "warning: ./dying.so has no coverage counters"
 
+# libFuzzer's own limit of memory would fail this node, which a campaign passes.
+build_node maps_gigabytes
+expect 0 "0 failed" fuzz --node ./maps_gigabytes.so --time 4s -j 1
+
 check_pages fuzzing
 finish

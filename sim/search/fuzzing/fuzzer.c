@@ -77,6 +77,8 @@ static void add_libfuzzer_options(struct arguments *a, const struct fuzzer_optio
         /* The targets limit the time per input themselves (target.c). libFuzzer would count the time
          * in which it was stopped, and wrongly save an input as slow. */
         "-timeout=0", "-report_slow_units=1000000000",
+        /* A campaign has no limit of memory either, and a correct node may map gigabytes. */
+        "-rss_limit_mb=0",
         /* Resolving the names of new functions would start llvm-symbolizer. */
         "-print_funcs=0"};
     enum { PLAN_SIZE_MAX = 3000 }; /* With its request. */
