@@ -103,21 +103,22 @@ class Host:
 
     def serve(self, decode: Callable[[Stream], object]) -> None:
         readers: dict[tuple[int, int], Reader] = {}
+        run: dict[Any, Any] = {}
         with open(3, "rb", closefd=False) as requests, open(4, "wb", closefd=False) as replies:
             self.busy_seconds = None
             while head := requests.read(REQUEST.size):
-                command, connection, _, _, port, size = fields = REQUEST.unpack(head)
+                command, connection, source, target, port, size = fields = REQUEST.unpack(head)
                 data = requests.read(size)
                 self.request, self.busy_seconds = (fields, data), 0
                 found = []
                 if command == RESET:
-                    readers.clear()
+                    readers, run = {}, {}
                 elif command == DATAGRAM:
-                    found = Reader(decode, Stream(port, True, {})).feed(data)
+                    found = Reader(decode, Stream(port, True, {}, source, target, run)).feed(data)
                 else:
                     if (connection, command) not in readers:
                         other = readers.get((connection, DIALER + LISTENER - command))
-                        stream = Stream(port, command == DIALER, other.stream.shared if other else {})
+                        stream = Stream(port, command == DIALER, other.stream.shared if other else {}, source, target, run)
                         readers[connection, command] = Reader(decode, stream)
                     found = readers[connection, command].feed(data)
                 self.busy_seconds = None
@@ -125,11 +126,14 @@ class Host:
                 replies.flush()
 
     def describe(self, error: BaseException) -> str:
+        """The first line is the reason alone, which reports for CI show too."""
         import traceback  # Only a failure needs it, and its import would slow down each start.
         own_files = (__file__, Stream.__init__.__code__.co_filename)
         lines = [f"{os.path.basename(frame.filename)}:{frame.lineno}: {frame.line}" for frame in traceback.extract_tb(error.__traceback__)
                  if frame.filename not in own_files and not frame.filename.startswith("<")][-10:]
-        lines.append(str(error) if isinstance(error, Mistake) else f"{type(error).__name__}: {error}"[:1000])
+        reason = str(error) if isinstance(error, Mistake) else f"{type(error).__name__}: {error}"[:1000]
+        place = f"{lines[-1].partition(' ')[0]} " if lines and not isinstance(error, Mistake) else ""
+        lines = [place + reason.replace("\n", " "), *lines, reason]
         if isinstance(error, ModuleNotFoundError) and error.name:
             module = error.name.partition(".")[0]
             lines.append(f"install it with: {sys.executable} -m pip install {PACKAGES.get(module, module)}")

@@ -6,7 +6,7 @@ A decoder is a file with one function:
 
 raftsim calls it for each datagram, and for each direction of each TCP connection. It must yield a message as soon as it has read the
 last byte that the receiver needs, because the rules take that for the time of sending. If it returns, the rest of the stream is ignored.
-Its result must depend only on the bytes.
+Its result must depend only on the bytes of the run. Global variables outlive a run, so keep state in `shared` or `run` of the stream.
 """
 from __future__ import annotations
 
@@ -78,10 +78,14 @@ def _more_bytes() -> Generator[None, None, None]:
 class Stream:
     """The bytes of one datagram, or those that one end of a connection sends. Each read waits until they have been sent."""
 
-    def __init__(self, port: int, is_dialer: bool, shared: dict[str, Any]) -> None:
+    def __init__(self, port: int, is_dialer: bool, shared: dict[str, Any], source: int = 0, target: int = 0,
+                 run: dict[Any, Any] | None = None) -> None:
+        self.source = source  # The number of the node that sends these bytes, from 1.
+        self.target = target  # The number of the node that they are for.
         self.port = port  # The port that the connection or the datagram was addressed to.
         self.is_dialer = is_dialer  # This end has opened the connection, or has sent the datagram.
         self.shared = shared  # Both directions of a connection have the same one, for example to match replies to requests.
+        self.run = {} if run is None else run  # All streams of a run have the same one. It starts empty, and survives crashes.
         self.unread = bytearray()
 
     def _take(self, size: int) -> bytes:

@@ -12,7 +12,7 @@
 
 /* Contains no pointer, so that a child process can pass it to its parent. */
 struct os_error {
-    char operation[160]; /* A system call, possibly with a path. A long one is truncated. */
+    char operation[400]; /* A system call, possibly with a path. A long one is truncated. */
     int number;          /* An errno value, or one of those below. */
 };
 

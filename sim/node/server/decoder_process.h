@@ -13,6 +13,7 @@ struct decoder_process {
     char path[PATH_MAX]; /* The decoder's Python file. */
     uint32_t line;       /* The line of the description that names it. */
     pid_t owner;         /* The process that has started it. A forked one needs its own. */
+    uint32_t tls_port;   /* Unless it is 0, a failure is blamed on TLS at this port. */
     struct process_group group;
 };
 

@@ -20,6 +20,7 @@ struct direction {
 
 struct connection {
     uint32_t number, port;
+    bool has_tls;
     struct direction from_dialer, from_listener;
 };
 
@@ -37,6 +38,7 @@ struct server_decoder {
     struct decoder_process process;
     struct key_map connections; /* By the dialer's token. */
     struct sparse_array completions;
+    uint32_t tls_port; /* That of the run's last connection with TLS; 0: it has had none. */
     char sample[4 * SAMPLE_SIZE + 80]; /* The last bytes of the run that gave no message. */
 };
 
@@ -45,6 +47,7 @@ static void begin_run(void *state) {
     key_map_clear(&s->connections);
     s->completions.count = 0;
     s->sample[0] = 0;
+    s->tls_port = 0;
     decoder_process_ask(&s->process, (struct decoder_request){.command = DECODER_RESET}, "", NULL,
                         (struct wire_message){0});
 }
@@ -88,6 +91,17 @@ static void add_resent(struct server_decoder *s, const struct direction *d, uint
     wire_log_reverse(log, first);
 }
 
+/* A client begins TLS with a handshake record of version 3 that holds a ClientHello (RFC 8446, 5.1). One byte that selects
+ * the protocol on a shared port may precede it. */
+static bool begins_tls(const char *bytes, size_t size, uint64_t position) {
+    enum { HANDSHAKE = 22, VERSION = 3, HEADER_SIZE = 5, CLIENT_HELLO = 1 };
+    for (size_t at = 0; position + at <= 1 && at + HEADER_SIZE < size; at++)
+        if (bytes[at] == HANDSHAKE && bytes[at + 1] == VERSION &&
+            bytes[at + HEADER_SIZE] == CLIENT_HELLO)
+            return true;
+    return false;
+}
+
 /* Bytes after a gap are left for their retransmission, as their receiver does. */
 static void decode_data(struct server_decoder *s, const struct segment *g, const char *bytes,
                         size_t size, struct wire_log *log, struct wire_message route) {
@@ -107,7 +121,10 @@ static void decode_data(struct server_decoder *s, const struct segment *g, const
                                             .connection = c->number,
                                             .port = c->port,
                                             .size = (uint32_t)(end - start)};
+    c->has_tls |= is_dialer && begins_tls(bytes, size, g->position);
+    if (c->has_tls) s->tls_port = s->process.tls_port = c->port;
     const struct wire_range added = ask(s, request, bytes + (start - g->position), log, route);
+    s->process.tls_port = 0;
     d->decoded = end;
     if (added.count == 0) return;
     const uint32_t number = s->completions.count + (s->completions.count == 0);
@@ -141,6 +158,7 @@ static void decode(void *state, struct wire_log *log, struct wire_message route,
 
 static void reject(void *state, const char *reason) {
     struct server_decoder *s = state;
+    s->process.tls_port = s->tls_port;
     decoder_process_fail(&s->process, reason, s->sample);
 }
 

@@ -20,7 +20,7 @@ struct bench {
 };
 
 static const char *describe_os_error(void) {
-    static char text[300];
+    static char text[sizeof os_error.operation + 140];
     snprintf(text, sizeof text, "cannot start a trial: %s: %s", os_error.operation,
              os_error_cause(&os_error));
     return text;

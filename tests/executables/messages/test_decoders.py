@@ -111,3 +111,54 @@ def test_a_missing_library_is_named_with_its_package(sim, template, name, module
     (sim.work / "sitecustomize.py").write_text(f"import sys\nsys.modules['{module}'] = None\n")
     err = sim.shell(f"PYTHONPATH=$PWD raftsim replay rivals.scn {NODE}", 2).err
     assert f"-m pip install {package}" in err and f"the package is python3-{package}" in err
+
+
+def test_an_old_protobuf_is_told_from_a_missing_one(sim, template):
+    template("sample.server", "decoder.py", "etcd")
+    (sim.work / "google/protobuf").mkdir(parents=True)
+    (sim.work / "google/__init__.py").touch()
+    (sim.work / "google/protobuf/__init__.py").write_text("__version__ = '3.20.3'\n")
+    err = sim.shell(f"PYTHONPATH=$PWD raftsim replay rivals.scn {NODE}", 2).err
+    assert "it needs protobuf 4.21 or later" in err and "has 3.20.3" in err and "pip install" not in err
+
+
+def test_reports_for_ci_show_why_the_decoder_has_failed(sim, template):
+    template("decoder.py", READ, READ + "    raise ValueError('no such kind')\n")
+    out = sim.shell(f"GITHUB_ACTIONS=true raftsim {CAMPAIGN} --junit results.xml", 2).out
+    for report in (out[out.index("::error"):], (sim.work / "results.xml").read_text()):
+        assert "the decoder fails: decoder.py:11: ValueError: no such kind" in report
+
+
+def test_a_stream_names_its_nodes_and_keeps_state_for_one_run(sim, template):
+    """Without faults, a candidate asks once in each term. The state of an earlier run would show some request twice."""
+    template("decoder.py", READ, READ + """    assert _sender == f"n{stream.source}" and stream.target in {1, 2, 3} - {stream.source}
+    if kind == "ask_vote":
+        assert (stream.source, stream.target, term) not in stream.run
+        stream.run[stream.source, stream.target, term] = True
+    if kind == "vote":
+        assert (stream.target, stream.source, term) in stream.run
+""")
+    sim.run(f"run {NODE} --nodes 3 --seeds 1..4 --steps 30 --profile calm -j 1")
+
+
+GREETER = """        greeters = [socket.socket(), socket.create_server(("", 7443))]
+        self.greeted = False
+"""
+GREETING = """            if self.leader == self.name and not self.greeted:
+                self.greeted = True
+                greeters[0].connect((self.peers[0], 7443))
+                greeters[0].send(HELLO)
+"""
+
+
+@pytest.mark.parametrize("hello, failure, is_tls", [
+    (r"\x16\x03\x01\x00\x02\x01\x00", "assert stream.port == 7000 or not await stream.read(7)", True),
+    (r"\x03\x16\x03\x01\x00\x02\x01\x00", "return", True),
+    (r"\x16\x03\x01\x00\x02\x02\x00", "assert stream.port == 7000 or not await stream.read(7)", False),
+    (r"\x16\x03\x01\x00\x02\x01\x00", "stream.run[stream.port] = 1; assert len(stream.run) == 1 or stream.port == 7443", False),
+], ids=["exception", "no-entries", "no-hello", "other-stream"])
+def test_a_failure_names_tls_if_that_is_its_reason(sim, template, hello, failure, is_tls):
+    template("server.py", "        while True:\n", GREETER + "        while True:\n" + GREETING.replace("HELLO", f"b'{hello}'"))
+    template("decoder.py", READ, f"    assert stream.target != stream.source\n    {failure}\n" + READ)
+    err = sim.run(f"run {NODE} --nodes 3 --seed 1 --steps 100 --profile calm", 2).err
+    assert ("cannot decode the TLS on port 7443" in err) == is_tls
