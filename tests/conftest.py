@@ -1,4 +1,4 @@
-"""Makes pytest collect the files of cases (README.md), and gives tests in Python the fixture `sim`."""
+"""Makes pytest collect the files of cases (README.md), and gives tests in Python their fixtures."""
 
 import os
 from functools import partial
@@ -30,6 +30,20 @@ def sim(request, tmp_path, monkeypatch):
         monkeypatch.delenv(name, raising=False)
     monkeypatch.chdir(tmp_path)
     return Simulator(request.path.parent, tmp_path)
+
+
+@pytest.fixture
+def template(sim):
+    """Creates the project of `new-node server`. Returns a function that replaces a text, which must occur once, in one of its files."""
+    sim.run("new-node server sample")
+
+    def edit(name, old, new):
+        path = sim.work / "sample" / name
+        text = path.read_text()
+        assert text.count(old) == 1, f"{name} has '{old}' {text.count(old)} times"
+        path.write_text(text.replace(old, new))
+
+    return edit
 
 
 class Case(pytest.Function):

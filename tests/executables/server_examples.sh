@@ -12,6 +12,7 @@ python3 -c 'import google.protobuf' 2>/dev/null || PATH=/usr/bin:$PATH # Debian 
 printf '%s\n' 'cluster 3' 'run 2s' 'put n1 k1 v1' 'expect result n1 k1 ok within 1s' 'crash n1' 'restart n1' 'run 2s' 'get n1 k1' \
     'expect result n1 k1 v1 within 1s' >crash.scn
 for name in etcd ovsdb; do expect 0 '1 passed' replay crash.scn --node executables/$name.server; done
+expect 0 '1 passed' replay "$programs/etcd_late_snapshot.scn" --node executables/etcd.server
 printf '%s\n' 'cluster 3' 'run 2s' 'put n1 k1 v1' 'run 1s' 'call n1 compact' 'run 1s' >compact.scn
 expect 0 'compact succeeds' replay compact.scn --node executables/ovsdb.server --trace
 expect 0 '3 passed' replay "$root/adapters/ovsdb/findings" --node executables/ovsdb.server

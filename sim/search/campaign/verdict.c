@@ -188,8 +188,8 @@ void verdict_check_decoder(struct verdict *v, const struct case_counts *counts, 
         (entries < commits ? entries : commits) * WRITES_PER_ENTRY_MAX < writes;
     if (writes < WRITES_MIN || !(lacks_entries || (votes == 0 && runs >= RUNS_MIN))) return;
     verdict_add(v, EXIT_PASSED, "decoder",
-                "%" PRIu64 " writes succeeded, but the decoder has found only %" PRIu64
-                " entries, the commits of %" PRIu64 ", and %" PRIu64
+                "%" PRIu64 " writes succeeded, but the decoder has found %" PRIu64
+                " entries, %" PRIu64 " committed entries and %" PRIu64
                 " votes; it may skip some messages, or follow another Raft group",
                 writes, entries, commits, votes);
 }

@@ -23,8 +23,10 @@ def test_an_own_operation_that_never_succeeds_again_is_a_warning(sim, monkeypatc
     assert "warning" not in sim.run(f"replay restart.scn {NODE}").text
     monkeypatch.setenv("BUG", "dead-call")
     assert f"{warning}: verify: no reply" in sim.run(f"replay restart.scn {NODE}").text
-    campaign = sim.json(f"run {NODE} --seeds 1..20 --nodes 1 --profile crashy --steps 200")
-    assert any(notice["text"].startswith(warning) for notice in campaign.records("warning"))
+    campaign = f"run {NODE} --seeds 1..20 --nodes 1 --profile crashy --steps 200"
+    assert any(notice["text"].startswith(warning) for notice in sim.json(campaign).records("warning"))
+    for command in (campaign, f"replay restart.scn {NODE}"):
+        assert warning in sim.run(f"{command} --warnings-as-errors", 3).err
 
 
 @pytest.mark.parametrize("policy", ["shedding", "one-watch"])

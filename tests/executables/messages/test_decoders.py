@@ -68,10 +68,11 @@ def test_the_summary_says_what_was_decoded_and_checked(sim, template):
     result = sim.run(CAMPAIGN)
     assert "decoded in a trial run: " in result.err and " vote-reply, " in result.err
     assert " elections" in result.out and "no snapshot was ever sent" in result.out
-    assert "leader completeness, commits by a quorum, syncs before replies" in result.out
+    assert "commits by a quorum, syncs before replies" in result.out
     template("sample.server", "messages =", "voters = 1\nrequires = no-power-loss\nmessages =")
     out = sim.run(CAMPAIGN).out
-    assert "log matching, leader completeness\n" in out and "not checked: quorums of votes and commits, syncs" in out
+    assert "growing terms, log matching\n" in out and "commits by a quorum (the description has the key voters)" in out
+    assert "syncs before replies (the description rules out power losses)" in out
 
 
 def test_a_merge_knows_that_its_shards_have_decoded_messages(sim, template):
@@ -83,8 +84,8 @@ def test_a_merge_knows_that_its_shards_have_decoded_messages(sim, template):
 def test_without_the_key_nothing_is_decoded(sim, template):
     template("sample.server", "messages = decoder.py\n", "")
     result = sim.run(CAMPAIGN)
-    assert "decoded" not in result.text and "election" not in result.out.replace("election timeouts", "")
-    assert "not checked: terms, votes, logs" in result.out
+    assert "decoded" not in result.text and " elections" not in result.out
+    assert "not checked: election safety (no leader" in result.out and "(logs are hidden)" in result.out
 
 
 def test_a_trace_shows_messages_and_roles(sim, template):

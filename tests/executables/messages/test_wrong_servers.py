@@ -47,6 +47,7 @@ WRONG_SERVERS = [
     ("leader-completeness/grants-stale-log", "failover", "last entries of both logs", [(VOTE_TEST, 'self.vote in ("", peer)')]),
     ("commit-quorum/announces-old-term@majority-unseen", "failover", "(figure 8)", [("if self.log[index][0] == self.term:", "if True:")]),
     ("commit-quorum/announces-too-early@not-committed", "failover", None, [("[-self.majority]", "[-1]")]),
+    ("commit-quorum/write-before-syncs", "one_copy", None, [("        self.save()\n        self.broadcast()", "        self.broadcast()")]),
     ("vote-once/votes-twice@after-restart", "rivals", "does not store its term and vote",
      [(READ_STATE, "self.term, _, self.log = json.load(file)")]),
     ("promise-durable/vote-before-sync", "failover", "without waiting for a sync",
@@ -72,7 +73,7 @@ def replay(sim, template, scenario, edits, options="", status=1):
     return sim.run(f"replay {scenario}.scn {NODE} {options}", status).out
 
 
-@pytest.mark.parametrize("scenario", ["failover", "killed", "rivals", "stale_request"])
+@pytest.mark.parametrize("scenario", ["alone", "failover", "killed", "one_copy", "rivals", "stale_request"])
 def test_the_template_passes(sim, template, scenario):
     assert "1 passed" in replay(sim, template, scenario, [], status=0)
 
@@ -81,7 +82,7 @@ def test_the_template_passes(sim, template, scenario):
 def test_a_rule_finds_its_wrong_server(sim, template, signature, scenario, cause, edits):
     out = " ".join(replay(sim, template, scenario, edits).split())
     assert f"raftsim explain {signature} " in out
-    assert " sent n" in out, "the finding cites no message"
+    assert " sent n" in out or " got the write" in out, "the finding cites no message"
     assert cause in out if cause else "usual cause" not in out
 
 
@@ -100,3 +101,24 @@ def test_a_declaration_turns_its_rules_off(sim, template, line, edit):
     sim.run(f"replay failover.scn {NODE}")
     template("sample.server", f"{line}\n", "")
     sim.run(f"replay failover.scn {NODE}", 1)
+
+
+def test_majorities_count_from_the_first_write(sim, template):
+    template("sample.server", "early-faults ", "")
+    assert "raftsim explain commit-quorum/" in replay(sim, template, "alone", [("[-self.majority]", "[-1]")])
+
+
+def test_majorities_count_again_after_a_replacement(sim, template):
+    template("sample.server", "leader checksum", "leader checksum leave join")
+    template("sample.server", "[options]", "[join]\nserver = NEW=1 python3 -S /project/server.py {batch-size} n{id} {others :n#}\n\n[options]")
+    template("client.py", "serve(put, get, ", "serve(put, get, leave=lambda node: None, join=lambda node: None, ")
+    sim.run(f"replay after_join.scn {NODE}")
+    edits = [("[-self.majority]", '[-1 if "NEW" in os.environ else -self.majority]')]
+    assert "raftsim explain commit-quorum/" in replay(sim, template, "after_join", edits)
+
+
+def test_a_candidate_must_sync_its_own_vote(sim, template):
+    edits = [("        self.save()\n\n    def start", "        if not vote:\n            self.save()\n\n    def start"),
+             ("        self.save()\n        self.broadcast()", "        self.broadcast()\n        self.save()")]
+    out = " ".join(replay(sim, template, "failover", edits).split())
+    assert "raftsim explain election-safety/leads-without-votes" in out and "for itself does not count" in out

@@ -68,13 +68,20 @@ static void note_append(struct wire_node *n, const struct wire_message *m) {
     n->appends.syncs_begun = n->syncs_begun;
 }
 
+/* No leader has created the entries that a candidate has before the first election. They may hold the first
+ * configuration, which is committed from the start. */
+static void note_request(struct wire_checker *w, const struct wire_message *m) {
+    w->asked |= node_bit(m->source) | node_bit(m->target);
+    if (w->has_leader || m->index <= w->last_index) return;
+    w->unjudged_index = w->last_index = m->index;
+}
+
 void wire_checker_send(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     assert(id > w->last);
     w->last = id;
     if (m->is_resent) return;
-    if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE)
-        w->asked |= node_bit(m->source) | node_bit(m->target);
+    if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE) note_request(w, m);
     if (m->kind == WIRE_ACCEPTED || m->kind == WIRE_REJECTED) note_reply(&w->nodes[m->source], m);
     if (m->term > w->last_term && (m->kind == WIRE_VOTE || wire_is_of_leader(m)))
         w->last_term = m->term;

@@ -6,6 +6,7 @@
 
 #include "base/common/json_reader.h"
 #include "node/catalog/node_facts.h"
+#include "run/seed/capability.h"
 
 static unsigned offered_by_level(const struct profile_request *r) {
     unsigned set = node_facts(r->impl)->decoder != NULL ? POINT_LEADERS : 0;
@@ -26,7 +27,7 @@ static unsigned offered_by_node(const struct node_impl *impl) {
     if (impl->supports & NODE_HAS_CHANGES) set |= POINT_CHANGES;
     if (impl->supports & NODE_HAS_TRANSFERS) set |= POINT_TRANSFERS;
     if (impl->supports & NODE_HAS_SESSIONS) set |= POINT_SESSIONS;
-    if (impl->supports & NODE_HAS_RECOVERY) set |= POINT_RECOVERY;
+    if (capability_declared(impl) & NODE_HAS_RECOVERY) set |= POINT_RECOVERY;
     if (node_serves_reads(impl)) set |= POINT_READS;
     if (shows_snapshots(impl)) set |= POINT_SNAPSHOTS;
     if (node_may_crash(impl)) set |= POINT_CRASHES;

@@ -1,0 +1,32 @@
+"""Correct servers whose messages look like those of a wrong one pass, and the wrong one is still found."""
+
+import pytest
+
+NODE = "--node sample/sample.server"
+SAVE_AND_SEND = "        self.save()\n        self.broadcast()\n"
+DROP_ON_FAILURE = """        self.broadcast()
+        try:
+            self.save()
+        except OSError:
+            self.log.pop()
+            self.clients.clear()
+            self.leader, self.votes = "nobody", set()
+            self.postpone_election()
+            return
+"""
+
+
+@pytest.mark.parametrize("scenario, old, new", [
+    ("failed_write", SAVE_AND_SEND, DROP_ON_FAILURE),
+    ("one_copy", SAVE_AND_SEND, "        self.broadcast()\n        self.save()\n"),
+    ("later_term", '"appended", 0)', '"appended", len(self.log) - 1 if self.leader not in ("", peer) else 0)'),
+], ids=["a leader drops an entry that it could not write", "a leader writes in parallel", "a reply of a later term has any index"])
+def test_a_safe_design_passes(sim, template, scenario, old, new):
+    template("server.py", old, new)
+    assert "1 passed" in sim.run(f"replay {scenario}.scn {NODE}").out
+
+
+def test_a_node_that_obeys_a_deposed_leader_is_found(sim, template):
+    template("server.py", "if term == self.term:", 'if term == self.term or kind == "append" and not self.leader:')
+    finding = sim.search(f"{NODE} --nodes 3", "leader-completeness/* or log-retention/*", 5)
+    assert "does not store its term and vote" not in finding["text"]

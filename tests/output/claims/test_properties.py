@@ -1,0 +1,82 @@
+"""Each property is held where its evidence exists, and is not checked once that evidence is hidden."""
+
+import re
+
+import pytest
+
+from support import ROOT
+
+LIBRARY = "run --node hosted:raft --seeds 1..30"
+SERVER = "run --node sample/sample.server --nodes 3 --seeds 1..2 --steps 600 --profile crashy"
+FIRST_LEADER = "replay first_leader.scn --node sample/sample.server"
+ALONE = "--nodes 1 --set spares=0 --profile calm"
+NO_VOTES = [('== "ask_vote"', '== ""'), ('== "vote"', '== ""')]
+NO_COMMITS = [("entries, commit)", "entries, 0)")]
+NO_APPENDS = [('== "append"', '== ""'), ('== "appended"', '== ""')]
+NO_PROMISES = [("yield Vote(", "Vote("), ('== "vote"', '== ""'), *NO_APPENDS]
+
+# By the id of the property: a command in which it holds, one that hides it, the edits of the decoder for that, and the reason.
+CASES = {
+    "ELECTION_SAFETY": (LIBRARY, f"{LIBRARY} {ALONE}", [], "no leader of several nodes"),
+    "APPEND_ONLY": (LIBRARY, f"{LIBRARY} --level 1", [], "logs are hidden"),
+    "LOG_MATCHING": (LIBRARY, f"{LIBRARY} --check all,-log-matching", [], "left out by --check"),
+    "LEADER_COMPLETENESS": (LIBRARY, "replay one_term.scn --node hosted:raft", [], "no leader was elected after a commit"),
+    "STATE_MACHINE_SAFETY": (SERVER, FIRST_LEADER, [], "no two replicas were compared"),
+    "LINEARIZABILITY": (SERVER, FIRST_LEADER, [], "no written key was read"),
+    "WIRE_ONE_LEADER": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no election was decoded"),
+    "WIRE_ONE_VOTE": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote was decoded"),
+    "WIRE_TERMS": (FIRST_LEADER, FIRST_LEADER, NO_PROMISES, "no promise was decoded"),
+    "WIRE_LOG_MATCHING": (FIRST_LEADER, FIRST_LEADER, NO_APPENDS, "no two appends"),
+    "WIRE_COMPLETENESS": (SERVER, SERVER, NO_COMMITS, "no election was decoded after a commit"),
+    "WIRE_QUORUM": (FIRST_LEADER, FIRST_LEADER, NO_COMMITS, "no commit was decoded"),
+    "WIRE_SYNCS": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote or no acceptance"),
+}
+PROPERTIES = dict(row for path in ROOT.glob("sim/**/*.def") for row in re.findall(r'^PROPERTY\((\w+), \d+, "(.*?)"', path.read_text(), re.M))
+
+
+def claims(sim, command, name, in_messages):
+    """Returns the property's object in `held` and in `not_checked`, or None."""
+    record = sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
+    return [next((p for p in record[key] if (p["property"], p["in_messages"]) == (name, in_messages)), None) for key in ("held", "not_checked")]
+
+
+def test_every_case_has_a_property():
+    assert CASES.keys() <= PROPERTIES.keys()
+
+
+@pytest.mark.parametrize("key", PROPERTIES)
+def test_a_property_is_held_only_with_its_evidence(sim, template, key):
+    shown, hidden, edits, reason = CASES[key]
+    name = PROPERTIES[key], key.startswith("WIRE_")
+    held, unchecked = claims(sim, shown, *name)
+    assert held["cases"] > 0 and not unchecked
+    for edit in edits:
+        template("decoder.py", *edit)
+    held, unchecked = claims(sim, hidden, *name)
+    assert not held and reason in unchecked["reason"]
+    lines = sim.run(f"{hidden} -v").out.splitlines()
+    heading = "held in the decoded messages:" if name[1] else "held:"
+    assert not [line for line in lines if line.startswith(heading) and name[0] in line]
+    assert [line for line in lines if line.startswith("not checked:") and name[0] in line and reason in line]
+
+
+def test_all_formats_and_a_merge_agree(sim, template):
+    template("decoder.py", *NO_COMMITS[0])
+    warning = "0 committed entries"
+    direct = sim.run(f"{SERVER} --junit results.xml --warnings-as-errors", 3)
+    assert warning in direct.err and warning in (sim.work / "results.xml").read_text()
+    for shard in (1, 2):
+        sim.run(f"{SERVER} --shard {shard}/2 --format json >{shard}.json")
+    assert warning in sim.shell("GITHUB_ACTIONS=true raftsim merge 1.json 2.json").out.split("::warning")[-1]
+    merged = sim.run("merge 1.json 2.json --warnings-as-errors", 3)
+    assert [line for line in merged.out.splitlines() if line.startswith("held")] == [
+        line for line in direct.out.splitlines() if line.startswith("held")]
+    assert "commits by a quorum (no commit was decoded" in merged.out
+
+
+def test_a_decoder_of_another_group_gets_a_warning(sim, template):
+    template("decoder.py", '    if kind == "ask_vote":', '    if kind == "append" and _sender == "n1":\n        yield Append(1, 0, 0, [(1, "meta")], 0)\n    return\n    if False:')
+    template("server.py", "        self.postpone_election()\n\n    def save",
+             '        self.postpone_election()\n        self.send(peers[0], "append", 1, 0, [], 0)\n\n    def save')
+    out = sim.run(SERVER).out
+    assert "follow another Raft group" in out and "one vote per term (no vote was decoded)" in out
