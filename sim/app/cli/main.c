@@ -13,6 +13,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/large_stack.h"
 #include "base/os/os_error.h"
+#include "base/os/subprocess.h"
 #include "base/os/warning.h"
 #include "command_line.h"
 #include "help.h"
@@ -69,7 +70,9 @@ static int run_program(int argc, char **argv) {
     if (!command_line_parse(&options, argc, argv) || !disable_exemption()) return EXIT_USAGE;
     signal(SIGXFSZ, SIG_IGN); /* Writing to a file that may not grow then fails with an error. */
     server_output_is_complete = options.common.has_trace || options.common.is_verbose;
+    subprocess_adopt_orphans();
     enum exit_code code = run_command(&options);
+    subprocess_await_orphans();
     if (code == EXIT_PASSED && options.common.warnings_are_errors && warning_at(0) != NULL) {
         output_remark("--warnings-as-errors: %s", warning_at(0)->text);
         code = EXIT_UNREACHED;

@@ -13,11 +13,48 @@
 #include <unistd.h>
 
 #include "base/common/shortage.h"
+#include "base/common/sparse_array.h"
 #include "clock.h"
 #include "gcov.h"
 #include "interrupt.h"
 
 static struct subprocess_sideline own_sideline;
+
+/* ---- orphans ---- */
+
+static bool adopts_orphans;
+static struct sparse_array own_children; /* The ids of those that reap() has yet to collect. */
+
+static pid_t *find_own_child(pid_t id) {
+    pid_t *ids = own_children.items;
+    for (uint32_t i = 0; i < own_children.count; i++)
+        if (ids[i] == id) return &ids[i];
+    return NULL;
+}
+
+static void forget_own_child(pid_t id) {
+    pid_t *place = find_own_child(id);
+    if (place != NULL) *place = ((const pid_t *)own_children.items)[--own_children.count];
+}
+
+/* Collects the orphans that have ended. Returns false if this process has no child left. */
+static bool reap_orphans(void) {
+    for (;;) {
+        siginfo_t ended = {0};
+        if (waitid(P_ALL, 0, &ended, WEXITED | WNOHANG | WNOWAIT) != 0) return false;
+        if (ended.si_pid == 0 || find_own_child(ended.si_pid) != NULL) return true;
+        waitpid(ended.si_pid, NULL, 0);
+    }
+}
+
+void subprocess_adopt_orphans(void) { adopts_orphans = prctl(PR_SET_CHILD_SUBREAPER, 1) == 0; }
+
+/* The programs of a worker die with it. Any other orphan, such as the daemon of a build tool, is left after the limit. */
+void subprocess_await_orphans(void) {
+    const double until = clock_seconds() + 0.5;
+    while (adopts_orphans && reap_orphans() && own_children.count == 0 && clock_seconds() < until)
+        usleep(1000);
+}
 
 /* ---- starting ---- */
 
@@ -25,6 +62,7 @@ static void isolate_child(pid_t parent) {
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() != parent) _exit(1); /* The parent died before the signal was requested. */
     own_sideline.work = NULL;
+    adopts_orphans = false;
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
     signal(SIGALRM, SIG_DFL); /* The time limit of the parent is not inherited either. */
@@ -45,6 +83,8 @@ static bool spawn(struct subprocess *p) {
     p->cpu_seconds = 0;
     if (p->pid < 0) return os_fail("fork");
     if (p->pid == 0) isolate_child(parent);
+    else if (adopts_orphans)
+        *(pid_t *)sparse_array_at(&own_children, own_children.count, sizeof(pid_t)) = p->pid;
     return p->pid == 0;
 }
 
@@ -158,6 +198,8 @@ static void reap(struct subprocess *p, int options) {
     pid_t reaped;
     do reaped = wait4(p->pid, &status, options, &usage);
     while (reaped < 0 && errno == EINTR);
+    if (reaped != 0) forget_own_child(p->pid);
+    if (adopts_orphans) reap_orphans();
     if (reaped == 0) return;
     p->cpu_seconds = seconds_of(&usage.ru_utime) + seconds_of(&usage.ru_stime);
     p->signal = WIFSIGNALED(status) ? WTERMSIG(status) : 0;

@@ -117,4 +117,9 @@ _Noreturn void subprocess_fail(void);
  * never writes to the parent's stdout, which may carry JSON. */
 void subprocess_set_quiet(bool is_quiet);
 
+/* A killed child leaves its own children behind. After the first call, this process collects them, so that their CPU time
+ * counts as its own and none stays a zombie. The second one waits briefly for those that are still dying. */
+void subprocess_adopt_orphans(void);
+void subprocess_await_orphans(void);
+
 #endif
