@@ -74,8 +74,9 @@ static void print_problem(const struct shrink_result *r) {
                       SHRINK_TEXT_MAX >> 20);
     else if (r->text == NULL && r->state->has_failure && !r->is_cut_short)
         output_remark(
-            "cannot shrink the run: its actions do not reproduce the failure as a scenario; a "
-            "campaign on other seeds may find one that does");
+            "cannot shrink the run: its actions do not reproduce the failure as a scenario; "
+            "unless 'raftsim run --check-determinism' blames the node, that is an internal error "
+            "of raftsim, so please report it");
 }
 
 bool shrink_and_save(const struct shrink_input *input, const char *path,

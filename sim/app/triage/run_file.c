@@ -89,13 +89,16 @@ void run_file_close(struct run_file *file) {
 
 bool run_file_export(const struct common_options *o, struct shrink_input run) {
     struct shrink_result recorded;
-    run.is_recorded_only = true;
+    run.is_recorded_only = run.is_verified = true;
     run.is_explained = o->is_explained;
     bool is_saved = shrink_and_save(&run, o->export, &recorded) && recorded.text != NULL;
-    if (is_saved && recorded.state->loses_failure)
-        output_remark("%s does not reproduce the failure; 'raftsim run --check-determinism' shows "
-                      "whether the node is the cause",
+    if (is_saved && recorded.state->export_fault == EXPORT_FAULT_OF_NODE)
+        output_remark("%s does not repeat the run, because the node is not deterministic",
                       o->export);
+    if (is_saved && recorded.state->export_fault == EXPORT_FAULT_OF_SIMULATOR)
+        is_saved = output_fail("internal error: %s does not repeat the run; please report that, "
+                               "unless 'raftsim run --check-determinism' blames the node",
+                               o->export);
     shrink_result_free(&recorded);
     return is_saved;
 }

@@ -273,11 +273,28 @@ void transport_schedule(struct cluster *c) {
 
 /* ---- arriving ---- */
 
-/* Connections to `target` break: all that is in flight is lost. `source` 0: those of all nodes. */
+/* Like find_last(), for the packet that has left first. */
+static uint32_t find_oldest(const struct cluster *c, node_id source, node_id target) {
+    uint32_t oldest = c->queue.count;
+    uint64_t order = UINT64_MAX;
+    for (uint32_t position = 0; position < c->queue.count; position++) {
+        const struct event event = queue_at(&c->queue, position);
+        if (event.key != event_key(EVENT_PACKET, target)) continue;
+        const struct packet *p = &c->network.packets[event.item];
+        if ((source != 0 && p->source != source) || !transport_is_ordered(c, p)) continue;
+        if (p->order > order) continue;
+        order = p->order;
+        oldest = position;
+    }
+    return oldest;
+}
+
+/* Connections to `target` break: all that is in flight is lost. `source` 0: those of all nodes. The
+ * oldest packet goes first, so that a recording can name each one without a number. */
 static void disconnect(struct cluster *c, node_id source, node_id target) {
     if (c->config.links != LINKS_TCP && node_facts(c->impl)->is_segment == NULL) return;
-    for (uint32_t last; (last = find_last(c, source, target)) < c->queue.count;) {
-        uint32_t slot = queue_take(&c->queue, last).item;
+    for (uint32_t oldest; (oldest = find_oldest(c, source, target)) < c->queue.count;) {
+        uint32_t slot = queue_take(&c->queue, oldest).item;
         cluster_cover(c, COVERAGE_LOSS);
         note_side_action(c, ACTION_DROP, slot);
         network_free(&c->network, slot);

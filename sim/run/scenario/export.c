@@ -124,10 +124,12 @@ static void add_spares(struct scenario *s, const struct cluster_config *config) 
 /* ---- actions ---- */
 
 /* Names the packet by its type, too: then it keeps its name when packets of other types come or go.
- * The oldest one needs no number. */
-static void name_packet(const struct cluster *c, const struct packet *packet, struct statement *s) {
-    struct packet_name name = packet_name_of(c, packet);
-    if (name.type == 0) return;
+ * The oldest one needs no number. If the same step has since dropped an older packet of the link, the
+ * types no longer show which one was meant, so the statement keeps the age that its action had. */
+static void name_packet(const struct cluster *c, const struct performed *p, struct statement *s) {
+    const struct packet_name name = packet_name_of(c, p->packet);
+    const struct packet_name link = {name.source, name.target, 0, 1};
+    if (name.type == 0 || packet_nth_after(c, &link, 0, p->packet) != p->action->nth) return;
     s->word = name.type;
     s->nth = name.nth == 1 ? 0 : name.nth;
 }
@@ -206,7 +208,7 @@ static void record(struct observer *self, const struct cluster *c, const struct 
         if (cluster_has_fired_overdue(c, fact->node)) note_overdue(r->scenario, fact->node, s);
     }
     if (s->form == FORM_PROPOSE && s->value != 0) name_session(r, p->action, s);
-    if (p->packet != NULL) name_packet(c, p->packet, s);
+    if (p->packet != NULL) name_packet(c, p, s);
 }
 
 void recorder_begin(struct recorder *r, struct scenario *out, const char *title, const char *node,

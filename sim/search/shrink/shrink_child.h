@@ -32,6 +32,7 @@ struct shrink_input {
     bool keeps_options;         /* The scenario has the same options of the node as the input. */
     bool confirms_witness;      /* The result is continued (confirmation.h). */
     bool is_recorded_only;      /* The run is recorded, and not shrunk; it need not fail. */
+    bool is_verified;           /* That recording is replayed, to set `export_fault`. */
     bool is_explained;          /* The recording gets comments at its key events. */
     bool has_released_spelling; /* The recording becomes part of a saved run (released_names.h). */
 };
@@ -57,8 +58,9 @@ struct shrink_state {
     size_t length_first, length; /* Statements of the input or its recording, and now. */
     size_t cost;                 /* The rank of the text; see cost_of() in shrink_child.c. */
     bool has_failure;
-    bool loses_failure; /* The recording of the input does not reproduce it. */
-    bool is_too_long;   /* A text did not fit into SHRINK_TEXT_MAX bytes. */
+    /* Who is at fault if the recording does not repeat its run. */
+    enum { EXPORT_REPEATS, EXPORT_FAULT_OF_NODE, EXPORT_FAULT_OF_SIMULATOR } export_fault;
+    bool is_too_long; /* A text did not fit into SHRINK_TEXT_MAX bytes. */
     bool
         is_complete; /* The best scenario is a local minimum, and only the budget may have ended later strategies. */
     size_t sizes[2];

@@ -4,6 +4,7 @@
 #include <signal.h>
 #include <string.h>
 
+#include "base/common/hash.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_pair.h"
 #include "node/machine/request.h"
@@ -74,6 +75,26 @@ static void restore_read_names(const struct scenario *played, struct scenario *o
     }
 }
 
+/* A node's packets follow from its state, so equal traffic shows equal runs even at level 0. Their bytes may have undefined
+ * padding, so their sizes and labels stand for them. */
+struct traffic {
+    struct observer observer; /* First: the observer is this. */
+    uint64_t hash;
+};
+
+static void observe_traffic(struct observer *self, const struct cluster *c,
+                            const struct performed *p) {
+    uint64_t *hash = &((struct traffic *)self)->hash;
+    const struct packet *packet = p->packet;
+    char label[256] = "";
+    if (packet == NULL) return;
+    if (c->impl->describe != NULL)
+        c->impl->describe(packet->bytes, packet->size, label, sizeof label);
+    uint64_t words[] = {p->action->type, packet->source, packet->target, packet->size};
+    *hash = XXH3_64bits_withSeed(label, strlen(label),
+                                 hash_words(*hash, words, sizeof words / sizeof words[0]));
+}
+
 enum ending { ENDING_PLAIN, ENDING_WITH_LIVENESS_ACTIONS, ENDING_EXACT, ENDING_CRASH_WITHIN_STEP };
 
 static void record_once(struct recorded *r, const char *title, const struct cluster_config *config,
@@ -89,7 +110,8 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     recorder.keeps_liveness = ending == ENDING_WITH_LIVENESS_ACTIONS;
     recorder.is_exact = ending == ENDING_EXACT;
     recorder.crashes_within_step = ending == ENDING_CRASH_WITHIN_STEP;
-    c->observer = &recorder.observer;
+    struct traffic traffic = {.observer = {observe_traffic, &recorder.observer}};
+    c->observer = &traffic.observer;
     int signal_number = crash_trap_play(r->simulator, run, r, SECONDS_MAX, &crash);
     c->observer = NULL;
     const struct violation *v = r->scenario != NULL ? &r->played.violation : &r->result.violation;
@@ -97,6 +119,7 @@ static void record_once(struct recorded *r, const char *title, const struct clus
     out->loses_failure = false;
     out->config = *config;
     out->events = c->events;
+    out->traffic = traffic.hash;
     out->has_ended_faults = recorder.liveness_from > 0;
     r->liveness_statements = out->scenario.statement_count - recorder.liveness_from;
     if (signal_number != 0) recorder_end_by_death(&recorder, c);
@@ -127,6 +150,16 @@ static bool reproduces(struct simulator *s, const struct recording *recording,
                        struct play_result *out) {
     const struct signature f = play(s, &recording->scenario, setup_seed(&recording->scenario), out);
     return signature_matches(&f, &recording->failure);
+}
+
+bool recording_repeats_run(struct simulator *s, const struct recording *recording) {
+    struct traffic traffic = {.observer.observe = observe_traffic};
+    struct play_result played;
+    if (recording->failure.is_found) return !recording->loses_failure;
+    s->cluster->observer = &traffic.observer;
+    play(s, &recording->scenario, setup_seed(&recording->scenario), &played);
+    s->cluster->observer = NULL;
+    return played.skipped == 0 && traffic.hash == recording->traffic;
 }
 
 /* True if one of the recorded actions violates a rule that they did not violate in the run. */

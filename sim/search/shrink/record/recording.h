@@ -14,6 +14,7 @@ struct recording {
     struct scenario scenario; /* Owned by the caller. */
     struct signature failure;
     uint64_t events;
+    uint64_t traffic;      /* A hash of the packets that were delivered, dropped or duplicated. */
     bool has_ended_faults; /* It has reached the liveness phase. */
     bool loses_failure;    /* A replay of the scenario has not shown that failure. */
 };
@@ -34,6 +35,8 @@ void recording_with_liveness_actions(struct simulator *s, const struct scenario 
 /* Records a shrunk scenario with the names of its requests, and leaves the cluster at its end. */
 void recording_with_names(struct simulator *s, const struct scenario *scenario,
                           struct recording *out);
+/* True if the scenario has the failure of its run or, without one, the same packets. */
+bool recording_repeats_run(struct simulator *s, const struct recording *recording);
 /* Returns the failure, if any, of that variation of a shrunk scenario (variation.h). */
 struct signature recording_try_seed(struct simulator *s, const struct scenario *scenario,
                                     uint64_t seed);

@@ -2,10 +2,16 @@
 #include "timed_deliveries.h"
 
 #include "base/common/hash.h"
+#include "node/host/payload.h"
 #include "run/scenario/packets/packet_type.h"
 #include "search/campaign/crash_trap.h"
 
-uint64_t timed_deliveries_hash(const struct packet *p) { return XXH3_64bits(p->bytes, p->size); }
+/* Only hosted nodes have tasks. The padding after the content of their envelope holds what earlier packets have left. */
+uint64_t timed_deliveries_hash(const struct packet *p) {
+    const struct envelope *e = (const void *)p->bytes;
+    const size_t size = (size_t)(envelope_content(e) - (const unsigned char *)e) + e->size;
+    return XXH3_64bits(p->bytes, size < p->size ? size : p->size);
+}
 
 /* Of equal packets, only those that are due now can be meant, and the oldest keeps the order of TCP. */
 static void rename_packet(const struct cluster *c, struct statement *s) {
