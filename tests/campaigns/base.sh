@@ -40,11 +40,10 @@ exits 0 replay "$scenario"
 exits 0 replay "$scenario" --node ./old.so --expect pass --check leader-completeness
 compare 1 "finding.scenario == \"$scenario\" and summary.failures == $failures" worse old --seeds 1..2000 -j 3
 
-# One scenario proves nothing if the base has a finding that the node lacks. No seed passes, hence the exit status.
-exits 1 run --node ./old.so --steps 300 --nodes 3 --seeds 1..30 --keep-going --no-shrink --format json
-search 30 "[.signature] == $new and (.seed | IN($(query 'findings | map(.seed)')[]))" --node ./other.so --steps 300 --nodes 3
-compare 3 "($(with undecided) | map(.signature) == $new and .[0].base_completes + .[0].base_deviates == 1) and findings == [] and
-    summary.known == 0" other old --seed "$seed"
+# The base fails only a variation of the scenario, which has other batches. No seed passes, hence the exit status.
+build_node panics_if large.so -UCONDITION -DCONDITION=config-\>batch_max/2==4
+build_node panics_if small.so -UCONDITION -DCONDITION=config-\>batch_max==4
+compare 3 "($(with undecided) | map(.base_fails_varied) == [1]) and findings == [] and summary.known == 0" large small --seed 1 --nodes 1 --steps 20 --profile calm
 cp out undecided.json
 exits 0 replay raftsim-out/*.scn
 expect_json 3 'records("warning") | any(.kind == "undecided-finding" and (.text | endswith(".scn")))' merge undecided.json
@@ -65,7 +64,7 @@ prints "::error title=violation leader-completeness" "base ./old.so, 60 seeds; s
 matches out '^new  +node +base +rule +seed$'
 lacks out "old   "
 prints "old (-v lists them)"
-matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0 +[4-7]  [0-9]+$'
+matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0 +[23]  [0-9]+$'
 has summary.md "### Comparison with the base"
 matches summary.md '^old  +node +base +rule +seed$'
 valid_junit run.xml
@@ -74,7 +73,7 @@ has run.xml '<skipped message="old finding in '
 
 expect 0 "old   " run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40 -v
 exits 0 run --node ./old.so --base ./old.so --steps 300 --nodes 3 --seeds 1..40
-[ "$(wc -l <out)" -le 10 ] || fail "a green job prints $(wc -l <out) lines"
+[ "$(wc -l <out)" -le 11 ] || fail "a green job prints $(wc -l <out) lines"
 
 # ---- shards ----
 

@@ -128,7 +128,7 @@ static bool repeats_crash(const struct benchmark_pair pairs[BENCHMARK_COUNT], si
 }
 
 void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
-                                 enum exit_code code, struct verdict *v) {
+                                 struct verdict *v) {
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark_pair *p = &pairs[i];
         if (p->crash != NULL && !repeats_crash(pairs, i))
@@ -149,7 +149,7 @@ void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COU
                      shown_mean(&p->node, FIGURE_UNANSWERED).text,
                      shown_mean(&p->base, FIGURE_UNANSWERED).text);
         if (p->again != NULL) text_add(&t, "; replay the worst run: %s", p->again);
-        verdict_add(v, code, "slow-recovery",
+        verdict_add(v, EXIT_PASSED, "slow-recovery",
                     "the recovery benchmark %s %s %s %s, against %s in the base%s",
                     benchmark_texts[i].name, p->figure == FIGURE_UNANSWERED ? "leaves" : "takes",
                     shown_mean(&p->node, p->figure).text, figure_words[p->figure].unit,

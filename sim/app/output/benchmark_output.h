@@ -14,9 +14,9 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 /* Prints a line that says how many are worse, and how many were not compared, with the largest
  * ratio of any figure to that of the base. */
 void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
-/* Adds a notice with that code for each benchmark that has become worse, and an error for each
+/* Adds a warning for each benchmark that has become worse, and an error for each
  * new crash. */
 void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
-                                 enum exit_code code, struct verdict *v);
+                                 struct verdict *v);
 
 #endif

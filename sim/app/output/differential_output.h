@@ -18,6 +18,6 @@ void differential_add_notices(const struct differential *d, const struct campaig
                               bool is_stopped, struct verdict *v);
 
 /* Returns the heading of the table that lists the row, such as "new" or "not examined". */
-const char *differential_status_text(const struct differential *d, const struct compared *row);
+const char *differential_status_text(const struct compared *row);
 
 #endif

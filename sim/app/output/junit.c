@@ -297,7 +297,7 @@ void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t
 
 void junit_add_differential(struct junit *j, const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
-        enum diff_status status = differential_status(d, row);
+        enum diff_status status = row->decision.status;
         if (differential_is_empty(row) || (status != DIFF_OLD && status != DIFF_FIXED)) continue;
         begin_case(j, diff_status_name(status), row->signature, 0);
         if (status == DIFF_OLD)

@@ -248,7 +248,7 @@ struct last_line summary_last_line(const struct summary *s, const struct verdict
     if (s != NULL) {
         const struct tally *t = &s->result->tally;
         struct affected_runs compared = {0};
-        if (s->differential != NULL) compared = differential_affected_runs(s->differential);
+        if (s->differential != NULL) compared = s->differential->runs;
         uint64_t others = t->failures + s->result->known + s->result->undecided +
                           compared.undecided + compared.unexamined;
         line = (struct last_line){.passed = t->runs > others ? t->runs - others : 0,

@@ -26,7 +26,6 @@ struct comparer {
     /* The work of the examinations, as in trial.h. Stalls shrink slowly, and must not use up the budget of
      * the findings about safety. */
     uint64_t safety_work, other_work;
-    uint64_t search_work;
     struct base_example **examples; /* By row; each is owned, or NULL. */
     size_t example_count;
     bool has_failed; /* An error has ended the examination. */
@@ -40,10 +39,12 @@ static bool has_ended(const struct comparer *c) {
 
 /* ---- the budget ---- */
 
-/* Once an examination has begun, its seed is shrunk as in any campaign. A signature whose counts can fail the job
- * does not depend on the budget. */
+/* Once an examination has begun, its seed is shrunk as in any campaign. As long as the job passes, a signature that could
+ * fail it by its counts does not depend on the budget. */
 static bool can_afford(const struct comparer *c, const struct decision_evidence *e) {
-    if (e->is_hang || e->gain >= GAIN_DOUBLE) return true;
+    const bool passes = c->session->verdict.code == EXIT_PASSED;
+    if (e->is_hang || e->gain == GAIN_DOUBLE || (passes && e->is_about_safety && !e->is_in_base))
+        return true;
     return e->is_about_safety ? c->safety_work < 2 * SHRINK_BUDGET : c->other_work < SHRINK_BUDGET;
 }
 
@@ -70,8 +71,7 @@ static void fail(struct comparer *c, const char *operation) {
     c->session->verdict.code = exit_code_worse(c->session->verdict.code, EXIT_INTERNAL);
 }
 
-/* Adds the result to the row's outcomes. An edit of the scenario could reach an old bug that merely shares the
- * signature, so only a changed timing justifies edits. */
+/* Adds the result to the row's outcomes. */
 static enum base_answer ask_base(struct comparer *c, struct compared *row,
                                  const struct base_example *e) {
     struct base_replay_result result = {.outcome = BASE_UNTESTED};
@@ -79,10 +79,7 @@ static enum base_answer ask_base(struct comparer *c, struct compared *row,
     struct scenario scenario;
     if (path != NULL && scenario_load(path, &scenario, stderr)) {
         const struct base_replay replay = {
-            .base = c->paired->base_campaign,
-            .scenario = &scenario,
-            .finding = &e->finding,
-            .tries_edits = !differential_has_same_timing(&c->paired->differential)};
+            .base = c->paired->base_campaign, .scenario = &scenario, .finding = &e->finding};
         if (!base_replay_run(&replay, &result)) fail(c, "replay a scenario on the base");
         scenario_free(&scenario);
     }
@@ -122,7 +119,7 @@ static void compare_example(struct comparer *c, struct occurrence *o, struct bas
     paired_campaign_correct(c->paired, o, &e->finding);
     o->is_examined = true;
     struct compared *row = &c->paired->differential.rows[o->row];
-    const bool counts = o->is_unmatched && !differential_is_shown(row);
+    const bool counts = o->is_unmatched && !row->is_shown;
     const enum base_answer answer = counts ? ask_base(c, row, e) : ANSWER_NONE;
     if (counts && !c->has_failed && (example_of(c, o->row) == NULL || answer > row->answer))
         set_example(c, o->row, e, answer);
@@ -158,13 +155,13 @@ static void examine(struct comparer *c, struct occurrence *o) {
 
 static void search_base(struct comparer *c, struct compared *row) {
     bool is_found = false;
-    const struct decision_evidence e = differential_evidence(&c->paired->differential, row);
-    if (row->searches > 0 || !decision_wants_search(&e)) return;
+    uint64_t work = 0;
     const struct option_values options = paired_campaign_options(c->paired, row->seed);
     if (!base_search_run(c->paired->base_campaign, row->seed, &options, row->signature, &is_found,
-                         &c->search_work))
+                         &work))
         fail(c, "search the base");
-    row->searches++;
+    count_work(c, row, work);
+    row->searches += !c->has_failed;
     row->search_hits += is_found;
 }
 
@@ -189,25 +186,15 @@ static void report_first_violation(struct comparer *c, size_t row) {
                 result.finding.result.steps, finding_describe(&result.finding).message, command);
 }
 
-/* REQUIRES: the signature is new so far. It has then been examined, and has an example. */
-static void conclude(struct comparer *c, size_t index) {
+/* REQUIRES: the signature is new. It has then been examined, and has an example. */
+static void show(struct comparer *c, size_t index) {
     const struct differential *d = &c->paired->differential;
     struct compared *row = &d->rows[index];
     progress_line_clear(&c->session->line);
-    search_base(c, row);
-    if (c->has_failed || differential_status(d, row) != DIFF_NEW) return;
-    row->shown = differential_decide(d, row);
+    row->decision = differential_decide(d, row);
+    row->is_shown = true;
     base_example_show(c->session, example_of(c, index));
     report_first_violation(c, index);
-}
-
-/* A hit may spare the user a warning. */
-static void search_for_undecided(struct comparer *c) {
-    const struct differential *d = &c->paired->differential;
-    for (struct compared *row = d->rows; row != differential_end(d); row++) {
-        if (has_ended(c) || c->search_work >= SHRINK_BUDGET) return;
-        if (differential_status(d, row) == DIFF_UNDECIDED) search_base(c, row);
-    }
 }
 
 /* Users would take the files of an old finding for those of a new one, unless a warning names them. */
@@ -227,9 +214,9 @@ static void free_examples(struct comparer *c) {
 static bool wants_scenario(const struct comparer *c, const struct compared *row) {
     const struct differential *d = &c->paired->differential;
     const struct decision_evidence e = differential_evidence(d, row);
-    if (d->has_more_seeds && e.gain < GAIN_SIGNIFICANT && !(e.is_hang && e.base_lacks))
+    if (d->has_more_seeds && e.gain < GAIN_SIGNIFICANT && !(e.is_hang && !e.is_in_base))
         return false;
-    return !differential_is_shown(row) && decision_wants_scenario(&e) && can_afford(c, &e);
+    return !row->is_shown && decision_need(&e) == NEEDS_SCENARIO && can_afford(c, &e);
 }
 
 /* Returns a seed of those by which the row is judged, or NULL if all are examined. */
@@ -270,10 +257,12 @@ static struct occurrence *next_to_examine(const struct comparer *c) {
 static bool conclude_next(struct comparer *c) {
     const struct differential *d = &c->paired->differential;
     for (size_t i = 0; i < d->count; i++) {
-        const struct compared *row = &d->rows[i];
-        if (differential_is_shown(row) || differential_status(d, row) != DIFF_NEW) continue;
-        if (wants_scenario(c, row) && next_seed(c, i) != NULL) continue;
-        conclude(c, i);
+        struct compared *row = &d->rows[i];
+        const struct decision_evidence e = differential_evidence(d, row);
+        if (row->is_shown) continue;
+        if (decision_need(&e) == NEEDS_SEARCH) search_base(c, row);
+        else if (decision_make(&e).status == DIFF_NEW) show(c, i);
+        else continue;
         return true;
     }
     return false;
@@ -402,13 +391,12 @@ void base_session_run(struct run_session *s, const struct node_impl *base_node,
     if (is_complete && !has_ended(&c)) {
         out->differential.has_more_seeds = false;
         examine_all(&c);
-        search_for_undecided(&c);
     }
     free_examples(&c);
     if (is_complete && wants_benchmarks(&c)) run_benchmarks(&c);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;
-    differential_count_runs(&out->differential, c.nondeterministic, &out->result);
+    differential_conclude(&out->differential, c.nondeterministic, &out->result);
     out->base_campaign = NULL;
     out->watcher = NULL;
 }

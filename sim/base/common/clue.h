@@ -26,6 +26,7 @@ enum clue {
     CLUE_NO_RESTART,    /* The voter has not restarted since it showed its own log. */
     CLUE_CARRIED_VOTE,  /* The node has entered the term with the vote of an earlier one. */
     CLUE_FEW_REPLIES,   /* Too few voters have replied to the winner in any way. */
+    CLUE_KEPT_ROLE, /* A leader has entered a later term as leader, without voting for itself. */
 
     /* Storage. */
     CLUE_UNWRITTEN, /* The sender has written nothing that could hold its term or vote. */

@@ -88,7 +88,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     kv_checker_reset(&k->store);
     k->miss.state = MISS_NONE;
     k->unseen = (struct unseen_cluster){0};
-    k->has_prevote = k->has_lease_read = false;
+    k->has_changed_vote = k->has_prevote = k->has_lease_read = false;
     k->has_early_commit = k->early_violation.is_found = false;
     k->names = (struct operation_names){0};
     memset(k->clients, 0, sizeof k->clients);

@@ -267,6 +267,8 @@ struct checks {
     struct read_record reads[CONFIG_CLIENTS_MAX + 1][CHECK_READS_MAX];
     uint32_t read_slots[CONFIG_CLIENTS_MAX + 1]; /* The other records of each client are all 0. */
     struct proposal proposals[CONFIG_CLIENTS_MAX + 1][CHECK_PROPOSALS_MAX];
+    /* A node has replaced its vote. If the run continues, that field may hold more than votes, so no rule rests on it. */
+    bool has_changed_vote;
     bool has_early_commit; /* A leader has committed before its own sync. */
     /* What that first commit would have violated, if a scenario awaits commit-quorum. */
     struct violation early_violation;

@@ -216,7 +216,7 @@ bool base_replay_run(const struct base_replay *replay, struct base_replay_result
     const size_t actions = count_actions(replay->scenario);
     const bool is_short = actions <= SHORT_ACTIONS_MAX;
     if (is_short) s.settings = NEAR_SETTINGS_COUNT;
-    if (replay->tries_edits && is_short) choose_places(&s, actions);
+    if (is_short) choose_places(&s, actions);
     const struct worker_pool pool = {.workers = replay->base->workers,
                                      .tasks_max = 2 * replay->base->workers,
                                      .hang_seconds = replay->base->hang_seconds,

@@ -1,8 +1,7 @@
 /* base_replay.h - asks whether the base has the bug that a shrunk scenario shows in the node.
  *
- * The base also plays a short scenario with other sizes and times (near_settings.h). If the timing has
- * changed, it may need one more or one fewer timeout to reach the same bug, or other random numbers. It
- * can therefore also be tried on variations with one small edit. No variation changes an option of the node. */
+ * The base may need other sizes and times (near_settings.h) to reach the same bug, one more or one fewer timeout, or other
+ * random numbers. It therefore also plays such variations of a short scenario. No variation changes an option of the node. */
 #ifndef BASE_REPLAY_H
 #define BASE_REPLAY_H
 
@@ -14,7 +13,6 @@ struct base_replay {
     const struct campaign *base;
     struct scenario *scenario;     /* Only the workers change their copies. */
     const struct finding *finding; /* That of the node. */
-    bool tries_edits;
 };
 
 struct base_replay_result {

@@ -10,10 +10,9 @@
  * except GAIN_NONE. */
 enum gain {
     GAIN_NONE,
-    GAIN_SOME, /* It has gained more than twice as many seeds as it has lost. */
-    GAIN_SIGNIFICANT,
-    GAIN_DOUBLE,
-    GAIN_TENFOLD
+    GAIN_SOME,        /* It has gained more than twice as many seeds as it has lost. */
+    GAIN_SIGNIFICANT, /* Chance cannot explain the difference. */
+    GAIN_DOUBLE
 };
 
 /* What the base does in the shrunk scenario of a seed that only the node fails. The base always gets the options
@@ -31,9 +30,8 @@ enum base_outcome {
 struct decision_evidence {
     enum gain gain;
     bool is_gone;    /* Only the base has the signature, and not by chance. */
-    bool base_lacks; /* Neither the compared seeds nor a search show it in the base. */
-    bool has_search_hit;
-    bool has_same_timing;
+    bool is_in_base; /* The compared seeds, a scenario or a search show it in the base. */
+    bool has_search; /* The base has been searched for it, as far as that is possible. */
     bool is_hang, is_about_safety;
     uint64_t gained_seeds;
     uint64_t scenarios[BASE_OUTCOME_COUNT];
@@ -42,19 +40,12 @@ struct decision_evidence {
 /* The first rule that applies decides. */
 enum decision_rule {
     RULE_FIXED = 1,
-    RULE_NO_GAIN,
-    RULE_NEW_HANG,
-    RULE_PASSES_WITH_SAME_TIMING,
-    RULE_LACKS_WITH_SAME_TIMING,
-    RULE_NEW_EXCESS,
-    RULE_PASSES_REPEATEDLY,
-    RULE_INEXCUSABLE_EXCESS,
-    RULE_OLD_EXCESS,
-    RULE_PASSES_SAFETY_SCENARIO,
-    RULE_SHOWN_BY_BASE,
-    RULE_SUSPICIOUS,
-    RULE_WEAK,
-    RULE_END
+    RULE_BASE_PASSES,
+    RULE_UNSAFE_ONLY_IN_NODE,
+    RULE_UNAVAILABLE_ONLY_IN_NODE,
+    RULE_MORE_FREQUENT,
+    RULE_IN_DOUBT,
+    RULE_OLD
 };
 
 /* DIFF_NEW fails the job. An old bug is also DIFF_NEW if the change has made it much more frequent. */
@@ -69,8 +60,8 @@ struct decision {
 struct decision decision_make(const struct decision_evidence *e);
 
 uint64_t decision_count_scenarios(const uint64_t scenarios[BASE_OUTCOME_COUNT]);
-/* These are true if the scenario of another seed, or a search of the base, could change the decision. */
-bool decision_wants_scenario(const struct decision_evidence *e);
-bool decision_wants_search(const struct decision_evidence *e);
+/* What the job should try next, because it could change the decision, or give the user an example. */
+enum decision_need { NEEDS_NOTHING, NEEDS_SCENARIO, NEEDS_SEARCH };
+enum decision_need decision_need(const struct decision_evidence *e);
 
 #endif

@@ -34,30 +34,6 @@ const char *diff_status_name(enum diff_status status) {
     return names[status];
 }
 
-/* ---- the timing ---- */
-
-/* Hidden seeds prove nothing: the change may have fixed what ended those runs, or given their stall another
- * diagnosis. */
-static uint64_t unhidden_seeds(const struct seed_counts *c) {
-    return c->only_node > c->hidden ? c->only_node - c->hidden : 0;
-}
-
-/* A change of the timing moves old bugs to other seeds, so the node loses about as many findings as it gains.
- * That reveals even a change that affects few runs. */
-bool differential_has_same_timing(const struct differential *d) {
-    enum { RUNS_PER_CHANGED_RUN = 8 };
-    uint64_t gained = 0, lost = 0, kept = 0;
-    for (const struct compared *row = d->rows; row != differential_end(d); row++) {
-        gained += unhidden_seeds(&row->all);
-        lost += row->all.only_base;
-        kept += row->all.both;
-    }
-    assert(d->same_end <= d->passed);
-    const uint64_t changed = d->passed - d->same_end + lost;
-    return !d->has_more_seeds && RUNS_PER_CHANGED_RUN * changed <= d->passed + kept + lost &&
-           (lost == 0 || gained > 2 * lost);
-}
-
 /* ---- the counts of a signature ---- */
 
 /* A sign test on the seeds in which only one build has a signature: true if `more` exceeds `fewer`
@@ -71,22 +47,23 @@ static bool is_significant(const struct differential *d, uint64_t more, uint64_t
     return known_rate_probability(&rate, more, seeds) * tests < 1;
 }
 
-static bool base_lacks(const struct compared *row, const struct seed_counts *c) {
-    return seed_counts_base(c) + row->search_hits == 0;
+static bool is_in_base(const struct compared *row, const struct seed_counts *c) {
+    return seed_counts_base(c) + row->search_hits + row->outcomes[BASE_FAILS] +
+               row->outcomes[BASE_FAILS_VARIED] >
+           0;
 }
 
 static enum gain gain_of(const struct differential *d, const struct compared *row,
                          const struct seed_counts *c) {
     if (!is_significant(d, c->only_node, c->only_base))
         return c->only_node > 2 * c->only_base ? GAIN_SOME : GAIN_NONE;
-    /* Only a bug that the base is known to have can be hidden in it. */
-    const bool may_hide =
-        !base_lacks(row, c) || row->outcomes[BASE_FAILS] + row->outcomes[BASE_FAILS_VARIED] > 0;
-    const uint64_t gained = may_hide ? unhidden_seeds(c) : c->only_node;
-    if (c->both + gained < 2 * seed_counts_base(c) || !is_significant(d, gained, 0))
-        return GAIN_SIGNIFICANT;
-    /* The base gets one more seed, because a count near 0 is mostly chance. */
-    return c->both + gained >= 10 * (seed_counts_base(c) + 1) ? GAIN_TENFOLD : GAIN_DOUBLE;
+    /* Only a bug that the base is known to have can be hidden in it. Such seeds prove nothing: the change may have fixed what
+     * ended those runs, or given their stall another diagnosis. */
+    const uint64_t hidden = is_in_base(row, c) ? c->hidden : 0;
+    const uint64_t gained = c->only_node > hidden ? c->only_node - hidden : 0;
+    return c->both + gained >= 2 * seed_counts_base(c) && is_significant(d, gained, 0)
+               ? GAIN_DOUBLE
+               : GAIN_SIGNIFICANT;
 }
 
 const struct seed_counts *differential_judged_seeds(const struct differential *d,
@@ -123,9 +100,9 @@ struct decision_evidence differential_evidence(const struct differential *d,
     const struct seed_counts *seeds = differential_judged_seeds(d, row);
     struct decision_evidence e = {.gain = gain_of(d, row, seeds),
                                   .is_gone = is_gone(d, row),
-                                  .base_lacks = base_lacks(row, seeds),
-                                  .has_search_hit = row->search_hits > 0,
-                                  .has_same_timing = differential_has_same_timing(d),
+                                  .is_in_base = is_in_base(row, seeds),
+                                  .has_search = row->searches > 0 ||
+                                                (d->is_merged && differential_is_examined(row)),
                                   .is_hang = row->kind == FINDING_HUNG,
                                   .is_about_safety = is_about_safety(row),
                                   .gained_seeds = seeds->only_node};
@@ -134,7 +111,7 @@ struct decision_evidence differential_evidence(const struct differential *d,
 }
 
 struct decision differential_decide(const struct differential *d, const struct compared *row) {
-    if (differential_is_shown(row)) return row->shown;
+    if (row->is_shown) return row->decision;
     const struct decision_evidence e = differential_evidence(d, row);
     return decision_make(&e);
 }
@@ -143,13 +120,13 @@ struct decision differential_decide(const struct differential *d, const struct c
 
 bool differential_has_old_hang(const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++)
-        if (row->kind == FINDING_HUNG && !base_lacks(row, &row->all)) return true;
+        if (row->kind == FINDING_HUNG && is_in_base(row, &row->all)) return true;
     return false;
 }
 
 bool differential_has_new_hang(const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++)
-        if (row->kind == FINDING_HUNG && row->all.only_node > 0 && base_lacks(row, &row->all))
+        if (row->kind == FINDING_HUNG && row->all.only_node > 0 && !is_in_base(row, &row->all))
             return true;
     return false;
 }
@@ -163,7 +140,7 @@ const char **differential_base_signatures(const struct differential *d) {
 }
 
 bool differential_is_empty(const struct compared *row) {
-    return base_lacks(row, &row->all) && row->all.only_node == 0;
+    return !is_in_base(row, &row->all) && row->all.only_node == 0;
 }
 
 /* ---- runs ---- */
@@ -177,11 +154,11 @@ static uint64_t take_runs(uint64_t *runs, uint64_t wanted) {
 
 /* A run belongs to its first signature that the base lacks. Yet every seed that a new signature has gained
  * has failed, even if another signature precedes it there. */
-struct affected_runs differential_affected_runs(const struct differential *d) {
+static struct affected_runs count_affected_runs(const struct differential *d) {
     struct affected_runs r = {.old = d->affected};
     uint64_t failed_min = 0;
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
-        const enum diff_status status = differential_status(d, row);
+        const enum diff_status status = row->decision.status;
         if (status == DIFF_NEW) {
             r.failed += take_runs(&r.old, row->runs);
             if (row->all.only_node > failed_min) failed_min = row->all.only_node;
@@ -197,9 +174,13 @@ struct affected_runs differential_affected_runs(const struct differential *d) {
     return r;
 }
 
-void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
-                             struct campaign_result *result) {
-    const struct affected_runs runs = differential_affected_runs(d);
-    result->tally.failures = runs.failed + nondeterministic;
-    result->known = runs.old;
+void differential_conclude(struct differential *d, uint64_t nondeterministic,
+                           struct campaign_result *result) {
+    for (struct compared *row = d->rows; row != differential_end(d); row++) {
+        row->decision = differential_decide(d, row);
+        row->is_judged_by_defaults = differential_judged_seeds(d, row) == &row->defaults;
+    }
+    d->runs = count_affected_runs(d);
+    result->tally.failures = d->runs.failed + nondeterministic;
+    result->known = d->runs.old;
 }

@@ -46,8 +46,10 @@ struct compared {
     uint64_t seed; /* The seed of the example: the one that was examined, or else the first. */
     char *again, *scenario;  /* Its command, and the path of its scenario; owned, or NULL. */
     enum base_answer answer; /* What the base does in that scenario. */
-    /* The decision by which it has been reported as a new finding, which is final; or all zeros. */
-    struct decision shown;
+    bool is_shown;           /* It has been reported as a new finding, so its decision is final. */
+    /* These are valid after differential_conclude(). */
+    struct decision decision;
+    bool is_judged_by_defaults;
 };
 
 /* An empty comparison is all zeros. */
@@ -58,9 +60,15 @@ struct differential {
     uint64_t uncompared; /* Those of them that an interrupt has kept the base from running. */
     /* The seeds that both builds pass, and those of them whose runs end at the same virtual time. */
     uint64_t passed, same_end;
+    bool
+        is_merged; /* The base cannot be run, and the shards of earlier releases did not always search it. */
     bool has_more_seeds; /* The counts are not final. */
     size_t count;
     struct compared *rows; /* Owned. */
+    /* The runs in which the node has a finding, after differential_conclude(). Each counts once. */
+    struct affected_runs {
+        uint64_t failed, unexamined, undecided, old;
+    } runs;
     struct recovery_times base_recovery;
     struct benchmark_pair benchmarks[BENCHMARK_COUNT];
 };
@@ -77,22 +85,12 @@ void differential_free(struct differential *d);
 
 const char *diff_status_name(enum diff_status status);
 
-/* True if the change has left most runs alone, and has not merely moved findings to other seeds. That is
- * known only after the last seed. */
-bool differential_has_same_timing(const struct differential *d);
 /* Returns the row's counts by which it is judged: those of all seeds, unless the defaults show more. */
 const struct seed_counts *differential_judged_seeds(const struct differential *d,
                                                     const struct compared *row);
 struct decision_evidence differential_evidence(const struct differential *d,
                                                const struct compared *row);
 struct decision differential_decide(const struct differential *d, const struct compared *row);
-static inline enum diff_status differential_status(const struct differential *d,
-                                                   const struct compared *row) {
-    return differential_decide(d, row).status;
-}
-static inline bool differential_is_shown(const struct compared *row) {
-    return row->shown.rule != 0;
-}
 static inline bool differential_is_examined(const struct compared *row) {
     return decision_count_scenarios(row->outcomes) > 0;
 }
@@ -107,14 +105,9 @@ const char **differential_base_signatures(const struct differential *d);
 /* True if neither build has the signature any more, because its findings did not repeat. */
 bool differential_is_empty(const struct compared *row);
 
-/* The runs in which the node has a finding. Each counts once. */
-struct affected_runs {
-    uint64_t failed, unexamined, undecided, old;
-};
-struct affected_runs differential_affected_runs(const struct differential *d);
-/* Counts the runs with a new finding and the nondeterministic ones as failures, and those with only old
+/* Stores each decision. Counts the runs with a new finding and the nondeterministic ones as failures, and those with only old
  * findings as known. */
-void differential_count_runs(const struct differential *d, uint64_t nondeterministic,
-                             struct campaign_result *result);
+void differential_conclude(struct differential *d, uint64_t nondeterministic,
+                           struct campaign_result *result);
 
 #endif

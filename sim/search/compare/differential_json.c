@@ -19,9 +19,8 @@ static void put_counts(struct json_writer *w, const struct seed_counts *c) {
     json_put_uint(w, "hidden", c->hidden);
 }
 
-static void put_row(struct json_writer *w, const struct differential *d,
-                    const struct compared *row) {
-    const struct decision decision = differential_decide(d, row);
+static void put_row(struct json_writer *w, const struct compared *row) {
+    const struct decision decision = row->decision;
     json_begin_object(w, NULL);
     json_put_string(w, "status", diff_status_name(decision.status));
     json_put_bool(w, "more_frequent", decision.is_more_frequent);
@@ -59,7 +58,7 @@ void differential_put(struct json_writer *w, const struct differential *d) {
     benchmark_pairs_put(w, d->benchmarks);
     json_begin_array(w, "signatures");
     for (size_t i = 0; i < d->count; i++)
-        if (!differential_is_empty(&d->rows[i])) put_row(w, d, &d->rows[i]);
+        if (!differential_is_empty(&d->rows[i])) put_row(w, &d->rows[i]);
     json_close(w);
     json_close(w);
 }

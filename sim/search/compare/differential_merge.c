@@ -22,8 +22,9 @@ static bool add_shards(struct differential *d, struct merge *m) {
 static bool keep(struct differential *d, const struct merged_finding *f) {
     for (struct compared *row = d->rows; row != differential_end(d); row++) {
         if (strcmp(row->signature, f->signature) != 0) continue;
-        if (differential_status(d, row) == DIFF_NEW) row->shown = differential_decide(d, row);
-        return differential_is_shown(row);
+        row->decision = differential_decide(d, row);
+        row->is_shown = row->decision.status == DIFF_NEW;
+        return row->is_shown;
     }
     return true;
 }
@@ -35,6 +36,7 @@ bool differential_merge(struct differential *d, struct merge *m) {
                     "--known cannot be used with shards of --base");
         return false;
     }
+    d->is_merged = true;
     if (!add_shards(d, m)) return false;
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i];
@@ -47,6 +49,6 @@ bool differential_merge(struct differential *d, struct merge *m) {
         m->findings[kept++] = *f;
     }
     m->result.findings = m->finding_count = kept;
-    differential_count_runs(d, others, &m->result);
+    differential_conclude(d, others, &m->result);
     return true;
 }

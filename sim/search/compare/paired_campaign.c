@@ -294,6 +294,7 @@ static void add_batch(struct paired_campaign *s, const struct pass *node) {
     r->seed_last = node->result.seed_last;
     r->seed_next = node->result.seed_next;
     r->gaps = node->result.gaps;
+    r->scope = node->result.scope;
     if (r->undecided == 0) {
         r->undecided_seed = node->result.undecided_seed;
         memcpy(r->undecided_reason, node->result.undecided_reason, sizeof r->undecided_reason);

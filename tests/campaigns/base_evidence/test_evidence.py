@@ -25,7 +25,7 @@ def test_a_variation_that_the_base_fails_is_a_warning(sim: Simulator) -> None:
     build_pair(sim, "config->batch_max/2==4", "config->batch_max==4")
     job = f"{JOB} --seed 1"
     result = sim.json(job, 3)
-    assert (only_row(result)["rule"], only_row(result)["base_fails_varied"]) == (10, 1)
+    assert (only_row(result)["rule"], only_row(result)["base_fails_varied"]) == (6, 1)
     assert "the base fails only a variation of raftsim-out/" in result.records("warning")[0]["text"]
     assert "the base passes raftsim-out/" in sim.run(f"{job} --set batch-max=8", 1).out
 
@@ -38,7 +38,7 @@ def test_another_value_of_an_option_does_not_excuse_a_bug(sim: Simulator) -> Non
     assert only_row(sim.json(f"{JOB} --seed {seed}", 1))["on_base"] == "completes"
 
 
-def test_with_the_same_timing_no_search_excuses_a_scenario_that_the_base_passes(sim: Simulator) -> None:
+def test_no_search_excuses_a_scenario_that_the_base_passes(sim: Simulator) -> None:
     """A search would find the base's bug, which needs other batches and more commands than the scenario has."""
     build_pair(sim, "1", "'config->batch_max==4&&n->commit>3'")
     row = only_row(sim.json(f"{JOB} --steps 200 --seed 1", 1))
@@ -46,27 +46,30 @@ def test_with_the_same_timing_no_search_excuses_a_scenario_that_the_base_passes(
 
 
 def test_the_search_keeps_the_options_of_the_seed(sim: Simulator) -> None:
-    """The base's other finding changes the timing, so the base is searched."""
+    """The base's other finding ends the scenario, so the base is searched."""
     sim.build("limit_option", "new.so", "-UCONDITION -DCONDITION=config->options[1]==1")
     sim.build("limit_option", "old.so", "-UCONDITION -DCONDITION=1 -UIS_OTHER -DIS_OTHER=config->options[1]==1")
     seed = sim.search(f"--node ./new.so {SHORT}", "panic/*", 3)["seed"]
-    rows = sim.json(f"{JOB} --seed {seed}", 3).summary["base"]["signatures"]
-    assert [(row["status"], row["searches"], row["search_hits"]) for row in rows if row["only_node"]] == [("undecided", 1, 0)]
+    rows = sim.json(f"{JOB} --seed {seed}", 1).summary["base"]["signatures"]
+    assert [(row["rule"], row["searches"], row["search_hits"]) for row in rows if row["only_node"]] == [(3, 1, 0)]
 
 
 @pytest.mark.parametrize("old", ["config->batch_max==4", "config->seed%2"])
 def test_a_hit_of_the_search_leaves_the_warning_and_its_scenario(sim: Simulator, old: str) -> None:
-    """The base needs more commands than any variation of the node's scenario has. Otherwise it panics with another signature."""
+    """The base needs more commands than any variation of the node's scenario has. Otherwise it panics with another signature. It does so
+    at once with the default window, which the scenario has."""
     sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=1")
-    sim.build("panics_if", "old.so", f"-UCONDITION '-DCONDITION=n->commit>3' -UIS_OTHER '-DIS_OTHER=!({old})'")
-    seed = sim.search(f"--node ./old.so {SHORT} --steps 200", "panic/panicked/other", 3)["seed"]
-    result = sim.json(f"{JOB} --steps 200 --seed {seed}", 3)
+    at_once = "config->window>3"
+    sim.build("panics_if", "old.so", f"-UCONDITION '-DCONDITION=n->commit>3||{at_once}' -UIS_OTHER '-DIS_OTHER={at_once}||!({old})'")
+    options = "--steps 200 --set window=3"
+    seed = sim.search(f"--node ./old.so {SHORT} {options}", "panic/panicked/other", 3)["seed"]
+    result = sim.json(f"{JOB} {options} --seed {seed}", 3)
     (row,) = (row for row in result.summary["base"]["signatures"] if row["only_node"])
-    assert (row["rule"], row["base_fails"], row["search_hits"]) == (10, 0, 1)
+    assert (row["rule"], row["base_fails"], row["search_hits"]) == (6, 0, 1)
     assert Path(row["scenario"]).exists() and row["scenario"] in result.records("warning")[0]["text"]
 
 
-def test_after_a_change_of_the_timing_the_base_gets_edited_scenarios(sim: Simulator) -> None:
+def test_the_base_gets_edited_scenarios(sim: Simulator) -> None:
     """The base needs one more timeout. It has another signature until the shrinker has removed a setting."""
     sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=n->role==HOST_CANDIDATE")
     sim.build("panics_if", "old.so", "-UCONDITION '-DCONDITION=IS_OTHER||(n->role==HOST_CANDIDATE&&n->term>1)' "
@@ -118,11 +121,10 @@ def test_an_old_bug_that_has_spread_is_called_more_frequent(sim):
     sim.run(f"replay {scenario[1]} --node ./old.so --expect pass", 1)
 
 
-def test_another_timing_excuses_a_more_frequent_old_bug(sim):
+def test_another_timing_does_not_excuse_a_more_frequent_safety_bug(sim):
     """The builds fail in different seeds, and the base fails each scenario with smaller batches."""
     build_pair(sim, "config->seed%20>4", "config->seed%20<4||config->batch_max==4")
-    assert "warning: an old bug has become more frequent" in sim.run(f"{JOB} --seeds 1..128").text
-    sim.run(f"{JOB} --seeds 1..128 --warnings-as-errors", 3)
+    assert "an old bug has become more frequent" in sim.run(f"{JOB} --seeds 1..128", 1).err
 
 
 def test_a_failed_job_runs_the_benchmarks(sim):

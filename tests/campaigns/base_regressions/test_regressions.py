@@ -3,6 +3,7 @@
 from collections.abc import Iterator
 from pathlib import Path
 
+import pytest
 from support.simulator import Record, Result, Simulator
 
 
@@ -24,20 +25,33 @@ def test_a_scenario_keeps_the_option_that_protects_the_base(sim: Simulator) -> N
     assert "set option strict-commit 1" in Path(row["scenario"]).read_text()
 
 
-def seeds_of_the_second_bug(sim: Simulator) -> Iterator[int]:
-    for finding in sim.findings("--node ./second_rare_vote.so", "leader-completeness/vote-for-stale-log", 3000):
-        if sim.run(f"run --node ./rare_vote.so --seed {finding['seed']} --no-shrink --out other", None).status == 0:
+def seeds_of_the_second_bug(sim: Simulator, node: str, base: str) -> Iterator[int]:
+    for finding in sim.findings(f"--node {node}", "leader-completeness/vote-for-stale-log", 3000):
+        if sim.run(f"run --node {base} --seed {finding['seed']} --no-shrink --out other", None).status == 0:
             yield finding["seed"]
 
 
-def test_one_short_scenario_reveals_a_second_rare_bug(sim: Simulator) -> None:
-    seed = next(seeds_of_the_second_bug(sim))
-    result = sim.json(f"run --node ./second_rare_vote.so --base ./rare_vote.so --seeds {seed}..{seed + 50}", 1)
-    assert new_rows(result)[0]["rule"] == 4
-    sim.run(f"replay {result.finding['scenario']} --node ./second_rare_vote.so --expect pass", 1)
+@pytest.mark.parametrize("node, base", [("./second_rare_vote.so", "./rare_vote.so"), ("./moved_second.so", "./moved_base.so")],
+                         ids=["same timing", "another timing"])
+def test_one_short_scenario_reveals_a_second_rare_bug(sim: Simulator, node: str, base: str) -> None:
+    seed = next(seeds_of_the_second_bug(sim, node, base))
+    result = sim.json(f"run --node {node} --base {base} --seeds {seed}..{seed + 50}", 1)
+    assert new_rows(result)[0]["rule"] == 2
+    sim.run(f"replay {result.finding['scenario']} --node {node} --expect pass", 1)
 
 
 def test_harm_by_an_old_bug_is_not_called_ignored(sim: Simulator) -> None:
     out = sim.run("run --node hosted:RD01 --base hosted:RD01 --seeds 1..80").out
     assert "they saw wrong results of old findings" in " ".join(out.split())
     assert "ignored" not in out
+
+
+def test_a_safety_bug_that_the_base_never_shows_needs_one_seed(sim: Simulator) -> None:
+    options = "--node ./skipped_entry.so --profile warm-up"
+    seed = sim.search(options, "state-machine-safety/*", 2)["seed"]
+    assert new_rows(sim.json(f"run {options} --base ./template.so --seed {seed}", 1))[0]["only_node"] == 1
+
+
+def test_a_fix_that_reaches_an_old_bug_of_availability_more_often_passes(sim: Simulator) -> None:
+    out = " ".join(sim.run("run --node ./retry_fixed.so --base ./retry_base.so --seeds 1..199 --profile mixed").out.split())
+    assert " 0 new, 0 undecided, 1 fixed" in out and "lacks" not in out

@@ -67,8 +67,8 @@ static void put_failed(struct record *r, const struct differential *d) {
 
 static void put_compared(struct record *r, const struct differential *d, enum diff_status status) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
-        if (differential_is_empty(row) || differential_status(d, row) != status) continue;
-        begin_row(r, row->signature, differential_status_text(d, row), seed_counts_node(&row->all));
+        if (differential_is_empty(row) || row->decision.status != status) continue;
+        begin_row(r, row->signature, differential_status_text(row), seed_counts_node(&row->all));
         json_put_uint(&r->json, "base_seeds", seed_counts_base(&row->all));
         put_example(r, row->signature);
         json_close(&r->json);

@@ -32,7 +32,9 @@ bool check_vote_step(struct checks *k, const struct observation *o) {
     count_case(k, CASE_CHANGED_VOTE);
     if (unseen_excuses_vote(k, MESSAGE_VOTE_CHANGED, o->node, after->vote, after->term))
         return true;
-    if (!is_withdrawal(k, o, MESSAGE_VOTE_CHANGED)) vote_report_changed(k, o);
+    if (is_withdrawal(k, o, MESSAGE_VOTE_CHANGED)) return true;
+    vote_report_changed(k, o);
+    k->has_changed_vote = true;
     return true;
 }
 

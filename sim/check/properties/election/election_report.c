@@ -158,7 +158,10 @@ static void cite_election(struct checks *k, const struct observation *o) {
     history_cite(k, o->node, election_start(k, o));
     history_cite_packet(k, o);
     history_cite_members(k, o->node);
-    cite_replies(k, o);
+    const bool has_kept_role =
+        o->before != NULL && o->before->role == NODE_LEADER && o->after->vote != o->node;
+    check_clue(&k->found, CLUE_KEPT_ROLE, has_kept_role);
+    if (!has_kept_role) cite_replies(k, o);
 }
 
 static enum variant_id classify_votes(const struct checks *k, node_id leader, node_set votes,

@@ -25,8 +25,7 @@ Test(differential, a_gain_is_graded_by_chance_and_by_its_factor) {
     cr_expect_eq(alone(seeds(50, 90, 30)).gain, GAIN_SIGNIFICANT);
     cr_expect_eq(alone(seeds(0, 300, 200)).gain, GAIN_SIGNIFICANT);
     cr_expect_eq(alone(seeds(2, 90, 30)).gain, GAIN_DOUBLE);
-    cr_expect_eq(alone(seeds(2, 400, 30)).gain, GAIN_TENFOLD);
-    cr_expect_eq(alone(seeds(0, 11, 0)).gain, GAIN_TENFOLD);
+    cr_expect_eq(alone(seeds(0, 11, 0)).gain, GAIN_DOUBLE);
 }
 
 Test(differential, a_fix_that_uncovers_an_old_bug_is_no_excess) {
@@ -34,7 +33,7 @@ Test(differential, a_fix_that_uncovers_an_old_bug_is_no_excess) {
     row.all.hidden = 90;
     cr_expect_eq(alone(row).gain, GAIN_SIGNIFICANT);
     row.all.both = 0;
-    cr_expect_eq(alone(row).gain, GAIN_TENFOLD);
+    cr_expect_eq(alone(row).gain, GAIN_DOUBLE);
     row.outcomes[BASE_FAILS] = 1;
     cr_expect_eq(alone(row).gain, GAIN_SIGNIFICANT);
 }
@@ -43,11 +42,11 @@ Test(differential, a_bug_under_another_option_does_not_excuse_the_defaults) {
     struct compared row = seeds(0, 100, 100);
     cr_expect_eq(alone(row).gain, GAIN_NONE);
     row.defaults.only_node = 100;
-    cr_expect_eq(alone(row).gain, GAIN_TENFOLD);
+    cr_expect_eq(alone(row).gain, GAIN_DOUBLE);
     row = seeds(100, 2, 0);
-    cr_expect_not(alone(row).base_lacks);
+    cr_expect(alone(row).is_in_base);
     row.defaults.only_node = 2;
-    cr_expect(alone(row).base_lacks);
+    cr_expect_not(alone(row).is_in_base);
 }
 
 Test(differential, only_a_crash_with_default_options_excuses_that_of_a_benchmark) {
@@ -60,21 +59,13 @@ Test(differential, only_a_crash_with_default_options_excuses_that_of_a_benchmark
     free((void *)old);
 }
 
-static bool has_same_timing(uint64_t same_end, struct compared row, bool has_more_seeds) {
-    return differential_has_same_timing(&(struct differential){.passed = 80,
-                                                               .same_end = same_end,
-                                                               .has_more_seeds = has_more_seeds,
-                                                               .count = 1,
-                                                               .rows = &row});
-}
-
-Test(differential, the_same_timing_leaves_most_runs_and_findings_alone) {
-    cr_expect(has_same_timing(70, seeds(0, 1, 0), false));
-    cr_expect_not(has_same_timing(69, seeds(0, 1, 0), false));
-    cr_expect_not(has_same_timing(80, seeds(0, 1, 0), true));
-    cr_expect_not(has_same_timing(80, seeds(0, 90, 20), false));
-    cr_expect(has_same_timing(80, seeds(200, 7, 3), false));
-    cr_expect_not(has_same_timing(80, seeds(200, 6, 3), false));
+Test(differential, a_merge_does_not_wait_for_a_search) {
+    struct compared row = seeds(0, 1, 0);
+    struct differential d = {.count = 1, .rows = &row, .is_merged = true};
+    cr_expect_not(differential_evidence(&d, &row).has_search);
+    row.outcomes[BASE_UNTESTED] = 1;
+    cr_expect(differential_evidence(&d, &row).has_search);
+    cr_expect_not(alone(row).has_search);
 }
 
 Test(differential, a_signature_is_gone_only_if_chance_cannot_have_removed_it) {

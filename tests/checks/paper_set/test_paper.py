@@ -1,0 +1,59 @@
+"""The set works for each command and level, and an early warning leads to it."""
+
+import re
+
+import pytest
+
+from support import IS_FULL
+
+PAPER = "--check paper"
+SERVER = "--node sample/sample.server"
+
+
+def test_an_early_warning_gives_the_command_that_looks_for_harm(sim):
+    node = "--node hosted:E01"
+    reports = (sim.run(f"run {node} --no-shrink --seed {finding['seed']}", 1).out for finding in sim.findings(node, "*", 30))
+    out = next(report for report in reports if "consequence: none" in report)
+    assert "whose rule assumes the usual design of Raft" in out and "unsafe" not in out
+    harm = sim.shell(re.search("to look for real harm, run: (.*)", out)[1] + " --no-shrink", 1).out
+    assert "assumes the usual design" not in harm and PAPER in re.search("reproduce: .*", harm)[0]
+
+
+@pytest.mark.parametrize("level", [0, 1, 2, 3])
+def test_each_level_finds_harm(sim, level):
+    finding = sim.search(f"--node hosted:E01 {PAPER} --level {level}", "*", 3)
+    assert "In --check paper: yes" in " ".join(sim.run(f"explain {finding['signature']}").out.split())
+
+
+def test_a_finding_shrinks_and_replays(sim):
+    scenario = sim.shrink(f"--node hosted:C05 {PAPER}", "committed-durability/*", 2)
+    sim.run(f"replay {scenario} --expect pass {PAPER}", 1)
+
+
+def test_replay_and_check_node_pass_a_safe_design(sim):
+    node = "--node ./pre_vote_in_vote.so"
+    for command in (f"replay $ROOT/scenarios/conformance/re-election.scn {node}", "check-node ./pre_vote_in_vote.so"):
+        assert "vote-once" in sim.run(command, 1).text
+        sim.run(f"{command} {PAPER}")
+
+
+def test_decoded_messages_show_only_what_the_paper_forbids(sim, template):
+    template("server.py", 'self.vote in ("", peer) and (last_term, length) >= (self.log[-1][0], len(self.log))', 'self.vote in ("", peer)')
+    replay = f"replay $ROOT/tests/executables/messages/failover.scn {SERVER}"
+    assert "explain leader-completeness/grants-stale-log" in sim.run(replay, 1).out
+    assert "explain leader-completeness/leads-without-entry" in sim.run(f"{replay} {PAPER}", 1).out
+
+
+def test_every_dialect_passes(sim):
+    dialects = re.findall(r"^\S+", sim.run("list dialects").out, re.M)
+    assert dialects
+    for dialect in dialects:
+        sim.run(f"run --node hosted:raft+{dialect} {PAPER} --seeds 1..{500 if IS_FULL else 10} -j 1")
+
+
+@pytest.mark.parametrize("node", ["raft", "hosted:raft"])
+def test_a_correct_node_passes_without_any_one_check(sim, node):
+    checks = re.findall(r"^\S+", sim.run("list checks").out, re.M)
+    assert checks
+    for check in checks:
+        sim.run(f"run --node {node} --check all,-{check} --seeds 1..{300 if IS_FULL else 20} -j 1")
