@@ -43,8 +43,11 @@ pulse=$(passes 64 7) idle='exec sleep 60'
 target fuzz_cluster "$pulse" 'echo "$*" >plans'
 target fuzz_actions "$(passes 32 4)" 'echo "$*" >lists'
 expect 0 "96 passed, 0 failed (200 steps" fuzz --time 9s --nodes 4..6 --check vote-once,progress
-prints "node raft, random runs of 4..6 nodes, 11 inputs in raftsim-out/corpus/raft" "warning: all checks are disabled except"
+prints "node raft, random runs of 4..6 nodes, 11 inputs in raftsim-out/corpus/raft" "note: all checks are disabled except"
 for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-once --check=progress"; done
+lacks out "held:" # These targets count no case.
+expect 0 "only the rules that assume no design" fuzz --time 9s --check paper --warnings-as-errors
+for file in plans lists; do has $file "all-but-paper"; done
 expect 0 "224 passed" fuzz --time 9s -j 3
 has lists --beside=3
 expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank

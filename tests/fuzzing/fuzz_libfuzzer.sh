@@ -12,6 +12,13 @@ equal "$(head -qn 2 corpus/choices/* | sed 's/^\(raftsim-bytes 3\) [^ ]*/\1/' | 
 equal "$(grep -ho '^cluster [0-9]*' corpus/actions/* | sort -u)" "cluster 2" "the edited scenarios"
 expect 0 "1 passed" replay "$(find corpus/choices -type f | head -n 1)"
 
+# The summary claims only what the targets have counted, and the rules of the paper pass a design that others reject.
+expect 0 "held: election safety" fuzz --time 2s --nodes 3 --node hosted:raft
+expect 0 "not checked: election safety (no leader of several nodes" fuzz --time 2s --nodes 1 --set spares=0 --node hosted:raft
+PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
+expect 1 "violation vote-once" fuzz --node ./unusual.so --no-shrink
+exits 0 fuzz --node ./unusual.so --time 3s --check paper
+
 # The saved run of a finding has the settings and the checks.
 expect 1 "violation state-machine-safety" fuzz --node mutant:R01 --nodes 4 --set batch-max=3 --check state-machine-safety --no-shrink
 saved="raftsim-out/R01-fuzz-state-machine-safety.run"

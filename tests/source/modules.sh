@@ -86,8 +86,20 @@ named_runtimes() {
         sim reports fuzz | grep -vE '^sim/(node|linux)/'
 }
 
+# A warning that bypasses warning.h and the verdict would escape --warnings-as-errors. The exceptions only print those.
+stray_warnings() {
+    grep -rnE --exclude-dir=tests --include='*.c' '"(raftsim: )?warning: ' sim fuzz reports |
+        grep -vE '^sim/(base/os/warning|app/output/(summary_output|report/campaign_record))\.c:'
+}
+
+# A printer shows the verdict, and decides nothing.
+deciding_printers() {
+    grep -rnE --exclude-dir=tests 'differential_(decide|evidence)|claims_make|decision_make' sim/app/output
+}
+
 cd "$root"
-for rule in unqualified upward private cycles crowded namesakes from_examples counter_reads bypassed_facts named_runtimes; do
+for rule in unqualified upward private cycles crowded namesakes from_examples counter_reads bypassed_facts named_runtimes stray_warnings \
+    deciding_printers; do
     found=$($rule || true)
     [ -z "$found" ] || { printf 'FAILED: the rule %s of %s:\n%s\n' "$rule" "$0" "$found"; exit 1; }
 done
@@ -124,6 +136,8 @@ finds bypassed_facts sim/check/properties/election/check_vote.c 'if (o->cluster-
 finds bypassed_facts sim/check/properties/log/check_log.c 'if (o->cluster->impl->supports != 0) return;'
 finds named_runtimes sim/run/seed/run.c 'if (id == RUNTIME_GO) return;'
 finds named_runtimes sim/run/seed/phase.c 'if (node_facts(impl)->runtime > 2) return;'
+finds stray_warnings sim/run/seed/run.c 'fputs("raftsim: warning: a seed is slow\n", stderr);'
+finds deciding_printers sim/app/output/junit.c 'if (differential_decide(d, row).warns) return;'
 seq -f tests/%g.c 60 | xargs touch
 finds crowded tests/61.c '' tests
 echo "the sources keep all rules of their structure"

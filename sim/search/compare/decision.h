@@ -1,4 +1,4 @@
-/* decision.h - decides whether a signature is new. docs/reference/base.md has the same table, with the same
+/* decision.h - decides whether a signature is new. README.md has the same table, with the same
  * numbers, and differential.c derives the evidence from the counts of a campaign. */
 #ifndef DECISION_H
 #define DECISION_H

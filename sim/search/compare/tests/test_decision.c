@@ -1,4 +1,4 @@
-/* test_decision.c - each rule of docs/reference/base.md applies to its evidence, and not to slightly less. */
+/* test_decision.c - each rule of ../README.md applies to its evidence, and not to slightly less. */
 #include "search/compare/decision.h"
 
 #include <criterion/criterion.h>
