@@ -1,5 +1,5 @@
 #!/bin/sh
-# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project and of the guide. The guide's job fails a
+# docs_workflows.sh RAFTSIM - actionlint accepts the GitHub workflows of the project, the guide and the server template. The guide's job fails a
 # change that adds a bug to a new Go project or to etcd's raft, and passes a harmless change of that library.
 # tests/install/release.sh runs its installation.
 # suite: full
@@ -9,7 +9,7 @@ require go micromamba shellcheck
 
 command_exits 0 micromamba create --quiet --yes --prefix "$work/env" --override-channels --channel conda-forge actionlint=1.7.12
 block jobs: >raftsim.yml
-command_exits 0 env/bin/actionlint raftsim.yml "$root"/.github/workflows/*.yml
+command_exits 0 env/bin/actionlint raftsim.yml "$root"/.github/workflows/*.yml "$root/sdk/server/workflow.yml"
 edit raftsim.yml wrong.yml 's/if: always()/if: failed()/'
 command_exits 1 env/bin/actionlint wrong.yml
 prints 'undefined function "failed"'

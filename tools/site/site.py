@@ -26,7 +26,7 @@ CONTENTS = {
     "SDKs": ["sdk/README.md", "sdk/*/README.md"],
     "Templates": ["sdk/*/template/README.md", "sdk/*/*/template/README.md"],
     "Adapters": ["adapters/README.md", "adapters/*/README.md"],
-    "Reference": ["scenarios/README.md", "docs/reference/*.md"],
+    "Reference": ["scenarios/README.md", "docs/reference/*.md", "include/README.md"],
     "Generated reference": [f"{site_reference.DIRECTORY}/*.md"],
     "Evidence": ["adapters/tables/*.md", "docs/evidence/*.md"],
     "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "sim/*/README.md", "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],

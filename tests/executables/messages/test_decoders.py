@@ -4,6 +4,8 @@ from pathlib import Path
 
 import pytest
 
+from support import ROOT
+
 NODE = "--node sample/sample.server"
 CAMPAIGN = f"run {NODE} --nodes 3 --seeds 1..2 --steps 30 --profile calm -j 1"
 READ = "    kind, _sender, term, *arguments = await stream.read_json()\n"
@@ -163,3 +165,21 @@ def test_a_failure_names_tls_if_that_is_its_reason(sim, template, hello, failure
     template("decoder.py", READ, f"    assert stream.target != stream.source\n    {failure}\n" + READ)
     err = sim.run(f"run {NODE} --nodes 3 --seed 1 --steps 100 --profile calm", 2).err
     assert ("cannot decode the TLS on port 7443" in err) == is_tls
+
+
+def test_the_guide_decodes_frames_that_arrive_in_pieces(sim):
+    guide = (ROOT / "docs/guide/servers.md").read_text()
+    (sim.work / "framed.py").write_text("from __future__ import annotations\nimport json\nfrom raftsim_messages import *\n" +
+                                        guide.split("```python\n")[1].split("```")[0] + """
+frame = b'["vote", "n1", 7]'
+stream = Stream(7000, True, {})
+step = decode(stream).asend(None)
+for byte in len(frame).to_bytes(4, "big") + frame:
+    step.send(None)
+    stream.unread.append(byte)
+try:
+    step.send(None)
+except StopIteration as end:
+    print(end.value)
+""")
+    assert "VoteReply(term=7, is_granted=True" in sim.shell("PYTHONPATH=$ROOT/sdk/server/decoders python3 -B framed.py").out
