@@ -10,8 +10,7 @@ static uint32_t bucket_of(uint64_t id) {
 }
 
 static const struct client_operation *item(const struct operations *table, uint64_t number) {
-    if (number == 0 || table->count - number >= OPERATIONS_MAX || number > table->count)
-        return NULL;
+    if (number == 0 || table->count - number >= OPERATIONS_MAX) return NULL;
     return &table->items[number % OPERATIONS_MAX];
 }
 

@@ -17,6 +17,7 @@ static void report(struct checks *k) {
 void miss_observe(struct checks *k, const struct kv_verdict *verdict) {
     const struct kv_history *h = &k->cluster->kv_history;
     const kv_id read = verdict->cited[0];
+    assert(verdict->variant == VARIANT_ANOMALY_UNDECIDED);
     if (k->miss.state == MISS_REPORTED) return; /* The first miss of a step is reported. */
     if (!miss_ignores_stale_reads(k)) {
         k->miss.verdict = *verdict;

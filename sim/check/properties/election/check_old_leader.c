@@ -28,9 +28,7 @@ static bool has_only_old_source(const struct checks *k, const struct observation
 }
 
 void check_old_leader_step(struct checks *k, const struct observation *o) {
-    if (o->is_first_of_incarnation || o->changed_from > o->after->last ||
-        unseen_spans_events(k, o->node))
-        return;
+    if (o->is_first_of_incarnation || o->changed_from > o->after->last) return;
     count_case(k, CASE_FOLLOWED_LOG);
     if (is_stale_request(k, o) && has_only_old_source(k, o)) vote_report_old_leader(k, o);
 }

@@ -101,7 +101,7 @@ static void note_packet(struct catch_up *u, const struct cluster *c, node_id pee
 void check_catch_up_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     struct catch_up *u = &k->nodes[o->node].catch_up;
-    if (!c->is_liveness_phase || !node_set_has(c->live_quorum, o->node)) return;
+    if (!node_set_has(c->live_quorum, o->node)) return;
     if (u->term != o->after->term) u->replied = 0;
     u->term = o->after->term;
     if (o->step->source != 0) note_packet(u, c, o->step->source);

@@ -25,7 +25,7 @@ static bool part_within_term(const struct checks *k, tree_id one, tree_id other)
  * they conflict with the leader's log when they arrive. */
 static bool replaces_lost_entry(const struct checks *k, tree_id record, tree_id rival) {
     const struct tree_record *r = record_of(k, record);
-    if (sees(k, SEES_DISK) || record == 0 || !part_within_term(k, record, rival)) return false;
+    if (sees(k, SEES_DISK) || !part_within_term(k, record, rival)) return false;
     for (node_id id = 1; id <= k->node_count; id++) {
         tree_id held = chain_record_in(&k->chain, &k->nodes[id].memory, r->index);
         if (held != 0 && held != record && record_of(k, held)->term == r->term) return false;

@@ -20,7 +20,6 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
     const struct node_shadow *n = &k->nodes[peer];
     uint64_t term = cluster_view(c, id)->term;
     k->found.reach |= REACH_PROJECTIONS;
-    if (peer > k->node_count) return;
     count_case(k, CASE_MATCH);
     bool is_gone = !sees(k, SEES_DISK) && node_set_has(c->unrecoverable, peer);
     if (is_exempt(k, EXEMPTION_CORRUPTED_PEER, MESSAGE_MATCH_NOT_DURABLE,

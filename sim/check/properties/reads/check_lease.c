@@ -76,7 +76,7 @@ void check_lease_promise(struct checks *k, const struct observation *o) {
     if (o->step->effects == NULL || o->step->cause.step == 0) return;
     if (p->type == PROMISE_VOTE)
         check_support(k, o, MESSAGE_VOTE_WITHIN_LEASE, p->candidate, p->term);
-    else if (p->type == PROMISE_APPEND && l != NULL)
+    else if (l != NULL)
         note_reply(k, o, p->term,
                    is_prompt_reply(o, l->leader) ? LEASE_REPLY_PROMPT : LEASE_REPLY_LATE);
 }

@@ -96,7 +96,7 @@ void wire_cite_arrival(struct wire_checker *w, const struct arrival *a) { cite(w
 
 void wire_cite_crash(struct wire_checker *w, node_id node, wire_id since) {
     const struct wire_node *n = &w->nodes[node];
-    if (since != 0 && since <= n->before_crash)
+    if (since <= n->before_crash)
         check_cite(w->found, n->crash_step, node, "n%u went down, and restarted", node);
 }
 
