@@ -131,3 +131,35 @@ Test(limits, an_open_acknowledgement_is_not_forgotten_in_silence) {
     for (uint64_t id = 10; id < 10 + OPERATIONS_MAX; id++) propose(id);
     cr_assert(c.is_full);
 }
+
+/* A command without a request is as old as the run, unless the checker may have forgotten that request. */
+Test(commands, one_that_may_be_forgotten_is_not_judged) {
+    enum { FIRST_OTHER = 100 };
+    for (int is_full = 0; is_full <= 1; is_full++) {
+        client_checker_reset(&c);
+        for (uint64_t i = 0; is_full && i < OPERATIONS_MAX; i++) propose(FIRST_OTHER + i);
+        propose(A);
+        acknowledge(A);
+        cr_assert(client_checker_is_open(&c, A) && !client_checker_is_open(&c, B));
+        cr_assert_eq(refuse(B), CLIENT_FAULT_NONE);
+        cr_assert_eq(execute(B, 1), is_full ? CLIENT_FAULT_NONE : CLIENT_FAULT_REFUSED);
+    }
+}
+
+/* Each round adds a reply. The first read must see entry 5, until the checker forgets that floor. */
+Test(reads, the_replies_after_an_open_one_or_a_pending_read_are_bounded) {
+    for (int is_open = 0; is_open <= 1; is_open++) {
+        client_checker_reset(&c);
+        propose(A);
+        if (!is_open) execute(A, 5);
+        acknowledge(A);
+        const uint64_t replies = c.reply_count;
+        for (uint64_t round = 1; round <= REPLIES_MAX; round++) {
+            if (round == REPLIES_MAX - 1)
+                cr_assert(!c.is_full && client_checker_floor(&c, replies) != NULL);
+            client_checker_show(&c, (struct client_reply){B, OPERATION_COMMAND, 5 + round, here});
+        }
+        cr_assert_eq(c.is_full, is_open);
+        if (!is_open) cr_assert_null(client_checker_floor(&c, replies));
+    }
+}

@@ -9,6 +9,7 @@
 #include "check/rules/observables.h"
 #include "node/catalog/node_hosted.h"
 #include "node/catalog/nodes.h"
+#include "puppet.h"
 #include "scripted.h"
 
 enum {
@@ -125,5 +126,23 @@ Test(classes, a_run_with_faults_can_continue_past_a_rule_about_availability) {
                              m == MESSAGE_TRANSFER_TIMED_OUT;
         if (message_table[m].class == CLASS_AVAILABILITY && !is_goal)
             cr_expect(ignored_allows(m), "%s", message_table[m].id);
+    }
+}
+
+Test(observables, a_decoder_turns_on_the_checks_that_its_description_allows) {
+    for (int has_all_voters = 0; has_all_voters <= 1; has_all_voters++) {
+        struct node_impl impl;
+        cr_assert_null(node_hosted_make(declare(LEVEL_CALLS), &impl));
+        cr_assert_not(check_judges_messages(CHECK_VOTE_ONCE, &impl));
+        struct rules_off off = rules_off_for(&impl, LEVEL_CALLS);
+        cr_assert(rules_off_checks(&off) & check_bit(CHECK_VOTE_ONCE));
+        cr_assert_not(rules_off_applies(&off, MESSAGE_WIRE_TWO_VOTES));
+        cr_assert_str_eq(rules_off_check_needs(&off, CHECK_VOTE_ONCE), "level 1");
+
+        node_facts_fill(&impl, (struct node_facts){.decoder = puppet_decoder(has_all_voters)});
+        off = rules_off_for(&impl, LEVEL_CALLS);
+        cr_assert(check_judges_messages(CHECK_VOTE_ONCE, &impl));
+        cr_assert_not(rules_off_checks(&off) & check_bit(CHECK_VOTE_ONCE));
+        cr_assert_eq(check_judges_messages(CHECK_COMMIT_QUORUM, &impl), has_all_voters);
     }
 }
