@@ -45,7 +45,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     target_begin_input(data, size);
     struct near_origin *origin = near_search_open(&search, (const char *)data, size, &edits);
     if (origin == NULL) return REJECTED;
-    ignored.count = 0;
+    ignored = target.ignored;
     run.simulator = &target.simulator;
     run.start = &origin->start;
     run.edits = &edits;

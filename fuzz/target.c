@@ -100,18 +100,22 @@ static void parse_conditions(const char *text) {
         reject("conditions", text, cause);
 }
 
+static void parse_check(const char *name, check_set *checks) {
+    enum check_id id;
+    if (strcmp(name, "paper") == 0) ignored_parse(&target.ignored, IGNORED_OUTSIDE_PAPER_NAME);
+    else if (check_find(name, &id)) *checks |= check_bit(id);
+    else reject("check", name, "expected paper, or one of 'raftsim list checks'");
+}
+
 static void parse_option(char *argument, check_set *checks) {
     char *node = value_of(argument, "--node="), *request = value_of(argument, "--request=");
     char *check = value_of(argument, "--check="), *pattern = value_of(argument, "--accept=");
     char *conditions = value_of(argument, "--when="), *build = value_of(argument, "--build=");
-    enum check_id id;
     if (build != NULL && strcmp(build, build_id) != 0)
         reject("build", build, "the fuzzer was built from other sources; run './dev fuzz' again");
     if (node != NULL) target.node = node;
     if (request != NULL) target.request = request;
-    if (check != NULL && !check_find(check, &id))
-        reject("check", check, "expected one of 'raftsim list checks'");
-    if (check != NULL) *checks |= (check_set)1 << id;
+    if (check != NULL) parse_check(check, checks);
     if (pattern != NULL) accepted[accepted_count++].pattern = pattern;
     if (conditions != NULL) parse_conditions(conditions);
     if (strcmp(argument, "--harmless") == 0) {

@@ -4,7 +4,7 @@
  *     --build=ID         rejects the call unless the target has this build id
  *     --node=NAME        the node, as in a saved run (default: $RAFTSIM_NODE, or raft)
  *     --request=TEXT     the values of --nodes and --set, as in input.h
- *     --check=NAME       enables only the named checks; may be repeated
+ *     --check=NAME       enables only the named checks, or the rules of `paper`; may be repeated
  *     --accept=PATTERN   counts a violation with such a signature, and continues; may be repeated
  *     --when=CONDITIONS  limits the preceding --accept to runs that meet them (known_condition.h)
  *     --harmless         lets a run continue past what the preceding --accept accepts
@@ -26,6 +26,7 @@ struct target {
     const char *node, *request;
     struct campaign campaign;
     struct simulator simulator;
+    struct ignored ignored; /* What every run begins with. */
     bool has_named_starts;
     uint32_t other_fuzzers; /* The value of --beside; 0: it was not given. */
 };

@@ -51,7 +51,7 @@ expect_json 1 "finding | .check == \"commit-quorum\" and .step < $step" "$@" --s
 
 # The printed command, the saved run and the scenario show it without the file.
 command_exits 1 sh -c "$again --no-shrink --out again"
-prints "violation leader-completeness (Raft 5.4) at step $step" "warning: ignored signatures: commit-quorum/"
+prints "violation leader-completeness (Raft 5.4) at step $step" "note: ignored signatures: commit-quorum/"
 expect 1 "violation leader-completeness" replay "$saved"
 expect_json 1 ".[0].signature == \"$lost\"" replay "$scenario" --expect pass
 has "$scenario" "ignore $early"

@@ -63,7 +63,7 @@ cp out all.json
 expect 1 "$excess" merge all.json --known known
 
 # A rate says nothing about other options.
-expect 0 "warning: the rates that were measured with $options are not checked in a campaign with --nodes 3 $options" run "$@" --nodes 3
+expect 0 "note: the rates that were measured with $options are not checked in a campaign with --nodes 3 $options" run "$@" --nodes 3
 
 # Stalls fail with their own exit code.
 echo "progress/* | rare | | rate 0/1000 --nodes 1 --steps 20" >known

@@ -35,10 +35,10 @@ expect 3 "is back at commit index" replay restart.scn --node ./forgetful.so
 set -- --seeds 1..5 --nodes 3
 build_node solution whole.so
 exits 0 run --node ./whole.so "$@"
-lacks out "not tested"
+lacks out "not checked"
 build_node solution_part_c third.so
-expect 0 "not tested: snapshots (part D)" run --node ./third.so "$@"
+expect 0 "not checked: snapshots (part D)" run --node ./third.so "$@"
 build_node solution_part_b first.so
-expect 0 "not tested: crashes (part C), snapshots (part D)" run --node ./first.so "$@"
-expect 0 "not tested: commands (part B), crashes (part C), snapshots (part D)" run --node ./first.so "$@" --set client=0
+expect 0 "not checked: crashes (part C), snapshots (part D)" run --node ./first.so "$@"
+expect 0 "not checked: commands (part B), crashes (part C), snapshots (part D)" run --node ./first.so "$@" --set client=0
 finish

@@ -18,7 +18,7 @@ has_at_most 5
 ends_in "300 passed, 0 failed"
 lacks out digest
 expect 0 "seed 7, " run --seed 7 --nodes 6 --check all,-pre-vote
-prints " 6 nodes" "warning: disabled checks: pre-vote" "achieved: "
+prints " 6 nodes" "note: disabled checks: pre-vote" "achieved: "
 has_at_most 7
 for option in --coverage --sometimes; do expect 0 "coverage points" run --seed 7 $option; done
 exits 0 run --help

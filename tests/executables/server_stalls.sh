@@ -38,7 +38,7 @@ cp "$programs/own_client.py" .
 exits 0 replay stages.scn --node test.server
 
 template hasty sample.server s/500ms/50ms/
-expect 0 'but election-timeout is 0.05 s' run --node hasty/sample.server "$@" --warnings-as-errors
+expect 3 'but election-timeout is 0.05 s' run --node hasty/sample.server "$@" --warnings-as-errors
 template patient sample.server s/500ms/10s/
 expect 0 'replacing a leader took at most' run --node patient/sample.server "$@"
 

@@ -47,7 +47,7 @@ prints "node raft, random runs of 4..6 nodes, 11 inputs in raftsim-out/corpus/ra
 for file in plans lists; do has $file "--node=raft --request=4..6 --check=vote-once --check=progress"; done
 lacks out "held:" # These targets count no case.
 expect 0 "only the rules that assume no design" fuzz --time 9s --check paper --warnings-as-errors
-for file in plans lists; do has $file "all-but-paper"; done
+for file in plans lists; do has $file --check=paper; done
 expect 0 "224 passed" fuzz --time 9s -j 3
 has lists --beside=3
 expect 0 "64 passed" fuzz --time 9s --set heartbeat=20ms --machine bank

@@ -18,6 +18,8 @@ expect 0 "not checked: election safety (no leader of several nodes" fuzz --time 
 PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
 expect 1 "violation vote-once" fuzz --node ./unusual.so --no-shrink
 exits 0 fuzz --node ./unusual.so --time 3s --check paper
+exits 0 fuzz "$root/examples/partition.scn" --node ./unusual.so --time 3s --check paper
+expect 1 "violation committed-durability" fuzz --node hosted:C05 --check paper
 
 # The saved run of a finding has the settings and the checks.
 expect 1 "violation state-machine-safety" fuzz --node mutant:R01 --nodes 4 --set batch-max=3 --check state-machine-safety --no-shrink

@@ -20,7 +20,7 @@ expect 1 "found near: mine/manual.scn" fuzz -j 1 mine/manual.scn --node ./wrong.
 matches out "^    at (line [0-9]|the end): [a-z ]+ '"
 command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' out)"
 valid_junit results.xml
-has results.xml 'tests="2" failures="1"'
+has results.xml 'tests="3" failures="1"' # The node also gets a warning, because it has no counters.
 
 # With one worker and a new corpus, the seed decides the search.
 for corpus in first second; do
@@ -52,7 +52,7 @@ lacks out "found near"
 printf '%s\n' 'crash n1' 'wipe n1' >mine/wipe.scn
 expect 0 "near 2 scenarios, random runs of 1..5 nodes, batch-max=1" fuzz -j 1 mine --node ./template.so --set batch-max=1 --time 2s --seed 1 --junit results.xml
 prints "needs a node that survives wiped disks" "held: election safety"
-has results.xml 'tests="2" failures="0" errors="0" skipped="1"'
+has results.xml 'tests="3" failures="0" errors="0" skipped="2"'
 expect_json 3 'records("error")[0].kind == "inconclusive"' fuzz mine/wipe.scn --node ./template.so
 
 # Without an argument, the bundled scenarios are the starts. The directory is a corpus, although it holds a scenario.

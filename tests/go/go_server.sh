@@ -55,7 +55,7 @@ prints 'hits data/store' 'has lost its term and vote permanently'
 
 DRIVER=dead-maintenance
 exits 0 run "$@" --seeds 1..10 --set compact=1
-prints 'warning: compact never succeeded' 'its commonest error: 404 Not Found'
+prints 'note: compact never succeeded' 'its commonest error: 404 Not Found'
 
 DRIVER=''
 printf '%s\n' 'run 2s' 'call n1 compact' 'run 1s' >call.scn

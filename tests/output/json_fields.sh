@@ -69,5 +69,5 @@ done
 # Each kind of warning and error in the sources is listed.
 kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE '(verdict_add(_warning)?|warning_print)\([^";]*"[a-z-]+"' | cut -d '"' -f 2 |
     grep -vxE 'kept-test|nondeterminism|timings' | sort -u) # These three come from commands without such records.
-equal "$(documented 'The kinds' | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
+equal "$(documented 'The kinds' | grep -vx exemption | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish

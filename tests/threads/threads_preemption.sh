@@ -73,6 +73,7 @@ export CASE=deadlock
 expect 1 "call blocks" run --machine ./rust_blocks.so --seeds 1..500 --no-shrink
 
 racing_machine rust_plain.so
-set -- run --machine ./rust_plain.so --seeds 1..4 --steps 300 -j 2 --warnings-as-errors
+set -- run --machine ./rust_plain.so --seeds 1..4 --steps 300 -j 2
 expect_json 0 "$warnings | length == 1 and (.[0].text | contains(\"rust_plain.so\") and contains(\"trace-pc\"))" "$@"
+expect 3 "almost no preemption points" "$@" --warnings-as-errors
 finish

@@ -71,7 +71,7 @@ lacks err warning
 solution loose 2022 loose-signatures drops-own-vote debug-log
 exits 0 lab loose -j 1 --seeds 1..$seeds --no-shrink --check-determinism
 prints "testing parts A to D" "$seeds passed"
-for text in "not tested" "checks are off"; do lacks out "$text" && lacks err "$text"; done
+for text in "not checked" "checks are off"; do lacks out "$text" && lacks err "$text"; done
 
 solution hidden 2025 hidden-own-vote late-requests vote-for-leader prints
 exits 0 lab hidden -j 1 --seeds 1..$seeds --no-shrink --format json
@@ -219,7 +219,7 @@ passes "parts A to C, without snapshots, because the solution has no method Snap
 expect 2 "cannot test part D, because the solution has no method Snapshot" lab part --part D
 solution part 2023 no-snapshots
 passes "parts A to C, without snapshots, because Snapshot saves no snapshot"
-prints "not tested: snapshots (part D)"
+prints "not checked: snapshots (part D)"
 exits 0 run --node build/lab/part.so --nodes 3..5 --profile load --seeds 1..8 --no-shrink
 solution part 2023 no-snapshots no-persistence
 passes "parts A and B, without crashes or snapshots, because the solution saves no state"

@@ -186,6 +186,7 @@ static const struct field kinds_rows[] = {
     {"conflicting-digests",
      "exit 4: a shard ran twice with different digests, so the node is nondeterministic"},
     {"input", "exit 2: merge cannot use one of its files"},
+    {"exemption", "only in the results of earlier releases; it is now one of the `notes`"},
     {0},
 };
 

@@ -111,7 +111,6 @@ static bool replay_actions(struct fuzz_finding *f, const struct common_options *
                            bool *has_finding) {
     struct ignored *ignored = &f->file.run.config.ignored;
     uint32_t count;
-    ignored->count = 0;
     do {
         count = ignored->count;
         if (!export_scenario(f, o) || !replay_scenario(f, o, has_finding)) return false;
@@ -131,6 +130,7 @@ enum fuzz_replay fuzz_finding_replay(struct fuzz_finding *f, const struct common
     bool is_open = is_plan ? run_file_open(&f->file, &named, path) : open_start(f, o);
     if (!is_open) return FUZZ_REPLAY_FAILED;
     f->file.run.known = known;
+    f->file.run.config.ignored = o->campaign.ignored;
     if (is_plan ? replay_plan(f, &has_finding) : replay_actions(f, o, &has_finding))
         return f->exported.is_ruled_out ? FUZZ_RULED_OUT
                : has_finding            ? FUZZ_REPRODUCED

@@ -137,11 +137,15 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
         (double)entry->rate.runs * (double)observed.seeds / (double)entry->rate.seeds, advice);
 }
 
+#define EXCEEDED_WITH_ADVERSARY                                                                    \
+    "these entries exceed rates that were measured without the adversary's seeds: %s. "            \
+    "If those runs show the known bugs, measure again with --update-rates"
+
 void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
                                  struct verdict *v) {
     char names[KNOWN_LINE_MAX];
     struct text t = text_begin(names, sizeof names);
-    enum exit_code code = EXIT_UNREACHED;
+    enum exit_code code = EXIT_PASSED;
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
         if (e->is_excessive || !exceeds(list, e, observed_rate(e, sample, true))) continue;
@@ -149,11 +153,8 @@ void known_rates_check_adversary(const struct known_list *list, struct known_sam
         if (e->rate.runs == 0) code = exit_code_worse(code, exit_code_of_pattern(e->name));
     }
     if (t.length == 0) return;
-    verdict_add_warning(
-        v, code, "rate",
-        "these entries exceed rates that were measured without the adversary's seeds: %s. "
-        "If those runs show the known bugs, measure again with --update-rates",
-        names);
+    if (code == EXIT_PASSED) verdict_note(v, EXCEEDED_WITH_ADVERSARY, names);
+    else verdict_add_warning(v, code, "rate", EXCEEDED_WITH_ADVERSARY, names);
 }
 
 /* ---- rewriting ---- */

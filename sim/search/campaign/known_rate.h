@@ -41,8 +41,8 @@ bool known_rate_is_surprising(const struct known_entry *entry);
  * text ends with `advice`. */
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
                        struct known_sample sample, const char *advice, struct verdict *v);
-/* Adds a warning if rates are exceeded only with the adversary's seeds, which they leave out. If such a
- * rate is 0, the warning can be an error. */
+/* Adds a note if rates are exceeded only with the adversary's seeds, which they leave out. If such a
+ * rate is 0, it is a warning. */
 void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
                                  struct verdict *v);
 

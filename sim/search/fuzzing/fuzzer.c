@@ -97,6 +97,7 @@ static void add_target_options(struct arguments *a, const struct fuzzer_options 
     add(a, "--request=%s", request);
     for (int i = 0; i < CHECK_COUNT && options->campaign->enabled != CHECK_ALL; i++)
         if (options->campaign->enabled >> i & 1) add(a, "--check=%s", check_table[i].name);
+    if (ignored_selects_paper(&options->campaign->ignored)) add(a, "--check=paper");
     if (options->has_named_starts) add(a, "--named");
     if (options->keeps_going) add(a, "--keep-going");
     if (options->other_fuzzers > 0) add(a, "--beside=%u", options->other_fuzzers);

@@ -26,7 +26,7 @@ def test_a_campaign_and_its_shards_count_the_harmed_runs(sim: Simulator) -> None
     campaign = f"run {NODE} --seeds 1..200 --keep-going --no-shrink"
     failing = sim.json(f"{campaign} --ignore {WARNING}", 1).summary
     assert failing["ignored_harm"] == 0
-    warning = f"warning: clients were harmed in {failing['failures']} run"
+    warning = f"note: clients were harmed in {failing['failures']} run"
     assert warning in sim.run(f"{campaign} {BOTH}").text
     for shard in (1, 2):
         sim.run(f"{campaign} {BOTH} --shard {shard}/2 --format json >{shard}.json")

@@ -18,7 +18,7 @@ def accept_findings(sim, command):
         assert printed, "no finding prints a further option"
         options |= printed
     assert options
-    assert "warning: ignored signatures:" in result.text
+    assert "note: ignored signatures:" in result.text
     return " ".join(sorted(options))
 
 

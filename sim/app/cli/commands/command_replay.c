@@ -17,7 +17,8 @@ static const char *problem_of(const struct options *o) {
     if (o->common.campaign.after.range_count > 0)
         return "--after applies only to scenarios (*.scn)";
     if (o->common.observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
-    if (o->common.campaign.ignored.count > 0) return "--ignore applies only to scenarios (*.scn)";
+    if (o->common.campaign.ignored.count > 0)
+        return "--ignore and --check paper apply only to scenarios (*.scn)";
     bool has_built_in = o->common.has_node && !shared_is_meant(o->common.campaign.impl->name);
     bool has_more = o->common.has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
     return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"
