@@ -17,10 +17,11 @@ def missed(result):
 
 
 def test_a_missed_fault_is_a_warning_that_a_merge_keeps_if_all_shards_have_it(sim):
-    whole = sim.json(f"{RUN} --seeds 1..1000 --warnings-as-errors")
+    whole = sim.json(f"{RUN} --seeds 1..1000")
     assert missed(whole) == ["hung disks"]
     Path("whole.json").write_text(whole.out)
     assert "the node declares hung disks, but this fault never happened" in sim.run("merge whole.json").text
+    sim.run("merge whole.json --warnings-as-errors", 3)
 
     # These shards are too short for a warning of their own.
     for shard in (1, 2):
@@ -36,8 +37,9 @@ def test_the_core_gets_all_of_its_faults(sim):
 
 
 def test_a_single_node_has_no_follower_to_wipe_and_no_connection(sim):
-    result = sim.json(f"{RUN} --seeds 1..1000 --nodes 1 --set file-errors=off")
-    assert missed(result) == ["file errors", "hung disks", "wipes", "disconnects", "lasting errors"]
+    """A setting may have ruled a fault out, so these are notes."""
+    notes = sim.json(f"{RUN} --seeds 1..1000 --nodes 1 --set file-errors=off --warnings-as-errors").summary["notes"]
+    assert re.findall("declares (.*),", "\n".join(notes)) == ["file errors", "hung disks", "wipes", "disconnects", "lasting errors"]
 
 
 @pytest.mark.parametrize("options", ["--seeds 1..100 --warnings-as-errors", "--seeds 1..1000 --nodes 1 --profile calm"])

@@ -25,6 +25,7 @@ EXAMPLES = {
     "early-change": ("hosted:M01", "early-change.scn"),
     "ignored-error": ("../cited_faults/ignores_errors.patch", "../cited_faults/ignores_errors.scn"),
     "kept-match": ("hosted:R17", "kept-match.scn"),
+    "kept-role": ("../../checks/wrong_nodes/leader_takes_term.patch", "kept-role.scn"),
     "kept-suffix": ("keeps_suffix.case", "kept-suffix.scn"),
     "needless-install": ("always_installs.patch", "needless-install.scn"),
     "old-request": ("obeys_old_leader.patch", "old-request.scn"),

@@ -9,8 +9,8 @@ def test_an_undeclared_quorum_is_offered_three_ways_out(sim):
     out = sim.run(run, 1).out
     for text in ("consequence: none in this run", "commit_quorum", "--ignore commit-quorum/too-few-copies"):
         assert text in out
-    command = re.search("(?m)^  note: this is an early warning; .* run: (.+)", sim.run(f"{run} -v", 1).out)[1]
-    assert "not checked: terms, votes, logs" in sim.shell(f"{command} --seeds 1..20").out
+    command = re.search("(?m)^  to look for real harm, run: (.+)", out)[1]
+    assert "held: election safety" in sim.shell(f"{command} --seeds 1..20").out
 
 
 def test_ignoring_that_rule_does_not_hide_an_unsafe_commit(sim):

@@ -183,7 +183,7 @@ static void note_incomplete_runs(struct verdict *v, const struct campaign_result
 void notes_add_campaign(struct verdict *v, const struct campaign *c,
                         const struct campaign_result *r, bool names_all) {
     note_unrequired_progress(v, c);
-    note_kinds_off(v, &r->scope, names_all);
+    note_kinds_off(v, &r->scope, names_all && !c->is_lab);
     note_incomplete_runs(v, r);
     if (r->tally.runs > 0 && r->tally.failures == 0) note_unexercised(v, c, &r->tally);
     note_missed_aims(v, &r->tally);
