@@ -8,7 +8,8 @@ enum point_need {
     POINT_LEADERS = 1 << 0, /* Level 1, or a decoder. */
     POINT_ROLES = 1 << 1,
     POINT_LOGS = 1 << 2,
-    POINT_NODE_H = 1 << 3,
+    POINT_EFFECTS =
+        1 << 3, /* The simulator carries out its writes and sends, and knows what they hold. */
     POINT_COMMANDS = 1 << 4, /* The node is no store. */
     POINT_CHANGES = 1 << 5,
     POINT_TRANSFERS = 1 << 6,
@@ -32,7 +33,7 @@ enum point_need {
     ROW(OLD_TERM, "old-term entry committed", POINT_LOGS) \
     ROW(TRUNCATED, "conflict truncated", POINT_LOGS | POINT_PEER) /* A follower drops entries. */ \
     ROW(SNAPSHOT_TAKEN, "snapshot taken", POINT_COMMANDS | POINT_SNAPSHOTS) \
-    ROW(SNAPSHOT_LATE, "snapshot of an earlier state", POINT_NODE_H) /* More was applied meanwhile. */ \
+    ROW(SNAPSHOT_LATE, "snapshot of an earlier state", POINT_EFFECTS) /* More was applied meanwhile. */ \
     ROW(SNAPSHOT_INSTALLED, "snapshot installed", POINT_SNAPSHOTS | POINT_SPARE_VOTER) \
     ROW(ACKNOWLEDGED, "command acknowledged", 0) \
     ROW(REFUSED, "command refused", 0) \
@@ -40,14 +41,14 @@ enum point_need {
     ROW(CRASH, "crash", POINT_CRASHES) \
     ROW(CRASH_BEFORE_SAVE, "crash before save", POINT_CRASHES) \
     ROW(CRASH_BEFORE_SEND, "crash between save and send", POINT_CRASHES) \
-    ROW(CRASH_MIDST_SEND, "crash between two sends", POINT_NODE_H | POINT_CRASHES) \
+    ROW(CRASH_MIDST_SEND, "crash between two sends", POINT_EFFECTS | POINT_CRASHES) \
     ROW(CRASH_BEFORE_APPLY, "crash before apply", POINT_COMMANDS | POINT_CRASHES) \
     ROW(CRASH_BEFORE_ANSWER, "crash before answer", POINT_CRASHES) \
     ROW(CRASH_AFTER_STEP, "crash after a step", POINT_CRASHES) \
     ROW(WRITE_LOST, "write lost in a crash", POINT_CRASHES) \
     ROW(WRITE_KEPT, "write kept in a crash", POINT_CRASHES) \
     ROW(SYNC_PART, "sync of a part", 0) /* Later writes are still pending. */ \
-    ROW(HELD_LOST, "held packet lost in a crash", POINT_NODE_H | POINT_CRASHES) \
+    ROW(HELD_LOST, "held packet lost in a crash", POINT_EFFECTS | POINT_CRASHES) \
     ROW(PAUSE, "pause", 0) \
     ROW(CLIENTS_PAUSE, "clients pause", 0) \
     ROW(LOSS, "packet lost", POINT_PEER) \
@@ -79,8 +80,8 @@ enum point_need {
     ROW(LEARNER, "configuration with learners", POINT_LOGS | POINT_CHANGES) \
     ROW(LEADER_REMOVED, "leader removed itself", POINT_LOGS | POINT_CHANGES) \
     ROW(RETIRED, "removed node retired", POINT_ROLES | POINT_CHANGES) /* It is shut down in the liveness phase. */ \
-    ROW(CHUNK, "later chunk received", POINT_NODE_H) \
-    ROW(SNAPSHOT_RESUMED, "snapshot resumed by another leader", POINT_NODE_H) \
+    ROW(CHUNK, "later chunk received", POINT_EFFECTS) \
+    ROW(SNAPSHOT_RESUMED, "snapshot resumed by another leader", POINT_EFFECTS) \
     ROW(SESSION_OPENED, "session opened", POINT_SESSIONS) \
     ROW(SESSION_EXPIRED, "command of an expired session", POINT_SESSIONS) \
     ROW(DUPLICATE_COMMAND, "duplicate command", POINT_SESSIONS) \
@@ -94,10 +95,10 @@ enum point_need {
     ROW(WRITE_FAILED, "write fails", 0) \
     ROW(DISK_FULL, "disk full", 0) \
     ROW(WRITE_TORN, "torn write in a crash", POINT_CRASHES) /* A write is lost; a later one survives. */ \
-    ROW(STORE, "store above the snapshot", POINT_NODE_H) /* A state machine is durable by itself. */ \
-    ROW(STORE_AHEAD, "store ahead of its log", POINT_NODE_H) \
+    ROW(STORE, "store above the snapshot", POINT_EFFECTS) /* A state machine is durable by itself. */ \
+    ROW(STORE_AHEAD, "store ahead of its log", POINT_EFFECTS) \
     ROW(CORRUPTED, "durable entries damaged", POINT_RECOVERY) \
-    ROW(SNAPSHOT_LOST, "snapshot damaged", POINT_NODE_H | POINT_RECOVERY) /* All entries are lost with it. */ \
+    ROW(SNAPSHOT_LOST, "snapshot damaged", POINT_EFFECTS | POINT_RECOVERY) /* All entries are lost with it. */ \
     ROW(RECOVERED, "recovered from damage", POINT_ROLES | POINT_RECOVERY) /* The node votes again. */ \
     ROW(UNRECOVERABLE, "term and vote damaged", POINT_RECOVERY) \
     ROW(STOPPED, "node stopped for good", 0) \
@@ -156,11 +157,11 @@ enum point_need {
     ROW(WARM_UP_AWAY, "follower down during a warm-up", 0) \
     ROW(WARM_UP, "warm-up completed", 0) \
     /* States at the limits. */ \
-    ROW(LOG_NEARLY_FULL, "log more than 3/4 full", POINT_NODE_H) \
+    ROW(LOG_NEARLY_FULL, "log more than 3/4 full", POINT_EFFECTS) \
     ROW(FALLEN_LEADERS, "8 leaders in a row without a commit", POINT_LOGS) \
     ROW(HIGH_ID, "leader with an id above 31", POINT_ROLES | POINT_CHANGES) \
     ROW(CORRUPTED_AGAIN, "several corruptions of one disk", POINT_RECOVERY) \
-    ROW(CORRUPTED_UNWRITTEN, "corruption before a first write", POINT_NODE_H | POINT_RECOVERY) /* After a restart from corruption. */ \
+    ROW(CORRUPTED_UNWRITTEN, "corruption before a first write", POINT_EFFECTS | POINT_RECOVERY) /* After a restart from corruption. */ \
     /* Attempts to use a capability that a correct node should honor (capability.h). */ \
     ROW(TRY_CHANGE, "idle leader asked for a change", POINT_ROLES | POINT_CHANGES) \
     ROW(TRY_TRANSFER, "leader asked to transfer", POINT_ROLES | POINT_TRANSFERS) \

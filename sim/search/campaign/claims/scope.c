@@ -12,7 +12,7 @@ static unsigned offered_by_level(const struct profile_request *r) {
     unsigned set = node_facts(r->impl)->decoder != NULL ? POINT_LEADERS : 0;
     if (!r->hides_roles) set |= POINT_LEADERS | POINT_ROLES;
     if (!r->hides_logs) set |= POINT_LOGS;
-    if (node_level(r->impl) == LEVEL_NODE_H) set |= POINT_NODE_H;
+    if (!node_facts(r->impl)->has_own_files) set |= POINT_EFFECTS;
     return set;
 }
 
