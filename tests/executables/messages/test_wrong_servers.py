@@ -110,7 +110,7 @@ def test_majorities_count_from_the_first_write(sim, template):
 
 def test_majorities_count_again_after_a_replacement(sim, template):
     template("sample.server", "leader checksum", "leader checksum leave join")
-    template("sample.server", "[options]", "[join]\nserver = NEW=1 python3 -S /project/server.py {batch-size} n{id} {others :n#}\n\n[options]")
+    template("sample.server", "[options]", "[join]\nserver = NEW=1 python3 -S /project/server.py 64 n{id} {others :n#}\n[options]")
     template("client.py", "serve(put, get, ", "serve(put, get, leave=lambda node: None, join=lambda node: None, ")
     sim.run(f"replay after_join.scn {NODE}")
     edits = [("[-self.majority]", '[-1 if "NEW" in os.environ else -self.majority]')]

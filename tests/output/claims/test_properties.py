@@ -31,13 +31,15 @@ CASES = {
     "WIRE_QUORUM": (FIRST_LEADER, FIRST_LEADER, NO_COMMITS, "no commit was decoded"),
     "WIRE_SYNCS": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote or no acceptance"),
 }
-PROPERTIES = dict(row for path in ROOT.glob("sim/**/*.def") for row in re.findall(r'^PROPERTY\((\w+), \d+, "(.*?)"', path.read_text(), re.M))
+ROWS = "".join(path.read_text() for path in ROOT.glob("sim/**/*.def"))
+PROPERTIES = dict(re.findall(r'^PROPERTY\((\w+), \d+, "(.*?)"', ROWS, re.M))
 
 
 def claims(sim, command, name, in_messages):
     """Returns the property's object in `held` and in `not_checked`, or None."""
     record = sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
-    return [next((p for p in record[key] if (p["property"], p["in_messages"]) == (name, in_messages)), None) for key in ("held", "not_checked")]
+    return [next((p for p in record[key] if (p["property"], p["in_messages"]) == (name, in_messages)), None)
+            for key in ("held", "not_checked")]
 
 
 def test_every_case_has_a_property():
@@ -75,7 +77,8 @@ def test_all_formats_and_a_merge_agree(sim, template):
 
 
 def test_a_decoder_of_another_group_gets_a_warning(sim, template):
-    template("decoder.py", '    if kind == "ask_vote":', '    if kind == "append" and _sender == "n1":\n        yield Append(1, 0, 0, [(1, "meta")], 0)\n    return\n    if False:')
+    template("decoder.py", '    if kind == "ask_vote":',
+             '    if kind == "append" and _sender == "n1":\n        yield Append(1, 0, 0, [(1, "meta")], 0)\n    return\n    if False:')
     template("server.py", "        self.postpone_election()\n\n    def save",
              '        self.postpone_election()\n        self.send(peers[0], "append", 1, 0, [], 0)\n\n    def save')
     out = sim.run(SERVER).out
