@@ -16,6 +16,14 @@ for mode in exe $(is_full && echo pie); do
     done
 done
 
+# lld writes the addresses of a position-independent program only into its relocations.
+if is_full; then
+    require ld.lld-19
+    mkdir linker && ln -s "$(command -v ld.lld-19)" linker/ld.lld
+    command_exits 0 go build -buildmode=pie -ldflags="-s -w -linkmode=external -extldflags '-B$work/linker -fuse-ld=lld'" -o selecting "$programs/selecting.go"
+    simulate wait.scn && has simulated laps
+fi
+
 # This program has text relocations, so the dynamic linker changes the protection of its code.
 command_exits 0 go build -ldflags='-s -w -linkmode=external -extldflags=-pie' -o selecting "$programs/selecting.go"
 readelf --dynamic selecting >dynamic && has dynamic TEXTREL

@@ -6,10 +6,11 @@
 program starting "$programs/starting.c" -lrt
 set -- --node test.server
 
-for name in fifo calibrate interval timers; do
+for name in fifo calibrate interval timers count interrupt; do
     ONCE=1 ./starting $name >/dev/null || fail "the case $name fails on Linux"
     describe "./starting $name" && simulate wait.scn && has simulated 'it has worked'
 done
+describe './starting delete' && simulate wait.scn && has simulated 'it has worked'
 
 # crash_once STATEMENT [MODEL] - simulates that crash, and keeps what the second start prints.
 crash_once() {

@@ -48,6 +48,27 @@ static struct elf_image find_table(const struct elf_image *file, struct header *
     return (struct elf_image){NULL, 0};
 }
 
+static uint64_t address_at(const struct elf_image *file, uint64_t offset) {
+    const ElfW(Ehdr) * elf;
+    const ElfW(Shdr) *sections = elf_sections(file, &elf);
+    for (const ElfW(Shdr) *s = sections; s < sections + elf->e_shnum; s++)
+        if (s->sh_type == SHT_PROGBITS && offset - s->sh_offset < s->sh_size)
+            return s->sh_addr + offset - s->sh_offset;
+    return 0;
+}
+
+/* lld leaves a pointer of a position-independent program 0, so that only its relocation has the value. */
+static uint64_t read_pointer(const struct elf_image *file, struct elf_image part, uint64_t offset) {
+    uint64_t value = 0;
+    if (!read_at(part, offset, &value, sizeof value)) return 0;
+    const uint64_t address = address_at(file, (uint64_t)(part.bytes - file->bytes) + offset);
+    const struct elf_image relocations = contents_of(file, ".rela.dyn");
+    ElfW(Rela) r;
+    for (size_t i = 0; value == 0 && read_at(relocations, i * sizeof r, &r, sizeof r); i++)
+        if (r.r_offset == address) value = (uint64_t)r.r_addend;
+    return value;
+}
+
 bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
     enum { TEXT_IN_MODULE = 22 * sizeof(uint64_t) }; /* From Go 1.26 on, only the module has it. */
     const ElfW(Ehdr) * elf;
@@ -56,8 +77,8 @@ bool go_functions_find(const struct elf_image *file, struct go_functions *out) {
     struct header h;
     const struct elf_image table = find_table(file, &h);
     if (table.size == 0) return false;
-    if (h.text == 0)
-        read_at(contents_of(file, ".go.module"), TEXT_IN_MODULE, &h.text, sizeof h.text);
+    h.text = read_pointer(file, table, offsetof(struct header, text));
+    if (h.text == 0) h.text = read_pointer(file, contents_of(file, ".go.module"), TEXT_IN_MODULE);
     *out = (struct go_functions){.count = h.function_count,
                                  .text = h.text,
                                  .section = (uint16_t)(code - elf_sections(file, &elf)),

@@ -70,7 +70,11 @@ static void close_file(const struct description *d) {
     if (f->real > 0) REAL(close, f->real);
 }
 
-static const struct waitable file_type = {S_IFREG, read_file, write_file, events_of, close_file};
+static const struct waitable file_type = {.mode = S_IFREG,
+                                          .read = read_file,
+                                          .write = write_file,
+                                          .events = events_of,
+                                          .close = close_file};
 
 static struct mounted_file *file_of(int descriptor) {
     return readiness_state(description_of(descriptor), &file_type);
@@ -203,6 +207,10 @@ long mounted_truncate(int descriptor, long size) {
 long mounted_allocate(int descriptor, int mode, long offset, long size) {
     if (memory_of(descriptor) != NULL) return -EOPNOTSUPP;
     return from_libc(fallocate(descriptor, mode, offset, size));
+}
+
+long mounted_sync(int descriptor) {
+    return memory_of(descriptor) != NULL ? 0 : from_libc(fsync(descriptor));
 }
 
 /* ---- paths ---- */

@@ -42,6 +42,7 @@ long mounted_read(int descriptor, void *bytes, size_t size, long offset);
 long mounted_write(int descriptor, const void *bytes, size_t size, long offset);
 long mounted_truncate(int descriptor, long size);
 long mounted_allocate(int descriptor, int mode, long offset, long size);
+long mounted_sync(int descriptor);
 long mounted_seek(int descriptor, long offset, int whence);
 long mounted_fstat(int descriptor, struct stat *out);
 void mounted_provide_listing(int descriptor); /* It precedes getdents64(). */

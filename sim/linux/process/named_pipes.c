@@ -138,8 +138,12 @@ static void close_end(const struct description *d) {
     free_if_unused(e->fifo);
 }
 
-static const struct waitable end_type = {S_IFIFO | 0600, read_fifo, write_fifo, events_of,
-                                         close_end};
+static size_t count_readable(const struct description *d) {
+    return ((const struct end *)d->state)->fifo->size;
+}
+
+static const struct waitable end_type = {S_IFIFO | 0600, read_fifo, write_fifo,
+                                         events_of,      close_end, count_readable};
 
 static struct fifo *fifo_of(struct description *file) {
     struct fifo *f = fifos;

@@ -9,6 +9,7 @@
 #include "link_host.h"
 #include "linux/kernel/events/readiness.h"
 #include "linux/kernel/files/page_cache.h"
+#include "linux/kernel/sockets/socket_calls.h"
 #include "linux/kernel/threads/clocks.h"
 #include "program_symbols.h"
 #include "program_threads.h"
@@ -81,6 +82,12 @@ long signals_send_to_task(int id, int number) {
     task->pending |= set_of(number);
     if (!interrupt(task, number)) announce_to_descriptors();
     return 0;
+}
+
+void signals_withdraw(int id, int number) {
+    if (id == 0) process_pending &= ~set_of(number);
+    for (struct task *task = tasks; task != NULL; task = task->next)
+        if (task->id == id) task->pending &= ~set_of(number);
 }
 
 long signals_kill(int id, int number) {
@@ -171,16 +178,28 @@ void signals_deliver_fault(const siginfo_t *info) {
     enter_handler(task, info);
 }
 
+static bool is_among(long call, const long *calls, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (calls[i] == call) return true;
+    return false;
+}
+
+/* Linux never restarts a call on a socket with a timeout, because that would begin anew. */
+static bool may_restart(long call, int descriptor) {
+    static const long receiving[] = {SYS_read,    SYS_readv,  SYS_recvfrom,
+                                     SYS_recvmsg, SYS_accept, SYS_accept4},
+                      sending[] = {SYS_write, SYS_writev, SYS_sendto, SYS_sendmsg};
+    const bool is_sending = is_among(call, sending, sizeof sending / sizeof sending[0]);
+    if (is_sending || is_among(call, receiving, sizeof receiving / sizeof receiving[0]))
+        return !socket_has_timeout(description_of(descriptor), is_sending);
+    return call == SYS_open || call == SYS_openat;
+}
+
 /* Another task may have taken a signal of the process meanwhile. */
-bool signals_restart(long call) {
-    static const long restarted[] = {SYS_read,   SYS_readv,   SYS_recvfrom, SYS_recvmsg,
-                                     SYS_write,  SYS_writev,  SYS_sendto,   SYS_sendmsg,
-                                     SYS_accept, SYS_accept4, SYS_open,     SYS_openat};
+bool signals_restart(long call, int descriptor) {
     const int number = first_pending(task_current(), ~task_current()->blocked);
     if (number == 0) return call != SYS_rt_sigreturn;
-    for (size_t i = 0; i < sizeof restarted / sizeof restarted[0]; i++)
-        if (restarted[i] == call) return actions[number].flags & SA_RESTART;
-    return false;
+    return (actions[number].flags & SA_RESTART) && may_restart(call, descriptor);
 }
 
 /* ---- waits that a signal ends ---- */

@@ -15,8 +15,11 @@ void signals_send_to_process(int number);
 /* These are for the current task. The first two enter a handler, or end the process. */
 void signals_deliver_pending(void);
 void signals_deliver_fault(const siginfo_t *);
-/* True if this system call, which a signal has interrupted, starts again after the handler. */
-bool signals_restart(long call);
+/* True if this system call, which a signal has interrupted, starts again after the handler. `descriptor` is its
+ * first argument. */
+bool signals_restart(long call, int descriptor);
+/* Cancels a pending signal of that task, or with 0 of the process. */
+void signals_withdraw(int id, int number);
 
 /* These are system calls of the current task. */
 long signals_kill(int process, int number);

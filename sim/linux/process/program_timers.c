@@ -10,7 +10,7 @@
 
 enum { MILLION = 1000 * 1000, INTERVAL_TIMERS = ITIMER_PROF + 1, TIMERS_MAX = 256 };
 
-/* The timers of setitimer() come first. A slot is free if its timer neither exists nor has a signal in flight. */
+/* The timers of setitimer() come first. */
 static struct timer {
     bool exists, is_in_flight;
     clockid_t clock;
@@ -148,7 +148,7 @@ long program_timers_create(clockid_t clock, const struct sigevent *event, int *i
         return -EINVAL;
     if (event != NULL && !is_valid_event(event)) return -EINVAL;
     struct timer *t = created;
-    while (t < end && (t->exists || t->is_in_flight)) t++;
+    while (t < end && t->exists) t++;
     if (t == created + TIMERS_MAX) return kernel_fail_at_limit(EAGAIN, "256 timers");
     end = MAX(end, t + 1);
     *id = (int)(t - created);
@@ -185,6 +185,10 @@ long program_timers_count_overruns(int id) { return exists(id) ? created[id].ove
 
 long program_timers_delete(int id) {
     if (!exists(id)) return -EINVAL;
-    created[id].exists = false;
-    return arm(&created[id], false, (struct itimerspec){{0, 0}, {0, 0}});
+    struct timer *t = &created[id];
+    const bool was_in_flight = t->is_in_flight;
+    t->exists = t->is_in_flight = false;
+    if (was_in_flight && find_sender(t->task, t->signal) == NULL)
+        signals_withdraw(t->task, t->signal);
+    return arm(t, false, (struct itimerspec){{0, 0}, {0, 0}});
 }

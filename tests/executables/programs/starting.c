@@ -9,8 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/mman.h>
 #include <sys/signalfd.h>
+#include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -222,6 +224,50 @@ static void poll_under_lock(void) {
     printf("%ld laps\n", laps);
 }
 
+static void count_and_sync(void) {
+    int count = 0;
+    assert(mkfifo("counted", 0600) == 0);
+    const int fifo = open("counted", O_RDWR);
+    assert(write(fifo, "abc", 3) == 3 && ioctl(fifo, FIONREAD, &count) == 0 && count == 3);
+    assert(fsync(memfd_create("memory", 0)) == 0);
+}
+
+static int alarms, pair[2];
+
+static void write_at_third_alarm(int number) {
+    if (++alarms % 3 == 0) write(pair[1], "x", 1);
+}
+
+/* Only the timeout of its own direction keeps a call from being restarted. */
+static void interrupt_socket(void) {
+    const struct timeval timeout = {.tv_sec = 9}, period = {.tv_usec = 50000};
+    char byte;
+    socketpair(AF_UNIX, SOCK_STREAM, 0, pair);
+    sigaction(SIGALRM, &(struct sigaction){.sa_handler = write_at_third_alarm, .sa_flags = SA_RESTART}, NULL);
+    setitimer(ITIMER_REAL, &(struct itimerval){period, period}, NULL);
+    setsockopt(pair[0], SOL_SOCKET, SO_SNDTIMEO, &timeout, sizeof timeout);
+    assert(recv(pair[0], &byte, 1, 0) == 1);
+    setsockopt(pair[0], SOL_SOCKET, SO_RCVTIMEO, &timeout, sizeof timeout);
+    assert(recv(pair[0], &byte, 1, 0) == -1 && errno == EINTR);
+    setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
+}
+
+/* Linux has dropped such a signal since version 6.13. That of another timer stays. */
+static void delete_timers(void) {
+    sigset_t set, pending;
+    timer_t timers[2];
+    sigemptyset(&set);
+    sigaddset(&set, SIGRTMIN);
+    sigprocmask(SIG_BLOCK, &set, NULL);
+    for (int i = 0; i < 2; i++) {
+        timer_create(CLOCK_MONOTONIC, &(struct sigevent){.sigev_signo = SIGRTMIN}, &timers[i]);
+        timer_settime(timers[i], 0, &(struct itimerspec){.it_value.tv_nsec = MS}, NULL);
+    }
+    usleep(5000);
+    for (int i = 0; i < 2; i++)
+        assert(timer_delete(timers[i]) == 0 && sigpending(&pending) == 0 && sigismember(&pending, SIGRTMIN) == (i == 0));
+}
+
 int main(int count, char **words) {
 #define IS(name) (strcmp(words[1], name) == 0)
     setlinebuf(stdout);
@@ -234,6 +280,9 @@ int main(int count, char **words) {
     if (IS("interval")) use_interval_timer();
     if (IS("timers")) use_posix_timers();
     if (IS("all-timers")) create_all_timers();
+    if (IS("count")) count_and_sync();
+    if (IS("interrupt")) interrupt_socket();
+    if (IS("delete")) delete_timers();
     if (IS("locks")) poll_under_lock();
     puts("it has worked");
     while (getenv("ONCE") == NULL) pause();

@@ -21,6 +21,7 @@ struct waitable {
     long (*write)(struct description *, const void *bytes, size_t size);
     uint32_t (*events)(const struct description *); /* As poll() reports them now. */
     void (*close)(const struct description *);      /* May be NULL. The caller frees the state. */
+    size_t (*count_readable)(const struct description *); /* For FIONREAD; may be NULL. */
 };
 
 /* Returns the descriptor of a new description, whose state is `size` zeroed bytes. `flags` are those

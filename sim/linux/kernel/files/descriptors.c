@@ -178,7 +178,8 @@ REPLACES int fcntl(int descriptor, int command, ...) {
 REPLACES_ALSO(fcntl, fcntl64);
 
 static int count_readable(const struct description *d, int *out) {
-    if (socket_of(d) != NULL) *out = (int)socket_readable_size(socket_of(d));
+    if (d->waitable != NULL && d->waitable->count_readable != NULL)
+        *out = (int)d->waitable->count_readable(d);
     else if (d->kind != DESCRIPTION_FILE) return -ENOTTY;
     else *out = (int)(kernel_host->size(kernel_host, d->file) - (long)d->offset);
     return 0;

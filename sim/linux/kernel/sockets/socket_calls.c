@@ -64,10 +64,10 @@ static void close_socket(const struct description *d) {
     network_flush();
 }
 
-static const struct waitable socket_type = {S_IFSOCK | 0777, socket_read, socket_write, events_of,
-                                            close_socket};
-static const struct waitable pipe_type = {S_IFIFO | 0600, socket_read, socket_write, pipe_events,
-                                          close_socket};
+static const struct waitable socket_type = {S_IFSOCK | 0777, socket_read,  socket_write,
+                                            events_of,       close_socket, socket_readable_size};
+static const struct waitable pipe_type = {S_IFIFO | 0600, socket_read,  socket_write,
+                                          pipe_events,    close_socket, socket_readable_size};
 
 struct socket *socket_of(const struct description *d) {
     if (d == NULL || (d->waitable != &socket_type && d->waitable != &pipe_type)) return NULL;

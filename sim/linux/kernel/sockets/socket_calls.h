@@ -6,7 +6,8 @@
 
 /* NULL: the description is NULL, or of another type. */
 struct socket *socket_of(const struct description *);
-size_t socket_readable_size(const struct socket *); /* FIONREAD */
+/* True if the description is a socket whose calls in that direction have a timeout. */
+bool socket_has_timeout(const struct description *, bool is_sending);
 /* F_GETPIPE_SZ and F_SETPIPE_SZ. The socket may be NULL. */
 int socket_control_pipe(struct socket *, int command, int size);
 

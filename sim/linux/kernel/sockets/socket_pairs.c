@@ -53,7 +53,7 @@ int socket_control_pipe(struct socket *s, int command, int size) {
     if (size < 0 || size > PIPE_CAPACITY_MAX) return size < 0 ? -EINVAL : -EPERM;
     size_t capacity = PIPE_BUF;
     while (capacity < (size_t)size) capacity *= 2;
-    if (capacity < socket_readable_size(s)) return -EBUSY;
+    if (capacity < socket_readable_size(s->description)) return -EBUSY;
     s->pair.capacity = capacity;
     if (s->pair.other == NULL) return (int)capacity;
     s->pair.other->pair.capacity = capacity;

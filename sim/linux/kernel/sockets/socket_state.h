@@ -115,6 +115,7 @@ struct socket *socket_find(int descriptor);       /* Sets errno if the result is
 
 uint64_t socket_deadline(const struct socket *, int flags, struct timeval timeout);
 void socket_deliver(struct socket *, struct endpoint source, const void *bytes, size_t size);
+size_t socket_readable_size(const struct description *); /* FIONREAD */
 long socket_read(struct description *, void *bytes, size_t size);
 long socket_write(struct description *, const void *bytes, size_t size);
 

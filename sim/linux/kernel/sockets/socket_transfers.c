@@ -23,6 +23,12 @@ uint64_t socket_deadline(const struct socket *s, int flags, struct timeval timeo
     return clocks_deadline_after(&(struct timespec){timeout.tv_sec, timeout.tv_usec * 1000});
 }
 
+bool socket_has_timeout(const struct description *d, bool is_sending) {
+    const struct socket *s = socket_of(d);
+    return s != NULL &&
+           timerisset(is_sending ? &s->options.send_timeout : &s->options.receive_timeout);
+}
+
 /* Another thread may close the socket meanwhile, so it may be gone afterwards. */
 static long run(long (*attempt)(void *), struct transfer *t, struct timeval timeout) {
     description_hold(t->socket->description);
@@ -122,7 +128,8 @@ static struct message next_message(const struct socket *s) {
 }
 
 /* Both ends of a pipe report its bytes. */
-size_t socket_readable_size(const struct socket *s) {
+size_t socket_readable_size(const struct description *d) {
+    const struct socket *s = socket_of(d);
     if (!description_is_readable(s->description) && s->pair.other != NULL) s = s->pair.other;
     return s->type == SOCK_SEQPACKET ? s->pair.unread : next_message(s).size;
 }
