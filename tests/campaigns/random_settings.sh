@@ -74,6 +74,8 @@ pause-model machine process
 stall-calls writes all
 dial-model legacy linux
 kernel-model legacy linux
+space-model legacy linux
+fast-links on off n1 n2,n3
 final-requests on off
 election-timeout 1ms..2ms 150ms..150001us 150ms..155ms 283ms..299ms 100ms..5s 20s..60s
 latency 0..0 1ms..1ms 50ms..50ms 0..500ms

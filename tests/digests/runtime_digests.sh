@@ -9,7 +9,7 @@ quick_go_builds
 
 # shellcheck disable=SC2086 # CC may have several words.
 command_exits 0 ${CC:-cc} -w -static -nostdlib -fno-stack-protector "$root/tests/executables/programs/bare_store.c" -o bare
-printf '%s\n' 'server = ./bare' 'client = ./bare client' 'election-timeout = 1s' 'voters = 1' >bare.server
+printf '%s\n' 'server = ./bare' 'client = ./bare client' 'election-timeout = 1s' 'voters = 1' 'requires = no-file-errors' >bare.server
 digest bare.server 13 --nodes 3 --steps 500
 
 # The decoder runs outside the simulation, and its result depends only on the packets.

@@ -500,7 +500,13 @@ struct choice_row {
     /* 1: leaders crash until the new member leads. */ \
     ROW(REPLACE_ELECT, "replace-elect", PARAMETER, .percent = 70) \
     /* 1: the fault phase lasts until all of that has happened. */ \
-    ROW(REPLACE_WHOLE, "replace-whole", PARAMETER, .percent = 80)
+    ROW(REPLACE_WHOLE, "replace-whole", PARAMETER, .percent = 80) \
+    /* With file-errors, 1: a call fails as an executable starts; 2: its disk is full (neither). */ \
+    ROW(FAIL_START, "fail-start", DISTURBANCE) \
+    /* If the disk counts blocks, the halves of a block that are still free (none). */ \
+    ROW(FREE_BLOCKS, "free-blocks", PARAMETER, .percent = 70, .is_scripted = true) \
+    /* 1: faults hit only one follower at a time, and the live quorum has it and its leader. */ \
+    ROW(ONE_FOLLOWER, "one-follower", PARAMETER)
 /* clang-format on */
 
 #define CHOICE_ID(label, ...) CHOICE_##label,

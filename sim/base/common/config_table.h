@@ -141,7 +141,11 @@
     ROW("dial-model", dial_model, WORDS(model_words), 0, \
         "With linux, a connection of an executable takes none of the program's random numbers, and a refused dial within a node fails at once") \
     ROW("kernel-model", kernel_model, WORDS(model_words), 0, \
-        "With linux, a power loss empties an executable's /run and /dev/shm, and a stripped Go program can be stalled at its locks")
+        "With linux, a power loss empties an executable's /run and /dev/shm, and a stripped Go program can be stalled at its locks") \
+    ROW("space-model", space_model, WORDS(model_words), 0, \
+        "With linux, a full disk counts blocks instead of the sizes of files, and an executable sees its holes and its free space") \
+    ROW("fast-links", fast_links, NODES, 0, \
+        "Nodes whose links have a sixteenth of the latency, so that only the other links are slow")
 /* clang-format on */
 
 #endif

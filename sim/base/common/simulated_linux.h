@@ -8,7 +8,7 @@
 /* The settings of config_table.h that describe a machine. A node of threaded.h has only zeros. */
 struct linux_settings {
     uint32_t socket_buffer;
-    bool has_linux_timers, stalls_at_all_calls, has_linux_dials, has_linux_kernel;
+    bool has_linux_timers, stalls_at_all_calls, has_linux_dials, has_linux_kernel, counts_blocks;
     bool is_stopped; /* The node is paused, and only its kernel gets this event. */
 };
 

@@ -57,19 +57,24 @@ static void fail_next_call(struct cluster *c, node_id id) {
 /* The node may exit several times before there is room again. */
 static void fill_disk(struct cluster *c, node_id id) {
     enum { FREE_BYTES_MAX = 128 }; /* Few bytes are most likely to end within the next write. */
+    enum { HALF_BLOCKS_MAX = 4 };
     uint32_t more_us = choice_take(c->choices, CHOICE_FULL_TIME, id, c->config.hang_us_max);
     struct action full = {.type = ACTION_FULL, .node = id, .u.until_us = c->clock_us + 1 + more_us};
-    if (c->config.file_errors != 0)
+    if (c->config.file_errors != 0 && c->config.space_model != 0)
+        full.nth =
+            FILES_BLOCK / 2 * choice_take(c->choices, CHOICE_FREE_BLOCKS, id, 1 + HALF_BLOCKS_MAX);
+    else if (c->config.file_errors != 0)
         full.nth = choice_take(c->choices, CHOICE_FREE_BYTES, id, 1 + FREE_BYTES_MAX);
     action_perform(c, &full);
 }
 
+enum { DISK_WORKS, DISK_FAILS, DISK_FILLS, DISK_OUTCOME_COUNT };
+
 bool fault_sync(struct cluster *c, node_id id) {
-    enum { SYNC_WORKS, SYNC_FAILS, SYNC_FULL, SYNC_OUTCOME_COUNT };
     if (c->processes[id].full_us > c->clock_us || !node_may_crash(c->impl)) return false;
-    uint32_t outcome = choice_take(c->choices, CHOICE_FAIL, id, SYNC_OUTCOME_COUNT);
-    if (outcome == SYNC_WORKS) return false;
-    if (outcome == SYNC_FULL) fill_disk(c, id);
+    uint32_t outcome = choice_take(c->choices, CHOICE_FAIL, id, DISK_OUTCOME_COUNT);
+    if (outcome == DISK_WORKS) return false;
+    if (outcome == DISK_FILLS) fill_disk(c, id);
     else if (c->config.file_errors != 0) fail_next_call(c, id);
     else return action_perform(c, &(struct action){.type = ACTION_FAIL, .node = id}) == ACTION_OK;
     return false;
@@ -77,9 +82,18 @@ bool fault_sync(struct cluster *c, node_id id) {
 
 /* ---- starts ---- */
 
+/* An executable is launched at its first timer, so an error that is planned now hits its recovery. */
+static void disturb_start(struct cluster *c, node_id id) {
+    c->disk_driver->interrupt_recovery(c, id);
+    if (c->config.file_errors == 0 || !node_runtime(c->impl)->has_kernel) return;
+    const uint32_t outcome = choice_take(c->choices, CHOICE_FAIL_START, id, DISK_OUTCOME_COUNT);
+    if (outcome == DISK_FAILS) fail_next_call(c, id);
+    else if (outcome == DISK_FILLS && c->processes[id].full_us <= c->clock_us) fill_disk(c, id);
+}
+
 void fault_first_start(struct cluster *c, node_id id) {
     if (c->config.creation_crash != 0 && c->processes[id].is_alive && node_may_crash(c->impl))
-        c->disk_driver->interrupt_recovery(c, id);
+        disturb_start(c, id);
 }
 
 /* Each corruption is an event of its own, because the checks compare the disk after each one. */
@@ -99,5 +113,5 @@ void fault_restart(struct cluster *c, node_id id) {
     /* A node must remember a corruption even if it crashes before it has recorded it. */
     if (is_corrupt)
         p->crash_before = choice_take(c->choices, CHOICE_RELAPSE, id, FAULT_CRASH_POINTS);
-    c->disk_driver->interrupt_recovery(c, id);
+    disturb_start(c, id);
 }

@@ -24,11 +24,18 @@ static node_id aim(struct cluster *c, node_id chosen) {
     return leader;
 }
 
+static bool is_spared(struct cluster *c, node_id id) {
+    if (choice_take(c->choices, CHOICE_ONE_FOLLOWER, id, 2) == 0) return false;
+    FOR_EACH_NODE (other, cluster_ids(c) & ~c->gone)
+        if (!c->processes[other].is_alive) return true;
+    return id == leader_presumed(c, cluster_ids(c));
+}
+
 /* The node that the fault hits; 0: no fault was chosen, or the chosen node is down. */
 static node_id choose_victim(struct cluster *c, enum choice_label label) {
     node_id id = (node_id)choice_take(c->choices, label, 0, cluster_count(c) + 1);
     if (id != 0) id = aim(c, id);
-    return id != 0 && c->processes[id].is_alive ? id : 0;
+    return id != 0 && c->processes[id].is_alive && !is_spared(c, id) ? id : 0;
 }
 
 /* ---- links ---- */

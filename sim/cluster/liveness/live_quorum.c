@@ -4,6 +4,7 @@
 #include "cluster/faults/fault.h"
 #include "cluster/world/active_members.h"
 #include "cluster/world/perform.h"
+#include "cluster/world/presumed_leader.h"
 #include "cluster/world/schedule.h"
 #include "goal.h"
 
@@ -29,6 +30,12 @@ static bool can_progress(const struct cluster *c, node_set nodes) {
     return active_members_find(c, nodes & cluster_electors(c)).is_quorum;
 }
 
+/* A leader and a follower that returns to it may have to do without the others. */
+static bool is_wanted(struct cluster *c, node_id id) {
+    return choice_take(c->choices, CHOICE_ONE_FOLLOWER, id, 2) != 0 &&
+           (!c->processes[id].is_alive || id == leader_presumed(c, cluster_ids(c)));
+}
+
 static void choose_live_quorum(struct cluster *c) {
     node_set members = active_members_find(c, 0).named & cluster_ids(c);
     /* A node was stopped for good while the others were a quorum, but a later configuration may
@@ -37,7 +44,8 @@ static void choose_live_quorum(struct cluster *c) {
     c->live_quorum = members & ~c->gone;
     FOR_EACH_NODE (id, c->live_quorum) {
         node_set others = c->live_quorum & ~node_bit(id);
-        bool is_left_out = choice_take(c->choices, CHOICE_LIVE_QUORUM, id, 2) != 0;
+        bool is_left_out =
+            choice_take(c->choices, CHOICE_LIVE_QUORUM, id, 2) != 0 && !is_wanted(c, id);
         if (c->processes[id].shutdown == SHUTDOWN_BEGUN) /* It must exit even if it is alone. */
             is_left_out |= choice_take(c->choices, CHOICE_SHUTDOWN, id, 2) != 0;
         if (is_left_out && can_progress(c, others)) c->live_quorum = others;

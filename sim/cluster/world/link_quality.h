@@ -21,7 +21,9 @@ static inline struct latency_range link_quality_latency(const struct cluster *c,
                                                         const struct packet *p) {
     if (node_set_has(c->network.has_latency[p->source], p->target))
         return c->network.latencies[p->source][p->target];
-    return (struct latency_range){c->config.latency_us_min, c->config.latency_us_max};
+    const uint32_t shift = config_latency_shift(&c->config, p->source, p->target);
+    return (struct latency_range){c->config.latency_us_min >> shift,
+                                  c->config.latency_us_max >> shift};
 }
 
 /* Chooses whether the packet is lost. */

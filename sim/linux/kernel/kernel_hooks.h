@@ -10,6 +10,14 @@
 
 struct thread;
 
+/* The calls of files.h for a disk that counts blocks. */
+struct block_hooks {
+    uint64_t (*count_blocks)(uint64_t id);
+    uint64_t (*count_free_blocks)(void);
+    uint64_t (*next_hole)(int file, uint64_t offset);
+    int (*reserve)(int file, uint64_t start, uint64_t end);
+};
+
 struct kernel_hooks {
     /* These end the process, and do not return. `advice` is NULL for a call that is not simulated at all. */
     void (*panic)(const char *kind, const char *message, bool is_deadlock);
@@ -39,7 +47,8 @@ struct kernel_hooks {
     /* Reports that such a directory has just been created on the disk. */
     void (*note_implied_directory)(const char *path);
     uint64_t (*next_data)(int file,
-                          uint64_t offset); /* Skips a hole. Without it, holes are read. */
+                          uint64_t offset);    /* Skips a hole. Without it, holes are read. */
+    const struct block_hooks *(*blocks)(void); /* See kernel_blocks(). */
     bool counts_polls_across_waits;
     uint32_t (*prolong_poll)(
         void); /* The current thread polls, and sleeps so many microseconds longer. */
@@ -59,6 +68,11 @@ struct kernel_hooks {
 };
 
 extern const struct kernel_hooks kernel_hooks;
+
+/* Returns NULL if the files show no holes, and the disk no use. */
+static inline const struct block_hooks *kernel_blocks(void) {
+    return kernel_hooks.blocks != NULL ? kernel_hooks.blocks() : NULL;
+}
 
 #define CALL_HOOK(name, arguments)                                                                 \
     (kernel_hooks.name != NULL ? kernel_hooks.name arguments : (void)0)

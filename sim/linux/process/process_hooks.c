@@ -39,7 +39,7 @@ const struct kernel_hooks kernel_hooks = {
     .take_pages = memory_take_pages, .take_pages_at = memory_take_pages_at,
     .release_pages = memory_release_pages,
     .mappings_limit = "4 TiB in mappings of files", .file_mapping_max = FILES_SIZE_MAX,
-    .next_data = link_next_data, .note_implied_directory = mounted_note_directory,
+    .next_data = link_next_data, .blocks = link_blocks, .note_implied_directory = mounted_note_directory,
     .change_attributes = link_change_attributes, .is_implied_directory = mounted_implies_directory,
     .counts_polls_across_waits = true, .prolong_poll = task_prolong_poll,
     .zero_pages = memory_replace_pages, .replace_pages = memory_replace_pages};

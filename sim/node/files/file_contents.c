@@ -145,6 +145,13 @@ size_t file_contents_next_data(const struct file_contents *c, size_t offset) {
     return start > offset ? start : offset;
 }
 
+size_t file_contents_next_hole(const struct file_contents *c, size_t offset) {
+    uint32_t number = (uint32_t)(offset / FILES_BLOCK);
+    for (uint32_t at = search(c, number); has_block(c, at, number); at++) number++;
+    const size_t start = (size_t)number * FILES_BLOCK;
+    return smaller(start > offset ? start : offset, c->size);
+}
+
 void file_contents_share(struct file_contents *to, const struct file_contents *from) {
     assert(to != from);
     file_contents_resize(to, 0);

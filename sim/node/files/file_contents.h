@@ -38,6 +38,8 @@ size_t file_contents_stored(const struct file_contents *c);
 size_t file_contents_missing(const struct file_contents *c, size_t offset, size_t size);
 /* The first offset from this one on that is in a written block, or else the size. */
 size_t file_contents_next_data(const struct file_contents *c, size_t offset);
+/* The first offset from this one on that is in no written block, or else the size. */
+size_t file_contents_next_hole(const struct file_contents *c, size_t offset);
 /* Makes `to` equal to `from`, without copying any bytes. */
 void file_contents_share(struct file_contents *to, const struct file_contents *from);
 /* It also frees the pages that are kept for reuse. */

@@ -28,7 +28,7 @@ static void reset_inode(struct inode *n) {
     }
     n->queued.size = n->queued_start = n->stored = 0;
     n->named_by = n->range_synced = 0;
-    n->first = n->last = n->references = n->link_count = n->mode = 0;
+    n->first = n->last = n->references = n->link_count = n->mode = n->reserved_count = 0;
     n->linked = INODE_NONE;
     n->locked_by = 0;
     n->is_directory = n->is_in_memory = n->is_memory_root = false;
@@ -49,6 +49,7 @@ void files_free(struct files *f) {
         for (int image = 0; image < IMAGE_COUNT; image++)
             file_contents_free(&f->inodes[i].contents[image]);
         free(f->inodes[i].queued.bytes);
+        free(f->inodes[i].reserved);
     }
     free(f->inodes);
     free(f->sorted);
@@ -82,7 +83,7 @@ const struct files_model *files_model(const struct files *f) { return &f->model;
 void files_set_model(struct files *f, struct files_model model) { f->model = model; }
 void files_fail(struct files *f, enum files_call call, uint32_t nth) { f->failing[call] = nth; }
 void files_set_full(struct files *f, bool is_full) { f->is_full = is_full; }
-void files_set_free(struct files *f, uint32_t bytes) { f->free_bytes = bytes; }
+bool files_is_full(const struct files *f) { return f->is_full; }
 
 const char *files_take_limit(struct files *f) {
     const char *limit = f->limit;
@@ -94,6 +95,7 @@ void files_end_faults(struct files *f) {
     f->is_full = false;
     f->failing[FILES_WRITE] = f->failing[FILES_SYNC] = f->failing[FILES_READ] = 0;
     f->tear_count = f->kill_sector = f->free_bytes = 0;
+    f->full_size = 0;
 }
 
 void files_end_lasting_error(struct files *f) {

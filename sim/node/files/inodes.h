@@ -1,6 +1,6 @@
 /* inodes.h - the data of a simulated file system, shared by file_calls.c (the calls), journal.c
- * (durability), power_loss.c (crashes), bad_sectors.c (failed syncs and corruption) and inodes.c
- * (inodes and names).
+ * (durability), power_loss.c (crashes), bad_sectors.c (failed syncs and corruption), file_space.c
+ * (a full disk) and inodes.c (inodes and names).
  *
  * An inode holds one name and its contents, each once for each image. A further name of a file is a
  * link: an inode without contents that refers to the file, and keeps it alive after the file has lost
@@ -52,6 +52,8 @@ struct inode {
     bool is_directory;
     bool is_in_memory;   /* It lies in a directory that holds_memory(). */
     bool is_memory_root; /* A power loss empties this directory. */
+    uint32_t reserved_count;
+    struct files_range *reserved; /* No two of them touch. */
     uint32_t mode;
     int64_t modified_ns[IMAGE_COUNT];
     struct file_name names[IMAGE_COUNT];
@@ -109,6 +111,7 @@ struct files {
     uint32_t failing[FILES_CALL_COUNT]; /* The call of each kind that fails, from 1; 0: none. */
     uint32_t unreadable;                /* The inode with a lasting error, or INODE_NONE. */
     uint32_t free_bytes;                /* While the disk is full. */
+    uint64_t full_size;                 /* The size of the full disk, if it counts blocks. */
     uint32_t kill_sector;               /* Of the planned FILES_TEAR_KILL, or 0. */
     uint32_t tear_count, undecided_count;
     struct files_tear tears[FILES_TEARS_MAX];
@@ -158,6 +161,21 @@ void inodes_add_file(const struct files *f, uint32_t file, struct text *out);
 
 /* Returns the file or directory, or INODE_NONE if there is no such path. */
 uint32_t file_calls_find(const struct files *f, const char *path);
+
+/* ---- file_space.c ---- */
+
+bool space_allows_name(const struct files *f, bool is_directory);
+/* Returns how many of these bytes find a block. Stores to a mapping always do. */
+size_t space_fit_write(const struct files *f, uint32_t inode, uint64_t offset, size_t size);
+/* Returns 0, or a negated errno after no change. REQUIRES: start < end <= FILES_SIZE_MAX. */
+int space_reserve(struct files *f, uint32_t inode, uint64_t start, uint64_t end);
+/* Ends the reservations after this size. */
+void space_release(struct inode *n, uint64_t size);
+
+/* True if the growth of this file's size is limited to `free_bytes`. */
+static inline bool space_limits_size(const struct files *f, uint32_t inode) {
+    return f->is_full && !f->model.counts_blocks && !f->inodes[inode].is_in_memory;
+}
 
 /* ---- bad_sectors.c ---- */
 

@@ -27,8 +27,11 @@ static const struct named_bit operations[] = {{"put", HOST_KV_PUT},
                                               {KV_LEAVE, CLIENT_LEAVE},
                                               {KV_JOIN, CLIENT_JOIN},
                                               {NULL, 0}};
+/* A node of host.h says this by omitting a capability, so no requirement has the bit. */
+enum { NO_FILE_ERRORS = 1 << 30 };
 static const struct named_bit requirements[] = {{"no-power-loss", HOST_NO_POWER_LOSS},
                                                 {"no-crashes", HOST_NO_CRASHES},
+                                                {"no-file-errors", NO_FILE_ERRORS},
                                                 {"two-voters", HOST_TWO_VOTERS},
                                                 {NULL, 0}};
 static const struct named_bit allowances[] = {{"repeated-writes", ALLOWS_REPEATED_WRITES},
@@ -152,6 +155,15 @@ static bool read_set(const struct description_entry *e, const struct named_bit *
     return true;
 }
 
+static bool read_requirements(const struct description_entry *e, struct server_description *d,
+                              struct text *problem) {
+    uint32_t set = 0;
+    if (!read_set(e, requirements, &set, problem)) return false;
+    d->rules_out_file_errors = (set & NO_FILE_ERRORS) != 0;
+    d->impl.requirements |= set & ~(uint32_t)NO_FILE_ERRORS;
+    return true;
+}
+
 static bool read_count(const struct description_entry *e, uint32_t most, uint32_t *out,
                        struct text *problem) {
     uint64_t count;
@@ -270,8 +282,7 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "election-timeout") == 0) return read_timeout(e, &d->impl, problem);
     if (strcmp(key, "operations") == 0) return read_set(e, operations, &d->operations, problem);
     if (strcmp(key, "own-operations") == 0) return read_calls(e, &d->impl, problem);
-    if (strcmp(key, "requires") == 0)
-        return read_set(e, requirements, &d->impl.requirements, problem);
+    if (strcmp(key, "requires") == 0) return read_requirements(e, d, problem);
     if (strcmp(key, "allows") == 0) return read_set(e, allowances, &d->allowances, problem);
     if (strcmp(key, "processors") == 0)
         return read_count(e, PROCESSORS_MAX, &d->processors, problem);

@@ -32,6 +32,7 @@ struct server_description {
     struct description_entry entries[DESCRIPTION_ENTRIES_MAX];
     uint32_t entry_count;
     uint32_t operations, processors, allowances;
+    bool rules_out_file_errors;
     const struct wire_decoder *decoder; /* NULL: its messages are not decoded. */
     uint32_t nodes_min, nodes_max;      /* 0: any size will do. */
     /* A supervisor restarts a server that prints this text, and then exits with this status. */

@@ -23,7 +23,8 @@ void draw_plain(struct draw *d);
 typedef void kind_draw(struct draw *d);
 kind_draw draw_fixed, draw_swarm, draw_reads, draw_changes, draw_load, draw_independent, draw_moves,
     draw_rounds, draw_pairs, draw_warm_up, draw_late_warm_up, draw_absence, draw_fill, draw_hot_key,
-    draw_silence, draw_long_outage, draw_replacement, draw_large_snapshot;
+    draw_silence, draw_long_outage, draw_replacement, draw_large_snapshot, draw_disk_errors,
+    draw_slow_links;
 /* Both are called after the draw of every kind. draw_environment() needs the final fault rates of the plan. */
 void draw_clocks(struct draw *d);
 void draw_environment(struct draw *d);
@@ -41,6 +42,8 @@ void draw_rare_stalls(struct draw *d, uint32_t quarters);
 void draw_rare_faults(struct draw *d);
 /* Draws a seed of `swarm` that has clients. */
 void draw_swarm_faults(struct draw *d);
+/* Ends the faults of such a seed again, and keeps its settings and its reads. */
+void draw_no_faults(struct draw *d);
 
 /* A number in [low, high]. */
 static inline uint32_t between(struct draw *d, uint32_t low, uint32_t high) {

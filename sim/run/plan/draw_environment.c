@@ -59,6 +59,14 @@ static void draw_sockets(struct draw *d, const struct node_impl *impl) {
     config->dial_model = config->kernel_model = 1;
 }
 
+/* Without blocks, even a log of a few bytes meets a full disk, in the middle of a record. An executable can see its
+ * blocks, so it always has them. */
+static void draw_full_disks(struct draw *d, const struct node_impl *impl) {
+    const bool has_kernel = node_runtime(impl)->has_kernel;
+    if (has_kernel || (coin(d) && d->config->file_errors != 0)) d->config->space_model = 1;
+    if (has_kernel && has_rate(d, CHOICE_FAIL)) set_percent(d, CHOICE_FAIL_START, 40);
+}
+
 void draw_environment(struct draw *d) {
     static const uint8_t call_percents[] = {0, 3, 10, 30};
     const struct node_impl *impl = d->request->impl;
@@ -72,6 +80,7 @@ void draw_environment(struct draw *d) {
     /* Calls of own operations would use up the steps that a hot key needs for its writes. */
     if (profile_node(d->request, node_is_store) && d->kind != PROFILE_HOT_KEY)
         set_percent(d, CHOICE_KV_CALL, call_percents[between(d, 0, 3)]);
+    draw_full_disks(d, impl);
     for (const struct config_field *f = config_fields; f < config_fields + CONFIG_FIELD_COUNT; f++)
         assert(config_get(&of_kind, f) == 0 || config_get(&of_kind, f) == config_get(d->config, f));
 }

@@ -12,6 +12,7 @@ enum need {
     NEED_REPLACEMENT,
     NEED_SNAPSHOTS,
     NEED_TCP,
+    NEED_FILE_ERRORS,
     NEED_HIDDEN_LOGS,
     NEED_POWER_LOSS,
     NEED_STATED_SIZE,
@@ -20,6 +21,7 @@ enum need {
     NEED_DEFAULT_STEPS,
     NEED_WARM_UPS,
     NEED_TCP_MODEL,
+    NEED_FILE_ERROR_SETTING,
     NEED_COUNT
 };
 
@@ -28,6 +30,7 @@ static const char *const need_texts[NEED_COUNT] = {
     [NEED_REPLACEMENT] = "an executable with leave and join",
     [NEED_SNAPSHOTS] = "a node of host.h with snapshots",
     [NEED_TCP] = "a node with TCP",
+    [NEED_FILE_ERRORS] = "an executable that allows file errors",
     [NEED_HIDDEN_LOGS] = "a level below 2",
     [NEED_POWER_LOSS] = "a node that survives power losses",
     [NEED_STATED_SIZE] = "a description that allows 3 or more nodes",
@@ -35,6 +38,7 @@ static const char *const need_texts[NEED_COUNT] = {
     [NEED_DEFAULT_STEPS] = "the default steps",
     [NEED_WARM_UPS] = "a warm-up other than 0",
     [NEED_TCP_MODEL] = "a tcp-model other than simple",
+    [NEED_FILE_ERROR_SETTING] = "file-errors other than off",
 };
 
 #define NEED(name) (1u << NEED_##name)
@@ -114,6 +118,13 @@ const struct profile_row profile_table[PROFILE_COUNT] = {
         "node is away, and may then become the leader; half of the seeds also have the faults of swarm",
         draw_replacement, .needs = NEED(REPLACEMENT) | SPARE_VOTER,
         .share = {1500, 0, 0}, AIM(COVERAGE_MEMBER_REPLACED)},
+    [PROFILE_DISK_ERRORS] = {"disk-errors", "an executable's reads, writes and syncs fail, and its disk fills up, also while it "
+        "starts; a quarter of the seeds also have the faults of swarm",
+        draw_disk_errors, .needs = NEED(FILE_ERRORS) | NEED(FILE_ERROR_SETTING),
+        .share = {1000, 0, 0}, AIM(COVERAGE_FILE_ERROR)},
+    [PROFILE_SLOW_LINKS] = {"slow-links", "all links, or one, are as slow as the fault model allows, also in the liveness phase; "
+        "followers are away in turns, or else the seed has the faults of swarm",
+        draw_slow_links, .share = {1200, 500, 400}, AIM(COVERAGE_ACKNOWLEDGED, COVERAGE_CRASH)},
 };
 /* clang-format on */
 
@@ -135,6 +146,9 @@ static bool is_met(enum need need, const struct profile_request *r) {
     case NEED_REPLACEMENT: return impl != NULL && node_facts(impl)->replaces_members;
     case NEED_SNAPSHOTS: return profile_node(r, node_installs_snapshots);
     case NEED_TCP: return r->has_tcp_faults || profile_node(r, node_is_server);
+    case NEED_FILE_ERRORS:
+        return impl != NULL && node_runtime(impl)->is_supervised &&
+               (node_declarations(impl)->capabilities & HOST_FILE_ERRORS) != 0;
     case NEED_HIDDEN_LOGS: return r->hides_logs;
     case NEED_POWER_LOSS:
         return impl == NULL || !node_requires(impl, HOST_NO_CRASHES | HOST_NO_POWER_LOSS);
@@ -145,6 +159,7 @@ static bool is_met(enum need need, const struct profile_request *r) {
     case NEED_DEFAULT_STEPS: return has_default_steps(r);
     case NEED_WARM_UPS: return !r->lacks_warm_ups;
     case NEED_TCP_MODEL: return r->has_tcp_faults;
+    case NEED_FILE_ERROR_SETTING: return !r->lacks_file_errors;
     case NEED_COUNT: break;
     }
     assert(false);

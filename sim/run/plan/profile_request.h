@@ -30,6 +30,8 @@ enum profile {
     PROFILE_LONG_OUTAGE,
     PROFILE_LARGE_SNAPSHOT,
     PROFILE_REPLACEMENT,
+    PROFILE_DISK_ERRORS,
+    PROFILE_SLOW_LINKS,
     PROFILE_COUNT,
     PROFILE_DEFAULT = PROFILE_MIXED /* It finds all mutants: docs/evidence/benchmarks.md. */
 };
@@ -50,11 +52,12 @@ struct profile_request {
     bool has_fixed_members; /* The node declares no membership changes, so it needs few spares. */
 
     /* The settings of the campaign decide the remaining fields. */
-    bool has_tcp_faults;  /* The node has TCP, and `tcp-model` is not `simple`. */
-    bool hides_logs;      /* The run is below level 2. */
-    bool hides_roles;     /* It is at level 0. */
-    bool lacks_warm_ups;  /* `warm-up` is set to 0. */
-    bool bounds_warm_ups; /* Larger clusters get shorter warm-ups. */
+    bool has_tcp_faults;    /* The node has TCP, and `tcp-model` is not `simple`. */
+    bool hides_logs;        /* The run is below level 2. */
+    bool hides_roles;       /* It is at level 0. */
+    bool lacks_warm_ups;    /* `warm-up` is set to 0. */
+    bool lacks_file_errors; /* `file-errors` is set to off. */
+    bool bounds_warm_ups;   /* Larger clusters get shorter warm-ups. */
 };
 
 /* The request of a campaign without options. */

@@ -100,7 +100,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "pause-model",
                                         "stall-calls",
                                         "dial-model",
-                                        "kernel-model"};
+                                        "kernel-model",
+                                        "space-model"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;
@@ -311,8 +312,9 @@ static void move_to_head(struct scenario *s, size_t first) {
 /* In the liveness phase time passes by itself, and clients are as busy as before. */
 static void add_liveness_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
-    static const char *const names[] = {"latency",       "sync-time", "compact-after", "retry",
-                                        "liveness-load", "wall-jump", "final-requests"};
+    static const char *const names[] = {"latency",        "sync-time",     "compact-after",
+                                        "retry",          "liveness-load", "wall-jump",
+                                        "final-requests", "fast-links"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     uint32_t rate = config->client_us == 0 ? 0 : TWO_THIRDS_US / config->client_us;

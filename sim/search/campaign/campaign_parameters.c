@@ -82,6 +82,7 @@ struct profile_request campaign_request(const struct campaign *c) {
     request.hides_logs = campaign_level(c) < LEVEL_LOG;
     request.hides_roles = campaign_level(c) < LEVEL_ROLE;
     request.lacks_warm_ups = campaign_turns_off(c, "warm-up");
+    request.lacks_file_errors = campaign_turns_off(c, "file-errors");
     return request;
 }
 

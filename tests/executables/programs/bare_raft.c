@@ -48,6 +48,10 @@ static long call(long number, long a, long b, long c, long address, long address
 }
 #define CALL(name, a, b, c) call(SYS_##name, (long)(a), (long)(b), (long)(c), 0, 0)
 
+static void require(int has_worked) {
+    if (!has_worked) CALL(exit_group, 1, 0, 0);
+}
+
 /* Compilers call these two for assignments of structs. */
 void *memcpy(void *target, const void *source, size_t size) {
     for (size_t i = 0; i < size; i++) ((volatile char *)target)[i] = ((const char *)source)[i];
@@ -136,19 +140,21 @@ static unsigned checksum_of(const struct record *r) { return hash(&r->term, size
 static void write_record(int index) {
     struct record r = {0, term, vote, index, entries[index]};
     r.checksum = checksum_of(&r);
-    CALL(write, journal, &r, sizeof r);
+    require(CALL(write, journal, &r, sizeof r) == sizeof r);
 }
 
-static void sync_journal(void) { CALL(fsync, journal, 0, 0); }
+static void sync_journal(void) { require(CALL(fsync, journal, 0, 0) == 0); }
 
 static void recover(void) {
     journal = CALL(open, "journal", O_CREAT | O_RDWR, 0600);
+    require(journal >= 0);
     CALL(fsync, CALL(open, ".", O_RDONLY, 0), 0, 0);
-    long size = 0;
-    for (struct record r; CALL(read, journal, &r, sizeof r) == sizeof r && r.checksum == checksum_of(&r); size += sizeof r) {
+    long size = 0, count;
+    for (struct record r; (count = CALL(read, journal, &r, sizeof r)) == sizeof r && r.checksum == checksum_of(&r); size += sizeof r) {
         term = r.term, vote = r.vote;
         if (r.index != 0) set_entry(r.index, &r.entry);
     }
+    require(count >= 0);
     CALL(ftruncate, journal, size, 0);
     CALL(lseek, journal, size, SEEK_SET);
     sync_journal();

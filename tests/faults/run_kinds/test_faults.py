@@ -16,7 +16,7 @@ EVIDENCE = {
     "sync-left": "sync of a part", "crash": CRASH, "pause": "pause NODE", "hang": "disk hangs", "stop": "stop NODE",
     "return": "stopped node started again", "fail": "write fails", "corrupt": "corrupt NODE",
     "corrupt-again": "several corruptions of one disk", "relapse": CRASH, "wipe": "wipe NODE", "unreadable": "disk NODE fail file",
-    "upgrade": "upgrade NODE", "replace": "member replaced",
+    "upgrade": "upgrade NODE", "replace": "member replaced", "fail-start": "node gets a file error",
     "interrupt": "recovery interrupted", "interrupt-writes": CRASH, "tear-again": "tear NODE write",
     "client-target": "command refused", "client-forget": "session opened", "client-pause": "clients pause",
     "change": "reconfigure", "operator-target": "change refused", "transfer": "transfer SOURCE -> NODE",
@@ -35,6 +35,7 @@ EVIDENCE = {
 LACKS = {
     "leave and join": ("replace", "library store executable"),
     "decoded messages": ("round-rival crash-voter crash-rivals-voter", "library store"),
+    "a launch after the start": ("fail-start", "library store"),
     "a second build": ("upgrade", "library store executable"),
     "HOST_WIPES and HOST_LASTING_ERRORS": ("wipe unreadable", "library store executable"),
     "HOST_DISCONNECTS, HOST_SHUTDOWNS and HOST_TASKS": ("reset shutdown final-shutdown stall", "library store"),

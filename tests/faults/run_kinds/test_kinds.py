@@ -9,14 +9,14 @@ from support import ROOT
 from support.simulator import BUDGET_FACTOR
 
 FIXED = ["calm", "lossy", "split", "crashy"]
-COMMON = FIXED + ["swarm", "reads", "changes", "load", "independent", "moves", "warm-up", "late-warm-up", "absence"]
+COMMON = FIXED + ["swarm", "reads", "changes", "load", "independent", "moves", "warm-up", "late-warm-up", "absence", "slow-links"]
 OF_STORES = ["rounds", "pairs", "fill", "hot-key"]
 KINDS = {
     "hosted:raft": COMMON + ["large-snapshot"],
     "hosted:raft --level 1": ["moves", "rounds", "pairs"],
     "hosted:raft --level 0": ["moves", "rounds", "pairs"],
     "./kv_store.so": COMMON + OF_STORES,
-    "server/sample.server": COMMON + OF_STORES + ["silence", "long-outage"],
+    "server/sample.server": COMMON + OF_STORES + ["silence", "long-outage", "disk-errors"],
     "members/sample.server": ["replacement"],
 }
 MEAN_SEEDS = 6  # Every kind reaches its aim in more than one of so many seeds.

@@ -52,8 +52,10 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);
     in->calls.origin = node_index_origin(c->impl);
-    /* An upgrade may add this flag, and so may a trial (node_redeclared.h). */
+    /* An upgrade may add this flag, and so may a trial (node_redeclared.h). An executable's supervisor
+     * sees how it has ended, so no text of a panic decides. */
     in->calls.handles_errors =
+        !node_runtime(c->impl)->is_supervised &&
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
     in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;
@@ -65,7 +67,8 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
                                 .has_linux_timers = config->tcp_timers != 0,
                                 .stalls_at_all_calls = config->stall_calls != 0,
                                 .has_linux_dials = config->dial_model != 0,
-                                .has_linux_kernel = config->kernel_model != 0};
+                                .has_linux_kernel = config->kernel_model != 0,
+                                .counts_blocks = config->space_model != 0};
     in->calls.host.has_linux_tcp = config->tcp_model != TCP_SIMPLE && host_has_tcp(impl);
     in->calls.read_allowance = config->byte_us != 0 ? read_allowance(in) : UINT64_MAX;
     files_set_model(
@@ -77,6 +80,7 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
             .has_pages = library_is_threaded(impl),
             .has_range_syncs = config->range_syncs != 0,
             .has_memory = config->kernel_model != 0 && !node_requires(c->impl, HOST_NO_POWER_LOSS),
+            .counts_blocks = config->space_model != 0,
             .directory_order = files_directory_order(config->directory_order, options->self)});
     in->clock_us = cluster_node_us(c, options->self);
     in->wall_offset_us = cluster_wall_offset_us(c, options->self);

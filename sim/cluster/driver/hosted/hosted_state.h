@@ -19,7 +19,7 @@ struct hosted_node {
     bool is_new;              /* It has started on an empty disk. */
     uint32_t crash_call;      /* It crashes before this file call from now on, from 1; 0: no. */
     bool crashes_in_recovery; /* That crash is cancelled when its recovery ends. */
-    bool has_had_timer;
+    bool has_had_timer, has_had_file_error;
     uint64_t timer_due_us;  /* The timer in the queue, on its own clock; UINT64_MAX: none. */
     uint64_t install_index; /* The snapshot of its last slow restore. */
     uint32_t install_count; /* The different ones in the liveness phase. */

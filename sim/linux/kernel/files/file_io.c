@@ -4,6 +4,7 @@
 #include "io_vectors.h"
 #include "linux/kernel/call_result.h"
 #include "linux/kernel/events/readiness.h"
+#include "page_cache.h"
 
 #include <fcntl.h>
 #include <stdlib.h>
@@ -150,13 +151,19 @@ REPLACES ssize_t writev(int descriptor, const struct iovec *parts, int count) {
 
 /* ---- offsets ---- */
 
-/* Holes are not reported, which POSIX allows: the only one is at the end of the file. */
+/* Without blocks, the only hole is at the end of the file, which POSIX allows. */
+static long seek_extent(const struct description *d, off_t offset, int whence, long size) {
+    if (offset < 0 || offset >= size) return -ENXIO;
+    if (kernel_blocks() == NULL) return whence == SEEK_DATA ? offset : size;
+    page_cache_write_back();
+    if (whence == SEEK_HOLE) return (long)kernel_blocks()->next_hole(d->file, (uint64_t)offset);
+    const long data = (long)kernel_hooks.next_data(d->file, (uint64_t)offset);
+    return data < size ? data : -ENXIO;
+}
+
 static long seek_target(const struct description *d, off_t offset, int whence) {
     const long size = d->kind == DESCRIPTION_FILE ? kernel_host->size(kernel_host, d->file) : 0;
-    if (whence == SEEK_DATA || whence == SEEK_HOLE) {
-        if (offset < 0 || offset >= size) return -ENXIO;
-        return whence == SEEK_DATA ? offset : size;
-    }
+    if (whence == SEEK_DATA || whence == SEEK_HOLE) return seek_extent(d, offset, whence, size);
     if (whence != SEEK_SET && whence != SEEK_CUR && whence != SEEK_END) return -EINVAL;
     const long base = whence == SEEK_SET ? 0 : whence == SEEK_CUR ? (long)d->offset : size;
     long target;
@@ -247,15 +254,21 @@ REPLACES int truncate(const char *name, off_t size) {
 }
 REPLACES_ALSO(truncate, truncate64);
 
-/* The simulated disk reserves no space beyond the end of a file. Like many file systems, it refuses
- * the modes that punch holes or move data. */
+/* Like many file systems, the disk refuses the modes that punch holes or move data. The call of host.h
+ * reserves a whole file, and nothing beyond its end. */
 static int allocate(int descriptor, int mode, off_t offset, off_t size) {
     const struct description *d = description_of(descriptor);
     if (d != NULL && (offset < 0 || size <= 0)) return -EINVAL;
     if (d == NULL || !description_is_writable(d)) return -EBADF;
     if (d->kind != DESCRIPTION_FILE) return -ENODEV;
-    if (mode != 0) return mode == FALLOC_FL_KEEP_SIZE ? 0 : -EOPNOTSUPP;
-    return kernel_host->allocate(kernel_host, d->file, (uint64_t)offset + (uint64_t)size);
+    if (mode != 0 && mode != FALLOC_FL_KEEP_SIZE) return -EOPNOTSUPP;
+    const uint64_t end = (uint64_t)offset + (uint64_t)size;
+    if (kernel_blocks() == NULL)
+        return mode == 0 ? kernel_host->allocate(kernel_host, d->file, end) : 0;
+    const int error = kernel_blocks()->reserve(d->file, (uint64_t)offset, end);
+    if (error < 0 || mode != 0 || end <= (uint64_t)kernel_host->size(kernel_host, d->file))
+        return error;
+    return kernel_host->truncate(kernel_host, d->file, end);
 }
 
 REPLACES int fallocate(int descriptor, int mode, off_t offset, off_t size) {

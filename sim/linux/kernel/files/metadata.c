@@ -19,6 +19,11 @@ enum { BLOCK = 4096, DISK_BLOCKS = 1 << 24 /* 64 GiB */, NAMES_MAX = 1024 };
 
 /* ---- files ---- */
 
+static uint64_t count_blocks(const struct host_stat *status) {
+    if (kernel_blocks() == NULL) return (status->size + BLOCK - 1) / BLOCK;
+    return kernel_blocks()->count_blocks(status->id);
+}
+
 static struct stat from_host(const struct host_stat *status) {
     struct stat out = {.st_dev = makedev(8, 0),
                        .st_ino = status->id,
@@ -28,7 +33,7 @@ static struct stat from_host(const struct host_stat *status) {
                        .st_gid = IDENTITY_USER,
                        .st_size = (off_t)status->size,
                        .st_blksize = BLOCK,
-                       .st_blocks = (blkcnt_t)((status->size + BLOCK - 1) / BLOCK * (BLOCK / 512))};
+                       .st_blocks = (blkcnt_t)(count_blocks(status) * (BLOCK / 512))};
     attributes_add(&out);
     return out;
 }
@@ -157,47 +162,58 @@ REPLACES ssize_t readlink(const char *name, char *out, size_t size) {
 }
 REPLACES_ALSO(readlink, __readlink_chk);
 
-/* ---- the file system: it claims to be a large, empty ext4, so that no store refuses to start ---- */
+/* ---- the file system: it claims to be a large ext4, so that no store refuses to start ---- */
 
-static const struct statfs file_system = {.f_type = EXT4_SUPER_MAGIC,
-                                          .f_bsize = BLOCK,
-                                          .f_frsize = BLOCK,
-                                          .f_blocks = DISK_BLOCKS,
-                                          .f_bfree = DISK_BLOCKS,
-                                          .f_bavail = DISK_BLOCKS,
-                                          .f_files = NAMES_MAX,
-                                          .f_ffree = NAMES_MAX,
-                                          .f_namelen = PATH_LENGTH_MAX};
-static const struct statvfs posix_file_system = {.f_bsize = BLOCK,
-                                                 .f_frsize = BLOCK,
-                                                 .f_blocks = DISK_BLOCKS,
-                                                 .f_bfree = DISK_BLOCKS,
-                                                 .f_bavail = DISK_BLOCKS,
-                                                 .f_files = NAMES_MAX,
-                                                 .f_ffree = NAMES_MAX,
-                                                 .f_favail = NAMES_MAX,
-                                                 .f_namemax = PATH_LENGTH_MAX};
+static uint64_t count_free_blocks(void) {
+    return kernel_blocks() != NULL ? kernel_blocks()->count_free_blocks() : DISK_BLOCKS;
+}
+
+static struct statfs file_system(void) {
+    const uint64_t free_blocks = count_free_blocks();
+    return (struct statfs){.f_type = EXT4_SUPER_MAGIC,
+                           .f_bsize = BLOCK,
+                           .f_frsize = BLOCK,
+                           .f_blocks = DISK_BLOCKS,
+                           .f_bfree = free_blocks,
+                           .f_bavail = free_blocks,
+                           .f_files = NAMES_MAX,
+                           .f_ffree = NAMES_MAX,
+                           .f_namelen = PATH_LENGTH_MAX};
+}
+
+static struct statvfs posix_file_system(void) {
+    const uint64_t free_blocks = count_free_blocks();
+    return (struct statvfs){.f_bsize = BLOCK,
+                            .f_frsize = BLOCK,
+                            .f_blocks = DISK_BLOCKS,
+                            .f_bfree = free_blocks,
+                            .f_bavail = free_blocks,
+                            .f_files = NAMES_MAX,
+                            .f_ffree = NAMES_MAX,
+                            .f_favail = NAMES_MAX,
+                            .f_namemax = PATH_LENGTH_MAX};
+}
 
 REPLACES int statfs(const char *name, struct statfs *out) {
-    *out = file_system;
+    *out = file_system();
     return access(name, F_OK);
 }
 REPLACES_ALSO(statfs, statfs64);
 
 REPLACES int fstatfs(int descriptor, struct statfs *out) {
-    *out = file_system;
+    *out = file_system();
     return faccessat(descriptor, "", F_OK, AT_EMPTY_PATH);
 }
 REPLACES_ALSO(fstatfs, fstatfs64);
 
 REPLACES int statvfs(const char *name, struct statvfs *out) {
-    *out = posix_file_system;
+    *out = posix_file_system();
     return access(name, F_OK);
 }
 REPLACES_ALSO(statvfs, statvfs64);
 
 REPLACES int fstatvfs(int descriptor, struct statvfs *out) {
-    *out = posix_file_system;
+    *out = posix_file_system();
     return faccessat(descriptor, "", F_OK, AT_EMPTY_PATH);
 }
 REPLACES_ALSO(fstatvfs, fstatvfs64);

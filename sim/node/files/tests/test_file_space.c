@@ -95,3 +95,66 @@ Test(file_space, writes_to_memory_make_no_other_write_durable) {
     files_crash(f, files_last(f), 0);
     cr_expect_str_eq(files_lost(f), "the directory entry \"m\"; a bytes 0..1; the files in memory");
 }
+
+static void count_blocks(void) {
+    create_disk();
+    files_set_model(f, (struct files_model){.has_memory = true, .counts_blocks = true});
+}
+
+static void fill(uint32_t free_bytes) {
+    files_set_free(f, free_bytes);
+    files_set_full(f, true);
+}
+
+static uint64_t blocks_of_file(void) {
+    struct host_stat status;
+    files_fstat(f, file, &status);
+    return files_count_blocks(f, status.id);
+}
+
+TestSuite(file_blocks, .init = count_blocks, .fini = free_disk);
+
+Test(file_blocks, reservations_merge_and_end_with_a_truncation) {
+    static const struct {
+        uint64_t first, end, blocks;
+    } steps[] = {{4, 6, 2}, {8, 9, 3}, {0, 1, 4}, {5, 8, 6}, {4, 9, 6}, {0, 10, 10}};
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        cr_assert_eq(
+            files_reserve(f, file, steps[i].first * FILES_BLOCK, steps[i].end * FILES_BLOCK), 0);
+        cr_expect_eq(blocks_of_file(), steps[i].blocks, "step %zu", i);
+    }
+    cr_assert_eq(files_pwrite(f, file, "x", 1, UINT64_C(3) * FILES_BLOCK), 1);
+    cr_expect_eq(blocks_of_file(), 10);
+    cr_assert_eq(files_truncate(f, file, FILES_BLOCK + 1), 0);
+    cr_expect_eq(blocks_of_file(), 2);
+    cr_assert_eq(files_truncate(f, file, 0), 0);
+    cr_expect_eq(blocks_of_file(), 0);
+    cr_expect_eq(files_reserve(f, file, 0, FILES_SIZE_MAX + 1), -EFBIG);
+}
+
+Test(file_blocks, an_allocation_takes_all_its_blocks_or_none) {
+    fill(2 * FILES_BLOCK);
+    cr_expect_eq(files_allocate(f, file, 2 * FILES_BLOCK + 1), -ENOSPC);
+    cr_expect_eq(files_size(f, file), 0);
+    cr_expect_eq(files_allocate(f, file, UINT64_C(2) * FILES_BLOCK), 0);
+    cr_expect_eq(files_count_free_blocks(f), 0);
+    cr_expect_eq(files_pwrite(f, file, "xy", 2, 2 * FILES_BLOCK - 1), 1);
+}
+
+Test(file_blocks, a_directory_needs_a_block_and_a_file_any_free_byte) {
+    fill(0);
+    cr_expect_eq(files_open(f, "b", HOST_CREATE), -ENOSPC);
+    fill(FILES_BLOCK - 1);
+    cr_expect_gt(files_open(f, "b", HOST_CREATE), 0);
+    cr_expect_eq(files_mkdir(f, "c"), -ENOSPC);
+    fill(FILES_BLOCK);
+    cr_expect_eq(files_mkdir(f, "c"), 0);
+    cr_expect_eq(files_count_free_blocks(f), 0);
+}
+
+Test(file_blocks, files_in_memory_take_no_block_of_the_disk) {
+    const int in_memory = create_in_memory();
+    fill(FILES_BLOCK);
+    cr_expect_eq(files_allocate(f, in_memory, FAR), 0);
+    cr_expect_eq(files_count_free_blocks(f), 1);
+}

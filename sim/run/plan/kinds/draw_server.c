@@ -30,8 +30,7 @@ void draw_silence(struct draw *d) {
     draw_swarm_faults(d);
     const bool is_only_fault = coin(d);
     if (is_only_fault) {
-        profile_uniform(d->probabilities);
-        draw_rate(d, CHOICE_CLIENT_READ);
+        draw_no_faults(d);
         set_percent(d, CHOICE_LIVE_QUORUM, 0);
         set_percent(d, CHOICE_STALL, 0);
     }
@@ -49,10 +48,8 @@ void draw_replacement(struct draw *d) {
     struct cluster_config *config = d->config;
     draw_swarm_faults(d);
     if (coin(d)) {
-        profile_uniform(d->probabilities);
-        draw_rate(d, CHOICE_CLIENT_READ);
+        draw_no_faults(d);
         set_percent(d, CHOICE_VICTIM, 30);
-        config->slack_us = 0;
     }
     set_percent(d, CHOICE_CORRUPT, 0);
     set_percent(d, CHOICE_STOP, 0);
@@ -61,4 +58,18 @@ void draw_replacement(struct draw *d) {
     limit(&config->fault_us, 50 * MS);
     config->client_us = scaled(d, 15 * MS, 60 * MS);
     if (config->nodes < PLAN_USUAL_NODES) config->nodes = profile_usual_nodes(d->request);
+}
+
+/* A restart revives a server whose thread has died of an error, so some seeds have no crash. In the others, the
+ * crashes lead to the starts at which a server reads its files. */
+void draw_disk_errors(struct draw *d) {
+    draw_swarm_faults(d);
+    if (between(d, 0, 3) != 0) {
+        draw_no_faults(d);
+        set_percent(d, CHOICE_CRASH, coin(d) ? between(d, 5, 20) : 0);
+        set_percent(d, CHOICE_INTERRUPT, 0);
+        set_percent(d, CHOICE_LIVE_QUORUM, 20);
+    }
+    d->config->file_errors = 1;
+    set_percent(d, CHOICE_FAIL, scaled(d, 3, 12));
 }

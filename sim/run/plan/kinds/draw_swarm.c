@@ -85,6 +85,12 @@ void draw_swarm_faults(struct draw *d) {
     draw_rare_faults(d);
 }
 
+void draw_no_faults(struct draw *d) {
+    profile_uniform(d->probabilities);
+    draw_rate(d, CHOICE_CLIENT_READ);
+    d->config->slack_us = 0;
+}
+
 /* ---- what only some nodes get ---- */
 
 /* Each command makes a leader send, and often restarts its timer, which hides one that would send no

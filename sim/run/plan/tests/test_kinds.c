@@ -8,7 +8,8 @@
 
 enum { SEEDS = 20000 };
 
-static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS}, without_snapshots;
+static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS | HOST_FILE_ERRORS},
+                              without_snapshots;
 
 /* Every kind suits this request at the levels 0 and 1. */
 static struct profile_request request_at(enum level level) {
@@ -16,6 +17,7 @@ static struct profile_request request_at(enum level level) {
     static struct node_impl impl;
     facts = hosted_facts;
     facts.workload = WORKLOAD_KEY_VALUE;
+    facts.runtime = RUNTIME_EXECUTABLE;
     facts.has_tcp = true;
     facts.replaces_members = true;
     impl = node_raft;

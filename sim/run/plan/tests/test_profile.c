@@ -347,6 +347,8 @@ Test(profile, swarm_moves_every_limit) {
                                         "stall-calls",
                                         "dial-model",
                                         "kernel-model",
+                                        "space-model",
+                                        "fast-links",
                                         "final-requests"};
     struct profile_request r = request(PROFILE_SWARM, 3, 5);
     r.has_node_seed = true;

@@ -336,7 +336,9 @@ Test(artefact, any_bytes_give_a_valid_configuration) {
                                         "pause-model",
                                         "stall-calls",
                                         "dial-model",
-                                        "kernel-model"};
+                                        "kernel-model",
+                                        "space-model",
+                                        "fast-links"};
     for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
         bool is_fixed = false;
         for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)

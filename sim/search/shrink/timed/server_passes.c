@@ -66,7 +66,7 @@ enum { MINOR_CLASSES = (1 << CLASS_READS) - 1 }; /* A failure seldom needs them.
 static enum statement_class class_of(const struct shrinker *k, size_t i) {
     static const char *const timing[] = {"election-timeout", "latency",    "sync-time",
                                          "node-seed",        "dial-model", "kernel-model",
-                                         "client",           "down-max"};
+                                         "client",           "down-max",   "fast-links"};
     const struct statement *s = &k->scenario.statements[i];
     for (size_t j = 0; j < sizeof timing / sizeof timing[0]; j++)
         if (shrink_is_setting(k, s, timing[j])) return CLASS_KEPT;

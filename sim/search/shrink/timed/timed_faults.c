@@ -131,7 +131,8 @@ static void note_delivery(struct conversion *v, const struct cluster *c, uint32_
                           const struct packet *p) {
     struct node_times *node = &v->nodes[p->target];
     const uint64_t now_us = c->clock_us, flight_us = now_us - v->packets[slot].at_us;
-    note_time(&v->fastest_packet_us, flight_us);
+    note_time(&v->fastest_packet_us,
+              flight_us << config_latency_shift(v->config, p->source, p->target));
     if (v->playing->form == FORM_DELIVER) v->playing->packet_hash = timed_deliveries_hash(p);
     if (flight_us == 0) node->affected_us = now_us;
     const bool was_down = !c->processes[p->target].is_alive || node->started_us == now_us;
@@ -330,7 +331,8 @@ static void note_place(const struct conversion *v, struct statement *stall) {
 static bool is_fault(const struct statement *s, const struct cluster_config *config) {
     if (s->form == FORM_SYNC_HANG) return s->time_us > s->clause_us + config->sync_us_min;
     if (s->form == FORM_DELAY_RESET) return s->time_us > s->clause_us + config->latency_us_min;
-    return s->form != FORM_DELAY_NEXT || s->time_us > config->latency_us_min;
+    return s->form != FORM_DELAY_NEXT ||
+           s->time_us > config->latency_us_min >> config_latency_shift(config, s->source, s->node);
 }
 
 void timed_faults_state(struct simulator *simulator, struct cluster_config *config,

@@ -1,0 +1,82 @@
+"""A server may exit over an error of its disk, but not continue without its consensus or its state."""
+
+import pytest
+
+RESTARTED = "the server exits after an error of its disk, and will be restarted"
+LOOP = "Server(int(sys.argv[1]), sys.argv[2], sys.argv[3:]).run()"
+LOAD = '            with open("state") as file:\n                self.term, self.vote, self.log = json.load(file)\n'
+# The process outlives an error, as it would if a thread of its own ran the consensus.
+LINGERS = (LOOP, f"try:\n    {LOOP}\nexcept OSError:\n    time.sleep(1e6)")
+CANNOT_RESTART = '            sys.exit("it cannot restart")\n'
+FORGETS = (LOAD, f"            try:\n    {LOAD.replace(chr(10), chr(10) + '    ', 1)}            except OSError:\n                pass\n")
+
+
+def write(sim, *statements):
+    head = ["cluster 3", "set file-errors on", "set space-model linux"]
+    (sim.work / "case.scn").write_text("\n".join([*head, *statements, "run 100ms", "liveness", ""]))
+
+
+SETUP = ["elect n1", "put n1 k1 v1", "run 100ms"]
+ERRORS = {
+    "sync": [*SETUP, "disk n3 fail sync", "put n1 k1 v2"],
+    "write": [*SETUP, "disk n1 fail write", "put n1 k1 v2"],
+    "full disk": [*SETUP, "disk n3 full", "put n1 k1 v2"],
+    "read at a restart": [*SETUP, "crash n3", "disk n3 fail read", "restart n3"],
+    "first sync": ["disk n1 fail sync", "elect n1"],
+}
+
+
+@pytest.mark.parametrize("error", ERRORS)
+def test_a_server_that_exits_is_restarted(sim, server, error):
+    write(sim, *ERRORS[error])
+    assert RESTARTED in sim.run(f"replay case.scn {server()} --trace").out
+
+
+def test_a_server_that_lingers_is_a_stall(sim, server):
+    write(sim, *ERRORS["sync"])
+    assert "waiting for clients; n3" in sim.run(f"replay case.scn {server(LINGERS)}", 3).text
+
+
+@pytest.mark.parametrize("ending, is_finding", [("os.abort()", False), ("os.kill(os.getpid(), 11)", True)])
+def test_only_an_invalid_access_is_no_decision_to_stop(sim, server, ending, is_finding):
+    write(sim, *ERRORS["sync"])
+    text = sim.run(f"replay case.scn {server((LOOP, LINGERS[1].replace('time.sleep(1e6)', ending)))}", int(is_finding)).text
+    assert ("SIGSEGV" in text) == is_finding
+
+
+def test_an_error_excuses_no_later_incarnation(sim, server):
+    write(sim, *ERRORS["sync"])
+    assert "it cannot restart" in sim.run(f"replay case.scn {server((LOAD, LOAD + CANNOT_RESTART))}", 1).text
+
+
+def test_a_server_may_exit_when_it_sees_that_its_disk_is_full(sim, server):
+    checks = ("    def save(self) -> None:\n", '    def save(self) -> None:\n        assert os.statvfs(".").f_bavail\n')
+    write(sim, *ERRORS["full disk"])
+    out = sim.run(f"replay case.scn {server(checks)} --trace").out
+    assert RESTARTED in out and "AssertionError" in out
+
+
+def test_the_error_of_a_read_is_kept_for_the_server(sim, server):
+    node, client = server(), sim.work / "sample/client.py"
+    client.write_text(client.read_text().replace('    ask(f"put', '    open("state").read()\n    ask(f"put'))
+    write(sim, *SETUP, "disk n1 fail read", "put n1 k1 v2", "expect result n1 k1 ok within 1s")
+    sim.run(f"replay case.scn {node}")
+
+
+@pytest.mark.parametrize("transport", [[], pytest.param(["tcp"], marks=pytest.mark.full)])
+def test_a_campaign_finds_a_server_that_lingers(sim, server, transport):
+    sim.search(f"{server(*transport, LINGERS)} --nodes 3 --profile disk-errors --set stall-limit=10", "progress/*", 2)
+
+
+@pytest.mark.full
+def test_a_campaign_finds_a_server_that_takes_an_unreadable_file_for_a_missing_one(sim, server):
+    sim.search(f"{server(FORGETS)} --nodes 3 --profile disk-errors",
+               "monotonic/* or log-retention/* or leader-completeness/*", 4)
+
+
+def test_a_description_can_rule_the_errors_out(sim, server):
+    node = server(LINGERS)
+    assert "needs file-errors other than off" in sim.run(f"run {node} --profile disk-errors --set file-errors=off", 2).err
+    sim.shell("sed -i '/^election-timeout/a requires = no-file-errors' sample/sample.server")
+    assert "needs an executable that allows file errors" in sim.run(f"run {node} --profile disk-errors", 2).err
+    assert "file-errors" in sim.json(f"run {node} --nodes 3 --seed 1 --profile crashy --steps 20").summary["faults_off"]
