@@ -135,7 +135,7 @@ static void note_exemptions(struct verdict *v, const struct case_counts *counts,
         const uint64_t cases = case_count_of(counts, m);
         const struct exempted_cases exempted =
             exemption_cases_of(&counts->exemptions, m, EFFECT_SAFE);
-        if (cases < CASES_MIN || exempted.count < cases / 100 * PERCENT_MIN) continue;
+        if (cases < CASES_MIN || exempted.count * 100 < cases * PERCENT_MIN) continue;
         char detail[LIST_SIZE] = " (see -v)";
         if (names_all)
             snprintf(detail, sizeof detail, ", most often by %s; see 'raftsim list exemptions'",
