@@ -120,6 +120,9 @@ static const struct pairs pre_votes[] = {
     {"A pre-vote for a stale log may rest on a state that a deferred status hides.", "pre-vote/too-few-pre-votes", LEGAL,
      "level 3 tasks deferred-status; elect n1; n12: append 1, store; n3: pre-candidate, send n2; [|n3: defer|n2: defer]; "
      "n2 from n3: pre-vote n3; n3 from n2: term 2, vote n3"},
+    {"A pre-candidate whose log has grown may have asked with the longer log.", "pre-vote/too-few-pre-votes", LEGAL,
+     "level 3; elect n1 by n12; n12: append 1, store; n3: term 1, pre-candidate; n3: [|append 1, store,] send n2; "
+     "n2 from n3: pre-vote n3; n3 from n2: term 2, vote n3"},
     {"A blocked node may have asked in a term that its view does not show.", LEGAL, "pre-vote/too-few-pre-votes",
      "level 3; n1: [term 1, pre-candidate, send n2, block; n2 from n1: pre-vote n1 in 1; sync n1|send n2; "
      "n2 from n1: pre-vote n1 in 1; n1: term 1, pre-candidate]; n1 from n2: term 2, vote n1"},

@@ -406,6 +406,39 @@ Test(configuration, late_apply, .init = open_world_that_applies) {
     EXPECT_PASS();
 }
 
+static void open_world_that_checks_quorum(void) {
+    open_world_with(NODE_APPLIES_MEMBERS | NODE_HAS_CHECK_QUORUM);
+}
+
+static void leads_alone(struct world *w, uint32_t timeouts) {
+    struct cluster *c = w->cluster;
+    const uint64_t end_us = c->clock_us + (uint64_t)timeouts * c->config.election_us_max;
+    while (!w->is_over && c->clock_us < end_us) {
+        c->clock_us = c->processes[1].timer_at_us;
+        scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
+        performs(w, (struct action){.type = ACTION_TIMER, .node = 1});
+    }
+}
+
+enum { APPLIES_LATE, APPLIES_NOTHING };
+/* n1 has committed the configuration at 3/1. The step that applies it changes nothing in the view. */
+static void run_isolated(struct world *w, uint32_t variant) {
+    w->cluster->config.check_quorum = CONFIG_OPTION_ALL;
+    begin_change(w, voters(FOUR));
+    scripts[1].effects.timer = NODE_TIMER_HEARTBEAT;
+    shows_commit(w, 1, 3);
+    hears(w, 1, 2);
+    leads_alone(w, 1);
+    if (variant == APPLIES_LATE) scripts[1].effects.apply_from = scripts[1].effects.apply_to = 3;
+    steps(w, 1);
+    leads_alone(w, 2);
+}
+
+Test(configuration, restarts_check_quorum_when_applied, .init = open_world_that_checks_quorum) {
+    PASSES_WITH(check_bit(CHECK_CHECK_QUORUM), 3, run_isolated, APPLIES_LATE);
+    FAILS_ALONE(3, run_isolated, APPLIES_NOTHING, "check-quorum/leads-without-quorum");
+}
+
 enum { USES_DURABLE_MEMBERS, USES_UNKNOWN_MEMBERS, ASKS_WITH_DURABLE_MEMBERS };
 /* n2 has the configuration at 3/1 in memory, and acts on the one before. */
 static void run_stored(struct world *w, uint32_t variant) {

@@ -77,6 +77,9 @@ static const struct pairs reads[] = {
      "leader-lease/used-after-transfer", LEGAL,
      TIMED_LEASES PROMISED "n3 hears n1: term 2, vote n3, store; [|elect n1 in 3]; n1 read: send n2; n2 from n1: send n1; "
      "n1 from n2: serve by-lease"},
+    {"A packet of the leader confirms no read that began after it was sent.", "read-quorum/follower-not-confirmed", LEGAL,
+     "level 3 reads forwards; " SETTLED "n1: send n2; n2 read:; n1: send n3; n3 from n1: send n1; n1 from n3: [|send n2]; "
+     "n2 from n1: serve"},
     {"A read index covers all that was acknowledged before the read began (D 6.4).", "linearizable-reads/old-read-index", LEGAL,
      "level 0 reads[ read-indexes|]; n1 propose c1: apply 2 c1, reply c1; n1 read: serve at [1|2|0]"},
     {"A leader ends a read within four election timeouts while it removes a voter.", "read-completion/dropped-by-removal", LEGAL,
