@@ -29,7 +29,8 @@ CONTENTS = {
     "Reference": ["scenarios/README.md", "docs/reference/*.md", "include/README.md"],
     "Generated reference": [f"{site_reference.DIRECTORY}/*.md"],
     "Evidence": ["adapters/tables/*.md", "docs/evidence/*.md"],
-    "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "sim/*/README.md", "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],
+    "Contributing": ["CONTRIBUTING.md", "ARCHITECTURE.md", "sim/README.md", "sim/*/README.md", "sim/check/properties/*/README.md",
+                     "sim/search/*/README.md", "tests/README.md", "docs/contributing/*.md", "CHANGELOG.md"],
 }
 FENCE = re.compile(r"(?ms)^( *)```(\w*)[^\n]*\n(.*?)^ *```$")
 # A link whose text may contain code, or else code.
