@@ -54,7 +54,8 @@ void verdict_add_warning(struct verdict *v, enum exit_code strict_code, const ch
 void verdict_note(struct verdict *v, const char *format, ...) {
     va_list args;
     va_start(args, format);
-    v->notes = exit_if_null(realloc(v->notes, (v->note_count + 1) * sizeof *v->notes));
+    v->notes =
+        (char **)exit_if_null(realloc((void *)v->notes, (v->note_count + 1) * sizeof *v->notes));
     v->notes[v->note_count++] = format_text(format, args);
     va_end(args);
 }
@@ -198,6 +199,6 @@ void verdict_free(struct verdict *v) {
     for (size_t i = 0; i < v->notice_count; i++) free(v->notices[i].text);
     free(v->notices);
     for (size_t i = 0; i < v->note_count; i++) free(v->notes[i]);
-    free(v->notes);
+    free((void *)v->notes);
     claims_free(&v->claims);
 }
