@@ -57,7 +57,8 @@ echo 'progress/* | deaf | stall.scn' >known
 : >log
 expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known
 equal "$(logged end)" 5 "runs to the limit"
-expect 0 "0 failed, 5 known" "$@" --seeds 1..5 --known known
+expect 3 "0 failed, 5 known" "$@" --seeds 1..5 --known known --warnings-as-errors
+prints "every run ended early"
 equal "$(logged end)" 6 "runs to the limit"
 DEAF=150
 expect 2 "stale entry" "$@" --seeds 1..1 --known known --warnings-as-errors

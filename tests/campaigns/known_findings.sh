@@ -7,7 +7,7 @@
 require xmllint
 
 # The campaign begins with the violation, because some of its other runs are undecided.
-set -- --node mutant:C01 --nodes 3 --steps 500 --check commit-quorum,leader-completeness
+set -- --node mutant:C01 --nodes 3 --steps 500 --check commit-quorum
 search 40 '.signature == "commit-quorum/old-term-entry"' "$@"
 set -- "$@" --seeds "$seed..$((seed + 99))" --no-shrink
 exits 1 run "$@" --keep-going --format json

@@ -40,5 +40,5 @@ build_node solution_part_c third.so
 expect 0 "not checked: snapshots (part D)" run --node ./third.so "$@"
 build_node solution_part_b first.so
 expect 0 "not checked: crashes (part C), snapshots (part D)" run --node ./first.so "$@"
-expect 0 "not checked: commands (part B), crashes (part C), snapshots (part D)" run --node ./first.so "$@" --set client=0
+expect 0 "; commands (part B), crashes (part C), snapshots (part D)" run --node ./first.so "$@" --set client=0
 finish

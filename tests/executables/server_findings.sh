@@ -22,12 +22,13 @@ sed -i '1i voters = 1' 'my server/sample.server'
 exits 0 run --node 'my server/sample.server' --nodes 3 --seeds 1..3 --steps 20 --coverage -j 1
 grep -q 'nodes left out  *never' out || fail 'a node is left out of the liveness phase'
 
+# This store does not look at the results of its writes.
 program correct "$programs/store.c"
 program unsynced "$programs/store.c" -Dfsync=isatty
 program racing "$programs/store.c" -DRACE
 program ticking "$programs/store.c" -DTICKS
 for name in correct unsynced racing ticking; do
-    printf '%s\n' "server = ./$name" "client = ./$name client" 'election-timeout = 1s' >$name.server
+    printf '%s\n' "server = ./$name" "client = ./$name client" 'election-timeout = 1s' 'requires = no-file-errors' >$name.server
 done
 
 expect 0 '4 passed' run --node correct.server --nodes 1 --seeds 1..4 --steps 300 --check-determinism -j 1

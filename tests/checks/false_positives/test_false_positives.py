@@ -6,7 +6,7 @@ from support import IS_FULL
 
 SCALE = 10 if IS_FULL else 1
 # These kinds of run do not suit a node of node.h. The topic run_kinds runs them.
-OF_OTHER_NODES = {"rounds", "pairs", "fill", "hot-key", "silence", "long-outage", "large-snapshot", "replacement"}
+OF_OTHER_NODES = {"rounds", "pairs", "fill", "hot-key", "silence", "long-outage", "large-snapshot", "replacement", "disk-errors"}
 
 
 @pytest.mark.parametrize("node", ["raft", "naive"])

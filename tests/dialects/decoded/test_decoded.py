@@ -41,7 +41,9 @@ def test_each_dialect_passes_or_is_named(sim):
 @pytest.mark.parametrize("dialect", DESIGNS)
 def test_a_finding_names_the_safe_design(sim, dialect):
     pattern, words = DESIGNS[dialect]
-    signatures = judge(sim, 15 * BUDGET_FACTOR, [f"hosted:raft+{dialect}"])[f"hosted:raft+{dialect}"]
+    node = f"hosted:raft+{dialect}"
+    searches = (judge(sim, mean * BUDGET_FACTOR, [node])[node] for mean in (15, 100, 600))  # A relay seldom decides a commit.
+    signatures = next(filter(None, searches), [])
     assert signatures
     for signature in signatures:
         assert re.fullmatch(pattern, signature)

@@ -6,9 +6,9 @@ import pytest
 from support.simulator import Simulator
 
 NODE = "--node sample/sample.server"
-QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "pairs", "silence"]
+QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "pairs", "silence", "disk-errors"]
 OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "warm-up", "late-warm-up", "absence", "fill", "hot-key",
-               "long-outage"]
+               "long-outage", "slow-links"]
 # These kinds need snapshots, or the operations leave and join.
 UNSUITABLE_KINDS = ["large-snapshot", "replacement"]
 

@@ -42,6 +42,8 @@ def reaches_aim(sim, options, kind):
 def test_a_kind_reaches_its_aim(sim, node, kind):
     if node.endswith(".server"):
         sim.run(f"new-node server {Path(node).parent}")
+    if node.endswith(".server") and kind == "load":  # The template has no snapshots, which only its decoder reveals.
+        sim.shell(f"sed -i '/^messages/d' {node}")
     if kind == "replacement":
         sim.shell(f"patch --strip=1 --directory=members --input='{ROOT}/tests/executables/programs/members.patch'")
         sim.shell("""sed -i 's/^operations.*/& leave join/; /^messages/d' members/sample.server &&
@@ -75,6 +77,12 @@ def test_an_executable_that_floods_the_network_has_a_short_warm_up(sim):
 """))
     summary = sim.json("run --node flood/sample.server --nodes 3 --profile absence --seed 1").summary
     assert summary["kinds"]["absence"]["runs"] == 1 and summary["sometimes"]["warm-up completed"] == 0
+
+
+def test_a_server_without_snapshots_misses_the_aim_that_needs_one(sim):
+    sim.run("new-node server plain")
+    load = sim.json("run --node plain/sample.server --nodes 3 --profile load --seed 1").summary["kinds"]["load"]
+    assert "snapshot installed" in load["aim"] and load["reached"] == 0
 
 
 def test_every_kind_is_tested(sim):

@@ -39,7 +39,8 @@ static node_id aimed(struct twin *t, uint32_t chosen) {
 static uint32_t victim(struct twin *t, enum choice_label label) {
     uint32_t chosen = answer(t, label);
     uint32_t id = chosen != 0 ? aimed(t, chosen) : 0;
-    return id != 0 && world->processes[id].is_alive ? id : 0;
+    if (id == 0 || !world->processes[id].is_alive) return 0;
+    return answer(t, CHOICE_ONE_FOLLOWER) != 0 && id == t->leader ? 0 : id;
 }
 
 static void read_partition(struct twin *t) {
@@ -264,7 +265,7 @@ Test(cluster, calm_ends_all_faults) {
             begin_run(quiet(n));
             harm(n);
             outside = kind == 0 ? 0 : kind == 1 ? ~(node_set)0 : (node_set)0xaaaaaaaaaaaaaaaa;
-            for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) forced[i] = 1;
+            for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) forced[i] = i != CHOICE_ONE_FOLLOWER;
             cluster_begin_liveness(world);
             check_core(n, expected_core(n));
             memset(asked, 0, sizeof asked);
@@ -282,6 +283,18 @@ Test(cluster, calm_ends_all_faults) {
             for (uint32_t i = 0; i < CHOICE_LABEL_COUNT; i++) cr_assert(asked[i] == 0);
             cr_assert(pending(EVENT_FAULT, 0) == 0);
         }
+}
+
+/* Goal: a run whose faults hit one follower keeps that follower and its leader in the live quorum.
+ * Method: every node is chosen to stay outside, which otherwise leaves out the lowest ones. */
+Test(cluster, calm_keeps_one_follower_and_its_leader) {
+    begin_run(quiet(3));
+    world->processes[1].view.role = NODE_LEADER;
+    crash_now(2);
+    outside = ~(node_set)0;
+    forced[CHOICE_ONE_FOLLOWER] = 1;
+    cluster_begin_liveness(world);
+    check_core(3, node_bit(1) | node_bit(2));
 }
 
 /* Makes a core of all three nodes settle. */
