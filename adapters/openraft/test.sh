@@ -6,7 +6,7 @@
 # shellcheck source=adapters/scripts/cargo_lib.sh
 . "$here/../scripts/cargo_lib.sh"
 reproduces "$node" "$here"/findings/*.scn
-expect 0 '5 passed' replay "$here"/*.scn --node "$node"
+expect 0 '6 passed' replay "$here"/*.scn --node "$node"
 expect 0 ' passed, 0 failed' run --node "$node" --known "$here/known.txt" --seeds 1..10 --check-determinism
 
 # The main branch is a workspace, whose crates inherit its version.
