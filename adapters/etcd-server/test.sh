@@ -1,6 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE [--full] - the findings are reproduced, those of 3.5.0 are fixed, and runs are deterministic. With --full, a
-# longer campaign passes, and 3.5.0 has its bugs, also as a checkout.
+# longer campaign passes, the bug of the watch also shows without raftsim, and 3.5.0 has its bugs, also as a checkout.
 # check-node: full
 # suite: full
 # shellcheck source=adapters/scripts/test_lib.sh
@@ -12,6 +12,11 @@ $is_full || exit 0
 
 campaign_passes 1..600
 older_findings_reproduce
+
+go -C "$here" build -o "$work/reproduce" ./reproduce
+code=0
+./reproduce || code=$?
+[ $code -eq 1 ] || fail "the standalone reproduction exits with $code"
 
 for directory in api client/pkg client/v2 client/v3 pkg raft server; do
     case $directory in client/v2) module=$directory@v2.305.0 ;; *) module=${directory%/v3}/v3@v3.5.0 ;; esac
