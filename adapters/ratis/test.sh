@@ -16,6 +16,6 @@ sed 's,findings/[a-z-]*\.scn,,' "$here/known.txt" >known.txt
 expect 0 ' passed, 0 failed' run --node "$node" --known known.txt --set stall-limit=8 --seeds 1..4 --check-determinism --no-shrink -j 1
 reproduces_alone 9
 fixed=$(build_version 3.3.0)
-expect 0 '1 passed' replay "$here/findings/heartbeat-match.scn" --node "$fixed" --expect pass
+expect 0 '2 passed' replay "$here"/findings/heartbeat-*.scn --node "$fixed" --expect pass
 ! "$here/build.sh" old --version 3.1.3 2>out || fail "3.1.3 was built"
 grep -F 'Ratis 3.1.3 is not supported' out || fail "$(cat out)"
