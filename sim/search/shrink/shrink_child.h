@@ -56,7 +56,7 @@ struct shrink_state {
     _Atomic bool is_searching; /* The replays are those of short_runs.h. */
     _Atomic bool is_continuing;  /* They are those of confirmation.h. */
     size_t length_first, length; /* Statements of the input or its recording, and now. */
-    size_t cost;                 /* The rank of the text; see cost_of() in shrink_child.c. */
+    size_t cost;                 /* The rank of the text; see session_cost(). */
     bool has_failure;
     /* Who is at fault if the recording does not repeat its run. */
     enum { EXPORT_REPEATS, EXPORT_FAULT_OF_NODE, EXPORT_FAULT_OF_SIMULATOR } export_fault;

@@ -280,7 +280,7 @@ bool confirmation_search(struct shrinker *k, const struct scenario *shrunk, stru
     if (has_outcomes && has_room) {
         k->failure = (struct signature){.is_found = true, .is_any_outcome = true, .known = known};
         k->original_faults = 0;
-        k->counts_packets = k->shows_elections = false;
+        k->options.counts_packets = k->options.shows_elections = false;
         p.read = find_read(&k->scenario, warning);
         warning->confirmation = try_variants(k, &p) ? CONFIRMED : CONFIRMATION_FAILED;
     }

@@ -10,6 +10,15 @@
 #include "run/scenario/scenario_play.h"
 #include "trial.h"
 
+/* Different options reach different local minima. */
+struct pass_options {
+    uint32_t voters_min;  /* A cluster of this many voters loses none. */
+    bool counts_packets;  /* Identify a packet by its position in flight, not by its origin. */
+    bool starts_forward;  /* Remove spans from the front first, and then from the back. */
+    bool shows_elections; /* No candidate may newly leave an election to the liveness phase. */
+    bool follows_leaders; /* Each timed candidate adapts to its run (timed_follow.h). */
+};
+
 struct shrinker {
     struct simulator *simulator;
     /* A correct implementation, or NULL. A candidate that fails there, too, is rejected, because it
@@ -33,15 +42,10 @@ struct shrinker {
     uint32_t failing_key;        /* That of the operations which its failure cites; 0: none. */
     bool hides_election; /* That phase ends with another leader or term than it began with. */
 
-    /* The caller chooses the strategy. Different strategies reach different local minima. */
-    bool counts_packets;   /* Identify a packet by its position in flight, not by its origin. */
-    bool starts_forward;   /* Remove spans from the front first, and then from the back. */
-    uint32_t voters_min;   /* A cluster of this many voters loses none. */
+    /* The caller sets these. */
+    struct pass_options options;
     bool keeps_odd_voters; /* An odd number of voters shrinks only by two at a time. */
-    bool shows_elections;  /* No candidate may newly leave an election to the liveness phase. */
-    bool follows_leaders;  /* Each timed candidate adapts to its run (timed_follow.h). */
-
-    bool keeps_options; /* No candidate may drop or change an option of the node. */
+    bool keeps_options;    /* No candidate may drop or change an option of the node. */
 
     /* The most timers that a candidate may fire without a statement (shrink_count_overdue()). There is no
      * limit until simplify_overdue_timers() sets one. */

@@ -77,8 +77,8 @@ static void drop_all(struct shrinker *k, size_t size_min, size_t parts_max, bool
 }
 
 static void drop_spans(struct shrinker *k) {
-    drop_all(k, 1, SIZE_MAX, k->starts_forward);
-    drop_all(k, 2, SIZE_MAX, !k->starts_forward);
+    drop_all(k, 1, SIZE_MAX, k->options.starts_forward);
+    drop_all(k, 2, SIZE_MAX, !k->options.starts_forward);
 }
 
 /* Runs each of the cheap passes once. Returns true if that has added timers. Their packets leave in another
@@ -115,7 +115,7 @@ void shrink_run(struct shrinker *k) {
     drop_pile_up(k);
     take_shortcuts(k);
     if (shrink_has_own_timers(k) && shrink_is_long(k))
-        drop_all(k, 1, COARSE_PARTS_MAX, k->starts_forward);
+        drop_all(k, 1, COARSE_PARTS_MAX, k->options.starts_forward);
     drop_kinds(k);
     if (is_costly_stall(k)) {
         drop_settings(k);

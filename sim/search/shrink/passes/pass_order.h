@@ -14,7 +14,7 @@
  *     annotate.c            renames nodes and operations, and adds a title and comments
  *
  * Each pass builds candidates and submits them to the shrinker (shrinker.h). The result is a local
- * minimum, so shrink_child.c runs several strategies and keeps the best result. */
+ * minimum, so strategy.h has several searches, and keeps the best result. */
 #ifndef PASS_ORDER_H
 #define PASS_ORDER_H
 

@@ -108,7 +108,7 @@ static size_t with_plain_beginning(struct shrinker *k, const void *context, size
     if ((promotes || removed != 0) && !may_change_voters(k)) return 0;
     if (promotes && shape->nodes == shape->voters) return 0;
     if (removed != 0 && (removed == leader || removed == lagging ||
-                         (uint32_t)shape->voters + promotes <= k->voters_min ||
+                         (uint32_t)shape->voters + promotes <= k->options.voters_min ||
                          is_named_from(&k->scenario, cut, removed)))
         return 0;
     struct statement *s = copy_without(k, shape->first, length);
@@ -163,7 +163,8 @@ static size_t without_two_voters(struct shrinker *k, const void *context, size_t
     const struct shape *shape = context;
     const node_id lower = (node_id)(1 + take_digit(&index, shape->voters));
     const node_id higher = (node_id)(1 + index);
-    if (lower >= higher || shape->voters < k->voters_min + 2 || !may_change_voters(k)) return 0;
+    if (lower >= higher || shape->voters < k->options.voters_min + 2 || !may_change_voters(k))
+        return 0;
     shrink_copy(k);
     simplify_remove_node(k, higher, true);
     simplify_remove_node(k, lower, true);

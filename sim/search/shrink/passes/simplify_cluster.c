@@ -56,7 +56,7 @@ void simplify_nodes(struct shrinker *k) {
     for (uint32_t id = (uint32_t)cluster->count + spares; id > 0; id--) {
         cluster = scenario_find(&k->scenario, FORM_CLUSTER);
         bool is_voter = id <= cluster->count;
-        if (is_voter && (cluster->count <= k->voters_min || cluster->count == 1)) continue;
+        if (is_voter && (cluster->count <= k->options.voters_min || cluster->count == 1)) continue;
         if (is_voter && k->keeps_odd_voters && cluster->count % 2 == 1) {
             for (node_id second = 1; second < id; second++)
                 if (drop_nodes(k, (node_id)id, true, second)) return;

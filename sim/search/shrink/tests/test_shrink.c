@@ -86,8 +86,8 @@ static size_t shrink_with_strategy(const struct allowance *b, int strategy) {
     struct scenario s;
     load(b->mutant, &s);
     k.trials.replays = 0;
-    k.counts_packets = strategy & 1;
-    k.starts_forward = strategy & 2;
+    k.options.counts_packets = strategy & 1;
+    k.options.starts_forward = strategy & 2;
     cr_assert(shrink_begin(&k, &faulty, &correct, &s, NULL, &unlimited), "%s does not fail",
               b->mutant);
     shrink_and_annotate(&k);

@@ -61,7 +61,7 @@ static bool begin(const char *text) {
     impl.name = "ticking";
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
-    k.voters_min = 3;
+    k.options.voters_min = 3;
     return shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited);
 }
 

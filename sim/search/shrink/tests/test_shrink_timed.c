@@ -45,7 +45,7 @@ static void begin(const char *text) {
     impl.name = "panicking";
     cr_assert(simulator_new(&simulator, &impl, CHECK_ALL));
     cr_assert(scenario_parse(text, strlen(text), &s, &errors), "%s", errors.items[0].text);
-    k.voters_min = 3;
+    k.options.voters_min = 3;
     cr_assert(shrink_begin(&k, &simulator, NULL, &s, NULL, &unlimited));
 }
 

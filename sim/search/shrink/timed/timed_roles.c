@@ -99,7 +99,7 @@ void timed_use_roles(struct shrinker *k) {
     enum { SEEDS = 3 };
     if (node_set_count(all_nodes(k)) == 1) return;
     use_sets(k);
-    k->follows_leaders = false;
+    k->options.follows_leaders = false;
     for (int i = 0; i < NAMES_MAX; i++) {
         const text_id name = scenario_add_text(&k->scenario, &"abcd"[i], 1);
         scenario_add_name(&k->scenario, &(struct statement){FORM_LET, .name = name});
