@@ -46,7 +46,7 @@ FORM(HEARTBEAT, DOES(HEARTBEAT), "heartbeat NODE", "heartbeat n1", "fire the hea
 FORM(ELECT, ACTION, "elect NODE", "elect n1",
      "make the node the leader, however the nodes start, in as many terms as it takes")
 FORM(TIMER, DOES(TIMER), "timer NODE", "timer n1", "fire the next timer, even if it does nothing",
-     .traits = TRAIT_EACH)
+     .traits = TRAIT_EACH, .effect = EFFECT_EVENT)
 FORM(SHUFFLE, DOES(SHUFFLE), "shuffle NODE COUNT", "shuffle n1 42",
      "run the tasks of the node's next event in the order that this seed selects",
      .traits = TRAIT_SCHEDULE | TRAIT_PREPARATION)
@@ -54,7 +54,7 @@ FORM(STALL, DOES(STALL), "stall NODE TIME [nth NTH] [in QUOTED]", "stall n1 5ms 
      "in the node's next event, put a task to sleep before the first lock, or the nth; with `in`, the next "
      "goroutine that locks in this function", .traits = TRAIT_SCHEDULE | TRAIT_PREPARATION)
 FORM(DELIVER, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] [nth NTH]", "deliver n1 -> n2 append",
-     "deliver the oldest packet on the link, or the nth")
+     "deliver the oldest packet on the link, or the nth", .effect = EFFECT_EVENT)
 FORM(DELIVER_LINK, DOES(DELIVER), "deliver SOURCE -> NODE [TYPE] all", "deliver n1 -> n2 all",
      "deliver all packets on the link")
 FORM(DELIVER_TO, DOES(DELIVER), "deliver to NODE", "deliver to n2", "deliver all packets to the node")
@@ -81,16 +81,17 @@ FORM(DELAY_NEXT, ACTION, "delay next SOURCE -> NODE TIME [nth NTH]", "delay next
      "give that packet at least this latency", .traits = TRAIT_TIMED | TRAIT_PLANNED_FAULT)
 FORM(DELAY_RESET, ACTION, "delay disconnect NODE until TIME", "delay disconnect n1 until 2s",
      "let the node learn only then that a crash or a start has reset a connection",
-     .traits = TRAIT_TIMED | TRAIT_PLANNED_FAULT)
+     .traits = TRAIT_UNTIL | TRAIT_TIMED | TRAIT_PLANNED_FAULT)
 FORM(DELAY_LINK, ACTION, "delay SOURCE -> NODE until TIME", "delay n1 -> n2 until 2s",
      "let no packet that leaves on the link from now on arrive before this time",
-     .traits = TRAIT_TIMED | TRAIT_PLANNED_FAULT)
+     .traits = TRAIT_UNTIL | TRAIT_TIMED | TRAIT_PLANNED_FAULT)
 FORM(HOLD, ACTION, "hold SOURCE -> NODE", "hold n1 -> n2",
      "delay the packets now on the link: `settle` leaves them for `deliver`")
 FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMAND [session SESSION] [serial COUNT]", "propose n1 \"x=1\" session s1",
-     "propose a command", .traits = TRAIT_REQUEST | TRAIT_AS_KV)
+     "propose a command", .traits = TRAIT_REQUEST | TRAIT_AS_KV, .effect = EFFECT_COMMAND)
 FORM(LOAD, ACTION, "load NODE COUNT", "load n1 2000",
-     "propose that many commands, settle after each, and take snapshots by `compact-after`", .traits = TRAIT_AS_KV)
+     "propose that many commands, settle after each, and take snapshots by `compact-after`", .traits = TRAIT_AS_KV,
+     .effect = EFFECT_LASTING)
 FORM(OPEN, DOES(OPEN), "open NODE SESSION", "open n1 s1", "open a client session", .capability = NODE_HAS_SESSIONS)
 FORM(READ, DOES(READ), "read NODE READ [QUOTED]", "read n1 r1 \"get a\"",
      "request a read, optionally with a query for the state machine", .capability = NODE_HAS_READS,
@@ -98,7 +99,7 @@ FORM(READ, DOES(READ), "read NODE READ [QUOTED]", "read n1 r1 \"get a\"",
 FORM(READ_AGAIN, DOES(READ), "repeat NODE READ", "repeat n2 r1", "retry a pending read, at the same node or another",
      .capability = NODE_REPEATS_READS, .traits = TRAIT_REQUEST)
 FORM(KV_PUT, DOES(KV), "put NODE KEY WRITTEN", "put n1 k1 v1", "write a new value to a key-value store",
-     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST | TRAIT_KEY)
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST | TRAIT_KEY, .effect = EFFECT_COMMAND)
 FORM(KV_GET, DOES(KV), "get NODE KEY", "get n2 k1", "request a linearizable read of the key",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST | TRAIT_KEY)
 FORM(KV_DELETE, DOES(KV), "delete NODE KEY", "delete n1 k1", "delete the key",
@@ -109,21 +110,22 @@ FORM(KV_LOCAL_GET, DOES(KV), "local-get NODE KEY", "local-get n2 k1", "read the 
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST | TRAIT_KEY)
 FORM(KV_WATCH, DOES(KV), "watch NODE WATCH [from REVISION]", "watch n2 w1 from newest-2",
      "watch all keys; `newest` is the highest revision that a client has seen",
-     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST, .effect = EFFECT_LASTING)
 FORM(KV_CANCEL, DOES(KV), "cancel NODE WATCH", "cancel n2 w1", "end the watch",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(KV_CALL, DOES(KV), "call NODE OPERATION", "call n1 compact", "begin one of the store's own operations",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
 FORM(KV_LEAVE, DOES(KV), "leave SOURCE via NODE", "leave n3 via n1",
      "ask the client of an executable at the second node to remove the first from the cluster",
-     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST, .effect = EFFECT_MEMBERS)
 FORM(KV_JOIN, DOES(KV), "join SOURCE via NODE", "join n3 via n1", "ask it to add a node that has left and was wiped",
-     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST)
+     .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST, .effect = EFFECT_MEMBERS)
 FORM(SYNC_HANG, DOES(HANG), "sync NODE hang [until TIME]", "sync n1 hang", "hang the disk: no write completes",
-     .traits = TRAIT_SYNCS | TRAIT_EACH)
+     .traits = TRAIT_UNTIL | TRAIT_SYNCS | TRAIT_EACH, .effect = EFFECT_DISK)
 FORM(SYNC_FULL, DOES(FULL), "disk NODE full [until TIME] [free NTH]", "disk n1 full until 2s",
      "fill the disk: writes fail, and the node exits each time; with `set file-errors on` they return ENOSPC, "
-     "after a short count that takes the free bytes", .traits = TRAIT_PREPARATION | TRAIT_SYNCS | TRAIT_EACH)
+     "after a short count that takes the free bytes", .traits = TRAIT_UNTIL | TRAIT_PREPARATION | TRAIT_SYNCS | TRAIT_EACH,
+     .effect = EFFECT_DISK)
 FORM(FAIL_WRITE, DOES(FAIL_WRITE), "disk NODE fail write", "disk n1 fail write",
      "make the next write to a file of a node of host.h return EIO; for a node of node.h, this and `fail sync` "
      "fill the disk", .traits = TRAIT_PREPARATION | TRAIT_EACH)
@@ -134,20 +136,21 @@ FORM(FAIL_READ, DOES(FAIL_READ), "disk NODE fail read [NTH]", "disk n1 fail read
      "make the next or the nth read of such a file return EIO, even after a restart", .traits = TRAIT_PREPARATION | TRAIT_EACH)
 FORM(FAIL_FILE, DOES(FAIL_FILE), "disk NODE fail file [NTH]", "disk n1 fail file",
      "make the next or the nth read, and all later ones of its file, return EIO until the node restarts",
-     .traits = TRAIT_PREPARATION | TRAIT_EACH)
+     .traits = TRAIT_PREPARATION | TRAIT_EACH, .effect = EFFECT_LASTING)
 FORM(SYNC_FAIL, DOES(FAIL), "disk NODE fail", "disk n1 fail", "fail the oldest pending write; the node exits",
-     .traits = TRAIT_SYNCS | TRAIT_EACH)
+     .traits = TRAIT_SYNCS | TRAIT_EACH, .effect = EFFECT_DOWN)
 FORM(SYNC, DOES(SYNC), "sync NODE [COUNT]", "sync n2 1", "fsync: make all pending writes durable, or the oldest COUNT",
-     .traits = TRAIT_EACH)
+     .traits = TRAIT_EACH, .effect = EFFECT_EVENT)
 FORM(CRASH_BEFORE, DOES(CRASH_BEFORE), "crash NODE before POINT [nth NTH] [keep COUNT]", "crash n1 before send nth 2",
-     "crash the node in the first step that reaches this point", .traits = TRAIT_PREPARATION | TRAIT_CRASH)
+     "crash the node in the first step that reaches this point", .traits = TRAIT_PREPARATION | TRAIT_CRASH,
+     .effect = EFFECT_DOWN)
 FORM(CRASH, DOES(CRASH), "crash NODE [keep COUNT]", "crash n1 keep 1",
-     "crash the node; COUNT of its pending writes survive", .traits = TRAIT_CRASH)
+     "crash the node; COUNT of its pending writes survive", .traits = TRAIT_CRASH, .effect = EFFECT_DOWN)
 FORM(STOP, DOES(STOP), "stop NODE [keep COUNT]", "stop n1", "crash the node; the liveness phase does not restart it",
-     .traits = TRAIT_CRASH | TRAIT_EACH)
+     .traits = TRAIT_CRASH | TRAIT_EACH, .effect = EFFECT_DOWN)
 FORM(SHUTDOWN, DOES(SHUTDOWN), "shutdown NODE", "shutdown n1", "ask a node with HOST_SHUTDOWNS to exit cleanly",
-     .traits = TRAIT_CRASH | TRAIT_EACH)
-FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk")
+     .traits = TRAIT_CRASH | TRAIT_EACH, .effect = EFFECT_DOWN)
+FORM(RESTART, DOES(RESTART), "restart NODE", "restart n1", "start the node from its disk", .effect = EFFECT_UP)
 FORM(CRASH_SET, DOES(CRASH), "crash SET [keep COUNT]", "crash all", "crash those of the nodes that are up, at once",
      .traits = TRAIT_CRASH)
 FORM(RESTART_SET, DOES(RESTART), "restart SET", "restart all", "start those of the nodes that are down")
@@ -167,21 +170,23 @@ FORM(TEAR_KILL, DOES(TEAR_FILE), "tear NODE write in progress from sector COUNT"
 FORM(STORE, DOES(STORE), "store NODE", "store n1",
      "make all that a crashed node had applied durable in its state machine", .capability = NODE_HAS_STORE,
      .traits = TRAIT_EACH)
-FORM(WIPE, DOES(WIPE), "wipe NODE", "wipe n1", "erase the disk of a crashed node", .traits = TRAIT_EACH)
+FORM(WIPE, DOES(WIPE), "wipe NODE", "wipe n1", "erase the disk of a crashed node", .traits = TRAIT_EACH,
+     .effect = EFFECT_DISK)
 FORM(CORRUPT_VOTE, DOES(CORRUPT), "corrupt NODE vote", "corrupt n1 vote",
-     "corrupt the term and vote of a crashed node, which never starts again", .released = "damage NODE vote")
+     "corrupt the term and vote of a crashed node, which never starts again", .released = "damage NODE vote",
+     .effect = EFFECT_DISK)
 FORM(CORRUPT, DOES(CORRUPT), "corrupt NODE entry COUNT", "corrupt n1 entry 3",
      "corrupt this entry, or the snapshot that covers it; later entries are lost too", .capability = NODE_HAS_RECOVERY,
-     .released = "damage NODE entry COUNT")
+     .released = "damage NODE entry COUNT", .effect = EFFECT_DISK)
 FORM(CORRUPT_SECTOR, DOES(CORRUPT), "corrupt NODE sector NTH [bit COUNT]", "corrupt n1 sector 3",
      "make a sector of a crashed node's files unreadable, or flip one bit",
-     .released = "damage NODE sector NTH [bit COUNT]")
+     .released = "damage NODE sector NTH [bit COUNT]", .effect = EFFECT_DISK)
 FORM(CORRUPT_PLACE, DOES(CORRUPT), "corrupt NODE sector NTH gets COUNT", "corrupt n1 sector 3 gets 5",
      "misdirect a write: the sector gets the contents of the other sector",
-     .released = "damage NODE sector NTH gets COUNT")
+     .released = "damage NODE sector NTH gets COUNT", .effect = EFFECT_DISK)
 FORM(CORRUPT_FOREIGN, DOES(CORRUPT), "corrupt NODE sector NTH foreign", "corrupt n1 sector 3 foreign",
      "put the node's last record there, as another Raft group wrote it in an earlier term",
-     .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH foreign")
+     .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH foreign", .effect = EFFECT_DISK)
 FORM(KILL, DOES(INTERRUPT), "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",
      "with `set disk files`: start a crashed node and kill it after this write (1 to 4), which stays visible but "
      "unsynced; for a live node, end its last save so when it crashes", .capability = NODE_HAS_FORMAT)
@@ -197,17 +202,21 @@ FORM(STORE_POWER_LOSS, DOES(STORE_CRASH), "interrupt NODE store power-loss [undo
      "write")
 FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",
      "switch a crashed node to the other build of `node A->B`, and change the option", .capability = NODE_HAS_BUILDS,
-     .traits = TRAIT_EACH)
+     .traits = TRAIT_EACH, .effect = EFFECT_DISK)
 FORM(PAUSE, DOES(PAUSE), "pause NODE [until TIME] [MACHINE]", "pause n1 until 2s",
      "pause the node: it handles no events; with `machine`, nor does its kernel, whatever pause-model says",
-     .traits = TRAIT_TIMED | TRAIT_EACH)
+     .traits = TRAIT_UNTIL | TRAIT_TIMED | TRAIT_EACH)
 FORM(RESUME, DOES(RESUME), "resume NODE", "resume n1", "resume a paused node", .traits = TRAIT_TIMED | TRAIT_EACH)
 FORM(PARTITION, DOES(PARTITION), "partition SET OTHER", "partition {n1 n2} {n3 n4 n5}",
-     "cut the links between the sets; a node in both keeps its links")
-FORM(ISOLATE, DOES(PARTITION), "isolate NODE", "isolate n1", "cut all links of the node", .traits = TRAIT_EACH)
-FORM(CUT_ONE_WAY, DOES(CUT), "cut SOURCE -> NODE", "cut n1 -> n2", "cut the link in one direction")
-FORM(CUT_SETS, DOES(CUT), "cut SET -> OTHER", "cut {n1} -> {n2 n3}", "cut the links from one set to the other")
-FORM(CUT, DOES(PARTITION), "cut SOURCE -- NODE", "cut n1 -- n2", "cut the link in both directions")
+     "cut the links between the sets; a node in both keeps its links", .effect = EFFECT_LINKS)
+FORM(ISOLATE, DOES(PARTITION), "isolate NODE", "isolate n1", "cut all links of the node", .traits = TRAIT_EACH,
+     .effect = EFFECT_LINKS)
+FORM(CUT_ONE_WAY, DOES(CUT), "cut SOURCE -> NODE", "cut n1 -> n2", "cut the link in one direction",
+     .effect = EFFECT_LINKS)
+FORM(CUT_SETS, DOES(CUT), "cut SET -> OTHER", "cut {n1} -> {n2 n3}", "cut the links from one set to the other",
+     .effect = EFFECT_LINKS)
+FORM(CUT, DOES(PARTITION), "cut SOURCE -- NODE", "cut n1 -- n2", "cut the link in both directions",
+     .effect = EFFECT_LINKS)
 FORM(LOSS, ACTION, "loss PERCENT", "loss 20%", "lose this share of all packets, until `heal`",
      .traits = TRAIT_TIMED | TRAIT_LINK_QUALITY)
 FORM(LOSS_ONE_WAY, ACTION, "loss FROM -> TO PERCENT", "loss n1 -> n2 20%",
@@ -220,12 +229,13 @@ FORM(LATENCY_ONE_WAY, ACTION, "latency FROM -> TO TIMES", "latency n1 -> n2 200m
      "delay packets on these links, in one direction", .traits = TRAIT_TIMED | TRAIT_LINK_QUALITY)
 FORM(LATENCY_BOTH_WAYS, ACTION, "latency FROM -- TO TIMES", "latency n1 -- rest 200ms",
      "delay packets on these links, in both directions", .traits = TRAIT_TIMED | TRAIT_LINK_QUALITY)
-FORM(HEAL_LINK, DOES(JOIN), "heal SOURCE -- NODE", "heal n1 -- n2", "restore the link")
-FORM(HEAL, DOES(HEAL), "heal", "heal", "restore all links")
+FORM(HEAL_LINK, DOES(JOIN), "heal SOURCE -- NODE", "heal n1 -- n2", "restore the link", .effect = EFFECT_LINKS)
+FORM(HEAL, DOES(HEAL), "heal", "heal", "restore all links", .effect = EFFECT_HEAL)
 FORM(DISCONNECT, DOES(DISCONNECT), "disconnect NODE from SOURCE", "disconnect n1 from n2",
      "tell a node with HOST_DISCONNECTS that its connection to the peer was reset; only `drop` loses packets")
 FORM(SILENCE, DOES(SILENCE), "silence NODE from SOURCE [nth NTH] [for TIME]", "silence n1 from n2",
-     "the next TCP connection to the peer on which a server writes, or the nth, loses all segments both ways")
+     "the next TCP connection to the peer on which a server writes, or the nth, loses all segments both ways",
+     .effect = EFFECT_LASTING)
 FORM(ADD_LEARNER, DOES(RECONFIGURE), "add learner NODE [via SOURCE]", "add learner n4",
      "ask the leader, or the node after `via`, to add a learner", .capability = NODE_HAS_CHANGES, .level = LEVEL_LOG)
 FORM(ADD, DOES(RECONFIGURE), "add NODE [via SOURCE]", "add n4", "ask to add a voter", .capability = NODE_HAS_CHANGES,
@@ -235,16 +245,17 @@ FORM(PROMOTE, DOES(RECONFIGURE), "promote NODE [via SOURCE]", "promote n4", "ask
 FORM(REMOVE, DOES(RECONFIGURE), "remove NODE [via SOURCE]", "remove n2", "ask to remove a member",
      .capability = NODE_HAS_CHANGES, .level = LEVEL_LOG)
 FORM(RECONFIGURE, DOES(RECONFIGURE), "reconfigure SET [learners OTHER] [JOINT] [via SOURCE]",
-     "reconfigure {n2 n3 n4} joint", "ask for this configuration", .capability = NODE_HAS_CHANGES)
+     "reconfigure {n2 n3 n4} joint", "ask for this configuration", .capability = NODE_HAS_CHANGES,
+     .effect = EFFECT_MEMBERS)
 FORM(TRANSFER, DOES(TRANSFER), "transfer SOURCE -> NODE", "transfer n1 -> n3", "request a leadership transfer",
      .capability = NODE_HAS_TRANSFERS)
 FORM(SNAPSHOT_BEGIN, DOES(SNAPSHOT_BEGIN), "begin snapshot NODE", "begin snapshot n1",
      "capture the state machine now for the next `snapshot n1`; a node of host.h captures it only then",
      .traits = TRAIT_EACH)
 FORM(SNAPSHOT, DOES(SNAPSHOT), "snapshot NODE", "snapshot n1", "take a snapshot and compact the log",
-     .traits = TRAIT_EACH)
+     .traits = TRAIT_EACH, .effect = EFFECT_SNAPSHOT)
 FORM(CONTINUE, DOES(CONTINUE), "continue NODE", "continue n1", "run the next step of a node that has more work to do",
-     .traits = TRAIT_EACH)
+     .traits = TRAIT_EACH, .effect = EFFECT_EVENT)
 FORM(CLOCK_SLOW, DOES(CLOCK), "clock NODE slow COUNT", "clock n1 slow 50",
      "slow the node's clock and timers by COUNT per mille", .traits = TRAIT_EACH)
 FORM(CLOCK_FAST, DOES(CLOCK), "clock NODE fast COUNT", "clock n1 fast 50", "speed them up by COUNT per mille",
@@ -252,13 +263,13 @@ FORM(CLOCK_FAST, DOES(CLOCK), "clock NODE fast COUNT", "clock n1 fast 50", "spee
 FORM(CLOCK_JUMP, DOES(JUMP), "clock NODE jump TIME", "clock n1 jump 200ms", "move the node's clock forward",
      .traits = TRAIT_EACH)
 FORM(SUSPEND, DOES(SUSPEND), "suspend TIME", "suspend 120s",
-     "suspend all machines: their timeouts expire, but the scenario's own clock stands still")
+     "suspend all machines: their timeouts expire, but the scenario's own clock stands still", .effect = EFFECT_LASTING)
 FORM(WALL_FORWARD, DOES(WALL), "clock NODE wall forward TIME", "clock n1 wall forward 2s",
      "move only its wall clock forward", .traits = TRAIT_EACH)
 FORM(WALL_BACK, DOES(WALL), "clock NODE wall back TIME", "clock n1 wall back 900ms", "move only its wall clock back",
      .traits = TRAIT_EACH)
 FORM(END_FAULTS, DOES(END_FAULTS), "end faults", "end faults",
-     "restore links and disks, resume paused nodes, cancel planned crashes")
+     "restore links and disks, resume paused nodes, cancel planned crashes", .effect = EFFECT_LASTING)
 FORM(RUN, ACTION, "run TIME", "run 2s", "run the cluster for this time", .traits = TRAIT_TIMED)
 FORM(SETUP, ACTION, "setup QUOTED", "setup \"n1 as the leader\"",
      "begin lines that only prepare the test; a node that does not get through them skips it",

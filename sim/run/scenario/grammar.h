@@ -43,6 +43,22 @@ enum form_trait {
     TRAIT_SYNCS = 1 << 17,       /* Nor can one that rules out power losses. */
     TRAIT_ALSO_DOWN = 1 << 18,   /* The condition can hold while its node is down. */
     TRAIT_EACH = 1 << 19, /* The action also takes the name of a set in the place of its NODE. */
+    TRAIT_UNTIL = 1 << 20 /* Its TIME, if it has one, is the moment at which its fault ends. */
+};
+
+/* What an action of a recording leaves behind, which a shrinker must keep when it removes the span around it. */
+enum form_effect {
+    EFFECT_PASSING, /* Nothing, or only what `settle` or an election does too. */
+    EFFECT_EVENT,   /* The same, and in mode timed it would also happen by itself, but later. */
+    EFFECT_COMMAND,
+    EFFECT_SNAPSHOT,
+    EFFECT_MEMBERS,
+    EFFECT_LINKS, /* It changes some links, until an EFFECT_HEAL. */
+    EFFECT_HEAL,
+    EFFECT_DOWN, /* It takes its node down, until an EFFECT_UP of that node. */
+    EFFECT_DISK, /* It is part of a crash, or makes a difference only until the next start. */
+    EFFECT_UP,
+    EFFECT_LASTING
 };
 
 struct grammar_row {
@@ -52,7 +68,8 @@ struct grammar_row {
     const char *released; /* The pattern before the statement was renamed, which is still read. */
     uint32_t capability;  /* The flag of enum node_support that the statement requires; 0: none. */
     uint32_t traits;      /* A set of enum form_trait. */
-    enum level level;     /* What a node must reveal for it, whatever its operands are. */
+    enum form_effect effect;
+    enum level level; /* What a node must reveal for it, whatever its operands are. */
 };
 extern const struct grammar_row grammar_table[FORM_COUNT];
 

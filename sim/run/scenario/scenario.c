@@ -138,3 +138,15 @@ bool scenario_is_reproducer(const struct scenario *s) {
         if (grammar_table[s->statements[i].form].kind == KIND_CONDITION) return false;
     return true;
 }
+
+bool statement_is_undone(const struct statement *s, const struct statement *end) {
+    const enum form_effect effect = statement_effect(s);
+    const bool is_of_links = effect == EFFECT_LINKS || effect == EFFECT_HEAL;
+    const bool is_of_node = effect == EFFECT_DOWN || effect == EFFECT_DISK || effect == EFFECT_UP;
+    for (const struct statement *later = s + 1; later < end; later++) {
+        if (is_of_links && statement_effect(later) == EFFECT_HEAL) return true;
+        if (is_of_node && statement_effect(later) == EFFECT_UP && later->node == s->node)
+            return true;
+    }
+    return false;
+}

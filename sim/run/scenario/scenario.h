@@ -150,6 +150,11 @@ const struct statement *scenario_find(const struct scenario *s, enum form form);
 static inline bool statement_has(const struct statement *s, uint32_t traits) {
     return s->form < FORM_COUNT && (grammar_table[s->form].traits & traits) != 0;
 }
+static inline enum form_effect statement_effect(const struct statement *s) {
+    return s->form < FORM_COUNT ? grammar_table[s->form].effect : EFFECT_PASSING;
+}
+/* True if a statement between the two ends the effect of `s`: a heal that of links, or a restart that of its node. */
+bool statement_is_undone(const struct statement *s, const struct statement *end);
 /* True if it needs time to pass by itself, as in mode timed. */
 bool statement_needs_time(const struct statement *s);
 

@@ -3,53 +3,6 @@
 
 #include <string.h>
 
-enum role {
-    ROLE_PASSING, /* `settle` or an election does its job, or nothing does. */
-    ROLE_FRAME,   /* The head and the liveness phase. */
-    ROLE_COMMAND,
-    ROLE_MEMBERS,
-    ROLE_LINKS,
-    ROLE_DOWN,  /* It may take a node down. */
-    ROLE_FAULT, /* It is part of a crash, or makes a difference only until the next one. */
-    ROLE_UP,
-    ROLE_LASTING
-};
-
-static enum role role_of(const struct statement *s) {
-    if (shrink_is_frame(s)) return ROLE_FRAME;
-    switch (s->form) {
-    case FORM_KV_PUT:
-    case FORM_PROPOSE: return ROLE_COMMAND;
-    case FORM_RECONFIGURE: return ROLE_MEMBERS;
-    case FORM_RESTART: return ROLE_UP;
-    case FORM_KV_WATCH:
-    case FORM_LOAD:
-    case FORM_FAIL_FILE:
-    case FORM_SILENCE:
-    case FORM_SUSPEND:
-    case FORM_SNAPSHOT:
-    case FORM_END_FAULTS: return ROLE_LASTING;
-    default: break;
-    }
-    switch (grammar_table[s->form].action) {
-    case ACTION_PARTITION:
-    case ACTION_CUT:
-    case ACTION_HEAL:
-    case ACTION_JOIN: return ROLE_LINKS;
-    case ACTION_CRASH:
-    case ACTION_CRASH_BEFORE:
-    case ACTION_STOP:
-    case ACTION_SHUTDOWN:
-    case ACTION_FAIL:
-    case ACTION_FULL: return ROLE_DOWN;
-    case ACTION_WIPE:
-    case ACTION_CORRUPT:
-    case ACTION_UPGRADE:
-    case ACTION_HANG: return ROLE_FAULT;
-    default: return ROLE_PASSING;
-    }
-}
-
 struct outline {
     struct shrinker *shrinker;
     size_t end, count;
@@ -76,32 +29,23 @@ static void elect(struct outline *o, node_id id) {
     o->has_command = false;
 }
 
-/* True if a later statement of the span undoes statement `i`. */
-static bool is_undone(const struct outline *o, size_t i, enum role role) {
-    const struct statement *all = o->shrinker->scenario.statements;
-    for (const struct statement *s = all + i + 1; s < all + o->end; s++) {
-        if (role == ROLE_LINKS ? s->form == FORM_HEAL
-                               : s->form == FORM_RESTART && s->node == all[i].node)
-            return true;
-    }
-    return false;
-}
-
 /* A restart of a node that is up is skipped, and then removed like any such statement. */
-static bool is_kept(const struct outline *o, size_t i, enum role role) {
+static bool is_kept(const struct outline *o, size_t i) {
+    const struct statement *all = o->shrinker->scenario.statements;
     const struct played *played = &o->shrinker->played[i];
     bool is_history = o->detail != OUTLINE_RESULT;
-    switch (role) {
-    case ROLE_PASSING: return false;
-    case ROLE_FRAME: return true;
-    case ROLE_COMMAND: return is_history && played->has_led && !o->has_command;
-    case ROLE_MEMBERS: return !played->is_refused;
-    case ROLE_LASTING:
-        return is_history || o->shrinker->scenario.statements[i].form != FORM_SNAPSHOT;
-    case ROLE_LINKS:
-    case ROLE_DOWN:
-    case ROLE_FAULT:
-    case ROLE_UP: return is_history || !is_undone(o, i, role);
+    switch (statement_effect(&all[i])) {
+    case EFFECT_PASSING:
+    case EFFECT_EVENT: return shrink_is_frame(&all[i]);
+    case EFFECT_COMMAND: return is_history && played->has_led && !o->has_command;
+    case EFFECT_SNAPSHOT: return is_history;
+    case EFFECT_MEMBERS: return !played->is_refused;
+    case EFFECT_LASTING: return true;
+    case EFFECT_LINKS:
+    case EFFECT_HEAL:
+    case EFFECT_DOWN:
+    case EFFECT_DISK:
+    case EFFECT_UP: return is_history || !statement_is_undone(&all[i], all + o->end);
     }
     return false;
 }
@@ -132,16 +76,16 @@ static bool has_load(const struct shrinker *k, size_t first, size_t end) {
 static void add_statement(struct outline *o, size_t i) {
     const struct shrinker *k = o->shrinker;
     struct statement s = k->scenario.statements[i];
-    enum role role = role_of(&s);
-    if ((o->detail == OUTLINE_LOAD && add_to_load(o, i)) || !is_kept(o, i, role)) return;
-    if (role == ROLE_MEMBERS) elect(o, k->played[i].leader);
+    const enum form_effect effect = statement_effect(&s);
+    if ((o->detail == OUTLINE_LOAD && add_to_load(o, i)) || !is_kept(o, i)) return;
+    if (effect == EFFECT_MEMBERS) elect(o, k->played[i].leader);
     if (s.form == FORM_CRASH_BEFORE || s.form == FORM_SYNC_FAIL)
         s = (struct statement){
             .form = FORM_CRASH, .node = s.node, .clause = s.clause, .clause_us = s.clause_us};
     add(o, s);
-    if (role == ROLE_COMMAND || role == ROLE_MEMBERS) add_settle(o);
-    if (role == ROLE_DOWN && s.node == o->leader) o->leader = 0;
-    o->has_command = role == ROLE_COMMAND;
+    if (effect == EFFECT_COMMAND || effect == EFFECT_MEMBERS) add_settle(o);
+    if (effect == EFFECT_DOWN && s.node == o->leader) o->leader = 0;
+    o->has_command = effect == EFFECT_COMMAND;
 }
 
 /* The statement before which the last leader of the span has taken office; SIZE_MAX if none has. */

@@ -89,7 +89,7 @@ static bool try_as_leader(struct shrinker *k, node_id id) {
     bool leads = false, is_down = false;
     for (size_t i = 0; i < k->scenario.statement_count; i++) {
         struct statement s = k->scenario.statements[i];
-        if (s.form == FORM_CRASH || s.form == FORM_CRASH_BEFORE || s.form == FORM_STOP)
+        if (statement_effect(&s) == EFFECT_DOWN)
             s = (struct statement){.form = FORM_CRASH, .node = s.node};
         bool is_request = s.form == FORM_PROPOSE || s.form == FORM_OPEN || s.form == FORM_READ;
         if (grammar_table[s.form].kind == KIND_HEAD) {

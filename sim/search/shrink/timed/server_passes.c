@@ -79,10 +79,10 @@ static enum statement_class class_of(const struct shrinker *k, size_t i) {
         return k->played[i].is_in_setup || s->key == k->failing_key ? CLASS_KEPT : CLASS_WRITES;
     }
     if (timed_is_noise(k, s)) return CLASS_NOISE;
-    if (timed_is_crash(s) || s->form == FORM_RESTART ||
+    if (statement_effect(s) == EFFECT_DOWN || s->form == FORM_RESTART ||
         grammar_table[s->form].action == ACTION_TEAR_FILE)
         return CLASS_CRASHES;
-    return timed_is_cut(s) || s->form == FORM_HEAL ? CLASS_CUTS : CLASS_OTHER;
+    return statement_effect(s) == EFFECT_LINKS || s->form == FORM_HEAL ? CLASS_CUTS : CLASS_OTHER;
 }
 
 static size_t edit_classes(struct shrinker *k, const void *classes, size_t variant) {

@@ -10,7 +10,8 @@ static node_id working_leader(const struct cluster *c) {
 
 /* No fault may come before the end of the setup phase, which follows a few timeouts after the first write. */
 static bool must_wait(const struct cluster *c, const struct statement *s) {
-    const bool is_fault = timed_is_crash(s) || timed_is_cut(s) || s->form == FORM_SYNC_HANG;
+    const bool is_fault = statement_effect(s) == EFFECT_DOWN ||
+                          statement_effect(s) == EFFECT_LINKS || s->form == FORM_SYNC_HANG;
     const bool is_early = c->setup_awaits != 0 && c->kv->write_count > 0 && is_fault;
     return is_early || (s->leader != 0 && working_leader(c) == 0);
 }

@@ -50,15 +50,15 @@ static struct fault_phase find_fault_phase(const struct shrinker *k) {
 
 /* True if the statement still has its effect at `end`. */
 static bool lasts(const struct statement *s, const struct statement *end) {
-    const bool cuts = timed_is_cut(s);
     if (timed_has_end(s)) return s->time_us > end->clause_us;
-    if (!cuts && !timed_is_crash(s))
-        return s->form == FORM_RECONFIGURE || s->form == FORM_SILENCE || s->form == FORM_KV_WATCH ||
-               shrink_is_frame(s);
-    for (const struct statement *later = s; later < end; later++)
-        if (cuts ? later->form == FORM_HEAL : later->form == FORM_RESTART && later->node == s->node)
-            return false;
-    return true;
+    switch (statement_effect(s)) {
+    case EFFECT_MEMBERS:
+    case EFFECT_LASTING: return true;
+    case EFFECT_LINKS:
+    case EFFECT_DOWN:
+    case EFFECT_DISK: return !statement_is_undone(s, end);
+    default: return shrink_is_frame(s);
+    }
 }
 
 /* Removes the span and its time from the copy. Whole heartbeat intervals keep the phase of most periodic timers. */
@@ -99,7 +99,8 @@ bool timed_is_noise(const struct shrinker *k, const struct statement *s) {
     const uint64_t long_us = config_of(k)->election_us_min / 2;
     if (timed_has_end(s)) return s->time_us < s->clause_us + long_us;
     if (s->form == FORM_STALL) return s->time_us < long_us;
-    return s->form == FORM_SHUFFLE || timed_is_event(s) || statement_has(s, TRAIT_PLANNED_FAULT);
+    return s->form == FORM_SHUFFLE || statement_effect(s) == EFFECT_EVENT ||
+           statement_has(s, TRAIT_PLANNED_FAULT);
 }
 
 /* Noise can keep a run from its failure. So the variants lack most kinds of it, and the stalls at most places. */

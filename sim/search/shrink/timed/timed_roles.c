@@ -9,7 +9,7 @@ static node_set all_nodes(const struct shrinker *k) {
 
 /* The larger side of a cut becomes `rest`, which needs no role. */
 static void shorten_cut(struct statement *s, node_set all) {
-    if ((s->set | s->other) != all || !timed_is_cut(s)) return;
+    if ((s->set | s->other) != all || statement_effect(s) != EFFECT_LINKS) return;
     const bool is_first = node_set_count(s->set) > node_set_count(s->other);
     *(is_first ? &s->set : &s->other) = 0;
     *(is_first ? &s->set_aliases : &s->other_aliases) = alias_bit(SCENARIO_REST);
@@ -25,7 +25,7 @@ static void use_sets(struct shrinker *k) {
     for (struct statement *s = k->candidate; s + 1 < shrink_copy_end(k); s++) {
         const bool restarts = s->form == FORM_RESTART;
         shorten_cut(s, all_nodes(k));
-        if (timed_is_crash(s)) down |= node_bit(s->node);
+        if (statement_effect(s) == EFFECT_DOWN) down |= node_bit(s->node);
         if (!restarts && s->form != FORM_CRASH) continue;
         group |= node_bit(s->node);
         if (restarts) down &= ~group;

@@ -3,9 +3,7 @@
 #include "base/common/node_set.h"
 
 bool timed_has_end(const struct statement *s) {
-    return s->time_us != 0 &&
-           (s->form == FORM_DELAY_LINK || s->form == FORM_DELAY_RESET || s->form == FORM_PAUSE ||
-            s->form == FORM_SYNC_HANG || s->form == FORM_SYNC_FULL);
+    return s->time_us != 0 && statement_has(s, TRAIT_UNTIL);
 }
 
 void timed_move(struct statement *s, uint64_t at_us) {

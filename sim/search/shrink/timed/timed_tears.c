@@ -33,7 +33,9 @@ static size_t find_kinds(const struct scenario *s, struct tear_kind kinds[KINDS_
     for (const struct statement *tear = s->statements; tear < end; tear++) {
         if (tear->form != FORM_TEAR_FILE && tear->form != FORM_TEAR_END) continue;
         const struct statement *crash = tear;
-        while (crash < end && !(timed_is_crash(crash) && crash->node == tear->node)) crash++;
+        while (crash < end &&
+               !(statement_effect(crash) == EFFECT_DOWN && crash->node == tear->node))
+            crash++;
         if (crash == end) continue;
         const struct tear_kind kind = {*tear, crash->count, .first = count};
         size_t i = 0;

@@ -16,7 +16,8 @@ void timed_loosen(struct shrinker *k, size_t first) {
          s++) {
         if (s->form == FORM_STALL) timed_name_place(s);
         if (s->form == FORM_PAUSE) resume_us[s->node] = s->time_us;
-        if (timed_is_event(s) && s->clause_us + 1 == resume_us[s->node]) s->form = FORM_REMOVED;
+        if (statement_effect(s) == EFFECT_EVENT && s->clause_us + 1 == resume_us[s->node])
+            s->form = FORM_REMOVED;
     }
 }
 
@@ -39,7 +40,7 @@ size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
         if (s->form == FORM_SEED && (variant + 1) % RESEEDED_ONE_IN == 0)
             s->seed = 1 + random_below(&random, SEEDS);
         if (s->clause != CLAUSE_AT) continue;
-        if (timed_is_crash(s)) {
+        if (statement_effect(s) == EFFECT_DOWN) {
             const int64_t most_us = heartbeat_us >> random_below(&random, HALVINGS);
             shift_us = all_us + random_below(&random, 2 * (uint64_t)most_us + 1) - most_us;
         }
