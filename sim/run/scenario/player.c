@@ -55,12 +55,6 @@ uint64_t player_us(const struct player *p, uint64_t us) {
     return us / p->written_us * own_us + us % p->written_us * own_us / p->written_us;
 }
 
-const char *player_name_of(const void *player, uint64_t operation) {
-    const struct player *p = player;
-    text_id name = client_history_name(&p->history, operation);
-    return name == 0 ? NULL : scenario_text(p->scenario, name);
-}
-
 void player_name(struct player *p, uint64_t operation, text_id name) {
     char text[REQUEST_NOTATION_SIZE];
     const char *from = scenario_text(p->scenario, name);

@@ -1,10 +1,11 @@
 /* player.h - the state of a running scenario, and the primitive operations on it.
  *
- * The player has six layers, and calls only go down:
+ * The player has seven layers, and calls only go down:
  *
  *     scenario_play   the loop over the statements, and the verdict
  *     player_elect    the statement `elect`
  *     player_action   the actions of one statement
+ *     player_settle   the actions of `settle`, which the fuzzer also takes one by one
  *     condition       the conditions of `expect` and `run until`
  *     player_alias    the nodes for which roles and names stand
  *     player          one action or one event, followed by the checks */
@@ -113,8 +114,6 @@ guarantee_set player_broken_by(const struct player *p, const struct action *a);
 /* Converts a time of the scenario. All times stretch with the election timeout of a node that declares
  * its own. */
 uint64_t player_us(const struct player *p, uint64_t us);
-/* The function `name_of` of struct operation_names, with a player as its context. */
-const char *player_name_of(const void *player, uint64_t operation);
 /* Gives the state machine the text of a command or a query, without the suffix that distinguishes
  * equal texts ("put a 1 #2"). A recorded operation, such as c1.3, already has a text. */
 void player_name(struct player *p, uint64_t operation, text_id name);

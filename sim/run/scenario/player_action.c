@@ -8,13 +8,11 @@
 #include "base/common/stall_place.h"
 #include "cluster/world/link_quality.h"
 #include "cluster/world/presumed_leader.h"
-#include "cluster/world/transport.h"
-#include "condition.h"
 #include "key_value/scenario/kv_commands.h"
 #include "key_value/scenario/kv_statement.h"
 #include "player_alias.h"
 #include "run/scenario/packets/packet_origin.h"
-#include "variation.h"
+#include "player_settle.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),
 const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};
@@ -216,38 +214,6 @@ static const char *do_all(struct player *p, const struct statement *s) {
     return NULL;
 }
 
-/* With links=tcp a packet that is held back holds up those behind it. */
-static bool is_held(const struct player *p, const struct packet *packet) {
-    const struct cluster *c = p->simulator->cluster;
-    const struct packet_name link = {packet->source, packet->target, 0, 1};
-    uint64_t held = p->held[packet->source][packet->target];
-    if (packet->order <= held || held == 0 || !transport_is_ordered(c, packet))
-        return packet->order <= held;
-    return c->network.packets[packet_find(c, &link)].order <= held;
-}
-
-static bool is_of_same_step(const struct packet *a, const struct packet *b) {
-    return a->source == b->source && a->sent_step == b->sent_step;
-}
-
-/* The oldest packet to one of the nodes that no line holds back, or in a variation another packet of
- * the same step; 0: there is none. */
-static uint32_t find_packet_to(const struct player *p, node_set targets) {
-    const struct network *n = &p->simulator->cluster->network;
-    uint32_t slot, first = 0;
-    for (uint64_t order = 0; (slot = network_after(n, order)) != 0;
-         order = n->packets[slot].order) {
-        const struct packet *packet = &n->packets[slot];
-        if (first != 0 && !is_of_same_step(packet, &n->packets[first])) break;
-        if (!(targets >> packet->target & 1) || is_held(p, packet)) continue;
-        if (!p->is_varied) return slot;
-        if (first == 0 ||
-            variation_prefers(p->setup.seed, packet->target, n->packets[first].target))
-            first = slot;
-    }
-    return first;
-}
-
 static const char *hold_back(struct player *p, const struct statement *s) {
     const struct cluster *c = p->simulator->cluster;
     struct packet_name name = {s->source, s->node, 0, 1};
@@ -261,54 +227,6 @@ static const char *plan_fault(struct player *p, const struct statement *s) {
     if (c->setup_awaits != 0 && (p->enforced & guarantee_bit(GUARANTEE_SETUP_PHASE)))
         return is_ruled_out;
     return planned_faults_add(&p->planned, c, s, player_us(p, s->time_us));
-}
-
-/* Makes all pending writes of one of the nodes durable. False: there is none. */
-static bool sync_one(struct player *p, node_set nodes) {
-    const struct cluster *c = p->simulator->cluster;
-    FOR_EACH_NODE (id, nodes) {
-        bool is_hung = c->processes[id].hung_us > c->clock_us;
-        if (!c->processes[id].is_alive || is_hung || c->disks[id].pending == 0) continue;
-        struct action sync = {.type = ACTION_SYNC, .node = id};
-        sync.u.count = c->disks[id].pending;
-        return player_act(p, &sync) == ACTION_OK;
-    }
-    return false;
-}
-
-/* Lets one of the nodes take a step that it has asked for. False: none has. */
-static bool continue_one(struct player *p, node_set nodes) {
-    const struct cluster *c = p->simulator->cluster;
-    FOR_EACH_NODE (id, nodes) {
-        if (c->processes[id].has_more)
-            return player_act(p, &(struct action){.type = ACTION_CONTINUE, .node = id}) ==
-                   ACTION_OK;
-    }
-    return false;
-}
-
-/* Tells one of the nodes of a connection that a crash or a start has reset. False: there is none. */
-static bool disconnect_one(struct player *p, node_set nodes) {
-    FOR_EACH_NODE (id, nodes) {
-        node_set peers = p->simulator->cluster->processes[id].resets;
-        if (peers == 0) continue;
-        struct action a = {.type = ACTION_DISCONNECT, .node = id, .source = node_set_first(peers)};
-        return player_act(p, &a) == ACTION_OK;
-    }
-    return false;
-}
-
-const char *player_settle(struct player *p, node_set nodes, const struct statement *until) {
-    enum { ACTIONS_MAX = 100000 };
-    for (uint32_t i = 0; i < ACTIONS_MAX && !p->has_ended; i++) {
-        if (until != NULL && condition_holds(p, until, NULL)) return NULL;
-        uint32_t slot = find_packet_to(p, nodes);
-        struct action deliver = {.type = ACTION_DELIVER, .slot = slot};
-        if (slot != 0) player_act(p, &deliver);
-        else if (!continue_one(p, nodes) && !sync_one(p, nodes) && !disconnect_one(p, nodes))
-            return NULL;
-    }
-    return p->has_ended ? NULL : "the cluster does not settle: messages keep causing new messages";
 }
 
 /* ---- links ---- */

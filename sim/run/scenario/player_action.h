@@ -15,8 +15,4 @@ const char *player_do(struct player *p, const struct statement *s);
 /* Performs an action of that type on each packet of that name that is in flight now. */
 void player_do_packets(struct player *p, enum action_type type, const struct packet_name *name);
 
-/* Packets to these nodes arrive and their writes become durable, until nothing waits or, if `until`
- * is not NULL, until that condition holds. NULL, or why it never ends. */
-const char *player_settle(struct player *p, node_set nodes, const struct statement *until);
-
 #endif

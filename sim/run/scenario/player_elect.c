@@ -8,6 +8,7 @@
 #include "condition.h"
 #include "missing_votes.h"
 #include "player_action.h"
+#include "player_settle.h"
 
 enum {
     ATTEMPTS_MAX = 12,

@@ -5,6 +5,7 @@
 #include "cluster/world/node_options.h"
 #include "key_value/scenario/kv_commands.h"
 #include "player_action.h"
+#include "player_settle.h"
 
 /* Its number is above those of sessions and of named commands (client_history.c). */
 enum { LOAD_CLIENT = 99 };

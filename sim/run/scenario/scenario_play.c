@@ -23,6 +23,7 @@
 #include "player_elect.h"
 #include "player_load.h"
 #include "run/scenario/liveness/pending.h"
+#include "player_settle.h"
 
 /* ---- time ---- */
 
@@ -32,12 +33,11 @@ static uint64_t after(const struct player *p, uint64_t us) { return now_us(p) + 
 /* Settles the cluster until the condition holds. With `tick`, the node's timer fires whenever
  * nothing else is left to do. */
 static void settle_until(struct player *p, const struct statement *s) {
-    enum { TICKS_MAX = 200 }; /* A call may time out only after dozens of heartbeats. */
     const struct cluster *c = p->simulator->cluster;
     const node_id id = s->ticked;
     for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
         kv_commands_poll(p, s);
-        if (id == 0 || ticks == TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
+        if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
         struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
         if (player_act(p, &fire) != ACTION_OK) return;
@@ -390,7 +390,8 @@ static void begin(struct player *p) {
     bool is_known_bug = scenario_find(p->scenario, FORM_FOUND) != NULL;
     if (expects_death(p) || is_known_bug) listed |= check_bit(CHECK_PANIC);
     checks_reset(sim->checks, sim->enabled & listed, config);
-    checks_use_names(sim->checks, &(struct operation_names){player_name_of, p});
+    const struct operation_names names = player_operation_names(p);
+    checks_use_names(sim->checks, &names);
     uint32_t awaited = awaited_check(p);
     if (awaited != 0) checks_await(sim->checks, (enum check_id)(awaited - 1));
     choices_random(&p->choices, p->setup.seed, &p->setup.probabilities, NULL);

@@ -153,7 +153,7 @@ static void edit_deliver(struct near_run *r, uint64_t *random) {
 static void settle_around(struct near_run *r, node_id id, uint64_t *random) {
     if (id == 0) return;
     const node_set group = draw_group(r->cluster, id, random);
-    near_settle(r, (struct near_group){.sources = group, .targets = group});
+    near_settle(r, (struct settling){.sources = group, .targets = group});
 }
 
 static void edit_settle(struct near_run *r, uint64_t *random) {
@@ -182,7 +182,7 @@ static void edit_elect(struct near_run *r, uint64_t *random) {
     const struct statement leads = {.form = FORM_LEADER, .node = draw_node(running(c), random)};
     if (leads.node == 0) return;
     const node_set nodes = draw_group(c, leads.node, random);
-    struct near_group group = {.sources = nodes, .targets = nodes};
+    struct settling group = {.sources = nodes, .targets = nodes};
     const bool may_overtake = c->config.links != LINKS_TCP, has_roles = c->level >= LEVEL_ROLE;
     const uint32_t attempts = has_roles ? ATTEMPTS : 1 + random_below(random, ATTEMPTS);
     if (has_roles && one_in(random, 3)) group.until = &leads;

@@ -111,19 +111,18 @@ static uint64_t after_us(const struct near_run *r, uint64_t us) {
 }
 
 static void settle(struct near_run *r, node_set targets, const struct statement *until) {
-    near_settle(r, (struct near_group){
+    near_settle(r, (struct settling){
                        .sources = cluster_ids(r->cluster), .targets = targets, .until = until});
 }
 
 static void play_condition(struct near_run *r, const struct statement *s) {
-    enum { TICKS_MAX = 200 }; /* As in the player. */
     const struct cluster *c = r->cluster;
     struct statement ticked = {.node = s->ticked};
     if (player_resolve(&r->player, &ticked) != NULL) return;
     const node_id id = ticked.node;
     if (s->clause_us != 0) near_wait(r, after_us(r, s->clause_us), s);
     if (s->hold_us != 0) near_wait(r, after_us(r, s->hold_us), NULL);
-    for (int i = 0; c->is_manual && i < TICKS_MAX; i++) {
+    for (int i = 0; c->is_manual && i < PLAYER_TICKS_MAX; i++) {
         settle(r, cluster_ids(c), s);
         if (id == 0 || condition_holds(&r->player, s, NULL)) return;
         const bool leads = cluster_view(c, id)->role == NODE_LEADER;

@@ -70,7 +70,8 @@ struct statement near_packet_statement(const struct near_run *r, enum form form,
                               .nth = name.nth > 1 ? name.nth : 0};
 }
 
-static bool is_deferred(const struct near_run *r, const struct packet *p) {
+static bool is_deferred(const void *run, const struct packet *p) {
+    const struct near_run *r = run;
     for (uint32_t i = 0; i < r->deferred_count; i++)
         if (r->deferred[i].order == p->order) return true;
     return false;
@@ -115,46 +116,24 @@ void near_release(struct near_run *r, uint64_t due) {
 
 /* ---- settling ---- */
 
-static uint32_t find_delivery(const struct near_run *r, const struct near_group *g) {
-    const struct network *n = &r->cluster->network;
-    uint32_t oldest = 0;
-    for (uint32_t slot = 1; slot <= n->used; slot++) {
-        const struct packet *p = &n->packets[slot];
-        if (p->order <= g->order || (oldest != 0 && p->order > n->packets[oldest].order)) continue;
-        if (!node_set_has(g->sources, p->source) || !node_set_has(g->targets, p->target)) continue;
-        if (p->order <= r->player.held[p->source][p->target] || is_deferred(r, p)) continue;
-        if (r->cluster->config.links != LINKS_TCP || network_age(n, slot) == 1) oldest = slot;
-    }
-    return oldest;
+/* Returns FORM_NONE if nothing is left. */
+static struct statement find_step(struct near_run *r, const struct settling *g) {
+    static const enum form forms[ACTION_TYPE_COUNT] = {[ACTION_CONTINUE] = FORM_CONTINUE,
+                                                       [ACTION_SYNC] = FORM_SYNC,
+                                                       [ACTION_DISCONNECT] = FORM_DISCONNECT};
+    struct action a;
+    if (!player_next_settling(&r->player, g, &a)) return (struct statement){0};
+    r->next_slot = a.slot;
+    if (a.type == ACTION_DELIVER) return near_packet_statement(r, FORM_DELIVER, a.slot);
+    return (struct statement){.form = forms[a.type], .node = a.node, .source = a.source};
 }
 
-/* The order is that of player_settle(). Returns FORM_NONE if nothing is left. */
-static struct statement find_step(struct near_run *r, const struct near_group *g) {
-    const struct cluster *c = r->cluster;
-    if (g->until != NULL && condition_holds(&r->player, g->until, NULL))
-        return (struct statement){0};
-    r->next_slot = find_delivery(r, g);
-    if (r->next_slot != 0) return near_packet_statement(r, FORM_DELIVER, r->next_slot);
-    FOR_EACH_NODE (id, g->targets)
-        if (c->processes[id].has_more) return (struct statement){.form = FORM_CONTINUE, .node = id};
-    FOR_EACH_NODE (id, g->targets) {
-        const struct process *p = &c->processes[id];
-        if (p->is_alive && p->hung_us <= c->clock_us && c->disks[id].pending > 0)
-            return (struct statement){.form = FORM_SYNC, .node = id};
-    }
-    FOR_EACH_NODE (id, g->targets) {
-        const node_set peers = c->processes[id].resets;
-        if (peers != 0)
-            return (struct statement){
-                .form = FORM_DISCONNECT, .node = id, .source = node_set_first(peers)};
-    }
-    return (struct statement){0};
-}
-
-void near_settle(struct near_run *r, struct near_group group) {
+void near_settle(struct near_run *r, struct settling group) {
     enum { ACTIONS_MAX = 1000 }; /* The liveness phase reports an exchange that never ends. */
     const bool is_edit = r->is_editing;
     r->is_editing = false;
+    group.withholds = is_deferred;
+    group.context = r;
     for (int i = 0; i < ACTIONS_MAX && !near_has_ended(r); i++) {
         struct statement step = find_step(r, &group);
         if (step.form == FORM_NONE) break;

@@ -9,7 +9,7 @@
 #include "near_input.h"
 #include "near_start.h"
 #include "run/scenario/packets/packet_type.h"
-#include "run/scenario/player.h"
+#include "run/scenario/player_settle.h"
 
 /* What an edit has left for a later point: a packet that it holds back, or else a statement. */
 struct near_deferred {
@@ -67,13 +67,8 @@ bool near_defer(struct near_run *r, struct near_deferred deferred);
 /* Performs all that was deferred until that point or an earlier one. */
 void near_release(struct near_run *r, uint64_t due);
 
-struct near_group {
-    node_set sources, targets;
-    uint64_t order;                /* Older packets stay in flight. */
-    const struct statement *until; /* May be NULL. */
-};
 /* Like `settle`, for the packets and the writes of the group. */
-void near_settle(struct near_run *r, struct near_group group);
+void near_settle(struct near_run *r, struct settling group);
 
 /* Returns the earliest time of the scenario that is not before this time of the cluster. */
 uint64_t near_written_us(const struct near_run *r, uint64_t us);
