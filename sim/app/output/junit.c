@@ -21,7 +21,7 @@ static void write_escaped(FILE *out, const char *text) {
     for (size_t length; *text != 0; text += length > 0 ? length : 1) {
         const unsigned char *at = (const unsigned char *)text;
         length = text_utf8_length(text);
-        bool is_control = *at < ' ' && *at != '\t' && *at != '\n';
+        bool is_control = text_is_control(text) && *at != '\t' && *at != '\n';
         /* U+FFFE and U+FFFF. */
         bool is_excluded = length == 3 && at[0] == 0xef && at[1] == 0xbf && at[2] >= 0xbe;
         if (length == 0 || is_control || is_excluded) fputs("&#xfffd;", out);

@@ -40,8 +40,8 @@ static void emit_string(struct json_writer *w, const char *string, size_t size) 
             continue;
         }
         emit_bytes(w, plain, (size_t)(at - plain));
-        emit_escaped(w, length == 0 ? 0xfffdu : (unsigned char)*at);
-        plain = ++at;
+        emit_escaped(w, text_code_point(at));
+        plain = at += length > 0 ? length : 1;
     }
     emit_bytes(w, plain, (size_t)(end - plain));
     emit(w, '"');

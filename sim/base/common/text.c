@@ -98,10 +98,24 @@ size_t text_utf8_length(const char *at) {
     return length;
 }
 
+unsigned text_code_point(const char *at) {
+    const size_t length = text_utf8_length(at);
+    if (length == 0) return 0xfffd;
+    unsigned code = (unsigned char)at[0] & (length == 1 ? 0x7fu : 0x7fu >> length);
+    for (size_t i = 1; i < length; i++) code = code << 6 | ((unsigned char)at[i] & 0x3fu);
+    return code;
+}
+
+bool text_is_control(const char *at) {
+    const unsigned code = text_code_point(at);
+    if (code < ' ' || (code >= 0x7f && code <= 0x9f)) return true;
+    return code == 0x61c || code == 0x200e || code == 0x200f ||
+           (code >= 0x2028 && code <= 0x202e) || (code >= 0x2066 && code <= 0x2069);
+}
+
 bool text_is_unsafe(const char *text, const char *at) {
-    if ((unsigned char)*at < ' ' || *at == 0x7f) return true;
     const char *first = sequence_start(text, at);
-    if (first + text_utf8_length(first) <= at) return true;
+    if (first + text_utf8_length(first) <= at || text_is_control(first)) return true;
     if (*at == '[') return at - text >= 2 && at[-1] == '#' && at[-2] == '#';
     return at[0] == ':' && at[1] == ':' && at == text + strspn(text, " ");
 }

@@ -36,6 +36,11 @@ size_t text_utf8_length(const char *at);
 /* The length of the byte order mark of UTF-8 at the start of the text, or 0 if it has none. */
 size_t text_byte_order_mark(const char *text, size_t size);
 
+/* Returns the character that begins there, or U+FFFD if the sequence is invalid. */
+unsigned text_code_point(const char *at);
+/* True for a control character, a separator of lines or paragraphs, or a character that changes the direction of text. */
+bool text_is_control(const char *at);
+
 /* True if the byte `at` of a user's text must be escaped wherever the text is printed. A control
  * character could start a new line or drive a terminal. A byte that is no part of a valid UTF-8
  * sequence makes programs reject the whole output. GitHub Actions runs a command at "##[" anywhere in

@@ -74,6 +74,7 @@ Test(json_writer, escapes_strings) {
     static const char *const cases[][2] = {
         {"a\"b\\c%s<", "\"a\\\"b\\\\c%s<\""},
         {"\n\x1b\x7f", "\"\\u000a\\u001b\\u007f\""},
+        {"\xc2\x9bx\xe2\x80\xacy", "\"\\u009bx\\u202cy\""},
         {"::x ##[y]", "\"\\u003a:x ##\\u005by]\""}, /* Commands of GitHub Actions. */
         {"\xc3\xa4\xe2\x82\xac\xf0\x9f\x98\x80", "\"\xc3\xa4\xe2\x82\xac\xf0\x9f\x98\x80\""},
         {"x\xe2\x82", "\"x\\ufffd\\ufffd\""},                     /* Truncated. */

@@ -77,12 +77,19 @@ Test(text, a_file_name_is_safe) {
 }
 
 Test(text, only_valid_utf8_is_printed) {
-    static const char *const cases[][2] = {{"é€𝄞", "é€𝄞"},
-                                           {"\x80x\xff", "\\x80x\\xff"},
-                                           {"€\x80", "€\\x80"},
-                                           {"𝄞\x80\x80", "𝄞\\x80\\x80"},
-                                           {"\xe2\x82€", "\\xe2\\x82€"},
-                                           {"\xed\xa0\x80", "\\xed\\xa0\\x80"}};
+    static const char *const cases[][2] = {
+        {"é€𝄞", "é€𝄞"},
+        {"\xc2\x9b\xc2\xa0", "\\xc2\\x9b\xc2\xa0"},
+        {"\xd8\x9c\xd8\x9b", "\\xd8\\x9c\xd8\x9b"},
+        {"\xe2\x80\x8f\xe2\x80\x90", "\\xe2\\x80\\x8f\xe2\x80\x90"},
+        {"\xe2\x80\xa7\xe2\x80\xa8", "\xe2\x80\xa7\\xe2\\x80\\xa8"},
+        {"\xe2\x80\xac\xe2\x80\xaf", "\\xe2\\x80\\xac\xe2\x80\xaf"},
+        {"\xe2\x81\xa9", "\\xe2\\x81\\xa9"},
+        {"\x80x\xff", "\\x80x\\xff"},
+        {"€\x80", "€\\x80"},
+        {"𝄞\x80\x80", "𝄞\\x80\\x80"},
+        {"\xe2\x82€", "\\xe2\\x82€"},
+        {"\xed\xa0\x80", "\\xed\\xa0\\x80"}};
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char out[32];
         struct text t = text_begin(out, sizeof out);
