@@ -43,6 +43,13 @@ A=1|||line 1: the command names no program
 ./probe {ids}|||line 1: {ids} is no placeholder or option
 ./probe|words||line 4: expected KEY = VALUE
 ./probe|colour = red||line 4: unknown key 'colour'
+./probe|message = a.py||line 4: unknown key 'message'; did you mean 'messages'?
+./probe|restart_after = 1||did you mean 'restart-after'?
+./probe|[options]|nodes = 3|line 5: 'nodes' belongs before the first section
+./probe|[files]|voters = 3|line 5: 'voters' belongs before the first section
+./probe|[n1]|allows = early-faults|line 5: 'allows' belongs before the first section
+./probe|[n1]|colour = red|line 5: a node's section has only server
+./probe|[files]|a = probe|line 5: expected an absolute path
 ./probe|client = ./probe||line 4: 'client' is given twice
 ./probe|operations = scan||line 4: 'scan' is none of put get
 ./probe|allows = repeated-writes|operations = cas|cas has no reliable result
@@ -54,6 +61,13 @@ A=1|||line 1: the command names no program
 ./probe|[files]|/a = absent|line 5: cannot read absent
 ./probe|[templates]|/a = probe|line 5: a template is less than 64 KiB of text
 END
+describe ./probe 'nodes = 3 # mine'
+expect 2 "line 4: '# mine' is part of the value of 'nodes'" run --node test.server
+describe './probe wait # mine'
+expect 0 "line 1: '# mine' is part of the value of 'server'" replay wait.scn --node test.server
+describe "./probe wait a#b ' # c'"
+exits 0 replay wait.scn --node test.server
+lacks err 'a comment'
 : >empty.server && cp probe binary.server && mkdir directory.server
 rejects "it lacks the line 'server = ...'" run --node empty.server
 rejects 'at most 64 KiB of text' run --node binary.server

@@ -7,6 +7,8 @@
 #include <string.h>
 
 #include "base/common/parse.h"
+#include "base/common/spelling.h"
+#include "base/os/warning.h"
 #include "key_value/history/kv_operation.h"
 
 #define BLANKS " \t\r"
@@ -138,6 +140,54 @@ static bool split_entries(struct server_description *d, char *rest, struct text 
     return true;
 }
 
+/* Released descriptions may have such a word in a value, so it is no error. */
+static void warn_of_comment(const struct description_entry *e) {
+    char quote = 0;
+    for (const char *at = e->value; *at != 0; at++) {
+        if (*at == quote) quote = 0;
+        else if (quote == 0 && (*at == '"' || *at == '\'')) quote = *at;
+        if (quote != 0 || strchr(BLANKS, at[0]) == NULL || at[1] != '#') continue;
+        warning_print("description",
+                      "line %u: '%.60s' is part of the value of '%.60s', because a comment needs a "
+                      "line of its own",
+                      e->line, at + 1, e->key);
+        return;
+    }
+}
+
+/* ---- the keys ---- */
+
+static const char *const main_keys[] = {
+    "server",         "client",        "setup",    "election-timeout", "operations",
+    "own-operations", "requires",      "allows",   "voters",           "processors",
+    "nodes",          "restart-after", "messages", "absent-calls",     NULL};
+
+/* Returns the key of the main part that differs least from the word, and by at most so many letters; or NULL. */
+static const char *find_main_key(const char *word, uint32_t most) {
+    const char *found = NULL;
+    for (const char *const *key = main_keys; *key != NULL; key++) {
+        const uint32_t distance = spelling_distance(word, strlen(word), *key, strlen(*key));
+        if (distance > most) continue;
+        most = distance;
+        found = *key;
+    }
+    return found;
+}
+
+/* A line that is added at the end of the file falls under its last section. */
+static bool fail_in_section(const struct description_entry *e, const char *expected,
+                            struct text *problem) {
+    if (find_main_key(e->key, 0) == NULL) return description_fail(problem, e->line, "%s", expected);
+    return description_fail(problem, e->line, "'%s' belongs before the first section", e->key);
+}
+
+static bool fail_at_unknown_key(const struct description_entry *e, struct text *problem) {
+    const char *meant = find_main_key(e->key, 2);
+    description_fail(problem, e->line, "unknown key '%.60s'", e->key);
+    if (meant != NULL) text_add(problem, "; did you mean '%s'?", meant);
+    return false;
+}
+
 /* ---- the values ---- */
 
 static bool read_set(const struct description_entry *e, const struct named_bit *rows, uint32_t *out,
@@ -233,9 +283,10 @@ static bool read_option(const struct description_entry *e, struct host_impl *imp
     for (const char *list = e->value; is_valid && description_next_word(&list, word, sizeof word);)
         is_valid = option->count < HOST_OPTION_VALUES_MAX &&
                    is_number(word, 0, UINT32_MAX, &option->values[option->count++]);
-    return (is_valid && option->count >= 2) ||
-           description_fail(problem, e->line, "expected 2 to %d numbers below 2^32",
-                            HOST_OPTION_VALUES_MAX);
+    char expected[40];
+    snprintf(expected, sizeof expected, "expected 2 to %d numbers below 2^32",
+             HOST_OPTION_VALUES_MAX);
+    return (is_valid && option->count >= 2) || fail_in_section(e, expected, problem);
 }
 
 static bool read_calls(const struct description_entry *e, struct host_impl *impl,
@@ -273,12 +324,14 @@ static bool read_entry(struct server_description *d, const struct description_en
     enum { PROCESSORS_MAX = 16 };
     const char *key = e->key;
     if (strcmp(e->section, "options") == 0) return read_option(e, &d->impl, problem);
-    if (strcmp(e->section, "files") == 0 || strcmp(e->section, "templates") == 0) return true;
+    if (strcmp(e->section, "files") == 0 || strcmp(e->section, "templates") == 0)
+        return (key[0] == '/' && key[strlen(key) - 1] != '/') ||
+               fail_in_section(e, "expected an absolute path, without a final slash, before '='",
+                               problem);
     if (strcmp(key, "server") == 0 || strcmp(key, "client") == 0 || strcmp(key, "setup") == 0)
         return true;
     if (e->section[0] != 0)
-        return description_fail(problem, e->line,
-                                "a node's section has only server, client and setup");
+        return fail_in_section(e, "a node's section has only server, client and setup", problem);
     if (strcmp(key, "election-timeout") == 0) return read_timeout(e, &d->impl, problem);
     if (strcmp(key, "operations") == 0) return read_set(e, operations, &d->operations, problem);
     if (strcmp(key, "own-operations") == 0) return read_calls(e, &d->impl, problem);
@@ -289,8 +342,7 @@ static bool read_entry(struct server_description *d, const struct description_en
     if (strcmp(key, "voters") == 0) return read_voters(e, &d->impl, problem);
     if (strcmp(key, "nodes") == 0) return read_nodes(e, d, problem);
     if (strcmp(key, "restart-after") == 0) return read_restart(e, d, problem);
-    return strcmp(key, "absent-calls") == 0 || strcmp(key, "messages") == 0 ||
-           description_fail(problem, e->line, "unknown key '%.60s'", key);
+    return find_main_key(key, 0) != NULL || fail_at_unknown_key(e, problem);
 }
 
 static bool check_replacement(const struct server_description *d, struct text *problem) {
@@ -325,6 +377,7 @@ bool description_read(const char *path, struct server_description *out, struct t
     if (!read_text(path, out, problem)) return false;
     out->operations = HOST_KV_PUT | HOST_KV_GET;
     out->processors = 1;
+    for (uint32_t i = 0; i < out->entry_count; i++) warn_of_comment(&out->entries[i]);
     for (uint32_t i = 0; i < out->entry_count; i++)
         if (!read_entry(out, &out->entries[i], problem)) return false;
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++)

@@ -71,9 +71,6 @@ static void real_path_of(const struct launch *l, const char *name, char out[LONG
 static bool add_file(struct launch *l, const struct description_entry *e, bool is_template) {
     char path[LONG_PATH_SIZE], pattern[DESCRIPTION_SIZE_MAX + 1], contents[EXPANDED_SIZE];
     real_path_of(l, e->value, path);
-    if (e->key[0] != '/' || e->key[strlen(e->key) - 1] == '/')
-        return description_fail(l->problem, e->line,
-                                "expected an absolute path, without a final slash, before '='");
     if (access(path, R_OK) != 0)
         return description_fail(l->problem, e->line, "cannot read %.100s: %s", e->value,
                                 strerror(errno));
