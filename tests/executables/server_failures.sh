@@ -52,6 +52,22 @@ for entry in '1 /in-append' '0 /in-apply' '0 '; do
     exits "${entry% *}" run "$@" --nodes 1 --seed 1 --profile calm --no-shrink --known known.txt
 done
 
+# A text of usage follows the error. The pattern of 0.10.0 has only its last line.
+usage() {
+    printf '%s\n' 'import sys, time' 'time.sleep(2)' "sys.exit('$1\\nFlags:\\n  -v  log more')" >usage.py
+    dies 'python3 -S /project/usage.py' "status-1:--v-log-more$2"
+}
+usage 'db: error: no disk' /after-db-error-no-disk
+usage '2024/01/01 10:00:00 ERROR no disk' /after-ERROR-no-disk
+usage 'a dial had an error: refused' ''
+usage 'Error: no disk' /after-Error-no-disk
+expect 1 'exits with status 1: Error: no disk' replay wait.scn "$@"
+echo 'allows = early-faults' >>test.server
+for entry in '1 /after-Error-locked' '0 /after-Error-no-disk' '0 '; do
+    echo "panic/panicked/status-1:--v-log-more${entry#* } | a reason" >known.txt
+    exits "${entry% *}" run "$@" --nodes 1 --seed 1 --profile calm --no-shrink --known known.txt
+done
+
 # ---- a death during a shutdown ----
 
 # stops STATUS TEXT HANDLER - the handler of SIGTERM runs that code. The program has printed a traceback just before the signal.

@@ -4,10 +4,11 @@
 
 #include <string.h>
 
-/* It precedes a function at the end of a kind. The function becomes a part of its own in the signature, so that a
- * pattern without one still matches. */
-#define KIND_FUNCTION_MARK " | in "
-#define SIGNATURE_FUNCTION_MARK "/in-"
+/* It precedes each further part of a kind, which also becomes a part of its own in the signature, so that a pattern
+ * without it still matches. */
+#define KIND_PART_MARK " | "
+#define KIND_FUNCTION_MARK KIND_PART_MARK "in "
+#define KIND_ERROR_MARK KIND_PART_MARK "after "
 
 /* A line with one of these marks is evidence, and no part of the backtrace. Only -v shows a detail. */
 #define NOTE_MARK "note of raftsim: "

@@ -291,16 +291,21 @@ static void add_word(struct text *t, const char *word, size_t length) {
     }
 }
 
-static void add_kind(struct text *t, const char *kind) {
-    enum { KIND_MAX = 80 };
+static const char *find_part(const char *kind) {
     const char *mark = strstr(kind, KIND_FUNCTION_MARK);
-    const size_t length = mark != NULL ? (size_t)(mark - kind) : strlen(kind);
-    text_add(t, "/");
-    add_word(t, kind, length < KIND_MAX ? length : KIND_MAX);
-    if (mark == NULL) return;
-    text_add(t, SIGNATURE_FUNCTION_MARK);
-    mark += strlen(KIND_FUNCTION_MARK);
-    add_word(t, mark, strlen(mark));
+    return mark != NULL ? mark : strstr(kind, KIND_ERROR_MARK);
+}
+
+static void add_kind(struct text *t, const char *kind) {
+    enum { PART_MAX = 80 };
+    for (const char *part = kind, *end; part != NULL;) {
+        end = find_part(part);
+        const size_t length = end != NULL ? (size_t)(end - part) : strlen(part);
+        const bool is_function = part != kind && strncmp(part, "in ", strlen("in ")) == 0;
+        text_add(t, "/");
+        add_word(t, part, length < PART_MAX || is_function ? length : PART_MAX);
+        part = end != NULL ? end + strlen(KIND_PART_MARK) : NULL;
+    }
 }
 
 void violation_set_blocked_call(struct violation *v, const char *name) {

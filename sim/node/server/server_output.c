@@ -5,6 +5,8 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "base/common/panic_text.h"
+
 enum { FIRST_LINES = 15, CAUSE_LINES = 20, LAST_LINES = 20 };
 static_assert(CAUSE_LINES + 1 + LAST_LINES < PRINTED_LINES_SHOWN, "a report has room for them");
 
@@ -35,9 +37,23 @@ static enum line_severity severity_of(const char *line) {
     return is_routine(line) ? LINE_ROUTINE : LINE_OTHER;
 }
 
-static void update_cause(struct output_cause *c, const char *line, uint64_t number,
-                         uint64_t now_us) {
-    const enum line_severity severity = severity_of(line);
+/* The word must come first, after any time and the name of the program, because many other lines mention an error. */
+static bool begins_with_error(const char *line) {
+    for (bool may_be_name = true; *line != 0; line += strspn(line, " ")) {
+        const size_t length = strcspn(line, " ");
+        const char *error = strcasestr(line, "error");
+        if (error != NULL && error < line + length) return true;
+        if (!isdigit((unsigned char)line[line[0] == '['])) {
+            if (!may_be_name || length == 0 || line[length - 1] != ':') return false;
+            may_be_name = false;
+        }
+        line += length;
+    }
+    return false;
+}
+
+static void update_cause(struct output_cause *c, const char *line, enum line_severity severity,
+                         uint64_t number, uint64_t now_us) {
     if ((c->severity == LINE_FATAL || c->severity > severity) && now_us < c->time_us + MOMENT_US)
         return;
     stpcpy(c->text, line);
@@ -104,12 +120,14 @@ void server_output_keep(struct server_output *o, const char *line, uint64_t now_
     else if (begins_traceback(line)) o->traceback.innermost.function[0] = 0;
     else if (stack_frame_read_panic(line, &frame)) o->traceback = (struct traceback){frame, now_us};
     if (reports_crash(line)) o->crash_until_us = now_us + MOMENT_US;
-    update_cause(&o->signature_line, line, o->count, now_us);
+    const enum line_severity severity = severity_of(line);
+    update_cause(&o->signature_line, line, severity, o->count, now_us);
     /* Only this line shows that the previous one was the first half of a frame. */
     if (is_frame && frame.language == FRAME_GO) o->headline = o->headline_before_frame;
     o->headline_before_frame = o->headline;
+    const bool is_error = severity != LINE_FATAL && begins_with_error(line);
     if (!isblank((unsigned char)line[0]) || o->count == 0)
-        update_cause(&o->headline, line, o->count, now_us);
+        update_cause(&o->headline, line, is_error ? LINE_ERROR : severity, o->count, now_us);
     store_line(o, line);
 }
 
@@ -171,16 +189,24 @@ void server_output_print_start(const struct server_output *o, FILE *out) {
 }
 
 /* Skip words with digits, because they differ between runs. */
-void server_output_add_signature(const struct server_output *o, struct text *t) {
+static void add_steady_words(struct text *t, const char *before, const char *at) {
     enum { WORDS_MAX = 10 };
     static const char separators[] = " \t\"'|,:;=()[]{}";
-    const char *at = o->signature_line.text;
     for (uint32_t count = 0; count < WORDS_MAX && *(at += strspn(at, separators)) != 0;) {
         const size_t length = strcspn(at, separators);
         if (length > 1 && strcspn(at, "0123456789") >= length)
-            text_add(t, "%s %.*s", count++ == 0 ? ":" : "", (int)length, at);
+            text_add(t, "%s%.*s", count++ == 0 ? before : " ", (int)length, at);
         at += length;
     }
+}
+
+void server_output_add_signature(const struct server_output *o, struct text *t) {
+    add_steady_words(t, ": ", o->signature_line.text);
+}
+
+void server_output_add_error(const struct server_output *o, struct text *t) {
+    if (o->headline.severity == LINE_ERROR && o->headline.number != o->signature_line.number)
+        add_steady_words(t, KIND_ERROR_MARK, o->headline.text);
 }
 
 /* An earlier traceback is that of an error which the program has survived. */

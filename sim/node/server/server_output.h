@@ -24,7 +24,7 @@ struct printed_line {
 /* The last line, unless a fatal or more severe one came a moment before it. */
 struct output_cause {
     char text[PRINTED_LINE_SIZE];
-    enum line_severity { LINE_ROUTINE, LINE_OTHER, LINE_FATAL } severity;
+    enum line_severity { LINE_ROUTINE, LINE_OTHER, LINE_ERROR, LINE_FATAL } severity;
     uint64_t time_us, number;
 };
 
@@ -57,6 +57,8 @@ void server_output_add_lines(const struct server_output *, const char *headline,
 void server_output_print_start(const struct server_output *, FILE *);
 /* Adds the words of the cause that do not vary between runs. */
 void server_output_add_signature(const struct server_output *, struct text *);
+/* Adds those of a line with an error, as a further part of a kind, if other lines have followed it. */
+void server_output_add_error(const struct server_output *, struct text *);
 /* Returns the function in which the traceback of the cause ends, or NULL. */
 const char *server_output_function(const struct server_output *);
 

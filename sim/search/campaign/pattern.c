@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "base/common/ignored.h"
-#include "base/common/panic_text.h"
 #include "base/common/text.h"
 #include "compat/driver_verdict.h"
 #include "finding.h"
@@ -153,15 +152,16 @@ static bool matches_former_panic(const char *pattern, const char *signature) {
            glob(pattern, strlen(pattern), "panic/panicked/server:-two-leaders-in-one-term");
 }
 
-/* The signature of a server's exit had no function until 0.9.0. */
-static bool matches_without_function(const char *pattern, const char *signature) {
+/* The signature of a server's exit had no function until 0.9.0, and no earlier error until 0.10.0. */
+static bool matches_fewer_parts(const char *pattern, const char *signature) {
     static const char panic[] = "panic/panicked/";
     char former[FINDING_SIGNATURE_MAX];
     if (strncmp(signature, panic, strlen(panic)) != 0) return false;
-    const char *mark = strstr(signature + strlen(panic), SIGNATURE_FUNCTION_MARK);
-    if (mark == NULL) return false;
-    snprintf(former, sizeof former, "%.*s", (int)(mark - signature), signature);
-    return glob(pattern, strlen(pattern), former);
+    for (const char *end = signature + strlen(panic); (end = strchr(end, '/')) != NULL; end++) {
+        snprintf(former, sizeof former, "%.*s", (int)(end - signature), signature);
+        if (glob(pattern, strlen(pattern), former)) return true;
+    }
+    return false;
 }
 
 /* A pattern for a variant also matches the variants that were split from it. */
@@ -185,5 +185,5 @@ bool pattern_matches(const char *pattern, const char *signature) {
     if (pattern[signature_base_length(pattern)] != 0)
         return matches_variant(pattern, base, signature);
     return glob(pattern, strlen(pattern), base) || matches_former(pattern, base) ||
-           matches_former_panic(pattern, base) || matches_without_function(pattern, base);
+           matches_former_panic(pattern, base) || matches_fewer_parts(pattern, base);
 }
