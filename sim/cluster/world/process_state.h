@@ -67,6 +67,8 @@ struct process {
     struct named_leader named;
     /* Its decoded messages (wire_traffic.c). */
     struct sent_role sent_role;
+    uint64_t
+        failed_read_step; /* The last step in which a read of its files has got an injected error; 0: none. */
     uint64_t acknowledged_index;
     uint64_t offered_index; /* The index of the last snapshot that has reached the node. */
     uint64_t

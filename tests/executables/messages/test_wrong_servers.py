@@ -122,3 +122,17 @@ def test_a_candidate_must_sync_its_own_vote(sim, template):
              ("        self.save()\n        self.broadcast()", "        self.broadcast()\n        self.save()")]
     out = " ".join(replay(sim, template, "failover", edits).split())
     assert "raftsim explain election-safety/leads-without-votes" in out and "for itself does not count" in out
+
+
+def test_a_node_that_could_not_read_its_log_may_ask_for_it_again(sim, template):
+    drops_log = """            try:
+                length = len(open("state").read())
+            except OSError:
+                length = 1
+            with open("state") as file:
+                %s
+            del self.log[length:]""" % READ_STATE
+    (sim.work / "unread.scn").write_text("cluster 3\nset file-errors on\nelect n1\nput n1 k1 v1\nrun 100ms\ncrash n3\ndisk n3 fail read\n"
+                                         "restart n3\nrun 400ms\n")
+    edit = (f'            with open("state") as file:\n                {READ_STATE}', drops_log)
+    assert "append-reply term 1 rejected" in replay(sim, template, "unread", [edit], "--trace", 0)

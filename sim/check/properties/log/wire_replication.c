@@ -166,6 +166,9 @@ void wire_judge_rejection(struct wire_checker *w, wire_id id) {
     const struct log_key entry = wire_still_held(w, m->source, append.held);
     if (entry.index > 0) findings_count(w->found, CASE_WIRE_HELD_ENTRY);
     if (append.held.term > m->term || m->hint >= entry.index) return;
+    /* A node that cannot read its log may ask for it again, as long as it votes as if it still had it. */
+    if (wire_at(w->log, append.held.shown.message)->step < w->nodes[m->source].failed_read_step)
+        return;
     check_fail(w->found, MESSAGE_WIRE_ENTRY_DENIED, .node = m->source, .last = m->hint,
                .index = entry.index, .entry_term = entry.term);
     wire_cite(w, append.held.shown.message);

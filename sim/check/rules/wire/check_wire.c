@@ -47,6 +47,7 @@ void check_wire_fact(struct checks *k, const struct observation *o) {
     if (type == FACT_KV) follow_reply(k, c, o->fact->u.operation);
     if (type != FACT_SENT && type != FACT_ARRIVED) return;
     follow_voters(k, c);
+    wire_checker_set_failed_read(w, o->node, c->processes[o->node].failed_read_step);
     const struct wire_range messages = o->fact->u.messages;
     for (wire_id id = messages.first; id < messages.first + messages.count; id++)
         (type == FACT_SENT ? wire_checker_send : wire_checker_arrive)(w, id);

@@ -150,6 +150,10 @@ void wire_checker_end_sync(struct wire_checker *w, node_id id) {
 }
 
 /* Whatever has survived a power loss is durable, as after a sync. */
+void wire_checker_set_failed_read(struct wire_checker *w, node_id id, uint64_t step) {
+    w->nodes[id].failed_read_step = step;
+}
+
 void wire_checker_crash(struct wire_checker *w, node_id id, enum crashed_disk disk) {
     struct wire_node *n = &w->nodes[id];
     if (disk == DISK_IS_WIPED) *n = (struct wire_node){.disk = n->disk + 1};

@@ -29,6 +29,9 @@ void wire_checker_acknowledge(struct wire_checker *w, node_id node, uint64_t req
 void wire_checker_begin_sync(struct wire_checker *w, node_id id);
 void wire_checker_end_sync(struct wire_checker *w, node_id id);
 
+/* The node could not read its disk in that step, so it may ask for the entries again that it has acknowledged before. */
+void wire_checker_set_failed_read(struct wire_checker *w, node_id id, uint64_t step);
+
 enum crashed_disk {
     DISK_HAS_UNSYNCED, /* Writes have survived that a power loss could still take. */
     DISK_IS_DURABLE,

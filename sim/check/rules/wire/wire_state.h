@@ -29,9 +29,10 @@ struct wire_node {
     wire_id before_crash; /* The last message of the run before that crash. */
     /* The last message of the run before the last crash that may have destroyed durable data. */
     wire_id before_loss;
-    wire_id term_promise;   /* Its first promise in the newest term in which it has made one. */
-    uint64_t term_seen;     /* The newest term of any message that has arrived there. */
-    node_id last_choice;    /* The node that got its last vote. */
+    uint64_t failed_read_step; /* The last one in which it could not read its disk. */
+    wire_id term_promise;      /* Its first promise in the newest term in which it has made one. */
+    uint64_t term_seen;        /* The newest term of any message that has arrived there. */
+    node_id last_choice;       /* The node that got its last vote. */
     uint64_t commit_proven; /* The highest index that acknowledgements have allowed it to commit. */
     struct {
         wire_id term_promise;

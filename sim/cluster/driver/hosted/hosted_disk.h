@@ -6,7 +6,7 @@
 
 /* Prepares the files for the node's next event. */
 void hosted_disk_prepare(struct cluster *c, node_id id);
-/* Counts the first injected error that an incarnation has got. */
+/* Counts the first injected error that an incarnation has got, and notes each failed read. */
 void hosted_disk_count_error(struct cluster *c, node_id id);
 /* Follows each step. It cancels the interruption of a recovery that has ended. */
 void hosted_disk_follow_recovery(struct cluster *c, node_id id, bool has_fired);
