@@ -207,6 +207,7 @@ struct evidence {
         is_aside; /* No rule has cited it, so it does not make its node one of violation_nodes(). */
     bool is_detail; /* Text shows it only with -v. */
     enum { CITES_NO_CRASH, CITES_CRASH, CITES_STORE_CRASH } crash;
+    uint32_t sent; /* The decoded message (wire_log.h) that the text quotes as sent; 0: none. */
     struct evidence_packet packet;
     struct kv_operation operation; /* The one that the text states, unless its node is 0. */
 };

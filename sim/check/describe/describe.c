@@ -118,7 +118,8 @@ static void add_alive(struct text *t, const struct cluster *c, node_id id) {
     if (p->is_behind && c->disks[id].pending > 0) text_add(t, ", waits for a sync");
     if (level >= LEVEL_ROLE) add_vote(t, v->vote);
     if (level < LEVEL_LOG) {
-        text_add(t, ", applied %llu", (ull)cluster_own_index(c, p->applied));
+        if (!node_is_store(c->impl))
+            text_add(t, ", applied %llu", (ull)cluster_own_index(c, p->applied));
         return;
     }
     if (v->is_recovering) text_add(t, ", recovering lost entries");

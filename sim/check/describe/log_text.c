@@ -284,7 +284,9 @@ static void add_state(const struct cluster *c, node_id id, struct text *out) {
     if (cluster_reported_level(c) >= LEVEL_ROLE)
         text_add(out, "%s in term %llu, ", role, (ull)p->view.term);
     if (has_logs(c)) text_add(out, "commit %llu, ", (ull)cluster_own_index(c, p->view.commit));
-    text_add(out, "applied %llu", (ull)cluster_own_index(c, p->applied));
+    if (!has_logs(c) && node_is_store(c->impl))
+        text_add(out, "up"); /* A store reports no applied entries. */
+    else text_add(out, "applied %llu", (ull)cluster_own_index(c, p->applied));
     if (has_logs(c) && p->is_behind) text_add(out, "; the log is from before its current event");
 }
 

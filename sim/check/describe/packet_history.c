@@ -33,11 +33,13 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
         s->target = 0;
     }
     uint64_t trigger = triggers_follow(&h->triggers, c, p);
-    if (trigger != c->steps) s->trigger = trigger;
+    /* An executable reads its packets when it likes, so no earlier step is known to be a cause. */
+    if (trigger != c->steps && !node_runtime(c->impl)->has_kernel) s->trigger = trigger;
     follow_nodes(h, c, p, trigger);
     /* A packet that does not arrive takes no step, so `s` is then the record of an earlier event. */
     if (p->action->type != ACTION_DELIVER || p->fact_count == 0) return;
     s->echo_step = p->packet->echo_step;
+    s->messages = p->packet->messages;
     s->target = p->packet->target;
     s->packet.source = p->packet->source;
     s->packet.is_duplicate = p->packet->is_copy;
@@ -59,6 +61,32 @@ static const struct evidence_packet *packet_of(const struct packet_history *h,
     if (s == NULL || s->target == 0 || s->target != e->node || e->is_fault) return NULL;
     return &s->packet;
 }
+
+/* ---- decoded replies ---- */
+
+static bool answers(const struct wire_message *reply, const struct wire_message *request) {
+    if (request->source != reply->target || request->term != reply->term) return false;
+    if (reply->kind == WIRE_PRE_VOTE_REPLY) return request->kind == WIRE_PRE_VOTE;
+    if (reply->kind == WIRE_VOTE_REPLY) return request->kind == WIRE_VOTE;
+    if (request->kind != WIRE_APPEND && request->kind != WIRE_SNAPSHOT) return false;
+    if (reply->kind == WIRE_REJECTED) return request->index == reply->index;
+    return reply->kind == WIRE_ACCEPTED && request->index + request->entry_count == reply->index;
+}
+
+/* Returns the last packet before the reply with a request that fits it, or NULL. */
+static const struct evidence_packet *find_request(const struct packet_history *h,
+                                                  const struct wire_log *log,
+                                                  const struct wire_message *reply) {
+    for (uint64_t step = reply->step; step > 0 && reply->step - step < PACKET_HISTORY_STEPS;
+         step--) {
+        const struct handled_step *s = find_step(h, step);
+        for (uint32_t i = 0; s != NULL && s->target == reply->source && i < s->messages.count; i++)
+            if (answers(reply, wire_at(log, s->messages.first + i))) return &s->packet;
+    }
+    return NULL;
+}
+
+/* ---- votes ---- */
 
 /* Packets are opaque, so only the first word of a label shows their type. */
 static bool is_vote_reply(const char *label) {
@@ -119,6 +147,8 @@ static bool cites_node(const struct violation *v, uint32_t id) {
     return false;
 }
 
+/* ---- all evidence ---- */
+
 /* A leader has counted a reply from a node that the rule has cited for its missing copy. Only the request
  * shows whether that reply was wrong. */
 static void cite_request(const struct packet_history *h, struct violation *v) {
@@ -136,13 +166,16 @@ static void cite_request(const struct packet_history *h, struct violation *v) {
     if (e != NULL) e->is_aside = true;
 }
 
-void packet_history_cite(const struct packet_history *h, struct violation *v) {
+void packet_history_cite(const struct packet_history *h, const struct cluster *c,
+                         struct violation *v) {
     /* The evidence of a stall consists of packets, and quotes their labels itself. */
     if (violation_waiting_for(v) != NULL) return;
     if (is_wrong_victory(h, v)) cite_suspect_votes(h, v);
     if (message_has(v->message, CITES_REQUEST)) cite_request(h, v);
     for (struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
-        const struct evidence_packet *packet = packet_of(h, e);
+        const bool is_reply = e->sent != 0 && wire_is_reply(wire_at(&c->wire, e->sent));
+        const struct evidence_packet *packet =
+            is_reply ? find_request(h, &c->wire, wire_at(&c->wire, e->sent)) : packet_of(h, e);
         for (const struct evidence *earlier = v->evidence; earlier < e; earlier++)
             if (packet != NULL && earlier->packet.delivered_step == packet->delivered_step)
                 packet = NULL;

@@ -19,6 +19,7 @@ struct packet_history {
         uint64_t step, trigger;
         node_id target;     /* Of the packet that the step has delivered; 0: there is none. */
         uint64_t echo_step; /* As in struct packet. */
+        struct wire_range messages;
         struct evidence_packet packet;
     } steps[PACKET_HISTORY_STEPS]; /* By step, as a ring. */
 };
@@ -27,9 +28,10 @@ struct packet_history {
 void packet_history_add(struct packet_history *h, const struct cluster *c,
                         const struct performed *p);
 /* Gives each item of the evidence the packet that its node has received in that step, or else the one
- * that it was still working on. A packet is given only to the first item that cites it. The
+ * that it was still working on. A decoded reply gets the packet that it answers. A packet is given only to the first item that cites it. The
  * evidence of a wrong victory also gains the stale and repeated votes that the winner has received,
  * and that of a false acknowledgement its request. */
-void packet_history_cite(const struct packet_history *h, struct violation *v);
+void packet_history_cite(const struct packet_history *h, const struct cluster *c,
+                         struct violation *v);
 
 #endif

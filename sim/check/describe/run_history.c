@@ -1,6 +1,8 @@
 /* run_history.c - feeds each history, and collects their evidence. */
 #include "run_history.h"
 
+#include "odd_replica.h"
+
 void run_history_add(struct run_history *h, const struct cluster *c, const struct performed *p) {
     packet_history_add(&h->packets, c, p);
     output_history_add(&h->outputs, c, p);
@@ -9,7 +11,8 @@ void run_history_add(struct run_history *h, const struct cluster *c, const struc
 
 void run_history_cite(const struct run_history *h, const struct cluster *c, struct violation *v) {
     if (!v->is_found) return;
-    packet_history_cite(&h->packets, v);
+    odd_replica_cite(&h->packets, c, v);
+    packet_history_cite(&h->packets, c, v);
     output_history_cite(&h->outputs, v);
     fault_history_cite(&h->faults, c, v);
 }

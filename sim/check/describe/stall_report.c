@@ -8,6 +8,7 @@
 #include "cluster/liveness/liveness.h"
 #include "cluster/workload/client.h"
 #include "cluster/workload/workload.h"
+#include "cluster/world/wire/wire_traffic.h"
 #include "describe.h"
 #include "key_value/clients/kv_stall.h"
 #include "silent_nodes.h"
@@ -476,10 +477,66 @@ static void cite_programs(const struct stall *s, node_set nodes, const char *mar
         if (s->c->processes[id].is_alive) cite_notes(s, s->c->driver->stacks(s->c, id), mark);
 }
 
+static void cite_message(const struct stall *s, wire_id id) {
+    const struct wire_message *m = wire_at(&s->c->wire, id);
+    struct text t = cite(s->out, m->step, m->source);
+    text_add(&t, "n%u sent n%u: ", m->source, m->target);
+    wire_add_text(&t, &s->c->wire, id);
+}
+
+/* Counts the messages of elections since the last progress, and cites the last refusal with its request. */
+static void cite_elections(const struct stall *s) {
+    const struct wire_log *log = &s->c->wire;
+    uint32_t requests = 0, grants = 0, refusals = 0;
+    wire_id request = 0, refusal = 0;
+    for (wire_id id = log->last; id > 0 && wire_at(log, id)->step > s->watch->progress.step; id--) {
+        const struct wire_message *m = wire_at(log, id), *last = wire_at(log, refusal);
+        if (m->is_resent) continue;
+        if (m->kind == WIRE_VOTE || m->kind == WIRE_PRE_VOTE) {
+            requests++;
+            if (request == 0 && refusal != 0 && m->source == last->target &&
+                m->target == last->source)
+                request = id;
+        } else if (m->kind == WIRE_VOTE_REPLY || m->kind == WIRE_PRE_VOTE_REPLY) {
+            *(m->is_granted ? &grants : &refusals) += 1;
+            if (refusal == 0 && !m->is_granted) refusal = id;
+        }
+    }
+    if (request != 0) cite_message(s, request);
+    if (refusal != 0) cite_message(s, refusal);
+    struct text t = cite(s->out, 0, 0);
+    text_add(&t,
+             "no node leads; since step %llu, the decoder has seen %u request%s for a vote, %u "
+             "granted and %u refused",
+             (ull)s->watch->progress.step, requests, plural(requests), grants, refusals);
+}
+
+/* A leader that the others have left for a later term may not know that. */
+static void cite_roles(const struct stall *s) {
+    const struct cluster *c = s->c;
+    const node_id leader = wire_leader(c, c->live_quorum);
+    const struct sent_role *role = &c->processes[leader].sent_role;
+    node_set later = 0;
+    FOR_EACH_NODE (id, c->live_quorum)
+        if (c->processes[id].sent_role.term > role->term) later |= node_bit(id);
+    if (leader == 0) {
+        cite_elections(s);
+        return;
+    }
+    struct text t = cite(s->out, 0, 0);
+    text_add(&t, "n%u has acted as the leader of term %llu since step %llu", leader,
+             (ull)role->term, (ull)role->step);
+    if (later == 0) return;
+    text_add(&t, ", but ");
+    add_nodes(&t, later);
+    text_add(&t, " %s sent messages of a later term", has_or_have(later));
+}
+
 static void cite_store(const struct stall *s) {
     const node_set live = s->c->live_quorum;
     const node_set blamed =
         s->silent | (client_all_are_done(s->c) ? 0 : live & node_bit(kv_stall_find(s->c).node));
+    if (wire_shows_roles(s->c)) cite_roles(s);
     cite_errors(s, s->silent);
     cite_programs(s, blamed, NOTE_MARK);
     cite_errors(s, live & ~s->silent);

@@ -1,6 +1,8 @@
 /* kv_checksums.c - the requests and the end of a round. */
 #include "kv_checksums.h"
 
+#include <string.h>
+
 #include "cluster/world/perform.h"
 #include "key_value/requests/kv_state.h"
 #include "node/catalog/declared_options.h"
@@ -43,4 +45,30 @@ bool kv_checksums_wait(const struct cluster *c) {
         if (kv_at(&c->kv_history, id)->result == KV_PENDING)
             wait_us = 2 * (uint64_t)c->config.election_us_max;
     return c->clock_us < round->begun_us + wait_us;
+}
+
+/* ---- the odd node ---- */
+
+node_set kv_checksums_agreeing(const struct kv_history *h, kv_id id) {
+    const struct kv_operation *o = kv_at(h, id);
+    node_set nodes = 0;
+    for (kv_id other = h->last_checksum; other != 0; other = kv_at(h, other)->previous)
+        if (kv_at(h, other)->revision == o->revision && strcmp(kv_at(h, other)->note, o->note) == 0)
+            nodes |= node_bit((node_id)kv_at(h, other)->node);
+    return nodes;
+}
+
+struct odd_checksum kv_checksums_find_odd(const struct kv_history *h, uint64_t index) {
+    struct odd_checksum odd = {0};
+    for (kv_id id = h->last_checksum; id != 0; id = kv_at(h, id)->previous) {
+        if (kv_at(h, id)->revision < index) continue;
+        const uint32_t count = node_set_count(kv_checksums_agreeing(h, id));
+        for (kv_id other = h->last_checksum; other != 0; other = kv_at(h, other)->previous) {
+            if (kv_at(h, other)->revision != kv_at(h, id)->revision) continue;
+            const node_set others =
+                kv_checksums_agreeing(h, other) & ~node_bit((node_id)kv_at(h, id)->node);
+            if (node_set_count(others) > count) odd = (struct odd_checksum){id, others};
+        }
+    }
+    return odd;
 }

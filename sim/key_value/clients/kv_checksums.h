@@ -21,4 +21,14 @@ bool kv_checksums_are_compared(const struct cluster *c, node_set nodes);
 /* True if the round is so recent that a reply may still come, or a follower may still catch up. */
 bool kv_checksums_wait(const struct cluster *c);
 
+/* A checksum that differs from one on which more nodes agree. */
+struct odd_checksum {
+    kv_id id; /* 0: there is none. */
+    node_set others;
+};
+/* Returns the first one of that index or a later one. */
+struct odd_checksum kv_checksums_find_odd(const struct kv_history *h, uint64_t index);
+/* Returns the nodes that have returned the same checksum for its index, including its own. */
+node_set kv_checksums_agreeing(const struct kv_history *h, kv_id id);
+
 #endif

@@ -10,6 +10,7 @@
 #include "cluster/world/active_members.h"
 #include "cluster/world/link_quality.h"
 #include "cluster/world/schedule.h"
+#include "key_value/clients/kv_checksums.h"
 #include "key_value/rules/miss.h"
 
 /* A server may need a dozen timeouts to restart and to connect. The limit of events ends a storm. */
@@ -17,7 +18,7 @@ enum { ROUNDS_MAX = 40, NODE_EVENTS_MAX = 20000 };
 
 struct reader {
     struct cluster *c;
-    struct checks *checks;
+    struct checks *checks; /* NULL while it asks for checksums, because the violation stands. */
     uint32_t key;
     node_set members;
     uint64_t events_max;
@@ -28,15 +29,20 @@ struct reader {
 };
 
 static bool has_ended(const struct reader *r) {
-    return checks_violation(r->checks) != NULL || checks_undecided(r->checks) != NULL ||
-           r->c->events >= r->events_max;
+    if (r->c->events >= r->events_max) return true;
+    return r->checks != NULL &&
+           (checks_violation(r->checks) != NULL || checks_undecided(r->checks) != NULL);
+}
+
+static void observe(struct reader *r) {
+    if (r->checks != NULL) checks_observe(r->checks, r->c, &r->c->record);
 }
 
 static void perform(struct reader *r, struct action a) {
     if (has_ended(r)) return;
     a.at_us = r->c->clock_us;
     cluster_perform(r->c, &a);
-    checks_observe(r->checks, r->c, &r->c->record);
+    observe(r);
 }
 
 static void send(struct reader *r, node_id id, struct kv_request request) {
@@ -85,7 +91,7 @@ static void pass_timeout(struct reader *r) {
         for (size_t i = 0; i < sizeof stopped / sizeof stopped[0]; i++)
             while (queue_remove(&c->queue, event_key(stopped[i], 0))) continue;
         if (!cluster_run(c, until_us)) return;
-        checks_observe(r->checks, c, &c->record);
+        observe(r);
     }
 }
 
@@ -130,11 +136,37 @@ static void read_key(struct reader *r, _Atomic uint64_t *heartbeat) {
     }
 }
 
+/* ---- checksums ---- */
+
+/* Returns the index of two different checksums if only further ones can show the odd node; otherwise 0. */
+static uint64_t find_tied_index(const struct cluster *c, const struct violation *v) {
+    if (v == NULL || v->message != MESSAGE_CHECKSUM_DIFFERS || cluster_count(c) < 3) return 0;
+    const uint64_t index = v->evidence[0].operation.revision;
+    return kv_checksums_find_odd(&c->kv_history, index).id == 0 ? index : 0;
+}
+
+static void break_tie(struct reader *r, uint64_t index, _Atomic uint64_t *heartbeat) {
+    enum { CHECKSUM_ROUNDS_MAX = 3 };
+    const bool has_faults = !r->c->is_liveness_phase;
+    if (has_faults || r->c->is_manual) reschedule(r->c);
+    if (has_faults) end_faults(r);
+    for (int round = 0; round < CHECKSUM_ROUNDS_MAX; round++) {
+        FOR_EACH_NODE (id, r->members)
+            send(r, id, (struct kv_request){KV_CALL, .name = KV_CHECKSUM});
+        pass_timeout(r);
+        if (heartbeat != NULL) atomic_fetch_add_explicit(heartbeat, 1, memory_order_relaxed);
+        if (kv_checksums_find_odd(&r->c->kv_history, index).id != 0) return;
+    }
+}
+
+/* ---- either kind ---- */
+
 bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t *heartbeat) {
+    const uint64_t tied_index = find_tied_index(c, checks_violation(checks));
     const uint32_t key = miss_begin_reads(checks);
-    if (key == 0) return false;
+    if (key == 0 && tied_index == 0) return false;
     struct reader r = {.c = c,
-                       .checks = checks,
+                       .checks = key != 0 ? checks : NULL,
                        .key = key,
                        .members = active_members_find(c, 0).named & c->reach & ~c->unrecoverable,
                        .events_max = c->events + (uint64_t)NODE_EVENTS_MAX * cluster_count(c),
@@ -146,11 +178,12 @@ bool final_reads_run(struct cluster *c, struct checks *checks, _Atomic uint64_t 
     c->observer = NULL;
     adversary_end(c);
     episode_end(c);
-    read_key(&r, heartbeat);
+    if (key != 0) read_key(&r, heartbeat);
+    else break_tie(&r, tied_index, heartbeat);
     schedule_again(c, 0, EVENT_CLIENT, 0);
     c->config = config;
     c->choices = choices;
     c->observer = observer;
-    miss_end_reads(checks, &r.gets);
+    if (key != 0) miss_end_reads(checks, &r.gets);
     return true;
 }

@@ -43,8 +43,22 @@ static void describe_ports(struct text *t) {
     if (t->length == 0) text_add(t, "no port");
 }
 
+static void describe_silence(struct text *t) {
+    uint64_t peers = 0;
+    for (const struct socket *s = sockets; s != NULL; s = s->next)
+        if (s->phase == SOCKET_OPEN && s->description != NULL &&
+            s->stream.silent_until_us > kernel_host->now_us)
+            peers |= UINT64_C(1) << address_node(s->peer.address);
+    if (peers == 0) return;
+    text_add(t, "%shas connections with ", t->length > 0 ? ", and " : "");
+    for (uint64_t rest = peers; rest != 0; rest &= rest - 1)
+        text_add(t, "%sn%d", rest == peers ? "" : ",", __builtin_ctzll(rest));
+    text_add(t, " that a fault still silences, and needs a timeout that replaces them");
+}
+
 static void describe_troubles(struct text *t) {
     describe_dials(t);
+    describe_silence(t);
     const struct task *task = tasks;
     while (task != NULL && !task_keeps_polling(task)) task = task->next;
     if (task == NULL) return;

@@ -39,6 +39,11 @@ static void add_number(struct text *out, int width, bool is_known, uint64_t numb
     else text_add(out, "%*s", width, "-");
 }
 
+/* A store that hides its log reports no applied entries either. */
+static bool shows_applied(const struct cluster *c) {
+    return cluster_reported_level(c) >= LEVEL_LOG || !node_is_store(c->impl);
+}
+
 static void add_node(struct text *out, const struct cluster *c, node_id id, enum level level) {
     enum { RUNS_SHOWN = 6 };
     const struct process *p = &c->processes[id];
@@ -52,7 +57,7 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
         add_id(out, p->is_alive ? v->leader : 0);
     }
     if (level >= LEVEL_LOG) add_number(out, 6, p->is_alive, cluster_own_index(c, v->commit));
-    add_number(out, 9, p->is_alive, cluster_own_index(c, p->applied));
+    if (shows_applied(c)) add_number(out, 9, p->is_alive, cluster_own_index(c, p->applied));
     if (level >= LEVEL_LOG) {
         text_add(out, " ");
         size_t length = out->length;
@@ -66,9 +71,10 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
 /* A column that the level of the node does not reveal is left out. */
 void node_table(const struct cluster *c, struct text *out) {
     enum level level = cluster_reported_level(c);
-    text_add(out, "node  %s%s  applied%s\n",
+    text_add(out, "node  %s%s%s%s\n",
              level >= LEVEL_ROLE ? "role           term  vote    leader" : "state",
-             level >= LEVEL_LOG ? "  commit" : "", level >= LEVEL_LOG ? "  log" : "");
+             level >= LEVEL_LOG ? "  commit" : "", shows_applied(c) ? "  applied" : "",
+             level >= LEVEL_LOG ? "  log" : "");
     for (node_id id = 1; id <= cluster_count(c); id++) add_node(out, c, id, level);
     if (node_index_origin(c->impl) != 0)
         text_add(out, "Expectations count entries from 1: their entry 1 has the index %llu.\n",

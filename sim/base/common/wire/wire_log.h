@@ -92,6 +92,9 @@ static inline const struct wire_entry *wire_entry_at(const struct wire_log *log,
 static inline bool wire_is_of_leader(const struct wire_message *m) {
     return m->kind == WIRE_APPEND || m->kind == WIRE_HEARTBEAT || m->kind == WIRE_SNAPSHOT;
 }
+static inline bool wire_is_reply(const struct wire_message *m) {
+    return !wire_is_of_leader(m) && m->kind != WIRE_PRE_VOTE && m->kind != WIRE_VOTE;
+}
 static inline bool wire_is_vote(const struct wire_message *m) {
     return m->kind == WIRE_VOTE_REPLY && m->is_granted;
 }

@@ -83,11 +83,14 @@ static void cite(struct wire_checker *w, wire_id id, const struct arrival *arriv
     char words[EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(words, sizeof words);
     wire_add_text(&t, w->log, id);
-    if (arrival == NULL)
-        check_cite(w->found, m->step, m->source, "n%u sent n%u: %s", m->source, m->target, words);
-    else
+    if (arrival != NULL) {
         check_cite(w->found, arrival->step, m->target, "n%u got from n%u: %s", m->target, m->source,
                    words);
+        return;
+    }
+    struct evidence *e =
+        check_cite(w->found, m->step, m->source, "n%u sent n%u: %s", m->source, m->target, words);
+    if (e != NULL) e->sent = id;
 }
 
 void wire_cite(struct wire_checker *w, wire_id id) { cite(w, id, NULL); }
