@@ -9,11 +9,14 @@
 #include "base/os/subprocess.h"
 #include "node/host/panic_limit.h"
 #include "server_launch.h"
+#include "server_node.h"
 #include "thread_dump.h"
 
 static uint64_t moment_ago(const struct server_node *n) {
     return n->host->now_us > MOMENT_US ? n->host->now_us - MOMENT_US : 0;
 }
+
+bool server_description_is_trusted;
 
 /* A fault of the description would end every seed, so it ends the command instead. */
 _Noreturn static void end_command(const struct server_node *n, const struct program *p,
@@ -39,6 +42,7 @@ void server_fail(struct server_node *n, struct program *p, enum blame blame, con
     text_add(&t, "the %s ", launch_role_name(p->role));
     text_add_printable(&t, reason);
     n->has_ended = true;
+    if (blame == BLAME_DESCRIPTION && server_description_is_trusted) blame = BLAME_SIMULATOR;
     if (blame == BLAME_DESCRIPTION) end_command(n, p, report);
     if (blame == BLAME_SIMULATOR) {
         server_withheld_add_all(&p->withheld, "; ", &t);
@@ -64,7 +68,8 @@ void server_report_exit(struct server_node *n, struct program *p, const struct l
     const bool is_exit = call->operation == LINK_EXIT;
     const bool is_explained = (is_exit || call->number == SIGABRT) && p->output.count > 0;
     const char *function = is_explained ? server_output_function(&p->output) : NULL;
-    char words[120], kind[sizeof words + 2 * FRAME_FUNCTION_SIZE], reason[2 * PRINTED_LINE_SIZE];
+    char words[120], kind[2 * sizeof words + 2 * FRAME_FUNCTION_SIZE],
+        reason[2 * PRINTED_LINE_SIZE];
     struct text t = text_begin(words, sizeof words);
     if (is_exit) text_add(&t, "status %u", (unsigned)call->number);
     else text_add(&t, "%s", crash_signal_name((int)call->number));
@@ -76,6 +81,7 @@ void server_report_exit(struct server_node *n, struct program *p, const struct l
     t = text_begin(kind, sizeof kind);
     text_add(&t, "%s", words);
     if (function != NULL) text_add(&t, KIND_FUNCTION_MARK "%s", function);
+    if (is_explained) server_output_add_error(&p->output, &t);
     server_fail(n, p,
                 !is_exit && p->role == LINK_SERVER ? BLAME_SERVER : server_blame_for_exit(n, p),
                 kind, reason);

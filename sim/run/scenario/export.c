@@ -62,8 +62,17 @@ static void add_setting(struct scenario *s, const struct cluster_config *config,
     else if (strcmp(value, usual) != 0) add_line(s, "set %s %s", name, value);
 }
 
+/* An executable has options of its own instead of these settings. */
+static bool is_of_protocol(const char *name) {
+    static const char *const names[] = {"pre-vote", "check-quorum", "lease",  "batch-max",
+                                        "window",   "chunk",        "reserve"};
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (strcmp(names[i], name) == 0) return true;
+    return false;
+}
+
 /* The settings that a manual cluster reads. */
-static void add_settings(struct scenario *s, const struct cluster_config *config) {
+static void add_settings(struct scenario *s, const struct cluster_config *config, bool is_server) {
     static const char *const names[] = {"election-timeout",
                                         "heartbeat",
                                         "pre-vote",
@@ -102,7 +111,8 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "dial-model",
                                         "kernel-model",
                                         "space-model"};
-    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
+    for (size_t i = 0; i < sizeof names / sizeof names[0]; i++)
+        if (!is_server || !is_of_protocol(names[i])) add_setting(s, config, names[i]);
     add_line(s, "set disk manual");
     const struct option_values *options = &config->options;
     for (uint32_t i = 0; i < options->count; i++)
@@ -225,9 +235,9 @@ void recorder_begin(struct recorder *r, struct scenario *out, const char *title,
     add_spares(out, config);
     if (strcmp(node, "raft") != 0) add_line(out, "node %s", node);
     add_line(out, "mode manual");
-    add_settings(out, config);
-    if (strstr(node, SERVER_SUFFIX) != NULL && config->links != LINKS_TCP)
-        add_line(out, "set links datagrams");
+    const bool is_server = strstr(node, SERVER_SUFFIX) != NULL;
+    add_settings(out, config, is_server);
+    if (is_server && config->links != LINKS_TCP) add_line(out, "set links datagrams");
     add_line(out, "%s", "");
 }
 

@@ -11,8 +11,8 @@
 #include "key_value/scenario/kv_commands.h"
 #include "key_value/scenario/kv_statement.h"
 #include "player_alias.h"
-#include "run/scenario/packets/packet_origin.h"
 #include "player_settle.h"
+#include "run/scenario/packets/packet_origin.h"
 
 #define STATUS_TEXT(status, text) [ACTION_##status] = (text),
 const char *const player_status_texts[ACTION_STATUS_COUNT] = {ACTION_FAILURES(STATUS_TEXT)};

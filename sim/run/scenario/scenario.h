@@ -63,7 +63,7 @@ struct packet_origin {
     uint32_t nth;  /* From 1, the oldest that this statement sent on the link and is in flight. */
 };
 
-/* The fields after `leader` are arguments; those that the form does not have are 0. */
+/* The fields after `cause` are arguments; those that the form does not have are 0. */
 struct statement {
     enum form form; /* FORM_NONE: the line is blank, a comment, or a time alone. */
     enum clause clause;
@@ -76,6 +76,10 @@ struct statement {
     uint32_t column; /* From 1: where the form begins, behind `at 2s`, `expect` or `run until`. */
     struct packet_origin origin; /* The shrinker names packets by it; no file has it. */
     node_id leader; /* Who led at its time, for timed_follow.h; no file has it either. */
+    struct {
+        node_id source; /* 0: there is none. */
+        uint8_t kind;
+    } cause; /* The same for the decoded message (wire_log.h) that it has directly followed. */
     node_id node, source;
     uint8_t word;    /* The place of a word in its list (argument.h), from 1. */
     bool has_option; /* A word such as `joint` or `garbage`, which may be left out. */

@@ -22,8 +22,8 @@
 #include "player_alias.h"
 #include "player_elect.h"
 #include "player_load.h"
-#include "run/scenario/liveness/pending.h"
 #include "player_settle.h"
+#include "run/scenario/liveness/pending.h"
 
 /* ---- time ---- */
 
@@ -37,7 +37,8 @@ static void settle_until(struct player *p, const struct statement *s) {
     const node_id id = s->ticked;
     for (int ticks = 0; player_settle(p, cluster_ids(c), s) == NULL; ticks++) {
         kv_commands_poll(p, s);
-        if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s, NULL)) return;
+        if (id == 0 || ticks == PLAYER_TICKS_MAX || p->has_ended || condition_holds(p, s, NULL))
+            return;
         bool leads = cluster_view(c, id)->role == NODE_LEADER;
         struct action fire = {.type = leads ? ACTION_HEARTBEAT : ACTION_TIMEOUT, .node = id};
         if (player_act(p, &fire) != ACTION_OK) return;

@@ -100,7 +100,8 @@ static void give_up_if_stuck(struct session *a, struct reduction *r, struct budg
 /* A search with a budget of its own counts as that share of the common one. What is shown never falls. */
 static void note_work(struct session *a, struct budget b) {
     uint64_t work = a->budget.spent;
-    if (b.limit > a->budget.limit) work = b.spent / (b.limit / a->budget.limit);
+    if (session_is_slow(a)) work = b.spent / SERVER_BUDGETS;
+    else if (b.limit > a->budget.limit) work = b.spent / (b.limit / a->budget.limit);
     if (work > a->state->work) a->state->work = work;
 }
 
@@ -163,6 +164,18 @@ bool session_copy_timed_input(const struct session *a, struct scenario *out) {
            timed_scenario_copy(input->scenario, input->impl->name, out);
 }
 
+bool session_convert_input(struct session *a, struct scenario *out) {
+    struct budget budget = a->budget;
+    struct recording recorded;
+    if (session_copy_timed_input(a, out)) return true;
+    session_record(a, (struct short_run){0}, &budget, &recorded);
+    const bool is_converted =
+        timed_scenario_convert(&a->simulator, &recorded.config, &recorded.scenario);
+    if (is_converted) *out = recorded.scenario;
+    else scenario_free(&recorded.scenario);
+    return is_converted;
+}
+
 bool session_begin(struct session *a, struct reduction *r, struct scenario *s) {
     struct shrinker *k = &a->shrinker;
     k->options = r->options;
@@ -173,6 +186,13 @@ bool session_begin(struct session *a, struct reduction *r, struct scenario *s) {
     r->halved.work = r->budget->spent;
     a->reduction = r;
     return fails;
+}
+
+void session_begin_search(struct session *a, struct reduction *r, struct scenario *s) {
+    session_begin(a, r, s);
+    a->shrinker.failure = a->failure;
+    a->shrinker.broken = 0;
+    r->has_failure = false;
 }
 
 struct scenario session_end(struct session *a) {

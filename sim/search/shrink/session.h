@@ -52,6 +52,11 @@ struct session {
 };
 
 void session_open(struct session *a, const struct shrink_input *input, struct shrink_state *state);
+/* An executable has strategies of its own, which share so many times the usual budget. */
+enum { SERVER_BUDGETS = 4 };
+static inline bool session_is_slow(const struct session *a) {
+    return node_runtime(a->input->impl)->is_slow;
+}
 /* True at the time limit, or after Ctrl-C. */
 bool session_is_stopped(const struct session *a);
 /* True if the best scenario has at most that many statements. */
@@ -66,8 +71,13 @@ void session_record(struct session *a, struct short_run run, struct budget *budg
 /* If the input is the result of a timed search, this copies it. A recording would make it long again. */
 bool session_copy_timed_input(const struct session *a, struct scenario *out);
 
+/* Writes the input in the form of timed_scenario.h. Returns false if that is not possible. */
+bool session_convert_input(struct session *a, struct scenario *out);
+
 /* Gives the scenario to the shrinker, and returns true if it has the failure of the input. `r` is borrowed. */
 bool session_begin(struct session *a, struct reduction *r, struct scenario *s);
+/* The same for a scenario of which only a variant may fail. No variant may break a guarantee. */
+void session_begin_search(struct session *a, struct reduction *r, struct scenario *s);
 /* Returns the shrinker's scenario, and its ownership. */
 struct scenario session_end(struct session *a);
 /* Makes the scenario the best one, and frees the previous one. */

@@ -8,6 +8,7 @@
 #include "session.h"
 
 struct strategy {
+    enum { OF_LIBRARIES, OF_SERVERS } nodes;
     bool (*applies)(const struct session *a);
     /* `input` is the recording of the input. A search may take its scenario, and leave an empty one. */
     void (*search)(struct session *a, const struct strategy *row, struct recording *input);
@@ -30,6 +31,18 @@ void strategy_restructure(struct session *a, const struct strategy *row, struct 
 /* ---- in mode timed (strategy_timed.c) ---- */
 
 void strategy_timed_input(struct session *a, const struct strategy *row, struct recording *input);
+
+/* ---- for an executable (strategy_server.c) ---- */
+
+enum { OUTLINE_VARIANTS = 45 }; /* So many are worth trying before another start. */
+
 void strategy_torn_writes(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_outline(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_converted(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_as_written(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_short_runs(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_resume_timed(struct session *a, const struct strategy *row, struct recording *input);
+void strategy_force_elections(struct session *a, const struct strategy *row,
+                              struct recording *input);
 
 #endif

@@ -39,6 +39,7 @@ struct shrinker {
     size_t room;                 /* The statements for which those two have room. */
     uint64_t events;             /* Those of a replay of the scenario. */
     uint64_t liveness_events;    /* The part of them in its liveness phase. */
+    size_t failing_statement;    /* The position at which the last accepted candidate has failed. */
     uint32_t failing_key;        /* That of the operations which its failure cites; 0: none. */
     bool hides_election; /* That phase ends with another leader or term than it began with. */
 

@@ -1,6 +1,7 @@
 /* server_passes.c - the passes for an executable, which each remove much with one replay. */
 #include "timed_passes.h"
 
+#include "search/shrink/explain/annotate.h"
 #include "search/shrink/passes/drop.h"
 #include "search/shrink/passes/pass_order.h"
 #include "search/shrink/passes/simplify.h"
@@ -38,6 +39,16 @@ static void remove_end(struct shrinker *k) {
     }
 }
 
+/* Only the last statement stays, in case a later candidate fails later. */
+static void remove_unplayed(struct shrinker *k) {
+    shrink_copy(k);
+    for (struct statement *s = k->candidate + k->failing_statement + 1; s + 1 < shrink_copy_end(k);
+         s++)
+        if (s->clause == CLAUSE_AFTER) s->form = FORM_REMOVED;
+    const size_t count = shrink_close_gaps(k, k->scenario.statement_count);
+    if (count < k->scenario.statement_count) shrink_try(k, count);
+}
+
 /* The failure may precede the liveness phase. */
 static void omit_liveness(struct shrinker *k) {
     shrink_copy(k);
@@ -71,7 +82,9 @@ static enum statement_class class_of(const struct shrinker *k, size_t i) {
     for (size_t j = 0; j < sizeof timing / sizeof timing[0]; j++)
         if (shrink_is_setting(k, s, timing[j])) return CLASS_KEPT;
     if (s->form == FORM_SET || s->form == FORM_SET_NODE) return CLASS_SETTINGS;
-    if (shrink_is_frame(s) || s->form == FORM_RUN || s->form == FORM_END_FAULTS) return CLASS_KEPT;
+    if (shrink_is_frame(s) || s->form == FORM_RUN || s->form == FORM_END_FAULTS ||
+        s->form == FORM_ELECT)
+        return CLASS_KEPT;
     if (statement_has(s, TRAIT_REQUEST)) {
         if (k->played[i].is_refused) return CLASS_REFUSED;
         if (s->form == FORM_KV_GET || s->form == FORM_KV_LOCAL_GET)
@@ -106,6 +119,49 @@ static void remove_each_class(struct shrinker *k, size_t variants) {
     for (unsigned class = 0; class < CLASS_KEPT; class ++) remove_classes(k, 1u << class, variants);
 }
 
+/* ---- bursts and cuts ---- */
+
+enum { BURST_MAX = 8 };
+
+/* A server may send its entries in batches, so that only the removal of a whole batch keeps the failure. */
+static size_t edit_burst(struct shrinker *k, const void *position, size_t index) {
+    const size_t first = *(const size_t *)position, end = first + BURST_MAX - index;
+    shrink_copy(k);
+    for (size_t i = first; i < end; i++) {
+        if (i >= k->scenario.statement_count || k->candidate[i].form != FORM_KV_PUT) return 0;
+        k->candidate[i].form = FORM_REMOVED;
+    }
+    return timed_vary(k, first, 0);
+}
+
+static void shorten_bursts(struct shrinker *k) {
+    for (size_t i = 1; i < k->scenario.statement_count; i++)
+        if (k->scenario.statements[i - 1].form != FORM_KV_PUT)
+            shrink_search(k, edit_burst, &i, 0, BURST_MAX - 1);
+}
+
+/* A cut that directly follows a `heal` takes the place of the previous cut. */
+static size_t edit_cuts(struct shrinker *k, const void *context, size_t heal) {
+    const struct statement *all = k->scenario.statements;
+    size_t previous = heal;
+    (void)context;
+    if (all[heal].form != FORM_HEAL || statement_effect(&all[heal + 1]) != EFFECT_LINKS) return 0;
+    while (previous > 0 && statement_effect(&all[previous]) != EFFECT_LINKS) previous--;
+    if (previous == 0) return 0;
+    shrink_copy(k);
+    k->candidate[previous] = all[heal + 1];
+    k->candidate[previous].clause = all[previous].clause;
+    k->candidate[previous].cause = all[previous].cause;
+    k->candidate[previous].clause_us = all[previous].clause_us;
+    k->candidate[heal].form = k->candidate[heal + 1].form = FORM_REMOVED;
+    return timed_vary(k, previous, 0);
+}
+
+static void join_cuts(struct shrinker *k) {
+    for (size_t i = 0; i + 1 < k->scenario.statement_count;)
+        i = shrink_search(k, edit_cuts, NULL, i, k->scenario.statement_count - 1);
+}
+
 /* ---- times ---- */
 
 /* Limits each gap to that time. With `widens`, each gap with an election has that length, so that the election also
@@ -127,12 +183,47 @@ static void even_gaps(struct shrinker *k, bool widens) {
     if (at_us != last.clause_us) shrink_try_copy(k);
 }
 
+/* Candidate 0 has no gap, and the next ones have ever finer units. */
+static size_t edit_gap(struct shrinker *k, const void *position, size_t index) {
+    static const uint64_t units_us[] = {0, 100000, 10000, 1000};
+    const uint64_t unit_us = units_us[index];
+    shrink_copy(k);
+    struct statement *s = &k->candidate[*(const size_t *)position];
+    if (index == 0) s->clause = CLAUSE_PLAIN;
+    s->clause_us = index == 0 ? 0 : (s->clause_us + unit_us / 2) / unit_us * unit_us;
+    return index == 0 || s->clause_us != 0 ? k->scenario.statement_count : 0;
+}
+
+static void force_elections(struct shrinker *k) {
+    for (size_t i = 0; i < k->scenario.statement_count; i++) {
+        if (k->scenario.statements[i].form != FORM_TIMEOUT) continue;
+        shrink_copy(k);
+        k->candidate[i].form = FORM_ELECT;
+        shrink_try_copy(k);
+    }
+}
+
+static void simplify_gaps(struct shrinker *k) {
+    for (size_t i = 0; i < k->scenario.statement_count; i++) {
+        struct statement *s = &k->scenario.statements[i];
+        if (s->clause == CLAUSE_AFTER && s->clause_us == 0) s->clause = CLAUSE_PLAIN;
+        if (s->clause == CLAUSE_AFTER) shrink_search(k, edit_gap, &i, 0, 4);
+    }
+}
+
 /* ---- the order of the passes ---- */
+
+static bool has_fixed_times(const struct scenario *s) {
+    for (size_t i = 0; i < s->statement_count; i++)
+        if (s->statements[i].clause == CLAUSE_AT) return true;
+    return false;
+}
 
 void shrink_server_run(struct shrinker *k) {
     enum { VARIANTS_MAX = 4, SHORT_STATEMENTS = 10, LONG_STATEMENTS = 25 };
     for (size_t variants = 1; variants <= VARIANTS_MAX && !shrink_is_over(k);) {
         const size_t before = shrink_length(&k->scenario);
+        remove_unplayed(k);
         remove_classes(k, MINOR_CLASSES, 2 * variants);
         if (before > SHORT_STATEMENTS) timed_remove_beginning(k, variants);
         if (shrink_length(&k->scenario) > LONG_STATEMENTS) remove_end(k);
@@ -141,6 +232,8 @@ void shrink_server_run(struct shrinker *k) {
         if (shrink_is_long(k) && 2 * shrink_length(&k->scenario) < before) continue;
         if (!shrink_is_long(k)) simplify_arguments(k);
         timed_sweep(k, variants);
+        if (!shrink_is_long(k)) join_cuts(k);
+        if (!shrink_is_long(k)) shorten_bursts(k);
         even_gaps(k, false);
         if (shrink_length(&k->scenario) < before) continue;
         if (before <= SHORT_STATEMENTS) break;
@@ -154,7 +247,15 @@ void shrink_server_run(struct shrinker *k) {
     k->trials.is_ending = false;
     drop_settings(k);
     k->trials.is_ending = true;
-    timed_round_times(k);
-    timed_use_roles(k);
+    if (!has_fixed_times(&k->scenario)) {
+        force_elections(k);
+        k->options.follows_leaders = false;
+        simplify_gaps(k);
+        timed_join_nodes(k);
+        annotate_names(k);
+    } else {
+        timed_round_times(k);
+        timed_use_roles(k);
+    }
     k->trials.is_ending = false;
 }

@@ -227,8 +227,8 @@ static void sweep(struct shrinker *k, enum selection selection, size_t end, size
 }
 
 void timed_sweep(struct shrinker *k, size_t variants) {
-    sweep(k, OF_ALL, shrink_is_long(k) ? find_fault_phase(k).end : k->scenario.statement_count,
-          variants);
+    const size_t end = shrink_is_long(k) ? find_fault_phase(k).end : 0;
+    sweep(k, OF_ALL, end != 0 ? end : k->scenario.statement_count, variants);
 }
 
 /* ---- times ---- */

@@ -21,6 +21,8 @@ void timed_remove_beginning(struct shrinker *k, size_t variants);
 void timed_sweep(struct shrinker *k, size_t variants);
 void timed_round_times(struct shrinker *k);
 void timed_name_places(struct shrinker *k);
+/* Adjacent crashes of all nodes become `crash all`, restarts of all that are down `restart all`, and cuts shorter. */
+void timed_join_nodes(struct shrinker *k);
 /* Replaces the numbers of nodes by roles, if the scenario then still fails. No other pass can follow it. */
 void timed_use_roles(struct shrinker *k);
 

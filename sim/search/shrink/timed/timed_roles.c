@@ -14,12 +14,11 @@ static void shorten_cut(struct statement *s, node_set all) {
     *(is_first ? &s->set : &s->other) = 0;
     *(is_first ? &s->set_aliases : &s->other_aliases) = alias_bit(SCENARIO_REST);
     if (s->form == FORM_PARTITION && node_set_count(s->set | s->other) == 1)
-        *s = (struct statement){FORM_ISOLATE, CLAUSE_AT, s->clause_us,
+        *s = (struct statement){FORM_ISOLATE, s->clause, s->clause_us,
                                 .node = node_set_first(s->set | s->other)};
 }
 
-/* Adjacent crashes of all nodes become `crash all`, and restarts of all that are down `restart all`. */
-static void use_sets(struct shrinker *k) {
+void timed_join_nodes(struct shrinker *k) {
     node_set down = 0, group = 0;
     shrink_copy(k);
     for (struct statement *s = k->candidate; s + 1 < shrink_copy_end(k); s++) {
@@ -98,7 +97,7 @@ static size_t edit_roles(struct shrinker *k, const void *context, size_t index) 
 void timed_use_roles(struct shrinker *k) {
     enum { SEEDS = 3 };
     if (node_set_count(all_nodes(k)) == 1) return;
-    use_sets(k);
+    timed_join_nodes(k);
     k->options.follows_leaders = false;
     for (int i = 0; i < NAMES_MAX; i++) {
         const text_id name = scenario_add_text(&k->scenario, &"abcd"[i], 1);

@@ -134,19 +134,23 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
     return true;
 }
 
+static bool draws_nothing(const struct scenario *s) {
+    const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
+    return shrink_is_timed(s) && cluster != NULL && cluster->size == cluster->size_max &&
+           scenario_find(s, FORM_FAULTS) == NULL && scenario_find(s, FORM_FAULTS_SWARM) == NULL &&
+           scenario_find(s, FORM_KEPT) == NULL;
+}
+
 /* The passes need fixed times and nodes, and a last action that lets time pass. */
 static bool is_converted(const struct scenario *s) {
-    const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     bool has_ended = false;
-    if (!shrink_is_timed(s) || cluster == NULL || cluster->size != cluster->size_max) return false;
+    if (!draws_nothing(s)) return false;
     for (const struct statement *line = s->statements; line < s->statements + s->statement_count;
          line++) {
         if (statement_has(line, TRAIT_ENDING) ||
             (line->form == FORM_NONE && line->clause == CLAUSE_PLAIN))
             continue;
         if (has_ended || statement_aliases(s, line) != 0 || statement_has(line, TRAIT_LET))
-            return false;
-        if (line->form == FORM_FAULTS || line->form == FORM_FAULTS_SWARM || line->form == FORM_KEPT)
             return false;
         has_ended = line->form == FORM_RUN || line->form == FORM_LIVENESS;
         if (line->clause != CLAUSE_AT && !has_ended && !shrink_is_frame(line)) return false;
@@ -169,6 +173,18 @@ static bool copy(const struct scenario *s, const char *node, struct scenario *ou
 
 bool timed_scenario_copy(const struct scenario *s, const char *node, struct scenario *out) {
     return is_converted(s) && copy(s, node, out);
+}
+
+/* The shrinker drops expectations, so one that takes time becomes a wait. */
+bool timed_scenario_copy_written(const struct scenario *s, const char *node, uint64_t seed,
+                                 struct scenario *out) {
+    if (!draws_nothing(s) || !copy(s, node, out)) return false;
+    for (struct statement *line = out->statements; line < out->statements + out->statement_count;
+         line++)
+        if (line->clause == CLAUSE_EXPECT && line->clause_us != 0) line->clause = CLAUSE_UNTIL;
+    scenario_remove(out, FORM_SEED);
+    scenario_insert(out, 0, &(struct statement){.form = FORM_SEED, .seed = seed});
+    return true;
 }
 
 bool timed_scenario_copy_head(const struct scenario *recording, const struct cluster_config *config,

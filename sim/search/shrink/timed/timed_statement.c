@@ -22,6 +22,7 @@ static node_set swap_set(node_set set, node_id a, node_id b) {
 void timed_swap_nodes(struct statement *s, const struct statement *end, node_id a, node_id b) {
     for (; s < end && a != 0 && b != 0; s++) {
         s->leader = swap_node(s->leader, a, b);
+        s->cause.source = swap_node(s->cause.source, a, b);
         s->node = swap_node(s->node, a, b);
         s->source = swap_node(s->source, a, b);
         s->set = swap_set(s->set, a, b);

@@ -21,12 +21,33 @@ void timed_loosen(struct shrinker *k, size_t first) {
     }
 }
 
+/* The next statement takes over the wait of one that is removed. Waits must not add up to an election timeout. */
+static void pass_on_gaps(struct shrinker *k) {
+    for (struct statement *s = k->candidate; s + 1 < shrink_copy_end(k); s++) {
+        if (s->form != FORM_REMOVED || s->clause != CLAUSE_AFTER || s[1].clause != CLAUSE_AFTER)
+            continue;
+        const uint64_t sum_us = s->clause_us + s[1].clause_us;
+        if (sum_us <= 2 * (uint64_t)k->simulator->cluster->config.heartbeat_us)
+            s[1].clause_us = sum_us;
+        else if (s->clause_us > s[1].clause_us) s[1].clause_us = s->clause_us;
+    }
+}
+
+/* An outline has no fixed times. Some of its waits become shorter or longer instead. */
+static void vary_gap(struct statement *s, uint64_t *random, uint64_t heartbeat_us) {
+    enum { VARIED_ONE_IN = 2, DOUBLINGS = 4 };
+    if (s->clause != CLAUSE_AFTER || random_below(random, VARIED_ONE_IN) != 0) return;
+    const uint32_t doublings = random_below(random, DOUBLINGS);
+    s->clause_us = doublings == 0 ? 0 : heartbeat_us << doublings >> 1;
+}
+
 /* A crash must often fall between two ticks or syncs, so each moves by up to a heartbeat interval, and takes the
  * statements up to the next one with it. So does the first statement. Another seed may change the first leader, so
  * only some variants have one. */
 size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
-    enum { HALVINGS = 6, SEEDS = 1000, RESEEDED_ONE_IN = 4 };
+    enum { HALVINGS = 6, SEEDS = 1000, RESEEDED_ONE_IN = 4, VARIED_GAPS = 3 };
     if (variant != 0) timed_loosen(k, first);
+    pass_on_gaps(k);
     const size_t count = shrink_close_gaps(k, k->scenario.statement_count);
     const int64_t heartbeat_us = k->simulator->cluster->config.heartbeat_us;
     uint64_t random = (uint64_t)variant << 32 | count, last_us = 0;
@@ -39,6 +60,7 @@ size_t timed_vary(struct shrinker *k, size_t first, size_t variant) {
         }
         if (s->form == FORM_SEED && (variant + 1) % RESEEDED_ONE_IN == 0)
             s->seed = 1 + random_below(&random, SEEDS);
+        if (s < k->candidate + first + VARIED_GAPS) vary_gap(s, &random, (uint64_t)heartbeat_us);
         if (s->clause != CLAUSE_AT) continue;
         if (statement_effect(s) == EFFECT_DOWN) {
             const int64_t most_us = heartbeat_us >> random_below(&random, HALVINGS);
