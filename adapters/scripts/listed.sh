@@ -52,10 +52,12 @@ done
 
 # found TABLE COLUMN - prints "N of M", where M counts all bugs.
 found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
+# changes LETTER RESULT - the same for the changes whose id begins with that letter.
+changes() { echo "$(rows blind-changes.tsv | cut -f 2,4 | grep -c "^$1.*$2") of $(rows blind-changes.tsv | cut -f 2 | grep -c "^$1")"; }
 
-states ../docs/evidence/rediscovery.md "finds $(found blind-regressions.tsv 4) regressions"
-states ../docs/evidence/rediscovery.md "and $(found blind-fixes.tsv 4) fixed bugs"
-states ../README.md "**$(found blind-regressions.tsv 4)** injected regressions and **$(found blind-fixes.tsv 4)** bugs"
+states ../docs/evidence/rediscovery.md "finds $(changes D found) regressions, and fails for $(changes H fails) harmless changes"
+states ../README.md "**$(changes D found)** injected regressions"
+states ../README.md "**$(changes H fails)** harmless changes"
 states ../docs/evidence/rediscovery.md "find $(found blind-executables.tsv 4) regressions"
 states ../docs/evidence/rediscovery.md "they find $(found blind-executables.tsv 6),"
 states ../README.md "**$(found blind-executables.tsv 4)** other regressions"
