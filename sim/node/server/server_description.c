@@ -13,6 +13,8 @@
 
 #define BLANKS " \t\r"
 
+bool server_description_is_trusted;
+
 struct named_bit {
     const char *name;
     uint32_t bit;

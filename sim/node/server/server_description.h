@@ -60,4 +60,8 @@ bool description_next_word(const char **list, char *word, size_t size);
 __attribute__((format(printf, 3, 4))) bool description_fail(struct text *problem, uint32_t line,
                                                             const char *format, ...);
 
+/* Once this is set, a program that fails before it has ever worked only leaves its run undecided. A search sets it after
+ * its input has shown that the description is right, because any of its candidates may break a program. */
+extern bool server_description_is_trusted;
+
 #endif

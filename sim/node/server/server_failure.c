@@ -9,14 +9,11 @@
 #include "base/os/subprocess.h"
 #include "node/host/panic_limit.h"
 #include "server_launch.h"
-#include "server_node.h"
 #include "thread_dump.h"
 
 static uint64_t moment_ago(const struct server_node *n) {
     return n->host->now_us > MOMENT_US ? n->host->now_us - MOMENT_US : 0;
 }
-
-bool server_description_is_trusted;
 
 /* A fault of the description would end every seed, so it ends the command instead. */
 _Noreturn static void end_command(const struct server_node *n, const struct program *p,

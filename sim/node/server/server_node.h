@@ -13,8 +13,4 @@ struct server_process *server_process_of(uint32_t id);
 /* Returns the last error of that node's client that was too long for the history, or "". */
 const char *server_long_error_of(uint32_t id);
 
-/* Once this is set, a program that fails before it has ever worked only leaves its run undecided. A search sets it after
- * its input has shown that the description is right, because any of its candidates may break a program. */
-extern bool server_description_is_trusted;
-
 #endif

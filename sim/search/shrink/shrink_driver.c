@@ -7,6 +7,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/shared_memory.h"
 #include "node/catalog/nodes.h"
+#include "shrink_child.h"
 
 struct shrink_driver {
     struct shrink_input input;

@@ -9,7 +9,7 @@
 
 #include "search/campaign/job.h"
 #include "search/campaign/supervisor.h"
-#include "shrink_child.h"
+#include "shrink_state.h"
 
 /* The text is borrowed from `state` until shrink_result_free(). */
 struct shrink_result {

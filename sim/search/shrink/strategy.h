@@ -5,7 +5,7 @@
 #ifndef STRATEGY_H
 #define STRATEGY_H
 
-#include "session.h"
+#include "shrink_session.h"
 
 struct strategy {
     enum { OF_LIBRARIES, OF_SERVERS } nodes;

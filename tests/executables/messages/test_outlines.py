@@ -4,7 +4,7 @@ import re
 
 NODE = "--node sample/sample.server"
 # Several terms with writes and faults, on which no finding depends.
-NOISE = "run 2s; put leader k7 v71; isolate leader; run 2s; heal; put leader k8 v81; run 1s; crash leader; run 2s; restart all; run 1s; " * 2
+NOISE = "run 2s; put leader k7 v1; isolate leader; run 2s; heal; put leader k8 v1; run 1s; crash leader; run 2s; restart all; run 1s; " * 2
 HEAD = "cluster 3; set election-timeout 500ms..1s; set latency 2ms..2ms; set sync-time 1ms..1ms; "
 
 

@@ -1,5 +1,5 @@
-/* session.c - publishes scenarios, and follows the progress of the shrinker. */
-#include "session.h"
+/* shrink_session.c - publishes scenarios, and follows the progress of the shrinker. */
+#include "shrink_session.h"
 
 #include <inttypes.h>
 #include <stdio.h>

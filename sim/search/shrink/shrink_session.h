@@ -1,4 +1,4 @@
-/* session.h - the state of shrink_child.h: the input, the best scenario so far, and the search in progress.
+/* shrink_session.h - the state of shrink_child.h: the input, the best scenario so far, and the search in progress.
  *
  * All searches only screen for stalls (run.h), so a scenario with a liveness phase is published only
  * after a replay with the full limit. */
@@ -8,7 +8,7 @@
 #include "search/shrink/engine/shrinker.h"
 #include "search/shrink/record/recording.h"
 #include "search/shrink/record/short_runs.h"
-#include "shrink_child.h"
+#include "shrink_state.h"
 
 enum { USUAL_VOTERS = 3 };
 
