@@ -20,7 +20,7 @@ timed_checksum() {
     echo 'run 1s;put leader k2 v2;loss 10%;run 1s;heal;crash leader;run 1s;restart all;run 1s;let old = leader;get follower k2;isolate old
 run 1s;put leader k1 v1;run 100ms;get old k1;run 100ms' | tr ';' '\n' >long.scn
     exits 0 shrink long.scn --node "$2" -j 1 -o short.scn
-    echo "$1 $(grep -c '^at \|^after ' short.scn) $(cksum <short.scn)"
+    echo "$1 $(sed '1,/^$/d' short.scn | grep -cv '^\(#\|expect\|$\)') $(cksum <short.scn)"
 }
 
 timed_checksums() {

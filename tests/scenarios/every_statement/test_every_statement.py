@@ -78,3 +78,9 @@ def test_a_kept_test_still_fails_with_a_statement_that_has_no_effect(sim: Simula
     (sim.work / "test.scn").write_text("\n".join(["node ./bare.so", *lines]))
     sim.build("bare")
     assert sim.json("replay test.scn", 1).records("scenario")[0]["outcome"] == "violation"
+
+
+@pytest.mark.parametrize("level, outcome", [(1, "skipped"), (2, "held")])
+def test_the_removal_of_voters_needs_the_logs(sim: Simulator, level: int, outcome: str) -> None:
+    (sim.work / "test.scn").write_text("cluster 3\nliveness remove 1\n")
+    assert sim.json(f"replay test.scn --node hosted:raft --level {level}", None).records("scenario")[0]["outcome"] == outcome
