@@ -89,3 +89,7 @@ def test_a_finding_with_roles_is_formatted_shrunk_reported_and_kept(sim: Simulat
     sim.run("keep roles.scn -o kept.scn")
     sim.run("replay kept.scn --node ./stale_votes.so", 1)
     sim.run("replay kept.scn --node ./template.so")
+
+
+def test_settle_keeps_the_order_of_a_link(sim):
+    assert "1 passed" in sim.run("replay held_ordered.scn").out
