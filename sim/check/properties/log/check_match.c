@@ -26,8 +26,9 @@ static void check_match(struct checks *k, const struct cluster *c, node_id id, n
                   is_gone || (n->is_recovering && n->corrupted_in == term)))
         return;
     if (is_durable_match(k, id, peer, k->nodes[id].match[peer])) return;
+    /* A torn write may replace the entries, and lose the term in which it does so. */
     if (is_exempt(k, EXEMPTION_PEER_IN_LATER_TERM, MESSAGE_MATCH_NOT_DURABLE,
-                  durable_has_term(k, c, peer, term + 1)))
+                  n->torn_term > term || durable_has_term(k, c, peer, term + 1)))
         return;
     bool is_from_before_wipe = c->wipe.node == peer && k->nodes[id].match[peer] <= c->wipe.index;
     if (is_exempt(k, EXEMPTION_WIPED_PEER, MESSAGE_MATCH_NOT_DURABLE, is_from_before_wipe)) return;

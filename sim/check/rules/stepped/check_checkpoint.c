@@ -196,6 +196,7 @@ static void save_node(const struct checks *k, const struct cluster *c, node_id i
     bytes_put(w, n->is_alive | (uint32_t)n->has_lost_first_members << 1 |
                      (uint32_t)n->is_recovering << 2 | (uint32_t)(n->corrupted_in != 0) << 3);
     if (n->corrupted_in != 0) bytes_put(w, n->corrupted_in);
+    bytes_put(w, n->torn_term);
     save_elections(n, w);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
@@ -218,6 +219,7 @@ static void load_node(struct checks *k, const struct cluster *c, node_id id,
     n->has_lost_first_members = flags & 2;
     n->is_recovering = flags & 4;
     n->corrupted_in = flags & 8 ? bytes_get(r, NODE_BYTES_MAX) : 0;
+    n->torn_term = bytes_get(r, NODE_BYTES_MAX);
     n->contact.term = 0;
     load_elections(n, r);
     n->promised_term = bytes_get(r, NODE_BYTES_MAX);
@@ -243,6 +245,7 @@ void checks_save_projection(const struct checks *k, const struct cluster *c, nod
     bytes_put(w, n->is_alive | (uint32_t)n->has_lost_first_members << 1 |
                      (uint32_t)n->is_recovering << 2 | (uint32_t)n->candidacy.is_weaker << 3);
     bytes_put(w, n->corrupted_in);
+    bytes_put(w, n->torn_term);
     bytes_put(w, n->election_config_index);
     bytes_put(w, n->promised_term);
     bytes_put(w, n->promised_candidate);
