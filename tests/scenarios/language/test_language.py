@@ -92,4 +92,8 @@ def test_a_finding_with_roles_is_formatted_shrunk_reported_and_kept(sim: Simulat
 
 
 def test_settle_keeps_the_order_of_a_link(sim):
-    assert "1 passed" in sim.run("replay held_ordered.scn").out
+    waiting = "expect waiting n1 -> n2 append 2"
+    lines = ["cluster 3", "mode manual", "set links tcp", "elect n1", "settle", 'propose n1 "x=1"', "hold n1 -> n2", "heartbeat n1",
+             waiting, "settle", waiting, "expect waiting n1 -> n3 append 0"]
+    (sim.work / "held.scn").write_text("\n".join(lines))
+    assert "1 passed" in sim.run("replay held.scn").out
