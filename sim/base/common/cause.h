@@ -18,6 +18,7 @@ struct cause {
     enum node_event_type event; /* NODE_CONTINUE: the node starts, or handles nothing. */
     node_id source;             /* The sender of the packet; 0: the event is no packet. */
     bool has_reply;             /* The node sends a packet to `source` in this event. */
+    bool is_rejected;           /* The kernel of an executable has discarded the segment. */
     bool has_written;           /* A hosted node changes a file in this event. */
     uint64_t step;              /* The step that delivered the event; 0: there is none. */
     uint64_t now_us;            /* The node's own clock, with its jumps to early timers. */

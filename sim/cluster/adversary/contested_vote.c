@@ -22,11 +22,13 @@ static void observe_request(struct cluster *c, const struct wire_message *m) {
     }
 }
 
-/* The first round only lets the cluster start, and the rounds of a pair of crashes need their own ends. */
+/* The first round only lets the cluster start. The rounds of a pair of crashes, and those of a comeback, need
+ * their own ends. */
 bool contested_vote_observe(struct cluster *c) {
     struct contested_vote *v = &c->adversary.contest;
     const struct leader_round *r = &c->adversary.round;
-    if (r->old_leader == 0 || r->needed != 0 || c->adversary.pair.stage != PAIR_NONE)
+    if (r->old_leader == 0 || r->needed != 0 || r->comeback != COMEBACK_NONE ||
+        c->adversary.pair.stage != PAIR_NONE)
         v->seen = c->wire.last;
     while (v->seen < c->wire.last) {
         const wire_id id = v->seen + 1;

@@ -58,14 +58,21 @@ bool late_replies_hold(struct cluster *c, struct packet *p) {
         return blocking->source == p->source && blocking->target == p->target && hold_behind(c, p);
     if (!is_reply(c, p)) return false;
     const enum node_role role = presumed_role(c, p->target)->role;
+    const bool is_ordered = transport_is_ordered(c, p);
+    if (is_ordered && (c->adversary.late.served_roles >> role & 1)) return false;
     const enum choice_label label =
         role == NODE_LEADER ? CHOICE_HOLD_ACKNOWLEDGEMENT : CHOICE_HOLD_VOTE;
-    return adversary_chooses(c, label, p->target) && held_packets_hold_late(c, p, role);
+    if (!adversary_chooses(c, label, p->target)) return false;
+    if (is_ordered) c->adversary.late.blocked_us = c->clock_us;
+    return held_packets_hold_late(c, p, role);
 }
 
+/* A comeback needs two elections, or three if the wrong node wins one. */
 void late_replies_give_up(struct cluster *c) {
+    enum { ELECTIONS_MAX = 3 };
     const struct packet *p = late_replies_blocking(c);
-    if (p != NULL && adversary_chooses(c, CHOICE_GIVE_UP, p->target))
+    if (p != NULL && c->clock_us - c->adversary.late.blocked_us >
+                         (uint64_t)ELECTIONS_MAX * c->config.election_us_max)
         release_link(c, p->source, p->target, NODE_FOLLOWER);
 }
 
@@ -80,20 +87,32 @@ void late_replies_release(struct cluster *c, node_id id) {
         if (p != NULL && p->withheld == WITHHELD_LATE && p->target == id && p->target_role == role)
             sources |= node_bit(p->source);
     }
+    const bool is_comeback = c->adversary.round.comeback != COMEBACK_NONE;
     FOR_EACH_NODE (source, sources) {
-        if (!adversary_chooses(c, CHOICE_RELEASE, id)) continue;
+        if (!is_comeback && !adversary_chooses(c, CHOICE_RELEASE, id)) continue;
         if (network_is_cut(&c->network, source, id))
             action_perform(c, &(struct action){.type = ACTION_JOIN, .source = source, .node = id});
         release_link(c, source, id, role);
+        c->adversary.round.comeback = COMEBACK_NONE;
+        c->adversary.round.successor = 0;
+        if (is_comeback) c->aftermath_us = 0;
     }
 }
 
-void late_replies_count(struct cluster *c, const struct packet *p) {
-    const struct presumed_role *target = presumed_role(c, p->target);
-    if (!p->is_late || p->target_role != target->role || target->role == NODE_FOLLOWER) return;
-    if (!c->processes[p->target].is_alive || network_is_cut(&c->network, p->source, p->target))
-        return;
-    assert(p->sent_step < target->since_step);
+void late_replies_arrive(struct cluster *c, const struct packet *p) {
+    if (!p->is_late || p->target_role == NODE_FOLLOWER) return;
+    c->adversary.late.arrivals[p->target] = (struct late_arrival){p->order, p->target_role};
+}
+
+/* A node that is busy handles the packet in a later step. */
+void late_replies_count(struct cluster *c) {
+    struct late_replies *l = &c->adversary.late;
+    const struct cause *cause = &c->record.cause;
+    const struct late_arrival arrival = l->arrivals[c->record.node];
+    if (cause->source == 0 || arrival.order == 0 || cause->order != arrival.order) return;
+    l->arrivals[c->record.node].order = 0;
+    if (cause->is_rejected || presumed_role(c, c->record.node)->role != arrival.role) return;
+    l->served_roles |= 1u << arrival.role;
     cluster_cover(c,
-                  target->role == NODE_LEADER ? COVERAGE_LATE_ACKNOWLEDGEMENT : COVERAGE_LATE_VOTE);
+                  arrival.role == NODE_LEADER ? COVERAGE_LATE_ACKNOWLEDGEMENT : COVERAGE_LATE_VOTE);
 }

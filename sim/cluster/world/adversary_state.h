@@ -86,6 +86,8 @@ struct leader_round {
     bool must_pause;     /* The old leader is paused after its next timer. */
     uint64_t quiet_us;   /* Until then, work and acknowledgements belong to the round before. */
     uint64_t acknowledged, write_us, end_us;
+    enum { COMEBACK_NONE, COMEBACK_WRITE, COMEBACK_DEPOSE, COMEBACK_ELECT } comeback;
+    node_id successor; /* Its rivals restart at `write_us`; 0: none do. */
     uint32_t request_count;
     struct round_request {
         node_id node;
@@ -124,12 +126,23 @@ struct contested_vote {
     } due; /* The next round crashes this voter. */
 };
 
+/* The replies that rounds hold (late_replies.h). */
+struct late_replies {
+    struct late_arrival {
+        uint64_t order; /* That of the packet; 0: there is none. */
+        enum node_role role;
+    } arrivals[NODE_MAX + 1]; /* The last reply that each node has got, until it handles that. */
+    uint32_t served_roles;    /* A bit for each role that has got one. */
+    uint64_t blocked_us;      /* When the present ordered link was blocked. */
+};
+
 struct adversary {
     bool is_active;  /* Otherwise the other fields are unused. */
     bool has_ended;  /* It has chosen to end the fault phase early. */
     bool has_rounds; /* It makes these instead of moves. */
     struct leader_round round;
     struct presumed_roles roles;
+    struct late_replies late;
     struct crash_pair pair;
     struct contested_vote contest;
     struct move move;

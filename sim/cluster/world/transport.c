@@ -321,6 +321,7 @@ bool transport_arrive(struct cluster *c, uint32_t slot, struct node_event *out) 
     c->record.received = p->has_promise ? &p->promise : NULL;
     c->record.cause.has_promise = p->has_promise;
     c->record.cause.is_duplicate = p->is_copy;
+    c->record.cause.is_rejected = false;
     c->record.cause.is_of_timer = p->is_of_timer;
     c->record.cause.order = p->order;
     c->record.cause.led_term = p->led_term;

@@ -33,6 +33,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->machine_runtime = loaded.machine_runtime;
     f->build = loaded.build;
     f->is_segment = loaded.is_segment;
+    f->is_rejection = loaded.is_rejection;
     f->decoder = loaded.decoder;
     f->has_library = loaded.has_library;
     f->repeats_writes = loaded.repeats_writes;

@@ -15,6 +15,8 @@ struct node_facts {
         *build; /* The id of this build, and a hash of the node's file; NULL: it has no file. */
     bool (*is_segment)(
         const void *packet); /* NULL, or it tells the packets of TCP from those of UDP. */
+    /* With is_segment: true if the packet says that its source has discarded a segment. */
+    bool (*is_rejection)(const void *packet);
     const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
     bool has_library;                   /* Some node of the cluster is a shared library. */
     bool repeats_writes;   /* The store may execute a write several times before it answers. */

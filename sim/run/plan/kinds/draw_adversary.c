@@ -170,6 +170,13 @@ static void draw_any_rounds(struct draw *d) {
 void draw_rounds(struct draw *d) {
     draw_any_rounds(d);
     draw_rates(d, election_rates, sizeof election_rates / sizeof election_rates[0]);
+    /* A failed send would end the connection that waits for a late reply. */
+    if (d->request->has_tcp_faults) set_percent(d, CHOICE_FAILED_SEND, 0);
+    /* A server has the time for only a few comebacks, and sends far fewer votes than acknowledgements. */
+    if (!profile_node(d->request, node_is_server)) return;
+    const bool holds_replies = between(d, 0, 3) != 0;
+    set_percent(d, CHOICE_HOLD_VOTE, holds_replies ? 80 : 0);
+    set_percent(d, CHOICE_HOLD_ACKNOWLEDGEMENT, holds_replies ? 20 : 0);
 }
 
 void draw_pairs(struct draw *d) {
