@@ -156,3 +156,24 @@ void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COU
                     shown_mean(&p->base, p->figure).text, details);
     }
 }
+
+void benchmark_add_poor_service(const struct poor_service *s, const char *again,
+                                struct verdict *v) {
+    char text[256];
+    struct text t = text_begin(text, sizeof text);
+    const bool is_time = s->figure == FIGURE_TIME;
+    const double unit = is_time ? 1000 : 100;
+    const char *reference = benchmark_texts[s->reference].name;
+    text_add(&t, "%s: the benchmark %s ", s->symptom, benchmark_texts[s->benchmark].name);
+    if (!s->has_recovered && s->figure != FIGURE_UNANSWERED)
+        text_add(&t, "does not reach its end, while %s does", reference);
+    else if (is_time)
+        text_add(&t, "takes %.1f ms of virtual time per request, against %.1f in %s",
+                 s->value / unit, s->reference_value / unit, reference);
+    else
+        text_add(&t, "has %.0f %.*s%s, against %.0f in %s", s->value / unit,
+                 (int)strlen(figure_words[s->figure].unit) - 1, figure_words[s->figure].unit,
+                 s->value > unit ? "s" : "", s->reference_value / unit, reference);
+    verdict_add(v, EXIT_PASSED, "poor-service", "%s%s%s", text,
+                again != NULL ? "; replay it: " : "", again != NULL ? again : "");
+}

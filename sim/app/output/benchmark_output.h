@@ -6,6 +6,7 @@
 
 #include "search/campaign/verdict.h"
 #include "search/compare/benchmark_pair.h"
+#include "search/compare/service.h"
 
 /* Each prints a table: that of one build, or that of both. */
 void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]);
@@ -18,5 +19,7 @@ void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[B
  * new crash. */
 void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
                                  struct verdict *v);
+/* Adds the warning. `again` replays its run, or is NULL. */
+void benchmark_add_poor_service(const struct poor_service *s, const char *again, struct verdict *v);
 
 #endif

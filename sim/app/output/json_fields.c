@@ -160,6 +160,8 @@ static const struct field kinds_rows[] = {
     {"inconclusive", "exit 3: with --base, no seed has passed"},
     {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
                         "that the base lacks in that seed"},
+    {"poor-service",
+     "exit 0: with check-node, a disturbance that Raft can hide has reached the clients"},
     {"slow-recovery", "exit 0: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
     {"slow-seed", "exit 0: a slow run was cut off; the text ends "

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "app/triage/benchmark_file.h"
 #include "app/triage/repro_command.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
@@ -279,27 +280,6 @@ static void examine_all(struct comparer *c) {
 
 /* ---- the recovery benchmarks ---- */
 
-/* Saves the scenario of that seed. Returns the command that replays it, or NULL if it cannot be saved. */
-static char *save_benchmark(const struct common_options *o, size_t index, uint64_t seed) {
-    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
-    struct scenario scenario;
-    struct store_error error;
-    if (!benchmark_scenario(&o->campaign, index, seed, &scenario)) return NULL;
-    char *text = exit_if_null(scenario_to_text(&scenario));
-    snprintf(path, sizeof path, "%s/%s-slow-recovery.scn", o->out_dir, benchmark_texts[index].name);
-    const bool is_saved =
-        store_make_directories(path) && store_file(path, text, strlen(text), &error);
-    free(text);
-    scenario_free(&scenario);
-    struct text t = text_begin(command, sizeof command);
-    text_add_quoted(&t, o->program);
-    text_add(&t, " replay ");
-    text_add_quoted(&t, path);
-    repro_add_node(o->campaign.impl, &t);
-    text_add(&t, " --trace");
-    return is_saved && !t.is_cut ? copy(command) : NULL;
-}
-
 /* The figures of a nondeterministic node mean nothing, and one that hangs could do so in each benchmark. */
 static bool wants_benchmarks(const struct comparer *c) {
     if (!has_ended(c)) return true;
@@ -321,7 +301,7 @@ static void run_benchmarks(struct comparer *c) {
     free((void *)old);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
         if (pairs[i].is_worse || pairs[i].crash != NULL)
-            pairs[i].again = save_benchmark(s->options, i, pairs[i].seed);
+            pairs[i].again = benchmark_save(s->options, i, pairs[i].seed);
 }
 
 /* ---- batches ---- */

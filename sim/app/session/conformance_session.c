@@ -3,6 +3,7 @@
 #include "conformance_session.h"
 
 #include <limits.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "app/output/benchmark_output.h"
@@ -11,6 +12,7 @@
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
 #include "app/output/summary_output.h"
+#include "app/triage/benchmark_file.h"
 #include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
@@ -31,6 +33,7 @@ struct test_totals {
     struct progress_line progress;
     uint32_t setups, failed_setups;
     uint64_t ignored_harm;
+    struct verdict service; /* It has the warnings of the benchmarks. */
     char last_reason[NODE_CHECK_TEXT_MAX];
 };
 
@@ -163,14 +166,34 @@ static enum level level_of(const struct common_options *o, const struct node_imp
     return needs_level(impl, &(struct cluster_config){.observe = o->observe});
 }
 
-/* Returns false after Ctrl-C, or with os_error set. */
-static bool print_benchmarks(const struct common_options *o, const struct node_impl *impl) {
-    enum { SEEDS = 4 }; /* They take about as long as the tests. */
+static void add_poor_service(const struct common_options *o,
+                             const struct benchmark benchmarks[BENCHMARK_COUNT],
+                             struct verdict *v) {
+    const uint64_t heartbeat_us = benchmark_timing(o->campaign.impl).heartbeat_us;
+    for (size_t i = 0; i < SERVICE_COMPARISON_COUNT; i++) {
+        struct poor_service service;
+        if (!service_is_poor(benchmarks, i, heartbeat_us, &service)) continue;
+        char *again = benchmark_save(o, service.benchmark, service.seed);
+        benchmark_add_poor_service(&service, again, v);
+        free(again);
+    }
+}
+
+/* A failed test often explains poor service, and a node that fails most tests would only run into the limits of the
+ * benchmarks. Returns false after Ctrl-C, or with os_error set. */
+static bool run_benchmarks(struct test_totals *totals, const struct node_impl *impl) {
+    enum { SEEDS = 4 }; /* With all benchmarks, they take about as long as the tests. */
     struct benchmark benchmarks[BENCHMARK_COUNT] = {0};
-    struct campaign campaign = o->campaign;
-    campaign_set_node(&campaign, impl);
-    for (size_t i = 0; i < BENCHMARK_COUNT; i++) benchmarks[i].seeds_wanted = SEEDS;
-    if (!benchmarks_run(&campaign, benchmarks)) return false;
+    struct common_options o = *totals->options;
+    const bool compares = totals->line.failed == 0 && totals->line.passed > 0;
+    const bool prints =
+        o.is_verbose && o.format == OUTPUT_TEXT && totals->line.failed < totals->line.passed;
+    campaign_set_node(&o.campaign, impl);
+    if (compares) service_want_seeds(benchmarks, SEEDS);
+    for (size_t i = 0; i < BENCHMARK_COUNT && prints; i++) benchmarks[i].seeds_wanted = SEEDS;
+    if (!benchmarks_run(&o.campaign, benchmarks)) return false;
+    if (compares) add_poor_service(&o, benchmarks, &totals->service);
+    if (!prints) return true;
     putchar('\n');
     benchmarks_print(stdout, benchmarks);
     return true;
@@ -194,10 +217,22 @@ static void print_next(const struct common_options *o, const struct node_impl *i
     output_line(stdout, "next: ", t.length > 0 ? advice : command);
 }
 
+static enum exit_code report_service(const struct common_options *o, struct test_totals *totals) {
+    struct verdict *v = &totals->service;
+    if (v->notice_count == 0) return EXIT_PASSED;
+    verdict_conclude(v, o->warnings_are_errors);
+    summary_print(NULL, v, &(struct summary_options){.format = o->format, .is_quiet = true});
+    const enum exit_code code = v->code;
+    totals->line.errors += summary_last_line(NULL, v).errors;
+    verdict_free(v);
+    return code;
+}
+
 static enum exit_code conclude_tests(const struct common_options *o, struct test_totals *totals) {
     char text[NODE_CHECK_TEXT_MAX];
     if (totals->line.failed > 0) return EXIT_VIOLATED;
-    if (2 * totals->failed_setups <= totals->setups) return EXIT_PASSED;
+    const enum exit_code code = report_service(o, totals);
+    if (2 * totals->failed_setups <= totals->setups) return code;
     snprintf(text, sizeof text,
              "%u of %u tests could not be set up, so the node is mostly untested; -v shows why",
              totals->failed_setups, totals->setups);
@@ -212,10 +247,7 @@ enum exit_code conformance_session_run(const struct common_options *o,
     progress_line_begin(&totals.progress);
     bool is_done = node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals);
     progress_line_clear(&totals.progress);
-    /* A node that fails most tests would only run into the limits of the benchmarks. */
-    if (is_done && o->is_verbose && o->format == OUTPUT_TEXT &&
-        totals.line.failed < totals.line.passed)
-        is_done = print_benchmarks(o, impl);
+    is_done = is_done && run_benchmarks(&totals, impl);
     if (!is_done) {
         os_error_print("run the conformance test");
         return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;

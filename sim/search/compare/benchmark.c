@@ -67,12 +67,13 @@ static bool is_unanswered(const struct player *p, const struct statement *reques
     return client_history_is_pending(&p->history, p->scenario, name);
 }
 
-static uint64_t count_unanswered(const struct player *p, size_t first) {
-    uint64_t count = 0;
+static void count_requests(const struct player *p, size_t first, struct benchmark_run *run) {
     for (const struct statement *s = p->scenario->statements + first;
-         s < p->scenario->statements + p->next; s++)
-        count += (s->form == FORM_PROPOSE || s->form == FORM_READ) && is_unanswered(p, s);
-    return count;
+         s < p->scenario->statements + p->next; s++) {
+        if (s->form != FORM_PROPOSE && s->form != FORM_READ) continue;
+        run->requests++;
+        run->figures[FIGURE_UNANSWERED] += is_unanswered(p, s) ? 100 : 0;
+    }
 }
 
 /* A client or an operator who has waited in vain with `run until` sends the next request. */
@@ -106,7 +107,7 @@ static void measure(struct task *t, struct simulator *s, const struct scenario *
     s->cluster->observer = &t->observer;
     play_measured_part(&player);
     s->cluster->observer = NULL;
-    t->run.figures[FIGURE_UNANSWERED] = 100 * count_unanswered(&player, first);
+    count_requests(&player, first, &t->run);
     t->run.figures[FIGURE_ELECTIONS] = 100 * (s->cluster->counts[COVERAGE_ELECTION] - elections);
     struct text crash = text_begin(t->crash, sizeof t->crash);
     if (played.violation.is_found && played.violation.check == CHECK_PANIC)

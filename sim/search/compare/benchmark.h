@@ -22,6 +22,7 @@ enum { BENCHMARK_SEEDS_MAX = 32, BENCHMARK_NEEDS_SIZE = 80 };
 
 struct benchmark_run {
     uint64_t seed, figures[FIGURE_COUNT];
+    uint32_t requests; /* The proposals and reads that it has sent after the set-up. */
     bool has_recovered;
     bool is_at_limit; /* A limit of raftsim has ended it, such as that of the length of a log. */
 };

@@ -11,7 +11,7 @@
 #include "search/campaign/campaign_parameters.h"
 
 enum {
-    BENCHMARK_COUNT = 22,
+    BENCHMARK_COUNT = 26,
     BENCHMARK_LIMIT_TIMEOUTS =
         200 /* The `within 30s` of the files, in shortest election timeouts. */
 };

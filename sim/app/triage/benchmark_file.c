@@ -1,0 +1,30 @@
+#include "benchmark_file.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/store.h"
+#include "repro_command.h"
+#include "run/scenario/scenario_print.h"
+#include "search/compare/benchmark_scenario.h"
+
+char *benchmark_save(const struct common_options *o, size_t index, uint64_t seed) {
+    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+    struct scenario scenario;
+    struct store_error error;
+    if (!benchmark_scenario(&o->campaign, index, seed, &scenario)) return NULL;
+    char *text = exit_if_null(scenario_to_text(&scenario));
+    snprintf(path, sizeof path, "%s/%s-slow-recovery.scn", o->out_dir, benchmark_texts[index].name);
+    const bool is_saved =
+        store_make_directories(path) && store_file(path, text, strlen(text), &error);
+    free(text);
+    scenario_free(&scenario);
+    struct text t = text_begin(command, sizeof command);
+    text_add_quoted(&t, o->program);
+    text_add(&t, " replay ");
+    text_add_quoted(&t, path);
+    repro_add_node(o->campaign.impl, &t);
+    text_add(&t, " --trace");
+    return is_saved && !t.is_cut ? exit_if_null(strdup(command)) : NULL;
+}
