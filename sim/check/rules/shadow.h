@@ -152,7 +152,7 @@ struct node_shadow {
     /* With NODE_APPLIES_MEMBERS: it applies the configurations up to here before it starts an election. */
     uint64_t election_config_index;
     bool has_lost_first_members; /* Its disk, which held the first configuration, was wiped. */
-    /* The term of its last write of a term that was lost although later writes survived. */
+    /* The highest term whose write was lost although later writes survived. */
     uint64_t torn_term;
     /* The node has lost durable entries, last in the term `corrupted_in`. While it is recovering,
      * it takes no part in elections, and its copies may count though they are gone. */

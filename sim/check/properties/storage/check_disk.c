@@ -125,7 +125,7 @@ struct disk_change check_disk_durable(struct checks *k, const struct observation
     if (change.is_recovery) n->is_recovering = false;
     if (!is_gone) store_write(k, o, w);
     else if (change.is_rewrite) n->disk.last = w->from - 1;
-    if (is_gone && w->has_vote) n->torn_term = w->term;
+    if (is_gone && w->has_vote && w->term > n->torn_term) n->torn_term = w->term;
     return change;
 }
 
