@@ -3,7 +3,7 @@
 # suite: all
 # shellcheck source=tests/executables/lib.sh
 . "$(dirname "$0")/lib.sh"
-require python3 patch
+require python3 patch jq
 for bug in none unknown-leader dies-leaving never-adds; do member_server $bug $bug checksum leave join; done
 
 # scenario NAME LINE... - writes NAME.scn, in which n1 leads and has a write.
@@ -57,6 +57,15 @@ sed -e '/^\[join\]/a setup = python3 -S -c "import os, time; os.makedirs(\x27a/b
 scenario setup 'leave n3 via n1' 'run 500ms' 'stop n3' 'wipe n3' 'restart n3' 'run 500ms' 'crash n3 keep 100' 'restart n3' liveness
 expect 0 '1 passed' replay setup.scn --node members/setup.server
 
+# Campaigns complete a replacement during the faults, and then elect the new member.
+seed=0
+until [ $seed -eq 20 ]; do
+    seed=$((seed + 1))
+    exits 0 run --node members/none.server --profile replacement --nodes 3 --seed $seed --format json
+    [ "$(query 'summary.sometimes["new member elected"]')" -eq 0 ] || break
+done
+holds 'summary.sometimes["new member elected"] == 1 and summary.kinds.replacement.reached == 1'
+
 member_server fixed none
 expect 2 'needs an executable with leave and join' run --node members/fixed.server --profile replacement
 member_server half none leave
@@ -65,6 +74,6 @@ rejects 'needs both operations' run --node members/half.server
 if is_full; then
     search 200 '.signature | startswith("progress/")' --node members/unknown-leader.server
     expect 3 'via n' run --node members/unknown-leader.server --seed "$seed" --out shrunk
-    expect 0 '30 passed' run --node members/none.server --profile replacement --seeds 1..30
+    expect_json 0 'summary.kinds.replacement.reached >= 20' run --node members/none.server --profile replacement --seeds 1..30
 fi
 finish

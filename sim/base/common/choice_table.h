@@ -497,10 +497,10 @@ struct choice_row {
     ROW(REPLACE_AWAY, "replace-away", PARAMETER, .percent = 80) \
     /* 1: that node also misses the removal (only the addition). */ \
     ROW(REPLACE_EARLY, "replace-early", PARAMETER, .percent = 40) \
-    /* 1: leaders crash until the new member leads. */ \
+    /* 1: leaders are stopped until the new member leads. */ \
     ROW(REPLACE_ELECT, "replace-elect", PARAMETER, .percent = 70) \
     /* 1: the fault phase lasts until all of that has happened. */ \
-    ROW(REPLACE_WHOLE, "replace-whole", PARAMETER, .percent = 80) \
+    ROW(REPLACE_WHOLE, "replace-whole", PARAMETER, .percent = 90) \
     /* With file-errors, 1: a call fails as an executable starts; 2: its disk is full (neither). */ \
     ROW(FAIL_START, "fail-start", DISTURBANCE) \
     /* If the disk counts blocks, the halves of a block that are still free (none). */ \

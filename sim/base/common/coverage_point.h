@@ -188,6 +188,7 @@ enum point_need {
     ROW(VOTER_CRASH, "crash just after a vote", 0) \
     ROW(MEMBER_REPLACED, "member replaced", 0) \
     ROW(NEW_MEMBER_LEADS, "new member leads a node that was away", 0) \
+    ROW(NEW_MEMBER_ELECTED, "new member elected", 0) \
     ROW(FILE_ERROR, "node gets a file error", 0) \
     /* A correct node has none of these, so they are only counted. */ \
     ROW(SHUTDOWN_KILLED, "shutdown had to be killed", 0)

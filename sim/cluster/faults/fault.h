@@ -88,6 +88,8 @@ bool fault_may_replace(const struct cluster *c);
 void fault_begin_replacement(struct cluster *c, node_id id);
 /* Call this at each tick. */
 void fault_continue_replacement(struct cluster *c);
+/* True while the other faults must pause, so that the present step of the replacement can succeed. */
+bool fault_replacement_is_overdue(const struct cluster *c);
 
 /* ---- shutdown.c ---- */
 

@@ -40,6 +40,12 @@ static node_id choose_victim(struct cluster *c, enum choice_label label) {
 
 /* ---- links ---- */
 
+static bool has_cut(const struct cluster *c) {
+    FOR_EACH_NODE (id, cluster_ids(c))
+        if (c->network.cut[id] != 0) return true;
+    return false;
+}
+
 static void heal(struct cluster *c) {
     if (choice_take(c->choices, CHOICE_HEAL, 0, 2) == 0) return;
     cluster_cover(c, COVERAGE_HEAL);
@@ -168,6 +174,11 @@ static void repeat_read(struct cluster *c) {
 
 void fault_tick(struct cluster *c) {
     assert(!c->is_liveness_phase);
+    if (fault_replacement_is_overdue(c)) {
+        if (has_cut(c)) action_perform(c, &(struct action){.type = ACTION_HEAL});
+        fault_continue_replacement(c);
+        return;
+    }
     if (disturb_tcp(c)) return;
     fault_move_wall(c);
     heal(c);

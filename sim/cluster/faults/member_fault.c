@@ -33,9 +33,15 @@ void fault_begin_replacement(struct cluster *c, node_id id) {
     f->extends_faults = chooses(c, CHOICE_REPLACE_WHOLE);
 }
 
+static void restart(struct cluster *c, node_id *id) {
+    if (*id != 0 && node_set_has(c->gone, *id))
+        action_perform(c, &(struct action){.type = ACTION_RESTART, .node = *id});
+    *id = 0;
+}
+
 static void bring_back(struct cluster *c, struct member_fault *f) {
-    if (f->is_away && node_set_has(c->gone, f->away))
-        action_perform(c, &(struct action){.type = ACTION_RESTART, .node = f->away});
+    if (f->is_away) restart(c, &f->away);
+    restart(c, &f->deposed);
     f->away = 0;
     f->is_away = false;
 }
@@ -51,23 +57,42 @@ static void keep_away(struct cluster *c, struct member_fault *f) {
     wait_elections(c, PATIENCE_ELECTIONS);
 }
 
-/* The new member first gets the time to catch up, because it could not win without the log. Returns false once it
- * leads, or has had its chances. */
+/* The new member first gets the time to catch up, because it could not win without the log. A rival then misses
+ * some writes, and the leader is stopped. Returns false once the new member leads, or has had its chances. */
 static bool favour_new_member(struct cluster *c, struct member_fault *f, node_id id) {
     enum { CATCH_UP_ELECTIONS = 1, RESULT_ELECTIONS = 2 };
     const node_id leader = leader_presumed(c, cluster_ids(c));
     if (leader == id && f->is_away) cluster_cover(c, COVERAGE_NEW_MEMBER_LEADS);
+    if (leader == id) cluster_cover(c, COVERAGE_NEW_MEMBER_ELECTED);
     if (leader == id) return false;
     if (c->clock_us <
             c->kv->replacement.step_us + (uint64_t)CATCH_UP_ELECTIONS * c->config.election_us_max ||
         c->clock_us < f->due_us)
         return true;
+    restart(c, &f->deposed);
     if (f->elections == 0) return false;
+    action_perform(c, &(struct action){.type = ACTION_HEAL});
+    f->has_stale_rival = !f->has_stale_rival && !f->is_away && leader != 0;
+    if (f->has_stale_rival) {
+        fault_isolate(c, node_set_first(cluster_ids(c) & ~node_bit(leader) & ~node_bit(id)));
+        f->due_us = c->clock_us + c->config.election_us_min / 2;
+        return true;
+    }
     f->elections--;
-    if (leader != 0) fault_crash(c, leader);
+    if (leader != 0) fault_stop(c, leader);
+    f->deposed = leader;
     fault_delay_other_timers(c, id);
     wait_elections(c, RESULT_ELECTIONS);
     return true;
+}
+
+/* A request that meets a fault often fails only at the client's timeout, so each step gets few attempts. */
+bool fault_replacement_is_overdue(const struct cluster *c) {
+    enum { PATIENCE_ELECTIONS = 2 };
+    const struct kv_replacement *r = &c->kv->replacement;
+    return c->kv->replaced != 0 && c->member_fault.extends_faults &&
+           replacement_is_between_members(r->step) &&
+           c->clock_us >= r->step_us + (uint64_t)PATIENCE_ELECTIONS * c->config.election_us_max;
 }
 
 void fault_continue_replacement(struct cluster *c) {

@@ -22,11 +22,13 @@ struct long_outage {
 
 /* The faults around the replacement of a member (member_fault.c). */
 struct member_fault {
-    node_id away; /* The node that misses a part of it; 0: none, or it has returned. */
+    node_id away;    /* The node that misses a part of it; 0: none, or it has returned. */
+    node_id deposed; /* The leader that is stopped in favour of the new member; 0: none. */
     bool is_away, misses_leave, is_over;
-    bool extends_faults; /* The fault phase lasts until all of this has happened. */
-    uint32_t elections;  /* The leaders that may yet crash in favour of the new member. */
-    uint64_t due_us;     /* The end of the present wait. */
+    bool has_stale_rival; /* A rival of the new member is cut off, so that it cannot win. */
+    bool extends_faults;  /* The fault phase lasts until all of this has happened. */
+    uint32_t elections;   /* The leaders that may yet be stopped in favour of the new member. */
+    uint64_t due_us;      /* The end of the present wait. */
 };
 
 /* The episode that ends the fault phase (episode.c). No checkpoint is taken during one. */

@@ -42,8 +42,9 @@ void draw_long_outage(struct draw *d) {
     draw_tcp_fault(d, CHOICE_LONG_OUTAGE, between(d, 20, 70));
 }
 
-/* A replacement needs most nodes for several election timeouts, which frequent faults would seldom allow. The liveness
- * phase needs all nodes, so none may be corrupted. No other fault stops a node or starts a stopped one. */
+/* A replacement needs most nodes for several election timeouts, which frequent faults would seldom allow.
+ * Those of ticks pause when it is overdue, but those of packets could not. The liveness phase needs all nodes, so none may be
+ * corrupted. No other fault stops a node or starts a stopped one. */
 void draw_replacement(struct draw *d) {
     struct cluster_config *config = d->config;
     draw_swarm_faults(d);
@@ -54,6 +55,9 @@ void draw_replacement(struct draw *d) {
     set_percent(d, CHOICE_CORRUPT, 0);
     set_percent(d, CHOICE_STOP, 0);
     set_percent(d, CHOICE_RETURN, 0);
+    set_percent(d, CHOICE_DELAY, 0);
+    set_percent(d, CHOICE_LOSS, 0);
+    limit(&config->slack_us, 1 * MS);
     set_percent(d, CHOICE_REPLACE, between(d, 30, 90));
     limit(&config->fault_us, 50 * MS);
     config->client_us = scaled(d, 15 * MS, 60 * MS);
