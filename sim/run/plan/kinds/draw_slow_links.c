@@ -34,9 +34,11 @@ void draw_slow_links(struct draw *d) {
     enum { TRIPS_PER_ELECTION = 12 };
     struct cluster_config *config = d->config;
     draw_swarm_faults(d);
-    if (between(d, 0, 3) != 0) draw_absences(d);
+    const bool has_absences = between(d, 0, 3) != 0;
+    if (has_absences) draw_absences(d);
     config->latency_us_min = config->election_us_min / TRIPS_PER_ELECTION - config->sync_us_min;
     config->latency_us_max = config->latency_us_min + scaled(d, 1, config->latency_us_min / 2);
-    if (config->nodes > 2 && between(d, 0, 3) == 0) config->fast_links = draw_fast_nodes(d);
+    /* A single slow link would seldom be that between the leader and the absent follower. */
+    if (!has_absences && config->nodes > 2 && coin(d)) config->fast_links = draw_fast_nodes(d);
     assert(config_least_election_us(config) <= config->election_us_min);
 }
