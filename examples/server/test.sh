@@ -1,9 +1,9 @@
 #!/bin/bash
 # test.sh SERVER CLIENT [SECONDS] - three servers are killed at random for that time, one or several at once, while
-# clients put values. Without SECONDS it takes 5. No put that was acknowledged is lost, and none is executed twice.
+# clients put values. Without SECONDS it takes 5, or 60 with FULL=1. No put that was acknowledged is lost, and none is executed twice.
 set -eu
 server=$(realpath "$1") client=$(realpath "$2")
-seconds=${3:-5}
+seconds=${3:-$([ -n "${FULL:-}" ] && echo 60 || echo 5)}
 # shellcheck source=examples/server/tests/ports.sh
 . "$(dirname "$0")/tests/ports.sh"
 work=$(mktemp -d)

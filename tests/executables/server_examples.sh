@@ -5,7 +5,7 @@
 # suite: full
 # shellcheck source=tests/executables/lib.sh
 . "$(dirname "$0")/lib.sh"
-require python3 etcd ovsdb-tool java mvn micromamba strace
+require python3 dqlite-demo etcd ovsdb-tool java mvn micromamba strace
 cp -R "$root/examples/executables" .
 python3 -c 'import google.protobuf' 2>/dev/null || PATH=/usr/bin:$PATH # Debian installs it for its own Python.
 

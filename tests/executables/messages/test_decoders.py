@@ -69,7 +69,7 @@ def test_what_a_decoder_prints_is_discarded(sim, template):
 def test_the_summary_says_what_was_decoded_and_checked(sim, template):
     result = sim.run(CAMPAIGN)
     assert "decoded in a trial run: " in result.err and " vote-reply, " in result.err
-    assert " elections" in result.out and "no snapshot was ever sent" in result.out
+    assert " elections" in result.out and "no follower installed a snapshot" in result.out
     assert "commits by a quorum, syncs before replies" in result.out
     template("sample.server", "messages =", "voters = 1\nrequires = no-power-loss\nmessages =")
     out = sim.run(CAMPAIGN).out

@@ -123,9 +123,9 @@ static void note_unexercised(struct verdict *v, const struct campaign *c,
             !capability_has_worked(one, tally->counts))
             add_item(&t, one->name);
     if (t.length > 0) verdict_note(v, "declared but never exercised: %s", names);
-    if (campaign_rules_off(c).has_messages && tally->counts[COVERAGE_SNAPSHOT_SENT] == 0)
-        verdict_note(
-            v, "no snapshot was ever sent; make the server compact its log sooner to test that");
+    if (campaign_rules_off(c).has_messages && tally->counts[COVERAGE_SNAPSHOT_INSTALLED] == 0)
+        verdict_note(v, "no follower installed a snapshot; make the server compact its log sooner, "
+                        "and keep fewer entries, to test that");
 }
 
 /* A correct node may need an exemption in every case. */
