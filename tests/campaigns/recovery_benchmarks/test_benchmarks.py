@@ -23,6 +23,7 @@ SLOWER = job("slow_repair", "template")
     ("keeps_backing_off", "backs_off", "long-absence", "time_us"),
     ("repeats_appends", "pipelines", "many-entries", "packets"),
     ("slow_repair", "template", "conflicting-tail", "time_us"),
+    ("one_step_back", "template", "lagging-after-failover", "time_us"),
     ("slow_leader", "template", "rolling-restart", "time_us"),
     ("never_compacts", "template", "lossy-writes", "disk_bytes"),
     ("forgets_count", "template", "frequent-restarts", "disk_bytes"),
@@ -120,7 +121,7 @@ def test_shards_divide_the_benchmarks(sim):
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
     *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
-    assert "recovery benchmarks: 14 compared, 0 worse, 8 skipped; largest ratio " in sim.run(job(node, base)).out
+    assert "recovery benchmarks: 16 compared, 0 worse, 10 skipped; largest ratio " in sim.run(job(node, base)).out
 
 
 def test_the_cost_follows_that_of_the_campaign(sim):
@@ -130,9 +131,9 @@ def test_the_cost_follows_that_of_the_campaign(sim):
 
 def test_skipped_benchmarks_are_reported(sim):
     out = sim.run(f"{job('template', 'template')} --level 0 -v").out
-    assert "9 compared, 0 worse, 13 skipped" in out
+    assert "11 compared, 0 worse, 15 skipped" in out
     assert re.search(r"failover +needs level 1", out)
 
 
 def test_check_node_prints_the_figures_of_one_build(sim):
-    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}(?: +\d+\.\d){2}$", sim.run("check-node ./template.so -v").out)) == 14
+    assert len(re.findall(r"(?m)^  [a-z-]+(?: +\d+){7}(?: +\d+\.\d){2}$", sim.run("check-node ./template.so -v").out)) == 16
