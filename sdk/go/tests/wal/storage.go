@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"os"
+	"path/filepath"
 	"strconv"
 
 	"github.com/hashicorp/go-hclog"
@@ -40,8 +41,10 @@ func openStorage() (s *storage, records [][]byte, err error) {
 	w, err := wal.Open(directory, wal.WithSegmentSize(segmentSize), wal.WithLogger(hclog.NewNullLogger()),
 		wal.WithSegmentFiler(segment.NewFiler(directory, files)))
 	must(err)
-	// The library syncs no parent of its directory, nor the name of a segment that it finds after a process crash.
-	for _, path := range []string{"/", "/var", "/var/lib", directory} {
+	// The library syncs no parent of its directory, nor the name or the entries of a segment that it finds after a process crash.
+	segments, err := filepath.Glob(directory + "/*.wal")
+	must(err)
+	for _, path := range append([]string{"/", "/var", "/var/lib", directory}, segments...) {
 		f, err := os.Open(path)
 		must(err)
 		must(f.Sync())
