@@ -71,7 +71,7 @@ static bool is_of_protocol(const char *name) {
     return false;
 }
 
-/* The settings that a manual cluster reads. */
+/* The settings that a manual cluster reads, or its conversion to mode timed. */
 static void add_settings(struct scenario *s, const struct cluster_config *config, bool is_server) {
     static const char *const names[] = {"election-timeout",
                                         "heartbeat",
@@ -85,6 +85,7 @@ static void add_settings(struct scenario *s, const struct cluster_config *config
                                         "reserve",
                                         "node-seed",
                                         "links",
+                                        "fast-links",
                                         "disk",
                                         "observe",
                                         "command-size",
@@ -322,9 +323,8 @@ static void move_to_head(struct scenario *s, size_t first) {
 /* In the liveness phase time passes by itself, and clients are as busy as before. */
 static void add_liveness_settings(struct scenario *s, const struct cluster_config *config) {
     enum { TWO_THIRDS_US = 2000000 / 3 }; /* As in setup.c. */
-    static const char *const names[] = {"latency",        "sync-time",     "compact-after",
-                                        "retry",          "liveness-load", "wall-jump",
-                                        "final-requests", "fast-links"};
+    static const char *const names[] = {"latency",       "sync-time", "compact-after", "retry",
+                                        "liveness-load", "wall-jump", "final-requests"};
     size_t first = s->statement_count;
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) add_setting(s, config, names[i]);
     uint32_t rate = config->client_us == 0 ? 0 : TWO_THIRDS_US / config->client_us;
