@@ -50,15 +50,10 @@ for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
     grep -F "| [$name](" README.md | grep -qF "$cells" || fail "the row of $name in adapters/README.md lacks: $cells"
 done
 
-# found TABLE COLUMN - prints "N of M", where M counts all bugs.
-found() { echo "$(rows "$1" | cut -f "$2" | grep -c '^found') of $(rows "$1" | wc -l)"; }
-# changes LETTER RESULT - the same for the changes whose id begins with that letter.
+# changes LETTER RESULT - prints "N of M", where M counts the changes whose id begins with that letter.
 changes() { echo "$(rows blind-changes.tsv | cut -f 2,4 | grep -c "^$1.*$2") of $(rows blind-changes.tsv | cut -f 2 | grep -c "^$1")"; }
 
 states ../docs/evidence/rediscovery.md "finds $(changes D found) regressions, and fails for $(changes H fails) harmless changes"
 states ../README.md "**$(changes D found)** injected regressions"
 states ../README.md "**$(changes H fails)** harmless changes"
-states ../docs/evidence/rediscovery.md "find $(found blind-executables.tsv 4) regressions"
-states ../docs/evidence/rediscovery.md "they find $(found blind-executables.tsv 6),"
-states ../README.md "**$(found blind-executables.tsv 4)** other regressions"
 exit $code

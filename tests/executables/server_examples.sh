@@ -1,7 +1,7 @@
 #!/bin/sh
 # server_examples.sh RAFTSIM - each example of examples/executables runs its real server, which serves requests and repeats exactly.
 # ovsdb compacts, has its recorded bugs, and loses a write also outside raftsim.
-# Nomad loses its id only if it writes that file itself.
+# NATS has its recorded bugs. Nomad loses its id only if it writes that file itself.
 # suite: full
 # shellcheck source=tests/executables/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -15,9 +15,15 @@ for name in etcd ovsdb; do expect 0 '1 passed' replay crash.scn --node executabl
 expect 0 '1 passed' replay "$programs/etcd_late_snapshot.scn" --node executables/etcd.server
 printf '%s\n' 'cluster 3' 'run 2s' 'put n1 k1 v1' 'run 1s' 'call n1 compact' 'run 1s' >compact.scn
 expect 0 'compact succeeds' replay compact.scn --node executables/ovsdb.server --trace
-expect 0 '3 passed' replay "$root/adapters/ovsdb/findings" --node executables/ovsdb.server
+expect 0 '4 passed' replay "$root/adapters/ovsdb/findings" --node executables/ovsdb.server
 command_exits 1 "$root/adapters/ovsdb/reproduce/lost_write.py"
 prints 'the acknowledged write is lost'
+
+# Later versions have fixed these bugs.
+if /usr/sbin/nats-server --version | grep -qF v2.9.10; then
+    expect 0 '2 passed' replay "$root/adapters/nats/findings" --node executables/nats.server
+    expect 0 ' passed, 0 failed' run --node executables/nats.server --known "$root/adapters/nats/known.txt" --seeds 1..2 --profile calm
+fi
 
 command_exits 0 mvn --quiet -f executables/kafka.pom.xml dependency:copy-dependencies -DoutputDirectory=kafka-jars
 command_exits 0 micromamba create --quiet --yes --prefix "$work/conda" --override-channels --channel conda-forge \
