@@ -7,13 +7,15 @@ from pathlib import Path
 import pytest
 
 from support import IS_FULL, ROOT
-from support.cases import check_campaign, check_golden
+from support.cases import check_campaign, check_golden, check_shrunk
 from support.header import SUFFIXES, Header
 from support.simulator import Simulator
 
+RULE_SUBJECTS = ("checks", "dialects", "liveness")
+
 
 def pytest_addoption(parser):
-    parser.addoption("--rewrite", action="store_true", help="write the present output into the golden files")
+    parser.addoption("--rewrite", action="store_true", help="write the present output into the golden files, and shrink missing scenarios")
     parser.addoption("--measure", action="store_true", help="write the mean numbers of seeds into the headers of nodes")
 
 
@@ -53,7 +55,11 @@ class Case(pytest.Function):
 
 class NodeFile(pytest.File):
     def collect(self):
-        for campaign in Header(self.path).campaigns:
+        campaigns = Header(self.path).campaigns
+        searches = [campaign for campaign in campaigns if campaign.patterns and self.path.parent.parent.name in RULE_SUBJECTS]
+        for number, campaign in enumerate(searches, 1):
+            yield Case.from_parent(self, name=f"scenario {number}", callobj=partial(check_shrunk, self.path, campaign, number))
+        for campaign in campaigns:
             name = " ".join(filter(None, [campaign.verdict, campaign.patterns, campaign.options]))
             case = Case.from_parent(self, name=name, callobj=partial(check_campaign, self.path, campaign))
             if campaign.is_full:

@@ -4,13 +4,14 @@ import difflib
 import itertools
 import math
 import re
+import shlex
 from pathlib import Path
 
 import pytest
 
 from . import ROOT
 from .header import Campaign, Header
-from .simulator import BUDGET_FACTOR, Simulator
+from .simulator import BUDGET_FACTOR, Simulator, meets
 
 # A grep with the option -o among its arguments.
 FRAGMENT = re.compile(r"""\b[ef]?grep(?:'[^']*'|"[^"]*"|[^'"|;&])*? (?:-[a-zA-Z]*o|--only)""")
@@ -43,6 +44,24 @@ def check_campaign(path: Path, campaign: Campaign, sim: Simulator, pytestconfig:
         sim.search(options, campaign.patterns, campaign.seeds)
     else:
         sim.shrink(options, campaign.patterns, campaign.seeds)
+
+
+def check_shrunk(path: Path, campaign: Campaign, number: int, sim: Simulator, pytestconfig: pytest.Config) -> None:
+    """Replays the scenario that stands beside the search of a rule, so that the rule is tested whatever the seeds do."""
+    scenario = path.parent / "shrunk" / f"{path.stem}{f'-{number}' if number > 1 else ''}.scn"
+    node = f"--node {node_argument(path)}"
+
+    def reproduces() -> bool:
+        result = sim.json(f"replay {shlex.quote(str(scenario))} {node} --expect pass", None)
+        return any(record.get("signature") and meets(record, campaign.patterns) for record in result.records("scenario"))
+
+    if scenario.exists() and reproduces():
+        return
+    assert pytestconfig.getoption("rewrite"), f"{scenario} does not show {campaign.patterns}. If this is intended, run: pytest --rewrite {path}"
+    text = (sim.work / sim.shrink(f"{node} {campaign.options}", campaign.patterns, campaign.seeds)).read_text()
+    scenario.parent.mkdir(exist_ok=True)
+    scenario.write_text(re.sub(r"(?m)^(#|node |$).*\n| +# .*", "", text))
+    assert reproduces()
 
 
 def without_circumstances(text: str, work: Path) -> str:
