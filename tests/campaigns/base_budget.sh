@@ -7,7 +7,7 @@ require jq
 
 build_node hashes node.so
 
-# The base has a finding that the node lacks, so the timing counts as different.
+# The base completes no scenario, so each examination ends with a search.
 cat >base.sh <<'END'
 #!/bin/sh
 echo '{"call":"hello","version":1,"level":0}' >&4
@@ -21,8 +21,8 @@ STALLING_SEED=$(head -n 1 starts)
 export STALLING_SEED
 rm starts
 
-expect_json 3 'summary.runs == 40' run --node ./node.so --base ./base.sh --nodes 1 --steps 2000 --profile calm --seeds 1..40 -j 1
-holds 'summary.base.signatures | map(select(.only_node > 0)) | length == 40 and all(.status == "undecided")'
+expect_json 1 'summary.runs == 40' run --node ./node.so --base ./base.sh --nodes 1 --steps 2000 --profile calm --seeds 1..40 -j 1 --keep-going
+holds 'summary.base.signatures | map(select(.only_node > 0)) | length == 40 and all((.status == "new") == (.base_untested > 0))'
 holds 'summary.base.signatures | any(.kind == "stalled" and .again != null)'
 examined=$(query 'summary.base.signatures | map(.base_untested) | add')
 [ "$examined" -ge 1 ] || fail "no panic was examined"

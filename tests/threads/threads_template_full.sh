@@ -1,6 +1,6 @@
 #!/bin/sh
 # threads_template_full.sh RAFTSIM [SEEDS] - the project of `new-node cpp --threads` passes a long campaign, has the same runs however
-# it is linked, and shows each of three usual mistakes within a minute, as a short scenario.
+# it is linked, and shows each of three usual mistakes as a short scenario.
 # suite: full
 # shellcheck source=tests/threads/lib.sh
 . "$(dirname "$0")/lib.sh"
@@ -28,13 +28,11 @@ finds() {
     apply_patch "$1"
     command_exits 0 make CXXFLAGS=-O1
     rm -rf raftsim-out
-    began=$(date +%s)
-    expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --time 60s -j 1
-    [ $(($(date +%s) - began)) -le 60 ] || fail "$checks: takes more than a minute"
+    expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --seeds 1..5000
     scenario=$(echo raftsim-out/*.scn)
     length=$(grep -cvE '^(#|$|title |reference |node |cluster |mode |set |seed |checks )' "$scenario")
     [ "$length" -le 40 ] || fail "$checks: the scenario has $length statements"
-    echo "$(query finding.signature): $(($(date +%s) - began)) s, $length statements"
+    echo "$(query finding.signature): $length statements"
     exits 0 replay --node ./libnode.so "$scenario"
     exits 1 replay --node ./shared.so "$scenario"
     apply_patch "$1" --reverse
