@@ -3,7 +3,7 @@
 #
 # Each script in a directory of tests/ is one test (tools/meson/glob.sh). Lines in its header say when it runs:
 #   "# suite: all"        only in `./dev test --all`      "# also: tiny"        also with a log of 16 entries
-#   "# suite: full"       weekly, in `.ci/run --full`     "# also: sanitizers"  also in the build with sanitizers
+#   "# suite: full"       only in `.ci/run --full`       "# also: sanitizers"  also in the build with sanitizers
 #
 # Variables: $raftsim (the program), $root (the checkout), $data (tests/data), $work (the current directory).
 # The functions prefix their own variables with an underscore, because sh has no local ones.

@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced. With --full, the known-findings file accepts those findings but not a new
+# test.sh RAFTSIM NODE - the findings are reproduced. With FULL=1, the known-findings file accepts those findings but not a new
 # one, runs are deterministic, a checkout builds and loses a finding with its fix, and the bugs also show without raftsim.
 # check-node takes most of a minute with this library.
 # check-node: full

@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and legal runs give none. With --full, the campaign passes with the known
+# test.sh RAFTSIM NODE - the findings are reproduced, and legal runs give none. With FULL=1, the campaign passes with the known
 # findings but not with an injected bug, and each older version, Debian's package and a checkout build and have their findings.
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic, also in the production variant.
-# With --full, the known-findings file accepts those findings but not a new one, nothing leaks, older releases and a checkout build,
+# test.sh RAFTSIM NODE - the findings are reproduced, and runs are deterministic, also in the production variant.
+# With FULL=1, the known-findings file accepts those findings but not a new one, nothing leaks, older releases and a checkout build,
 # and the bugs also show without raftsim.
 # check-node: full
 # shellcheck source=adapters/scripts/test_lib.sh

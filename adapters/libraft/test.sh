@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, the other scenarios pass, and runs are deterministic. With --full,
+# test.sh RAFTSIM NODE - the findings are reproduced, the other scenarios pass, and runs are deterministic. With FULL=1,
 # campaigns find two of the bugs that lose committed entries, and the known-findings file accepts those findings but not a new one.
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"

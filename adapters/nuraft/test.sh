@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - the findings are reproduced, and runs are deterministic. With --full, the known-findings file accepts
+# test.sh RAFTSIM NODE - the findings are reproduced, and runs are deterministic. With FULL=1, the known-findings file accepts
 # those findings but not a new one, the shared library gives the same runs, and the lost writes also show without raftsim.
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - two findings are reproduced. With --full, all are, runs are deterministic, the standalone
+# test.sh RAFTSIM NODE - two findings are reproduced. With FULL=1, all are, runs are deterministic, the standalone
 # reproductions work, the known-findings file accepts a campaign, and the release with the fix of RATIS-2605 lacks that bug.
 # raftsim starts a JVM for each scenario and each test of check-node, which takes seconds.
 # check-node: full

@@ -1,4 +1,4 @@
-# test_lib.sh - sourced by each NAME/test.sh, whose arguments it reads: RAFTSIM NODE [--full]. The test runs in an empty directory,
+# test_lib.sh - sourced by each NAME/test.sh, whose arguments it reads: RAFTSIM NODE. The test runs in an empty directory,
 # and stops at its first failure.
 #
 #   $raftsim, $node   absolute paths      $here   the adapter's directory      $name   its name      $is_full   true or false
@@ -6,11 +6,8 @@
 set -eu
 here=$(dirname "$(realpath "$0")")
 name=${here##*/}
-case $#,${3:-} in
-2,) is_full=false ;;
-3,--full) is_full=true ;;
-*) echo "usage: $0 RAFTSIM NODE [--full]" >&2 && exit 2 ;;
-esac
+[ $# -eq 2 ] || { echo "usage: [FULL=1] $0 RAFTSIM NODE" >&2 && exit 2; }
+if [ -n "${FULL:-}" ]; then is_full=true; else is_full=false; fi
 raftsim=$(realpath "$1") node=$(realpath -s "$2")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT

@@ -1,5 +1,5 @@
 #!/bin/sh
-# test.sh RAFTSIM NODE [--full] - a finding is reproduced. With --full, all are, runs are deterministic, the standalone reproductions
+# test.sh RAFTSIM NODE - a finding is reproduced. With FULL=1, all are, runs are deterministic, the standalone reproductions
 # work, and the known-findings file accepts a campaign.
 # raftsim starts a JVM for each scenario and each test of check-node, which takes seconds.
 # check-node: full

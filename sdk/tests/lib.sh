@@ -1,4 +1,4 @@
-# lib.sh - the acceptance test of a template, shared by sdk/*/tests/run.sh and lint.sh. Both are called as `SCRIPT RAFTSIM [--full]`.
+# lib.sh - the acceptance test of a template, shared by sdk/*/tests/run.sh and lint.sh. Both are called as `SCRIPT RAFTSIM`.
 # It adds to tests/lib.sh, and puts the program on the PATH. Before it calls the functions below, a script defines
 #
 #   node=PATH           the argument of --node, relative to the project
@@ -6,15 +6,11 @@
 #   build=COMMAND       builds the node; empty if there is nothing to build
 #   runner=COMMAND      runs the project's own test
 #
-# Variables: $language, $sdk (sdk/LANGUAGE in the checkout), $is_full (true or false).
+# Variables: $language, $sdk (sdk/LANGUAGE in the checkout).
 # shellcheck shell=sh disable=SC2034,SC2154
 sdk=$(dirname "$(dirname "$(realpath "$0")")")
 language=${sdk##*/}
-case $#:${2:-} in
-1:) is_full=false ;;
-2:--full) is_full=true ;;
-*) echo "usage: $0 RAFTSIM [--full]" >&2 && exit 2 ;;
-esac
+[ $# -eq 1 ] || { echo "usage: [FULL=1] $0 RAFTSIM" >&2 && exit 2; }
 # shellcheck source=tests/lib.sh
 . "$sdk/../../tests/lib.sh"
 # shellcheck source=sdk/tests/fake_host.sh
@@ -139,7 +135,7 @@ checks_reports() {
     apply_patch reports
     builds
     export VARIANT=none
-    if $is_full; then passes_seeds 40; else passes_seeds 5; fi
+    if is_full; then passes_seeds 40; else passes_seeds 5; fi
     expect 0 'has lost n3' replay --node "$node" "$root/sdk/tests/events.scn" --trace
     prints 4503599627370497
     expect 1 'violation committed-durability' replay --node "$node" "$root/sdk/tests/lost-entries.scn"
@@ -185,7 +181,7 @@ fails_with() {
 }
 
 # accept_template - generates the project, runs the acceptance test, and stays in the project, whose source is correct.
-# With --full, the README runs the project's test with all its seeds.
+# With FULL=1, the README runs the project's test with all its seeds.
 accept_template() {
     generate project
     builds
@@ -194,7 +190,7 @@ accept_template() {
     passes_cookbook "$node"
     case $language in c | cpp) survives_no_ops 520 ;; esac # Their templates have a bounded log.
     obeys_environment
-    if $is_full; then
+    if is_full; then
         passes_seeds 100
         survives_file_errors 40
         passes_scenarios

@@ -7,7 +7,7 @@ from typing import Optional
 
 from detection import Baseline, find_obstacle, measure, signature_of, try_seeds
 from program import Dialect, Mutant, Program, Record, Subject, expand, read_mutants
-from selection import shard, shuffled
+from selection import shuffled
 
 # A cell that has a reason to find nothing gets a smaller budget.
 EXCUSED_FACTOR = 3
@@ -58,7 +58,7 @@ def measure_sample(program: Program, mutants: list[Mutant], options: argparse.Na
 
 def run_columns(program: Program, dialects: dict[str, Dialect], options: argparse.Namespace) -> bool:
     table = read_mutants()
-    mutants = shard([table[id] for id in options.mutants or table], options)
+    mutants = [table[id] for id in options.mutants or table]
     names = shuffled(options.dialects or list(dialects), options)[: options.sample]
     with ThreadPoolExecutor(options.jobs) as pool:
         if options.sample:

@@ -12,7 +12,7 @@ from typing import Optional
 
 from detection import BASELINE_FINDINGS, find_obstacle, measure, try_seeds
 from program import LEVEL_MAX, Dialect, Mutant, Program, Subject, expand, read_mutants
-from selection import shard, shuffled
+from selection import shuffled
 
 OUTCOMES = ("kept", "unfound", "rare", "lost")
 BLOCKING = "syncs-last"
@@ -114,7 +114,7 @@ def print_row(names: str, cells: dict[str, Cell]) -> None:
 
 def run_levels(program: Program, dialects: dict[str, Dialect], options: argparse.Namespace) -> bool:
     table = read_mutants()
-    mutants = shuffled(shard([table[id] for id in options.mutants or table], options), options)
+    mutants = shuffled([table[id] for id in options.mutants or table], options)
     names = ["", *shuffled(options.dialects or plan_dialects(dialects), options)[: options.sample]]
     with ThreadPoolExecutor(options.jobs) as pool:
         search = partial(find_plain_seeds, program)

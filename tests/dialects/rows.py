@@ -6,7 +6,7 @@ from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass
 
 from program import LEVEL_MAX, ROOT, Dialect, Program
-from selection import shard, shuffled
+from selection import shuffled
 
 
 @dataclass
@@ -26,24 +26,26 @@ def combine(dialects: dict[str, Dialect], source: random.Random) -> str:
 
 def plan_rows(dialects: dict[str, Dialect], options: argparse.Namespace) -> list[Row]:
     """A single dialect has the highest level, which has the most rules. Half of the combinations have a lower one."""
-    rows = [Row(names, LEVEL_MAX, 1) for names in options.dialects or dialects]
+    first = (options.seed - 1) * (options.combinations + 1) * options.seeds + 1
+    rows = [Row(names, LEVEL_MAX, first) for names in options.dialects or dialects]
     source = random.Random(options.seed)
     for number in range(1, 1 + (0 if options.dialects else options.combinations)):
         names = combine(dialects, source)
         level = source.choice([0, 1, 2, LEVEL_MAX, LEVEL_MAX, LEVEL_MAX])
         level = max(level, *(dialects[name].level_min for name in names.split("+")))
-        rows.append(Row(names, level, number * options.seeds + 1))
+        rows.append(Row(names, level, first + number * options.seeds))
     return rows
 
 
 def check_row(program: Program, row: Row, options: argparse.Namespace) -> list[str]:
     """Returns a report for each command that has failed."""
     node = [f"hosted:raft+{row.names}", "--level", str(row.level)]
+    out = options.out.resolve()
     commands = {
-        "check-node": ["check-node", *node],
+        "check-node": ["check-node", *node, "--out", str(out)],
         "known-bugs": ["check-node", "--known-bugs", *node],
         "scenarios": ["replay", str(ROOT / "scenarios"), "--node", *node],
-        "seeds": ["run", "--node", *node, "--seeds", f"{row.first_seed}..{row.first_seed + options.seeds - 1}", "--no-shrink"],
+        "seeds": ["run", "--node", *node, "--seeds", f"{row.first_seed}..{row.first_seed + options.seeds - 1}", "--out", str(out)],
     }
     reports = []
     for part in options.parts:
@@ -58,11 +60,13 @@ def describe_failures(output: str) -> str:
     records = [json.loads(line) for line in output.splitlines() if line.startswith("{")]
     failures = [r for r in records if r["type"] == "finding" or r.get("answer") == "failed" or "again" in r and "outcome" in r]
     keys = ("seed", "file", "shows", "signature", "text", "reason")
-    return "".join("\n    " + " ".join(str(r[key]) for key in keys if r.get(key))[:300] for r in failures[:3])
+    lines = [" ".join(str(r[key]) for key in keys if r.get(key))[:300] for r in failures[:3]]
+    lines += [f"scenario: {r['scenario']}" for r in failures if r["type"] == "finding" and r.get("scenario")]
+    return "".join(f"\n    {line}" for line in lines)
 
 
 def run_rows(program: Program, dialects: dict[str, Dialect], options: argparse.Namespace) -> bool:
-    rows = shuffled(shard(plan_rows(dialects, options), options), options)[: options.sample]
+    rows = shuffled(plan_rows(dialects, options), options)[: options.sample]
     failed = 0
     with ThreadPoolExecutor(options.jobs) as pool:
         for row, reports in zip(rows, pool.map(lambda row: check_row(program, row, options), rows)):

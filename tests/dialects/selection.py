@@ -1,4 +1,4 @@
-"""Chooses the part of the matrix that one run tests: a shard, or a sample that is drawn from a seed."""
+"""Chooses the part of the matrix that one run tests: a sample that is drawn from a seed."""
 import argparse
 import hashlib
 import random
@@ -19,11 +19,6 @@ def seed_of_commit(program: Program) -> int:
                               cwd=ROOT, capture_output=True, text=True).stdout
     name = name or hashlib.sha256(program.run("--version").stdout.encode()).hexdigest()
     return int(name[:7], 16)
-
-
-def shard(items: list[T], options: argparse.Namespace) -> list[T]:
-    index, count = options.shard
-    return items[index - 1 :: count]
 
 
 def shuffled(items: list[T], options: argparse.Namespace) -> list[T]:

@@ -1,5 +1,5 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - tests the C SDK and its template. tests/nodes/hosted_core covers the rest of host.h in C.
+# run.sh RAFTSIM - tests the C SDK and its template. tests/nodes/hosted_core covers the rest of host.h in C.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require make

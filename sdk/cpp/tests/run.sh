@@ -1,5 +1,5 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - tests the C++ SDK and its template.
+# run.sh RAFTSIM - tests the C++ SDK and its template.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require c++ make
@@ -17,7 +17,7 @@ exits 1 run --node ./panic.so --no-shrink
 exits 1 replay --trace raftsim-out/panic.so-*.run
 prints 'std::out_of_range' 'libstdc++.so' 'panic.so(+0x'
 
-if $is_full; then
+if is_full; then
     require cmake
     succeeds cmake -S "$sdk" -B "$work/sdk" -DCMAKE_INSTALL_PREFIX="$work/prefix"
     succeeds cmake --install "$work/sdk"

@@ -1,5 +1,5 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - the Go template passes its acceptance test, and the SDK translates all of host.h.
+# run.sh RAFTSIM - the Go template passes its acceptance test, and the SDK translates all of host.h.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require go cc
@@ -10,7 +10,7 @@ cmp "$root/include/raftsim/host.h" "$sdk/raftsim/host.h" || fail "copy include/r
 accept_template
 
 # `go test .` caches results, and cannot see that raftsim reads the scenarios.
-if $is_full; then
+if is_full; then
     succeeds go test .
     printf 'cluster 3\nmode manual\nexpect leader n1\n' >scenarios/wrong.scn
     command_exits 1 go test .

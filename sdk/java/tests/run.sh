@@ -1,12 +1,12 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - the Java template passes its acceptance test, and every event and call crosses the SDK intact.
-# Maven is slow, so it runs only with --full.
+# run.sh RAFTSIM - the Java template passes its acceptance test, and every event and call crosses the SDK intact.
+# Maven is slow, so it runs only with FULL=1.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require javac java
 javac='javac -J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -cp target/classes -d target/classes'
 node=./node.sh source=src/main/java/sample/Raft.java build="$javac src/main/java/*/*.java" runner='mvn --batch-mode --quiet test'
-if $is_full; then
+if is_full; then
     require mvn
     export MAVEN_OPTS="${MAVEN_OPTS:-} -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"
     accept_template

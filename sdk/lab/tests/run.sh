@@ -1,6 +1,6 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - `raftsim lab` passes the wrapped sample Raft, finds the bugs that are injected into it, and explains what
-# it cannot build. Each solution costs two links of a Go library, so most of them need --full.
+# run.sh RAFTSIM - `raftsim lab` passes the wrapped sample Raft, finds the bugs that are injected into it, and explains what
+# it cannot build. Each solution costs two links of a Go library, so most of them need FULL=1.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require go cc jq
@@ -9,7 +9,7 @@ go1.2[5-7].*) ;;
 *) skip "this test needs Go 1.25 to 1.27" ;;
 esac
 
-if $is_full; then seeds=30; else seeds=10; fi
+if is_full; then seeds=30; else seeds=10; fi
 
 # solution NAME EDITION [PATCH]... - see assemble.sh.
 solution() { succeeds "$sdk/tests/assemble.sh" "$@"; }
@@ -154,7 +154,7 @@ command_exits 2 env PATH="$work/tools" "$raftsim" lab "my lab"
 prints "'go' is not on the PATH"
 command_exits 2 env CC=no-such-compiler "$raftsim" lab "my lab"
 prints "needs a C compiler"
-$is_full || finish
+is_full || finish
 
 # ---- the other editions, bugs and parts ----
 

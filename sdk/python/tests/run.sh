@@ -1,5 +1,5 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - the Python template passes its acceptance test, and the rest of the SDK reaches the host.
+# run.sh RAFTSIM - the Python template passes its acceptance test, and the rest of the SDK reaches the host.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require python3 pytest jq
@@ -25,7 +25,7 @@ expect_json 0 "summary.build != \"$before\"" run --node ./node.py --seed 1 --ste
 # shellcheck source=sdk/python/tests/aio.sh
 . "$sdk/tests/aio.sh"
 
-if $is_full; then
+if is_full; then
     cp -r "$sdk" "$work/source"
     succeeds python3 -m pip install --no-deps --target "$work/installed" "$work/source"
     [ -f "$work/installed/raftsim/py.typed" ] || fail "the installed package lacks py.typed"

@@ -45,7 +45,7 @@ exports 'threaded store Registers<StateFile>'
 finds sync 'but recovered only index'
 finds panic 'is stuck (src/lib.rs:'
 
-if $is_full; then
+if is_full; then
     exports 'threaded Registers'
     finds load 'violation machine-snapshot'
 fi

@@ -24,7 +24,7 @@ set -- 'propose n1 "x=1"' 'run until acknowledged "x=1" within 1s' 'crash n1 kee
 plays 0 passed "$@"
 # The node has no elections, so it makes no progress without n1.
 passes_seeds 20 --nodes 3 --steps 300 --check all,-progress --check-determinism
-if $is_full; then
+if is_full; then
     preemption='-Cpasses=sancov-module -Cllvm-args=-sanitizer-coverage-level=3 -Cllvm-args=-sanitizer-coverage-trace-pc'
     succeeds env RUSTFLAGS="$preemption" cargo build --target "$target"
     exits 0 run --node "target/$target/debug/libnode.so" --seeds 1..50 --nodes 3 --steps 500 -j 1 --check all,-progress --check-determinism

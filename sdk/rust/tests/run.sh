@@ -1,17 +1,17 @@
 #!/bin/sh
-# run.sh RAFTSIM [--full] - the Rust template passes its acceptance test, and every event and call of host.h crosses the SDK intact.
+# run.sh RAFTSIM - the Rust template passes its acceptance test, and every event and call of host.h crosses the SDK intact.
 # shellcheck source=sdk/tests/lib.sh
 . "$(dirname "$0")/../../tests/lib.sh"
 require cargo jq
 unset CARGO_TARGET_DIR
 # Most builds hardly run, and each replaces the whole source.
 export CARGO_INCREMENTAL=0 CARGO_PROFILE_DEV_DEBUG=1
-$is_full || export CARGO_PROFILE_DEV_OPT_LEVEL=0
+is_full || export CARGO_PROFILE_DEV_OPT_LEVEL=0
 node=target/debug/libnode.so source=src/lib.rs build='cargo build' runner='cargo test'
 accept_template
 succeeds cargo test -p raftsim --lib
 
-if $is_full; then
+if is_full; then
     succeeds cargo test -p raftsim --doc
     # A panic is a finding whose signature has no numbers.
     apply_patch panic
