@@ -16,7 +16,7 @@ cp "$here/reproduce/pom.xml" .
 mvn --batch-mode --quiet --strict-checksums dependency:copy-dependencies
 ! java -cp 'target/dependency/*' "$here/reproduce/Reproduce.java" >out 2>&1 || fail "Reproduce.java reproduces nothing"
 [ "$(grep -cE '^(twoQuorums|twoLeaders|unsyncedCopy|earlyCommit): ' out)" -eq 4 ] || fail "Reproduce.java: $(cat out)"
-campaign_passes 1..50
+campaign_passes 1..100 # From 100 seeds on, one run may end at a limit of raftsim.
 injected_bug_is_found 1..200 unsynced-vote promise-durable/vote-not-durable
 
 # The classes of the release stand for those of a checkout.

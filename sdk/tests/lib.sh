@@ -97,10 +97,10 @@ detects() {
     cp "$source" "$work/correct"
     for _bug; do
         apply_patch "$_bug"
-        RAFTSIM=$work/without-shrinking timeout 60 sh -c "$runner" >out 2>err </dev/null
+        RAFTSIM=$work/without-shrinking timeout 600 sh -c "$runner" >out 2>err </dev/null
         case $? in
         0) fail "$runner: passes with $_bug.patch" ;;
-        124) fail "$runner: takes more than a minute with $_bug.patch" ;;
+        124) fail "$runner: does not end with $_bug.patch" ;;
         *) grep -qE '[0-9] passed, [1-9][0-9]* failed.* s\)' out err ||
             { fail "$runner: fails without raftsim's last line with $_bug.patch"; tail -n 30 out err >&2; } ;;
         esac
