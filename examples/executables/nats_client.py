@@ -49,7 +49,8 @@ def get(key: str) -> bytes | None:
 
 
 def ready() -> bool:
-    request("$JS.API.STREAM.CREATE.S", json.dumps({"name": "S", "subjects": ["s.>"], "num_replicas": NODE_COUNT, "max_msgs_per_subject": 1}))
+    stream = {"name": "S", "subjects": ["s.>"], "num_replicas": NODE_COUNT, "max_msgs_per_subject": 1}
+    request("$JS.API.STREAM.CREATE.S", json.dumps(stream))
     replicas = request("$JS.API.STREAM.INFO.S")["cluster"].get("replicas", [])
     return bool(sum(replica["current"] for replica in replicas) == NODE_COUNT - 1)
 

@@ -54,7 +54,8 @@ async def decode(stream: Stream) -> AsyncIterator[Message]:
         elif inboxes.get(subject) == "vote":
             yield decode_vote_reply(data, asked_terms[stream.target])
         elif subject in inboxes:
-            # A reply has the term of the follower's last entry, and not its current term. So only a success in the leader's term is decoded.
+            # A reply has the term of the follower's last entry, and not its current term.
+            # So only a success in the leader's term is decoded.
             last_term, last = unpack_from("<2Q", data)
             inboxes.update(dict.fromkeys(reply, "catch-up"))
             if data[24:25] == b"\1" and last_term == leader_terms[stream.target]:

@@ -34,8 +34,8 @@ def parse_options() -> argparse.Namespace:
     parser.add_argument("--dialects", type=words, metavar="A,B+C", help="test only these dialects and combinations")
     parser.add_argument("--sample", type=int, metavar="N", help="draw N rows, or N mutants and N dialects")
     parser.add_argument("--time", type=float, default=0, metavar="SECONDS", help="draw further samples until this time has passed")
-    parser.add_argument("--seed", type=int, help="draw the combinations, the sample and the seeds of its rows from this seed (default: 1, or with --sample "
-                        "a seed from the commit)")
+    parser.add_argument("--seed", type=int, help="draw the combinations, the sample and the seeds of its rows from this seed "
+                        "(default: 1, or with --sample a seed from the commit)")
     rows = parser.add_argument_group("rows")
     rows.add_argument("--combinations", type=int, default=200, metavar="N", help="add N combinations (default 200)")
     rows.add_argument("--seeds", type=int, default=2000, metavar="N", help="run N seeds for each row (default 2000)")

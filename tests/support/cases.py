@@ -57,7 +57,8 @@ def check_shrunk(path: Path, campaign: Campaign, number: int, sim: Simulator, py
 
     if scenario.exists() and reproduces():
         return
-    assert pytestconfig.getoption("rewrite"), f"{scenario} does not show {campaign.patterns}. If this is intended, run: pytest --rewrite {path}"
+    if not pytestconfig.getoption("rewrite"):
+        pytest.fail(f"{scenario} does not show {campaign.patterns}. If this is intended, run: pytest --rewrite {path}", pytrace=False)
     text = (sim.work / sim.shrink(f"{node} {campaign.options}", campaign.patterns, campaign.seeds)).read_text()
     scenario.parent.mkdir(exist_ok=True)
     scenario.write_text(re.sub(r"(?m)^(#|node |$).*\n| +# .*", "", text))
