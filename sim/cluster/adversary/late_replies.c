@@ -59,7 +59,8 @@ bool late_replies_hold(struct cluster *c, struct packet *p) {
     if (!is_reply(c, p)) return false;
     const enum node_role role = presumed_role(c, p->target)->role;
     const bool is_ordered = transport_is_ordered(c, p);
-    if (is_ordered && (c->adversary.late.served_roles >> role & 1)) return false;
+    if (is_ordered && node_is_server(c->impl) && (c->adversary.late.served_roles >> role & 1))
+        return false;
     const enum choice_label label =
         role == NODE_LEADER ? CHOICE_HOLD_ACKNOWLEDGEMENT : CHOICE_HOLD_VOTE;
     if (!adversary_chooses(c, label, p->target)) return false;

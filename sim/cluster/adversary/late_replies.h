@@ -5,7 +5,7 @@
  *
  * On an ordered link, all later packets wait behind a held one, and a server closes a connection that stays silent
  * for a few election timeouts. So only one such link is blocked at a time, and the next rounds are a comeback of its
- * target (leader_round.c). These rounds have no other faults, so each role gets only one such reply in a run. */
+ * target (leader_round.c). These rounds have no other faults, so each role of a server gets only one such reply in a run. */
 #ifndef LATE_REPLIES_H
 #define LATE_REPLIES_H
 
