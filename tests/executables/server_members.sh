@@ -57,14 +57,9 @@ sed -e '/^\[join\]/a setup = python3 -S -c "import os, time; os.makedirs(\x27a/b
 scenario setup 'leave n3 via n1' 'run 500ms' 'stop n3' 'wipe n3' 'restart n3' 'run 500ms' 'crash n3 keep 100' 'restart n3' liveness
 expect 0 '1 passed' replay setup.scn --node members/setup.server
 
-# Campaigns complete a replacement during the faults, and then elect the new member.
-seed=0
-until [ $seed -eq 20 ]; do
-    seed=$((seed + 1))
-    exits 0 run --node members/none.server --profile replacement --nodes 3 --seed $seed --format json
-    [ "$(query 'summary.sometimes["new member elected"]')" -eq 0 ] || break
-done
-holds 'summary.sometimes["new member elected"] == 1 and summary.kinds.replacement.reached == 1'
+# Campaigns complete a replacement during the faults, although another node is away, and then elect the new member.
+expect_json 0 'summary.kinds.replacement.reached >= 4 and summary.sometimes["new member elected"] > 0' \
+    run --node members/none.server --profile replacement --nodes 3 --seeds 1..8
 
 member_server fixed none
 expect 2 'needs an executable with leave and join' run --node members/fixed.server --profile replacement
