@@ -9,7 +9,9 @@ reached() { query 'records("exploration")[0] | {depth, states, scenes, moves}'; 
 
 # The search is resumed with 1 MB more each time, until it completes.
 megabytes=100
-until prlimit --as=$((megabytes * 1024 * 1024)) "$raftsim" "$@" --continue short.search >>log 2>&1; do
+until timeout -s KILL 60 prlimit --as=$((megabytes * 1024 * 1024)) "$raftsim" "$@" --continue short.search >>log 2>&1; do
+    status=$?
+    [ $status -eq 3 ] || [ $status -eq 5 ] || fail "exit status $status with $megabytes MB"
     [ $((megabytes += 1)) -le 400 ] || { fail "the search does not complete in 400 MB"; break; }
 done
 has log "reached its memory limit"

@@ -100,7 +100,6 @@ static void invoke(void *context) {
 
 int main(int argc, char **argv) {
     struct invocation invocation = {.argc = argc, .argv = argv, .status = EXIT_INTERNAL};
-    if (!large_stack_call(invoke, &invocation))
-        os_error_print("get a larger stack than 'ulimit -s' allows");
+    if (!large_stack_call(invoke, &invocation)) os_error_print("allocate a stack of 8 MiB");
     return invocation.status;
 }

@@ -6,9 +6,10 @@
 #include <signal.h>
 #include <sys/resource.h>
 
+#include "large_memory.h"
 #include "os_error.h"
 
-enum { STACK_SIZE = 8 << 20 };
+enum { STACK_SIZE = 8 << 20, RESERVED_SIZE = STACK_SIZE / 2 };
 
 struct stack_call {
     void (*function)(void *context);
@@ -40,10 +41,30 @@ static bool call_in_thread(struct stack_call *call) {
     return error == 0 || os_fail("pthread_create");
 }
 
+/* Linux extends the stack down to the lowest address that is used. */
+static __attribute__((noinline)) void extend_stack(void) {
+    volatile char unused[RESERVED_SIZE];
+    unused[0] = 0;
+    (void)unused[0];
+}
+
+/* The stack counts towards `ulimit -v`. If it had to grow after other allocations have used that up,
+ * the process would get SIGSEGV, which looks like a crash of a node. */
+static bool reserve_stack(void) {
+    struct rlimit limit;
+    if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return true;
+    void *room = large_memory_new(STACK_SIZE);
+    if (room == NULL) return os_fail("mmap");
+    large_memory_free(room, STACK_SIZE);
+    extend_stack();
+    return true;
+}
+
 bool large_stack_call(void (*function)(void *context), void *context) {
     struct rlimit limit;
     if (getrlimit(RLIMIT_STACK, &limit) == 0 && limit.rlim_cur < STACK_SIZE)
         return call_in_thread(&(struct stack_call){.function = function, .context = context});
+    if (!reserve_stack()) return false;
     function(context);
     return true;
 }
