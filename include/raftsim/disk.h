@@ -76,7 +76,8 @@ struct disk_write *disk_write(struct disk *d);
 const struct disk_write *disk_sync(struct disk *d);
 /* Loses the oldest pending write, although later ones may become durable. The entries that it would
  * have replaced become unreadable, as do all entries written after them, because a log is read only
- * up to its first gap. REQUIRES: a write is pending. */
+ * up to its first gap. A snapshot would have replaced an entry of another term at its index.
+ * REQUIRES: a write is pending. */
 const struct disk_write *disk_skip(struct disk *d);
 /* Drops the pending writes, as a crash does. */
 void disk_lose(struct disk *d);

@@ -62,10 +62,19 @@ static const struct disk_write *take_oldest(struct disk *d) {
     return w;
 }
 
+/* The first index that the write replaces; 0: none. A snapshot replaces an entry of another term at its index. */
+static uint64_t first_replaced(const struct disk *d, const struct disk_write *w) {
+    const uint64_t index = w->has_snapshot ? w->snapshot.index : 0;
+    if (index > d->snapshot.index && index <= disk_last(d) &&
+        d->entries[index - d->snapshot.index - 1].term != w->snapshot.term)
+        return index;
+    return w->from <= disk_last(d) ? w->from : 0;
+}
+
 const struct disk_write *disk_skip(struct disk *d) {
     const struct disk_write *w = take_oldest(d);
-    if (w->from != 0 && w->from <= disk_last(d))
-        d->entry_count = (uint32_t)(w->from - d->snapshot.index - 1);
+    const uint64_t from = first_replaced(d, w);
+    if (from != 0) d->entry_count = (uint32_t)(from - d->snapshot.index - 1);
     return w;
 }
 

@@ -105,6 +105,16 @@ static void store_write(struct checks *k, const struct observation *o,
     if (w->has_snapshot) shadow_forget_compacted(k);
 }
 
+/* The first index that the write replaces, as in disk_skip(); 0: none. */
+static uint64_t first_replaced(const struct checks *k, const struct log_shadow *log,
+                               const struct pending_write *w) {
+    const uint64_t index = w->has_snapshot ? w->snapshot.index : 0;
+    if (index > log->base && index <= log->last &&
+        record_of(k, shadow_at(log, index))->term != w->snapshot.term)
+        return index;
+    return w->from <= log->last ? w->from : 0;
+}
+
 struct disk_change check_disk_durable(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     assert(n->pending > 0);
@@ -116,15 +126,16 @@ struct disk_change check_disk_durable(struct checks *k, const struct observation
     }
     n->first = slot_of(n, 1);
     n->pending--;
+    const uint64_t replaced = first_replaced(k, &n->disk, w);
     struct disk_change change = {
         .before = shadow_key(&k->tree, &n->disk),
         .has_log = w->from != 0 || w->has_snapshot,
-        .is_rewrite = w->from != 0 && w->from <= n->disk.last,
+        .is_rewrite = replaced != 0,
         .is_recovery = !is_gone && n->is_recovering && !w->is_recovering,
     };
     if (change.is_recovery) n->is_recovering = false;
     if (!is_gone) store_write(k, o, w);
-    else if (change.is_rewrite) n->disk.last = w->from - 1;
+    else if (change.is_rewrite) n->disk.last = replaced - 1;
     if (is_gone && w->has_vote && w->term > n->torn_term) n->torn_term = w->term;
     return change;
 }

@@ -188,10 +188,14 @@ static void write_log(uint64_t from, uint32_t count, uint64_t term) {
     fill_slot(&w);
 }
 
-static void write_snapshot(uint64_t index, uint64_t from) {
+static void write_snapshot_of_term(uint64_t index, uint64_t term, uint64_t from) {
     struct disk_write w = {.has_snapshot = true, .from = from};
-    w.snapshot = (struct node_snapshot){.index = index, .term = 9, .state = 1000 + index};
+    w.snapshot = (struct node_snapshot){.index = index, .term = term, .state = 1000 + index};
     fill_slot(&w);
+}
+
+static void write_snapshot(uint64_t index, uint64_t from) {
+    write_snapshot_of_term(index, 9, from);
 }
 
 static void sync_all(void) {
@@ -199,7 +203,7 @@ static void sync_all(void) {
 }
 
 /* Goal: a log is read up to the first write that is lost. Method: a lost write in the middle; entries
- * after it are not there, until the gap is written again; a lost snapshot changes nothing. */
+ * after it are not there, until the gap is written again; a lost compaction changes nothing. */
 Test(disk, a_lost_write_leaves_a_gap) {
     disk_clear(&disk);
     write_log(1, 4, 1);
@@ -212,11 +216,23 @@ Test(disk, a_lost_write_leaves_a_gap) {
     sync_all();
     cr_assert(disk_last(&disk) == 3 && disk.term == 7 && disk.torn_to == 6);
     write_log(4, 3, 3);
-    write_snapshot(2, 0);
+    write_snapshot_of_term(2, 1, 0);
     disk_sync(&disk);
     disk_skip(&disk);
     cr_assert(disk_last(&disk) == 6 && disk.entries[5].term == 3 && disk.snapshot.index == 0);
     cr_assert(disk.torn_to == 0);
+}
+
+/* Goal: entries that follow a lost snapshot never join a log that conflicts with it. */
+Test(disk, a_lost_installation_leaves_a_gap) {
+    disk_clear(&disk);
+    write_log(1, 4, 1);
+    write_snapshot_of_term(4, 2, 5);
+    write_log(5, 1, 3);
+    disk_sync(&disk);
+    disk_skip(&disk);
+    sync_all();
+    cr_assert(disk_last(&disk) == 3 && disk.snapshot.index == 0 && disk.torn_to == 5);
 }
 
 /* Goal: writes become durable one by one, in order. Method: fill the ring from each of its places;
