@@ -32,7 +32,7 @@ digest --node "$node" --seeds 51..150 --check-determinism
 injected_bug_is_found 1..2000 refuses-when-deposed acknowledged/refused-but-executed
 
 # A copy of the adapter logs its goroutines and its memory in each of 500 seeds, which take more than a million steps.
-# A leak would raise the lowest count of goroutines. Go keeps what it has mapped, so the limit of memory leaves room for the largest run.
+# A leak would raise the lowest count of goroutines or the smallest live heap. The highest values depend on single runs.
 mkdir -p copy/adapters
 cp -R "$here/../scripts" "$here" copy/adapters && chmod -R u+w copy
 ln -s "$here/../../sdk" copy
@@ -42,10 +42,9 @@ patch_adapter logs-usage "copy/adapters/$name"
 digest --node ./logging.so --seeds 1..500 -j 1
 sed -n 's/^usage //p' out >usage
 [ "$(wc -l <usage)" -ge 500 ] || fail "the usage is not logged"
-lowest() { cut -d ' ' -f 1 | sort -n | head -n 1; }
-highest() { cut -d ' ' -f 2 | sort -n | tail -n 1; }
-[ "$(tail -n 50 usage | lowest)" -eq "$(head -n 50 usage | lowest)" ] || fail "the goroutines grow"
-[ "$(highest <usage)" -le $((3 * $(head -n 100 usage | highest))) ] || fail "the memory grows"
+lowest() { cut -d ' ' -f "$1" | sort -n | head -n 1; }
+[ "$(tail -n 50 usage | lowest 1)" -eq "$(head -n 50 usage | lowest 1)" ] || fail "the goroutines grow"
+[ "$(tail -n 50 usage | lowest 2)" -le $((2 * $(sed -n 101,150p usage | lowest 2))) ] || fail "the memory grows"
 
 # The production variant passes, finds the race of the heartbeats by itself, and fails without bbolt's syncs.
 "$raftsim" check-node "$production" --known "$known"
