@@ -80,4 +80,4 @@ cp -R "$(cd "$here" && go list -m -f '{{.Dir}}' go.etcd.io/raft/v3)" early-chang
 sed -i '/r.pendingConfIndex = /s/ + uint64(i)//' early-change/raft.go
 checkout=$("$here/../scripts/build.sh" etcd-raft --path early-change)
 expect 1 'config is already joint' replay "$here/batched-change.scn" --node "$checkout"
-expect 1 'batched-proposals=1' run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
+expect 1 'batched-proposals=1' run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink --check panic
