@@ -86,19 +86,28 @@ checkout=$("$here/../scripts/build.sh" hashicorp-raft@production --path "my chec
 expect 1 'the checkout' run --node "$checkout" --seed 1 --no-shrink
 cat "$library/net_transport.go" >"my checkout@1/net_transport.go"
 
-# finds CODE SIGNATURE FILE EDIT - the campaign reports the bug that the sed script injects into the library's file.
-finds() {
-    sed -e "$4" "$library/$3" >"my checkout@1/$3"
+# inject FILE EDIT - builds $checkout with the bug that the sed script injects into the library's file.
+inject() {
+    sed -e "$2" "$library/$1" >"my checkout@1/$1"
     checkout=$("$here/../scripts/build.sh" hashicorp-raft --path "my checkout@1")
+    cat "$library/$1" >"my checkout@1/$1"
+}
+
+# finds CODE SIGNATURE FILE EDIT - the campaign reports that bug.
+finds() {
+    inject "$3" "$4"
     expect "$1" "--known file: $2" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink
-    cat "$library/$3" >"my checkout@1/$3"
 }
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/lastIdx > req.LastLogIndex/false \&\& &/'
 finds 1 panic/ raft.go 's/n != req.Size/false/' # This needs a snapshot stream that ends early.
-# These need a read at a deposed leader, an election just after an installation, and a rejection within a pipeline.
+# These need a read at a deposed leader, and an election just after an installation.
 finds 1 linearizable-reads/stale-read@earlier-term replication.go 's/s.notifyAll(resp.Success)/s.notifyAll(true)/'
 finds 1 leader-completeness/vote-for-stale-log raft.go '/^func (r \*Raft) requestVote(/,/^}/s/r.getLastEntry()/r.getLastLog()/'
-finds 3 progress/not-converged/replication@missing-entries replication.go '/Abort pipeline if not successful/,/}/s/return/continue/'
+# A rejection within a pipeline usually follows a failed write, so a known finding may accept that stall. Its rate then gives a warning.
+inject replication.go '/Abort pipeline if not successful/,/}/s/return/continue/'
+"$raftsim" run --node "$checkout" --known "$here/known.txt" --seeds 1..2000 --no-shrink >out 2>&1 || true
+grep -E -e '--known file: progress/.*@missing-entries|@missing-entries when store-errors=1.* a new bug may hide behind it' out ||
+    fail "an ignored rejection within a pipeline is not noticed"
 # These two have the signatures of known findings, but not their conditions.
 finds 1 '' raft.go 's/v.quorumSize = r.quorumSize()/&; if v.quorumSize > 1 { v.quorumSize-- }/'
 grep -E -e '--known file: (linearizable-reads/stale-read@earlier-term|read-quorum/.*@replies-missing)' out || # Either may come first.
