@@ -68,7 +68,8 @@ rejects 'needs both operations' run --node members/half.server
 
 if is_full; then
     search 200 '.signature | startswith("progress/")' --node members/unknown-leader.server
-    expect 3 'via n' run --node members/unknown-leader.server --seed "$seed" --out shrunk
+    exits 3 run --node members/unknown-leader.server --seed "$seed" --out shrunk
+    matches shrunk/*.scn 'leave [a-z0-9]+ via '
     expect_json 0 'summary.kinds.replacement.reached >= 20' run --node members/none.server --profile replacement --seeds 1..30
 fi
 finish
