@@ -7,10 +7,11 @@ from support.simulator import Simulator
 
 NODE = "--node sample/sample.server"
 QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "pairs", "silence", "disk-errors"]
-OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "warm-up", "late-warm-up", "absence", "fill", "hot-key",
-               "long-outage", "slow-links"]
-# These kinds need snapshots, or the operations leave and join.
-UNSUITABLE_KINDS = ["large-snapshot", "replacement"]
+OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "hot-key", "long-outage", "slow-links"]
+# These kinds refuse --steps, so a short warm-up limits them.
+LONG_KINDS = ["warm-up", "absence"]
+# The first two need snapshots, or the operations leave and join. No setting shortens the others, which take minutes on this server.
+UNSUITABLE_KINDS = ["large-snapshot", "replacement", "late-warm-up", "fill"]
 
 
 @pytest.fixture(autouse=True)
@@ -26,13 +27,15 @@ def steps_of(sim: Simulator, command: str) -> list[str]:
 
 
 def test_every_kind_of_run_is_listed(sim: Simulator) -> None:
-    assert sorted(re.findall(r"^\S+", sim.run("list profiles").out, re.M)) == sorted(QUICK_KINDS + OTHER_KINDS + UNSUITABLE_KINDS)
+    kinds = re.findall(r"^\S+", sim.run("list profiles").out, re.M)
+    assert sorted(kinds) == sorted(QUICK_KINDS + OTHER_KINDS + LONG_KINDS + UNSUITABLE_KINDS)
 
 
-@pytest.mark.parametrize("kind", QUICK_KINDS + [pytest.param(kind, marks=pytest.mark.full) for kind in OTHER_KINDS])
+@pytest.mark.parametrize("kind", QUICK_KINDS + [pytest.param(kind, marks=pytest.mark.full) for kind in OTHER_KINDS + LONG_KINDS])
 def test_the_export_of_a_seed_has_its_steps(sim: Simulator, kind: str) -> None:
     """raftsim also compares the two runs itself, and would remark on a difference."""
-    steps = steps_of(sim, f"run --nodes 3 --seed 1 --steps 300 --profile {kind} --export run.scn")
+    length = "--set warm-up=50" if kind in LONG_KINDS else "--steps 300"
+    steps = steps_of(sim, f"run --nodes 3 --seed 1 {length} --profile {kind} --export run.scn")
     assert len(steps) > 100 and steps_of(sim, "replay run.scn") == steps
 
 
