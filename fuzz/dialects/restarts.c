@@ -3,10 +3,11 @@
 
 /* ---- the first entry ---- */
 
-/* Each first voter begins with this entry, also after a crash that has taken it. */
+/* Each first voter begins with this entry, also after a crash that has taken it, but not its term. */
 static void append_first_members(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
-    if (event->type != EVENT_START || r->term != 0 || r->members.voters == 0) return;
+    const bool is_new = r->term <= 1 && r->last == 0 && r->recovering == 0;
+    if (event->type != EVENT_START || !is_new || r->members.voters == 0) return;
     struct raft_entry entry = {.term = 1, .type = RAFT_MEMBERS, .members = r->members};
     layer_inject_append(
         l, (struct raft_message){.entry_count = 1, .term = 1, .commit = 1, .entries = {entry}});
