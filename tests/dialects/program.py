@@ -58,15 +58,14 @@ class Program:
         return self.run(*arguments, "-j", "1", "--format", "json")
 
     def search(self, subject: Subject, first: int, last: int) -> tuple[Optional[Record], Record]:
-        """Returns the first finding, and the summary with the warnings about exemptions."""
+        """Returns the first finding, and the summary with the notes about exemptions."""
         result = self.simulate("run", *subject.arguments(), "--seeds", f"{first}..{last}", "--no-shrink")
         records = [json.loads(line) for line in result.stdout.splitlines()]
         summary = next((r for r in records if r["type"] == "summary"), None)
         if summary is None or result.returncode not in (0, *FINDING_CODES):
             sys.exit(f"{' '.join(subject.arguments())}: exit {result.returncode}: {result.stderr}")
         finding = next((r for r in records if r["type"] == "finding" and r["kind"] != "undecided"), None)
-        warnings = [r["text"] for r in records if r["type"] == "warning" and r["kind"] == "exemption"]
-        return finding, {**summary, "exempted": " ".join(warnings)}
+        return finding, {**summary, "exempted": " ".join(note for note in summary["notes"] if "was exempted" in note)}
 
     def dialects(self) -> dict[str, Dialect]:
         fields: dict[str, dict[str, list[str]]] = {}
