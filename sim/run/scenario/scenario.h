@@ -154,6 +154,9 @@ const struct statement *scenario_find(const struct scenario *s, enum form form);
 static inline bool statement_has(const struct statement *s, uint32_t traits) {
     return s->form < FORM_COUNT && (grammar_table[s->form].traits & traits) != 0;
 }
+static inline bool statement_performs(const struct statement *s, enum action_type action) {
+    return s->form < FORM_COUNT && grammar_table[s->form].action == action;
+}
 static inline enum form_effect statement_effect(const struct statement *s) {
     return s->form < FORM_COUNT ? grammar_table[s->form].effect : EFFECT_PASSING;
 }

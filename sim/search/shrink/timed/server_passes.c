@@ -93,7 +93,7 @@ static enum statement_class class_of(const struct shrinker *k, size_t i) {
     }
     if (timed_is_noise(k, s)) return CLASS_NOISE;
     if (statement_effect(s) == EFFECT_DOWN || s->form == FORM_RESTART ||
-        grammar_table[s->form].action == ACTION_TEAR_FILE)
+        statement_performs(s, ACTION_TEAR_FILE))
         return CLASS_CRASHES;
     return statement_effect(s) == EFFECT_LINKS || s->form == FORM_HEAL ? CLASS_CUTS : CLASS_OTHER;
 }

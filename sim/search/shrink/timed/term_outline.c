@@ -126,8 +126,7 @@ static void follow_life(struct follower *f, node_id id) {
 
 static bool is_copied(const struct statement *s) {
     if (statement_has(s, TRAIT_UNTIL) || statement_has(s, TRAIT_PENDING)) return false;
-    if (statement_has(s, TRAIT_REQUEST) || grammar_table[s->form].action == ACTION_TEAR_FILE)
-        return true;
+    if (statement_has(s, TRAIT_REQUEST) || statement_performs(s, ACTION_TEAR_FILE)) return true;
     const enum form_effect effect = statement_effect(s);
     return effect == EFFECT_LINKS || effect == EFFECT_HEAL || effect == EFFECT_DISK ||
            effect == EFFECT_LASTING;
