@@ -164,11 +164,27 @@ static void join_cuts(struct shrinker *k) {
 
 /* ---- times ---- */
 
-/* Limits each gap to that time. With `widens`, each gap with an election has that length, so that the election also
+/* In this time, an election ends with almost any seed. */
+static uint64_t election_allowance_us(const struct shrinker *k) {
+    enum { TIMEOUTS = 6 };
+    return (uint64_t)TIMEOUTS * k->simulator->cluster->config.election_us_min;
+}
+
+/* If no node leads before the final `run`, the failure may need an election, whose time depends on the seed. */
+static void widen_final_run(struct shrinker *k) {
+    const size_t last = k->scenario.statement_count - 1;
+    const struct statement *s = &k->scenario.statements[last];
+    if (s->form != FORM_RUN || k->played[last].leader != 0) return;
+    if (s->time_us >= election_allowance_us(k)) return;
+    shrink_copy(k);
+    k->candidate[last].time_us = election_allowance_us(k);
+    shrink_try_copy(k);
+}
+
+/* Limits each gap to the time for an election. With `widens`, each gap with an election has that length, so that the election also
  * ends in time with another seed. */
 static void even_gaps(struct shrinker *k, bool widens) {
-    enum { TIMEOUTS = 6 };
-    const uint64_t long_us = (uint64_t)TIMEOUTS * k->simulator->cluster->config.election_us_min;
+    const uint64_t long_us = election_allowance_us(k);
     struct statement last = {0};
     uint64_t at_us = 0;
     shrink_copy(k);
@@ -251,6 +267,7 @@ void shrink_server_run(struct shrinker *k) {
         force_elections(k);
         k->options.follows_leaders = false;
         simplify_gaps(k);
+        widen_final_run(k);
         timed_join_nodes(k);
         annotate_names(k);
     } else {
