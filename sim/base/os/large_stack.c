@@ -41,11 +41,11 @@ static bool call_in_thread(struct stack_call *call) {
     return error == 0 || os_fail("pthread_create");
 }
 
-/* Linux extends the stack down to the lowest address that is used. */
+/* Linux extends the stack down to the lowest address that is used. Without the assembly, a compiler may shorten the array. */
 static __attribute__((noinline)) void extend_stack(void) {
-    volatile char unused[RESERVED_SIZE];
+    char unused[RESERVED_SIZE];
     unused[0] = 0;
-    (void)unused[0];
+    __asm__ volatile("" : : "r"(unused) : "memory");
 }
 
 /* The stack counts towards `ulimit -v`. If it had to grow after other allocations have used that up,

@@ -14,8 +14,9 @@ static void limit_address_space(rlim_t size) {
 }
 
 static __attribute__((noinline)) char use_stack(void) {
-    volatile char frame[2 << 20];
+    char frame[2 << 20];
     frame[0] = 1;
+    __asm__ volatile("" : : "r"(frame) : "memory");
     return frame[0];
 }
 
