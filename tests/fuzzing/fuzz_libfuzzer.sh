@@ -50,7 +50,7 @@ done
 
 # is_guided LIBRARY - the program loads the library without a warning, and libFuzzer gets its counters.
 is_guided() {
-    exits 0 fuzz --node "$1" --time 1s
+    exits 0 fuzz --node "$1" --time 4s
     is_empty err
     command_exits 0 "$(dirname "$raftsim")/fuzz/fuzz_cluster" "--node=$1" -runs=50
     matches err "DONE +cov: [1-9][0-9]+ "
