@@ -3,10 +3,12 @@
 
 /* ---- the first entry ---- */
 
-/* Each first voter begins with this entry, also after a crash that has taken it, but not its term. */
+/* Each first voter begins with this entry, also after a crash that has taken it, but not its term. A probe repairs
+ * nothing, like one of a library that opens only its storage. */
 static void append_first_members(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
-    const bool is_new = r->term <= 1 && r->last == 0 && r->recovering == 0;
+    const bool has_only_term = r->term == 1 && r->last == 0 && r->recovering == 0;
+    const bool is_new = r->term == 0 || (has_only_term && !config_of(l)->is_probe);
     if (event->type != EVENT_START || !is_new || r->members.voters == 0) return;
     struct raft_entry entry = {.term = 1, .type = RAFT_MEMBERS, .members = r->members};
     layer_inject_append(
