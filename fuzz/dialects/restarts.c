@@ -3,8 +3,8 @@
 
 /* ---- the first entry ---- */
 
-/* Each first voter begins with this entry, also after a crash that has taken it, but not its term. A probe repairs
- * nothing, like one of a library that opens only its storage. */
+/* Each first voter begins with this entry, and appends it again if a crash has taken it. If the term has survived,
+ * a probe does not append it, like the probe of a library that opens only its storage. */
 static void append_first_members(struct layer *l, const struct item *event) {
     const struct raft *r = raft_of(l);
     const bool has_only_term = r->term == 1 && r->last == 0 && r->recovering == 0;

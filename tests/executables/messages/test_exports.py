@@ -10,7 +10,7 @@ QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "
 OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "hot-key", "long-outage", "slow-links"]
 # These kinds refuse --steps, so a short warm-up limits them.
 LONG_KINDS = ["warm-up", "absence"]
-# The first two need snapshots, or the operations leave and join. No setting shortens the others, which take minutes on this server.
+# The first two need snapshots, or the operations leave and join. The others are too long on this server, even with a short warm-up.
 UNSUITABLE_KINDS = ["large-snapshot", "replacement", "late-warm-up", "fill"]
 
 
