@@ -9,9 +9,9 @@ NODE = "--node sample/sample.server"
 QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "pairs", "silence", "disk-errors"]
 OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "hot-key", "long-outage", "slow-links"]
 # These kinds refuse --steps, so a short warm-up limits them.
-LONG_KINDS = ["warm-up", "absence"]
-# The first two need snapshots, or the operations leave and join. The others are too long on this server, even with a short warm-up.
-UNSUITABLE_KINDS = ["large-snapshot", "replacement", "late-warm-up", "fill"]
+LONG_KINDS = ["warm-up", "late-warm-up", "absence", "fill"]
+# These kinds need snapshots, or the operations leave and join.
+UNSUITABLE_KINDS = ["large-snapshot", "replacement"]
 
 
 @pytest.fixture(autouse=True)
