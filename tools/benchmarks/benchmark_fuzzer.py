@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Compares a campaign with the fuzzer on the rare bugs of fuzz/rare, in CPU time (docs/evidence/benchmarks.md).
+"""Compares a campaign with the fuzzer on the rare bugs of fuzz/rare, in CPU time.
 
 A bug is a patch of the C template's node.c or of the core in raft/, or a sed script for the file of etcd's raft that its line `file:`
 names. Its line `signature:` has a regular expression for the start of its findings. Each trial starts from other seeds, or from an empty
