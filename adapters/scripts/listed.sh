@@ -38,12 +38,12 @@ count() {
 }
 
 # states FILE TEXT
-states() { tr '\n' ' ' <"$1" | grep -qF "$2" || fail "adapters/$1 lacks: $2"; }
+states() { tr '\n' ' ' <"$1" | grep -qF -- "$2" || fail "adapters/$1 lacks: $2"; }
 
 states README.md "reproduces $(count '' '' unreported /) unreported bugs"
 states README.md "lists $(count) bugs, of which $(count '' '' unreported) count as unreported"
-states README.md "The $(count '' no) bugs of NuRaft and dragonboat"
-states README.md "includes $(count '' '' 'not counted') bugs"
+states README.md "NuRaft and dragonboat were tested at unreleased commits, so their $(count '' no) bugs"
+states README.md "- $(count '' '' 'not counted') bugs are marked"
 states ../README.md "[$(count '' '' unreported /) bugs]"
 for name in $(rows bugs.tsv | cut -f 1 | sort -u); do
     cells="| $(count "^$name$" '' unreported /) | $(count "^$name$" '' unreported) | $(count "^$name$") |"
