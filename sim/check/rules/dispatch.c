@@ -288,6 +288,7 @@ static void observe_fact(struct checks *k, struct observation *o) {
         if (sees(k, SEES_LOG)) check_log_fill(k, o);
         return;
     case FACT_LEAVE:
+        leaders_note_request(k, o);
         if (sees(k, SEES_REPLICATION)) observe_promise(k, o);
         return;
     case FACT_PREVOTE:

@@ -34,10 +34,14 @@ void leaders_add(struct checks *k, const struct observation *o) {
                                    .last = log->last,
                                    .record = shadow_at(log, log->last),
                                    .leader = o->node,
-                                   .is_sole_voter =
-                                       shadow_is_sole_voter(shadow_acting(k, o->node), o->node),
+                                   .has_unmarked_requests = k->nodes[o->node].asked_term != term,
                                    .step = k->found.step};
     if (k->term_max < term) k->term_max = term;
+}
+
+void leaders_note_request(struct checks *k, const struct observation *o) {
+    const struct promise *p = &o->fact->u.promise;
+    if (p->type == PROMISE_VOTE && p->candidate == o->node) k->nodes[o->node].asked_term = p->term;
 }
 
 void leaders_add_named(struct checks *k, const struct named_leader *named) {

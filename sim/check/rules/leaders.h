@@ -16,6 +16,8 @@ static inline bool leaders_has(const struct checks *k, uint64_t term, node_id id
 
 /* The step has made the node a leader. The first leader of a term keeps its record. */
 void leaders_add(struct checks *k, const struct observation *o);
+/* FACT_LEAVE, at every level. */
+void leaders_note_request(struct checks *k, const struct observation *o);
 /* A node of level 0 is the first to name a leader for that term. */
 void leaders_add_named(struct checks *k, const struct named_leader *named);
 

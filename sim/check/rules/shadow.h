@@ -167,6 +167,7 @@ struct node_shadow {
     struct vote_history votes;
     struct candidacy candidacy;
     struct prevote_shadow prevote;
+    uint64_t asked_term;    /* Of the last request for votes that left as a promise. */
     uint64_t promised_term; /* The last vote that left in a packet. */
     node_id promised_candidate;
     /* Its last tentative leadership, and the first of the unbroken series that ends with it. */
@@ -228,8 +229,10 @@ struct leader_record {
     uint64_t term, last;
     tree_id record; /* The record of the entry at `last`. */
     node_id leader;
-    bool is_sole_voter; /* At its victory. Neither this nor the step is in checkpoints. */
-    uint64_t step;      /* Of its victory. */
+    /* It has won before any of its requests for votes left as a promise, as a sole voter does and a
+     * node that marks no promises. Neither this nor the step is in checkpoints. */
+    bool has_unmarked_requests;
+    uint64_t step; /* Of its victory. */
 };
 
 /* A read of a store that has missed a write (miss.h). */

@@ -99,11 +99,13 @@ static inline bool unseen_is_reply_to_leader(const struct checks *k, const struc
            unseen_still_leads(k, cause->source, v->term);
 }
 
-/* True if a packet of a leader may be a request for votes that left late. */
+/* True if a packet of a leader may be a request for votes that left late. If the requests are not
+ * marked as promises, this is so for each packet that has left with the victory. */
 static inline bool unseen_may_be_vote_request(const struct checks *k, const struct cause *cause) {
     if (sees(k, SEES_PLAIN_REPLIES)) return false;
     const struct leader_record *r = leader_of(k, cause->led_term);
-    return cause->has_promise || (r != NULL && r->is_sole_voter && cause->sent_step <= r->step);
+    return cause->has_promise ||
+           (r != NULL && r->has_unmarked_requests && cause->sent_step <= r->step);
 }
 
 /* True if what looks like a reply may be a request. Packets are opaque, and a node that learns a term

@@ -19,6 +19,10 @@ static const struct pairs timers[] = {
      TIMED "elect n1; n1: send n2, defer; n1: [|follower|defer]; n2 from n1: send n1; n2 after 10ms: term 2, vote n2"},
     {"One that it has sent afterwards always counts.", "contact/election-timer-not-reset", LEGAL,
      TIMED "elect n1; n1: defer; n1:; n1: send n2[|, defer]; n1: follower; n2 from n1: send n1; n2 after 10ms: term 2, vote n2"},
+    {"A packet that leaves with a victory may be a request for votes, unless the winner has marked its requests as promises.",
+     LEGAL, "contact/election-timer-not-reset",
+     TIMED "n2: term 1, store; n1: term 1, vote n1, store; n1: [|grant n3 for n1|grant n3 => legal]; "
+     "n3: term 1, vote n1, store, grant n1; n1: leader, send n2; [|n1: send n2;] n2 from n1: send n1; n2 after 10ms: term 2, vote n2"},
     {"A leader that a quorum has answered does not step down (D 6.2), unless it shuts down or has a stalled task.",
      "contact/step-down-despite-quorum", LEGAL,
      TIMED "elect n1; n2 hears n1: send n1; n1 from n2:; [|n1 shutdown:|stall n1; n1:]; n1 after 10ms: follower"},
