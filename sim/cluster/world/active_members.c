@@ -3,21 +3,25 @@
 
 /* ---- the log of a node: in memory, or what it will start from ---- */
 
+/* The view of a node that is still starting is empty, whatever its files hold. */
+static bool is_in_memory(const struct cluster *c, node_id id) {
+    return c->processes[id].is_alive && !c->processes[id].lacks_view;
+}
+
 static uint64_t base_of(const struct cluster *c, node_id id) {
-    bool is_alive = c->processes[id].is_alive;
-    return is_alive ? cluster_view(c, id)->snapshot.index : c->disks[id].snapshot.index;
+    return is_in_memory(c, id) ? cluster_view(c, id)->snapshot.index : c->disks[id].snapshot.index;
 }
 
 static uint64_t last_of(const struct cluster *c, node_id id) {
-    return c->processes[id].is_alive ? cluster_view(c, id)->last : disk_last(&c->disks[id]);
+    return is_in_memory(c, id) ? cluster_view(c, id)->last : disk_last(&c->disks[id]);
 }
 
 static uint64_t commit_of(const struct cluster *c, node_id id) {
-    return c->processes[id].is_alive ? cluster_view(c, id)->commit : base_of(c, id);
+    return is_in_memory(c, id) ? cluster_view(c, id)->commit : base_of(c, id);
 }
 
 static struct node_entry entry_of(const struct cluster *c, node_id id, uint64_t index) {
-    if (c->processes[id].is_alive) return c->impl->entry(cluster_node(c, id), index);
+    if (is_in_memory(c, id)) return c->impl->entry(cluster_node(c, id), index);
     return c->disks[id].entries[index - base_of(c, id) - 1];
 }
 
@@ -25,7 +29,7 @@ static struct node_entry entry_of(const struct cluster *c, node_id id, uint64_t 
  * its beginning; it then starts from the first configuration. */
 static struct node_members base_members(const struct cluster *c, node_id id) {
     struct node_members members = c->disks[id].image.members;
-    if (c->processes[id].is_alive) {
+    if (is_in_memory(c, id)) {
         struct node_image image;
         c->impl->image(cluster_node(c, id), &image);
         members = image.members;

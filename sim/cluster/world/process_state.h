@@ -15,6 +15,7 @@ struct held_status {
     bool has_halted; /* The node stops in the event. Its calls and its last status show the rest. */
     bool is_sole_voter;
     bool has_output;  /* It has sent a packet or changed a file. */
+    bool has_replied; /* It has replied to a client. */
     uint64_t applied; /* The highest index that it has applied. */
 };
 
@@ -79,6 +80,7 @@ struct process {
     bool has_more;     /* It has asked for a step on NODE_CONTINUE. */
     bool has_breached; /* It broke the contract: its log in memory is not read any more. */
     bool is_behind;    /* It is in the midst of an event, and `view` is from before. */
+    bool lacks_view;   /* It has shown no view since its start. */
     bool has_deferred; /* It has deferred its status since it showed that view. */
     bool may_have_delayed_task; /* At the end of its last event, by ACTION_STALL. */
     bool has_only_ticked;       /* Its timers have fired for a statement, and it has not acted. */

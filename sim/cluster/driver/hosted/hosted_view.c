@@ -64,7 +64,7 @@ void hosted_view_show(struct cluster *c, node_id id, struct instance *in) {
     if (c->level >= LEVEL_LOG) note_commands(c, r, p->view.commit);
     p->view = r->view;
     if (!in->calls.hides_status) follow_recovery(c, id);
-    p->is_behind = p->has_deferred = false;
+    p->is_behind = p->lacks_view = p->has_deferred = false;
     if (r->view.term > c->term_max) c->term_max = r->view.term;
     c->disks[id].term = r->view.term; /* The operator asks whether a node has taken part. */
     if (r->changed_from != 0) log_members_update(c, id, r->changed_from);
@@ -80,6 +80,7 @@ static struct held_status of_halted(const struct instance *in) {
     for (const struct call *call = in->calls.items; call < in->calls.items + in->calls.count;
          call++) {
         if (call->type == CALL_SEND || call->type == CALL_FILE) held.has_output = true;
+        if (call->type == CALL_REPLY) held.has_replied = true;
         if (call->type == CALL_APPLY && held.applied < call->u.apply.index)
             held.applied = call->u.apply.index;
     }
