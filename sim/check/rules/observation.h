@@ -23,6 +23,7 @@ struct observation {
     /* The oldest configuration by which the node may have decided in this step is the one at this
      * index; INDEX_NONE: it has used only the one that is in force now. */
     uint64_t previous_config_index;
+    uint64_t applied_config_index; /* Its election_config_index (shadow.h) before the step. */
     /* Nothing that rules look at has changed, except perhaps what a leader knows of a peer. Most steps
      * are quiet. */
     bool is_quiet;

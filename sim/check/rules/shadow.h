@@ -173,6 +173,8 @@ struct node_shadow {
     /* Its last tentative leadership, and the first of the unbroken series that ends with it. */
     struct tentative_leadership tentative, first_tentative;
     struct read_shadow read;
+    /* The last step whose packets may be no replies to its leader. It is not in checkpoints. */
+    uint64_t ambiguous_step;
     /* With SEES_DISK: the durable state, and the number of pending writes, the oldest at `first`. */
     uint64_t term;
     node_id vote;
@@ -189,8 +191,6 @@ struct node_shadow {
     uint64_t match[NODE_MAX + 1]; /* Leader: what it last knew of each peer. */
     node_set doubted; /* The peers that have given it a reason to think that they were wiped. */
     struct last_contact last_contact;
-    /* The last step whose packets may be no replies to its leader. It is not in checkpoints. */
-    uint64_t ambiguous_step;
     struct quorum_contact contact;
     struct catch_up catch_up;
     struct log_growth growth;

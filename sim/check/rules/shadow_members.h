@@ -81,20 +81,23 @@ static inline bool shadow_is_quorum_since(const struct checks *k, node_id id, ui
     }
     return shadow_is_quorum_between(k, id, oldest, newest, kind, set);
 }
-/* True if the votes are a quorum of a configuration that was in force during the step. Otherwise the
- * caller would report that message. */
+/* True if the votes are a quorum of a configuration that was in force during the step. A node that starts
+ * as the leader has won before its restart, perhaps by one that it has yet to apply again. */
+static inline bool shadow_would_have_votes(const struct checks *k, const struct observation *o,
+                                           node_set votes) {
+    if (cluster_is_quorum(k->cluster, QUORUM_ELECTION, shadow_acting(k, o->node), votes))
+        return true;
+    if (o->is_first_of_incarnation && o->applied_config_index != 0 &&
+        shadow_is_quorum_since(k, o->node, o->applied_config_index, QUORUM_ELECTION, votes))
+        return true;
+    return shadow_is_quorum_since(k, o->node, o->previous_config_index, QUORUM_ELECTION, votes);
+}
+/* The same for a rule, which counts the exemption. Without a quorum, the caller would report that message. */
 static inline bool shadow_has_votes(const struct checks *k, const struct observation *o,
                                     enum message_id message, node_set votes) {
     return cluster_is_quorum(k->cluster, QUORUM_ELECTION, shadow_acting(k, o->node), votes) ||
            is_exempt(k, EXEMPTION_EARLIER_CONFIGURATION, message,
-                     shadow_is_quorum_since(k, o->node, o->previous_config_index, QUORUM_ELECTION,
-                                            votes));
-}
-/* The same for a report, which uses no exemption. */
-static inline bool shadow_would_have_votes(const struct checks *k, const struct observation *o,
-                                           node_set votes) {
-    return cluster_is_quorum(k->cluster, QUORUM_ELECTION, shadow_acting(k, o->node), votes) ||
-           shadow_is_quorum_since(k, o->node, o->previous_config_index, QUORUM_ELECTION, votes);
+                     shadow_would_have_votes(k, o, votes));
 }
 
 /* True if the set would have a majority of each half of the configuration if its non-voters counted. */

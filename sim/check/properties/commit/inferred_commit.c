@@ -35,6 +35,10 @@ bool inferred_commit_is_quorum(const struct checks *k, struct inferred_commit co
                                         set);
     for (node_id id = 1; id <= k->node_count; id++) {
         const struct log_shadow *log = &k->nodes[id].memory;
+        /* It may lead by a configuration that the others have compacted. */
+        if (shadow_acts_on_apply(&k->nodes[id]) && unseen_lacks_view(k, id) &&
+            cluster_is_quorum(c, QUORUM_COMMIT, shadow_acting(k, id), set))
+            return true;
         if (shadow_holds(log, commit.index) &&
             shadow_at(log, commit.index) == record_of_commit(k, commit) &&
             shadow_is_quorum_between(k, id, oldest, log->last, QUORUM_COMMIT, set))

@@ -114,6 +114,11 @@ static bool has_delayed_task(const struct checks *k, const struct observation *o
            unseen_spans_events(k, o->node);
 }
 
+/* The crash may have come between another packet of that event and the reply. */
+void check_contact_crash(struct checks *k, const struct observation *o) {
+    k->nodes[o->node].ambiguous_step = k->found.step;
+}
+
 void check_contact_step(struct checks *k, const struct observation *o) {
     struct last_contact *last = &k->nodes[o->node].last_contact;
     const struct cause *cause = &o->step->cause;

@@ -90,6 +90,7 @@ static void note_election(struct checks *k, const struct observation *o) {
     k->nodes[o->node].read.requested_term = o->after->term;
     const struct leader_record *l = leader_of(k, o->after->term - 1);
     if (l == NULL || l->leader != cause->source || unseen_spans_events(k, o->node)) return;
+    if (cause->sent_step < l->step) return; /* A candidate may grant a pre-vote, and not mark it. */
     k->nodes[l->leader].read.successor = o->node;
     k->nodes[l->leader].read.succeeded_term = l->term;
     k->nodes[l->leader].read.succeeded_step = k->found.step;

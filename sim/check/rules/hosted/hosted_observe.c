@@ -88,6 +88,7 @@ static inline __attribute__((always_inline)) void follow_step(struct checks *k,
     o->is_quiet = o->is_same_election = true;
     o->has_compacted_commit = false;
     o->previous_config_index = shadow_acts_on_apply(n) ? n->config_index : o->before->last;
+    o->applied_config_index = n->election_config_index;
     if (sees(k, SEES_ROLE) && unseen_has_view(k, o->node)) follow_status(k, o);
 }
 

@@ -34,6 +34,9 @@ static const struct pairs acknowledgements[] = {
      "end scenario"},
     {"A command whose commit is known needs no further proof at the end.", LEGAL, "acknowledged/acknowledged-unexecuted",
      "level 2; elect n1; n1 propose c1:; n12: append 1 c1, store; n1: [commit 1, reply c1; end scenario|reply c1]"},
+    {"A leader that halts may acknowledge a command that a quorum stores.", LEGAL, "acknowledged/acknowledged-unexecuted",
+     "level 2 file-errors; " SETTLED "n1 propose c1: append 1 c1, store; [n2: append 1 c1, store|n2:]; n1: write; fail n1; "
+     "n1: commit 2, reply c1, halt"},
     {"A leader that is blocked may acknowledge a command only if no node can be elected without it.",
      LEGAL, "acknowledged/acknowledged-unexecuted",
      "level 2; " SETTLED "n1 propose c1:; n1 propose c2:; n2: append 1 c1, append 1 c2, flush, block; sync n2; "

@@ -186,6 +186,11 @@ static const struct pairs durable_copies[] = {
      "panic/after-power-loss", LEGAL,
      "[|ignore panic/after-power-loss => lost track]; level 2; elect n1; n1: append 1, store; n2: append 1[, brittle|], store; "
      "n1: commit 1"},
+    {"A leader that defers its status may commit by a configuration that its follower has compacted.",
+     LEGAL, "commit-quorum/too-few-copies",
+     "level 2 membership members-on-apply tasks deferred-status; elect n2; n123: append 1, store; n123: commit 1, uses voters n123; "
+     "n123: append 1 voters n23, store; n23: commit 2, uses log; n3: compact 2/1 voters n23, store; "
+     "n1: term 2, vote n1, store, defer; n3: term 2, vote n1, store; n1: leader, append 2[, store|], defer; n3: append 2, store; n3: commit 3"},
 };
 /* clang-format on */
 

@@ -27,6 +27,10 @@ static const struct pairs leaders[] = {
      "level 2; n1: term 1, vote n1, store; crash n2; [lose n2|]; n1: leader"},
     {"A leader that resumes its term needs no new votes.", LEGAL, "election-safety/too-few-votes",
      "level 3; elect n1 by n12; n1 restart: [|term 2, vote n1, store,] leader"},
+    {"A node that starts as the leader may have won by a configuration that it has yet to apply again.",
+     LEGAL, "election-safety/too-few-votes",
+     "level 2 membership members-on-apply; set nodes 4; " SETTLED "n123: append 1 voters n123, store; "
+     "n1: [commit 2, uses log|uses voters n1234]; n12: term 2, vote n1, store; n1 restart: uses voters n1234, commit 0, leader"},
     {"The variant says so if the votes of non-voters would complete each half of the configuration.",
      "election-safety/too-few-votes@non-voters", "election-safety/too-few-votes@votes-missing",
      "level 2 membership; set spares 2; " SETTLED

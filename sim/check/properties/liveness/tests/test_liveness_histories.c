@@ -26,6 +26,9 @@ static const struct pairs timers[] = {
     {"A leader that a quorum has answered does not step down (D 6.2), unless it shuts down or has a stalled task.",
      "contact/step-down-despite-quorum", LEGAL,
      TIMED "elect n1; n2 hears n1: send n1; n1 from n2:; [|n1 shutdown:|stall n1; n1:]; n1 after 10ms: follower"},
+    {"A follower's packet may be no reply if it has left before a sync ended, even if the follower has restarted since.",
+     "contact/step-down-despite-quorum", LEGAL,
+     TIMED "elect n1; n2 hears n1: send n1[|, write, flush|, write, block]; n2 restart:; n1 from n2:; n1 after 10ms: follower"},
 };
 
 static const struct pairs check_quorum[] = {

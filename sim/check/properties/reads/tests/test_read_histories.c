@@ -65,6 +65,8 @@ static const struct pairs reads[] = {
     {"The lease of a leader ends when its successor starts an election at its request (D 3.10).",
      "leader-lease/used-after-transfer", LEGAL,
      TIMED_LEASES PROMISED "[|n3: defer]; n3 hears [n1|n2]: term [2|3], vote n3, store; n1 read: serve by-lease"},
+    {"A packet that the leader has sent before it won is no such request.", "leader-lease/used-after-transfer", LEGAL,
+     TIMED_LEASES "n1: send n3; " PROMISED "n3 [hears|from] n1: term 2, vote n3, store; n1 read: serve by-lease"},
     {"A node that relays heartbeats has no round trips to show.", "leader-lease/expired", LEGAL,
      "level 3 reads[| relays]; set check-quorum on; set lease 100ms; " RELIED "wait 1s; n1 read: serve by-lease"},
     {"A read that is not served under the lease may still rest on it.", LEGAL, "read-quorum/leader-not-confirmed",
