@@ -379,6 +379,21 @@ Test(cluster, core_knows_what_nodes_act_on) {
     world->impl = before;
 }
 
+/* Goal: the files of a node that is still starting count, and not its memory. Method: node 1 has one
+ * configuration in its snapshot and another in its log, and has loaded neither. */
+Test(cluster, core_knows_the_files_of_a_starting_node) {
+    begin();
+    struct holding h = {.base = 1, .count = 1, .indexes = {2}};
+    h.base_members.voters = nodes(1, 2, 3);
+    h.members[0].voters = nodes(1, 2, 4);
+    place(1, &h);
+    world->processes[1].is_alive = world->processes[1].lacks_view = true;
+    world->processes[1].view = (struct node_view){0};
+    scripts[1].image.members.voters = cluster_voters(world);
+    script_set_entry(&scripts[1], 2, (struct node_entry){0});
+    cr_assert(active_members_find(world, 0).named == (nodes(1, 2, 3) | node_bit(4)));
+}
+
 /* Goal: what a pause has postponed happens when the faults end, also in a script. Method: the timer
  * of a node fires during a pause that would last for long. */
 Test(cluster, end_of_faults_ends_a_pause) {

@@ -99,8 +99,8 @@ static const struct pairs deposed_leaders[] = {
 static const struct pairs pre_votes[] = {
     {"Only a leader that halts after some output may have transferred leadership unseen (D 3.10).",
      LEGAL, "pre-vote/too-few-pre-votes",
-     "level 3 file-errors; elect n1; n12: write; fail n12; [n1: send n3|n2: send n3|n1: follows n1], halt; n3: pre-candidate; "
-     "n3: term 2, vote n3"},
+     "level 3 file-errors; elect n1; n1 propose c1:; n12: write; fail n12; "
+     "[n1: send n3|n2: send n3|n1: follows n1|n1: reply c1 refused], halt; n3: pre-candidate; n3: term 2, vote n3"},
     {"A leader that has deferred its status may have begun and aborted a transfer, if some node was asked for one, or to shut down.",
      LEGAL, "pre-vote/too-few-pre-votes",
      "level 3 tasks deferred-status transfers shutdowns; elect n1; [n1 transfer n3|n1 shutdown => legal|n1]: defer; n1:; "
