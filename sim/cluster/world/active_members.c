@@ -94,14 +94,30 @@ static void include_acting(const struct cluster *c, uint64_t commit, struct acti
     }
 }
 
-struct active_members active_members_find(const struct cluster *c, node_set set) {
-    struct active_members s = {.set = set, .is_quorum = true};
+/* Includes the last committed configuration, and returns the commit index. Restarts may have made all
+ * nodes forget that index, so that an earlier configuration seems to be active. This is harmless while
+ * its voters can return. If a node never can, the highest index that was ever reported counts. */
+static uint64_t include_committed(const struct cluster *c, struct active_members *s) {
     node_id ahead = 1;
     for (node_id id = 2; id <= cluster_count(c); id++)
         if (commit_of(c, id) > commit_of(c, ahead)) ahead = id;
     uint64_t commit = commit_of(c, ahead);
-    struct node_members committed = members_at(c, ahead, commit);
-    include_members(c, &s, &committed);
+    node_set holders = 0;
+    if (c->unrecoverable != 0 && c->reports.commit_max > commit)
+        FOR_EACH_NODE (id, cluster_ids(c))
+            if (last_of(c, id) >= c->reports.commit_max) holders |= node_bit(id);
+    if (holders != 0) commit = c->reports.commit_max;
+    else holders = node_bit(ahead);
+    FOR_EACH_NODE (id, holders) {
+        struct node_members committed = members_at(c, id, commit);
+        include_members(c, s, &committed);
+    }
+    return commit;
+}
+
+struct active_members active_members_find(const struct cluster *c, node_set set) {
+    struct active_members s = {.set = set, .is_quorum = true};
+    const uint64_t commit = include_committed(c, &s);
     for (node_id id = 1; id <= cluster_count(c); id++)
         for (uint64_t i = commit + 1; i <= last_of(c, id); i++) {
             struct node_entry entry = entry_of(c, id, i);

@@ -394,6 +394,22 @@ Test(cluster, core_knows_the_files_of_a_starting_node) {
     cr_assert(active_members_find(world, 0).named == (nodes(1, 2, 3) | node_bit(4)));
 }
 
+/* Goal: a forgotten commit index does not make the quorum depend on nodes that are lost. Method: node 1
+ * has a configuration in which it is the sole voter, and has reported its commit before a restart. */
+Test(cluster, core_remembers_a_forgotten_commit) {
+    begin();
+    struct holding h = {.base = 1, .count = 1, .indexes = {2}};
+    h.base_members.voters = nodes(1, 2, 3);
+    h.members[0].voters = node_bit(1);
+    place(1, &h);
+    world->unrecoverable = node_bit(2) | node_bit(3);
+    cr_assert(!active_members_find(world, node_bit(1)).is_quorum);
+    world->reports.commit_max = 2;
+    cr_assert(active_members_find(world, node_bit(1)).is_quorum);
+    world->reports.commit_max = 1000; /* No log holds that entry any more. */
+    cr_assert(!active_members_find(world, node_bit(1)).is_quorum);
+}
+
 /* Goal: what a pause has postponed happens when the faults end, also in a script. Method: the timer
  * of a node fires during a pause that would last for long. */
 Test(cluster, end_of_faults_ends_a_pause) {
