@@ -410,6 +410,38 @@ Test(cluster, core_remembers_a_forgotten_commit) {
     cr_assert(!active_members_find(world, node_bit(1)).is_quorum);
 }
 
+/* Goal: while every node can return, the configuration before a forgotten commit stays active.
+ * Method: as above, but no node is lost. */
+Test(cluster, forgotten_commit_leaves_the_earlier_voters_active) {
+    begin();
+    struct holding h = {.base = 1, .count = 1, .indexes = {2}};
+    h.base_members.voters = nodes(1, 2, 3);
+    h.members[0].voters = node_bit(1);
+    place(1, &h);
+    world->reports.commit_max = 2;
+    cr_assert(!active_members_find(world, node_bit(1)).is_quorum);
+    cr_assert(active_members_find(world, node_bit(1) | node_bit(2)).is_quorum);
+}
+
+/* Goal: if logs disagree at a forgotten commit index, each of their configurations counts, because
+ * either may be the committed one. Method: nodes 1 and 2 each end their log with a configuration in
+ * which they are the sole voter. */
+Test(cluster, forgotten_commit_counts_every_log_that_reaches_it) {
+    begin();
+    for (node_id id = 1; id <= 2; id++) {
+        struct holding h = {.base = 1, .count = 1, .indexes = {LOG_LAST}};
+        h.base_members.voters = nodes(1, 2, 3);
+        h.members[0].voters = node_bit(id);
+        place(id, &h);
+    }
+    world->unrecoverable = node_bit(3);
+    world->reports.commit_max = LOG_LAST;
+    cr_assert(active_members_find(world, 0).named == (node_bit(1) | node_bit(2)));
+    cr_assert(!active_members_find(world, node_bit(1)).is_quorum);
+    cr_assert(!active_members_find(world, node_bit(2)).is_quorum);
+    cr_assert(active_members_find(world, node_bit(1) | node_bit(2)).is_quorum);
+}
+
 /* Goal: what a pause has postponed happens when the faults end, also in a script. Method: the timer
  * of a node fires during a pause that would last for long. */
 Test(cluster, end_of_faults_ends_a_pause) {
