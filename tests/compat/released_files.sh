@@ -12,7 +12,7 @@ for file in "$released"/*/continue; do
     expect_json 0 'summary | [.seed_first, .seed_last] == [21, 40]' run --seeds 1..20 --continue continue
 done
 
-for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
+for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132 3a06f157; do
     expect 0 "$(cat "$released/$release/shards/held.digest")" merge -v "$released/$release"/shards/*.json
 
     # This entry has a condition, and a rate that --update-rates wrote. It accepts the bug of P07, and not another with its signature.
@@ -46,6 +46,9 @@ prints "leader-completeness/grants-stale-log"
 rm -rf campaign && mkdir campaign && cp "$decoded/campaign.summary" campaign
 exits 0 report campaign
 has campaign/index.html "leader-completeness/grants-stale-log"
+decoded=$released/3a06f157/decoded
+expect 0 "$(cat "$decoded/held.digest")" merge -v "$decoded"/held-*.json
+prints "one leader per term (7 cases)" "comparison of checksums 4"
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.
@@ -64,8 +67,16 @@ expect 3 "does not reproduce the run" report "$released/51d4a56/C01.run" -o page
 expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 
 # Saved runs with actions end as they did.
-for file in "$released/0.2.0/P01.run" "$released"/*/P03.run; do
+for file in "$released/0.2.0/P01.run" "$released"/*/P03.run "$released/3a06f157/fuzz.run"; do
     expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$file"
 done
 expect 0 "expect violation promise-durable" shrink "$released/0.2.0/P03.run"
+expect 0 "reproduced the expected violation" replay "$released/3a06f157/P03.scn"
+
+# The inputs of this corpus are plans, and scenarios with edits. A plan of another build is undecided if it passes.
+exits 0 replay "$released"/3a06f157/corpus/actions/* --expect pass
+for file in "$released"/3a06f157/corpus/choices/*; do
+    "$raftsim" replay "$file" >out 2>err
+    case $? in 0 | 3) prints "no violation" ;; *) fail "$file does not open: $(cat err)" ;; esac
+done
 finish

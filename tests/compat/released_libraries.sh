@@ -81,4 +81,12 @@ for release in dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132; do
     sdk_library threads.so tests/threads/nodes/exercised_node.c tests/threads/nodes/posix_exercise.c
     expect 0 "the exercise is done" run --node ./threads.so --seed 1 --steps 200 --trace
 done
+
+release=3a06f157
+mkdir "../$release" && cd "../$release" || exit 1
+mkdir -p sdk/c/template && tar -xzf "$released/$release/projects.tar.gz" c
+mv c/include . && mv c/node.c sdk/c/template
+kept vote leader-completeness
+kept commit commit-quorum
+kept sync promise-durable
 finish

@@ -33,6 +33,7 @@ release 5884eeef 20
 release e3e6a047 8
 release b1f9f759 3
 release 3ba52132 3
+release 3a06f157 6
 
 sed 's/|.*//; s,^,f9b74b4/,' edits | sort -u >listed
 for file in $(sort failed | comm -13 listed -); do fail "$file no longer passes: $("$raftsim" replay "$file" | head -n 3)"; done

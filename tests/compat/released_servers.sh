@@ -55,6 +55,12 @@ for release in e3e6a047 b1f9f759 3ba52132; do
     opens local-read server/sample.server
 done
 
+released=$root/tests/compat/released/3a06f157
+export STORE=plain BUG=stale-get
+reproduces stale-get ./kv_store.so key-value/not-linearizable
+cp "$released/servers/unsynced.server" .
+reproduces unsynced unsynced.server key-value/not-linearizable
+
 # This client of 0.9.0 has an operation of its own, with an assertion.
 cd "$work/b1f9f759" && released=$root/tests/compat/released/b1f9f759 || exit 1
 tar -xzf "$released/own-operations.tar.gz"
