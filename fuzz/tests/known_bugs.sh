@@ -45,7 +45,7 @@ done
 [ "$count" -ge 40 ] || fail "only $count bugs"
 
 library "$root/examples/minimal/minimal.c" minimal.so
-library "$root/tests/compat/released/f9b74b4/node/callbacks.c" callbacks.so
+library "$root/tests/nodes/blocking_adapter/callbacks.c" callbacks.so
 for node in naive ./minimal.so ./callbacks.so; do
     expect_json 0 "length == $count and (map(select(.answer == \"not here\")) | length) >= 20" check-node --known-bugs $node
 done

@@ -21,6 +21,19 @@ for release in ab5d47ce dabf38cc 2429cd91 5884eeef e3e6a047 b1f9f759 3ba52132 3a
     expect 1 "needs 'install'" run --node hosted:E03 "$@"
 done
 
+# These are the known-findings files of the adapters, with their scenarios.
+for archive in "$released"/*/adapters.tar.gz; do
+    rm -rf adapters && tar -xzf "$archive"
+    for file in adapters/*/known*.txt; do exits 0 merge "${archive%/*}"/shards/*.json --known "$file"; done
+done
+
+# Stored files may have every signature and setting that a release has listed.
+for topic in signatures settings; do
+    exits 0 list $topic
+    awk '{ print $1 }' out | sort -u >current
+    equal "$(awk '{ print $1 }' "$released"/*/lists/$topic | sort -u | comm -23 - current | xargs)" "" "the missing $topic"
+done
+
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
     # From 0.7.0 on, no seed has passed, which is inconclusive.

@@ -17,7 +17,7 @@ release() {
     mkdir "$1"
     tar -xzf "$root/tests/compat/released/$1/scenarios.tar.gz" -C "$1"
     # Inputs of the fuzzer contain impossible actions, which --expect skips.
-    [ ! -d "$1/fuzz/corpus" ] || exits 0 replay "$1/fuzz/corpus" --expect held
+    [ ! -d "$1/fuzz/corpus" ] || exits 0 replay "$1/fuzz/corpus" --expect pass
     rm -rf "$1/fuzz/corpus"
     "$raftsim" replay "$1" --format json >out
     holds "summary | .files == $2 and .runs == $2"
@@ -54,7 +54,7 @@ exits 0 replay $(sed 's/|.*//; s,^,f9b74b4/,' ordered | sort -u)
 # In this scenario `contact` fires before the expected `stability`. A check that never fires still fails the scenario, and
 # shrinking keeps the expected failure.
 file=f9b74b4/fuzz/mutants/scenarios/L01.scn
-expect 1 "violation contact" replay $file --expect held
+expect 1 "violation contact" replay $file --expect pass
 exits 0 replay $file --expect stability
 edit $file never.scn 's/^expect violation stability$/expect violation vote-once/'
 expect 1 "never.scn:15:1: liveness steady" replay never.scn
@@ -72,5 +72,5 @@ exits 0 run --seed 1 --steps 0 --profile mixed --set election-min=20000 --set sy
 echo "expect violation progress" >>400ms.scn
 exits 0 replay 400ms.scn
 printf 'node mutant:L01\nset heartbeat 140ms\ncalm steady\nexpect violation stability\n' >mutant.scn
-expect 1 "violation stability" replay mutant.scn --expect held --check stability
+expect 1 "violation stability" replay mutant.scn --expect pass --check stability
 finish

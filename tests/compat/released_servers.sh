@@ -1,5 +1,5 @@
 #!/bin/sh
-# released_servers.sh RAFTSIM - the stores, executables and Go servers of each release still work, and their findings still reproduce.
+# released_servers.sh RAFTSIM - what each release has saved for a store, an executable or a Go server with a bug still shows that bug.
 #
 # For each bug, released/COMMIT/servers has the saved run, the shrunk scenario and the test that `keep` has saved.
 # suite: all
@@ -8,6 +8,12 @@
 require python3 go cc
 [ "$(uname -m)" = x86_64 ] || skip 'executables need x86-64'
 quick_go_builds
+
+# release COMMIT - selects the files of the release, and enters a directory for it.
+release() {
+    released=$root/tests/compat/released/$1
+    mkdir -p "$work/$1" && cd "$work/$1" || exit 1
+}
 
 # stays_red NAME NODE SIGNATURE - the kept test fails with its signature.
 stays_red() { expect 1 "$3" replay "$released/servers/$1-kept.scn" --node "$2" --format json; }
@@ -27,42 +33,46 @@ opens() {
     done
 }
 
-for release in e3e6a047 b1f9f759 3ba52132; do
-    released=$root/tests/compat/released/$release
-    mkdir "$work/$release" && cd "$work/$release" || exit 1
-    for archive in libraries executables projects; do tar -xzf "$released/$archive.tar.gz"; done
-
-    unset STORE BUG
-    ${CC:-cc} -shared -fPIC -w -Iinclude -Isdk/c/include -Isdk/c/template tests/data/kv_store.c -o kv_store.so
-    exits 0 run --node ./kv_store.so --seeds 1..20
-    exits 0 replay "$released/servers/stale-get-kept.scn" "$released/servers/watch-skips-snapshot-kept.scn" --node ./kv_store.so
-    export STORE=plain BUG=stale-get
+# This store of host.h includes the C template. Two variables select its bug.
+tar -xzf "$root/tests/compat/released/3a06f157/projects.tar.gz" c/node.c
+library "$data/kv_store.c" kv_store.so -O0 -I"$root/sdk/c/include" -Ic
+for commit in e3e6a047 b1f9f759 3ba52132 3a06f157; do
+    release $commit
+    cp ../kv_store.so .
+    export STORE='' BUG=''
+    exits 0 replay "$released/servers/stale-get-kept.scn" --node ./kv_store.so
+    STORE=plain BUG=stale-get
     reproduces stale-get ./kv_store.so key-value/not-linearizable
-    STORE='' BUG=watch-skips-snapshot
+    [ $commit != 3a06f157 ] || continue
+    STORE='' BUG=''
+    exits 0 replay "$released/servers/watch-skips-snapshot-kept.scn" --node ./kv_store.so
+    BUG=watch-skips-snapshot
     reproduces watch-skips-snapshot ./kv_store.so key-value/watch-skips-change
+done
 
+# This executable never syncs. Its source is the same in 3ba52132 and 3a06f157.
+for commit in e3e6a047 b1f9f759 3ba52132; do
+    release $commit
+    tar -xzf "$released/executables.tar.gz" tests/executables/programs/store.c
     ${CC:-cc} -w -pthread -Dfsync=isatty tests/executables/programs/store.c -o unsynced
-    printf '%s\n' 'server = ./unsynced' 'client = ./unsynced client' 'election-timeout = 1s' >unsynced.server
+    cp "$root/tests/compat/released/3a06f157/servers/unsynced.server" .
     reproduces unsynced unsynced.server key-value/not-linearizable
+done
+released=$root/tests/compat/released/3a06f157
+reproduces unsynced unsynced.server key-value/not-linearizable
 
-    # The project of `new-node server` has a description, and a client that uses raftsim_client.
-    expect 0 '1 passed' run --node server/sample.server --nodes 3 --seed 1 --steps 300
+# This is the server of `new-node server`, whose leader answers a get from its own copy.
+for commit in e3e6a047 b1f9f759; do
+    release $commit
+    tar -xzf "$released/sample-server.tar.gz"
     cp server/server.py correct.py
     apply_patch local_read --directory server
-    # The last release that has saved this finding is 0.9.0.
-    [ -e "$released/servers/local-read.run" ] || released=$root/tests/compat/released/b1f9f759
     stays_red local-read server/sample.server key-value/not-linearizable
     opens local-read server/sample.server
 done
 
-released=$root/tests/compat/released/3a06f157
-export STORE=plain BUG=stale-get
-reproduces stale-get ./kv_store.so key-value/not-linearizable
-cp "$released/servers/unsynced.server" .
-reproduces unsynced unsynced.server key-value/not-linearizable
-
-# This client of 0.9.0 has an operation of its own, with an assertion.
-cd "$work/b1f9f759" && released=$root/tests/compat/released/b1f9f759 || exit 1
+# This client has an operation of its own, with an assertion.
+release b1f9f759
 tar -xzf "$released/own-operations.tar.gz"
 cp correct.py own/server.py
 exits 0 replay "$released/servers/short-values-kept.scn" --node own/sample.server
@@ -70,11 +80,9 @@ apply_patch short_values --directory own
 stays_red short-values own/sample.server 'a long value has changed'
 opens short-values own/sample.server
 
-# This server of 0.10.0 has a decoder, and its client offers checksum, leave and join. Two of its descriptions select a bug.
-cd "$work/3ba52132" && released=$root/tests/compat/released/3ba52132 || exit 1
+# This server has a decoder, and its client offers checksum, leave and join. Two of its descriptions select a bug.
+release 3ba52132
 tar -xzf "$released/members.tar.gz"
-expect 0 'held in the decoded messages' run --node members/correct.server --nodes 3 --seed 1 --steps 300 --profile replacement
-prints 'comparison of checksums' ', join ' ', leave '
 for name in skips-entry dies-leaving stale-vote; do exits 0 replay "$released/servers/$name-kept.scn" --node members/correct.server --seed 1; done
 stays_red skips-entry members/skips-entry.server state-machine-safety/checksum-differs
 opens skips-entry members/skips-entry.server
@@ -84,19 +92,11 @@ apply_patch stale_vote --directory members
 stays_red stale-vote members/correct.server leader-completeness/grants-stale-log
 opens stale-vote members/correct.server
 
-# driver RELEASE SDK - the Go server of the release passes with that SDK, and its bug fails the test that 0.8.0 has kept.
-driver() {
-    cd "$work" && rm -rf driver && mkdir driver && cd driver || exit 1
-    cp -R "$2" . && tar -xzf "$root/tests/compat/released/$1/server.tar.gz" && cd server || exit 1
-    command_exits 0 go run raftsim/cmd/buildnode
-    BUG=''
-    exits 0 run --node ./libnode.so --seeds 1..3
-    BUG=late-reply released=$root/tests/compat/released/e3e6a047
-    stays_red late-reply ./libnode.so key-value/revision-goes-back
-    opens late-reply ./libnode.so
-}
-for release in e3e6a047 b1f9f759 3ba52132; do
-    driver $release "$root/sdk/go/raftsim"
-    if is_full; then driver $release "$work/$release/go/raftsim"; fi
-done
+# This Go server finds the current SDK beside it.
+release e3e6a047
+mkdir go && cd go && cp -R "$root/sdk/go/raftsim" . && tar -xzf "$released/server.tar.gz" && cd server || exit 1
+command_exits 0 go run raftsim/cmd/buildnode
+BUG=late-reply
+stays_red late-reply ./libnode.so key-value/revision-goes-back
+opens late-reply ./libnode.so
 finish

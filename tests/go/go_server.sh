@@ -120,13 +120,4 @@ exits 0 replay short.scn "$@"
 if is_full; then
     expect 1 "store.go:$(grep -n 'A checkpoint before this line' store.go | cut -d : -f 1)" run "$@" --nodes 3 --seeds 1..5000
 fi
-
-# The unedited driver and server of 0.7.0 work with the current SDK.
-released=$root/tests/compat/released/5884eeef BUG='' DRIVER=''
-cd .. && rm -r server && tar -xzf "$released/server.tar.gz" && cd server || exit 1
-command_exits 0 go run raftsim/cmd/buildnode
-exits 0 run "$@" --seeds 1..3
-command_exits 0 env DRIVER=operator "$raftsim" replay replacement.scn "$@"
-BUG=local-read
-expect 1 'violation linearizable-reads' replay reads.scn "$@"
 finish

@@ -1,0 +1,37 @@
+#!/bin/sh
+# released_findings.sh RAFTSIM - what each release has saved for a node with a bug still shows that bug. The nodes have the current headers.
+# suite: all
+# shellcheck source=tests/lib.sh
+. "$(dirname "$0")/../lib.sh"
+released=$root/tests/compat/released
+
+# node OUTPUT SOURCE... - optimizing would take longer than the runs.
+node() { ${CC:-cc} -shared -fPIC -w -D_GNU_SOURCE -I"$root/include" -I"$root/sdk/c/include" -o "$@" || fail "$1 does not build"; }
+
+# `keep` has saved each scenario kept/NAME.scn for the C template with kept_NAME.patch. That of dabf38cc/kept/sync.scn was a test of check-node.
+tar -xzf "$released/3a06f157/projects.tar.gz" c/node.c
+node template.so c/node.c
+for name in vote commit sync; do
+    apply_patch kept_$name --output $name.c c/node.c
+    node $name.so $name.c
+done
+for kept in "$released"/*/kept; do
+    exits 0 replay --node ./template.so "$kept"
+    expect 1 "violation leader-completeness" replay --node ./vote.so "$kept/vote.scn"
+    expect 1 "violation commit-quorum" replay --node ./commit.so "$kept/commit.scn"
+    expect 1 "violation promise-durable" replay --node ./sync.so "$kept/sync.scn"
+done
+
+# This node votes for a candidate with an outdated log.
+tar -xzf "$released/f0943179/toy.tar.gz"
+apply_patch toy_stale_vote
+node buggy.so examples/adapter/*.c
+expect 1 "violation state-machine-safety" replay "$released/f0943179/toy.run" --node ./buggy.so
+
+# This node declares two options, and panics with one value.
+tar -xzf "$released/ab5d47ce/options.tar.gz"
+apply_patch options --output options.c
+node options.so options.c
+expect 1 "a high mode" replay "$released/ab5d47ce/options.run" --node ./options.so
+exits 0 replay "$released/ab5d47ce/options.scn" --node ./options.so
+finish
