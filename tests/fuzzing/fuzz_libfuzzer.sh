@@ -73,9 +73,6 @@ grep '^go build -tags raftsim_fuzz' "$root/docs/topics/fuzzing.md" >go/build.sh
 (cd go && GOFLAGS=-trimpath sh -e build.sh 2>log) || fail "the documented Go build fails: $(cat go/log)"
 is_guided go/libnode.so
 matches err 'inline 8-bit counters\):(.*,)? [0-9]{3} \['
-# The tag of earlier releases still works.
-(cd go && sed s/raftsim_fuzz/libfuzzer/ build.sh | GOFLAGS=-trimpath sh -e 2>log) || fail "the tag libfuzzer fails: $(cat go/log)"
-is_guided go/libnode.so
 # With goroutines, the counters of the library work, and change no run.
 expect 0 hashicorp-raft.fuzz.so adapters build hashicorp-raft --fuzz
 exits 0 adapters build hashicorp-raft

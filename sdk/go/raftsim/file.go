@@ -81,7 +81,7 @@ func (h *Host) Rename(from, to string) error {
 	return withPath("rename", from, func(from string) int64 { return h.c.rename(from, to) })
 }
 
-// Link gives a file a further name. It syncs nothing, and needs [ExtendedFiles].
+// Link gives a file a further name. It syncs nothing.
 func (h *Host) Link(from, to string) error {
 	if strings.ContainsRune(to, 0) {
 		return pathError("link", to, -int64(syscall.EINVAL))
@@ -97,7 +97,7 @@ type FileStat struct {
 	IsDir bool
 }
 
-// Stat describes a file or a directory. It needs [ExtendedFiles].
+// Stat describes a file or a directory.
 func (h *Host) Stat(path string) (stat FileStat, err error) {
 	err = withPath("stat", path, func(path string) (result int64) {
 		stat, result = h.c.stat(path)
@@ -115,7 +115,7 @@ func (h *Host) Mkdir(path string) error { return withPath("mkdir", path, h.c.mkd
 // SyncDir blocks, like [File.SyncNode], until the names in a directory are durable. "." is the node's own.
 func (h *Host) SyncDir(path string) error { return withPath("sync", path, h.c.syncDirectory) }
 
-// SyncDirAsync is [File.SyncAsync] for the names in a directory. It needs [ExtendedFiles].
+// SyncDirAsync is [File.SyncAsync] for the names in a directory.
 func (h *Host) SyncDirAsync(path string, token uint64) error {
 	return withPath("sync", path, func(path string) int64 { return h.c.syncDirectoryAsync(path, token) })
 }

@@ -48,7 +48,7 @@ func (s FS) Open(name string) (*File, error) {
 	return f, err
 }
 
-// Stat describes a file or a directory. It opens a file for a moment, so that it needs no [ExtendedFiles].
+// Stat describes a file or a directory. It opens a file for a moment.
 func (s FS) Stat(name string) (fs.FileInfo, error) {
 	f, err := s.Open(name)
 	if err != nil {

@@ -1,10 +1,10 @@
-//go:build raftsim_fuzz && !libfuzzer
+//go:build raftsim_fuzz
 
 package raftsim
 
-// The compiler's -d=libfuzzer adds counters, and also a call of the runtime for each comparison. With the tag
-// libfuzzer, the runtime passes each of those on to C, which takes a third of a step. Without that tag it lacks
-// the functions, so this file supplies empty ones, and registers the counters itself.
+// The compiler's -d=libfuzzer adds counters, and also a call of the runtime for each comparison. Their operands
+// cannot guide the fuzzer, because its inputs never reach a node as data. Go's own hooks, of the tag libfuzzer, take a
+// third of a step, so this file supplies empty ones, and registers the counters itself.
 
 // void raftsim_register_counters(char *begin, char *end);
 import "C"

@@ -8,7 +8,6 @@ use crate::{ffi, panic, Config, Declaration, Entry, Extension, Host, Members, No
 use crate::{NodeOption, NODE_MAX};
 use std::ffi::CString;
 use std::os::raw::{c_char, c_void};
-use std::ptr::addr_of_mut;
 use std::time::Duration;
 
 /// Defines the symbol `raftsim_host` for a type that implements [`Node`].
@@ -145,9 +144,8 @@ pub(crate) unsafe fn read_config(
     raw: *const ffi::Config,
     declared: &[NodeOption],
 ) -> (Config, Vec<(&'static str, u64)>) {
-    let value = |i: usize| unsafe { (*raw.cast::<ffi::ConfigWithOptions>()).options[i] };
-    let options = declared.iter().enumerate().map(|(i, o)| (o.name, value(i))).collect();
     let raw = unsafe { &*raw };
+    let options = declared.iter().map(|option| option.name).zip(raw.options).collect();
     let config = Config {
         id: raw.id,
         node_count: raw.node_count,
@@ -165,7 +163,7 @@ pub(crate) unsafe fn read_config(
         check_quorum: raw.check_quorum,
         is_tracing: raw.is_tracing,
         is_probe: raw.is_probe,
-        file_corruption: raw.file_corruption != 0,
+        file_corruption: raw.file_corruption,
     };
     (config, options)
 }
@@ -207,12 +205,13 @@ unsafe extern "C" fn propose<N: Node>(node: *mut c_void, id: u64, bytes: *const 
 unsafe extern "C" fn status<N: Node>(node: *mut c_void, out: *mut ffi::Status) {
     unsafe {
         handle(node, |node: &mut N| {
-            addr_of_mut!((*out).common).write(node.status());
+            let out = &mut *out;
+            out.common = node.status();
             if N::EXTENSIONS.contains(&Extension::NextIndexes) {
-                addr_of_mut!((*out).next).write(node.next_indexes());
+                out.next = node.next_indexes();
             }
             if N::EXTENSIONS.contains(&Extension::Recovery) {
-                addr_of_mut!((*out).is_recovering).write(node.is_recovering());
+                out.is_recovering = node.is_recovering();
             }
         })
     }

@@ -34,17 +34,10 @@ pub struct Config {
     pub check_quorum: bool,
     pub is_tracing: bool,
     pub is_probe: bool,
-    pub file_corruption: u8, // For an older raftsim this is padding, which need not be a valid bool.
-}
-
-/// An older raftsim passes only `common`, and refuses a node that declares options.
-#[repr(C)]
-pub struct ConfigWithOptions {
-    pub common: Config,
+    pub file_corruption: bool,
     pub options: [u64; OPTIONS_MAX],
 }
 
-/// An older raftsim has room only for `common`, so there must be no reference to the whole struct.
 #[repr(C)]
 pub struct Status {
     pub common: crate::Status,

@@ -154,13 +154,13 @@ impl Directory {
         checked(file_call!(self, sync_directory, path.as_ptr())).map(drop)
     }
 
-    /// Describes a file or a directory. It needs the declaration `ExtendedFiles`.
+    /// Describes a file or a directory.
     pub fn stat(&self, path: impl AsRef<Path>) -> io::Result<Stat> {
         let (path, mut stat) = (c_path(path)?, Stat::default());
         checked(file_call!(self, stat, path.as_ptr(), &mut stat)).map(|_| stat)
     }
 
-    /// Gives a file a further name, without a sync. It needs the declaration `ExtendedFiles`.
+    /// Gives a file a further name, without a sync.
     pub fn link(&self, from: impl AsRef<Path>, to: impl AsRef<Path>) -> io::Result<()> {
         let (from, to) = (c_path(from)?, c_path(to)?);
         checked(file_call!(self, link, from.as_ptr(), to.as_ptr())).map(drop)
@@ -211,7 +211,6 @@ impl Host {
     }
 }
 
-/// These calls need [`Extension::ExtendedFiles`](crate::Extension::ExtendedFiles).
 impl Host {
     /// Describes a file or a directory.
     pub fn stat(&self, path: impl AsRef<Path>) -> io::Result<Stat> {
@@ -231,7 +230,7 @@ impl Host {
 }
 
 impl File {
-    /// Describes the file. It needs the declaration `ExtendedFiles`.
+    /// Describes the file.
     pub fn stat(&self) -> io::Result<Stat> {
         let mut stat = Stat::default();
         checked(file_call!(self.directory, fstat, self.file, &mut stat)).map(|_| stat)

@@ -196,8 +196,8 @@ pub enum Extension {
     Recovery = 32768,
     /// With [`Config::check_quorum`], a leader whose syncs do not complete steps down or blocks.
     HungDisks = 65536,
-    /// The node may call [`Host::stat`], [`File::stat`](crate::File::stat), [`Host::link`] and
-    /// [`Host::sync_directory_async`].
+    /// The node calls [`Host::stat`], [`File::stat`](crate::File::stat), [`Host::link`] or
+    /// [`Host::sync_directory_async`], which also work without this.
     ExtendedFiles = 262144,
     /// A node that stays up replies to every command in bounded time, in any role and also if the
     /// leader changes. The reply may be a refusal or an unknown outcome.

@@ -79,14 +79,10 @@ struct raftsim_context {
     uint64_t random;
 };
 
-/* The options are copied only for a node that declares them, because an older raftsim has none. */
 static inline void raftsim_init(struct raftsim_context *sim, struct host *host,
                                 const struct host_config *config) {
     sim->host = host;
-    memset(&sim->config, 0, sizeof sim->config);
-    const bool has_options = config->impl && (config->impl->capabilities & HOST_OPTIONS);
-    memcpy(&sim->config, config,
-           has_options ? sizeof *config : offsetof(struct host_config, options));
+    sim->config = *config;
     sim->random = config->seed;
 }
 

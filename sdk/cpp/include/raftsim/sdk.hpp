@@ -108,7 +108,6 @@ class File {
         detail::check(host_->sync_async(host_, file_, token), "sync", path_);
     }
     void lock() { detail::check(host_->lock(host_, file_), "lock", path_); }
-    // It needs HOST_EXTENDED_FILES.
     host_stat stat() const {
         host_stat result{};
         detail::check(host_->fstat(host_, file_, &result), "stat", path_);
@@ -216,7 +215,6 @@ class Host {
     void sync_directory(const std::string &path = ".") {
         detail::check(raw()->sync_directory(raw(), path.c_str()), "sync", path);
     }
-    // These three need HOST_EXTENDED_FILES.
     void sync_directory_async(const std::string &path, uint64_t token) {
         detail::check(raw()->sync_directory_async(raw(), path.c_str(), token), "sync", path);
     }
@@ -360,18 +358,6 @@ inline void report_exception(host *h, const char *event) {
     raftsim_panic_at(h, (type + " in " + event).c_str(), text.c_str(), &where);
 }
 
-// An older raftsim has no room for the fields of capabilities that it does not know, and a node may
-// assign a whole Status. So the node fills in a copy.
-inline void report_status(const Node &node, Status *out) {
-    Status status{};
-    node.status(status);
-    std::memcpy(out, &status, offsetof(Status, next));
-    if (raftsim_host.capabilities & HOST_NEXT_INDEXES)
-        std::memcpy(out->next, status.next, sizeof status.next);
-    if (raftsim_host.capabilities & HOST_RECOVERY) out->is_recovering = status.is_recovering;
-    if (raftsim_host.variations & HOST_DEFERRED_STATUS) out->is_deferred = status.is_deferred;
-}
-
 template <class T> struct Instance {
     Instance(host *h, const Config &config) : context(h, config) {}
 
@@ -425,7 +411,7 @@ template <class T> struct Instance {
             handle(self, "propose", [&](Node &n) { n.propose(request, command); });
         };
         impl.status = [](void *self, Status *out) {
-            handle(self, "status", [&](Node &n) { report_status(n, out); });
+            handle(self, "status", [&](Node &n) { n.status(*out); });
         };
         impl.entry = [](void *self, uint64_t index, Entry *out) {
             handle(self, "entry", [&](Node &n) { *out = n.entry(index); });

@@ -1,7 +1,7 @@
 package goroutines
 
-// This file puts preemption points before file calls. They have places but no numbers, because the scenarios of
-// earlier releases count only locks and channel operations.
+// This file puts preemption points before file calls. They have places but no numbers, because the stall points of
+// a scenario count only locks and channel operations.
 
 import (
 	"syscall"

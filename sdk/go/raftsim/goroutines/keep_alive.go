@@ -1,7 +1,7 @@
 package goroutines
 
-// This file decides when an open connection gives its peer up. With tcp-model=simple, on which the scenarios of
-// earlier releases depend, every idle connection sends probes at a fixed interval, whatever its options say.
+// This file decides when an open connection gives its peer up. With tcp-model=simple, every idle connection
+// sends probes at a fixed interval, whatever its options say.
 
 import "time"
 

@@ -106,7 +106,8 @@ pub enum Support {
     Retries = 1,
     /// No crash of the store undoes an `apply` or `load` that has returned.
     Durable = 2,
-    /// The store may call [`Directory::stat`], [`Directory::link`] and [`crate::File::stat`].
+    /// The store calls [`Directory::stat`], [`Directory::link`] or [`crate::File::stat`], which
+    /// also work without this.
     ExtendedFiles = 4,
     /// No crash interrupts an `open` that finds the directory empty. A later power loss still takes
     /// what that call has not synced.

@@ -31,16 +31,6 @@ public record Config(
         boolean preVote, boolean checkQuorum, boolean isTracing, boolean isProbe,
         boolean fileCorruption) {
 
-    /** The settings of a run without file corruption. */
-    public Config(
-            int id, int nodeCount, Set<Integer> voters, long seed,
-            Duration electionMin, Duration electionMax, Duration heartbeat, Duration lease,
-            int batchMax, int window, int chunkMax, int compactAfter,
-            boolean preVote, boolean checkQuorum, boolean isTracing, boolean isProbe) {
-        this(id, nodeCount, voters, seed, electionMin, electionMax, heartbeat, lease, batchMax,
-                window, chunkMax, compactAfter, preVote, checkQuorum, isTracing, isProbe, false);
-    }
-
     static Config of(JsonObject json) {
         return new Config(
                 json.integer("id"), json.integer("node_count"), json.ids("voters"),

@@ -3,7 +3,6 @@ package raftsim;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -126,7 +125,6 @@ public final class Declaration {
     final int level;
     private final Map<String, Object> members = new LinkedHashMap<>(); // Of the hello.
     private final List<JsonWriter> options = new ArrayList<>();
-    private final Set<Capability> declared = EnumSet.noneOf(Capability.class);
 
     private Declaration(int level) {
         this.level = level;
@@ -139,13 +137,7 @@ public final class Declaration {
 
     /** Sets what the node supports. */
     public Declaration capabilities(Capability... capabilities) {
-        declared.clear();
-        declared.addAll(List.of(capabilities));
         return put("capabilities", List.of(capabilities));
-    }
-
-    boolean has(Capability capability) {
-        return declared.contains(capability);
     }
 
     /** Sets what it assumes of its environment. */

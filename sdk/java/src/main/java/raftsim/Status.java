@@ -95,8 +95,7 @@ public final class Status {
         return this;
     }
 
-    /** An older raftsim rejects the members of capabilities that it does not know. */
-    JsonWriter json(Declaration declaration) {
+    JsonWriter json() {
         JsonWriter json = new JsonWriter().put("role", role).putUnlessZero("term", term)
                 .putUnlessZero("vote", vote).putUnlessZero("leader", leader)
                 .putUnlessZero("commit", commit).putUnlessZero("base", base)
@@ -105,10 +104,10 @@ public final class Status {
         if (!match.isEmpty()) {
             json.put("match", match);
         }
-        if (!next.isEmpty() && declaration.has(Declaration.Capability.NEXT_INDEXES)) {
+        if (!next.isEmpty()) {
             json.put("next", next);
         }
-        if (isRecovering && declaration.has(Declaration.Capability.RECOVERY)) {
+        if (isRecovering) {
             json.put("is_recovering", true);
         }
         return json;
