@@ -1,15 +1,12 @@
 #!/bin/sh
 # build.sh OUTPUT [--version VERSION | --path DIR] - builds the adapter with the release that go.mod pins, another one, or a checkout.
 # VERSION is a release from 3.5.0 on, 3.4.3, 3.4.13, or `debian` for Debian's package.
-# Two other forms work: `build.sh OUTPUT MODULE@VERSION`, and `GOPATH=DIR build.sh OUTPUT` if DIR has the library's sources.
-module=
-case $#,${2:-} in 2,*@*) module=$2 && set -- "$1" ;; esac
 # shellcheck source=adapters/scripts/build_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/build_lib.sh"
 # shellcheck source=sdk/go/select_go.sh
 . "$root/sdk/go/select_go.sh"
 current=go.etcd.io/raft/v3 debian=/usr/share/gocode tags=''
-package=$current
+package=$current debian_library=$debian/src/go.etcd.io/etcd/raft
 export GO111MODULE=on GOWORK=off CGO_ENABLED=1
 require_full_version
 copy_project sdk/go/raftsim
@@ -69,37 +66,27 @@ use_checkout() {
     echo "replace $module => ./library" >>go.mod
 }
 
-# in_gopath LIST - prints the library's directory in the first entry that has it.
-in_gopath() {
-    printf '%s\n' "$1" | tr : '\n' | while IFS= read -r entry; do
-        [ ! -d "$entry/src/go.etcd.io/etcd/raft" ] || echo "$entry/src/go.etcd.io/etcd/raft"
-    done | head -n 1
-}
-
-use_gopath() {
-    directory=$(in_gopath "$1")
-    [ -n "$directory" ] || unsupported "etcd-raft@debian needs $debian/src/go.etcd.io/etcd/raft (Debian: apt install golang-etcd-server-dev)"
-    use_library go.etcd.io/etcd/raft "$directory"
+use_debian() {
+    [ -d $debian_library ] || unsupported "etcd-raft@debian needs $debian_library (Debian: apt install golang-etcd-server-dev)"
+    use_library go.etcd.io/etcd/raft $debian_library
     mkdir "$work/src"
     mv "$PWD" "$work/sdk/go/raftsim" "$work/src"
     cd "$work/src/${here##*/}"
     rm go.mod
-    export GO111MODULE=off GOPATH="$work:$1"
+    export GO111MODULE=off GOPATH="$work:$debian"
 }
 
 # The tags of 3.4 are not versions of a Go module, so its releases are named by their commits.
 case $version in
 '')
     if [ -n "$path" ]; then use_checkout "$path"
-    elif [ -n "$module" ]; then use_release "$module"
-    elif [ -n "$(in_gopath "${GOPATH:-}")" ]; then use_gopath "$GOPATH:$debian"
-    elif ! has_go go.mod && [ -n "$(in_gopath $debian)" ]; then
+    elif ! has_go go.mod && [ -d $debian_library ]; then
         echo "raftsim: $found is too old for the pinned release of etcd's raft; building with Debian's package instead" >&2
-        use_gopath $debian
+        use_debian
     else require_go go.mod
     fi
     ;;
-debian) use_gopath $debian ;;
+debian) use_debian ;;
 3.4.3) use_release go.etcd.io/etcd@v0.0.0-20191023171146-3cf2f69b5738 ;;
 3.4.13) use_release go.etcd.io/etcd@v0.5.0-alpha.5.0.20200910180754-dd1b699fc489 ;;
 3.5.*) use_release "go.etcd.io/etcd/raft/v3@v$version" ;;

@@ -52,12 +52,7 @@ for version in 3.4.13 3.5.0 3.6.0; do
     campaign_passes 1..100 "build/adapters/etcd-raft@$version.so" "$here/known-${version%.*}.txt"
 done
 
-# A scenario of raftsim 0.2.0, which built the adapter with Debian's package, and that release's forms of build.sh.
 "$raftsim" replay "$here/demoted.scn" --node "$(build_version debian)"
-GOPATH=/usr/share/gocode "$here/build.sh" gopath.so
-"$raftsim" replay "$here/demoted.scn" --node ./gopath.so
-"$here/build.sh" module.so go.etcd.io/raft/v3@v3.6.0
-reproduces ./module.so "$here"/findings/3.6.0/*.scn
 
 cp -R "$(go list -m -f '{{.Dir}}' go.etcd.io/raft/v3@v3.6.0)" "my checkout" && chmod -R u+w "my checkout"
 reproduces "$("$here/../scripts/build.sh" etcd-raft --path "my checkout")" "$here"/findings/3.6.0/*.scn

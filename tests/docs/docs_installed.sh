@@ -13,10 +13,4 @@ find "$share" -name '*.md' -exec python3 -B "$root/tests/docs/links.py" {} + || 
 
 exits 0 list paths
 prints "manual     $share/docs" "scenarios  $share/scenarios" "examples   $share/examples" "headers    $share/include"
-
-# The manuals of earlier releases name these paths.
-for path in build_lib.sh layout.sh bugs.tsv other-findings.tsv published.tsv blind.tsv blind-changes.tsv; do
-    cmp "$share/adapters/$path" "$root"/adapters/*/"$path" || fail "adapters/$path is not installed"
-done
-cmp "$share/sim/machine/kv.c" "$root/sim/node/machine/kv.c" || fail "sim/machine/kv.c is not installed"
 finish

@@ -9,13 +9,12 @@ command_exits 0 "$root/tools/meson/install_data.py" "$share"
 mkdir "my usr/bin" "my checkout" && cp "$raftsim" "my usr/bin/raftsim"
 raftsim="$work/my usr/bin/raftsim"
 
-# sample NAME NEED - creates an adapter whose build.sh ends with the standard input. It uses the path that build_lib.sh had
-# in 0.6.0, which installations keep.
+# sample NAME NEED - creates an adapter whose build.sh ends with the standard input.
 sample() {
     mkdir "$share/adapters/$1"
     echo "$2" >"$share/adapters/$1/needs"
     # shellcheck disable=SC2016 # The script expands it.
-    { printf '#!/bin/sh\n. "$(dirname "$0")/../build_lib.sh"\n' && cat; } >"$share/adapters/$1/build.sh"
+    { printf '#!/bin/sh\n. "$(dirname "$0")/../scripts/build_lib.sh"\n' && cat; } >"$share/adapters/$1/build.sh"
     chmod +x "$share/adapters/$1/build.sh"
 }
 sample library sh=dash <<'END'

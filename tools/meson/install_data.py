@@ -15,9 +15,6 @@ ROOT = Path(__file__).resolve().parents[2]
 CONTENTS = ["README.md", "LICENSE", "docs", "scenarios", "examples", "adapters", "sdk", "include", "raft"]
 OMITTED = re.compile(r"\..*|meson\.build|tests|target|build|__pycache__|raftsim-out|.*\.(o|so|egg-info)|"
                      r"(test|test_lib|store|embedding|adapter|findings|listed|version)\.sh")
-# Earlier releases installed these files in another directory, which gets a copy, because a wheel cannot hold links.
-FORMER_DIRECTORIES = {"adapters/scripts/*_lib.sh": "adapters", "adapters/scripts/layout.sh": "adapters",
-                      "adapters/tables/*.tsv": "adapters", "sim/node/machine/*.c": "sim/machine"}
 LINK = re.compile(r"""(?:\]\(<?|^ *\[[^\]^]+\]: +<?|\b(?:href|src)=")([^)>"\s#]+)""", re.MULTILINE)
 
 
@@ -47,10 +44,6 @@ def main() -> None:
     staging = Path(os.environ.get("DESTDIR", "") + sys.argv[-1])
     for name in CONTENTS:
         install(ROOT / name, staging, done)
-    for pattern, directory in FORMER_DIRECTORIES.items():
-        (staging / directory).mkdir(exist_ok=True)
-        for file in staging.glob(pattern):
-            shutil.copy(file, staging / directory)
 
 
 if __name__ == "__main__":
