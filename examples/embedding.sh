@@ -48,10 +48,6 @@ export PKG_CONFIG_LIBDIR PKG_CONFIG_SYSROOT_DIR
 }
 ./installed && ./installed++
 
-# Servers of version 0.1.0 are built so.
-# shellcheck disable=SC2046 # words
-cc -I"$source/raft" $(pkg-config --cflags-only-other raftsim-raft) server.c "$build/raft/libraft.a" -o old && ./old
-
 version=$(pkg-config --modversion raftsim-raft)
 [ "$(pkg-config --modversion raftsim)" = "$version" ]
 "$(find "$work/root" -name raftsim -type f -perm -u+x)" --version | grep -F "raftsim $version ("

@@ -126,16 +126,13 @@ struct raft_message {
         uint8_t is_recovering; /* Replies to append and chunk: the sender has lost entries, and does
                                 * not vote yet. */
     };
-    union {
-        uint16_t sessions_max; /* RAFT_SESSIONS_MAX of the sender; 0: not known. */
-        uint8_t reserved[2];   /* Former name; release 0.1.0 sends 0 here. */
-    };
-    raft_term term;       /* Term of the sender. */
-    raft_index index;     /* Vote, pre-vote: last log entry. Append: the entry before the first of
+    uint16_t sessions_max; /* RAFT_SESSIONS_MAX of the sender; 0: not known. */
+    raft_term term;        /* Term of the sender. */
+    raft_index index;      /* Vote, pre-vote: last log entry. Append: the entry before the first of
                            * `entries`. Chunk and its reply: last entry included. Accepted append:
                            * last entry known to match. Rejected append: the `index` of the rejected
                            * message. Read reply: the index up to which the reader must apply. */
-    raft_term index_term; /* Term of the entry at `index`; rejected append: of that at `hint`. */
+    raft_term index_term;  /* Term of the entry at `index`; rejected append: of that at `hint`. */
     union {
         raft_index commit; /* Append: commit index of the leader. */
         uint64_t damages;  /* Replies to append and chunk: how often the sender has lost entries. */
@@ -458,8 +455,8 @@ struct raft_durable {
 
 /* Starts a node from its durable state. REQUIRES: `durable` was written by such a node, and the
  * config is valid. The state machine starts from the snapshot, unless `applied` says that it holds
- * more. The effects only set a timer. Values that no node can have stored, such as those of an
- * uninitialised field, abort the process, even with NDEBUG. */
+ * more. The effects only set a timer. A broken requirement that the node notices aborts the
+ * process, even with NDEBUG. */
 void raft_init(struct raft *r, const struct raft_config *config, const struct raft_durable *durable,
                struct raft_effects *out);
 

@@ -20,23 +20,6 @@ static bool config_is_valid(const struct raft_config *c) {
     return c->patience >= 1 && c->window >= 1 && c->chunk_max >= 1;
 }
 
-/* No disk is corrupted, and no state machine runs ahead of its log, more often or further than
- * this; as microseconds it is 12 days. Addresses, the usual content of uninitialised memory on a
- * 64-bit system, are greater. */
-static const uint64_t PLAUSIBLE_MAX = (uint64_t)1 << 40;
-
-/* These fields were added after the first release, whose callers did not have to zero the structs. */
-static bool added_fields_are_plausible(const struct raft_config *c, const struct raft_durable *d) {
-    unsigned char is_damaged; /* Reading a bool that is neither 0 nor 1 is undefined. */
-    memcpy(&is_damaged, &d->is_damaged, sizeof is_damaged);
-    if (is_damaged > 1 || d->damages > PLAUSIBLE_MAX || c->election_us > PLAUSIBLE_MAX)
-        return false;
-    if (d->recovering > d->term || (d->recovering != 0 && d->damages == 0)) return false;
-    raft_index last = (d->snapshot != NULL ? d->snapshot->index : 0) + d->entry_count;
-    bool may_have_lost_snapshot = is_damaged || d->recovering != 0;
-    return d->applied <= (may_have_lost_snapshot ? UINT64_MAX / 2 : last + PLAUSIBLE_MAX);
-}
-
 /* Before the restart this node may have acknowledged a leader whose lease is still valid. With
  * leases on, it therefore starts as if it had just heard from a leader, and refuses votes until its
  * election timer runs out. A start has no event, and so no reading of the clock. */
@@ -46,8 +29,8 @@ void raft_init_sized(struct raft *r, size_t raft_size, const struct raft_config 
             "the caller has the RAFT_LOG_MAX and RAFT_SESSIONS_MAX of raft/");
     REQUIRE(config_is_valid(config));
     REQUIRE(durable->entry_count <= RAFT_LOG_MAX);
-    REQUIRE(added_fields_are_plausible(config, durable) &&
-            "struct raft_config and struct raft_durable are zero-initialised");
+    REQUIRE(durable->recovering <= durable->term);
+    REQUIRE(durable->recovering == 0 || durable->damages > 0);
     memset(r, 0, offsetof(struct raft, peers)); /* The arrays are written before they are read. */
     r->config = *config;
     r->term = durable->term;
