@@ -9,7 +9,7 @@ for scenario in "$@"; do
     if grep -qE '^expect (death|violation panic)' "$scenario"; then
         message=$(sed -n 's/^# Crashes with: //p' "$scenario")
         [ -n "$message" ] || { echo "FAILED: $scenario does not name its crash"; exit 1; }
-        "$raftsim" replay "$scenario" --node "$library" --expect held 2>&1 | grep -F "$message" ||
+        "$raftsim" replay "$scenario" --node "$library" --expect pass 2>&1 | grep -F "$message" ||
             { echo "FAILED: $scenario does not crash with: $message"; exit 1; }
     fi
 done

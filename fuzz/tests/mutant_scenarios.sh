@@ -8,4 +8,4 @@ for node in $("$raftsim" list mutants | cut -d ' ' -f 1); do
 done
 "$raftsim" fmt --check "$dir"
 "$raftsim" replay "$dir"
-"$raftsim" replay "$dir" --node raft --expect held
+"$raftsim" replay "$dir" --node raft --expect pass

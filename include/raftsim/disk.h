@@ -36,15 +36,15 @@ struct disk {
     struct node_image image; /* The image of `snapshot`. */
     uint32_t entry_count;
     struct node_entry entries[NODE_LOG_MAX]; /* The entries from snapshot.index + 1 on. */
-    uint64_t words[NODE_WORDS_MAX];          /* Since version 3: for the node's own use. */
-    /* Since version 3, with NODE_HAS_STORE: the state machine includes all entries up to this
+    uint64_t words[NODE_WORDS_MAX];          /* For the node's own use. */
+    /* With NODE_HAS_STORE: the state machine includes all entries up to this
      * index. If it is 0 or not above the snapshot, the state machine starts from the snapshot. */
     uint64_t applied;
     uint64_t applied_state; /* Private to the simulator. */
-    /* Since version 3: entries up to this index survived after a gap that a lost write left in the
+    /* Entries up to this index survived after a gap that a lost write left in the
      * log; 0: none. They are unusable. */
     uint64_t torn_to;
-    /* Since version 3, with NODE_HAS_RECOVERY: durable entries after `entries` are corrupt. They
+    /* With NODE_HAS_RECOVERY: durable entries after `entries` are corrupt. They
      * stay on the disk until a write replaces the log from that index on. If the snapshot is
      * corrupt, there are no entries, and the disk shows the node's initial snapshot at index 0. */
     bool is_damaged;

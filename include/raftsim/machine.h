@@ -65,7 +65,7 @@ extern "C" {
 #endif
 
 enum {
-    MACHINE_VERSION = 2,         /* Libraries of version 1 keep working. */
+    MACHINE_VERSION = 2,         /* Interface version. */
     MACHINE_TEXT_MAX = 1024,     /* Bytes of a command, query or line, including the NUL. */
     MACHINE_REPLY_MAX = 4096,    /* Bytes. */
     MACHINE_BYTES_MAX = 1 << 20, /* Bytes of a snapshot. */
@@ -145,8 +145,6 @@ struct machine_host {
     int (*list)(struct machine_host *, const char *path, uint32_t nth, char *name, size_t size);
     int (*lock)(struct machine_host *, int file); /* Exclusive, until close() or a crash. */
 
-    /* Without MACHINE_EXTENDED_FILES these fail with ENOSYS. An older raftsim rejects that
-     * declaration, and lacks them. */
     int (*stat)(struct machine_host *, const char *path, struct machine_stat *out);
     int (*fstat)(struct machine_host *, int file, struct machine_stat *out);
     int (*link)(struct machine_host *, const char *from, const char *to);
@@ -162,7 +160,7 @@ enum machine_support {
     MACHINE_HAS_ALL = 1, /* All capabilities of a machine without files. */
     /* The machine has files, and no crash undoes an apply() or load() that has returned. */
     MACHINE_IS_DURABLE = 2,
-    MACHINE_EXTENDED_FILES = 4, /* The machine may call stat(), fstat() and link(). */
+    MACHINE_EXTENDED_FILES = 4, /* It calls stat(), fstat() or link(). This has no effect. */
     /* No crash interrupts an open() that finds the directory empty. A later power loss still takes
      * what that call has not synced. */
     MACHINE_NO_CREATION_CRASH = 8,
@@ -197,7 +195,7 @@ struct machine_impl {
     /* Describes the state in one line. NULL: findings show the bytes that differ. */
     size_t (*describe)(void *machine, char *text, size_t max);
 
-    /* Version 2. All of these may be NULL. */
+    /* All of these may be NULL. */
 
     /* They replace draw() and query(). draw_bytes() returns the size. */
     size_t (*draw_bytes)(struct machine_dice *, bool is_question, void *bytes, size_t max);

@@ -128,7 +128,7 @@ extern "C" {
 #endif
 
 enum {
-    NODE_VERSION = 3,       /* Interface version. Libraries of version 2 also load. */
+    NODE_VERSION = 3,       /* Interface version. */
     NODE_MAX = 63,          /* Ids are 1..63. */
     NODE_LOG_MIN = 8,       /* Lower bound of node_impl.log_max. */
     NODE_LOG_MAX = 1024,    /* Entries above the snapshot, in memory and on disk. */
@@ -216,10 +216,10 @@ struct node_config {
     /* The range of election timeouts and the heartbeat interval, for a node that sets timer_us or
      * otherwise needs these durations. */
     uint32_t election_us_min, election_us_max, heartbeat_us;
-    uint32_t start_count; /* Since version 3: the number of this incarnation, from 1. */
+    uint32_t start_count; /* The number of this incarnation, from 1. */
     uint64_t seed;        /* Random seed; differs in each run and incarnation. */
-    uint32_t build;       /* Since version 3: 1 while the node runs the new build (`raftsim run
-                     * --upgrade`), otherwise 0. One library may contain both builds. */
+    uint32_t build; /* 1 while the node runs the new build (`raftsim run --upgrade`), otherwise 0.
+                     * One library may contain both builds. */
 };
 
 enum node_event_type {
@@ -359,7 +359,6 @@ struct node_effects {
     struct node_part parts[NODE_PARTS_MAX];
     alignas(16) unsigned char scratch[NODE_SCRATCH_MAX]; /* Memory for the bytes of packets. */
 
-    /* Since version 3. */
     /* `write` also stores `words`, which are for the node's own use, such as a persistent commit
      * index. At a start, disk.words holds the last durable values. */
     bool save_words;
@@ -392,7 +391,6 @@ struct node_view {
     uint64_t commit;
     uint64_t last, last_term; /* snapshot.index <= last <= snapshot.index + log_max. */
     struct node_snapshot snapshot;
-    /* Since version 3. */
     bool is_recovering; /* The node has lost entries, and takes no part in elections yet. */
 };
 
@@ -425,7 +423,7 @@ enum node_support {
                                   * than appended, and only one membership change is in progress at
                                   * a time. After a start, the snapshot's configuration is in
                                   * effect. */
-    /* Capabilities since version 3, which NODE_HAS_ALL excludes. */
+    /* Capabilities that NODE_HAS_ALL excludes. */
     NODE_HEARS_FAILURES = 2048, /* Receives NODE_FAILED. Otherwise a failed write stops it. */
     NODE_SURVIVES_TEARS = 4096, /* Any subset of the pending writes may survive a crash. */
     NODE_HAS_STORE = 8192,      /* The state machine is durable independently of the log. At a
@@ -437,7 +435,7 @@ enum node_support {
      * the corruption, or with none if the snapshot is lost, and reports is_recovering and does not
      * vote until it has caught up. Without this flag, such a node is not restarted. */
     NODE_HAS_RECOVERY = 32768,
-    /* Deviations from the paper, since version 3. */
+    /* Deviations from the paper. */
     /* A leader may be confirmed without a direct round trip to each voter of the quorum, for example
      * by heartbeats that followers relay. The checks then require no such round trips for reads and
      * leases. */

@@ -8,7 +8,7 @@
 require jq
 
 set -- run -v --seeds 1..30000 --until-covered 100 --nodes 3..7
-exits 0 "$@" --sometimes -j 2
+exits 0 "$@" --coverage -j 2
 has out "election won"
 ! grep -w never out || fail "the campaign misses coverage points"
 # The seeds that the other worker has run ahead do not count.

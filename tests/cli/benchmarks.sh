@@ -7,8 +7,7 @@ require jq
 
 expect 0 "mixed: 2 of 2" detect --mutants P01,mutant:R01 --trials 3 --budget 9s -q
 expect 0 "explore: 2 of 2" detect --mutants C01,P03 --trials 3 --method explore -q
-# --tries is the released name of --trials.
-expect_json 0 'any([.seen_by, .found, .of] == ["client", 2, 2])' detect --mutants R01 --tries 2 --client --budget 9s -q
+expect_json 0 'any([.seen_by, .found, .of] == ["client", 2, 2])' detect --mutants R01 --trials 2 --client --budget 9s -q
 expect 0 "shrunk" detect --mutants P01 --trials 1 --shrink 1 --method swarm -q
 # Only the model checker, and a bug that host.h cannot show, run through node.h.
 rows='map([.node, .method, .interface, .run_as] | join(" "))'

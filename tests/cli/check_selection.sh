@@ -32,6 +32,6 @@ expect 0 "check commit-quorum" shrink narrow/*.run --check commit-quorum
 
 expect 1 "    check vote-once" explore --node mutant:P01 --check promise-durable,vote-once --out narrow
 exits 0 replay narrow/P01-*.scn
-exits 0 replay narrow/P01-explored-promise-durable.scn --expect held --check vote-once
+exits 0 replay narrow/P01-explored-promise-durable.scn --expect pass --check vote-once
 expect 1 " --check vote-once" replay narrow/P01-explored-promise-durable.scn --check vote-once
 finish

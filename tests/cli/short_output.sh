@@ -20,9 +20,7 @@ lacks out digest
 expect 0 "seed 7, " run --seed 7 --nodes 6 --check all,-pre-vote
 prints " 6 nodes" "note: disabled checks: pre-vote" "achieved: "
 has_at_most 7
-for option in --coverage --sometimes; do expect 0 "coverage points" run --seed 7 $option; done
-exits 0 run --help
-lacks out --sometimes
+expect 0 "coverage points" run --seed 7 --coverage
 
 set -- run --node mutant:R01 --nodes 3 --check state-machine-safety
 expect 1 "shrunk scenario:" "$@" --out a/b
@@ -50,7 +48,7 @@ expect 0 "reproduced the expected violation of state-machine-safety" replay a/b/
 ends_in "1 passed, 0 failed"
 exits 1 replay a/b/*.run
 ends_in "0 passed, 1 failed"
-exits 0 replay a/b/*.scn --node raft --expect held
+exits 0 replay a/b/*.scn --node raft --expect pass
 lacks out reproduced
 exits 1 replay "$data/short-finding.scn" --expect pass
 has_at_most 27

@@ -10,7 +10,7 @@ rejects "needs a single seed" run --trace
 rejects "--last '0'" run --seed 1 --last 0
 rejects "--until '0'" run --seed 1 --until 0
 rejects "--trace-nodes 'n0'" run --seed 1 --trace-nodes n0
-rejects "--node 'n1,'" replay nosuch --node n1,
+rejects "--trace-nodes 'n1,'" replay nosuch --trace-nodes n1,
 
 set -- run --seed 1 --steps 50 --nodes 3 --profile calm
 expect 0 "timeout n" "$@" --trace
@@ -27,10 +27,8 @@ printf 'mode manual\ntimeout n1\nsettle\nexpect leader n1\n' >good.scn
 printf 'cluster 3..5\nrun until leader any within 5s\n' >open.scn
 expect 0 "timeout n1 => becomes candidate" replay good.scn --trace
 expect 0 "timeout n1 => becomes candidate" replay good.scn --until 1
-for option in --trace-nodes --node; do # The second is the released spelling.
-    expect 0 "sync n2" replay good.scn $option n2
-    lacks out "sync n3"
-done
+expect 0 "sync n2" replay good.scn --trace-nodes n2
+lacks out "sync n3"
 expect 2 "a single scenario and a single seed" replay good.scn open.scn --trace
 expect 2 "a single scenario and a single seed" replay open.scn --trace --seeds 1..2
 

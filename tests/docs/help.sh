@@ -25,13 +25,10 @@ equal "$(grep -m 1 '^  -' out | cut -d ' ' -f 3)" --node "the first option"
 expect 0 "--no-fork" replay -h
 expect 0 "--max-undecided" run -q --help
 
-# Long lists have groups, and released aliases work but are not listed.
+# Long lists have groups.
 exits 0 run --help
 prints "Execution:" "Cluster:" "Checks:" "Output:" "Debugging:"
-lacks out "--sometimes"
-exits 0 explore --help
-lacks out "--damages"
-# Coverage points have two names: `list sometimes` prints the released keys of the JSON summary.
+# Coverage points have two names: `list sometimes` prints the keys of the JSON summary.
 expect 0 "recovered from corruption" list coverage
 points=$(wc -l <out)
 expect 0 "recovered from damage" list sometimes

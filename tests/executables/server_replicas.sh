@@ -16,9 +16,11 @@ expect 1 'state-machine-safety/checksum-differs' replay count.scn --node members
 prints 'one index has two states: call n'
 for name in none unseen; do expect 0 '1 passed' replay count.scn --node members/$name.server; done
 
-# A released description may have an own operation of that name, whose result means nothing.
-sed 's/^own-operations.*/& checksum/' members/unseen.server >members/own.server
-expect 0 '1 passed' replay count.scn --node members/own.server
+# An own operation cannot take the name of one that raftsim judges.
+for name in checksum leave join; do
+    sed "s/^own-operations.*/& $name/" members/unseen.server >members/own.server
+    expect 2 "'$name' belongs under operations" replay count.scn --node members/own.server
+done
 
 # store_exits CODE TEXT INDEX HASH - a store of host.h returns these two expressions.
 store_exits() {

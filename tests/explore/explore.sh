@@ -12,10 +12,9 @@ expect 3 "reached its memory limit" explore --timeouts 3 --max-memory 1M
 printf 'mode manual\ntimeout n1\nsettle\n' >begun.scn
 expect_json 0 "$result | .complete and .crashes == 1" explore begun.scn --timeouts 0 --proposals 0 --crashes 1
 
-# The text and the option are renamed; the released option and the JSON field stay.
 expect 0 "1 corruption" explore --timeouts 1 --proposals 0 --corruptions 1
 expect_json 0 "$result"' | .["damaged entries"] == 1 and .end == "every check held in every state within these bounds"' \
-    explore --timeouts 1 --proposals 0 --damages 1
+    explore --timeouts 1 --proposals 0 --corruptions 1
 
 # States do not hold the history that these checks need, so a search with them alone would test nothing.
 expect 2 "cannot run these checks" explore --check read-quorum,leader-lease

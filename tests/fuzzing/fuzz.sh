@@ -221,7 +221,7 @@ prints "vote-once: n2 votes twice" "step 31: n2 voted for n1" "in 8 new processe
 # Each trial starts with an empty corpus and its own seed, and leaves no file and no process.
 mkdir temporary
 export TMPDIR="$work/temporary"
-set -- detect --method fuzz --mutants P03 --tries 2 --budget 1s -q
+set -- detect --method fuzz --mutants P03 --trials 2 --budget 1s -q
 busy='while :; do :; done'
 target fuzz_cluster 'echo "$*" | grep -o "seed=[1-9]*" >>seeds' 'ls "$1" >>inputs' 'echo >"$1/input"' \
     'echo "vote-once: n1 votes twice"' 'report crash-3'
@@ -231,7 +231,7 @@ equal "$(sort -u seeds | wc -l)" 2 "the distinct seeds"
 is_empty inputs
 target fuzz_cluster 'echo $$ >>processes' "$busy"
 target fuzz_actions 'echo $$ >>processes' "$idle"
-expect 3 "0 of 1" "$@" --tries 1
+expect 3 "0 of 1" "$@" --trials 1
 equal "$(wc -l <processes)" 2 "the targets that started"
 target fuzz_cluster 'exit 1'
 expect 5 "a fuzz target exited" "$@"

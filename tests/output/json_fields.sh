@@ -33,7 +33,7 @@ collect 0 check-node naive --known-bugs
 collect 0 check-node hosted:raft --propose --seeds 1..1 --level 0
 collect 0 check-machine kv
 collect 0 explore --timeouts 1 --proposals 0
-collect 0 detect --mutants P01 --tries 1 --budget 1s --method swarm
+collect 0 detect --mutants P01 --trials 1 --budget 1s --method swarm
 
 for type in finding action error summary scenario held situation machine-test known-bug flag declaration exploration detection; do
     documented "$(echo $type | sed s/error/warning/)" >expected

@@ -56,7 +56,7 @@ expect_json 3 '.[0] | [.outcome, .needs, .node] == ["skipped", "leadership trans
 # Options.
 expect_json 0 '.[0].seeds == 20' replay tree/a/open.scn --seeds 1..20
 expect_json 0 'summary.runs == 21' replay tree --seeds 1..20
-exits 0 replay bad.scn --expect held
+exits 0 replay bad.scn --expect pass
 expect 1 "expected violation vote-once" replay bad.scn --expect vote-once
 expect 2 "--expect 'luck'" replay bad.scn --expect luck
 for node in naive mutant:C01; do expect_json 0 ".[0] | .outcome == \"held\" and .node == \"$node\"" replay tree/b/good.scn --node $node; done

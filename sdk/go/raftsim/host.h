@@ -53,8 +53,7 @@ struct host_config {
     bool is_tracing; /* If false, labels and log lines are dropped, and need not be formatted. */
     bool is_probe; /* A throw-away copy on the durable files: it only gets status() and entry(). */
     bool file_corruption; /* Synced sectors may change in this run. Otherwise they never do. */
-    /* The value of each of impl->options. Read it only with HOST_OPTIONS: an older raftsim rejects
-     * that declaration, and lacks this field. */
+    /* With HOST_OPTIONS: the value of each of impl->options. */
     uint64_t options[HOST_OPTIONS_MAX];
     /* With HOST_VERSION_SERVER: a store that also has propose() may get that or read() in this run. */
     bool has_commands;
@@ -235,16 +234,14 @@ struct host {
      * that no later sync makes durable, so recovery must write them again. */
     bool all_syncs_succeeded;
 
-    /* Call these only with HOST_EXTENDED_FILES: an older raftsim rejects that declaration, and lacks
-     * them. link() gives a file a further name, and sync() makes all its names durable.
+    /* link() gives a file a further name, and sync() makes all its names durable.
      * sync_directory_async() ends with synced(token), in one order with sync_async(). */
     int (*stat)(struct host *, const char *path, struct host_stat *out);
     int (*fstat)(struct host *, int file, struct host_stat *out);
     int (*link)(struct host *, const char *from, const char *to);
     int (*sync_directory_async)(struct host *, const char *path, uint64_t token);
 
-    /* The calls for runtimes that simulate an operating system. Make them only with
-     * HOST_VERSION_RUNTIME: an older raftsim rejects that version, and lacks them.
+    /* The calls for runtimes that simulate an operating system, which declare HOST_VERSION_RUNTIME.
      *
      * A runtime sees which pages of its mappings have changed, but not in which order, so it writes them
      * between these two calls of one event. A kill keeps all or none of those writes, and they get no
@@ -259,8 +256,7 @@ struct host {
     /* Returns true if a write to a stream may arrive in parts. */
     bool (*splits_writes)(struct host *);
 
-    /* The calls for servers. Make them only with HOST_VERSION_SERVER: an older raftsim rejects that
-     * version, and lacks them.
+    /* The calls for servers, which declare HOST_VERSION_SERVER.
      *
      * kv_reply() ends a request of kv_request(), in that event or a later one. */
     void (*kv_reply)(struct host *, uint64_t request, const struct host_kv_result *);
@@ -290,8 +286,7 @@ struct host_status {
     struct host_members members;            /* In force; needed only with HOST_MEMBERSHIP. */
     uint32_t transfer;                      /* Level 3: the target of a leadership transfer. */
     uint64_t match[HOST_NODE_MAX + 1];      /* Level 3: a leader's match index of each peer. */
-    /* Write each of these only if the node declares its capability. An older raftsim rejects that
-     * declaration, and has no room for the field. */
+    /* Each of these is read only if the node declares its flag. */
     uint64_t next[HOST_NODE_MAX + 1]; /* HOST_NEXT_INDEXES: a leader's next index for each peer. */
     bool is_recovering;               /* HOST_RECOVERY: it has yet to get lost entries back. */
     /* HOST_DEFERRED_STATUS: a task is in the middle of a change. raftsim then ignores the other
@@ -339,7 +334,7 @@ enum host_capability {
      * others make progress although its disk hangs for ever. */
     HOST_HUNG_DISKS = 65536,
     HOST_OPTIONS = 131072, /* It has `options`, and obeys config.options. */
-    /* It may call stat(), fstat(), link() and sync_directory_async(). */
+    /* It calls stat(), fstat(), link() or sync_directory_async(), which also work without this. */
     HOST_EXTENDED_FILES = 262144,
     /* A node that stays up ends every request of that kind in bounded time, in any role and also if
      * the leader changes: with a reply, which may be HOST_REFUSED or HOST_UNKNOWN. This includes

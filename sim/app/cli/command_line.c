@@ -256,13 +256,9 @@ static void make_tables(const char *command, struct getopt_tables *out) {
         const struct option_row *row = &option_table[i];
         if (!option_is_of(row, command)) continue;
         bool has_argument = row->argument != NULL;
-        assert(count + 2 < sizeof out->options / sizeof out->options[0]); /* The last one is 0. */
+        assert(count + 1 < sizeof out->options / sizeof out->options[0]); /* The last one is 0. */
         out->options[count++] = (struct option){
             row->name, has_argument ? required_argument : no_argument, NULL, option_key(i)};
-        if (row->alias != NULL) {
-            out->options[count] = out->options[count - 1];
-            out->options[count++].name = row->alias;
-        }
         if (row->letter != 0) text_add(&letters, "%c%s", row->letter, has_argument ? ":" : "");
     }
     assert(!letters.is_cut);

@@ -149,11 +149,6 @@ static bool set_trace_nodes(struct options *o, const char *text) {
     return true;
 }
 
-/* --node n1,n3 is the released spelling of --trace-nodes. No implementation has such a name. */
-static bool set_node_or_trace(struct options *o, const char *value) {
-    return set_trace_nodes(o, value) || set_node(o, value);
-}
-
 /* --node may follow, so command_line.c combines the two builds after the last option. */
 static bool set_upgrade(struct options *o, const char *value) {
     o->upgrade = node_open_argument(value, &o->node_problem);
@@ -231,9 +226,9 @@ static bool set_ignore(struct options *o, const char *value) {
     return problem == NULL;
 }
 
-/* "pass", its released spelling "held", or the name of a check. */
+/* "pass", or the name of a check. */
 static bool set_expect(struct options *o, const char *value) {
-    bool is_held = strcmp(value, "pass") == 0 || strcmp(value, "held") == 0;
+    bool is_held = strcmp(value, "pass") == 0;
     o->verdict = is_held ? JOB_PASSED : JOB_VIOLATED;
     return is_held || check_find(value, &o->verdict_check);
 }
@@ -404,7 +399,7 @@ const struct option_row option_table[] = {
     OPTION(RUNNING, "interface", "detect", "run the mutants through host.h (default) or node.h",
            CUSTOM("NAME", set_interface, "host.h or node.h")),
     OPTION(RUNNING, "trials", "detect", "run N trials per mutant and method (default 30)",
-           NUMBER("N", trials, 1, DETECT_TRIALS_MAX), .alias = "tries", .initial = 30),
+           NUMBER("N", trials, 1, DETECT_TRIALS_MAX), .initial = 30),
     OPTION(RUNNING, "budget", "detect", "limit the CPU time of a trial (default 60s)",
            DURATION("60s", common.campaign.seconds), .initial = 60),
     OPTION(OUTPUT, "client", "detect",
@@ -470,7 +465,7 @@ const struct option_row option_table[] = {
            "select the faults, from 'raftsim list profiles' (default mixed)",
            CUSTOM("NAME", set_profile, "one of 'raftsim list profiles'"), .is_reproduced = true),
     OPTION(CLUSTER, "node", "run", "test raft (default), mutant:ID, a library or a program",
-           CUSTOM("NAME", set_node_or_trace, a_node), .is_reproduced = true, .loads_code = true),
+           CUSTOM("NAME", set_node, a_node), .is_reproduced = true, .loads_code = true),
     OPTION(CHECKS, "base", "run", "fail only for findings that this earlier build does not have",
            CUSTOM("NAME", set_base, a_node), .loads_code = true),
     OPTION(CLUSTER, "upgrade", "run explore fuzz",
@@ -518,8 +513,7 @@ const struct option_row option_table[] = {
     OPTION(OUTPUT, "no-shrink", "run fuzz", "do not shrink findings or write their HTML reports",
            FLAG(common.no_shrink)),
     OPTION(OUTPUT, "coverage", "run merge",
-           "print the hits of each coverage point and each kind of run", FLAG(common.has_coverage),
-           .alias = "sometimes"),
+           "print the hits of each coverage point and each kind of run", FLAG(common.has_coverage)),
     OPTION(CHECKS, "known", "run fuzz merge check-node",
            "accept the findings that FILE lists as known", PATH(common.known)),
     OPTION(CHECKS, "known", "shrink",
@@ -540,7 +534,7 @@ const struct option_row option_table[] = {
            FLAG(common.campaign.has_sequences)),
     OPTION(CLUSTER, "node", "replay",
            "use this implementation (saved runs: only a library or a program)",
-           CUSTOM("NAME", set_node_or_trace, a_node)),
+           CUSTOM("NAME", set_node, a_node)),
     OPTION(CHECKS, "expect", "replay",
            "replace a scenario's expectations: no check fails, or CHECK does",
            CUSTOM("pass, CHECK", set_expect, "pass or one of 'raftsim list checks'")),
@@ -594,7 +588,7 @@ const struct option_row option_table[] = {
            BOUND(BOUND_CRASHES)),
     OPTION(BOUNDS, "corruptions", "explore",
            "allow N corrupt log entries, which a node finds when it restarts",
-           BOUND(BOUND_CORRUPTIONS), .alias = "damages"),
+           BOUND(BOUND_CORRUPTIONS)),
     OPTION(BOUNDS, "duplicates", "explore", "allow N duplicated packets", BOUND(BOUND_DUPLICATES)),
     OPTION(RUNNING, "depth", "explore", "search only up to N transitions from the start",
            NUMBER("N", explore_limits.depth, 1, UINT32_MAX)),

@@ -32,7 +32,6 @@ enum option_group {
 
 struct option_row {
     const char *name;     /* Without the dashes. */
-    const char *alias;    /* A released name that still works, but is not listed; or NULL. */
     const char *commands; /* The commands that take it, separated by spaces; NULL: all. */
     const char *help;
     const char *argument; /* The value as --help shows it; NULL: the option takes none. */

@@ -34,7 +34,7 @@ void finding_put_node_output(struct json_writer *w, const char *backtrace, const
     if (log_lines != NULL && log_lines[0] != 0) json_put_lines(w, "log_lines", log_lines);
 }
 
-/* The members of the finding itself describe the nondeterminism, as released versions did. */
+/* The members of the finding itself describe the nondeterminism. */
 static void put_original(struct json_writer *w, const struct finding *f) {
     struct finding original;
     if (!finding_original(f, &original)) return;
@@ -88,7 +88,6 @@ void finding_print_json(const struct finding *f, const struct finding_context *c
     json_put_uint(&w, "nodes", f->nodes);
     json_put_uint(&w, "step", f->result.steps);
     json_put_digest(&w, "digest", f->result.digest);
-    json_put_bool(&w, "early", false);
     if (v->witness != WITNESS_UNKNOWN) json_put_bool(&w, "witness", v->witness != WITNESS_NONE);
     if (f->kind == FINDING_ABORTED || f->kind == FINDING_HUNG) put_crash(&w, f);
     put_confirmation(&w, context);

@@ -24,7 +24,6 @@ static const struct field finding_rows[] = {
     {"text", "the message, whose wording may change"},
     {"seed, nodes, step, digest", "the run, and where it ended"},
     {"profile", "the kind of run that the seed has in a campaign, or `null`"},
-    {"early", "always `false`"},
     {"cause", "a short name of the cause that the facts of this run select, or null"},
     {"witness", "for a commit, a read or a vote: whether some node could be elected and do harm, "
                 "which the last item of `evidence` then names"},
@@ -188,7 +187,6 @@ static const struct field kinds_rows[] = {
     {"conflicting-digests",
      "exit 4: a shard ran twice with different digests, so the node is nondeterministic"},
     {"input", "exit 2: merge cannot use one of its files"},
-    {"exemption", "only in the results of earlier releases; it is now one of the `notes`"},
     {0},
 };
 
@@ -209,7 +207,6 @@ static const struct field summary_rows[] = {
                                    "the `seed` and `reason` of the first, or `null`"},
     {"rate_options", "the options of this campaign on which a rate depends"},
     {"time_use", "with -v: the seconds of runs, probes, stalls, repetitions and shrinking"},
-    {"early_stalls", "always 0"},
     {"recovery",
      "the recovery times of the runs that passed, in election timeouts, or `null`: their `runs`, "
      "`median`, `worst` and `worst_seed`; `distribution` has a pair for each range of times, with "

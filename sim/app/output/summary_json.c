@@ -195,7 +195,6 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     json_put_uint(&w, "ignored_harm", r->tally.ignored_harm);
     json_put_uint(&w, "continued", r->continued);
     put_undecided(&w, r);
-    json_put_uint(&w, "early_stalls", 0);
     recovery_times_put(&w, &t->recovery);
     json_put_uint(&w, "steps_per_failure", t->failures > 0 ? t->steps / t->failures : 0);
     json_put_digest(&w, "digest", t->digest);

@@ -74,7 +74,7 @@
         "Number of spares, the last ones, that start only when a removed machine returns") \
     ROW("wipe-same-id", wipe_same_id, WORDS(switch_words), 0, \
         "Let crashes wipe disks, and wiped nodes keep their ids, which Raft forbids") \
-    ROW("excess-corruption", beyond_promise, WORDS(switch_words), 0, \
+    ROW("excess-corruption", excess_corruption, WORDS(switch_words), 0, \
         "Let disks lose more data than Raft tolerates") \
     ROW("node-seed", node_seed, NUMBER(0, UINT32_MAX), 0, \
         "Seed for nodes and state machines that draw their own random numbers") \

@@ -46,7 +46,7 @@ static void add_machine_text(const struct cluster *c, const struct action *a, ch
         request_random(c->config.node_seed, a->u.request.command, a->type == ACTION_READ);
     request_draw(node_machine(c->impl), &source.random_source, a->type == ACTION_READ, &request);
     if (source.has_recalled) return; /* The text is not known until the request is executed. */
-    request_print(node_machine(c->impl), &request, text);
+    request_print(&request, text);
     size_t length = strlen(words);
     struct text t = text_begin(words + length, size - length);
     text_add(&t, " \"");

@@ -59,7 +59,7 @@ static void store_if_chosen(struct cluster *c, node_id id) {
  */
 static bool may_be_corrupted(const struct cluster *c, node_id id) {
     node_set others = cluster_electors(c) & ~node_bit(id);
-    if (c->config.beyond_promise != 0) return true;
+    if (c->config.excess_corruption != 0) return true;
     return active_members_find(c, others).is_quorum && !wipe_is_unrepaired(c);
 }
 

@@ -154,7 +154,7 @@ static bool has_any_attempt_passed(const struct cluster *c, const struct kv_fina
     return false;
 }
 
-/* A released client may have an operation that succeeds only once, or only in some states. So one that keeps
+/* A client may have an operation that succeeds only once, or only in some states. So one that keeps
  * failing at all nodes causes only a warning. These attempts end by themselves, and are therefore no stall. */
 static void hear_failed_call(struct cluster *c, struct kv_final_writes *w) {
     enum { PATIENCE_ELECTIONS = 16 };

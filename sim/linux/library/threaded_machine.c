@@ -191,7 +191,7 @@ static size_t draw_bytes(struct machine_dice *dice, bool is_question, void *byte
 const struct machine_impl *threaded_machine_wrap(const struct machine_impl *impl) {
     inner = impl;
     outer = (struct machine_impl){.version = impl->version,
-                                  .supports = impl->supports | MACHINE_EXTENDED_FILES,
+                                  .supports = impl->supports,
                                   .size = sizeof(struct machine),
                                   .start = impl->start != NULL ? start : NULL,
                                   .stop = stop,

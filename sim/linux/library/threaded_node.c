@@ -4,12 +4,12 @@
 
 #include <string.h>
 
-#include "compat/released_host.h"
 #include "coverage_hooks.h"
 #include "linux/kernel/files/page_cache.h"
 #include "linux/kernel/host_proxy.h"
 #include "linux/kernel/sockets/socket_network.h"
 #include "linux/kernel/threads/scheduler.h"
+#include "node/host/host_tiers.h"
 #include "simulated_process.h"
 #include "thread_stacks.h"
 #include "threaded_status.h"
@@ -303,7 +303,6 @@ const struct host_impl *threaded_node_wrap(const struct host_impl *impl) {
     inner = impl;
     host_copy_declaration(&outer, impl);
     outer.variations |= HOST_TASKS | HOST_DEFERRED_STATUS;
-    outer.capabilities |= HOST_EXTENDED_FILES;
     outer.stop = stop;
     outer.synced = synced;
     outer.stacks = stacks;

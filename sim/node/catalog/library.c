@@ -53,7 +53,7 @@ static const char *missing_member(const struct node_impl *i) {
 
 /* The version decides first: with another one the other members may lie elsewhere. */
 static bool check_impl(const struct node_impl *i, struct shared_error *error) {
-    if (i->version != 2 && i->version != NODE_VERSION)
+    if (i->version != NODE_VERSION)
         return shared_fail(error,
                            "it was built for version %" PRIu32
                            " of raftsim/node.h; this raftsim has "
@@ -70,8 +70,7 @@ static bool check_impl(const struct node_impl *i, struct shared_error *error) {
     if (i->log_max < NODE_LOG_MIN || i->log_max > NODE_LOG_MAX)
         return shared_fail(error, "raftsim_node.log_max is %" PRIu32 "; expected %d..%d",
                            i->log_max, NODE_LOG_MIN, NODE_LOG_MAX);
-    uint32_t rules = i->version > 2 ? NODE_RULES_ALL : 0;
-    if ((i->supports & ~rules) > NODE_HAS_ALL)
+    if ((i->supports & ~(uint32_t)NODE_RULES_ALL) > NODE_HAS_ALL)
         return shared_fail(error,
                            "raftsim_node.supports is %" PRIu32 "; expected a sum of enum "
                            "node_support",

@@ -4,7 +4,7 @@
 #define NODE_FACTS_H
 
 #include "base/common/violation.h"
-#include "compat/released_host.h"
+#include "node/host/host_tiers.h"
 #include "raftsim/node.h"
 #include "runtime_table.h"
 

@@ -1,7 +1,7 @@
 /* node_redeclared.c - keeps one copy of a node's declaration, in which the flags are replaced. */
 #include "node_redeclared.h"
 
-#include "compat/released_host.h"
+#include "node/host/host_tiers.h"
 #include "node_facts.h"
 #include "node_hosted.h"
 

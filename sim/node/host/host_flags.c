@@ -53,7 +53,7 @@ const struct host_flag host_flags[] = {
                LEVEL(3, "next indexes, which need"),
                .meaning = "A leader's next index for a peer is always above its match index, and "
                           "status() reports it. Needs level 3."),
-    /* Below level 2 it has no effect, but released nodes declare it there. */
+    /* Below level 2 it has no effect, but a user may lower the level of a template. */
     CAPABILITY(
         TIMER_RESETS, "timer_resets", OPTIONAL,
         .meaning =
@@ -74,7 +74,7 @@ const struct host_flag host_flags[] = {
                           "declaring an option implies this flag."),
     CAPABILITY(EXTENDED_FILES, NULL, .mixing = MIXING_OWN,
                .meaning = "The node calls stat(), fstat(), link() or sync_directory_async(). "
-                          "Python, Java and the pipe protocol need no flag for that."),
+                          "These calls also work without the flag."),
     CAPABILITY(ENDS_COMMANDS, "ends_commands", OPTIONAL,
                .meaning = "A node that stays up replies to every command in bounded time, in any "
                           "role, if only with a refusal or an unknown outcome."),

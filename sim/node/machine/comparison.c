@@ -96,7 +96,7 @@ bool comparison_request(struct replicas *r, uint64_t operation, bool is_query,
     source.context = &r->history;
     size_t size = request_draw(r->impl, &source.random_source, is_query, out);
     checked(r, "draw_bytes", size, REQUEST_SIZE_MAX);
-    if (request_is_allowed(r->impl, out))
+    if (out->size > 0)
         return is_own || !source.has_recalled || history_name(&r->history, operation, out);
     struct excerpt drawn = excerpt_of(out->bytes, out->size);
     REPORT(r, MESSAGE_MACHINE_DRAW, .request = drawn.text);

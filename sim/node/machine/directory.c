@@ -127,10 +127,6 @@ static int file_list(struct machine_host *h, const char *path, uint32_t nth, cha
 
 static int file_lock(struct machine_host *h, int file) { return files_lock(files_of(h), file); }
 
-static bool is_extended(struct machine_host *h) {
-    return (((struct directory *)h)->supports & MACHINE_EXTENDED_FILES) != 0;
-}
-
 static int convert_stat(int result, const struct host_stat *s, struct machine_stat *out) {
     if (result < 0) return result;
     if (out == NULL) return -EFAULT;
@@ -140,16 +136,15 @@ static int convert_stat(int result, const struct host_stat *s, struct machine_st
 
 static int file_stat(struct machine_host *h, const char *path, struct machine_stat *out) {
     struct host_stat s;
-    return is_extended(h) ? convert_stat(files_stat(files_of(h), path, &s), &s, out) : -ENOSYS;
+    return convert_stat(files_stat(files_of(h), path, &s), &s, out);
 }
 
 static int file_fstat(struct machine_host *h, int file, struct machine_stat *out) {
     struct host_stat s;
-    return is_extended(h) ? convert_stat(files_fstat(files_of(h), file, &s), &s, out) : -ENOSYS;
+    return convert_stat(files_fstat(files_of(h), file, &s), &s, out);
 }
 
 static int file_link(struct machine_host *h, const char *from, const char *to) {
-    if (!is_extended(h)) return -ENOSYS;
     return is_frozen(h) ? -EIO : (int)changed(h, files_link(files_of(h), from, to));
 }
 

@@ -19,7 +19,7 @@ struct directory_crash {
     uint16_t seed; /* Selects the unsynced writes that a power loss takes; 0: all. */
     bool is_power_loss;
     /* A kill leaves the first sector or page of the first undone write. A power loss with a seed may
-     * end a file inside a write; without this flag, the seeds of released scenarios keep their meaning. */
+     * end a file inside a write, which it never does without this flag. */
     bool is_short;
 };
 struct directory_crash directory_random_crash(uint64_t random);

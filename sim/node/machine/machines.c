@@ -60,12 +60,8 @@ static bool check_impl(const struct machine_impl *m, bool is_model, struct share
                        missing);
 }
 
-/* The struct of version 1 ends before draw_bytes. */
 static void take_impl(struct library *l) {
-    bool is_first = *(const uint32_t *)l->object.symbol == 1;
-    l->impl = (struct machine_impl){0};
-    memcpy(&l->impl, l->object.symbol,
-           is_first ? offsetof(struct machine_impl, draw_bytes) : sizeof l->impl);
+    l->impl = *(const struct machine_impl *)l->object.symbol;
     l->impl.name = l->path;
 }
 
@@ -84,10 +80,10 @@ static const struct machine_impl *open_library(const char *path, struct shared_e
     }
     if (!shared_open(path, "raftsim_machine", NULL, &object, error)) return NULL;
     uint32_t version = *(const uint32_t *)object.symbol;
-    if (version < 1 || version > MACHINE_VERSION) {
+    if (version != MACHINE_VERSION) {
         shared_fail(error,
                     "it was built for version %" PRIu32 " of raftsim/machine.h; this raftsim "
-                    "supports versions 1 to %d",
+                    "has version %d",
                     version, MACHINE_VERSION);
         return NULL;
     }

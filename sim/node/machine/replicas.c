@@ -72,7 +72,7 @@ const char *replicas_undecided(const struct replicas *r) { return r->history.fai
 
 void replicas_name(struct replicas *r, uint64_t operation, const char *text) {
     struct request request;
-    if (!request_parse(r->impl, text, &request))
+    if (!request_parse(text, &request))
         r->history.failure = "a command or query has more than the 1,023 bytes of machine.h";
     history_name(&r->history, operation, &request);
 }
@@ -81,7 +81,7 @@ bool replicas_text(struct replicas *r, uint64_t operation, bool is_query,
                    char text[REQUEST_NOTATION_SIZE]) {
     struct request request;
     bool is_valid = comparison_request(r, operation, is_query, &request);
-    request_print(r->impl, &request, text);
+    request_print(&request, text);
     return is_valid;
 }
 

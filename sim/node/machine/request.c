@@ -47,17 +47,11 @@ size_t request_draw(const struct machine_impl *impl, struct machine_dice *random
     return size;
 }
 
-static bool is_plain(char c) { return (unsigned char)c >= ' ' && c != 0x7f && c != '"'; }
-
-bool request_is_allowed(const struct machine_impl *impl, const struct request *request) {
-    for (size_t i = 0; impl->version == 1 && i < request->size; i++)
-        if (!is_plain(request->bytes[i])) return false;
-    return request->size > 0;
-}
-
 /* ---- the notation ---- */
 
 enum { ESCAPE_SIZE = 4 };
+
+static bool is_plain(char c) { return (unsigned char)c >= ' ' && c != 0x7f && c != '"'; }
 
 static bool is_escape(const char *at, const char *end) {
     return end - at >= ESCAPE_SIZE && at[0] == '\\' && at[1] == 'x' &&
@@ -70,10 +64,9 @@ static size_t literal_size(const struct request *request, const char *at) {
     return text_is_unsafe(request->bytes, at) ? 0 : text_utf8_length(at);
 }
 
-void request_print(const struct machine_impl *impl, const struct request *request,
-                   char text[REQUEST_NOTATION_SIZE]) {
+void request_print(const struct request *request, char text[REQUEST_NOTATION_SIZE]) {
     for (const char *at = request->bytes; at < request->bytes + request->size;) {
-        size_t size = impl->version == 1 ? 1 : literal_size(request, at);
+        size_t size = literal_size(request, at);
         memcpy(text, at, size);
         at += size;
         text += size;
@@ -89,11 +82,10 @@ static char take_byte(const char **at, const char *end) {
     return (char)strtol((char[]){first[2], first[3], 0}, NULL, 16);
 }
 
-bool request_parse(const struct machine_impl *impl, const char *text, struct request *out) {
+bool request_parse(const char *text, struct request *out) {
     const char *end = text + strlen(text);
     for (out->size = 0; text < end && out->size < REQUEST_SIZE_MAX; out->size++)
-        if (impl->version == 1) out->bytes[out->size] = *text++;
-        else out->bytes[out->size] = take_byte(&text, end);
+        out->bytes[out->size] = take_byte(&text, end);
     out->bytes[out->size] = 0;
     return text == end;
 }

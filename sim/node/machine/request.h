@@ -1,7 +1,6 @@
 /* request.h - a command or a query: how it is drawn, and how scenarios and traces write it.
  *
- * In that notation \xNN stands for a byte, and any other character for itself. A machine of version 1
- * gets its text unchanged. */
+ * In that notation \xNN stands for a byte, and any other character for itself. */
 #ifndef REQUEST_H
 #define REQUEST_H
 
@@ -28,13 +27,10 @@ struct request_random request_random(uint32_t seed, uint64_t operation, bool is_
 /* Returns the size that the machine reports. If that is above REQUEST_SIZE_MAX, `out` is empty. */
 size_t request_draw(const struct machine_impl *impl, struct machine_dice *random_source,
                     bool is_query, struct request *out);
-/* True if the machine's version of machine.h allows the request. */
-bool request_is_allowed(const struct machine_impl *impl, const struct request *request);
 
-void request_print(const struct machine_impl *impl, const struct request *request,
-                   char text[REQUEST_NOTATION_SIZE]);
+void request_print(const struct request *request, char text[REQUEST_NOTATION_SIZE]);
 /* False: the text has more than REQUEST_SIZE_MAX bytes, and `out` has only those. */
-bool request_parse(const struct machine_impl *impl, const char *text, struct request *out);
+bool request_parse(const char *text, struct request *out);
 /* True if the two texts stand for the same bytes. */
 bool request_notations_agree(const char *a, size_t a_size, const char *b, size_t b_size);
 

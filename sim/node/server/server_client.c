@@ -144,8 +144,6 @@ static void report_violation(struct server_client *c, uint64_t number, const cha
 }
 
 bool server_client_take_answer(struct server_client *c, const char *line) {
-    /* A project may have its own copy of the raftsim_client of 0.9.0, which prints this line. */
-    if (strcmp(line, "copyable") == 0) return true;
     struct host_kv_result result = {.outcome = HOST_OK};
     uint64_t number;
     const char *text = parse_number(line, c->last_number, &number), *assertion, *revisions;

@@ -142,7 +142,7 @@ static bool split_entries(struct server_description *d, char *rest, struct text 
     return true;
 }
 
-/* Released descriptions may have such a word in a value, so it is no error. */
+/* A command may have a word that begins with #, so this is no error. */
 static void warn_of_comment(const struct description_entry *e) {
     char quote = 0;
     for (const char *at = e->value; *at != 0; at++) {
@@ -300,8 +300,7 @@ static bool read_calls(const struct description_entry *e, struct host_impl *impl
             return description_fail(problem, e->line,
                                     "there may be %d operations, with names of %d bytes",
                                     HOST_KV_CALLS_MAX, HOST_OPTION_NAME_SIZE - 1);
-        /* Released descriptions may use the names of the later rows. */
-        for (const struct named_bit *row = operations; row->bit != CLIENT_CHECKSUM; row++)
+        for (const struct named_bit *row = operations; row->name != NULL; row++)
             if (strcmp(row->name, word) == 0)
                 return description_fail(problem, e->line, "'%s' belongs under operations", word);
         stpcpy(impl->kv_calls[count], word);
@@ -312,7 +311,7 @@ static bool read_calls(const struct description_entry *e, struct host_impl *impl
 /* To the rest of the simulator, a checksum is an own operation. */
 static bool add_checksum_call(struct host_impl *impl, struct text *problem) {
     for (uint32_t i = 0; i < HOST_KV_CALLS_MAX; i++) {
-        if (impl->kv_calls[i][0] != 0 && strcmp(impl->kv_calls[i], KV_CHECKSUM) != 0) continue;
+        if (impl->kv_calls[i][0] != 0) continue;
         stpcpy(impl->kv_calls[i], KV_CHECKSUM);
         return true;
     }

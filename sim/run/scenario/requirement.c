@@ -7,7 +7,6 @@
 #include "check/rules/observables.h"
 #include "check_list.h"
 #include "key_value/scenario/kv_statement.h"
-#include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_mixed.h"
 #include "node/catalog/node_pair.h"
@@ -327,8 +326,6 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     const struct host_impl *host = node_declarations(node->impl);
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
-    /* The Go SDK of 0.7.0 declares large quorums for such a node, which does not need them. */
-    if (declared_replacement(node->impl) != NULL) return setup;
     return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
 }
 

@@ -86,7 +86,7 @@ static const char *find_missing(const struct scenario *s, const struct node_impl
     if (scenario_find(s, FORM_WIPE) != NULL &&
         !(node_declarations(impl)->capabilities & HOST_WIPES))
         return "a node that survives wiped disks";
-    if (config.wipe_same_id != 0 || config.beyond_promise != 0)
+    if (config.wipe_same_id != 0 || config.excess_corruption != 0)
         return "faults that Raft does not survive";
     /* Its author may have left out the votes and terms that a real history would have. */
     if (scenario_find(s, FORM_START) != NULL)

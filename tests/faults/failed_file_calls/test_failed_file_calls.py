@@ -6,7 +6,7 @@ LOST_WRITE = "commit-quorum/* or committed-durability/* or promise-durable/*"
 
 
 def test_a_careful_node_survives_many_errors(sim):
-    counts = sim.json("run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --sometimes").summary["sometimes"]
+    counts = sim.json("run --node ./careful.so --seeds 1..200 --profile crashy --set file-errors=on --coverage").summary["sometimes"]
     assert counts["write fails"] > 20
     assert counts["disk full"] > 20
 

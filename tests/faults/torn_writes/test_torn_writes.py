@@ -20,7 +20,7 @@ def shrinks_to(sim, options, condition, mean, pattern):
 
 
 def test_the_correct_log_survives_many_torn_writes(sim):
-    summary = sim.json("run --node ./correct.so --seeds 1..200 --profile crashy --sometimes").summary
+    summary = sim.json("run --node ./correct.so --seeds 1..200 --profile crashy --coverage").summary
     assert summary["sometimes"]["torn write in a crash"] > 100
 
 

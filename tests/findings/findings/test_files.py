@@ -35,7 +35,7 @@ def test_the_printed_command_saves_the_same_run(sim, seed):
 
 def test_a_failed_campaign_prints_its_coverage_only_on_request(sim):
     assert "coverage points" not in sim.run(f"{RUN} --seeds 1..50", 1).out
-    assert "election won" in sim.run(f"{RUN} --seeds 1..50 --sometimes", 1).out
+    assert "election won" in sim.run(f"{RUN} --seeds 1..50 --coverage", 1).out
 
 
 def test_a_saved_run_replaces_only_a_file_of_the_same_run(sim):

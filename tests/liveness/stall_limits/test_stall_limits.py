@@ -22,8 +22,7 @@ def test_a_stall_ends_at_the_same_step_alone_and_in_any_campaign(sim):
     campaign = f"{STALLS} --seeds 1..60"
     whole = sim.json(f"{campaign} -j 1", 3)
     assert len(whole.findings) >= 5
-    assert all(finding["kind"] == "stalled" and finding["early"] is False for finding in whole.findings)
-    assert whole.summary["early_stalls"] == 0
+    assert all(finding["kind"] == "stalled" for finding in whole.findings)
 
     assert ends(sim.json(f"{campaign} -j 4", 3)) == ends(whole)
     for end in ends(whole)[-3:]:

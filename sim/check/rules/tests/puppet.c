@@ -190,7 +190,6 @@ static bool use_process(struct host *h, struct words *w) {
     if (words_take(w, "alarm")) h->set_timer(h, 1, words_time_us(w));
     else if (words_take(w, "timers"))
         for (uint64_t timer = words_number(w, ""); timer > 0; timer--) h->set_timer(h, timer, 1);
-    else if (words_take(w, "stat")) h->stat(h, ".", &(struct host_stat){0});
     else if (words_take(w, "exit")) h->exit(h);
     else if (words_take(w, "panic")) {
         h->panic(h, w->at + 1, "the history says so");

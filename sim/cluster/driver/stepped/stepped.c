@@ -45,11 +45,10 @@ static void __attribute__((cold)) refuse_answer(struct cluster *c, node_id id,
     record_add(c, FACT_CONTRACT, id)->u.breach = *breach;
 }
 
-/* Bytes of value 1 set each flag, and make each number far higher than node.h allows. A library of
- * version 2 does not know the fields behind `scratch`. */
+/* Bytes of value 1 set each flag, and make each number far higher than node.h allows. */
 static void __attribute__((cold)) fill_effects(struct cluster *c) {
     memset(&c->effects, 1, offsetof(struct node_effects, scratch));
-    c->effects.save_words = c->impl->version > 2;
+    c->effects.save_words = true;
 }
 
 /* Returns what a library of node.h gets from the C library in its next call. */

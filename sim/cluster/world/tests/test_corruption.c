@@ -91,11 +91,11 @@ Test(cluster, unrecoverable_node_never_starts) {
 Test(cluster, corruption_leaves_a_quorum) {
     for (uint32_t way = 0; way < 4; way++) {
         struct cluster_config config = quiet(3);
-        config.beyond_promise = way & 1;
+        config.excess_corruption = way & 1;
         begin(config, true);
         if (way < 2) fault_stop(world, 2);
         else world->disks[2].is_recovering = true;
-        cr_assert_str_eq(crash_with(ENTRY), config.beyond_promise ? "crash damage:6" : "crash");
+        cr_assert_str_eq(crash_with(ENTRY), config.excess_corruption ? "crash damage:6" : "crash");
         cluster_begin_liveness(world);
         bool checks_contract = way != 3; /* A node that is gone starts again if it is needed. */
         cr_assert((world->goal.stage == GOAL_REACHED) != checks_contract, "way %u", way);
@@ -140,7 +140,7 @@ Test(further_corruption, spares_a_record_whose_mark_is_torn) {
     struct cluster *c = cluster_new(&node_raft);
     struct cluster_config config = quiet(3);
     config.disk = DISK_SECTORS;
-    config.beyond_promise = 1;
+    config.excess_corruption = 1;
     for (uint32_t is_torn = 0; is_torn <= 1; is_torn++) {
         struct all_choices all;
         cluster_reset_manual(c, &config);

@@ -1,9 +1,9 @@
-/* Each call for runtimes has the same effect as the file call by which released SDKs encode it. */
+/* test_runtime_calls.c - the calls of host.h for runtimes that simulate an operating system. */
 #include <criterion/criterion.h>
 
 #include "node/host/calls.h"
 
-static const uint64_t page = 4096, second_and_third_page = 0xa5a0000100003;
+static const uint64_t page = 4096;
 static struct calls calls;
 static struct host *const h = &calls.host;
 static int file;
@@ -31,10 +31,10 @@ static void tear_down(void) { calls_free(&calls); }
 TestSuite(runtime_calls, .init = set_up, .fini = tear_down);
 
 Test(runtime_calls, settings_reach_the_node) {
-    cr_assert(h->directory_order(h) == 7 && h->size(h, 0xffffff3) == 7);
-    cr_assert(!h->splits_writes(h) && h->size(h, 0xffffff4) == 0);
+    cr_assert(h->directory_order(h) == 7);
+    cr_assert(!h->splits_writes(h));
     calls.splits_writes = true;
-    cr_assert(h->splits_writes(h) && h->size(h, 0xffffff4) == 1);
+    cr_assert(h->splits_writes(h));
 }
 
 Test(runtime_calls, stores_are_one_call_so_no_kill_separates_them) {
@@ -42,12 +42,8 @@ Test(runtime_calls, stores_are_one_call_so_no_kill_separates_them) {
     write_pages();
     h->end_stores(h);
     cr_assert_eq(calls.count, 1);
-    h->pwrite(h, file, NULL, 0, 0xffffff1);
     write_pages();
-    h->pwrite(h, file, NULL, 0, 0xffffff2);
-    cr_assert_eq(calls.count, 2);
-    write_pages();
-    cr_assert_eq(calls.count, 6);
+    cr_assert_eq(calls.count, 5);
 }
 
 /* The token 0 stands for a sync that blocks. */
@@ -64,15 +60,4 @@ Test(runtime_calls, msync_covers_the_pages_of_its_bytes) {
     expect_sync_of_second_and_third_page(0);
     h->msync_async(h, file, 2 * page - 1, 2 * page + 1, 5);
     expect_sync_of_second_and_third_page(5);
-}
-
-Test(runtime_calls, an_empty_read_gives_only_the_next_sync_a_range) {
-    h->pread(h, file, NULL, 0, second_and_third_page);
-    h->sync(h, file);
-    expect_sync_of_second_and_third_page(0);
-    h->pread(h, file, NULL, 0, second_and_third_page);
-    h->sync_async(h, file, 5);
-    expect_sync_of_second_and_third_page(5);
-    h->sync(h, file);
-    cr_assert(calls.count == 1 && !calls.items[0].u.sync.what.has_range);
 }

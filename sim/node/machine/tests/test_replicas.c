@@ -76,9 +76,10 @@ static size_t complain(void *m, char *text, size_t max) {
     memcpy(text, "it is broken", 12);
     return 12;
 }
-static void draw_lines(struct machine_dice *random_source, bool is_query, char *text, size_t max) {
+static void draw_nothing(struct machine_dice *random_source, bool is_query, char *text,
+                         size_t max) {
     (void)random_source, (void)is_query;
-    snprintf(text, max, "two\nlines");
+    memset(text, 0, max);
 }
 
 /* ---- the scenario ---- */
@@ -258,9 +259,8 @@ Test(replicas, reply_that_is_too_long) {
            "apply() of the state machine returned 4097 bytes, but machine.h allows at most 4096");
 }
 
-Test(replicas, command_that_is_no_line) {
-    wrong.version = 1;
-    wrong.draw = draw_lines;
+Test(replicas, empty_command) {
+    wrong.draw = draw_nothing;
     struct replicas *r = replicas_new(&wrong, NULL);
     replicas_reset(r, 1);
     replicas_start(r, 1, 0, false);

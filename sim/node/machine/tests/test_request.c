@@ -5,8 +5,6 @@
 #include "base/common/choice.h"
 #include "node/machine/request.h"
 
-static const struct machine_impl first = {.version = 1}, second = {.version = 2};
-
 /* Goal: any bytes fit into a scenario, and come back. Method: random strings, mostly of the
  * characters that escapes consist of. */
 Test(request, round_trip) {
@@ -20,9 +18,9 @@ Test(request, round_trip) {
             request.bytes[j] = alphabet[number % sizeof alphabet];
             if (i % 3 == 0) request.bytes[j] = (char)number;
         }
-        request_print(&second, &request, text);
+        request_print(&request, text);
         cr_assert_null(strpbrk(text, "\"\n"));
-        request_parse(&second, text, &back);
+        request_parse(text, &back);
         cr_assert(back.size == request.size && memcmp(back.bytes, request.bytes, back.size) == 0);
     }
 }
@@ -30,20 +28,10 @@ Test(request, round_trip) {
 Test(request, only_escapes_are_special) {
     char text[REQUEST_NOTATION_SIZE];
     struct request request;
-    request_parse(&second, "\\n\\x22\xc3\xa4\\x4", &request);
+    request_parse("\\n\\x22\xc3\xa4\\x4", &request);
     cr_assert_str_eq(request.bytes, "\\n\"\xc3\xa4\\x4");
-    request_print(&second, &request, text);
+    request_print(&request, text);
     cr_assert_str_eq(text, "\\n\\x22\xc3\xa4\\x4");
-    cr_assert(request_is_allowed(&second, &request) && !request_is_allowed(&first, &request));
     cr_assert(request_notations_agree("\\x22a", 5, "\"a", 2));
     cr_assert_not(request_notations_agree("\\x22a", 5, "\"", 1));
-}
-
-Test(request, version_1_has_no_escapes) {
-    char text[REQUEST_NOTATION_SIZE];
-    struct request request;
-    request_parse(&first, "\\x22", &request);
-    request_print(&first, &request, text);
-    cr_assert_str_eq(request.bytes, "\\x22");
-    cr_assert_str_eq(text, "\\x22");
 }

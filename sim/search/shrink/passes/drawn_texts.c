@@ -42,7 +42,7 @@ static void take_sample(void *context) {
     struct request request;
     for (; s->count < SAMPLE_COUNT; s->count++) {
         request_draw(s->impl, &s->random_source, s->is_query, &request);
-        request_print(s->impl, &request, text);
+        request_print(&request, text);
         s->hashes[s->count] = XXH3_64bits(text, strlen(text));
     }
 }

@@ -55,8 +55,8 @@ static bool draw_text(const struct shrinker *k, text_id recorded, bool is_query,
     struct request_random source = request_random(c->config.node_seed, operation, is_query);
     struct request request;
     request_draw(impl, &source.random_source, is_query, &request);
-    request_print(impl, &request, text);
-    return request_is_allowed(impl, &request);
+    request_print(&request, text);
+    return request.size > 0;
 }
 
 bool simplify_commands_query(struct shrinker *k, text_id recorded, char text[COMMAND_NAME_SIZE]) {

@@ -14,8 +14,6 @@ static const struct pairs calls[] = {
      "level 0 first-index; n1 propose c1: apply [100|98] c1"},
     {"A node has a bounded number of timers.", LEGAL, "contract/host-too-many-timers",
      "level 0; n1: timers [4096|4097]"},
-    {"It makes the extended file calls only if it declares them.", LEGAL, "contract/host-undeclared-call",
-     "level 0[ extended-files|]; n1: stat"},
     {"A watch reports a change with its revision.", LEGAL, "contract/host-no-revision",
      "level 0 store watches; put v1 pending; watch; n1: report k1 v1[ @5|]"},
     {"The driver of a server reports its own findings as panics of certain kinds.",

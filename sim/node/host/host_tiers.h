@@ -1,13 +1,11 @@
-/* released_host.h - reads a declaration of any version of host.h. An older one lacks the later members. */
-#ifndef RELEASED_HOST_H
-#define RELEASED_HOST_H
+/* host_tiers.h - reads a declaration of any version of host.h. The versions are tiers of features: each SDK
+ * declares the lowest that its node needs, and the struct of a lower one may lack the later members. */
+#ifndef HOST_TIERS_H
+#define HOST_TIERS_H
 
 #include <string.h>
 
 #include "raftsim/host.h"
-
-/* With this option, the Go SDK says that its driver replaces a member. */
-#define RELEASED_REPLACEMENT_OPTION "replace-member"
 
 static inline bool host_has_known_version(const struct host_impl *host) {
     return host->version >= HOST_VERSION && host->version <= HOST_VERSION_EXTENDED;
