@@ -4,36 +4,22 @@
 #include <assert.h>
 #include <string.h>
 
-/* The three bytes as four characters; those after `count` are missing. */
-static void write_group(FILE *out, const unsigned char bytes[3], unsigned count) {
-    static const char digits[] = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
-    unsigned value = (unsigned)bytes[0] << 16 | (unsigned)bytes[1] << 8 | bytes[2];
-    char group[4] = {digits[value >> 18], digits[value >> 12 & 63], digits[value >> 6 & 63],
-                     digits[value & 63]};
-    if (count < 3) group[3] = '=';
-    if (count < 2) group[2] = '=';
-    fwrite(group, 1, sizeof group, out);
-}
-
-static void encode(struct packed *p, const unsigned char *bytes, size_t size) {
-    for (size_t i = 0; i < size; i++) {
-        p->rest[p->rest_count++] = bytes[i];
-        if (p->rest_count < 3) continue;
-        write_group(p->out, p->rest, 3);
-        p->rest_count = 0;
-    }
-}
+#include "base/common/base64.h"
 
 /* Compresses what the stream was given. */
 static void drain(struct packed *p, int flush) {
     unsigned char compressed[16384];
     int state;
     do {
-        p->stream.next_out = compressed;
-        p->stream.avail_out = sizeof compressed;
+        memcpy(compressed, p->rest, p->rest_count);
+        p->stream.next_out = compressed + p->rest_count;
+        p->stream.avail_out = (unsigned)sizeof compressed - p->rest_count;
         state = deflate(&p->stream, flush);
         assert(state != Z_STREAM_ERROR);
-        encode(p, compressed, sizeof compressed - p->stream.avail_out);
+        const size_t size = sizeof compressed - p->stream.avail_out;
+        p->rest_count = (unsigned)(size % 3);
+        base64_write(p->out, compressed, size - p->rest_count);
+        memcpy(p->rest, compressed + size - p->rest_count, p->rest_count);
     } while (p->stream.avail_out == 0 && state != Z_STREAM_END);
 }
 
@@ -62,8 +48,5 @@ void packed_add(struct packed *p, const void *bytes, size_t size) {
 void packed_end(struct packed *p) {
     drain(p, Z_FINISH);
     deflateEnd(&p->stream);
-    unsigned count = p->rest_count;
-    if (count == 0) return;
-    memset(p->rest + count, 0, 3 - count);
-    write_group(p->out, p->rest, count);
+    base64_write(p->out, p->rest, p->rest_count);
 }

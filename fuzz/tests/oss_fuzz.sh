@@ -21,7 +21,7 @@ for target in cluster actions step storage scenario artefact; do
     unzip -q "${name}_seed_corpus.zip" -d "$work/$target"
     "$name" -runs=0 "$work/$target" 2>"$work/log" || { cat "$work/log"; exit 1; }
     grep -q '^INFO: Loaded 1 modules' "$work/log"
-    if ldd "$name" | grep -e libz -e xxhash; then echo "$target needs libraries that the runner lacks"; exit 1; fi
+    if ldd "$name" | grep -e libz -e libjson -e xxhash; then echo "$target needs libraries that the runner lacks"; exit 1; fi
 done
 [ -s "$work/libfuzzer/fuzz_scenario.dict" ]
 

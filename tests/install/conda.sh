@@ -29,4 +29,5 @@ tests/install/finding.sh build/raftsim
 grep "$work/env/bin/meson" build/build.ninja >/dev/null
 ldd build/raftsim | grep "libz.* => $work/env/"
 "$work/env/bin/ninja" -C build -t deps | grep "$work/env/.*/xxhash.h" >/dev/null
+"$work/env/bin/ninja" -C build -t deps | grep "$work/env/.*/json-c/json.h" >/dev/null
 echo passed

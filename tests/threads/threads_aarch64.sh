@@ -10,11 +10,14 @@ require aarch64-linux-gnu-gcc aarch64-linux-gnu-g++ qemu-aarch64 meson ninja
 native_cc=${CC:-cc}
 export CC=aarch64-linux-gnu-gcc
 
-# Debian's cross toolchain has no zlib. These runs compress nothing, so its functions are weak, and stay undefined.
+# Debian's cross toolchain has no zlib and no json-c. These runs compress and parse nothing, so those functions are weak, and stay undefined.
 mkdir packages
 cp /usr/include/zlib.h /usr/include/zconf.h /usr/include/xxhash.h packages
 grep -oE '\<(gz[a-z]|deflate|inflate)[A-Za-z0-9_]*' /usr/include/zlib.h | sort -u | sed 's/^/#pragma weak /' >>packages/zlib.h
 printf '%s\n' 'Name: zlib' 'Description: zlib' 'Version: 1' >packages/zlib.pc
+cp -R /usr/include/json-c packages
+grep -ohE '\<json_(object|tokener|global)_[a-z0-9_]*\(' /usr/include/json-c/*.h | tr -d '(' | sort -u | sed 's/^/#pragma weak /' >>packages/json-c/json.h
+printf '%s\n' 'Name: json-c' 'Description: json-c' 'Version: 1' >packages/json-c.pc
 cat >cross.ini <<END
 [binaries]
 c = '$CC'

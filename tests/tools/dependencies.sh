@@ -30,28 +30,28 @@ mock pkg-config 'exit 1'
 compiler '0 . 7'
 dev 2 build
 prints "meson: version 0.61.2 found, but 1.0.1 or later is required" "xxHash: version 0.7 found" "zlib: not found"
-matches err '^  Debian: +apt-get install libxxhash-dev meson zlib1g-dev$'
-matches err '^  Fedora: +dnf install meson xxhash-devel zlib-devel$'
-matches err '^  conda-forge: conda install -c conda-forge meson xxhash zlib$'
+matches err '^  Debian: +apt-get install libjson-c-dev libxxhash-dev meson zlib1g-dev$'
+matches err '^  Fedora: +dnf install json-c-devel meson xxhash-devel zlib-devel$'
+matches err '^  conda-forge: conda install -c conda-forge json-c meson xxhash zlib$'
 dev 2 test
 matches err 'conda-forge: .*# no known package for: Criterion$'
 
 # Without root and sudo, apt is not called.
 mock meson 'echo 1.0.1'
 compiler '0 . 8'
-mock apt-get "echo \"\$*\" >>'$work/apt.log'; [ \$1 = update ] || echo '#!/bin/sh' >'$work/bin/pkg-config'"
+mock apt-get "echo \"\$*\" >>'$work/apt.log'; [ \$1 = update ] || echo 'echo 1.3' >'$work/bin/pkg-config'"
 dev 2 build
-prints "apt-get install zlib1g-dev"
+prints "apt-get install libjson-c-dev zlib1g-dev"
 [ ! -e apt.log ] || fail "apt-get was called without root"
 
 mock sudo 'exit 1'
 dev 2 build
-prints "the installation failed" "dnf install zlib-devel"
+prints "the installation failed" "dnf install json-c-devel zlib-devel"
 
 # The announcement comes before sudo can ask for a password.
 mock sudo 'echo password >&2; exec "$@"'
 dev 0 build
-equal "$(head -n 1 err)" "dev: installing missing dependencies: sudo apt-get install zlib1g-dev" "the first line"
+equal "$(head -n 1 err)" "dev: installing missing dependencies: sudo apt-get install libjson-c-dev zlib1g-dev" "the first line"
 matches apt.log '^install .* zlib1g-dev$'
 
 # The packages need their build dependencies and nothing else.

@@ -48,7 +48,8 @@ def install_notices(sysroot: Path, prefix: Path) -> None:
     """The licences of the code that is linked statically. That of libstdc++ asks for no notice."""
     directory = prefix / "share/raftsim/licenses"
     directory.mkdir()
-    for name, package in {"xxHash": "libxxhash-dev", "zlib": "zlib1g-dev", "LLVM": "libclang-rt-19-dev"}.items():
+    packages = {"json-c": "libjson-c-dev", "xxHash": "libxxhash-dev", "zlib": "zlib1g-dev", "LLVM": "libclang-rt-19-dev"}
+    for name, package in packages.items():
         shutil.copyfile(sysroot / "usr/share/doc" / package / "copyright", directory / name)
     shutil.copyfile("/usr/share/doc/wasi-libc/copyright", directory / "wasi-libc")
 

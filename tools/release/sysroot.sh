@@ -18,10 +18,10 @@ apt_get() {
 
 apt_get update --error-on=any
 apt_get download libc6 libc6-dev linux-libc-dev libgcc-s1 libgcc-12-dev libstdc++-12-dev libclang-common-19-dev libclang-rt-19-dev \
-    libxxhash-dev zlib1g-dev
+    libjson-c-dev libxxhash-dev zlib1g-dev
 for package in *.deb; do dpkg-deb --extract "$package" root; done
 
 # Without these links, the linker takes the static libraries. An absolute link would lead to the libraries of this system.
-rm root/usr/lib/*/libz.so root/usr/lib/gcc/*/12/libstdc++.so
+rm root/usr/lib/*/libjson-c.so root/usr/lib/*/libz.so root/usr/lib/gcc/*/12/libstdc++.so
 find root -lname '/*' | while read -r link; do ln -sfnr "root$(readlink "$link")" "$link"; done
 mv root "$sysroot"

@@ -16,6 +16,7 @@
 #include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
+#include "base/common/json_reader.h"
 #include "base/os/warning.h"
 #include "conclusion.h"
 #include "search/campaign/merge.h"
@@ -98,7 +99,8 @@ static void show_findings(const struct common_options *o, struct merge *m,
 static void save_page(const struct common_options *o, struct merge *m,
                       const struct summary *summary, const struct finding_groups *groups) {
     struct store_error error;
-    char path[PATH_MAX], *record = NULL;
+    char path[PATH_MAX];
+    struct json_object *record = NULL;
     if (m->finding_count == 0 && !campaign_record_exists(o->out_dir)) return;
     if (path_in(o, "", ".html", path, &error) &&
         campaign_record_save(o->out_dir, summary, groups, &m->verdict, &error))
@@ -106,7 +108,7 @@ static void save_page(const struct common_options *o, struct merge *m,
     const struct campaign_page page = {
         .directory = o->out_dir, .record = record, .site = o->out_dir, .name = "merged.html"};
     const bool is_saved = record != NULL && campaign_page_save(&page, &error);
-    free(record);
+    json_object_put(record);
     if (m->finding_count == 0 && !is_saved) warning_print("output", "--out: %s", error.text);
     if (m->finding_count == 0) return;
     if (!is_saved) report_error(m, "--out", &error);

@@ -1,37 +1,33 @@
-/* json_reader.h - reads values from JSON text in place. Only strings are copied.
+/* json_reader.h - parses JSON with json-c, and reads its trees without trusting their shape.
  *
- * Each function takes a pointer to the first byte of a value. Validate untrusted text with
- * json_end() first, because the other functions require a complete value. */
+ * Every function accepts NULL and a value of any type. As in json-c, NULL stands for null too, so a
+ * member that is null counts as missing. Values and strings are borrowed from their tree. */
 #ifndef JSON_READER_H
 #define JSON_READER_H
 
+#include <json-c/json.h>
 #include <stdbool.h>
 #include <stddef.h>
 #include <stdint.h>
 
-/* Returns the end of the value, or NULL if the text is malformed or truncated. */
-const char *json_end(const char *value);
-/* Returns the name of the innermost member whose value is malformed, or NULL. It takes any text. */
-const char *json_malformed_member(const char *value);
-/* Returns the member with that name, or NULL if there is none or the value is not an object. */
-const char *json_member(const char *object, const char *name);
-/* Return the first name of an object, and the name after one of its values; NULL at the end. */
-const char *json_first_name(const char *object);
-const char *json_next_name(const char *value);
-/* The same for the elements of an array, which may be NULL. */
-const char *json_first_element(const char *array);
-const char *json_next_element(const char *element);
-/* The value that belongs to a name. */
-const char *json_value(const char *name);
+/* Parses the object at the start of the text, and returns a tree for json_object_put(), or NULL if
+ * there is no whole object. `end` gets the offset after it and its blanks, or that of the mistake. */
+struct json_object *json_parse(const char *text, size_t size, size_t *end);
 
-/* Returns false if the value is NULL, or not an unsigned integer of 64 bits. */
-bool json_number(const char *value, uint64_t *out);
-/* Returns a copy that the caller frees. NULL: the value is NULL or not a string, or malloc failed. */
-char *json_string(const char *value);
-/* Writes the text of a string and a 0, and returns its length. It is shorter than the JSON value. */
-size_t json_decode_string(const char *value, char *text);
-/* Returns json_string() of the member with that name. */
-char *json_member_string(const char *object, const char *name);
-bool json_is_true(const char *value);
+struct json_object *json_member(struct json_object *object, const char *name);
+/* Returns the first member of an object, whose `next` is the following one. NULL: there is none. */
+struct lh_entry *json_members(struct json_object *object);
+size_t json_length(struct json_object *array);
+struct json_object *json_element(struct json_object *array, size_t index);
+
+/* Returns false unless it is an unsigned integer. json-c reads a larger one as UINT64_MAX. */
+bool json_number(struct json_object *value, uint64_t *out);
+/* Returns false unless it is a number that is finite and not negative. */
+bool json_decimal(struct json_object *value, double *out);
+bool json_is_true(struct json_object *value);
+/* These return NULL unless the value is a string. The last returns a copy that the caller frees. */
+const char *json_text(struct json_object *value);
+const char *json_member_text(struct json_object *object, const char *name);
+char *json_member_copy(struct json_object *object, const char *name);
 
 #endif

@@ -6,6 +6,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "base64.h"
+
 __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *w,
                                                             const char *format, va_list args) {
     if (w->file != NULL) vfprintf(w->file, format, args);
@@ -14,7 +16,7 @@ __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *
 
 /* Most pieces need no format, and copying them is much faster than printf. */
 static void emit_bytes(struct json_writer *w, const char *bytes, size_t size) {
-    if (w->file != NULL) fwrite(bytes, 1, size, w->file);
+    if (w->file != NULL) fwrite_unlocked(bytes, 1, size, w->file);
     else if (w->text != NULL) text_add_bytes(w->text, bytes, size);
 }
 
@@ -32,9 +34,11 @@ static void emit_string(struct json_writer *w, const char *string, size_t size) 
     const char *end = string + size, *plain = string; /* The bytes from `plain` are unwritten. */
     emit(w, '"');
     for (const char *at = string; at < end;) {
-        size_t length = text_utf8_length(at);
-        bool is_quoted = *at == '"' || *at == '\\';
-        bool is_coded = text_is_unsafe(string, at) || (w->is_in_html && strchr("<>&", *at) != NULL);
+        const size_t length = w->keeps_bytes ? 1 : text_utf8_length(at);
+        const bool is_quoted = *at == '"' || *at == '\\';
+        const bool is_coded = w->keeps_bytes ? (unsigned char)*at < ' '
+                                             : text_is_unsafe(string, at) ||
+                                                   (w->is_in_html && strchr("<>&", *at) != NULL);
         if (length > 0 && !is_quoted && !is_coded) {
             at += length;
             continue;
@@ -109,6 +113,14 @@ void json_put_lines(struct json_writer *w, const char *key, const char *text) {
         text += length + (text[length] != 0);
     }
     json_close(w);
+}
+
+void json_put_base64(struct json_writer *w, const char *key, const void *bytes, size_t size) {
+    assert(w->text == NULL);
+    begin_value(w, key);
+    emit(w, '"');
+    if (w->file != NULL) base64_write(w->file, bytes, size);
+    emit(w, '"');
 }
 
 void json_put_digest(struct json_writer *w, const char *key, uint64_t digest) {

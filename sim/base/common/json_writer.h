@@ -23,7 +23,8 @@ enum { JSON_DEPTH_MAX = 32 };
 struct json_writer {
     FILE *file;
     struct text *text;
-    bool is_in_html; /* Also escape <, > and &, so that no string can end a script element. */
+    bool is_in_html;  /* Also escape <, > and &, so that no string can end a script element. */
+    bool keeps_bytes; /* Escape only what JSON requires, so that any bytes can be read back. */
     bool needs_comma;
     uint32_t depth;
     char closers[JSON_DEPTH_MAX]; /* The closing bracket of each open container. */
@@ -43,6 +44,8 @@ void json_end_line(struct json_writer *w);
 void json_put_string(struct json_writer *w, const char *key, const char *string);
 /* Writes an array with one string for each line of the text. */
 void json_put_lines(struct json_writer *w, const char *key, const char *text);
+/* Writes a string in base64. REQUIRES: the writer has no `text`. */
+void json_put_base64(struct json_writer *w, const char *key, const void *bytes, size_t size);
 /* Writes a string of 16 hex digits, because JavaScript's numbers keep only 53 bits. */
 void json_put_digest(struct json_writer *w, const char *key, uint64_t digest);
 void json_put_uint(struct json_writer *w, const char *key, uint64_t number);

@@ -14,6 +14,6 @@ enum pipe_result { PIPE_CONTINUES, PIPE_ENDED, PIPE_MALFORMED /* The reader has 
 
 /* Carries out one line. If the call has a result, it adds a line to `answer`. */
 enum pipe_result pipe_call(struct pipe_object *line, struct host *host, struct pipe_mirror *mirror,
-                           struct pipe_buffer *answer);
+                           FILE *answer);
 
 #endif

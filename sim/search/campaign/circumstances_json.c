@@ -1,8 +1,6 @@
 /* circumstances_json.c - writes and reads the circumstances of a finding. */
 #include "circumstances_json.h"
 
-#include <stdlib.h>
-
 #include "base/common/json_reader.h"
 #include "base/common/node_set.h"
 
@@ -38,28 +36,22 @@ void circumstances_put(struct json_writer *w, const char *key, const struct circ
     json_close(w);
 }
 
-static uint64_t read_set(const char *object, const char *key) {
-    const char *array = object != NULL ? json_member(object, key) : NULL;
+static uint64_t read_set(struct json_object *object, const char *key) {
+    struct json_object *array = json_member(object, key);
     uint64_t set = 0, member;
-    for (const char *at = json_first_element(array); json_number(at, &member);
-         at = json_next_element(at))
+    for (size_t i = 0; json_number(json_element(array, i), &member); i++)
         if (member <= NODE_MAX) set |= (uint64_t)1 << member;
     return set;
 }
 
-static void read_options(const char *object, struct option_values *out) {
-    for (const char *at = object != NULL ? json_first_name(object) : NULL; at != NULL;
-         at = json_next_name(json_value(at))) {
-        char *name = json_string(at);
-        uint64_t value;
-        if (name != NULL && json_number(json_value(at), &value))
-            option_values_set(out, name, value);
-        free(name);
-    }
+static void read_options(struct json_object *object, struct option_values *out) {
+    uint64_t value;
+    for (struct lh_entry *at = json_members(object); at != NULL; at = at->next)
+        if (json_number(lh_entry_v(at), &value)) option_values_set(out, lh_entry_k(at), value);
 }
 
-struct circumstances circumstances_read(const char *value) {
-    const char *settings = value != NULL ? json_member(value, "settings") : NULL;
+struct circumstances circumstances_read(struct json_object *value) {
+    struct json_object *settings = json_member(value, "settings");
     if (settings == NULL) return (struct circumstances){0};
     struct circumstances run = {.involved = read_set(value, "involved"),
                                 .voter_counts = read_set(value, "voters")};

@@ -6,9 +6,11 @@
 #include "base/common/json_writer.h"
 #include "cluster/world/circumstances.h"
 
+struct json_object;
+
 /* Writes null if they are unknown. */
 void circumstances_put(struct json_writer *w, const char *key, const struct circumstances *run);
 /* They are unknown if the value is NULL, or not such an object. */
-struct circumstances circumstances_read(const char *value);
+struct circumstances circumstances_read(struct json_object *value);
 
 #endif

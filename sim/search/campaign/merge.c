@@ -18,39 +18,34 @@ static bool refuse(struct merge *m, const char *file, const char *what) {
     return false;
 }
 
-static uint64_t number_member(const char *line, const char *name) {
+static uint64_t number_member(struct json_object *record, const char *name) {
     uint64_t number = 0;
-    json_number(json_member(line, name), &number);
+    json_number(json_member(record, name), &number);
     return number;
-}
-
-static bool is_same(const char *a, const char *b) {
-    size_t length = (size_t)(json_end(a) - a);
-    return length == (size_t)(json_end(b) - b) && memcmp(a, b, length) == 0;
 }
 
 /* ---- one campaign ---- */
 
-/* Returns the build of the shard's --base as a JSON value. */
-static const char *base_of(const struct merged_shard *summary) {
-    const char *base = json_member(summary->line, "base");
-    const char *build = base != NULL ? json_member(base, "build") : NULL;
-    return build != NULL ? build : "null";
+static struct json_object *base_of(const struct merged_shard *summary) {
+    return json_member(json_member(summary->record, "base"), "build");
+}
+
+static const char *as_json(struct json_object *value) {
+    return json_object_to_json_string_ext(value, JSON_C_TO_STRING_NOSLASHESCAPE);
 }
 
 static bool is_of_campaign(struct merge *m, const struct merged_shard *summary) {
     static const char *const names[] = {"build", "options", "seed_first", "seed_end", "shards"};
     for (size_t i = 0; i < sizeof names / sizeof names[0]; i++) {
-        const char *value = json_member(summary->line, names[i]);
-        const char *expected = json_member(m->shards[0].line, names[i]);
-        if (is_same(value, expected)) continue;
+        struct json_object *value = json_member(summary->record, names[i]);
+        struct json_object *expected = json_member(m->shards[0].record, names[i]);
+        if (json_object_equal(value, expected)) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
-                    "%s: belongs to another campaign: %s is %.*s, but %.*s in %s", summary->file,
-                    names[i], (int)(json_end(value) - value), value,
-                    (int)(json_end(expected) - expected), expected, m->shards[0].file);
+                    "%s: belongs to another campaign: %s is %s, but %s in %s", summary->file,
+                    names[i], as_json(value), as_json(expected), m->shards[0].file);
         return false;
     }
-    if (is_same(base_of(summary), base_of(&m->shards[0]))) return true;
+    if (json_object_equal(base_of(summary), base_of(&m->shards[0]))) return true;
     verdict_add(&m->verdict, EXIT_USAGE, "input",
                 "%s: belongs to another campaign: its --base differs from that of %s",
                 summary->file, m->shards[0].file);
@@ -61,8 +56,9 @@ static bool is_one_campaign(struct merge *m) {
     for (size_t i = 1; i < m->shard_count; i++)
         if (!is_of_campaign(m, &m->shards[i])) return false;
     for (size_t i = 0; i < m->finding_count && m->shard_count > 0; i++) {
-        const char *build = json_member(m->findings[i].line, "build");
-        if (build != NULL && is_same(build, json_member(m->shards[0].line, "build"))) continue;
+        const char *build = m->findings[i].build;
+        const char *expected = json_member_text(m->shards[0].record, "build");
+        if (build != NULL && expected != NULL && strcmp(build, expected) == 0) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "seed %" PRIu64 " failed in a different build than the one that wrote %s",
                     m->findings[i].finding.seed, m->shards[0].file);
@@ -75,7 +71,7 @@ static bool is_one_campaign(struct merge *m) {
 
 void merged_finding_free(struct merged_finding *f) {
     free(f->line), free(f->text), free(f->signature), free(f->again), free(f->scenario);
-    free(f->report), free(f->saved_run), free(f->known_line);
+    free(f->report), free(f->saved_run), free(f->known_line), free(f->build), free(f->profile);
 }
 
 /* By signature and seed; of two reports about a seed, the one with a scenario comes first. */
@@ -120,9 +116,7 @@ static enum profile kind_of(const struct merge *m, const struct merged_finding *
     const bool is_move = m->result.tally.counts[COVERAGE_ADVERSARY] > 0 &&
                          released_seed_is_adversary(f->finding.seed);
     enum profile kind = is_move ? PROFILE_MOVES : PROFILE_SWARM;
-    char *name = json_member_string(f->line, "profile");
-    if (name != NULL) profile_find(name, &kind);
-    free(name);
+    if (f->profile != NULL) profile_find(f->profile, &kind);
     return kind;
 }
 
@@ -151,7 +145,7 @@ static void accept_known(struct merge *m) {
 }
 
 bool merge_has_base(const struct merge *m) {
-    return m->shard_count > 0 && json_member(m->shards[0].line, "base") != NULL;
+    return m->shard_count > 0 && json_member(m->shards[0].record, "base") != NULL;
 }
 
 size_t merge_group(const struct merge *m, size_t begin, const struct merged_finding **shortest) {
@@ -177,7 +171,7 @@ static int compare_shards(const void *a, const void *b) {
 static void check_repeat(struct merge *m, const struct merged_shard *a,
                          const struct merged_shard *b) {
     if (a->runs != b->runs || a->gaps + b->gaps > 0 ||
-        is_same(json_member(a->line, "digest"), json_member(b->line, "digest"))) {
+        json_object_equal(json_member(a->record, "digest"), json_member(b->record, "digest"))) {
         m->input->warn("shard %" PRIu64 " appears twice, in %s and %s; it is counted once",
                        a->shard, a->file, b->file);
         return;
@@ -225,8 +219,9 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
                 summary->file, summary->shard, c->shards, summary->failures, records);
 }
 
-static void add_capabilities(struct merge *m, const char *line) {
-    const char *declared = json_member(line, "capabilities"); /* Released versions have none. */
+static void add_capabilities(struct merge *m, struct json_object *record) {
+    struct json_object *declared =
+        json_member(record, "capabilities"); /* Released versions have none. */
     for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
         uint64_t runs;
         if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
@@ -237,13 +232,13 @@ static void add_capabilities(struct merge *m, const char *line) {
 
 /* The earliest versions have none of these objects, and all omit what is 0. Before "exempted_cases"
  * existed, each use counted against the first message of its exemption. */
-static void add_exemptions(const char *line, struct exemption_counts *counts) {
-    const char *uses = json_member(line, "exemptions");
-    const char *exempted = json_member(line, "exempted_cases");
+static void add_exemptions(struct json_object *record, struct exemption_counts *counts) {
+    struct json_object *uses = json_member(record, "exemptions");
+    struct json_object *exempted = json_member(record, "exempted_cases");
     if (uses == NULL) return;
     for (int i = 0; i < EXEMPTION_COUNT; i++) {
         const struct exemption *e = &exemption_table[i];
-        const char *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
+        struct json_object *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
         if (exempted == NULL) counts->uses[i][0] += number_member(uses, e->name);
         for (uint32_t m = 0; of_rules != NULL && m < e->message_count; m++)
             counts->uses[i][m] += number_member(of_rules, message_signature(e->messages[m]).text);
@@ -251,9 +246,10 @@ static void add_exemptions(const char *line, struct exemption_counts *counts) {
 }
 
 /* Releases up to 0.10.0 counted only the cases of rules with exemptions, by their signatures. */
-static void add_cases(const char *line, struct campaign_result *r) {
-    const char *cases = json_member(line, "cases"), *of_rules = json_member(line, "rule_cases");
-    const char *decoded = json_member(line, "decoded");
+static void add_cases(struct json_object *record, struct campaign_result *r) {
+    struct json_object *cases = json_member(record, "cases"),
+                       *of_rules = json_member(record, "rule_cases");
+    struct json_object *decoded = json_member(record, "decoded");
     struct case_counts counts = {0};
     for (int i = 0; i < CASE_COUNT && cases != NULL; i++)
         counts.of[i] = number_member(cases, case_table[i].name);
@@ -263,37 +259,35 @@ static void add_cases(const char *line, struct campaign_result *r) {
         uint64_t *count = &counts.of[message_table[m].judges];
         if (*count == 0) *count = number_member(of_rules, message_signature(m).text);
     }
-    add_exemptions(line, &counts.exemptions);
+    add_exemptions(record, &counts.exemptions);
     case_counts_add(&r->tally.cases, &counts);
     r->lacks_counts |= cases == NULL;
 }
 
-static void add_kinds(const char *line, struct tally *t) {
-    const char *kinds = json_member(line, "kinds");
+static void add_kinds(struct json_object *record, struct tally *t) {
+    struct json_object *kinds = json_member(record, "kinds");
     for (int i = 0; i < PROFILE_COUNT && kinds != NULL; i++) {
-        const char *counts = json_member(kinds, profile_table[i].name);
+        struct json_object *counts = json_member(kinds, profile_table[i].name);
         if (counts == NULL) continue;
         t->kinds[i].runs += number_member(counts, "runs");
         t->kinds[i].findings += number_member(counts, "findings");
         t->kinds[i].reached += number_member(counts, "reached");
-        for (const char *at = json_first_element(json_member(counts, "aim")); at != NULL;
-             at = json_next_element(at)) {
-            char *name = json_string(at);
+        struct json_object *aim = json_member(counts, "aim");
+        for (size_t at = 0; at < json_length(aim); at++) {
+            const char *name = json_text(json_element(aim, at));
             for (uint32_t p = 0; name != NULL && p < profile_table[i].aim_count; p++)
                 if (strcmp(name, coverage_point_name(profile_table[i].aim[p])) == 0)
                     t->kinds[i].aim |= 1u << p;
-            free(name);
         }
     }
 }
 
 /* Returns false for a name that is unknown here. Earlier versions have fewer counters. */
-static bool add_counts(const char *line, struct tally *t) {
-    const char *counts = json_member(line, "sometimes"),
-               *sequences = json_member(line, "sequences");
+static bool add_counts(struct json_object *record, struct tally *t) {
+    struct json_object *counts = json_member(record, "sometimes"),
+                       *sequences = json_member(record, "sequences");
     size_t known = 0, names = 0;
-    for (const char *at = json_first_name(counts); at != NULL; at = json_next_name(json_value(at)))
-        names++;
+    for (struct lh_entry *at = json_members(counts); at != NULL; at = at->next) names++;
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++) {
         uint64_t count;
         if (!json_number(json_member(counts, coverage_point_name((enum coverage_point)i)), &count))
@@ -302,19 +296,19 @@ static bool add_counts(const char *line, struct tally *t) {
         known++;
     }
     for (int i = 0; i < SEQUENCE_COUNT && sequences != NULL; i++) {
-        const char *sequence = json_member(sequences, sequence_table[i].name);
+        struct json_object *sequence = json_member(sequences, sequence_table[i].name);
         if (sequence == NULL) return false;
         uint64_t most = number_member(sequence, "reached");
         t->completions[i] += number_member(sequence, "told");
         if (most > t->most[i]) t->most[i] = most;
     }
-    add_kinds(line, t);
-    results_add_summary(&t->results, line);
+    add_kinds(record, t);
+    results_add_summary(&t->results, record);
     return names == known;
 }
 
 static void check_end(struct merge *m, const struct merged_shard *summary, const char *ended) {
-    const char *covered = json_member(summary->line, "covered");
+    struct json_object *covered = json_member(summary->record, "covered");
     bool is_stopped = strcmp(ended, "finding") == 0;
     if (is_stopped) m->campaign.keep_going = false;
     bool has_used_time = strcmp(ended, "time") == 0 && summary->runs > 0;
@@ -336,141 +330,138 @@ static void check_end(struct merge *m, const struct merged_shard *summary, const
 
 /* Adds a shard's counts for an entry. The shard's rate is used only if the merge's own file of
  * known findings lacks the entry. */
-static void add_entry(struct known_entry *entry, const char *value) {
-    const char *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
+static void add_entry(struct known_entry *entry, struct json_object *value) {
+    struct json_object *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
     uint64_t seed;
     entry->count += number_member(value, "runs");
     entry->unrated += number_member(value, "unrated_runs");
-    for (const char *at = json_first_element(seeds); json_number(at, &seed);
-         at = json_next_element(at))
+    for (size_t i = 0; json_number(json_element(seeds, i), &seed); i++)
         known_keep_seed(entry, seed);
     if (rate == NULL || entry->line != 0 || entry->rate.seeds > 0) return;
-    const char *adversary = json_member(rate, "with_adversary");
     struct known_rate read = {number_member(rate, "runs"), number_member(rate, "seeds"),
-                              json_member_string(rate, "options"),
-                              adversary != NULL && json_is_true(adversary)};
+                              json_member_copy(rate, "options"),
+                              json_is_true(json_member(rate, "with_adversary"))};
     if (read.options != NULL && read.seeds > 0 && read.runs <= read.seeds) entry->rate = read;
     else free(read.options);
 }
 
 /* Returns false for a malformed member. A shard that ran without --known has none. */
-static bool add_known(struct merge *m, const char *line) {
-    const char *entries = json_member(line, "known_entries");
-    for (const char *at = entries != NULL ? json_first_name(entries) : NULL; at != NULL;
-         at = json_next_name(json_value(at))) {
-        char *pattern = json_string(at), *reason = json_member_string(json_value(at), "reason");
+static bool add_known(struct merge *m, struct json_object *record) {
+    struct json_object *entries = json_member(record, "known_entries");
+    for (struct lh_entry *at = json_members(entries); at != NULL; at = at->next) {
+        const char *reason = json_member_text(lh_entry_v(at), "reason");
         struct known_entry *entry =
-            pattern != NULL && reason != NULL ? known_add(m->input->known, pattern, reason) : NULL;
-        free(pattern);
-        free(reason);
+            reason != NULL ? known_add(m->input->known, lh_entry_k(at), reason) : NULL;
         if (entry == NULL) return false;
-        add_entry(entry, json_value(at));
+        add_entry(entry, lh_entry_v(at));
     }
-    m->result.known += number_member(line, "known");
+    m->result.known += number_member(record, "known");
     return true;
 }
 
-static void add_undecided(struct campaign_result *r, const char *line) {
-    const char *first = json_member(line, "first_undecided");
-    uint64_t count = number_member(line, "undecided");
-    char *reason = count > 0 && first != NULL ? json_member_string(first, "reason") : NULL;
+static void add_undecided(struct campaign_result *r, struct json_object *record) {
+    struct json_object *first = json_member(record, "first_undecided");
+    uint64_t count = number_member(record, "undecided");
+    const char *reason = count > 0 ? json_member_text(first, "reason") : NULL;
     if (reason != NULL && (r->undecided == 0 || number_member(first, "seed") < r->undecided_seed)) {
         r->undecided_seed = number_member(first, "seed");
         snprintf(r->undecided_reason, sizeof r->undecided_reason, "%s", reason);
     }
     r->undecided += count;
-    free(reason);
 }
 
 static bool add_summary(struct merge *m, const struct merged_shard *summary) {
     struct campaign_result *r = &m->result;
-    const char *line = summary->line;
-    char *digest = json_member_string(line, "digest"), *ended = json_member_string(line, "ended");
-    bool is_whole = digest != NULL && ended != NULL && add_counts(line, &r->tally) &&
-                    add_known(m, line) &&
-                    recovery_times_add_json(&r->tally.recovery, json_member(line, "recovery"));
+    struct json_object *record = summary->record;
+    const char *digest = json_member_text(record, "digest"),
+               *ended = json_member_text(record, "ended");
+    bool is_whole = digest != NULL && ended != NULL && add_counts(record, &r->tally) &&
+                    add_known(m, record) &&
+                    recovery_times_add_json(&r->tally.recovery, json_member(record, "recovery"));
     if (is_whole) {
         r->tally.runs += summary->runs;
-        r->tally.steps += number_member(line, "steps");
-        r->tally.events += number_member(line, "events");
+        r->tally.steps += number_member(record, "steps");
+        r->tally.events += number_member(record, "events");
         r->tally.failures += summary->failures;
         r->tally.digest += strtoull(digest, NULL, 16);
         r->gaps += summary->gaps;
-        r->tally.lost_track += number_member(line, "lost_track");
-        r->tally.ignored_harm += number_member(line, "ignored_harm");
-        r->continued += number_member(line, "continued");
-        add_undecided(r, line);
-        add_cases(line, r);
-        r->kills += number_member(line, "killed");
-        uint64_t last = number_member(line, "seed_last");
+        r->tally.lost_track += number_member(record, "lost_track");
+        r->tally.ignored_harm += number_member(record, "ignored_harm");
+        r->continued += number_member(record, "continued");
+        add_undecided(r, record);
+        add_cases(record, r);
+        r->kills += number_member(record, "killed");
+        uint64_t last = number_member(record, "seed_last");
         if (summary->runs > 0 && last > r->seed_last) r->seed_last = last;
-        m->seconds += strtod(json_member(line, "seconds"), NULL);
-        if (json_member(line, "sequences") != NULL) m->campaign.has_sequences = true;
-        add_capabilities(m, line);
+        double seconds;
+        if (json_decimal(json_member(record, "seconds"), &seconds)) m->seconds += seconds;
+        if (json_member(record, "sequences") != NULL) m->campaign.has_sequences = true;
+        add_capabilities(m, record);
         check_end(m, summary, ended);
     }
-    free(digest);
-    free(ended);
     return is_whole || refuse(m, summary->file, other_version);
 }
 
-/* True if the line has that array, and the string is one of its elements. */
-static bool lists(const char *line, const char *array, const char *string) {
-    const char *list = json_member(line, array);
-    char quoted[VIOLATION_TEXT_SIZE];
-    size_t length = (size_t)snprintf(quoted, sizeof quoted, "\"%s\"", string);
-    return list != NULL && memmem(list, (size_t)(json_end(list) - list), quoted, length) != NULL;
+/* True if the record has that array, and the string is one of its elements. */
+static bool lists(struct json_object *record, const char *array, const char *string) {
+    struct json_object *list = json_member(record, array);
+    for (size_t i = 0; i < json_length(list); i++) {
+        const char *element = json_text(json_element(list, i));
+        if (element != NULL && strcmp(element, string) == 0) return true;
+    }
+    return false;
 }
 
-static void read_rules_off(struct rules_off *off, const char *line) {
-    off->has_messages = json_member(line, "decodes_messages") != NULL;
+static void read_rules_off(struct rules_off *off, struct json_object *record) {
+    off->has_messages = json_member(record, "decodes_messages") != NULL;
     for (int i = 0; i < MESSAGE_COUNT; i++) {
         const char *check = check_table[message_table[i].check].name;
         char signature[VIOLATION_TEXT_SIZE / 2];
         snprintf(signature, sizeof signature, "%s/%s", check, message_table[i].id);
         off->is_off[i] =
-            lists(line, "checks_off", check) || lists(line, "signatures_off", signature);
+            lists(record, "checks_off", check) || lists(record, "signatures_off", signature);
     }
 }
 
 /* Gives the node declarations with which the merged summary names the same faults as the shard's. A
  * shard has no list if its node can get no such fault, or if it is from a released version. */
-static void declare_faults(struct host_impl *host, const char *line) {
-    if (json_member(line, "faults_off") == NULL) {
+static void declare_faults(struct host_impl *host, struct json_object *record) {
+    if (json_member(record, "faults_off") == NULL) {
         host->requirements = HOST_NO_CRASHES;
         return;
     }
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++)
-        if (!lists(line, "faults_off", fault->field)) host->capabilities |= fault->capability;
+        if (!lists(record, "faults_off", fault->field)) host->capabilities |= fault->capability;
 }
 
 static bool begin_campaign(struct merge *m) {
-    const char *line = m->shards[0].line, *file = m->shards[0].file;
+    struct json_object *record = m->shards[0].record;
+    const char *file = m->shards[0].file;
     struct campaign *c = &m->campaign;
-    uint64_t shards = number_member(line, "shards");
+    uint64_t shards = number_member(record, "shards");
     *c = (struct campaign){
         .keep_going = true, .hang_seconds = CAMPAIGN_HANG_SECONDS, .known = m->input->known};
-    char *options = json_member_string(line, "options");
+    char *options = json_member_copy(record, "options");
     bool is_good = options != NULL && m->input->read_options(options, c);
     free(options);
-    m->input->known->options = json_member_string(line, "rate_options");
-    m->node_name = json_member_string(line, "node");
-    m->build = json_member_string(line, "build");
+    m->input->known->options = json_member_copy(record, "rate_options");
+    m->node_name = json_member_copy(record, "node");
+    m->build = json_member_copy(record, "build");
     m->node.name = m->node_name;
     uint64_t level;
-    if (json_number(json_member(line, "level"), &level) && level < LEVEL_NODE_H) {
+    if (json_number(json_member(record, "level"), &level) && level < LEVEL_NODE_H) {
         m->declarations.level = (uint32_t)level;
-        declare_faults(&m->declarations, line);
+        declare_faults(&m->declarations, record);
         m->node.host = &m->declarations;
         m->rules_off.level = (enum level)level;
-        read_rules_off(&m->rules_off, line);
+        read_rules_off(&m->rules_off, record);
         c->rules_off = &m->rules_off;
     }
-    scope_read(&m->result.scope, line);
+    scope_read(&m->result.scope, record);
     c->impl = &m->node;
     c->shards = (uint32_t)shards;
-    c->first = m->result.seed_last = number_member(line, "seed_first");
-    c->last = number_member(line, "seed_end");
+    c->first = m->result.seed_last = number_member(record, "seed_first");
+    c->last = number_member(record, "seed_end");
     if (c->enabled == 0) c->enabled = CHECK_ALL;
     is_good = is_good && m->node_name != NULL && m->build != NULL && c->first <= c->last &&
               shards >= 1 && shards <= UINT32_MAX;
@@ -539,7 +530,7 @@ bool merge_read(struct merge *m, const struct merge_input *input) {
 
 void merge_free(struct merge *m) {
     for (size_t i = 0; i < m->finding_count; i++) merged_finding_free(&m->findings[i]);
-    for (size_t i = 0; i < m->shard_count; i++) free(m->shards[i].line);
+    for (size_t i = 0; i < m->shard_count; i++) json_object_put(m->shards[i].record);
     free(m->findings);
     free(m->shards);
     free(m->node_name);

@@ -1,6 +1,7 @@
 /* merge_read.c - finds the records in a shard's output, among what its nodes print. */
 #include "merge_read.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <inttypes.h>
 #include <limits.h>
@@ -34,8 +35,8 @@ static char *find_file(char *path, const char *result) {
     return strdup(beside);
 }
 
-static bool read_kind(const char *line, struct finding *out) {
-    char *kind = json_member_string(line, "kind"), *check = json_member_string(line, "check");
+static bool read_kind(struct json_object *record, struct finding *out) {
+    const char *kind = json_member_text(record, "kind"), *check = json_member_text(record, "check");
     bool is_known = false;
     for (int i = 0; i <= FINDING_HUNG && kind != NULL && check != NULL && !is_known; i++) {
         out->kind = (enum finding_kind)i;
@@ -44,9 +45,7 @@ static bool read_kind(const char *line, struct finding *out) {
     struct violation *v = &out->result.violation;
     if (is_known) v->is_found = check_find(check, &v->check);
     is_known = is_known && strcmp(check, finding_name(out)) == 0;
-    free(kind);
-    free(check);
-    return is_known && json_number(json_member(line, "seed"), &out->seed);
+    return is_known && json_number(json_member(record, "seed"), &out->seed);
 }
 
 static size_t count_lines(const char *text) {
@@ -56,46 +55,50 @@ static size_t count_lines(const char *text) {
     return lines;
 }
 
-static void append_variant(struct merged_finding *f) {
-    char *variant = json_member_string(f->line, "variant"), *base = f->signature;
+static void append_variant(struct merged_finding *f, const char *variant) {
+    char *base = f->signature;
     if (variant == NULL) return;
     if (asprintf(&f->signature, "%s" VARIANT_SEPARATOR "%s", base, variant) < 0) exit_if_null(NULL);
     free(base);
-    free(variant);
 }
 
 /* Released versions wrote no signature, so the name of the finding stands in for it. A signature is
  * not safe in a file name, so the stem has its hash. */
-static void read_signature(struct merged_finding *f) {
+static void read_signature(struct merged_finding *f, struct json_object *record) {
     const char *name = finding_name(&f->finding);
     struct text stem = text_begin(f->stem, sizeof f->stem);
-    f->signature = json_member_string(f->line, "signature");
+    f->signature = json_member_copy(record, "signature");
     if (f->signature == NULL) f->signature = exit_if_null(strdup(name));
-    append_variant(f);
+    append_variant(f, json_member_text(record, "variant"));
     text_add(&stem, "%s", name);
     if (strcmp(f->signature, name) != 0)
         text_add(&stem, "-%016" PRIx64, (uint64_t)XXH3_64bits(f->signature, strlen(f->signature)));
 }
 
-static bool add_finding(struct merge *m, const char *file, const char *record) {
+/* A campaign can have very many findings, so their trees are not kept. */
+static bool add_finding(struct merge *m, const char *file, struct json_object *record,
+                        const char *text, size_t length) {
     struct merged_finding f = {0};
     if (!read_kind(record, &f.finding)) return false;
-    f.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
-    read_signature(&f);
+    while (isspace((unsigned char)text[length - 1])) length--;
+    f.line = exit_if_null(strndup(text, length));
+    read_signature(&f, record);
     f.finding.result.circumstances = circumstances_read(json_member(record, "circumstances"));
-    f.known_line = json_member_string(record, "known_line");
-    f.text = json_member_string(record, "text");
-    f.again = json_member_string(record, "again");
-    f.scenario = json_member_string(record, "scenario_text");
+    f.known_line = json_member_copy(record, "known_line");
+    f.build = json_member_copy(record, "build");
+    f.profile = json_member_copy(record, "profile");
+    f.text = json_member_copy(record, "text");
+    f.again = json_member_copy(record, "again");
+    f.scenario = json_member_copy(record, "scenario_text");
     f.scenario_lines = count_lines(f.scenario);
-    f.report = find_file(json_member_string(record, "report"), file);
-    f.saved_run = find_file(json_member_string(record, "artefact"), file);
+    f.report = find_file(json_member_copy(record, "report"), file);
+    f.saved_run = find_file(json_member_copy(record, "artefact"), file);
     m->findings = grow(m->findings, m->finding_count, sizeof f);
     m->findings[m->finding_count++] = f;
     return true;
 }
 
-static bool add_shard(struct merge *m, const char *file, const char *record) {
+static bool add_shard(struct merge *m, const char *file, struct json_object *record) {
     static const char *const required[] = {"build",  "options", "seed_first", "seed_end", "shards",
                                            "digest", "ended",   "seconds",    "sometimes"};
     struct merged_shard summary = {.file = file};
@@ -107,7 +110,7 @@ static bool add_shard(struct merge *m, const char *file, const char *record) {
         return false;
     json_number(json_member(record, "unfinished"),
                 &summary.gaps); /* Released versions have none. */
-    summary.line = exit_if_null(strndup(record, (size_t)(json_end(record) - record)));
+    summary.record = json_object_get(record);
     m->shards = grow(m->shards, m->shard_count, sizeof summary);
     m->shards[m->shard_count++] = summary;
     return true;
@@ -120,8 +123,8 @@ static const char *const kept_kinds[] = {
     "first-violation",  "fault",         "real-file",      "packet-bytes", "trial",
     "election-timeout", "saved-failure", "options",        "description"};
 
-static void add_notice(struct merge *m, const char *record, uint64_t code) {
-    char *kind = json_member_string(record, "kind"), *text = json_member_string(record, "text");
+static void add_notice(struct merge *m, struct json_object *record, uint64_t code) {
+    const char *kind = json_member_text(record, "kind"), *text = json_member_text(record, "text");
     json_number(json_member(record, "exit"), &code);
     if (code > EXIT_NONDETERMINISTIC) code = EXIT_VIOLATED;
     for (size_t i = 0; kind != NULL && text != NULL && i < sizeof kept_kinds / sizeof kept_kinds[0];
@@ -129,22 +132,21 @@ static void add_notice(struct merge *m, const char *record, uint64_t code) {
         if (strcmp(kind, kept_kinds[i]) == 0 &&
             (strcmp(kind, "fault") == 0 || !verdict_has_notice(&m->verdict, text)))
             verdict_add(&m->verdict, (enum exit_code)code, kept_kinds[i], "%s", text);
-    free(kind);
-    free(text);
 }
 
-/* REQUIRES: the record is a whole object. Objects of other types are ignored. */
-static bool add_record(struct merge *m, const char *file, const char *record) {
-    char *type = json_member_string(record, "type");
+/* The record was parsed from the text. Objects of other types are ignored. */
+static bool add_record(struct merge *m, const char *file, struct json_object *record,
+                       const char *text, size_t length) {
+    const char *type = json_member_text(record, "type");
     bool is_known = true;
-    if (type != NULL && strcmp(type, "finding") == 0) is_known = add_finding(m, file, record);
+    if (type != NULL && strcmp(type, "finding") == 0)
+        is_known = add_finding(m, file, record, text, length);
     if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
     if (type != NULL && strcmp(type, "warning") == 0) add_notice(m, record, EXIT_PASSED);
     if (type != NULL && strcmp(type, "error") == 0) add_notice(m, record, EXIT_UNREACHED);
     if (!is_known)
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "%s: the %s is from an incompatible version of raftsim", file, type);
-    free(type);
     return is_known;
 }
 
@@ -160,10 +162,14 @@ static bool read_line(struct merge *m, const char *file, unsigned long number, c
         if (at != line || *at != '{')
             at = memmem(at, (size_t)(line + length - at), marker, strlen(marker));
         if (at == NULL) break;
-        const char *end = json_end(at);
-        if (end != NULL && !add_record(m, file, at)) return false;
-        if (end == NULL && strncmp(at, marker, strlen(marker)) == 0) is_corrupt = true;
-        at = end != NULL ? end : at + 1;
+        size_t size;
+        struct json_object *record = json_parse(at, (size_t)(line + length - at), &size);
+        const bool is_whole = record != NULL;
+        const bool is_known = !is_whole || add_record(m, file, record, at, size);
+        json_object_put(record);
+        if (!is_known) return false;
+        if (!is_whole && strncmp(at, marker, strlen(marker)) == 0) is_corrupt = true;
+        at += is_whole ? size : 1;
     }
     if (is_corrupt) m->input->warn("%s:%lu: ignoring a truncated or malformed line", file, number);
     return true;

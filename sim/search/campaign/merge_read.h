@@ -7,6 +7,8 @@
 #include "node/catalog/nodes.h"
 #include "verdict.h"
 
+struct json_object;
+
 struct merge_input {
     char **files;
     size_t file_count;
@@ -24,14 +26,14 @@ struct merged_finding {
     char *signature;
     char stem[64]; /* Identifies the signature in file names and HTML ids. */
     char *line;    /* The whole JSON record. */
-    char *text, *again, *scenario, *known_line;
+    char *text, *again, *scenario, *known_line, *build, *profile;
     char *report, *saved_run; /* Paths that are valid in our working directory. */
     size_t scenario_lines;    /* SIZE_MAX: there is no scenario. */
 };
 
 struct merged_shard {
     const char *file;
-    char *line; /* The summary record. */
+    struct json_object *record; /* The summary, which is owned. */
     uint64_t shard, runs, failures, gaps;
 };
 

@@ -1,8 +1,6 @@
 /* recovery_times.c - a histogram of recovery times, and its JSON. */
 #include "recovery_times.h"
 
-#include <stdlib.h>
-
 #include "base/common/json_reader.h"
 
 /* ---- the histogram ---- */
@@ -88,25 +86,26 @@ void recovery_times_put(struct json_writer *w, const struct recovery_times *r) {
     json_close(w);
 }
 
-static bool read_time(const char *value, uint64_t *out) {
-    const double time = value != NULL && *value >= '0' && *value <= '9' ? strtod(value, NULL) : -1;
-    if (time < 0 || time > UINT32_MAX) return false;
+static bool read_time(struct json_object *value, uint64_t *out) {
+    double time;
+    if (!json_decimal(value, &time) || time > UINT32_MAX) return false;
     *out = (uint64_t)(time * (double)RECOVERY_UNITS + 0.5);
     return true;
 }
 
-bool recovery_times_add_json(struct recovery_times *sum, const char *member) {
+bool recovery_times_add_json(struct recovery_times *sum, struct json_object *member) {
     struct recovery_times r = {0};
-    if (member == NULL || *member == 'n') return true;
-    for (const char *pair = json_first_element(json_member(member, "distribution")); pair != NULL;
-         pair = json_next_element(pair)) {
-        const char *first = json_first_element(pair);
+    if (member == NULL) return true;
+    struct json_object *distribution = json_member(member, "distribution");
+    for (size_t i = 0; i < json_length(distribution); i++) {
+        struct json_object *pair = json_element(distribution, i);
         uint64_t time, runs;
-        if (!read_time(first, &time) || !json_number(json_next_element(first), &runs)) return false;
+        if (!read_time(json_element(pair, 0), &time) || !json_number(json_element(pair, 1), &runs))
+            return false;
         r.buckets[bucket_of(time)] += runs;
         r.runs += runs;
     }
-    const char *wait = json_member(member, "longest_wait");
+    struct json_object *wait = json_member(member, "longest_wait");
     if (wait != NULL &&
         !(read_time(wait, &r.longest_wait) &&
           json_number(json_member(member, "longest_wait_seed"), &r.longest_wait_seed)))

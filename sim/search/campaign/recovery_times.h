@@ -6,6 +6,8 @@
 #include "base/common/json_writer.h"
 #include "run/seed/run.h"
 
+struct json_object;
+
 /* Each doubling of the time has eight buckets, so the median is at most an eighth too low. */
 enum { RECOVERY_DOUBLING = 8, RECOVERY_BUCKETS = 160, RECOVERY_UNITS = 100 };
 
@@ -34,6 +36,6 @@ double recovery_times_median(const struct recovery_times *r);
 /* Writes the member "recovery". */
 void recovery_times_put(struct json_writer *w, const struct recovery_times *r);
 /* Adds what such a member holds; it may be NULL. Returns false if it is malformed. */
-bool recovery_times_add_json(struct recovery_times *sum, const char *member);
+bool recovery_times_add_json(struct recovery_times *sum, struct json_object *member);
 
 #endif

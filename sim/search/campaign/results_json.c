@@ -1,8 +1,6 @@
 /* results_json.c - writes the counts of a server's operations, and reads those of a shard. */
 #include "results_json.h"
 
-#include <stdlib.h>
-
 #include "base/common/json_reader.h"
 
 void results_put(struct json_writer *w, const struct result_counts *counts) {
@@ -22,28 +20,25 @@ void results_put(struct json_writer *w, const struct result_counts *counts) {
     json_close(w);
 }
 
-static void copy_string(const char *value, char *out, size_t size) {
-    char *string = json_string(value);
+static void copy_string(const char *string, char *out, size_t size) {
     struct text t = text_begin(out, size);
     if (string != NULL) text_add_printable(&t, string);
-    free(string);
 }
 
-void results_add_summary(struct result_counts *sum, const char *summary) {
-    for (const char *at = json_first_element(json_member(summary, "operations")); at != NULL;
-         at = json_next_element(at)) {
+void results_add_summary(struct result_counts *sum, struct json_object *summary) {
+    struct json_object *operations = json_member(summary, "operations");
+    for (size_t i = 0; i < json_length(operations); i++) {
+        struct json_object *at = json_element(operations, i), *errors = json_member(at, "errors");
         struct result_count r = {0};
-        const char *errors = json_member(at, "errors");
         if (!json_number(json_member(at, "succeeded"), &r.successes) ||
             !json_number(json_member(at, "failed"), &r.failures) || errors == NULL)
             continue;
-        copy_string(json_member(at, "name"), r.name, sizeof r.name);
+        copy_string(json_member_text(at, "name"), r.name, sizeof r.name);
         struct result_error *e = r.errors;
-        for (const char *name = json_first_name(errors);
-             name != NULL && e < r.errors + RESULT_ERRORS_MAX;
-             name = json_next_name(json_value(name)))
-            if (json_number(json_value(name), &e->count))
-                copy_string(name, e++->text, RESULT_ERROR_SIZE);
+        for (struct lh_entry *error = json_members(errors);
+             error != NULL && e < r.errors + RESULT_ERRORS_MAX; error = error->next)
+            if (json_number(lh_entry_v(error), &e->count))
+                copy_string(lh_entry_k(error), e++->text, RESULT_ERROR_SIZE);
         result_counts_add(sum, &r);
     }
 }

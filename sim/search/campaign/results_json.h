@@ -5,7 +5,9 @@
 #include "base/common/json_writer.h"
 #include "base/common/result_counts.h"
 
+struct json_object;
+
 void results_put(struct json_writer *w, const struct result_counts *counts);
-void results_add_summary(struct result_counts *sum, const char *summary);
+void results_add_summary(struct result_counts *sum, struct json_object *summary);
 
 #endif

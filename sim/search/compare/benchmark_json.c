@@ -45,7 +45,7 @@ void benchmark_pairs_put(struct json_writer *w,
 /* ---- reading ---- */
 
 /* The shards of earlier releases lack the last figures. */
-static bool read_figures(const char *object, struct benchmark_figures *out) {
+static bool read_figures(struct json_object *object, struct benchmark_figures *out) {
     if (object == NULL) return false;
     for (int i = 0; i < FIGURE_COUNT; i++)
         if (!json_number(json_member(object, figure_names[i]), &out->means[i]) &&
@@ -55,24 +55,24 @@ static bool read_figures(const char *object, struct benchmark_figures *out) {
            json_number(json_member(object, "unrecovered"), &out->unrecovered);
 }
 
-static bool read_pair(const char *object, struct benchmark_pair *out) {
-    char *worse = json_member_string(object, "worse");
+static bool read_pair(struct json_object *object, struct benchmark_pair *out) {
+    const char *worse = json_member_text(object, "worse");
     free(out->needs), free(out->crash), free(out->again);
-    *out = (struct benchmark_pair){.needs = json_member_string(object, "needs"),
-                                   .crash = json_member_string(object, "crash"),
+    *out = (struct benchmark_pair){.needs = json_member_copy(object, "needs"),
+                                   .crash = json_member_copy(object, "crash"),
                                    .is_worse = worse != NULL,
-                                   .again = json_member_string(object, "again")};
+                                   .again = json_member_copy(object, "again")};
     while (worse != NULL && out->figure < FIGURE_COUNT &&
            strcmp(worse, figure_names[out->figure]) != 0)
         out->figure++;
-    free(worse);
     return out->figure < FIGURE_COUNT && read_figures(json_member(object, "node"), &out->node) &&
            read_figures(json_member(object, "base"), &out->base);
 }
 
-bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT], const char *member) {
+bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT],
+                              struct json_object *member) {
     for (size_t i = 0; i < BENCHMARK_COUNT && member != NULL; i++) {
-        const char *object = json_member(member, benchmark_texts[i].name);
+        struct json_object *object = json_member(member, benchmark_texts[i].name);
         if (object != NULL && !read_pair(object, &pairs[i])) return false;
     }
     return true;

@@ -5,8 +5,11 @@
 #include "base/common/json_writer.h"
 #include "benchmark_pair.h"
 
+struct json_object;
+
 void benchmark_pairs_put(struct json_writer *w, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
 /* Adds what such a member holds; it may be NULL. Returns false if it is malformed. */
-bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT], const char *member);
+bool benchmark_pairs_add_json(struct benchmark_pair pairs[BENCHMARK_COUNT],
+                              struct json_object *member);
 
 #endif

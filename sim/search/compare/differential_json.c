@@ -66,7 +66,7 @@ void differential_put(struct json_writer *w, const struct differential *d) {
 /* ---- reading ---- */
 
 /* The limit keeps sums from overflowing, and the statistical test from taking long. */
-static bool add_number(const char *object, const char *name, uint64_t *sum) {
+static bool add_number(struct json_object *object, const char *name, uint64_t *sum) {
     uint64_t number;
     if (!json_number(json_member(object, name), &number) || number > INT32_MAX - *sum) return false;
     *sum += number;
@@ -74,24 +74,23 @@ static bool add_number(const char *object, const char *name, uint64_t *sum) {
 }
 
 /* The shards of earlier releases lack some counts. */
-static bool add_optional(const char *object, const char *name, uint64_t *sum) {
+static bool add_optional(struct json_object *object, const char *name, uint64_t *sum) {
     return json_member(object, name) == NULL || add_number(object, name, sum);
 }
 
-static enum base_answer read_answer(const char *element) {
-    char *name = json_member_string(element, "on_base");
+static enum base_answer read_answer(struct json_object *element) {
+    const char *name = json_member_text(element, "on_base");
     enum base_answer answer = ANSWER_NONE;
     for (enum base_answer i = ANSWER_FAILS; i < ANSWER_COUNT && name != NULL; i++)
         if (strcmp(name, answer_names[i]) == 0) answer = i;
-    free(name);
     return answer;
 }
 
 /* Returns NULL if the element names no signature or kind. */
-static struct compared *find_row(struct differential *d, const char *element) {
-    char *name = json_member_string(element, "signature"),
-         *kind = json_member_string(element, "kind"),
-         *variant = json_member_string(element, "variant");
+static struct compared *find_row(struct differential *d, struct json_object *element) {
+    const char *name = json_member_text(element, "signature"),
+               *kind = json_member_text(element, "kind"),
+               *variant = json_member_text(element, "variant");
     char signature[FINDING_SIGNATURE_MAX];
     struct text t = text_begin(signature, sizeof signature);
     struct compared *row = NULL;
@@ -102,7 +101,6 @@ static struct compared *find_row(struct differential *d, const char *element) {
         size_t index = differential_row(d, signature, i);
         row = &d->rows[index];
     }
-    free(name), free(kind), free(variant);
     return row;
 }
 
@@ -111,9 +109,9 @@ static int rank_of_example(const struct compared *row) {
     return 2 * (row->scenario != NULL) + (row->again != NULL);
 }
 
-static bool take_example(struct compared *row, const char *element, bool is_first) {
-    struct compared other = {.again = json_member_string(element, "again"),
-                             .scenario = json_member_string(element, "scenario")};
+static bool take_example(struct compared *row, struct json_object *element, bool is_first) {
+    struct compared other = {.again = json_member_copy(element, "again"),
+                             .scenario = json_member_copy(element, "scenario")};
     bool has_seed = json_number(json_member(element, "seed"), &other.seed);
     int gain = rank_of_example(&other) - rank_of_example(row);
     bool is_better = is_first || gain > 0 || (gain == 0 && other.seed < row->seed);
@@ -127,7 +125,7 @@ static bool take_example(struct compared *row, const char *element, bool is_firs
     return has_seed;
 }
 
-static bool add_counts(const char *object, struct seed_counts *sum) {
+static bool add_counts(struct json_object *object, struct seed_counts *sum) {
     return add_number(object, "both", &sum->both) &&
            add_number(object, "only_node", &sum->only_node) &&
            add_number(object, "only_base", &sum->only_base) &&
@@ -135,7 +133,7 @@ static bool add_counts(const char *object, struct seed_counts *sum) {
 }
 
 /* The member base_fails includes the variations. */
-static bool add_outcomes(const char *element, uint64_t sums[BASE_OUTCOME_COUNT]) {
+static bool add_outcomes(struct json_object *element, uint64_t sums[BASE_OUTCOME_COUNT]) {
     uint64_t fails = sums[BASE_FAILS] + sums[BASE_FAILS_VARIED];
     if (!add_number(element, "base_fails", &fails) ||
         !add_optional(element, "base_fails_varied", &sums[BASE_FAILS_VARIED]) ||
@@ -147,11 +145,11 @@ static bool add_outcomes(const char *element, uint64_t sums[BASE_OUTCOME_COUNT])
            add_number(element, "base_untested", &sums[BASE_UNTESTED]);
 }
 
-static bool add_row(struct differential *d, const char *element) {
+static bool add_row(struct differential *d, struct json_object *element) {
     size_t before = d->count;
     struct compared *row = find_row(d, element);
     if (row == NULL || !take_example(row, element, d->count > before)) return false;
-    const char *defaults = json_member(element, "default_options");
+    struct json_object *defaults = json_member(element, "default_options");
     return add_counts(element, &row->all) &&
            (defaults == NULL || add_counts(defaults, &row->defaults)) &&
            add_outcomes(element, row->outcomes) &&
@@ -160,13 +158,14 @@ static bool add_row(struct differential *d, const char *element) {
            add_number(element, "runs", &row->runs);
 }
 
-bool differential_add_json(struct differential *d, const char *member) {
-    const char *rows = json_member(member, "signatures");
-    if (d->base == NULL) d->base = json_member_string(member, "node");
-    if (d->build == NULL) d->build = json_member_string(member, "build");
-    if (d->base == NULL || d->build == NULL || rows == NULL || rows[0] != '[') return false;
-    for (const char *at = json_first_element(rows); at != NULL; at = json_next_element(at))
-        if (!add_row(d, at)) return false;
+bool differential_add_json(struct differential *d, struct json_object *member) {
+    struct json_object *rows = json_member(member, "signatures");
+    if (d->base == NULL) d->base = json_member_copy(member, "node");
+    if (d->build == NULL) d->build = json_member_copy(member, "build");
+    if (d->base == NULL || d->build == NULL || !json_object_is_type(rows, json_type_array))
+        return false;
+    for (size_t i = 0; i < json_length(rows); i++)
+        if (!add_row(d, json_element(rows, i))) return false;
     return recovery_times_add_json(&d->base_recovery, json_member(member, "recovery")) &&
            benchmark_pairs_add_json(d->benchmarks, json_member(member, "benchmarks")) &&
            add_number(member, "runs", &d->base_runs) &&

@@ -10,7 +10,7 @@
 static bool add_shards(struct differential *d, struct merge *m) {
     for (const struct merged_shard *s = m->shards; s < m->shards + m->shard_count; s++) {
         if (s > m->shards && s[-1].shard == s->shard) continue;
-        if (differential_add_json(d, json_member(s->line, "base"))) continue;
+        if (differential_add_json(d, json_member(s->record, "base"))) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: the member \"base\" is malformed",
                     s->file);
         return false;

@@ -8,6 +8,7 @@
 #include "app/output/report/report_formats.h"
 #include "app/output/report/report_gallery.h"
 #include "app/triage/run_file.h"
+#include "base/common/json_reader.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
@@ -53,7 +54,7 @@ static bool has_scenarios(const struct options *o) {
 static enum exit_code report_campaign(const struct options *o) {
     static const char gallery[] = "all-scenarios.html";
     struct store_error error;
-    char *record = campaign_record_load(o->file, &error);
+    struct json_object *record = campaign_record_load(o->file, &error);
     if (record == NULL) {
         output_remark("%s", error.text);
         return EXIT_USAGE;
@@ -67,7 +68,7 @@ static enum exit_code report_campaign(const struct options *o) {
                                        .gallery =
                                            has_gallery && code == EXIT_PASSED ? gallery : NULL};
     const bool is_saved = campaign_page_save(&page, &error) || output_fail("%s", error.text);
-    free(record);
+    json_object_put(record);
     if (is_saved) printf("%s/%s\n", page.site, page.name);
     return is_saved ? code : EXIT_INTERNAL;
 }

@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "app/output/finding_advice.h"
@@ -14,30 +13,31 @@
 #include "reports/page.h"
 #include "reports/page_template.h"
 
-static void write_text(FILE *out, const char *before, const char *value, const char *after) {
-    char *text = json_string(value);
+static void write_text(FILE *out, const char *before, struct json_object *value,
+                       const char *after) {
+    const char *text = json_text(value);
     if (text != NULL && text[0] != 0) {
         fputs(before, out);
         page_add_html(out, text);
         fputs(after, out);
     }
-    free(text);
 }
 
 /* A report within the site is preferred, so that the site can be published alone. */
-static bool find_report(const struct campaign_page *page, const char *row, char link[PATH_MAX]) {
+static bool find_report(const struct campaign_page *page, struct json_object *row,
+                        char link[PATH_MAX]) {
     const char *const places[] = {page->site, page->directory};
-    char *report = json_member_string(row, "report"), path[PATH_MAX];
+    const char *report = json_member_text(row, "report");
+    char path[PATH_MAX];
     bool is_found = false;
     for (size_t i = 0; report != NULL && !is_found && i < sizeof places / sizeof places[0]; i++) {
         snprintf(path, sizeof path, "%s/%s", places[i], report);
         is_found = path_from(page->site, path, link, PATH_MAX);
     }
-    free(report);
     return is_found;
 }
 
-static void write_count(FILE *out, const char *row, uint64_t runs) {
+static void write_count(FILE *out, struct json_object *row, uint64_t runs) {
     uint64_t seeds = 0;
     json_number(json_member(row, "seeds"), &seeds);
     fprintf(out, "<div class=\"count\"><b>%" PRIu64 "</b> seed%s", seeds, seeds == 1 ? "" : "s");
@@ -50,7 +50,7 @@ static void write_count(FILE *out, const char *row, uint64_t runs) {
     fputs("</div>\n", out);
 }
 
-static void write_example(FILE *out, const struct campaign_page *page, const char *row) {
+static void write_example(FILE *out, const struct campaign_page *page, struct json_object *row) {
     char link[PATH_MAX];
     write_text(out, "<h3>", json_member(row, "signature"), "</h3>\n");
     write_text(out, "<p>", json_member(row, "message"), "</p>\n");
@@ -69,12 +69,13 @@ static void write_example(FILE *out, const struct campaign_page *page, const cha
 }
 
 static void write_signatures(FILE *out, const struct campaign_page *page) {
-    const char *row = json_first_element(json_member(page->record, "signatures"));
+    struct json_object *rows = json_member(page->record, "signatures");
     uint64_t runs = 0;
     json_number(json_member(page->record, "runs"), &runs);
     fputs("<section id=\"findings\"><h2>Findings</h2>\n", out);
-    if (row == NULL) fputs("<p>No seed has a finding.</p>\n", out);
-    for (; row != NULL; row = json_next_element(row)) {
+    if (json_length(rows) == 0) fputs("<p>No seed has a finding.</p>\n", out);
+    for (size_t i = 0; i < json_length(rows); i++) {
+        struct json_object *row = json_element(rows, i);
         fputs("<article", out);
         write_text(out, " data-status=\"", json_member(row, "status"), "\"");
         fputc('>', out);
@@ -88,11 +89,12 @@ static void write_signatures(FILE *out, const struct campaign_page *page) {
     fputs("</section>\n", out);
 }
 
-static void write_faults(FILE *out, const char *record) {
-    const char *row = json_first_element(json_member(record, "faults"));
-    if (row == NULL) return;
+static void write_faults(FILE *out, struct json_object *record) {
+    struct json_object *rows = json_member(record, "faults");
+    if (json_length(rows) == 0) return;
     fputs("<section id=\"faults\"><h2>Faults exercised</h2>\n<dl>", out);
-    for (; row != NULL; row = json_next_element(row)) {
+    for (size_t i = 0; i < json_length(rows); i++) {
+        struct json_object *row = json_element(rows, i);
         uint64_t count = 0;
         json_number(json_member(row, "count"), &count);
         fputs("<div>", out);
@@ -103,7 +105,7 @@ static void write_faults(FILE *out, const char *record) {
 }
 
 static void write_page(FILE *out, const struct campaign_page *page) {
-    const char *record = page->record, *verdict = json_member(record, "verdict");
+    struct json_object *record = page->record, *verdict = json_member(record, "verdict");
     const bool has_failed = json_is_true(json_member(record, "has_failed"));
     struct recovery_times recovery = {0};
     const char *rest = page_write_until(out, campaign_template, "@title@");

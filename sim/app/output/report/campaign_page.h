@@ -4,9 +4,11 @@
 
 #include "base/common/store.h"
 
+struct json_object;
+
 struct campaign_page {
-    const char *directory;   /* It has the record of the campaign. */
-    const char *record;      /* From campaign_record_load(). */
+    const char *directory;      /* It has the record of the campaign. */
+    struct json_object *record; /* From campaign_record_load(). */
     const char *site, *name; /* The directory of the page, which is created, and its file name. */
     const char *gallery;     /* The name of the site's index of scenarios, or NULL. */
 };

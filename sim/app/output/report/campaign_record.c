@@ -195,16 +195,19 @@ bool campaign_record_exists(const char *directory) {
     return stat(path_of(directory, path), &status) == 0 && S_ISREG(status.st_mode);
 }
 
-char *campaign_record_load(const char *directory, struct store_error *error) {
+struct json_object *campaign_record_load(const char *directory, struct store_error *error) {
     char path[PATH_MAX], *text = NULL;
     size_t capacity = 0;
     FILE *in = fopen(path_of(directory, path), "r");
     snprintf(error->text, sizeof error->text, "cannot read %.200s: %s", path,
              in == NULL ? strerror(errno) : "it is truncated or malformed");
     if (in == NULL) return NULL;
-    const bool is_read = getdelim(&text, &capacity, 0, in) > 0;
+    const ssize_t size = getdelim(&text, &capacity, 0, in);
     fclose(in);
-    if (is_read && json_end(text) != NULL && json_member(text, "verdict") != NULL) return text;
+    size_t end;
+    struct json_object *record = size > 0 ? json_parse(text, (size_t)size, &end) : NULL;
     free(text);
+    if (json_object_object_get_ex(record, "verdict", NULL)) return record;
+    json_object_put(record);
     return NULL;
 }

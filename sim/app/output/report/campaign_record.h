@@ -8,13 +8,15 @@
 #include "base/common/store.h"
 #include "search/campaign/verdict.h"
 
+struct json_object;
+
 /* `summary` is NULL for a merge in which no shard has finished. The directory must exist. */
 bool campaign_record_save(const char *directory, const struct summary *summary,
                           const struct finding_groups *groups, const struct verdict *verdict,
                           struct store_error *error);
 
 bool campaign_record_exists(const char *directory);
-/* Returns the object, which the caller frees, or NULL if it is unreadable or malformed. */
-char *campaign_record_load(const char *directory, struct store_error *error);
+/* Returns a tree for json_object_put(), or NULL if the record is unreadable or malformed. */
+struct json_object *campaign_record_load(const char *directory, struct store_error *error);
 
 #endif

@@ -93,9 +93,26 @@ Test(json_writer, the_reader_reads_any_string_back) {
         for (int second = 1; second < 256; second++) {
             const char string[] = {(char)first, (char)second, 0};
             const char *json = encode(string, false);
-            char *back = json_end(json) == json + strlen(json) ? json_string(json) : NULL;
+            char line[64];
+            size_t length = (size_t)snprintf(line, sizeof line, "{\"a\":%s}", json), end;
+            struct json_object *tree = json_parse(line, length, &end);
+            const char *back = end == length ? json_member_text(tree, "a") : NULL;
             if (back == NULL || ((first | second) < 0x80 && strcmp(back, string) != 0))
                 cr_assert_fail("bytes %02x %02x: %s", first, second, json);
-            free(back);
+            json_object_put(tree);
         }
+}
+
+Test(json_writer, kept_bytes_are_read_back_unchanged) {
+    char every[256] = {0}, line[512];
+    for (int i = 1; i < 256; i++) every[i - 1] = (char)i;
+    struct text t = text_begin(line, sizeof line);
+    struct json_writer w = {.text = &t, .keeps_bytes = true};
+    json_begin_object(&w, NULL);
+    json_put_string(&w, "name", every);
+    json_close(&w);
+    size_t end;
+    struct json_object *tree = json_parse(line, t.length, &end);
+    cr_assert_str_eq(json_member_text(tree, "name"), every);
+    json_object_put(tree);
 }

@@ -1,7 +1,6 @@
 /* scope.c - compares the needs of coverage points and of kinds of run with a request. */
 #include "scope.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include "base/common/json_reader.h"
@@ -78,20 +77,18 @@ void scope_put(struct json_writer *w, const struct campaign_scope *scope) {
 }
 
 /* Releases up to 0.10.0 wrote neither field. */
-void scope_read(struct campaign_scope *scope, const char *summary) {
-    for (const char *at = json_first_element(json_member(summary, "points_off")); at != NULL;
-         at = json_next_element(at)) {
-        char *name = json_string(at);
+void scope_read(struct campaign_scope *scope, struct json_object *summary) {
+    struct json_object *points = json_member(summary, "points_off");
+    for (size_t at = 0; at < json_length(points); at++) {
+        const char *name = json_text(json_element(points, at));
         for (enum coverage_point i = 0; name != NULL && i < COVERAGE_POINT_COUNT; i++)
             scope->is_point_off[i] |= strcmp(name, coverage_point_name(i)) == 0;
-        free(name);
     }
-    const char *kinds = json_member(summary, "kinds_off");
-    for (enum profile i = 0; kinds != NULL && i < PROFILE_COUNT; i++) {
-        const char *kind = json_member(kinds, profile_table[i].name);
+    struct json_object *kinds = json_member(summary, "kinds_off");
+    for (enum profile i = 0; i < PROFILE_COUNT; i++) {
+        struct json_object *kind = json_member(kinds, profile_table[i].name);
         if (kind == NULL) continue;
-        char *needs = json_member_string(kind, "needs");
-        turn_off(&scope->kinds[i], needs, json_is_true(json_member(kind, "by_options")));
-        free(needs);
+        turn_off(&scope->kinds[i], json_member_text(kind, "needs"),
+                 json_is_true(json_member(kind, "by_options")));
     }
 }

@@ -6,6 +6,8 @@
 #include "base/common/json_writer.h"
 #include "run/plan/profile.h"
 
+struct json_object;
+
 /* All zeros: nothing is known to be off. */
 struct campaign_scope {
     bool is_point_off[COVERAGE_POINT_COUNT];
@@ -20,6 +22,6 @@ void scope_fill(struct campaign_scope *scope, const struct profile_request *requ
 
 /* These write and read the fields of a summary. */
 void scope_put(struct json_writer *w, const struct campaign_scope *scope);
-void scope_read(struct campaign_scope *scope, const char *summary);
+void scope_read(struct campaign_scope *scope, struct json_object *summary);
 
 #endif
