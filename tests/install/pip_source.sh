@@ -30,7 +30,6 @@ for source in . git+file:///opt/raftsim; do
     (cd mine && rm -r raftsim && python3 -c 'import test_node; test_node.test_simulation()')
     rm -r mine
     pip uninstall --quiet --yes raftsim
-    rm -r ~/.cache/raftsim/wheel
 done
 SCRIPT
 echo passed

@@ -11,8 +11,6 @@ mkdir bin checkout
 for tool in awk cat chmod cut dirname env find grep head mkdir mktemp mv rm sed sort tail tr; do ln -s "$(command -v $tool)" bin/; done
 
 mock() { printf '#!/bin/sh\n%s\n' "$2" >"bin/$1" && chmod +x "bin/$1"; }
-# compiler VERSION - preprocesses as if that version of xxHash were installed.
-compiler() { mock cc "[ \"\$1\" = --version ] || sed 's/^XXH_VERSION.*/$1/'"; }
 dev() { command_exits "$1" env -u CC PATH="$work/bin" checkout/dev "$2"; }
 
 mock id 'echo 1000'
@@ -20,25 +18,23 @@ mock meson 'echo 1.10.0'
 mock ninja 'echo 1.11.1.git.kitware'
 mock patch :
 mock pkg-config 'echo 1.3'
-compiler '0 . 8'
+mock cc :
 dev 0 build
 lacks err dependencies
 
 # Without apt, each problem is named.
 mock meson 'echo 0.61.2'
-mock pkg-config 'exit 1'
-compiler '0 . 7'
+mock pkg-config '[ "$2" = libxxhash ] && echo 0.7'
 dev 2 build
 prints "meson: version 0.61.2 found, but 1.0.1 or later is required" "xxHash: version 0.7 found" "zlib: not found"
 matches err '^  Debian: +apt-get install libjson-c-dev libxxhash-dev meson zlib1g-dev$'
-matches err '^  Fedora: +dnf install json-c-devel meson xxhash-devel zlib-devel$'
 matches err '^  conda-forge: conda install -c conda-forge json-c meson xxhash zlib$'
 dev 2 test
 matches err 'conda-forge: .*# no known package for: Criterion$'
 
 # Without root and sudo, apt is not called.
 mock meson 'echo 1.0.1'
-compiler '0 . 8'
+mock pkg-config '[ "$2" = libxxhash ] && echo 0.8.1'
 mock apt-get "echo \"\$*\" >>'$work/apt.log'; [ \$1 = update ] || echo 'echo 1.3' >'$work/bin/pkg-config'"
 dev 2 build
 prints "apt-get install libjson-c-dev zlib1g-dev"
@@ -46,7 +42,7 @@ prints "apt-get install libjson-c-dev zlib1g-dev"
 
 mock sudo 'exit 1'
 dev 2 build
-prints "the installation failed" "dnf install json-c-devel zlib-devel"
+prints "the installation failed" "conda install -c conda-forge json-c zlib"
 
 # The announcement comes before sudo can ask for a password.
 mock sudo 'echo password >&2; exec "$@"'

@@ -1,74 +1,41 @@
 #!/bin/sh
-# source_install.sh RAFTSIM - a build shows its progress only on a terminal, and pip and pipx compile only once. Nothing is compiled.
+# source_install.sh RAFTSIM - pip's backend packs an installed prefix as a wheel, and equal files give an equal wheel. Nothing is compiled.
 # suite: all
-# shellcheck source=tests/lib.sh disable=SC2016
+# shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
-require python3 ninja script
-export PYTHONPATH="$root/tools/release" PYTHONDONTWRITEBYTECODE=1 XDG_CACHE_HOME="$work/cache" TERM=xterm
-
-# ---- progress ----
-
-# The second command of this build fails, once the progress is on the screen.
-mkdir program
-cat >program/build.ninja <<'END'
-rule run
-  command = $script
-build first: run
-  script = printf 'a warning\n'
-build second: run first
-  script = until grep -q '1 of 2 steps' ../background.out; do sleep 0.05; done; false
-END
-
-# on_terminal COMMAND - the command builds `program`, and its standard output goes to the file `log`.
-on_terminal() {
-    start timeout 60 script -qec "$1 >log" /dev/null
-    ends_with 1
-    matches out 'compiling: 1 of 2 steps, [0-9]+ s'
-    lacks log "$(printf '\033')"
-    lacks log ninja-status
-    has log 'a warning'
-    has log FAILED
-}
-on_terminal '"$PYTHONPATH/progress.py" compiling ninja -C program'
-# pip captures both outputs.
-on_terminal 'exec 2>>log; python3 -c "import staging; staging.run(\"ninja\", \"-C\", \"$PWD/program\", label=\"compiling\")"'
-
-command_exits 0 "$root/tools/release/progress.py" compiling ninja -C program first
-equal "$(cat out err)" 'a warning' 'the output without a terminal'
-
-# ---- the backend ----
+python=/usr/bin/python3
+$python -c 'import wheel' 2>/dev/null || skip 'python3-wheel is not installed'
 
 mkdir -p checkout/tools/setup
 (cd "$root" && cp --parents meson.build LICENSE tools/release/*.py "$work/checkout")
-echo 'missing_rows() { :; }; probe_fuzzer() { false; }; probe_wasm() { [ -n "${WASM:-}" ]; }' >checkout/tools/setup/dependencies.sh
-export PYTHONPATH="$work/checkout/tools/release"
+echo 'missing_rows() { :; }; probe_fuzzer() { false; }' >checkout/tools/setup/dependencies.sh
+export PYTHONPATH="$work/checkout/tools/release" PYTHONDONTWRITEBYTECODE=1
 
-# wheel OUTPUT - builds a wheel. In place of the compilation, the backend prints "compiled".
+# wheel DIRECTORY - in place of the compilation, the backend installs the directory `prefix`.
 wheel() {
-    rm -rf wheels && mkdir wheels
-    command_exits 0 python3 -c 'import pip_backend
-pip_backend.install_program = lambda *arguments: print("compiled")
-pip_backend.build_wheel("wheels")'
-    equal "$(grep compiled out)" "$1" 'the output of the backend'
-    command_exits 0 python3 -m zipfile -e wheels/*.whl wheels
+    mkdir "$1"
+    command_exits 0 $python -c 'import pip_backend, shutil, sys
+pip_backend.install_program = lambda directory, options, prefix: shutil.copytree("prefix", prefix)
+print("returned", pip_backend.build_wheel(sys.argv[1]))' "$1"
+    has out "returned $(ls "$1")"
 }
-wheel compiled
-mkdir checkout/build checkout/.git && touch checkout/build/raftsim checkout/.git/index
-wheel ''
+mkdir -p prefix/bin prefix/share/raftsim/sdk/python/raftsim
+echo program >prefix/bin/raftsim && chmod +x prefix/bin/raftsim
+echo sdk >prefix/share/raftsim/sdk/python/raftsim/__init__.py
+wheel first
+touch -d 2001-01-01 prefix/bin/raftsim
+umask 077
+wheel second
+command_exits 0 cmp first/*.whl second/*.whl
+
+# Unpacking verifies the record.
+command_exits 0 $python -m wheel unpack first/*.whl --dest unpacked
+equal "$(cat unpacked/*/raftsim/__init__.py unpacked/*/*.data/scripts/raftsim | xargs)" 'sdk program' 'the contents'
+command_exits 0 $python -c 'import sys, zipfile
+print(*[entry.filename for entry in zipfile.ZipFile(sys.argv[1]).infolist() if entry.external_attr >> 16 & 0o111])' first/*.whl
+matches out '^[^ ]*/scripts/raftsim$'
 
 # pip compares the metadata with that of the wheel.
-command_exits 0 python3 -c 'import pip_backend; pip_backend.prepare_metadata_for_build_wheel(".")'
-command_exits 0 diff -r --exclude RECORD raftsim-*.dist-info wheels/raftsim-*.dist-info
-
-echo >checkout/tools/new.c
-wheel compiled
-export CFLAGS=-O1
-wheel compiled
-export WASM=installed
-wheel compiled
-equal "$(find cache -name '*.whl' | wc -l)" 1 'the number of cached wheels'
-
-# A cache that cannot be written is no error.
-rm -r cache && touch cache
-wheel compiled
+command_exits 0 $python -c 'import pip_backend; pip_backend.prepare_metadata_for_build_wheel(".")'
+command_exits 0 diff -r --exclude RECORD raftsim-*.dist-info unpacked/*/raftsim-*.dist-info
 finish

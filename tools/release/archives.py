@@ -1,18 +1,16 @@
 """Writes an installed prefix as a tarball and as a wheel. Equal files give equal archives."""
 
-import base64
-import csv
 import gzip
-import hashlib
 import io
 import stat
+import sys
 import tarfile
-import zipfile
+import tempfile
 from pathlib import Path
 
-from staging import ROOT, project_version
+from staging import ROOT, project_version, run
 
-TIME = 315532800  # The start of 1980, which is the earliest time in a zip file, and the default of zipfile.
+TIME = 315532800  # The start of 1980, which is the earliest time in a zip file.
 
 
 def files_below(directory: Path) -> list[Path]:
@@ -63,25 +61,13 @@ def wheel_contents(prefix: Path, name: str, tag: str) -> dict[str, tuple[bytes, 
     return contents
 
 
-def wheel_record(contents: dict[str, tuple[bytes, int]], own_name: str) -> bytes:
-    text = io.StringIO()
-    rows = csv.writer(text, lineterminator="\n")
-    for file, (data, _) in contents.items():
-        digest = base64.urlsafe_b64encode(hashlib.sha256(data).digest()).rstrip(b"=").decode()
-        rows.writerow([file, f"sha256={digest}", len(data)])
-    rows.writerow([own_name, "", ""])
-    return text.getvalue().encode()
-
-
 def write_wheel(prefix: Path, platform: str, directory: Path) -> Path:
     name, tag = f"raftsim-{project_version()}", wheel_tag(platform)
-    contents = wheel_contents(prefix, name, tag)
-    record = f"{name}.dist-info/RECORD"
-    contents[record] = wheel_record(contents, record), 0o644
-    output = directory / f"{name}-{tag}.whl"
-    with zipfile.ZipFile(output, "w") as archive:
-        for file, (data, mode) in contents.items():
-            entry = zipfile.ZipInfo(file)
-            entry.external_attr = (stat.S_IFREG | mode) << 16
-            archive.writestr(entry, data, zipfile.ZIP_DEFLATED)
-    return output
+    with tempfile.TemporaryDirectory() as work:
+        for file, (data, mode) in wheel_contents(prefix, name, tag).items():
+            path = Path(work, file)
+            path.parent.mkdir(parents=True, exist_ok=True)
+            path.write_bytes(data)
+            path.chmod(mode)
+        run(sys.executable, "-m", "wheel", "pack", work, "--dest-dir", directory.resolve(), SOURCE_DATE_EPOCH=str(TIME))
+    return directory / f"{name}-{tag}.whl"

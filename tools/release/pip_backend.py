@@ -1,15 +1,13 @@
 """The build backend (PEP 517) of `pip install .`: compiles raftsim for this system, and returns a wheel like that of a release."""
 
-import os
 import platform
 import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-import wheel_cache
 from archives import metadata_files, wheel_tag, write_wheel
-from staging import FLAGS, ROOT, install_fuzzer, install_program, project_version
+from staging import ROOT, install_fuzzer, install_program, project_version
 
 PLATFORM = f"linux_{platform.machine()}"
 
@@ -56,10 +54,4 @@ def build_wheel(wheel_directory: str, config_settings: object = None, metadata_d
         sys.exit(2)
     compiler = shell("${CC:-cc} --version").stdout
     clang = shell('probe_fuzzer clang && echo "$tool"').stdout.strip()
-    has_wasm = shell("probe_wasm clang").returncode == 0
-    key = wheel_cache.cache_key(ROOT, repr([PLATFORM, platform.libc_ver(), os.environ.get("CC"), compiler, FLAGS, clang, has_wasm]))
-    wheel = wheel_cache.restore(key, Path(wheel_directory))
-    if wheel is None:
-        wheel = compile_wheel(Path(wheel_directory), "Free Software Foundation" in compiler, clang)
-        wheel_cache.store(key, wheel)
-    return wheel.name
+    return compile_wheel(Path(wheel_directory), "Free Software Foundation" in compiler, clang).name

@@ -58,7 +58,7 @@ def release(architecture: str, work: Path, dist: Path) -> None:
     sysroot, prefix = work / "sysroot", work / "prefix"
     work.mkdir(parents=True, exist_ok=True)
     if not sysroot.exists():
-        run(ROOT / "tools/release/sysroot.sh", DEBIAN_ARCHITECTURES[architecture], sysroot, label="downloading the libraries")
+        run(ROOT / "tools/release/sysroot.sh", DEBIAN_ARCHITECTURES[architecture], sysroot)
         (work / "cross.ini").write_text(cross_file(architecture, sysroot), encoding="utf-8")
     shutil.rmtree(prefix, ignore_errors=True)
     cross = f"--cross-file={work}/cross.ini"

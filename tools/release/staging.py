@@ -5,10 +5,7 @@ import os
 import re
 import subprocess
 import sys
-from functools import cache
 from pathlib import Path
-
-from progress import ProgressLine, run_with_progress
 
 ROOT = Path(__file__).resolve().parents[2]
 # As in ./dev build, fixed addresses make the program faster, and assertions stay on.
@@ -21,39 +18,25 @@ def project_version() -> str:
     return versions[0]
 
 
-@cache
-def terminal() -> int | None:
-    """pip captures both outputs of a build, so only the controlling terminal reaches the user."""
-    try:
-        return os.open("/dev/tty", os.O_WRONLY)
-    except OSError:
-        return None
-
-
-def run(*command: str | Path, compiler: str = "", label: str = "") -> None:
-    """Shows the output of the command only if it fails. With a label, a terminal shows the progress."""
-    environment = os.environ | ({"CC": compiler} if compiler else {})
-    output = bytearray()
-    status = run_with_progress(command, ProgressLine(terminal() if label else None, label), output.extend, environment, ROOT)
+def run(*command: str | Path, **variables: str) -> None:
+    """Runs the command with these additions to the environment. Its output shows the progress, and pip hides it unless a step fails."""
+    status = subprocess.run(command, cwd=ROOT, env=os.environ | variables, check=False).returncode
     if status != 0:
-        sys.exit(f"{output.decode(errors='replace')}{' '.join(map(str, command))}: exit status {status}")
+        sys.exit(f"{' '.join(map(str, command))}: exit status {status}")
 
 
 def build(directory: Path, options: list[str], tags: list[str], prefix: Path, compiler: str = "") -> None:
-    """Builds and installs the files with these install tags. A directory that is already configured keeps its options.
-
-    The progress line calls the build by the name of its directory.
-    """
+    """Builds and installs the files with these install tags. A directory that is already configured keeps its options."""
     if not (directory / "build.ninja").exists():
         run("meson", "setup", directory, "--prefix=/", "--libdir=lib", "--includedir=include", "-Dpkgconfig.relocatable=true",
-            "-Dtests=false", *FLAGS, *options, compiler=compiler, label=f"configuring raftsim's {directory.name}")
+            "-Dtests=false", *FLAGS, *options, **({"CC": compiler} if compiler else {}))
     # If files were added, ninja configures again.
     subprocess.run([ROOT / "tools/meson/glob.sh", directory], capture_output=True, check=False)
     run("ninja", "-C", directory, "build.ninja")
     plan = json.loads((directory / "meson-info/intro-install_plan.json").read_text(encoding="utf-8"))
     targets = [os.path.relpath(path, directory) for path, target in plan["targets"].items() if target["tag"] in tags]
-    run("ninja", "-C", directory, *targets, label=f"compiling raftsim's {directory.name}")
-    run("meson", "install", "-C", directory, "--no-rebuild", "--destdir", prefix, "--tags", ",".join(tags))
+    run("ninja", "-C", directory, *targets)
+    run("meson", "install", "-C", directory, "--no-rebuild", "--quiet", "--destdir", prefix, "--tags", ",".join(tags))
 
 
 def install_program(directory: Path, options: list[str], prefix: Path) -> None:

@@ -13,11 +13,7 @@ probe_python() { python3 -c "import $1" || /usr/bin/python3 -c "import $1"; }
 probe_file() { [ -e "$1" ]; }
 probe_deb() { dpkg-query --show --showformat '${Status}' "$1" | grep -q ' installed$'; }
 
-preprocess() { ${CC:-cc} -std=c17 ${CPPFLAGS:-} ${CFLAGS:-} -E -P -x c -; }
-probe_header() { echo "#include <$1>" | preprocess >/dev/null; }
-probe_xxhash() {
-    probe_header "$1" && printf '#include <%s>\nXXH_VERSION_MAJOR.XXH_VERSION_MINOR\n' "$1" | preprocess | tail -n 1 | tr -d ' '
-}
+probe_header() { echo "#include <$1>" | ${CC:-cc} -std=c17 ${CPPFLAGS:-} ${CFLAGS:-} -E -x c - >/dev/null; }
 
 # Each version of LLVM's tools formats and warns differently, so the project uses one that Debian 12 and 13 both have.
 llvm=19
@@ -62,12 +58,12 @@ all_rows() {
             /*) probe=file:$need ;;
             *) probe=command:$need ;;
             esac
-            echo "$package long,lint,$group $probe - $package - -"
+            echo "$package long,lint,$group $probe - $package -"
         done <"$needs"
     done
     for package in build-essential $(sed -n '/^Build-Depends:/,/^[A-Z]/p' debian/control |
         sed -e 's/^Build-Depends://' -e '/^[A-Z]/d' -e 's/([^)]*)//g' -e 's/,/ /g' -e 's/debhelper-compat/debhelper/'); do
-        echo "$package package deb:$package - $package - -"
+        echo "$package package deb:$package - $package -"
     done
 }
 
@@ -80,9 +76,9 @@ llvm_packages() {
     case $2 in llvm:* | *-$llvm) echo - ;; *) echo "$1" | sed "s/-$llvm//g" ;; esac
 }
 
-# missing_rows GROUP... - prints "DEBIAN FEDORA CONDA NAME PROBLEM" for each dependency that is missing or too old.
+# missing_rows GROUP... - prints "DEBIAN CONDA NAME PROBLEM" for each dependency that is missing or too old.
 missing_rows() {
-    all_rows | while read -r name groups probe minimum debian fedora conda; do
+    all_rows | while read -r name groups probe minimum debian conda; do
         is_wanted=false
         for group; do
             case ,$groups, in *,"$group",*) is_wanted=true ;; esac
@@ -90,11 +86,11 @@ missing_rows() {
         $is_wanted || continue
         if ! found=$("probe_${probe%%:*}" "${probe#*:}" 2>/dev/null </dev/null); then
             case $debian in *-$llvm*) debian=$(llvm_packages "$debian" "$probe") ;; esac
-            echo "$debian $fedora $conda $name not found"
+            echo "$debian $conda $name not found"
         elif [ "$minimum" != - ]; then
             version=$(echo "$found" | grep -oE '[0-9]+(\.[0-9]+)+' | head -n 1)
             printf '%s\n' "$minimum" "$version" | sort -C -V ||
-                echo "$debian $fedora $conda $name version ${version:-unknown} found, but $minimum or later is required"
+                echo "$debian $conda $name version ${version:-unknown} found, but $minimum or later is required"
         fi
     done
 }
@@ -105,7 +101,7 @@ packages() { echo "$missing" | awk -v column="$1" '$column != "-" { print $colum
 # advise SYSTEM COLUMN COMMAND - prints the command that installs `missing` on that system.
 advise() {
     names=$(packages "$2")
-    others=$(echo "$missing" | awk -v column="$2" '$column == "-" { printf " %s", $4 }')
+    others=$(echo "$missing" | awk -v column="$2" '$column == "-" { printf " %s", $3 }')
     printf '  %-12s %s\n' "$1:" "${names:+$3$names}${names:+${others:+  }}${others:+# no known package for:$others}" >&2
 }
 
@@ -120,7 +116,7 @@ apt_install() {
 # pinned NAME VERSION CLIENT ROWS - if a row that matches ROWS is in `missing`, sets `toolchain` to the directory of that release.
 # The program CLIENT installs it the first time.
 pinned() {
-    echo "$missing" | cut -d ' ' -f 4 | grep -qxE "$4" || return 1
+    echo "$missing" | cut -d ' ' -f 3 | grep -qxE "$4" || return 1
     toolchain=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/toolchains/$1-$2
     if [ ! -d "$toolchain" ]; then
         $may_download && command -v "$3" >/dev/null || return 1
@@ -162,10 +158,9 @@ require() {
 # report_missing - names the dependencies in `missing` and their packages, and exits with status 2.
 report_missing() {
     say "dev: missing dependencies:"
-    echo "$missing" | awk '{ $1 = $2 = $3 = ""; $4 = $4 ":"; sub(/^ +/, "  "); print }' >&2
-    say "Install them with one of these commands (apt-get and dnf need root):"
+    echo "$missing" | awk '{ $1 = $2 = ""; $3 = $3 ":"; sub(/^ +/, "  "); print }' >&2
+    say "Install them with one of these commands (apt-get needs root):"
     advise Debian 1 "apt-get install"
-    advise Fedora 2 "dnf install"
-    advise conda-forge 3 "conda install -c conda-forge"
+    advise conda-forge 2 "conda install -c conda-forge"
     exit 2
 }
