@@ -43,6 +43,14 @@ expect 2 "no/such.scn: No such file" replay no/such.scn
 mkdir empty
 expect 2 "empty: this directory contains no scenario (*.scn)" replay empty
 
+# A file that several arguments reach runs once.
+ln -s tree link
+for again in tree/b ./tree tree// link "$work/tree/b/good.scn"; do
+    expect_json 0 'summary.files == 2' replay tree "$again"
+    expect_json 0 'summary.files == 2' replay "$again" tree
+done
+expect_json 2 'summary.unreadable == 2' replay absent.scn absent.scn missing.scn
+
 # A scenario that needs a capability which the node does not declare is skipped.
 mkdir optional
 printf 'mode manual\nset pre-vote on\ntimeout n1\nexpect role n1 pre-candidate\n' >optional/pre-vote.scn

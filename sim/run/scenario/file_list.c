@@ -1,12 +1,15 @@
 /* file_list.c - recognises scenario files, and searches directories for them. */
 #include "file_list.h"
 
-#include <dirent.h>
 #include <errno.h>
+#include <fts.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 
+#include "base/common/shortage.h"
 #include "base/os/os_error.h"
 
 bool path_is_scenario(const char *path) {
@@ -23,70 +26,76 @@ void path_beside(const char *path, const char *suffix, char *out, size_t size) {
     snprintf(out, size, "%.*s%s", (int)length, path, suffix);
 }
 
-/* A file that is named twice, directly and through its directory, is listed once. */
-static bool add_path(struct file_list *list, const char *path) {
+struct listing {
+    struct file_list *list;
+    struct identity {
+        dev_t device;
+        ino_t inode; /* 0: the file does not exist, so only its name identifies it. */
+    } *identities;   /* Of each path. */
+};
+
+/* A file that is reached twice, under any names, is listed once. */
+static void add_path(struct listing *l, const char *path) {
+    static const char purpose[] = "list the scenarios";
+    struct file_list *list = l->list;
+    struct stat status;
+    struct identity own = {0};
+    if (stat(path, &status) == 0) own = (struct identity){status.st_dev, status.st_ino};
     for (size_t i = 0; i < list->count; i++)
-        if (strcmp(list->paths[i], path) == 0) return true;
-    char **grown = (char **)reallocarray((void *)list->paths, list->count + 1, sizeof *grown);
-    char *copy = strdup(path);
-    if (grown != NULL) list->paths = grown;
-    if (grown == NULL || copy == NULL) {
-        free(copy);
-        return os_fail("%s", path);
-    }
-    list->paths[list->count++] = copy;
-    return true;
+        if (l->identities[i].inode == own.inode && l->identities[i].device == own.device &&
+            (own.inode != 0 || strcmp(list->paths[i], path) == 0))
+            return;
+    const size_t count = ++list->count, size = strlen(path) + 1;
+    l->identities = shortage_realloc(l->identities, count * sizeof own, purpose);
+    list->paths = (char **)shortage_realloc((void *)list->paths, count * sizeof path, purpose);
+    l->identities[count - 1] = own;
+    list->paths[count - 1] = memcpy(shortage_realloc(NULL, size, purpose), path, size);
 }
 
-static int is_visible(const struct dirent *entry) { return entry->d_name[0] != '.'; }
-
-static int compare_names(const struct dirent **a, const struct dirent **b) {
-    return strcmp((*a)->d_name, (*b)->d_name);
+static int compare_names(const FTSENT **a, const FTSENT **b) {
+    return strcmp((*a)->fts_name, (*b)->fts_name);
 }
 
-static bool add_directory(struct file_list *list, const char *directory);
+/* What cannot be read is listed too, so that loading it reports the error. Links to directories are
+ * not followed, because they could form a cycle. */
+static bool is_listed(const FTSENT *entry) {
+    if (entry->fts_info == FTS_DNR || entry->fts_info == FTS_NS || entry->fts_info == FTS_ERR)
+        return true;
+    return path_has_suffix(entry->fts_name, ".scn") && !path_is_directory(entry->fts_path);
+}
 
-static bool add_entry(struct file_list *list, const char *directory, const char *name) {
-    char path[4096];
-    size_t length = strlen(directory);
+static bool add_directory(struct listing *l, const char *directory) {
+    char root[PATH_MAX];
+    size_t length = strlen(directory), found = 0;
     while (length > 1 && directory[length - 1] == '/') length--;
-    int size = snprintf(path, sizeof path, "%.*s/%s", (int)length, directory, name);
-    if (size >= (int)sizeof path) {
-        errno = ENAMETOOLONG;
-        return os_fail("%s", directory);
+    snprintf(root, sizeof root, "%.*s", (int)length, directory);
+    FTS *walk =
+        fts_open((char *[]){root, NULL}, FTS_PHYSICAL | FTS_COMFOLLOW | FTS_NOCHDIR, compare_names);
+    if (walk == NULL) return os_fail("%s", directory);
+    for (FTSENT *entry; (errno = 0, entry = fts_read(walk)) != NULL;) {
+        if (entry->fts_level > 0 && entry->fts_name[0] == '.') {
+            fts_set(walk, entry, FTS_SKIP);
+        } else if (is_listed(entry)) {
+            add_path(l, entry->fts_path);
+            found++;
+        }
     }
-    if (path_is_directory(path)) /* A link could form a cycle. */
-        return path_is_link(path) || add_directory(list, path);
-    return !path_has_suffix(name, ".scn") || add_path(list, path);
-}
-
-static bool add_directory(struct file_list *list, const char *directory) {
-    struct dirent **entries;
-    int count = scandir(directory, &entries, is_visible, compare_names);
-    if (count < 0) return add_path(list, directory); /* Loading it reports the error. */
-    bool is_good = true;
-    for (int i = 0; i < count; i++) {
-        is_good = is_good && add_entry(list, directory, entries[i]->d_name);
-        free(entries[i]);
-    }
-    free((void *)entries);
-    return is_good;
-}
-
-static bool add_name(struct file_list *list, const char *name) {
-    size_t before = list->count;
-    if (!path_is_directory(name)) return add_path(list, name);
-    return add_directory(list, name) && (list->count > before || add_path(list, name));
+    const bool is_whole = errno == 0 || os_fail("%s", directory);
+    fts_close(walk);
+    if (found == 0) add_path(l, directory);
+    return is_whole;
 }
 
 bool file_list_make(struct file_list *list, char **names, size_t count) {
+    struct listing l = {.list = list};
+    bool is_whole = true;
     *list = (struct file_list){0};
-    for (size_t i = 0; i < count; i++) {
-        if (add_name(list, names[i])) continue;
-        file_list_free(list);
-        return false;
-    }
-    return true;
+    for (size_t i = 0; i < count && is_whole; i++)
+        if (path_is_directory(names[i])) is_whole = add_directory(&l, names[i]);
+        else add_path(&l, names[i]);
+    free(l.identities);
+    if (!is_whole) file_list_free(list);
+    return is_whole;
 }
 
 void file_list_free(struct file_list *list) {
