@@ -43,6 +43,9 @@ rmdir nightly && mv kept nightly
 resumes_at 51
 has err "restarting at seed 51"
 
+printf '\357\273\27771\r\n' >nightly
+resumes_at 71
+
 echo "12 monkeys" >nightly
 refused "expected one line with a seed number"
 equal "$(cat nightly)" "12 monkeys" "a file that raftsim did not write"

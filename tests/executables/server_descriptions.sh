@@ -68,9 +68,10 @@ expect 0 "line 1: '# mine' is part of the value of 'server'" replay wait.scn --n
 describe "./probe wait a#b ' # c'"
 exits 0 replay wait.scn --node test.server
 lacks err 'a comment'
-: >empty.server && cp probe binary.server && mkdir directory.server
+: >empty.server && head -c 100 probe >binary.server && head -c 65537 /dev/zero | tr '\0' '#' >large.server && mkdir directory.server
 rejects "it lacks the line 'server = ...'" run --node empty.server
-rejects 'at most 64 KiB of text' run --node binary.server
+rejects 'line 1 is not text in UTF-8' run --node binary.server
+rejects 'larger than 64 KiB' run --node large.server
 rejects 'Is a directory' run --node directory.server
 rejects 'No such file' run --node absent.server
 

@@ -20,7 +20,8 @@ with_line_ends '\r' >mac.scn
 with_line_ends '\r\r\n' >twice.scn
 with_line_ends '\t \n' >blanks.scn
 save '\t\ttimeout\tn1\t\nsettle\nexpect\t leader  n1' tabs-and-no-end.scn
-save 'title "Caf\351"\nheal\n' latin-1.scn
+# A kept test may have copied such bytes from a node's message.
+save 'title "Caf\351"\nnode raft\nheal\nexpect no violation\n' stored.scn
 for file in UPPER.SCN plain.txt plain; do cp plain.scn $file; done
 for file in *.scn UPPER.SCN plain.txt plain; do expect 0 "pass  $file: " replay "$file"; done
 expect_json 0 'summary.files == 10' replay .
@@ -38,9 +39,13 @@ start cp plain pipe.scn
 expect 0 "pass  pipe.scn: " replay pipe.scn
 ends_with 0
 
-for encoding in UTF-16 UTF-16LE UTF-16BE UTF-32; do
-    iconv -f UTF-8 -t $encoding plain >wide.scn
-    expect 2 "wide.scn: the file is text in UTF-16; save it as UTF-8" replay wide.scn
+# Any other file gets the same message, whatever its kind.
+for encoding in ISO-8859-1 UTF-16 UTF-16LE UTF-16BE UTF-32; do
+    iconv -f UTF-8 -t $encoding plain | tee other.scn >other.server
+    for command in 'replay other.scn' 'fmt other.scn' 'run --node other.server' 'run --continue other.scn' 'merge other.scn'; do
+        # shellcheck disable=SC2086 # The command has several words.
+        expect 2 "line 1 is not text in UTF-8; save the file in that encoding" $command
+    done
 done
 
 # wrong FORMAT MESSAGE
@@ -48,16 +53,14 @@ wrong() {
     save "$1" wrong.txt
     expect 2 "wrong.txt:$2" replay wrong.txt
 }
-wrong 'timeout\302\240n1\n' "1:8: a non-ASCII space"
-wrong 'timeout\240n1\n' "1:8: a non-ASCII space"
-wrong 'heal\342\200\213\n' "1:5: a non-ASCII space"
-wrong 'propose n1 \342\200\234x=1\342\200\235\n' '1:12: a typographic quotation mark; expected "'
-wrong 'propose n1 \223x=1\224\n' '1:12: a typographic quotation mark; expected "'
-wrong 'cut n1 \342\200\223 n2\n' "1:8: a typographic dash; expected - or --"
-wrong 'deliver n1 \342\206\222 n2\n' "1:12: a typographic arrow; expected ->"
-wrong 'cluster 3\342\200\2467\n' "1:10: a typographic ellipsis; expected .."
-wrong 'heal\nheal\000\n' "2:5: a control character"
-wrong '\000\000\000\000' "1:1: a control character"
+wrong 'timeout\302\240n1\n' "1:8: the character U+00A0 is not valid here"
+wrong 'heal\342\200\213\n' "1:5: the character U+200B"
+wrong 'propose n1 \342\200\234x=1\342\200\235\n' '1:12: the character U+201C'
+wrong 'cut n1 \342\200\223 n2\n' "1:8: the character U+2013"
+wrong 'cluster 3\342\200\2467\n' "1:10: the character U+2026"
+wrong 'heal\r\npropose n1 \223x=1\224\n' ' line 2 is not text in UTF-8'
+wrong 'heal\nheal\000\nexpect no violation\n' " line 2 is not text in UTF-8"
+wrong 'heal\nheal\001\n' "2:5: a control character"
 wrong 'mode manual\rheal\rtimout n1\r' "3:1: 'timout'"
 prints "did you mean 'timeout'?"
 : >empty.scn

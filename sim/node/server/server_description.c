@@ -8,10 +8,11 @@
 
 #include "base/common/parse.h"
 #include "base/common/spelling.h"
+#include "base/common/text_file.h"
 #include "base/os/warning.h"
 #include "key_value/history/kv_operation.h"
 
-#define BLANKS " \t\r"
+#define BLANKS " \t"
 
 bool server_description_is_trusted;
 
@@ -91,13 +92,6 @@ const struct description_entry *description_command(const struct server_descript
 
 /* ---- the syntax ---- */
 
-static char *trim(char *text) {
-    text += strspn(text, BLANKS);
-    for (size_t end = strlen(text); end > 0 && strchr(BLANKS, text[end - 1]) != NULL;)
-        text[--end] = 0;
-    return text;
-}
-
 static bool is_number(const char *text, uint64_t least, uint64_t most, uint64_t *out) {
     const char *rest = parse_number(text, most, out);
     return rest != NULL && *rest == 0 && *out >= least;
@@ -111,11 +105,14 @@ static bool is_section(const char *name) {
 }
 
 /* An indented line continues a value, and is moved to its end. */
-static bool split_entries(struct server_description *d, char *rest, struct text *problem) {
+static bool split_entries(struct server_description *d, size_t size, struct text *problem) {
     const char *section = "";
     char *value = NULL;
-    for (uint32_t number = 1; rest != NULL; number++) {
-        char *whole = strsep(&rest, "\n"), *line = trim(whole);
+    for (struct text_lines l = text_lines_begin(d->text, size); text_lines_next(&l);) {
+        const uint32_t number = l.number;
+        char *whole = d->text + (l.line - d->text);
+        whole[l.length] = 0;
+        char *line = text_trim(whole);
         const size_t length = strlen(line);
         if (length == 0 || line[0] == '#') continue;
         if (line != whole && value != NULL) {
@@ -129,13 +126,13 @@ static bool split_entries(struct server_description *d, char *rest, struct text 
                     problem, number,
                     "expected [options], [files], [templates], [join] or a node such as [n1]");
         } else {
-            const char *key = trim(strsep(&line, "="));
+            const char *key = text_trim(strsep(&line, "="));
             if (line == NULL) return description_fail(problem, number, "expected KEY = VALUE");
             if (find_in(d, section, key) != NULL)
                 return description_fail(problem, number, "'%.60s' is given twice", key);
             if (d->entry_count == DESCRIPTION_ENTRIES_MAX)
                 return description_fail(problem, number, "there are too many entries");
-            value = trim(line);
+            value = text_trim(line);
             d->entries[d->entry_count++] = (struct description_entry){section, key, value, number};
         }
     }
@@ -361,16 +358,14 @@ static bool check_replacement(const struct server_description *d, struct text *p
 
 static bool read_text(const char *path, struct server_description *out, struct text *problem) {
     char real[PATH_MAX];
-    FILE *file = realpath(path, real) != NULL ? fopen(path, "re") : NULL;
-    if (file == NULL) return description_fail(problem, 0, "cannot read it: %s", strerror(errno));
-    const size_t size = fread(out->text, 1, sizeof out->text, file);
-    const int error = ferror(file) ? errno : 0;
-    fclose(file);
-    if (error != 0) return description_fail(problem, 0, "cannot read it: %s", strerror(error));
-    if (size > DESCRIPTION_SIZE_MAX || strlen(out->text) != size)
-        return description_fail(problem, 0, "a description is at most 64 KiB of text in UTF-8");
+    size_t size;
+    if (realpath(path, real) == NULL) return description_fail(problem, 0, "%s", strerror(errno));
+    char *text = text_file_read(path, DESCRIPTION_SIZE_MAX, &size, problem);
+    if (text == NULL) return false;
+    memcpy(out->text, text, size + 1);
+    free(text);
     stpcpy(out->directory, dirname(real));
-    return split_entries(out, out->text + text_byte_order_mark(out->text, size), problem);
+    return split_entries(out, size, problem);
 }
 
 bool description_read(const char *path, struct server_description *out, struct text *problem) {

@@ -5,54 +5,19 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/text_file.h"
 #include "base/os/warning.h"
 #include "scenario_parse.h"
 #include "setup.h"
-
-/* The content of the file, to be freed; NULL: errno says why. */
-static char *read_file(const char *path, size_t *size) {
-    FILE *file = fopen(path, "rb");
-    char *content = NULL;
-    size_t capacity = 0;
-    *size = 0;
-    if (file == NULL) return NULL;
-    do {
-        if (*size == capacity) {
-            capacity = capacity == 0 ? 65536 : capacity * 2;
-            char *grown = capacity <= SCENARIO_FILE_MAX ? realloc(content, capacity) : NULL;
-            if (grown == NULL) {
-                errno = EFBIG;
-                break;
-            }
-            content = grown;
-        }
-        errno = 0;
-        *size += fread(content + *size, 1, capacity - *size, file);
-    } while (!feof(file) && !ferror(file));
-    int why = errno;
-    fclose(file);
-    errno = why;
-    if (why == 0) return content;
-    free(content);
-    return NULL;
-}
-
-/* The line of that number, without its end. */
-static const char *find_line(const char *text, size_t size, uint32_t line, size_t *length) {
-    const char *end = text + size, *next = text + text_byte_order_mark(text, size);
-    do {
-        text = next;
-        *length = scenario_line_length(text, end, &next);
-    } while (--line > 0 && next < end);
-    return text;
-}
 
 /* A part of a long line is shown around the column. */
 static void show_error(const char *path, const char *text, size_t size,
                        const struct scenario_error *e, FILE *out) {
     enum { WIDTH = 100 };
-    size_t length;
-    const char *line = find_line(text, size, e->line, &length);
+    struct text_lines l = text_lines_begin(text, size);
+    while (l.number < e->line && text_lines_next(&l)) continue;
+    const char *line = l.line;
+    size_t length = l.length;
     size_t column = e->column - 1, from = column > WIDTH ? column - WIDTH / 2 : 0;
     fprintf(out, "%s:%u:%u: %s\n", path, e->line, e->column, e->text);
     if (from > length) from = length;
@@ -91,10 +56,7 @@ static const char *problem_of(const char *text, size_t size) {
     if (size >= strlen(html) && memcmp(text, html, strlen(html)) == 0)
         return "this is an HTML report; expected the scenario (.scn) or the saved run (.run) "
                "beside it";
-    bool is_marked =
-        size > 1 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
-    bool is_wide = size > 1 && (text[0] == 0) != (text[1] == 0);
-    return is_marked || is_wide ? "the file is text in UTF-16; save it as UTF-8" : NULL;
+    return NULL;
 }
 
 static void warn_of_masks(const char *path, const struct scenario *s) {
@@ -115,19 +77,27 @@ static void warn_of_masks(const char *path, const struct scenario *s) {
     }
 }
 
+/* A fuzz input, the scenario of a finding and a kept test may hold any bytes of a node's message, of a
+ * user's title or of a fuzzer. So reproducers open whatever their texts contain. */
 bool scenario_load_text(const char *path, struct scenario *out, char **text, size_t *size,
                         FILE *errors) {
     struct scenario_errors found;
-    *text = read_file(path, size);
-    const char *problem = *text == NULL ? strerror(errno) : problem_of(*text, *size);
+    char cause[200];
+    struct text t = text_begin(cause, sizeof cause);
+    *text = text_file_read_bytes(path, SCENARIO_FILE_MAX, size, &t);
+    const char *problem = *text == NULL ? cause : problem_of(*text, *size);
     if (*text == NULL && errno == EISDIR) problem = "this directory contains no scenario (*.scn)";
-    if (*text == NULL && errno == EFBIG) problem = "the file is larger than 64 MiB";
-    if (problem != NULL) fprintf(errors, "raftsim: %s: %s\n", path, problem);
-    if (problem == NULL && scenario_parse(*text, *size, out, &found)) {
+    const bool is_parsed = problem == NULL && scenario_parse(*text, *size, out, &found);
+    if (problem == NULL && !(is_parsed && scenario_is_reproducer(out)) &&
+        !text_file_is_utf8(*text, *size, &t))
+        problem = cause;
+    if (is_parsed && problem == NULL) {
         warn_of_masks(path, out);
         return true;
     }
-    if (problem == NULL) show_errors(path, *text, *size, &found, errors);
+    if (is_parsed) scenario_free(out);
+    if (problem != NULL) fprintf(errors, "raftsim: %s: %s\n", path, problem);
+    else show_errors(path, *text, *size, &found, errors);
     free(*text);
     return false;
 }
@@ -142,7 +112,9 @@ bool scenario_load(const char *path, struct scenario *out, FILE *errors) {
 
 bool scenario_file_is(const char *path, const char *text, size_t size) {
     size_t own_size;
-    char *own = read_file(path, &own_size);
+    char cause[1];
+    struct text unused = text_begin(cause, sizeof cause);
+    char *own = text_file_read_bytes(path, size, &own_size, &unused);
     bool is_same = own != NULL && own_size == size && memcmp(own, text, size) == 0;
     free(own);
     return is_same;

@@ -12,6 +12,7 @@
 
 #include "base/common/hash.h"
 #include "base/common/json_reader.h"
+#include "base/common/text_file.h"
 #include "circumstances_json.h"
 
 /* Makes room for one more item. The capacity is a power of two. */
@@ -175,18 +176,25 @@ static bool read_line(struct merge *m, const char *file, unsigned long number, c
     return true;
 }
 
+/* The file is no plain text, because nodes may print any bytes. So its encoding is blamed only if
+ * it has no record at all. */
 bool merge_read_file(struct merge *m, const char *file) {
-    size_t before = m->shard_count, size = 0;
-    char *line = NULL;
+    size_t before = m->shard_count, findings_before = m->finding_count, size = 0;
+    char *line = NULL, cause[200];
+    struct text encoding = text_begin(cause, sizeof cause);
     bool is_good = true;
     FILE *in = fopen(file, "r");
     for (unsigned long number = 1; in != NULL && is_good; number++) {
         ssize_t length = getline(&line, &size, in);
         if (length < 0) break;
+        if (number == 1) text_file_is_utf8(line, (size_t)length, &encoding);
         is_good = read_line(m, file, number, line, (size_t)length);
     }
     if (is_good && (in == NULL || !feof(in)))
         verdict_add(&m->verdict, EXIT_USAGE, "input", "%s: %s", file, strerror(errno));
+    else if (is_good && m->shard_count == before && m->finding_count == findings_before &&
+             encoding.length > 0)
+        m->input->warn("%s: no summary: %s", file, cause);
     else if (is_good && m->shard_count == before)
         m->input->warn("%s: no summary: the shard has not finished, or ran with --quiet or without "
                        "--format json",

@@ -5,6 +5,7 @@
 #include <fcntl.h>
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
@@ -12,7 +13,7 @@
 
 #include "base/common/parse.h"
 #include "base/common/store.h"
-#include "base/common/text.h"
+#include "base/common/text_file.h"
 
 static const uint64_t seed_max = UINT64_MAX / 2;
 
@@ -53,14 +54,18 @@ static void release_lock(struct resume_file *f) {
 
 /* If the file does not exist yet, `next` is unchanged. */
 static bool read_next_seed(struct resume_file *f, const char *path, uint64_t *next) {
-    char text[32] = "";
-    FILE *in = fopen(path, "r");
-    if (in == NULL) return errno == ENOENT || fail(f, path, strerror(errno));
-    size_t length = fread(text, 1, sizeof text - 1, in);
-    fclose(in);
-    const char *end = parse_number(text, seed_max, next);
-    if (end != NULL && strcmp(end, "\n") == 0 && length == strlen(text)) return true;
-    return fail(f, path, "expected one line with a seed number");
+    enum { FILE_MAX = 1024 };
+    char cause[200];
+    struct text problem = text_begin(cause, sizeof cause);
+    size_t size;
+    char *text = text_file_read(path, FILE_MAX, &size, &problem);
+    if (text == NULL) return errno == ENOENT || fail(f, path, cause);
+    struct text_lines l = text_lines_begin(text, size);
+    const bool is_seed = text_lines_next(&l) &&
+                         parse_number(l.line, seed_max, next) == l.line + l.length &&
+                         !text_lines_next(&l);
+    free(text);
+    return is_seed || fail(f, path, "expected one line with a seed number");
 }
 
 void resume_at(struct campaign *c, uint64_t first) {

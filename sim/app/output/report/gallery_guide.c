@@ -1,25 +1,33 @@
 /* gallery_guide.c - reads gallery.txt. */
 #include "gallery_guide.h"
 
+#include <errno.h>
 #include <limits.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/text_file.h"
+#include "base/os/warning.h"
+
 void gallery_guide_read(struct gallery_guide *g, const char *directory) {
-    char path[PATH_MAX];
-    size_t capacity = 0;
+    enum { GUIDE_MAX = 1 << 20 };
+    char path[PATH_MAX], cause[200];
+    struct text problem = text_begin(cause, sizeof cause);
+    size_t size;
     *g = (struct gallery_guide){0};
     snprintf(path, sizeof path, "%s/gallery.txt", directory);
-    FILE *in = fopen(path, "r");
-    if (in == NULL) return;
-    ssize_t length = getdelim(&g->text, &capacity, 0, in);
-    fclose(in);
-    if (length <= 0) return;
-    g->size = (size_t)length;
-    for (size_t i = 0; i < g->size; i++)
-        if (g->text[i] == '\n') g->text[i] = 0;
+    g->text = text_file_read(path, GUIDE_MAX, &size, &problem);
+    if (g->text == NULL) {
+        if (errno != ENOENT && errno != ENOTDIR) warning_print("input", "%s: %s", path, cause);
+        return;
+    }
+    for (struct text_lines l = text_lines_begin(g->text, size); text_lines_next(&l);) {
+        memmove(g->text + g->size, l.line, l.length);
+        g->size += l.length;
+        g->text[g->size++] = 0;
+    }
 }
 
 void gallery_guide_free(struct gallery_guide *g) {

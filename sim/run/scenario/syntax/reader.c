@@ -147,32 +147,6 @@ void reader_add_meant(const struct reader *r, struct text *out) {
         text_add_bytes(out, r->meant.words[best].text, r->meant.words[best].length);
 }
 
-/* What word processors and web pages put in place of the characters of the language, in UTF-8 and
- * as Windows stores them in one byte. NULL: the text goes on with something else. */
-static const char *name_lookalike(const char *at) {
-    static const struct {
-        const char *what;
-        const char *const forms[18];
-    } lookalikes[] = {
-        {"a non-ASCII space; expected a plain space",
-         {"\u00a0", "\u2002", "\u2003", "\u2007", "\u2009", "\u200b", "\u202f", "\u3000", "\ufeff",
-          "\xa0"}},
-        {"a typographic quotation mark; expected \"",
-         {"\u201c", "\u201d", "\u201e", "\u201f", "\u00ab", "\u00bb", "\u2018", "\u2019", "\u201a",
-          "\u2033", "\uff02", "\x93", "\x94", "\x84", "\x91", "\x92", "\xab", "\xbb"}},
-        {"a typographic dash; expected - or --",
-         {"\u2010", "\u2011", "\u2012", "\u2013", "\u2014", "\u2212", "\x96", "\x97"}},
-        {"a typographic arrow; expected ->", {"\u2192", "\u21d2", "\u27f6"}},
-        {"a typographic ellipsis; expected ..", {"\u2026", "\x85"}},
-    };
-    enum { COUNT = sizeof lookalikes / sizeof lookalikes[0] };
-    for (size_t i = 0; i < COUNT; i++)
-        for (size_t j = 0; j < 18 && lookalikes[i].forms[j] != NULL; j++)
-            if (strncmp(at, lookalikes[i].forms[j], strlen(lookalikes[i].forms[j])) == 0)
-                return lookalikes[i].what;
-    return NULL;
-}
-
 static void add_expected(const struct reader_words *list, struct text *out) {
     enum { SHOWN_MAX = 8 };
     if (list->count > SHOWN_MAX) {
@@ -190,12 +164,14 @@ uint32_t reader_explain(const struct reader *r, const char *meant, struct text *
         text_add(out, "%s", r->complaint);
         return (uint32_t)(r->complaint_at - r->line) + 1;
     }
-    const char *lookalike = name_lookalike(r->furthest);
-    if (lookalike != NULL) {
-        text_add(out, "%s", lookalike);
-        return (uint32_t)(r->furthest - r->line) + 1;
-    }
     size_t length = reader_word_length(r->furthest);
+    /* Such a character may be invisible, or look like the expected one. */
+    for (const char *at = r->furthest; at < r->furthest + length; at++) {
+        if ((unsigned char)*at < 0x80) continue;
+        text_add(out, "the character U+%04X is not valid here; statements are written in ASCII",
+                 text_code_point(at));
+        return (uint32_t)(at - r->line) + 1;
+    }
     bool is_end = *r->furthest == 0 || *r->furthest == '#';
     if (is_end) text_add(out, "the statement is incomplete");
     else text_add(out, "'%.*s' is not valid here", (int)(length < 40 ? length : 40), r->furthest);
