@@ -88,8 +88,5 @@ expect 0 "reproduced the expected violation" replay "$released/3a06f157/P03.scn"
 
 # The inputs of this corpus are plans, and scenarios with edits. A plan of another build is undecided if it passes.
 exits 0 replay "$released"/3a06f157/corpus/actions/* --expect pass
-for file in "$released"/3a06f157/corpus/choices/*; do
-    "$raftsim" replay "$file" >out 2>err
-    case $? in 0 | 3) prints "no violation" ;; *) fail "$file does not open: $(cat err)" ;; esac
-done
+for file in "$released"/3a06f157/corpus/choices/*; do expect 3 "replayed as 'held'" replay "$file"; done
 finish
