@@ -81,9 +81,20 @@ rust_ranges() {
 
 # ---- the command ----
 
+# check_old FILE PATTERN - stops unless that file of the report is missing or empty, or its first line matches the pattern.
+check_old() {
+    [ -e "$report/$1" ] || return 0
+    [ -f "$report/$1" ] && { [ ! -s "$report/$1" ] || head -n 1 "$report/$1" | LC_ALL=C grep -aqE "$2"; } ||
+        stop 2 "--out: cannot replace $report/$1: it is not part of a report of line coverage; delete it, or choose another directory"
+}
+
 [ -n "$adapter" ] || [ -f Cargo.toml ] || [ -f go.mod ] ||
     stop 2 "this directory has neither go.mod nor Cargo.toml; run the command in the project of a node, or name an adapter"
 mkdir -p "$report" 2>/dev/null || stop 2 "--out: cannot create $report"
+check_old unreached.txt '^.+\.[a-z]+(-[0-9]+-|:[0-9]+:)'
+check_old profile.txt '^mode: (set|count|atomic)$'
+check_old lcov.info '^SF:'
+check_old node.so "^$(printf '\177')ELF"
 rm -f "$report/unreached.txt" "$report/profile.txt" "$report/lcov.info"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
