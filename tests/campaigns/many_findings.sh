@@ -26,7 +26,7 @@ expect_json 1 'finding.report != null' run --machine ./store.so --nodes 9 --prof
 lacks err "memory"
 for file in raftsim-out/*.run; do
     expect 1 "violation" replay "$file" --last 1000
-    exits 0 report "$file" -o again.html
+    exits 0 report "$file" -o "${file##*/}.html"
     lacks err "memory"
 done
 finish

@@ -85,8 +85,8 @@ echo 9223372036854775807 >"$list"
 expect 0 "seed 9223372036854775807," "$@"
 cp hasty.so node.so
 echo damaged >"$list"
-exits 1 "$@" --seeds 7..18
-cmp -s "$list" saved || fail "a new failure does not replace a damaged list"
+expect 1 "cannot replace $list" "$@" --seeds 7..18
+equal "$(cat "$list")" damaged "a file that is no list"
 rm "$list" && mkfifo "$list"
 expect 1 "$list: not a regular file" "$@" --no-shrink
 prints "the next campaign cannot recheck this one"

@@ -16,11 +16,12 @@ checksum() {
 }
 
 # timed_checksum NAME NODE - the same for a scenario in which a deposed leader is asked for a key, among needless statements.
+# The last line of the file is raftsim's own checksum.
 timed_checksum() {
     echo 'run 1s;put leader k2 v2;loss 10%;run 1s;heal;crash leader;run 1s;restart all;run 1s;let old = leader;get follower k2;isolate old
 run 1s;put leader k1 v1;run 100ms;get old k1;run 100ms' | tr ';' '\n' >long.scn
     exits 0 shrink long.scn --node "$2" -j 1 -o short.scn
-    echo "$1 $(sed '1,/^$/d' short.scn | grep -cv '^\(#\|expect\|$\)') $(cksum <short.scn)"
+    echo "$1 $(sed '1,/^$/d' short.scn | grep -cv '^\(#\|expect\|$\)') $(sed '$d' short.scn | cksum)"
 }
 
 timed_checksums() {

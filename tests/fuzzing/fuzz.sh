@@ -60,12 +60,13 @@ echo words >old/README
 target fuzz_actions ':'
 expect 0 "linked 2 inputs of an older corpus into old/choices" fuzz --time 9s old
 equal "$(cd old/choices && echo *)" "any-order random" "the inputs"
-target fuzz_cluster "$pulse" ': >"$1/lost"'
+lost=0123456789abcdef0123456789abcdef01234567
+target fuzz_cluster "$pulse" ": >\"\$1/$lost\""
 expect 0 "6 inputs in old" fuzz --time 9s old
-[ ! -e old/choices/lost ] || fail "an empty input was kept"
+[ ! -e old/choices/$lost ] || fail "an empty input was kept"
 
 # A limit on the size of files stands for a disk that becomes full.
-target fuzz_cluster ': >"$1/lost"' 'prlimit --pid $PPID --fsize=0'
+target fuzz_cluster ": >\"\$1/$lost\"" 'prlimit --pid $PPID --fsize=0'
 { "$raftsim" fuzz --time 9s old 2>&1; echo "exit $?"; } | cat >out
 has out "old: File too large: 1 input"
 has out "exit 5"

@@ -2,7 +2,7 @@
 // they show with those of `raftsim replay --trace`.
 import { chromium } from 'playwright-core';
 import { execFileSync, spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { dirname, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -24,6 +24,7 @@ function check(isGood, what) {
 
 function report(file, ...options) {
   const page = join(work, `${file.replace(/.*\//, '')}.html`);
+  rmSync(page, { force: true }); // An earlier page of that file may have more runs, or another format.
   execFileSync(raftsim, ['report', file, '-o', page, ...options]);
   return page;
 }

@@ -27,7 +27,7 @@ finds() {
     scenario=$(sed -n 's/^  scenario: *//p' report)
     # The campaign limits the time for shrinking, which a busy machine may need.
     if grep -q 'time limit' "$scenario"; then exits 0 shrink "$scenario" -o "$scenario"; fi
-    [ "$(wc -l <"$scenario")" -le 40 ] || fail "$3: the scenario has more than 40 lines"
+    [ "$(grep -cv '^# Saved by raftsim' "$scenario")" -le 40 ] || fail "$3: the scenario has more than 40 lines"
     expect 0 "reproduced the expected violation" replay "$scenario"
     command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' report) --no-shrink"
     prints "$1"

@@ -14,7 +14,9 @@
 #include <unistd.h>
 
 #include "app/output/project_note.h"
+#include "app/triage/named_outputs.h"
 #include "base/common/setting.h"
+#include "base/common/store.h"
 #include "base/os/cpu_count.h"
 #include "base/os/dependencies.h"
 #include "base/os/warning.h"
@@ -327,14 +329,22 @@ static const char *needed_argument(const char *command) {
     return "a file";
 }
 
-/* A report cannot be turned back into the file that it was made from. */
-static bool spares_inputs(const struct options *o, const char *option, const char *path) {
-    if (path == NULL) return true;
-    bool is_input = o->common.known != NULL && path_is_same(path, o->common.known);
-    for (size_t i = 0; i < o->file_count; i++)
-        is_input = is_input || path_is_same(path, o->files[i]);
-    return !is_input || path_is_directory(path) ||
-           output_fail("%s: %s is an input file, and would be overwritten", option, path);
+/* Declares the files that the command reads, and checks the outputs that several commands share. `shrink`
+ * may continue in place, which the seal of its input allows or not. */
+static bool check_outputs(const struct options *o) {
+    static const char *const readers[] = {"node", "base", "upgrade", "machine", "model", "known"};
+    for (size_t i = 0; i < o->given_count && i < OPTIONS_GIVEN_MAX; i++)
+        for (size_t k = 0; k < sizeof readers / sizeof readers[0]; k++)
+            if (strcmp(o->given[i].row->name, readers[k]) == 0) store_spare(o->given[i].value);
+    for (size_t i = 0; i < o->file_count && strcmp(o->command->name, "shrink") != 0; i++)
+        store_spare(o->files[i]);
+    struct file_list files; /* The command reports a failure, when it lists them again. */
+    const bool has_outputs = o->common.junit != NULL || o->common.export != NULL;
+    if (has_outputs && file_list_make(&files, o->files, o->file_count)) {
+        for (size_t i = 0; i < files.count; i++) store_spare(files.paths[i]);
+        file_list_free(&files);
+    }
+    return named_outputs_probe(&o->common);
 }
 
 static bool parse_command(struct options *o, int argc, char **argv) {
@@ -387,9 +397,7 @@ static bool parse_command(struct options *o, int argc, char **argv) {
         o->files = argv + optind;
         o->file_count = (size_t)arguments;
     }
-    if (!spares_inputs(o, "--junit", o->common.junit)) return false;
-    if (strcmp(command->name, "report") == 0 && !spares_inputs(o, "--output", o->output))
-        return false;
+    if (!check_outputs(o)) return false;
     /* Its node is not built yet, so only the `run` that it starts knows the node's own options. */
     return strcmp(command->name, "line-coverage") == 0 || complete(o);
 }

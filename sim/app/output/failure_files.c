@@ -2,29 +2,48 @@
 #include "failure_files.h"
 
 #include "app/output/report/report_html.h"
+#include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "run/scenario/file_list.h"
+
+static void name_scenario(struct failure_files *files, const struct known_list *known,
+                          const char *program, const char *path, bool is_saved,
+                          struct finding_context *about) {
+    if (is_saved) about->scenario = files->scenario;
+    struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
+    shrink_add_command(&again, program, is_saved ? files->scenario : path, files->scenario);
+    shrink_add_known(&again, known);
+    if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;
+}
 
 void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,
                           const char *program, const char *path, struct finding_context *about) {
     struct shrink_input shrunk = *run;
     if (shrunk.budget == 0) shrunk.budget = SHRINK_BUDGET;
     shrunk.confirms_witness = true;
-    path_beside(path, ".scn", files->scenario, sizeof files->scenario);
-    bool is_shrunk =
-        shrink_and_save(&shrunk, files->scenario, &files->result) && files->result.text != NULL;
+    if (path != NULL) path_beside(path, ".scn", files->scenario, sizeof files->scenario);
+    const bool is_shrunk =
+        shrink_and_save(&shrunk, path != NULL ? files->scenario : NULL, &files->result) &&
+        files->result.text != NULL;
     if (is_shrunk) {
-        about->scenario = files->scenario;
         about->scenario_text = files->result.text;
         about->scenario_failure = files->result.failure;
         about->scenario_description = files->result.description;
         about->continuation = files->result.continuation;
         about->has_other_scenario = files->result.is_of_other_run;
     }
-    struct text again = text_begin(files->shrink_again, sizeof files->shrink_again);
-    shrink_add_command(&again, program, is_shrunk ? files->scenario : path, files->scenario);
-    shrink_add_known(&again, run);
-    if (files->result.is_cut_short && !again.is_cut) about->shrink_again = files->shrink_again;
+    if (path != NULL) name_scenario(files, run->known, program, path, is_shrunk, about);
+}
+
+void failure_files_save(struct failure_files *files, const struct known_list *known,
+                        const char *program, const char *path, struct finding_context *about) {
+    const struct shrink_result *r = &files->result;
+    struct store_error error;
+    path_beside(path, ".scn", files->scenario, sizeof files->scenario);
+    const bool is_saved =
+        r->text != NULL && (store_file(files->scenario, STORE_SCENARIO, r->text, r->size, &error) ||
+                            output_fail("%s", error.text));
+    name_scenario(files, known, program, path, is_saved, about);
 }
 
 void failure_files_report(struct failure_files *files, const struct shrink_input *run,

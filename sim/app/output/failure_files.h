@@ -15,9 +15,12 @@ struct failure_files {
 };
 
 /* Shrinks the run within its budget, or the usual one, saves the scenario beside `path`, and names it in
- * `about`, which borrows from `files`. `program` is as it was typed. */
+ * `about`, which borrows from `files`. `program` is as it was typed. If `path` is NULL, nothing is saved. */
 void failure_files_shrink(struct failure_files *files, const struct shrink_input *run,
                           const char *program, const char *path, struct finding_context *about);
+/* Saves and names a scenario that was shrunk without a path. */
+void failure_files_save(struct failure_files *files, const struct known_list *known,
+                        const char *program, const char *path, struct finding_context *about);
 /* Then does the same for the report. */
 void failure_files_report(struct failure_files *files, const struct shrink_input *run,
                           const char *program, const char *path, struct finding_context *about);

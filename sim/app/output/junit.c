@@ -347,7 +347,7 @@ static void write_document(const struct junit *j, FILE *out) {
 bool junit_end(struct junit *j, const char *path, struct store_error *error) {
     struct store store;
     if (fclose(j->cases) != 0) exit_if_null(NULL);
-    FILE *out = store_open(&store, path, error);
+    FILE *out = store_open(&store, path, STORE_JUNIT, error);
     if (out != NULL) write_document(j, out);
     free(j->text);
     tdestroy(j->seeds, free);

@@ -20,9 +20,10 @@ struct watch {
     double saved_at;
 };
 
-static bool save_text(const struct shrink_result *r, const char *path) {
+static bool save_text(const struct watch *w, const struct shrink_result *r) {
+    const enum store_kind kind = w->input->is_recorded_only ? STORE_EXPORT : STORE_SCENARIO;
     struct store_error error;
-    return store_file(path, r->text, r->size, &error) || output_fail("%s", error.text);
+    return store_file(w->path, kind, r->text, r->size, &error) || output_fail("%s", error.text);
 }
 
 /* The number of replays is not known in advance, so only a limit bounds what remains. */
@@ -56,7 +57,7 @@ static void on_progress(void *context, const struct shrink_result *r) {
     if (w->path == NULL || r->version == w->saved_version || r->seconds <= w->saved_at + 1) return;
     w->saved_version = r->version;
     w->saved_at = r->seconds;
-    save_text(r, w->path);
+    if (!store_is_stream(w->path)) save_text(w, r);
 }
 
 static void print_problem(const struct shrink_result *r) {
@@ -90,7 +91,7 @@ bool shrink_and_save(const struct shrink_input *input, const char *path,
         return false;
     }
     print_problem(out);
-    return out->text == NULL || path == NULL || save_text(out, path);
+    return out->text == NULL || path == NULL || save_text(&w, out);
 }
 
 void shrink_add_command(struct text *t, const char *program, const char *from, const char *to) {
@@ -102,10 +103,10 @@ void shrink_add_command(struct text *t, const char *program, const char *from, c
     program_add_option(t);
 }
 
-void shrink_add_known(struct text *t, const struct shrink_input *input) {
-    if (input->known == NULL || input->known->path == NULL) return;
+void shrink_add_known(struct text *t, const struct known_list *known) {
+    if (known == NULL || known->path == NULL) return;
     text_add(t, " --known ");
-    text_add_quoted(t, input->known->path);
+    text_add_quoted(t, known->path);
 }
 
 void shrink_print_resume(const struct shrink_input *input, const char *program, const char *from,
@@ -113,6 +114,6 @@ void shrink_print_resume(const struct shrink_input *input, const char *program, 
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     shrink_add_command(&t, program, from, to);
-    shrink_add_known(&t, input);
+    shrink_add_known(&t, input->known);
     fprintf(stderr, "raftsim: shrinking was cut short; continue with: %s\n", command);
 }

@@ -10,8 +10,8 @@ bool shrink_and_save(const struct shrink_input *input, const char *path, struct 
 
 /* Adds the command that shrinks the file `from` into the file `to`, without a limit. */
 void shrink_add_command(struct text *t, const char *program, const char *from, const char *to);
-/* Adds --known to it, if the input has such a file. */
-void shrink_add_known(struct text *t, const struct shrink_input *input);
+/* Adds --known to it, if the list is not NULL and has a file. */
+void shrink_add_known(struct text *t, const struct known_list *known);
 /* Prints on stderr that shrinking the input was cut short, and that command. */
 void shrink_print_resume(const struct shrink_input *input, const char *program, const char *from,
                          const char *to);

@@ -14,10 +14,8 @@ struct base_example *base_example_new(struct run_session *s, uint64_t seed,
     }
     e->finding = s->repetition.finding;
     e->description = s->repetition.description;
-    memcpy(e->path, s->repetition.path, sizeof e->path);
     struct finding_context *about = &e->shown.about;
     about->description = &e->description;
-    if (about->saved_run != NULL) about->saved_run = e->path;
     if (about->trace != NULL) {
         const size_t size = trace_ring_size(about->trace->capacity);
         about->trace = e->trace = memcpy(exit_if_null(malloc(size)), about->trace, size);
@@ -28,19 +26,14 @@ struct base_example *base_example_new(struct run_session *s, uint64_t seed,
 void base_example_show(struct run_session *s, struct base_example *e) {
     s->repetition.finding = e->finding;
     s->of_seed.campaign.ignored = e->finding.ignored;
-    memcpy(s->repetition.path, e->path, sizeof e->path);
+    run_findings_save(s, &e->shown);
     run_findings_write_report(s, &e->shown);
     run_findings_show(s, &e->shown.about);
 }
 
 void base_example_free(struct base_example *e) {
     if (e == NULL) return;
-    failure_files_free(&e->shown.files);
+    shown_finding_free(&e->shown);
     free(e->trace);
     free(e);
-}
-
-void base_example_discard(struct base_example *e) {
-    if (e != NULL) run_findings_remove_files(&e->shown);
-    base_example_free(e);
 }

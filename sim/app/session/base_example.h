@@ -12,17 +12,15 @@ struct base_example {
     /* These are copies from the session, and `shown` refers to them. */
     struct finding finding;
     struct description description;
-    char path[PATH_MAX];
     struct trace_ring *trace; /* Owned, or NULL. */
 };
 
 /* Shrinks the seed's finding, with the node's options unchanged. Returns NULL if the run passes, or is interrupted. */
 struct base_example *base_example_new(struct run_session *s, uint64_t seed,
                                       const struct ignored *ignored);
-/* Writes its report, shows it, and adds it to the verdict. */
+/* Saves its files, shows it, and adds it to the verdict. */
 void base_example_show(struct run_session *s, struct base_example *e);
-/* Both free the example, which may be NULL. The second also removes its files. */
+/* The example may be NULL. */
 void base_example_free(struct base_example *e);
-void base_example_discard(struct base_example *e);
 
 #endif

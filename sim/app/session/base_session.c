@@ -7,13 +7,12 @@
 
 #include "app/triage/benchmark_file.h"
 #include "app/triage/repro_command.h"
-#include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base_example.h"
 #include "node/catalog/node_facts.h"
-#include "run/scenario/scenario_file.h"
+#include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 #include "search/campaign/job.h"
 #include "search/compare/base_replay.h"
@@ -76,9 +75,10 @@ static void fail(struct comparer *c, const char *operation) {
 static enum base_answer ask_base(struct comparer *c, struct compared *row,
                                  const struct base_example *e) {
     struct base_replay_result result = {.outcome = BASE_UNTESTED};
-    const char *path = e->shown.about.scenario;
+    static struct scenario_errors errors;
+    const char *text = e->shown.about.scenario_text;
     struct scenario scenario;
-    if (path != NULL && scenario_load(path, &scenario, stderr)) {
+    if (text != NULL && scenario_parse(text, strlen(text), &scenario, &errors)) {
         const struct base_replay replay = {
             .base = c->paired->base_campaign, .scenario = &scenario, .finding = &e->finding};
         if (!base_replay_run(&replay, &result)) fail(c, "replay a scenario on the base");
@@ -103,15 +103,14 @@ static void set_example(struct comparer *c, size_t index, struct base_example *e
     c->examples = (struct base_example **)exit_if_null(
         realloc((void *)c->examples, d->count * sizeof(struct base_example *)));
     while (c->example_count < d->count) c->examples[c->example_count++] = NULL;
-    base_example_discard(c->examples[index]);
+    base_example_free(c->examples[index]);
     c->examples[index] = e;
-    free(row->again), free(row->scenario);
-    row->again = row->scenario = NULL;
+    free(row->again);
+    row->again = NULL;
     row->answer = answer;
     if (e == NULL) return;
     row->seed = e->finding.seed;
     row->again = copy(e->shown.about.again);
-    row->scenario = copy(e->shown.about.scenario);
 }
 
 /* The repetition of a crash may have another site, and so another signature. Takes the example, and keeps it
@@ -124,7 +123,7 @@ static void compare_example(struct comparer *c, struct occurrence *o, struct bas
     const enum base_answer answer = counts ? ask_base(c, row, e) : ANSWER_NONE;
     if (counts && !c->has_failed && (example_of(c, o->row) == NULL || answer > row->answer))
         set_example(c, o->row, e, answer);
-    else base_example_discard(e);
+    else base_example_free(e);
 }
 
 static void examine(struct comparer *c, struct occurrence *o) {
@@ -135,6 +134,7 @@ static void examine(struct comparer *c, struct occurrence *o) {
     if (e != NULL) count_examination(c, row, &e->shown);
     if (interrupt_signal || s->verdict.code == EXIT_INTERNAL) {
         c->has_failed = true;
+        if (e != NULL) run_findings_save(s, &e->shown); /* It may be a new finding. */
     } else if (e == NULL) {
         verdict_add(&s->verdict, EXIT_NONDETERMINISTIC, "unrepeated",
                     "seed %" PRIu64 " failed, and passed when it was run again; run the "
@@ -198,13 +198,17 @@ static void show(struct comparer *c, size_t index) {
     report_first_violation(c, index);
 }
 
-/* Users would take the files of an old finding for those of a new one, unless a warning names them. */
-static void free_examples(struct comparer *c) {
+/* An old finding gets files only if a warning names them. */
+static void save_and_free_examples(struct comparer *c) {
     const struct differential *d = &c->paired->differential;
     for (size_t i = 0; i < c->example_count; i++) {
         const struct decision decision = differential_decide(d, &d->rows[i]);
         if (decision.status == DIFF_OLD && !decision.warns) set_example(c, i, NULL, ANSWER_NONE);
-        base_example_free(c->examples[i]);
+        struct base_example *e = c->examples[i];
+        if (e == NULL) continue;
+        run_findings_save(c->session, &e->shown);
+        d->rows[i].scenario = copy(e->shown.about.scenario);
+        base_example_free(e);
     }
     free((void *)c->examples);
 }
@@ -372,7 +376,7 @@ void base_session_run(struct run_session *s, const struct node_impl *base_node,
         out->differential.has_more_seeds = false;
         examine_all(&c);
     }
-    free_examples(&c);
+    save_and_free_examples(&c);
     if (is_complete && wants_benchmarks(&c)) run_benchmarks(&c);
     out->result.is_interrupted = interrupt_is_external();
     out->result.findings = s->findings;

@@ -58,7 +58,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
                  (unsigned long long)r->leaked_bytes);
         return;
     }
-    bool is_saved = node_test_save(test, o->out_dir, out->path, sizeof out->path);
+    bool is_saved = node_test_save(test, o->out_dir, out->path);
     struct batch_result result = {.failure = r};
     struct scenario_report report = {
         .path = is_saved ? out->path : test->name, .job = &test->job, .result = &result};

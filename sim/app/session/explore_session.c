@@ -191,15 +191,21 @@ struct failure_scenarios {
     char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
-static void name_files(const struct session *s, const struct finding *finding,
-                       struct failure_scenarios *out) {
-    struct text path = text_begin(out->path, sizeof out->path);
-    struct text shrunk = text_begin(out->shrunk_path, sizeof out->shrunk_path);
-    text_add(&path, "%s/", s->options->out_dir);
-    repro_node_name(s->impl, &path);
-    text_add(&path, "-explored-%s", finding_name(finding));
-    text_add(&shrunk, "%s-shrunk.scn", out->path);
-    text_add(&path, ".scn");
+static bool name_files(const struct session *s, const struct finding *finding,
+                       struct failure_scenarios *out, struct store_error *error) {
+    static const struct store_name names[] = {
+        {".scn", STORE_SCENARIO}, {"-shrunk.scn", STORE_SCENARIO}, {0}};
+    char stem[PATH_MAX];
+    struct text t = text_begin(stem, sizeof stem);
+    text_add(&t, "%s/", s->options->out_dir);
+    repro_node_name(s->impl, &t);
+    text_add(&t, "-explored-%s", finding_name(finding));
+    const bool is_chosen = store_choose_stem(stem, names, error);
+    t = text_begin(out->path, sizeof out->path);
+    text_add(&t, "%s%s", stem, names[0].suffix);
+    t = text_begin(out->shrunk_path, sizeof out->shrunk_path);
+    text_add(&t, "%s%s", stem, names[1].suffix);
+    return is_chosen;
 }
 
 static bool shrink_counterexample(const struct session *s, struct failure_scenarios *files) {
@@ -223,10 +229,10 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
     description.waits_for[0] = 0;
     snprintf(origin, sizeof origin, "found by the model checker at depth %u",
              s->explorer.depth + 1);
-    name_files(s, &finding, &files);
     struct store_error error;
     mkdir(s->options->out_dir, 0777); /* If this fails, so does the next call. */
-    bool is_saved = counterexample_save(&s->explorer, &s->start, files.path, &files.text, &error);
+    bool is_saved = name_files(s, &finding, &files, &error) &&
+                    counterexample_save(&s->explorer, &s->start, files.path, &files.text, &error);
     if (!is_saved) fprintf(stderr, "raftsim: %s\n", error.text);
     /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
     bool is_shrunk = is_saved && finding.kind != FINDING_HUNG && shrink_counterexample(s, &files);
@@ -263,7 +269,7 @@ static enum exit_code open_saved(struct session *s) {
     struct store_error error = {.text = "out of memory"};
     if (path == NULL) return EXIT_PASSED;
     s->about = explore_describe(&s->explorer, &s->start);
-    bool is_good = s->about != NULL && store_probe_file(path, &error) &&
+    bool is_good = s->about != NULL && store_probe_file(path, STORE_UPDATE, &error) &&
                    (access(path, F_OK) != 0 || explore_load(&s->explorer, s->about, path, &error));
     return is_good ? EXIT_PASSED : fail(EXIT_USAGE, "--continue", error.text);
 }

@@ -84,8 +84,6 @@ static bool prepare_corpus(struct fuzzing *f, const char *directory) {
     if (is_near(f)) text_add(&corpus, "/near-%08x", (uint32_t)f->starts->hash);
     if (corpus.is_cut) return output_fail("the path of the corpus is too long");
     if (!store_probe(f->options->out_dir, &error)) return output_fail("--out: %s", error.text);
-    if (f->options->junit != NULL && !store_probe_file(f->options->junit, &error))
-        return output_fail("--junit: %s", error.text);
     if (!corpus_adopt(f->corpus, &count))
         return output_fail("cannot link inputs into %s/choices: %s", f->corpus, strerror(errno));
     if (count > 0)

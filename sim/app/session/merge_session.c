@@ -26,11 +26,11 @@ static void report_error(struct merge *m, const char *option, const struct store
     verdict_add(&m->verdict, EXIT_INTERNAL, "output", "%s: %s", option, error->text);
 }
 
-/* Names a file in --out. Returns false if the path is too long or the directory cannot be made. */
-static bool path_in(const struct common_options *o, const char *name, const char *ending,
-                    char *path, struct store_error *error) {
+/* Writes the stem of a file in --out. Returns false if the path is too long or the directory cannot be made. */
+static bool stem_in(const struct common_options *o, const char *name, char *path,
+                    struct store_error *error) {
     struct text t = text_begin(path, PATH_MAX);
-    text_add(&t, "%s/merged%s%s%s", o->out_dir, name[0] != 0 ? "-" : "", name, ending);
+    text_add(&t, "%s/merged%s%s", o->out_dir, name[0] != 0 ? "-" : "", name);
     if (!t.is_cut && store_make_directories(path)) return true;
     snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", o->out_dir,
              strerror(t.is_cut ? ENAMETOOLONG : errno));
@@ -68,8 +68,7 @@ static void show_group(const struct common_options *o, struct merge *m,
     if (merge_has_base(m) && github_is_wanted(o->is_github))
         github_show_merged(o->format, f->signature, f->text != NULL ? f->text : "", f->again);
     if (f->scenario == NULL) return;
-    if (!path_in(o, f->stem, ".scn", path, &error) ||
-        !store_file(path, f->scenario, strlen(f->scenario), &error))
+    if (!stem_in(o, f->stem, path, &error) || !store_scenario(path, f->scenario, &error))
         report_error(m, "--out", &error);
     else if (is_text) output_line(stdout, "  scenario:  ", path);
     if (is_text) finding_print_scenario(f->scenario);
@@ -98,15 +97,19 @@ static void show_findings(const struct common_options *o, struct merge *m,
 /* A merge without findings creates no directory, but it replaces the record that a shard has left. */
 static void save_page(const struct common_options *o, struct merge *m,
                       const struct summary *summary, const struct finding_groups *groups) {
+    static const struct store_name names[] = {{".html", STORE_OVERVIEW}, {0}};
     struct store_error error;
     char path[PATH_MAX];
     struct json_object *record = NULL;
     if (m->finding_count == 0 && !campaign_record_exists(o->out_dir)) return;
-    if (path_in(o, "", ".html", path, &error) &&
+    if (stem_in(o, "", path, &error) && store_choose_stem(path, names, &error) &&
         campaign_record_save(o->out_dir, summary, groups, &m->verdict, &error))
         record = campaign_record_load(o->out_dir, &error);
-    const struct campaign_page page = {
-        .directory = o->out_dir, .record = record, .site = o->out_dir, .name = "merged.html"};
+    struct campaign_page page = {.directory = o->out_dir, .record = record, .site = o->out_dir};
+    if (record != NULL) {
+        memcpy(path + strlen(path), ".html", sizeof ".html"); /* A free name fits. */
+        page.name = strrchr(path, '/') + 1;
+    }
     const bool is_saved = record != NULL && campaign_page_save(&page, &error);
     json_object_put(record);
     if (m->finding_count == 0 && !is_saved) warning_print("output", "--out: %s", error.text);

@@ -15,9 +15,8 @@ char *benchmark_save(const struct common_options *o, size_t index, uint64_t seed
     struct store_error error;
     if (!benchmark_scenario(&o->campaign, index, seed, &scenario)) return NULL;
     char *text = exit_if_null(scenario_to_text(&scenario));
-    snprintf(path, sizeof path, "%s/%s-slow-recovery.scn", o->out_dir, benchmark_texts[index].name);
-    const bool is_saved =
-        store_make_directories(path) && store_file(path, text, strlen(text), &error);
+    snprintf(path, sizeof path, "%s/%s-slow-recovery", o->out_dir, benchmark_texts[index].name);
+    const bool is_saved = store_scenario(path, text, &error);
     free(text);
     scenario_free(&scenario);
     struct text t = text_begin(command, sizeof command);

@@ -250,7 +250,8 @@ static bool choose_path(const struct fuzz_finding *f, const struct common_option
         repro_node_name(o->campaign.impl, &t);
         text_add(&t, "-fuzz-%s", finding_name(&f->finding));
         if (number > 1) text_add(&t, "-%u", number);
-        if (!t.is_cut && (exists(path, ".run") || exists(path, ".scn"))) continue;
+        if (!t.is_cut && (exists(path, ".run") || exists(path, ".scn") || exists(path, ".html")))
+            continue;
         text_add(&t, "%s", f->record != NULL ? ".run" : ".scn");
         if (t.is_cut) return output_fail("--out: the path is too long");
         return store_make_directories(path) ||
@@ -271,7 +272,7 @@ static bool save_run(const struct fuzz_finding *f, const char *origin, const cha
 static bool save_actions(const struct fuzz_finding *f, const char *path) {
     struct store store;
     struct store_error error;
-    FILE *to = store_open(&store, path, &error);
+    FILE *to = store_open(&store, path, STORE_SCENARIO, &error);
     if (to != NULL) scenario_print(&f->file.scenario, to);
     bool is_saved = to != NULL && store_close(&store, to, true, &error);
     return is_saved || output_fail("%s", error.text);

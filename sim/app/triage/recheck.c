@@ -71,7 +71,8 @@ static const char *read_list(struct recheck *r) {
     bool is_valid = true;
     while (is_valid && fgets(line, sizeof line, in) != NULL) is_valid = read_line(r, line);
     fclose(in);
-    return is_valid && r->has_failed ? NULL : "not a list of failures";
+    r->is_read = is_valid && r->has_failed;
+    return r->is_read ? NULL : "not a list of failures";
 }
 
 void recheck_add(struct recheck *r, uint64_t seed, const char *scenario) {
@@ -88,7 +89,7 @@ void recheck_end(const struct recheck *r, struct verdict *v) {
     if (!r->is_changed) return;
     snprintf(path, sizeof path, "%s", r->path);
     store_make_directories(path); /* If that fails, so does the next call. */
-    FILE *out = store_open(&store, r->path, &error);
+    FILE *out = store_open(&store, r->path, r->is_read ? STORE_UPDATE : STORE_NEW, &error);
     if (out != NULL) {
         fprintf(out, "%" PRIu64 "\n", r->seed);
         for (size_t i = 0; i < r->count; i++)

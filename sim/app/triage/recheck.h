@@ -22,6 +22,7 @@ enum { RECHECK_SCENARIOS_MAX = 100 }; /* The oldest ones are forgotten. */
 struct recheck {
     char path[PATH_MAX];
     bool has_failed, is_changed;
+    bool is_read;  /* The file is a list of failures, and so may be replaced. */
     uint64_t seed; /* The highest one, if any has failed. */
     size_t count;
     struct rechecked {

@@ -184,35 +184,47 @@ static char *text_without_kept(const struct scenario *s) {
     return text;
 }
 
+enum old_file {
+    OLD_NONE,
+    OLD_DIFFERENT,
+    OLD_KEPT, /* It has the same test, exactly as `keep` writes it. */
+    OLD_OWN   /* It has the same test, without a line `kept` or in the user's format. */
+};
+
 /* Keeping the same finding twice is no error, even with another version or after the fix. */
-static bool holds_test(const char *path, const struct scenario *s) {
+static enum old_file compare_old_file(const char *path, const struct scenario *s) {
+    struct stat status;
     struct scenario old;
-    if (!scenario_load(path, &old, stderr)) return false;
+    if (lstat(path, &status) != 0) return OLD_NONE;
+    if (S_ISREG(status.st_mode) && status.st_size == 0) return OLD_NONE;
+    if (!S_ISREG(status.st_mode) || !scenario_load(path, &old, stderr)) return OLD_DIFFERENT;
     char *old_text = text_without_kept(&old), *new_text = text_without_kept(s);
+    char *whole = exit_if_null(scenario_to_text(&old));
+    const bool is_kept =
+        scenario_find(&old, FORM_KEPT) != NULL && scenario_file_is(path, whole, strlen(whole));
     const bool is_same = strcmp(old_text, new_text) == 0;
-    free(old_text);
-    free(new_text);
+    free(old_text), free(new_text), free(whole);
     scenario_free(&old);
-    return is_same;
+    return !is_same ? OLD_DIFFERENT : is_kept ? OLD_KEPT : OLD_OWN;
 }
 
-static bool save(const struct scenario *s, const char *path) {
+static bool save(const struct scenario *s, const char *path, enum store_kind kind) {
     char directory[PATH_MAX];
     struct store_error error;
     snprintf(directory, sizeof directory, "%s", path);
     if (!store_make_directories(directory))
         return output_fail("cannot create %s: %s", directory, strerror(errno));
     char *text = exit_if_null(s->has_failed ? NULL : scenario_to_text(s));
-    const bool is_saved = store_file(path, text, strlen(text), &error);
+    const bool is_saved = store_file(path, kind, text, strlen(text), &error);
     free(text);
     return is_saved || output_fail("%s", error.text);
 }
 
-/* Only a new measurement changes a file that exists, and only its line `kept`. */
+/* Only a new measurement changes a file that exists, and only its line `kept`. A kept test belongs to
+ * the user, so it has no seal, and no other command replaces it. */
 static enum exit_code try_and_save(struct scenario *s, const char *path, struct test_trial *t) {
-    struct stat status;
-    const bool exists = lstat(path, &status) == 0;
-    if (exists && (!S_ISREG(status.st_mode) || !holds_test(path, s))) {
+    const enum old_file old = compare_old_file(path, s);
+    if (old == OLD_DIFFERENT) {
         output_remark("%s exists, and differs; choose another name with -o FILE", path);
         return EXIT_USAGE;
     }
@@ -221,7 +233,16 @@ static enum exit_code try_and_save(struct scenario *s, const char *path, struct 
         os_error_print("run the test");
         return EXIT_INTERNAL;
     }
-    return (exists && t->reliability.trials == 0) || save(s, path) ? EXIT_PASSED : EXIT_INTERNAL;
+    if (old != OLD_NONE && t->reliability.trials == 0) return EXIT_PASSED;
+    if (old != OLD_OWN)
+        return save(s, path, old == OLD_KEPT ? STORE_UPDATE : STORE_NEW) ? EXIT_PASSED
+                                                                         : EXIT_INTERNAL;
+    warning_print("kept-test",
+                  "%s was not written by this command, and stays as it is; for a test with "
+                  "measured seeds, choose another name with -o FILE",
+                  path);
+    t->reliability.seeds = 0;
+    return EXIT_PASSED;
 }
 
 /* ---- the output ---- */

@@ -14,7 +14,6 @@
 #include "node/catalog/nodes.h"
 #include "node/machine/shared_object.h"
 #include "repro_command.h"
-#include "run/seed/saved_run.h"
 #include "search/campaign/job.h"
 
 void repetition_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
@@ -40,12 +39,28 @@ static struct choice_list *new_record(const struct campaign *c) {
     return run_record_new(largest.nodes, largest.steps);
 }
 
-static bool make_directory(const char *path, struct saved_run_error *error) {
+static bool make_directory(const char *path) {
     char made[PATH_MAX];
     snprintf(made, sizeof made, "%s/", path);
-    if (store_make_directories(made)) return true;
-    snprintf(error->text, sizeof error->text, "cannot create %.200s: %s", made, strerror(errno));
-    return false;
+    return store_make_directories(made) ||
+           output_fail("cannot create %s: %s", made, strerror(errno));
+}
+
+bool repetition_save(const struct unsaved_run *u, const char *directory, char path[PATH_MAX]) {
+    struct saved_run_error error;
+    if (saved_run_path(directory, u->stem, &u->run, path, PATH_MAX, &error) &&
+        saved_run_save(path, &u->run, &error))
+        return true;
+    path[0] = 0;
+    return output_fail("%s", error.text);
+}
+
+/* The run has borrowed its choices and inputs from the records of this repetition. */
+static void own_records(struct saved_run *a) {
+    struct choice *items = exit_if_null(calloc(a->choices.count + 1, sizeof *items));
+    a->choices.items = memcpy(items, a->choices.items, a->choices.count * sizeof *items);
+    a->choices.capacity = a->choices.count;
+    if (a->inputs != NULL) a->inputs = exit_if_null(strdup(a->inputs));
 }
 
 static bool save_run(struct repetition *r) {
@@ -54,20 +69,23 @@ static bool save_run(struct repetition *r) {
     struct shrink_input run = repetition_input(&o->campaign, finding->seed);
     /* The endless step of an executable is undecided, and its recording lasts until this limit. */
     if (finding->result.outcome == RUN_UNDECIDED) run.hang_seconds = o->campaign.hang_seconds;
-    struct saved_run a;
-    char origin[sizeof a.origin], stem[256];
+    struct unsaved_run u;
+    char origin[sizeof u.run.origin];
     repetition_origin(&o->campaign, finding->seed, origin, sizeof origin);
     const char *actions = scenario_record_text(&r->actions, &o->campaign, finding);
-    if (!run_record_describe(r->choices, actions, &run, finding, origin, &a)) return false;
-    struct text t = text_begin(stem, sizeof stem);
+    if (!make_directory(o->out_dir) ||
+        !run_record_describe(r->choices, actions, &run, finding, origin, &u.run))
+        return false;
+    struct text t = text_begin(u.stem, sizeof u.stem);
     repro_file_stem(&o->campaign, finding, &t);
-    struct saved_run_error error;
-    bool is_saved = make_directory(o->out_dir, &error) &&
-                    saved_run_path(o->out_dir, stem, &a, r->path, sizeof r->path, &error) &&
-                    saved_run_save(r->path, &a, &error);
-    free(a.actions);
-    if (!is_saved) r->path[0] = 0;
-    return is_saved || output_fail("%s", error.text);
+    if (r->unsaved != NULL) {
+        own_records(&u.run);
+        *r->unsaved = u;
+        return true;
+    }
+    const bool is_saved = repetition_save(&u, o->out_dir, r->path);
+    free(u.run.actions);
+    return is_saved;
 }
 
 /* The record of a long run takes up to 768 MiB of address space, so it is released before the run

@@ -9,16 +9,25 @@
 
 #include "app/output/scenario_report.h"
 #include "common_options.h"
+#include "run/seed/saved_run.h"
 #include "run_record.h"
 #include "search/campaign/finding_table.h"
 #include "tracing.h"
 #include "trial_process.h"
+
+/* A saved run that has no file yet, because it may turn out to be of no interest. */
+struct unsaved_run {
+    struct saved_run run; /* Owned. */
+    char stem[256];       /* Of its file's name; empty: there is no such run. */
+};
 
 struct repetition {
     /* The caller sets these once. */
     const struct common_options *options;
     struct tracing *tracing; /* Its ring gets the last actions of the finding, or is emptied. */
     double start_time;       /* Of the campaign. */
+
+    struct unsaved_run *unsaved; /* If set, it gets the next run in place of a file. */
 
     /* The last finding, as it is reported. */
     struct finding finding;
@@ -39,6 +48,8 @@ struct repetition {
 bool repetition_run(struct repetition *r, const struct finding *finding,
                     const struct finding_origin *origin, bool may_save);
 void repetition_free(struct repetition *r);
+/* Chooses a path in the directory, and saves the run. The path is empty after a printed error. */
+bool repetition_save(const struct unsaved_run *u, const char *directory, char path[PATH_MAX]);
 
 /* Completes the report of a failed scenario with its command and, unless it has been traced, with the
  * results of the repetition. They are valid until the next call. */

@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 #include <signal.h>
-#include <unistd.h>
+#include <string.h>
 
 #include "app/output/finding_advice.h"
 #include "app/output/github.h"
@@ -50,7 +50,7 @@ static struct shrink_input input_of(const struct run_session *s) {
 static void shrink_finding(struct run_session *s, const struct shrink_input *run,
                            struct shown_finding *shown) {
     const double start = clock_seconds();
-    failure_files_shrink(&shown->files, run, s->options->program, s->repetition.path,
+    failure_files_shrink(&shown->files, run, s->options->program, shown->about.saved_run,
                          &shown->about);
     count_time(s, TIME_SHRINKING, start);
 }
@@ -59,8 +59,7 @@ void run_findings_write_report(struct run_session *s, struct shown_finding *show
     if (shown->files.scenario[0] == 0) return;
     const struct shrink_input run = input_of(s);
     const double start = clock_seconds();
-    failure_files_report(&shown->files, &run, s->options->program, s->repetition.path,
-                         &shown->about);
+    failure_files_report(&shown->files, &run, s->options->program, shown->path, &shown->about);
     count_time(s, TIME_SHRINKING, start);
 }
 
@@ -77,6 +76,7 @@ static void describe_finding(struct run_session *s, struct shown_finding *out) {
     struct repetition *r = &s->repetition;
     struct text again = text_begin(out->command, sizeof out->command);
     repetition_origin(c, r->finding.seed, out->origin, sizeof out->origin);
+    memcpy(out->path, r->path, sizeof out->path);
     out->node_options = repetition_input(c, r->finding.seed).config.options;
     out->about =
         (struct finding_context){.node = c->impl->name,
@@ -86,7 +86,7 @@ static void describe_finding(struct run_session *s, struct shown_finding *out) {
                                  .profile = profile_table[campaign_kind(c, r->finding.seed)].name,
                                  .node_options = &out->node_options,
                                  .program = s->options->program,
-                                 .saved_run = r->path[0] != 0 ? r->path : NULL,
+                                 .saved_run = out->path[0] != 0 ? out->path : NULL,
                                  .again = command_of(s, &again),
                                  .description = &r->description,
                                  .trace = tracing_of_finding(&s->tracing, s->options),
@@ -189,9 +189,12 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     if (!has_run || !result.has_failed) return false;
     result.finding.seed = seed;
     result.finding.ignored = *ignored;
+    out->unsaved = (struct unsaved_run){0};
+    r->unsaved = &out->unsaved;
     repeat_finding(s, &result.finding, &unknown, true);
+    r->unsaved = NULL;
     describe_finding(s, out);
-    if (r->path[0] == 0 || interrupt_signal || !can_shrink(&r->finding)) return true;
+    if (out->unsaved.stem[0] == 0 || interrupt_signal || !can_shrink(&r->finding)) return true;
     struct shrink_input input = input_of(s);
     input.budget = effort.budget;
     input.keeps_options = effort.keeps_options;
@@ -199,10 +202,22 @@ bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ign
     return true;
 }
 
-void run_findings_remove_files(const struct shown_finding *shown) {
-    const char *const paths[] = {shown->about.saved_run, shown->about.scenario};
-    for (size_t i = 0; i < sizeof paths / sizeof paths[0]; i++)
-        if (paths[i] != NULL) unlink(paths[i]);
+void run_findings_save(struct run_session *s, struct shown_finding *shown) {
+    const struct common_options *o = s->options;
+    if (shown->unsaved.stem[0] == 0 || shown->path[0] != 0) return;
+    if (!repetition_save(&shown->unsaved, o->out_dir, shown->path)) {
+        s->verdict.code = exit_code_worse(s->verdict.code, EXIT_INTERNAL);
+        return;
+    }
+    shown->about.saved_run = shown->path;
+    if (shown->files.result.state != NULL)
+        failure_files_save(&shown->files, o->campaign.known, o->program, shown->path,
+                           &shown->about);
+}
+
+void shown_finding_free(struct shown_finding *shown) {
+    saved_run_free(&shown->unsaved.run);
+    failure_files_free(&shown->files);
 }
 
 /* ---- the runs of a known finding ---- */
@@ -251,14 +266,16 @@ static bool shrink_known_runs(struct run_session *s, const struct known_entry *e
         if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &shown)) continue;
         if (shown.files.result.state != NULL) work += shown.files.result.state->work;
         is_other = has_other_cause(s, entry, shown.about.scenario_failure);
-        if (is_other || scenarios != NULL) run_findings_write_report(s, &shown);
-        else run_findings_remove_files(&shown);
+        if (is_other || scenarios != NULL) {
+            run_findings_save(s, &shown);
+            run_findings_write_report(s, &shown);
+        }
         if (is_other) show_other_cause(s, entry, &shown);
         if (scenarios != NULL && shown.about.scenario != NULL) {
             if (is_other) *scenarios = text_begin(scenarios->out, scenarios->size);
             text_add(scenarios, " %s", shown.about.scenario);
         }
-        failure_files_free(&shown.files);
+        shown_finding_free(&shown);
     }
     return is_other;
 }

@@ -32,6 +32,8 @@ struct shown_finding {
     char origin[96], command[OUTPUT_COMMAND_MAX], with_paper[OUTPUT_COMMAND_MAX];
     struct option_values node_options;
     struct finding_context about;
+    struct unsaved_run unsaved;
+    char path[PATH_MAX]; /* Of the saved run; empty: there is none. */
     struct failure_files files;
 };
 
@@ -46,15 +48,17 @@ struct shrink_effort {
     uint64_t budget;
     bool keeps_options;
 };
-/* Runs the seed to its verdict, and saves and shrinks its finding, which becomes that of the
- * repetition. The scenario comes from this very run. Shows nothing. Returns false if the run passes, or is
- * interrupted. Otherwise the caller frees out->files. */
+/* Runs the seed to its verdict, and records and shrinks its finding, which becomes that of the
+ * repetition. The scenario comes from this very run. Shows and saves nothing, because users would take the files of
+ * an old finding for those of a new one. Returns false if the run passes, or is interrupted. Otherwise the
+ * caller ends with shown_finding_free(). */
 bool run_findings_examine(struct run_session *s, uint64_t seed, const struct ignored *ignored,
                           struct shrink_effort effort, struct shown_finding *out);
-/* Adds the HTML report of that finding, unless it could not be shrunk. */
+/* Saves the run and the scenario of an examined finding, unless they are saved already. */
+void run_findings_save(struct run_session *s, struct shown_finding *shown);
+/* Adds the HTML report of the saved finding of the repetition, unless it could not be shrunk. */
 void run_findings_write_report(struct run_session *s, struct shown_finding *shown);
-/* Removes the files of an old finding, which users would take for those of a new one. */
-void run_findings_remove_files(const struct shown_finding *shown);
+void shown_finding_free(struct shown_finding *shown);
 /* Shows the finding of the repetition, and adds it to the verdict. */
 void run_findings_show(struct run_session *s, const struct finding_context *about);
 

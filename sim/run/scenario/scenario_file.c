@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/store_kind.h"
 #include "base/common/text_file.h"
 #include "base/os/warning.h"
 #include "scenario_parse.h"
@@ -102,11 +103,25 @@ bool scenario_load_text(const char *path, struct scenario *out, char **text, siz
     return false;
 }
 
+/* A seal is about its file, and must not pass into a kept test, a report or a shrunk scenario. */
+static void drop_seals(struct scenario *s) {
+    size_t count = 0;
+    for (size_t i = 0; i < s->statement_count; i++) {
+        const struct statement *line = &s->statements[i];
+        const bool is_comment =
+            line->form == FORM_NONE && line->clause == CLAUSE_PLAIN && line->has_comment;
+        if (!is_comment || !store_kind_is_seal(scenario_text(s, line->comment)))
+            s->statements[count++] = *line;
+    }
+    s->statement_count = count;
+}
+
 bool scenario_load(const char *path, struct scenario *out, FILE *errors) {
     char *text;
     size_t size;
     if (!scenario_load_text(path, out, &text, &size, errors)) return false;
     free(text);
+    drop_seals(out);
     return true;
 }
 

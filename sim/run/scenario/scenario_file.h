@@ -12,7 +12,8 @@ enum { SCENARIO_FILE_MAX = 64 * 1024 * 1024 }; /* Bytes. */
  * expected words, and the line with a caret. There is nothing to free. */
 bool scenario_load(const char *path, struct scenario *out, FILE *errors);
 
-/* The same; `text` gets the bytes of the file, to be freed. */
+/* The same, but the scenario keeps the comment that seals the file (store_kind.h). `text` gets the bytes of the
+ * file, to be freed. */
 bool scenario_load_text(const char *path, struct scenario *out, char **text, size_t *size,
                         FILE *errors);
 

@@ -30,9 +30,13 @@ static bool is_still_linked(const char *path, int fd) {
            named.st_dev == locked.st_dev;
 }
 
+/* The lock file is removed in the end, so it must be raftsim's own, which is always empty. */
 static bool take_lock(struct resume_file *f) {
     for (;;) {
-        f->was_killed = access(f->running, F_OK) == 0;
+        struct stat status;
+        f->was_killed = lstat(f->running, &status) == 0;
+        if (f->was_killed && (!S_ISREG(status.st_mode) || status.st_size > 0))
+            return fail(f, f->running, "it is not the lock file of a campaign");
         f->lock = open(f->running, O_RDWR | O_CREAT | O_CLOEXEC, 0666);
         if (f->lock < 0) return fail(f, f->running, strerror(errno));
         if (flock(f->lock, LOCK_EX | LOCK_NB) != 0) {
@@ -83,7 +87,8 @@ bool resume_file_begin(struct resume_file *f, const char *path, struct campaign 
     if (path == NULL) return true;
     text_add(&running, "%s.running", path);
     if (running.is_cut) return fail(f, path, strerror(ENAMETOOLONG));
-    if (!store_probe_file(path, &error)) return fail(f, "cannot save the next seed", error.text);
+    if (!store_probe_file(path, STORE_UPDATE, &error))
+        return fail(f, "cannot save the next seed", error.text);
     if (!take_lock(f)) return false;
     if (!read_next_seed(f, path, &next)) {
         release_lock(f);
@@ -98,7 +103,7 @@ bool resume_file_end(struct resume_file *f, const struct campaign_result *result
     char text[32];
     if (f->path == NULL) return true;
     int length = snprintf(text, sizeof text, "%" PRIu64 "\n", result->seed_next);
-    if (store_file(f->path, text, (size_t)length, &error)) {
+    if (store_file(f->path, STORE_UPDATE, text, (size_t)length, &error)) {
         release_lock(f);
         return true;
     }

@@ -6,7 +6,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include "base/common/store.h"
 #include "base/os/os_error.h"
@@ -220,9 +219,8 @@ bool node_tests_run(const struct embedded_text *sources, const struct subject *n
     return is_done;
 }
 
-bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size) {
+bool node_test_save(const struct node_test *test, const char *directory, char path[PATH_MAX]) {
     struct store_error error;
-    snprintf(path, size, "%s/check-%s.scn", directory, test->name);
-    if (mkdir(directory, 0777) != 0 && errno != EEXIST) return false;
-    return store_file(path, test->text, strlen(test->text), &error);
+    snprintf(path, PATH_MAX, "%s/check-%s", directory, test->name);
+    return store_scenario(path, test->text, &error);
 }

@@ -19,6 +19,8 @@
 #ifndef NODE_SUITE_H
 #define NODE_SUITE_H
 
+#include <limits.h>
+
 #include "activity.h"
 #include "base/common/embedded_text.h"
 #include "node/catalog/nodes.h"
@@ -66,6 +68,6 @@ typedef bool node_test_handler(void *context, struct node_test *test);
 bool node_tests_run(const struct embedded_text *sources, const struct subject *node,
                     uint32_t workers, node_test_handler *handler, void *context);
 /* Saves the test as DIRECTORY/check-NAME.scn, which `raftsim replay` runs without further options. */
-bool node_test_save(const struct node_test *test, const char *directory, char *path, size_t size);
+bool node_test_save(const struct node_test *test, const char *directory, char path[PATH_MAX]);
 
 #endif

@@ -78,7 +78,7 @@ bool explore_save(const struct explorer *x, const char *about, const char *path,
     const struct progress progress = {strlen(about) + 1, x->depth,     x->depth_end, x->next,
                                       x->transitions,    s->performed, x->seconds};
     struct store store;
-    if (!store_begin(&store, path, error)) return false;
+    if (!store_begin(&store, path, STORE_UPDATE, error)) return false;
     struct output o = {.fd = store.fd};
     /* After an allocation failure, a part_info may be missing, or refer to a missing part or
      * projection. */

@@ -90,12 +90,30 @@ static bool have_same_bytes(const char *path, const char *other_path) {
     return is_same;
 }
 
+/* libFuzzer names an input by its SHA-1, and near_corpus.c by a shorter hash. */
+static bool has_fuzzer_name(const char *name) {
+    const bool is_start = strncmp(name, "start-", strlen("start-")) == 0;
+    const char *hash = is_start ? name + strlen("start-") : name;
+    const size_t digits = strspn(hash, "0123456789abcdef");
+    return digits == (is_start ? 16 : 40) && hash[digits] == 0;
+}
+
+/* A user's failing input keeps its name, beside the fuzzer's copy. */
+static bool keep_beside(const char *path, const char *name, const char *original) {
+    char target[PATH_MAX];
+    const char *slash = strrchr(original, '/');
+    struct text t = text_begin(target, sizeof target);
+    text_add(&t, "%.*s%s", slash != NULL ? (int)(slash + 1 - original) : 0, original, name);
+    return !t.is_cut && (link(path, target) == 0 || have_same_bytes(path, target));
+}
+
 static bool remove_file(void *context, const char *path, const char *name) {
     struct removal *r = context;
     struct stat status;
-    (void)name;
     if (stat(path, &status) != 0 || status.st_size != r->size) return true;
-    if (r->original == NULL || have_same_bytes(path, r->original)) r->count += unlink(path) == 0;
+    if (r->original != NULL && !have_same_bytes(path, r->original)) return true;
+    if (has_fuzzer_name(name) || (r->original != NULL && keep_beside(path, name, r->original)))
+        r->count += unlink(path) == 0;
     return true;
 }
 

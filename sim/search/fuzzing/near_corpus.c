@@ -5,6 +5,7 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/common/hash.h"
 #include "base/common/store.h"
@@ -50,10 +51,13 @@ bool near_corpus_add(const char *corpus, const char *input) {
     text_add(&t, "%s/actions/start-%016" PRIx64, corpus,
              (uint64_t)XXH3_64bits(input, strlen(input)));
     errno = ENAMETOOLONG;
-    FILE *file = !t.is_cut && store_make_directories(path) ? fopen(path, "wb") : NULL;
-    if (file == NULL) return os_fail("%s", path);
+    FILE *file = !t.is_cut && store_make_directories(path) ? fopen(path, "wbxe") : NULL;
+    if (file == NULL) return errno == EEXIST || os_fail("%s", path);
     const bool is_written = fputs(input, file) >= 0;
-    return (fclose(file) == 0 && is_written) || os_fail("%s", path);
+    if (fclose(file) == 0 && is_written) return true;
+    os_fail("%s", path);
+    unlink(path); /* A part of the start would otherwise stand for it in later searches. */
+    return false;
 }
 
 bool near_corpus_add_bundled(const char *corpus, const struct campaign *campaign) {

@@ -99,12 +99,13 @@ def test_the_ends_of_the_passing_runs_show_the_timing(sim: Simulator) -> None:
 
 
 def test_a_signature_that_later_seeds_make_new_is_not_shrunk_again(sim):
-    """The base completes no scenario, so only counts can decide. It touches a file in each run, except in the benchmarks."""
-    sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=config->seed%25==0&&config->node_count==1")
-    touch = 'config->node_count==1&&!fclose(fopen("ran","w"))'
-    sim.build("panics_if", "old.so", f"-include stdio.h -UIS_OTHER -DIS_OTHER=1 -UCONDITION '-DCONDITION={touch}'")
-    finding = sim.json(f"{JOB} --seeds 1..2000 --set warm-up=0", 1).finding
-    assert Path(finding["scenario"]).stat().st_mtime_ns <= Path("ran").stat().st_mtime_ns
+    """The base completes no scenario, so only counts can decide. Each build writes its letter when it fails, which it does in no
+    benchmark. After the base's last run, the node runs only for the report, which replays its two runs twice."""
+    fails = "-include unistd.h -UCONDITION '-DCONDITION=config->node_count==1&&{}write(9,\"{}\",1)'"
+    sim.build("panics_if", "new.so", fails.format("config->seed%25==0&&", "n"))
+    sim.build("panics_if", "old.so", fails.format("", "b") + " -UIS_OTHER -DIS_OTHER=1")
+    finding = sim.json(f"{JOB} --seeds 1..2000 --set warm-up=0 9>>runs", 1).finding
+    assert Path("runs").read_text().rpartition("b")[2] == "nnnn"
     again = sim.shell(f"{finding['again']} --no-shrink --format json --out again", 1).finding
     assert (finding["digest"], finding["trace"]) == (again["digest"], again["trace"])
     assert {path.stem for path in Path("raftsim-out").glob("new.so-*")} == {Path(finding["report"]).stem}

@@ -53,7 +53,14 @@ static bool has_scenarios(const struct options *o) {
 /* Without --output, the page links to the reports that the campaign has saved, and needs no node. */
 static enum exit_code report_campaign(const struct options *o) {
     static const char gallery[] = "all-scenarios.html";
+    const char *site = o->output != NULL ? o->output : o->file;
+    char index[PATH_MAX];
     struct store_error error;
+    snprintf(index, sizeof index, "%s/index.html", site);
+    if (!store_may_replace(index, STORE_OVERVIEW, &error)) {
+        output_remark("%s", error.text);
+        return EXIT_USAGE;
+    }
     struct json_object *record = campaign_record_load(o->file, &error);
     if (record == NULL) {
         output_remark("%s", error.text);
@@ -63,7 +70,7 @@ static enum exit_code report_campaign(const struct options *o) {
     const enum exit_code code = has_gallery ? write_gallery(o, gallery) : EXIT_PASSED;
     const struct campaign_page page = {.directory = o->file,
                                        .record = record,
-                                       .site = o->output != NULL ? o->output : o->file,
+                                       .site = site,
                                        .name = "index.html",
                                        .gallery =
                                            has_gallery && code == EXIT_PASSED ? gallery : NULL};
@@ -96,6 +103,11 @@ static bool has_diverged(const struct report_run *run) {
     return strcmp(about.outcome, name) == 0;
 }
 
+static bool probe(const struct report_format *format, const char *path) {
+    struct store_error error;
+    return store_probe_file(path, format->kind, &error) || output_fail("--output: %s", error.text);
+}
+
 static enum exit_code report_file(const struct options *o, const struct run_file *file) {
     const struct report_format *format = o->report != NULL ? o->report : &report_formats[0];
     struct report_run run = describe_run(o, o->file, &file->run);
@@ -106,24 +118,30 @@ static enum exit_code report_file(const struct options *o, const struct run_file
         fprintf(stderr, "raftsim: %s: %s\n", o->file, refusal);
         return EXIT_USAGE;
     }
+    if (o->output != NULL) snprintf(path, sizeof path, "%s", o->output);
+    else path_beside(o->file, format->ending, path, sizeof path);
+    if (!probe(format, path)) return EXIT_USAGE;
     if (has_diverged(&run)) {
         fprintf(stderr,
                 "raftsim: %s: cannot write a report: this build does not reproduce the run\n",
                 o->file);
         return EXIT_UNREACHED;
     }
-    if (o->output != NULL) snprintf(path, sizeof path, "%s", o->output);
-    else path_beside(o->file, format->ending, path, sizeof path);
-    struct store_error error;
-    if (!store_probe_file(path, &error)) {
-        output_remark("--output: %s", error.text);
-        return EXIT_USAGE;
-    }
     interrupt_catch();
     bool is_written = format->write(&run, path);
-    if (is_written) printf("%s\n", path);
+    /* The page beside the scenario of a finding also has its original run. */
+    if (run.has_kept_page && o->output == NULL && !interrupt_signal) {
+        snprintf(path, sizeof path, "%s%s", o->file, format->ending);
+        if (!probe(format, path)) return EXIT_USAGE;
+        is_written = format->write(&run, path);
+    }
+    if (run.has_kept_page)
+        output_remark("--output: cannot replace %s: it has more runs than the new report; delete "
+                      "it, or choose another name",
+                      path);
+    else if (is_written && !store_is_stream(path)) printf("%s\n", path);
     if (interrupt_signal) return EXIT_INTERRUPTED;
-    return is_written ? EXIT_PASSED : EXIT_INTERNAL;
+    return run.has_kept_page ? EXIT_USAGE : is_written ? EXIT_PASSED : EXIT_INTERNAL;
 }
 
 enum exit_code command_report(const struct options *o) {

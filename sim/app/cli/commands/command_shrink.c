@@ -9,10 +9,14 @@
 /* Without a result, shrinking can only begin again from the input. */
 static void report_cut(const struct options *o, const struct shrink_input *input,
                        const struct shrink_result *r) {
-    const char *output = o->output != NULL ? o->output : "shrunk.scn";
-    if (r->text != NULL && o->output == NULL)
-        fprintf(stderr, "raftsim: save the scenario on standard output as %s\n", output);
-    shrink_print_resume(input, o->common.program, r->text != NULL ? output : o->file, output);
+    const bool has_file = o->output != NULL && !store_is_stream(o->output);
+    const char *output = has_file ? o->output : "shrunk.scn";
+    if (r->text != NULL && !has_file)
+        fprintf(stderr, "raftsim: save the scenario on %s as %s\n",
+                o->output != NULL ? o->output : "standard output", output);
+    /* A file that the user saves is the user's, so it cannot be shrunk in place. */
+    shrink_print_resume(input, o->common.program, r->text != NULL ? output : o->file,
+                        r->text != NULL && !has_file ? "shorter.scn" : output);
 }
 
 static enum exit_code show(const struct options *o, const struct shrink_result *r) {
@@ -26,17 +30,19 @@ static enum exit_code show(const struct options *o, const struct shrink_result *
     return EXIT_PASSED;
 }
 
+static bool probe_output(const struct options *o) {
+    struct store_error error;
+    return o->output == NULL || store_probe_file(o->output, STORE_SCENARIO, &error) ||
+           output_fail("--output: %s", error.text);
+}
+
 enum exit_code command_shrink(const struct options *o) {
     struct run_file file;
     struct shrink_result result;
-    struct store_error error;
-    if (o->output != NULL && !store_probe_file(o->output, &error)) {
-        output_remark("%s", error.text);
-        return EXIT_USAGE;
-    }
     if (!run_file_open(&file, &o->common, o->file)) return EXIT_USAGE;
     struct known_list known;
-    if (!known_policy_load(&o->common, &known)) {
+    if (!known_policy_load(&o->common, &known) || !probe_output(o)) {
+        known_free(&known);
         run_file_close(&file);
         return EXIT_USAGE;
     }

@@ -137,7 +137,7 @@ bool campaign_page_save(const struct campaign_page *page, struct store_error *er
                  strerror(errno));
         return false;
     }
-    FILE *out = store_open(&store, path, error);
+    FILE *out = store_open(&store, path, STORE_OVERVIEW, error);
     if (out == NULL) return false;
     write_page(out, page);
     return store_close(&store, out, true, error);

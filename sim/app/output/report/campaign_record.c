@@ -179,7 +179,7 @@ bool campaign_record_save(const char *directory, const struct summary *summary,
                           struct store_error *error) {
     struct store store;
     char path[PATH_MAX];
-    FILE *out = store_open(&store, path_of(directory, path), error);
+    FILE *out = store_open(&store, path_of(directory, path), STORE_SUMMARY, error);
     if (out == NULL) return false;
     struct record r = {json_begin_line(out, NULL), directory, groups};
     put_verdict(&r.json, summary, verdict);

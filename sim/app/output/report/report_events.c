@@ -17,6 +17,9 @@
 /* This is in shared memory, because the child writes the events and the parent the end. */
 struct event_report {
     struct event_source source;
+    const struct event_format *format;
+    FILE *out;
+    int error; /* The errno of the child's first failed write, which the parent's stream does not see. */
     union {
         struct mermaid mermaid;
         struct perfetto perfetto;
@@ -41,25 +44,34 @@ static const char *verdict_of(const struct report_about *about, char *text, size
     return text;
 }
 
+static void emit(void *context, const struct cluster *c, const struct report_event *event) {
+    struct event_report *r = context;
+    r->format->emit(&r->writer, c, event);
+    if (r->error == 0 && ferror(r->out)) r->error = errno != 0 ? errno : EIO;
+}
+
 /* Both processes write to the file, one after the other. */
 static bool write_events(const struct event_format *format, struct event_report *r,
                          struct report_run *run, FILE *out) {
     struct report_about about = {0};
     char verdict[sizeof about.outcome + sizeof about.text + 2];
-    event_source_begin(&r->source, format->emit, &r->writer);
+    r->format = format;
+    r->out = out;
+    event_source_begin(&r->source, emit, r);
     if (run->run.scenario != NULL)
         r->source.names = (struct operation_names){job_name_of, run->run.scenario};
     format->begin(r, out);
     if (fflush(out) != 0) return output_fail("cannot write the report: %s", strerror(errno));
     if (!report_run_replay(run, &r->source.observer, &about)) return false;
+    if (r->error != 0) return output_fail("cannot write the report: %s", strerror(r->error));
     if (format->end != NULL && !format->end(r, verdict_of(&about, verdict, sizeof verdict)))
         return false;
     if (fflush(out) == 0 && !ferror(out)) return true;
     return output_fail("cannot write the report: %s", strerror(errno));
 }
 
-static bool save_events(const struct event_format *format, struct report_run *run,
-                        const char *path) {
+static bool save_events(const struct event_format *format, enum store_kind kind,
+                        struct report_run *run, const char *path) {
     struct store store;
     struct store_error error;
     struct event_report *r = shared_memory_new(sizeof *r);
@@ -67,7 +79,7 @@ static bool save_events(const struct event_format *format, struct report_run *ru
         os_error_print("record the events");
         return false;
     }
-    FILE *out = store_open(&store, path, &error);
+    FILE *out = store_open(&store, path, kind, &error);
     bool is_complete = out != NULL && write_events(format, r, run, out);
     shared_memory_free(r, sizeof *r);
     if (out != NULL && store_close(&store, out, is_complete, &error)) return true;
@@ -104,7 +116,7 @@ static void begin_raft_trace(struct event_report *r, FILE *out) {
 
 bool report_mermaid(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_mermaid, mermaid_write_event, end_mermaid};
-    return save_events(&format, run, path);
+    return save_events(&format, STORE_MERMAID, run, path);
 }
 static bool end_drawing(struct event_report *r, const char *verdict) {
     return mermaid_end(&r->writer.mermaid, verdict);
@@ -134,11 +146,11 @@ char *report_draw(struct report_run *run) {
 
 bool report_shiviz(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_shiviz, shiviz_write_event, NULL};
-    return save_events(&format, run, path);
+    return save_events(&format, STORE_SHIVIZ, run, path);
 }
 bool report_perfetto(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_perfetto, perfetto_write_event, end_perfetto};
-    return save_events(&format, run, path);
+    return save_events(&format, STORE_PERFETTO, run, path);
 }
 const char *report_raft_trace_refusal(const struct report_run *run) {
     return node_level(run->run.impl) >= LEVEL_LOG
@@ -147,5 +159,5 @@ const char *report_raft_trace_refusal(const struct report_run *run) {
 }
 bool report_raft_trace(struct report_run *run, const char *path) {
     static const struct event_format format = {begin_raft_trace, raft_trace_write_event, NULL};
-    return save_events(&format, run, path);
+    return save_events(&format, STORE_RAFT_TRACE, run, path);
 }

@@ -8,14 +8,15 @@
 #include "report_play.h"
 
 const struct report_format report_formats[] = {
-    {"html", "a self-contained HTML report", ".html", report_html, NULL},
-    {"mermaid", "a sequence diagram of a short run, for Markdown", ".mmd", report_mermaid, NULL},
-    {"perfetto", "a trace for ui.perfetto.dev", ".pftrace", report_perfetto, NULL},
-    {"play", "an interactive page that contains the simulator", ".play.html", report_play,
-     report_play_refusal},
-    {"raft-trace", "JSON lines in the format of etcd/raft's traces", ".ndjson", report_raft_trace,
-     report_raft_trace_refusal},
-    {"shiviz", "a log with vector clocks, for ShiViz", ".log", report_shiviz, NULL},
+    {"html", "a self-contained HTML report", ".html", STORE_REPORT, report_html, NULL},
+    {"mermaid", "a sequence diagram of a short run, for Markdown", ".mmd", STORE_MERMAID,
+     report_mermaid, NULL},
+    {"perfetto", "a trace for ui.perfetto.dev", ".pftrace", STORE_PERFETTO, report_perfetto, NULL},
+    {"play", "an interactive page that contains the simulator", ".play.html", STORE_PLAY,
+     report_play, report_play_refusal},
+    {"raft-trace", "JSON lines in the format of etcd/raft's traces", ".ndjson", STORE_RAFT_TRACE,
+     report_raft_trace, report_raft_trace_refusal},
+    {"shiviz", "a log with vector clocks, for ShiViz", ".log", STORE_SHIVIZ, report_shiviz, NULL},
 };
 const size_t report_format_count = sizeof report_formats / sizeof report_formats[0];
 

@@ -3,12 +3,14 @@
 #ifndef REPORT_FORMATS_H
 #define REPORT_FORMATS_H
 
+#include "base/common/store_kind.h"
 #include "report_run.h"
 
 struct report_format {
     const char *name; /* The value of --format. */
     const char *help;
     const char *ending; /* The extension of the file, unless --output names one. */
+    enum store_kind kind;
     /* Writes the report to the file. Returns false after printing why. */
     bool (*write)(struct report_run *run, const char *path);
     /* Returns why the format cannot show the run, or NULL if it can. NULL: it can show any run. */

@@ -151,20 +151,40 @@ static struct page_link link_to(const struct site *site, size_t i) {
     return (struct page_link){site->entries[i].path, site->entries[i].title};
 }
 
+static void note_kept_page(const char *path) {
+    output_remark("note: %s was not replaced, because it has more runs than the new report", path);
+}
+
+static bool copy_page(const char *from, const char *path) {
+    struct store_error error;
+    if (path_is_same(from, path)) return true;
+    if (html_report_count_runs(path) <= html_report_count_runs(from))
+        return store_copy(from, path, STORE_REPORT, &error) || output_fail("%s", error.text);
+    note_kept_page(path);
+    return true;
+}
+
+/* The report beside a finding's scenario also has the original run, so the site gets that one. */
 static bool write_entry(struct site *site, size_t i) {
     struct entry *entry = &site->entries[i];
     struct scenario scenario;
-    char path[PATH_MAX];
+    char path[PATH_MAX], beside[PATH_MAX];
     struct page_place place = {.path = entry->path,
                                .gallery = {site->input->index, "All scenarios"},
                                .previous = link_to(site, i - 1),
                                .next = link_to(site, i + 1)};
-    struct html_report report = {.place = &place, .picture = site->picture};
+    struct html_report report = {
+        .place = &place, .picture = site->picture, .keeps_fuller_page = true};
     snprintf(path, sizeof path, "%s/%s", site->input->output, entry->path);
     if (!store_make_directories(path))
         return output_fail("cannot create the directory of %s: %s", path, strerror(errno));
     if (!open_entry(site, entry->file, &scenario, &report.run)) return false;
-    bool is_saved = html_report_save(&report, path);
+    path_beside(entry->file, ".html", beside, sizeof beside);
+    const bool is_copied =
+        !report.run.has_node && !report.run.has_seed && html_report_has_shrunk_run(beside);
+    const bool is_saved = html_report_save(&report, is_copied ? NULL : path) &&
+                          (!is_copied || copy_page(beside, path));
+    if (report.run.has_kept_page) note_kept_page(path);
     scenario_free(&scenario);
     entry->outcome = strdup(report.outcome);
     entry->picture = draw_picture(site->picture);
@@ -200,16 +220,32 @@ static bool write_index(const struct site *site) {
     struct store_error error;
     char path[PATH_MAX];
     snprintf(path, sizeof path, "%s/%s", site->input->output, site->input->index);
-    FILE *out = store_open(&store, path, &error);
+    FILE *out = store_open(&store, path, STORE_GALLERY, &error);
     if (out != NULL) gallery_write(out, &gallery);
     free(entries);
     return (out != NULL && store_close(&store, out, true, &error)) ||
            output_fail("--output: %s", error.text);
 }
 
+/* ---- the site ---- */
+
+static bool may_write(const struct site *site, const char *name, enum store_kind kind) {
+    char path[PATH_MAX];
+    struct store_error error;
+    snprintf(path, sizeof path, "%s/%s", site->input->output, name);
+    return store_may_replace(path, kind, &error) || output_fail("--output: %s", error.text);
+}
+
+static bool may_write_all(const struct site *site) {
+    for (size_t i = 0; i < site->count; i++)
+        if (!may_write(site, site->entries[i].path, STORE_REPORT)) return false;
+    return may_write(site, site->input->index, STORE_GALLERY);
+}
+
 enum exit_code report_gallery(const struct gallery_input *input) {
     struct site site = {.input = input};
-    bool is_read = read_entries(&site) && site.count > 0, is_good = is_read;
+    bool is_read = read_entries(&site) && site.count > 0 && may_write_all(&site);
+    bool is_good = is_read;
     if (is_read) site.picture = shared_memory_new(sizeof *site.picture);
     is_good = is_good && site.picture != NULL;
     for (size_t i = 0; i < site.count && is_good && !interrupt_signal; i++)

@@ -16,7 +16,6 @@
 #include "node/catalog/programs.h"
 #include "reports/page.h"
 #include "run/scenario/file_list.h"
-#include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
 
@@ -119,13 +118,22 @@ static void add_options(const struct html_report *r, struct view *view) {
 
 /* ---- the page ---- */
 
-static bool save_page(const char *path, const struct page_run *runs, size_t count,
-                      const struct page_place *place) {
+/* reports/page.c begins the JSON object of each run with its role. */
+size_t html_report_count_runs(const char *path) { return store_count(path, "{\"role\":\""); }
+
+bool html_report_has_shrunk_run(const char *path) {
+    return store_count(path, "{\"role\":\"shrunk\"") > 0;
+}
+
+static bool save_page(struct html_report *r, const char *path, const struct page_run *runs,
+                      size_t count) {
     struct store store;
     struct store_error error;
-    FILE *out = store_open(&store, path, &error);
+    r->run.has_kept_page = r->keeps_fuller_page && html_report_count_runs(path) > count;
+    if (r->run.has_kept_page) return true;
+    FILE *out = store_open(&store, path, STORE_REPORT, &error);
     bool is_saved =
-        out != NULL && store_close(&store, out, page_write(out, runs, count, place), &error);
+        out != NULL && store_close(&store, out, page_write(out, runs, count, r->place), &error);
     return is_saved || output_fail("%s", error.text);
 }
 
@@ -232,7 +240,7 @@ bool html_report_save(struct html_report *r, const char *path) {
             add_run(runs, &count, PAGE_RULE, rule);
         if (record_continuation(r, continued)) add_run(runs, &count, PAGE_CONTINUED, continued);
         snprintf(r->outcome, sizeof r->outcome, "%s", check != NULL ? check : "");
-        is_saved = save_page(path, runs, count, r->place);
+        is_saved = path == NULL || save_page(r, path, runs, count);
     }
     for (size_t i = 0; i < RUNS_MAX; i++) free_view(&views[i]);
     if (is_shrunk) scenario_free(&scenario);
@@ -259,17 +267,18 @@ static bool shrink_run(const struct report_run *run, struct shrink_result *resul
 static const char *find_shrunk(const char *file, const struct shrink_result *r, char *path,
                                size_t size) {
     path_beside(file, ".scn", path, size);
-    return r->text != NULL && scenario_file_is(path, r->text, r->size) ? path : NULL;
+    return r->text != NULL && store_holds(path, STORE_SCENARIO, r->text, r->size) ? path : NULL;
 }
 
 bool report_html(struct report_run *run, const char *path) {
     struct shrink_result result = {0};
-    struct html_report report = {.run = *run};
+    struct html_report report = {.run = *run, .keeps_fuller_page = true};
     if (!shrink_run(run, &result)) return false;
     char shrunk_file[PATH_MAX];
     report.shrunk = result;
     report.shrunk_file = find_shrunk(run->file, &result, shrunk_file, sizeof shrunk_file);
     bool is_saved = html_report_save(&report, path);
+    run->has_kept_page = report.run.has_kept_page;
     if (result.is_cut_short) shrink_print_resume(&run->run, run->program, run->file, "shrunk.scn");
     shrink_result_free(&result);
     return is_saved;

@@ -13,11 +13,17 @@ struct html_report {
     const char *shrunk_file;        /* The file that holds it; NULL: none does. */
     const struct page_place *place; /* In a gallery; NULL: the page stands alone. */
     struct picture *picture;        /* In shared memory: gets the first events; or NULL. */
+    bool keeps_fuller_page;         /* A page with more runs stays, and run.has_kept_page is set. */
     char outcome[64];               /* Set by html_report_save(): the check that has fired. */
 };
 
-/* Returns false, after printing why, if the run cannot be replayed or the file not be written. */
+/* Returns false, after printing why, if the run cannot be replayed or the file not be written. Without a
+ * path, only the picture and the outcome are set. */
 bool html_report_save(struct html_report *r, const char *path);
+
+/* These look at a saved page. A missing file has no runs. */
+size_t html_report_count_runs(const char *path);
+bool html_report_has_shrunk_run(const char *path);
 
 /* The format of `raftsim report`. */
 bool report_html(struct report_run *run, const char *path);

@@ -14,7 +14,7 @@
 static bool save_page(const char *path, const char *title, const char *text) {
     struct store store;
     struct store_error error;
-    FILE *out = store_open(&store, path, &error);
+    FILE *out = store_open(&store, path, STORE_PLAY, &error);
     bool is_saved =
         out != NULL && store_close(&store, out, play_page_write(out, title, text), &error);
     return is_saved || output_fail("%s", error.text);

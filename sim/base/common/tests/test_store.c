@@ -16,8 +16,8 @@ static struct store_error error;
 static FILE *open_over_old_file(void) {
     cr_assert_not_null(mkdtemp(directory));
     snprintf(path, sizeof path, "%s/file", directory);
-    cr_assert(store_file(path, "old", 3, &error));
-    FILE *out = store_open(&store, path, &error);
+    cr_assert(store_file(path, STORE_NEW, "old", 3, &error));
+    FILE *out = store_open(&store, path, STORE_UPDATE, &error);
     cr_assert_not_null(out);
     return out;
 }
