@@ -10,7 +10,7 @@ link_with_fake_host() {
     mkdir -p "$work/fake_host"
     # ccache serves only a command that compiles one file.
     for _file in "$root/sdk/tests/fake_host.c" "$root"/sim/node/files/*.c \
-        "$_base/choice.c" "$_base/limit.c" "$_base/shortage.c" "$root/sim/compat/released_names.c" "$_base/text.c"; do
+        "$_base/choice.c" "$_base/limit.c" "$_base/shortage.c" "$_base/text.c"; do
         ${CC:-cc} -c "$1" "$2" "$3" "$4" "$_file" -o "$work/fake_host/${_file##*/}.o" || fail "$_file does not compile"
     done
     # shellcheck disable=SC2086 # A compiler may have several words.

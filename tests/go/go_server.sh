@@ -92,9 +92,10 @@ all-lead|election-safety|were both elected leader
 END
 
 # The scenarios and known findings of 0.7.0 name these findings as panics.
-{ cat reads.scn; echo 'expect violation panic'; } >former.scn
 printf 'panic/panicked/server:-%s | known\n' the-stored-values-have-changed two-leaders-in-one-term >former.txt
-for BUG in compaction all-lead; do
+for row in 'compaction|the stored values have changed' 'all-lead|two leaders in one term'; do
+    BUG=${row%|*}
+    { echo "title \"n1 was stopped by raftsim (server: ${row#*|})\""; cat reads.scn; echo 'expect violation panic'; } >former.scn
     exits 0 replay former.scn "$@"
     "$raftsim" run "$@" --seeds 1..4 --nodes 3 --set compact=1 --known former.txt --no-shrink --keep-going >out 2>err
     prints ' x panic/panicked/server:-'

@@ -23,7 +23,7 @@ expect 0 "link.scn" fmt -w link.scn
 [ -L link.scn ] || fail "fmt -w replaces the link"
 exits 0 fmt --check target.scn
 
-# A file with the released names passes --check, and -w renames them.
+# A file with former names opens, and -w renames them. The command line knows only the present ones.
 cat >old.scn <<'END'
 set dice 7
 set beyond-promise on
@@ -40,11 +40,13 @@ crash n1
 corrupt n1 vote                      # damage
 liveness quorum {n2 n3} transfer n2  # calm
 END
-exits 0 fmt --check old.scn new.scn
+exits 0 fmt --check new.scn
+expect 1 "old.scn" fmt --check old.scn
 expect 0 "old.scn" fmt -w old.scn
 diff new.scn old.scn || fail "the current names"
-expect_json 0 'records("summary")[0].set == {"dice": 7, "beyond-promise": 0}' \
-    run --seed 1 --set node-seed=7 --set beyond-promise=off
+expect_json 0 'records("summary")[0].set == {"node-seed": 7, "excess-corruption": 0}' \
+    run --seed 1 --set node-seed=7 --set excess-corruption=off
+rejects "dice" run --seed 1 --set dice=7
 
 printf 'timout n1\n' >wrong.scn
 expect 2 "wrong.scn:1:1:" fmt -w wrong.scn

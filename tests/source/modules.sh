@@ -22,14 +22,13 @@ includes() {
 # An include from another directory names it, without "..". The build generates the two exceptions.
 unqualified() { includes | grep ' ?' | grep -vE '\?(core_state|system_call_names)\.h$'; }
 
-# No include goes up in sim/layers. A file belongs to the module with the longest path. sim/compat serves two of them.
+# No include goes up in sim/layers. A file belongs to the module with the longest path.
 # The rows of a .def file are only data, so they belong to the lowest module.
 upward() {
     includes | awk '
         NR == FNR { for (i = 1; i <= NF; i++) level[$i] = FNR; next }
         function level_of(path) {
             if (path ~ /\.def$/) return level["sim/base/common"]
-            if (path ~ /^sim\/compat\//) return level[path ~ /older_release/ ? "sim/run/scenario" : "sim/base/common"]
             while (sub(/\/[^\/]*$/, "", path)) if (path in level) return level[path]
             return 0
         }

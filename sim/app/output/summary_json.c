@@ -3,7 +3,6 @@
 
 #include "base/common/json_writer.h"
 #include "claims_output.h"
-#include "compat/released_names.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "search/campaign/known.h"
@@ -214,7 +213,7 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     json_put_string(&w, "node", c->impl->name);
     json_begin_object(&w, "set");
     for (uint32_t i = 0; i < c->override_count; i++)
-        json_put_uint(&w, spelling_released(c->overrides[i].field->name), c->overrides[i].value);
+        json_put_uint(&w, c->overrides[i].field->name, c->overrides[i].value);
     for (uint32_t i = 0; i < c->option_overrides.count; i++)
         json_put_uint(&w, c->option_overrides.items[i].name, c->option_overrides.items[i].value);
     json_close(&w);

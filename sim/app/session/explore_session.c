@@ -133,7 +133,7 @@ static const char *verdict_of(enum explore_end end) {
     return "";
 }
 
-/* These are the released values of the JSON field `end`. */
+/* These are the values of the JSON field `end`. */
 static const char *json_end_of(enum explore_end end) {
     switch (end) {
     case EXPLORE_COMPLETE: return "every check held in every state within these bounds";

@@ -151,7 +151,7 @@ static const char *unmet_assumption(const struct common_options *o, const struct
     return requirement_unmet(job->scenario, &node, &failure->play);
 }
 
-/* Such a scenario still runs, because earlier releases wrote some, but its failure proves no bug. */
+/* Such a scenario still runs, because users may write one, but its failure proves no bug. */
 static void warn_of_broken_guarantee(const struct scenario_report *report) {
     const struct scenario *scenario = report->job->scenario;
     const struct batch_result *r = report->result;

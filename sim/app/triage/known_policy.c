@@ -13,13 +13,11 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
-#include "compat/older_release.h"
 #include "repro_command.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/harmless.h"
 #include "search/campaign/job.h"
 #include "search/campaign/known_rate.h"
-#include "search/campaign/pattern.h"
 #include "stored_finding.h"
 
 /* ---- loading ---- */
@@ -93,7 +91,7 @@ static void report_other_failure(const struct common_options *o, const struct kn
     const struct circumstances *run = &finding->result.circumstances;
     const struct condition *unmet = conditions_unmet(&entry->conditions, run);
     finding_signature(finding, signature);
-    if (pattern_matches(entry->pattern, signature)) {
+    if (known_matches(entry, signature)) {
         text_add(&t, ", but without '%s' (", unmet->text);
         condition_explain(unmet, run, &t);
         text_add(&t, ")");
@@ -152,7 +150,6 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     char signature[FINDING_SIGNATURE_MAX];
     if (!load_scenario(list, entry, &scenario)) return EXIT_USAGE;
     bool is_done = stored_finding_replay(&stored, o);
-    const bool may_meet_other_bug = older_release_may_meet_other_bug(&scenario, entry->pattern);
     scenario_free(&scenario);
     if (interrupt_signal) return EXIT_INTERRUPTED;
     if (!is_done) {
@@ -172,7 +169,7 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
     }
     finding_signature(&stored.finding, signature);
     const struct circumstances *run = &stored.finding.result.circumstances;
-    if (may_meet_other_bug && known_find_signature(list, signature, run) != NULL)
+    if (entry->migration.may_meet_other_bug && known_find_signature(list, signature, run) != NULL)
         return EXIT_PASSED;
     if (!known_accepts(entry, signature, run))
         report_other_failure(o, list, entry, impl, &stored.finding, v);
@@ -232,7 +229,7 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
         investigate(context, entry, &t);
         known_rate_report(list, entry, sample, advice, v);
     }
-    if (is_testable) known_rates_check_adversary(list, sample, v);
+    if (is_testable) known_rates_note_unrated(list, v);
 }
 
 void known_policy_advise(const char *program, const struct campaign *c,

@@ -30,8 +30,7 @@ static bool read_actions(struct run_file *file, const char *path) {
         output_remark("%s: its actions, line %u: %s", path, errors.items[0].line,
                       errors.items[0].text);
     if (source != SAVED_RUN_CHOICES)
-        output_remark("%s was saved by build %s, this is %s: %s", path,
-                      a->build[0] != 0 ? a->build : "0.1.0",
+        output_remark("%s was saved by build %s, this is %s: %s", path, a->build,
                       saved_run_present_build(a, file->run.impl),
                       source == SAVED_RUN_ACTIONS
                           ? "replaying its actions instead of its choices"

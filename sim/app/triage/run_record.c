@@ -67,7 +67,6 @@ static void write_actions(struct observer *observer, const struct cluster *c,
     a->shared->is_doubtful = has_liveness || recorder_ends_in_crash(c);
     FILE *out = fmemopen(a->shared->text, sizeof a->shared->text - 1, "w");
     if (out == NULL) return;
-    a->scenario.has_released_spelling = true;
     scenario_print(&a->scenario, out);
     bool is_written = !ferror(out);
     a->shared->is_complete = fclose(out) == 0 && is_written;
@@ -119,7 +118,7 @@ void scenario_record_free(struct scenario_record *a) {
 static char *record_actions(struct shrink_input run, const struct finding *finding) {
     struct shrink_result recorded;
     if (finding->kind == FINDING_HUNG) return NULL;
-    run.is_recorded_only = run.has_released_spelling = true;
+    run.is_recorded_only = run.is_for_saved_run = true;
     shrink_input_expect(&run, finding);
     shrink_and_save(&run, NULL, &recorded);
     char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;

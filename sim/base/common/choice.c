@@ -4,8 +4,6 @@
 #include <assert.h>
 #include <string.h>
 
-#include "compat/released_names.h"
-
 #define CHOICE_ROW(label, word, ...) {.name = (word), .kind = CHOICE_KIND_##__VA_ARGS__},
 const struct choice_row choice_table[CHOICE_LABEL_COUNT] = {CHOICE_ROWS(CHOICE_ROW)};
 
@@ -16,7 +14,6 @@ const char *choice_label_name(enum choice_label label) {
 
 enum choice_label choice_label_find(const char *name) {
     int label = 0;
-    name = spelling_current(name);
     while (label < CHOICE_LABEL_COUNT && strcmp(choice_table[label].name, name) != 0) label++;
     return (enum choice_label)label;
 }

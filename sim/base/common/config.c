@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "compat/released_names.h"
-
 enum { MS = 1000 };
 
 static const char *const links_words[] = {[LINKS_DATAGRAMS] = "datagrams", [LINKS_TCP] = "tcp"};
@@ -65,7 +63,6 @@ void config_set(struct cluster_config *config, const struct config_field *field,
 }
 
 const struct config_field *config_find(const char *name) {
-    name = spelling_current(name);
     for (const struct config_field *field = config_fields; field->name != NULL; field++)
         if (strcmp(field->name, name) == 0) return field;
     return NULL;

@@ -10,6 +10,9 @@
 #define KIND_FUNCTION_MARK KIND_PART_MARK "in "
 #define KIND_ERROR_MARK KIND_PART_MARK "after "
 
+/* The kind with which the client of a server reports a violation of its own. */
+#define KIND_CLIENT_ASSERTION "server: an assertion of the client fails"
+
 /* A line with one of these marks is evidence, and no part of the backtrace. Only -v shows a detail. */
 #define NOTE_MARK "note of raftsim: "
 #define DETAIL_MARK "detail of raftsim: "

@@ -34,8 +34,7 @@ struct variant_row {
 /* The row of VARIANT_NONE is empty. */
 extern const struct variant_row variant_table[VARIANT_COUNT];
 
-/* True if `part` is `whole`, or if released versions have reported its violations as `whole`. What a
- * user has stored for `whole` then also applies to `part`. */
+/* True if `part` is `whole`, or a special case of it. To ignore `whole` is then to ignore `part` too. */
 bool variant_includes(enum variant_id whole, enum variant_id part);
 
 #endif

@@ -89,7 +89,7 @@ void checks_reset(struct checks *k, check_set enabled, const struct cluster_conf
     k->miss.state = MISS_NONE;
     k->unseen = (struct unseen_cluster){0};
     k->has_changed_vote = k->has_prevote = k->has_lease_read = false;
-    k->has_early_commit = k->early_violation.is_found = false;
+    k->has_early_commit = false;
     k->names = (struct operation_names){0};
     memset(k->clients, 0, sizeof k->clients);
     for (uint32_t client = 0; client <= CONFIG_CLIENTS_MAX; client++)
@@ -194,16 +194,7 @@ bool checks_await_handover(struct checks *k) {
     return is_awaited;
 }
 
-bool checks_has_early_commit(const struct checks *k, node_id id) {
-    return k->nodes[id].early_commit != 0;
-}
-
-bool checks_have_awaited_resend(const struct checks *k) { return k->found.has_awaited_resend; }
-
-bool checks_have_early_request(const struct checks *k) { return k->found.has_asked_early; }
-
 void checks_end_reproducer(struct checks *k) {
-    if (k->early_violation.is_found) k->found.violation = k->early_violation;
     if (k->found.postponing == (check_set)~check_bit(CHECK_ACKNOWLEDGED))
         check_outcomes_conclude(k);
     if (k->found.postponing != 0) return;

@@ -60,14 +60,8 @@ void checks_conclude(struct checks *k, const struct cluster *c);
 bool checks_await_execution(const struct checks *k);
 /* True if a leader has committed its own removal or demotion, and has yet to step down. The caller then ends the faults, so all time counts from now on. */
 bool checks_await_handover(struct checks *k);
-/* True if the node's commit index needs its own unsynced copy, and has not taken effect. */
-bool checks_has_early_commit(const struct checks *k, node_id id);
-/* True if a follower has waited longer than would be allowed had no append been lost. */
-bool checks_have_awaited_resend(const struct checks *k);
-/* True if a node has asked for votes while its own was being written. */
-bool checks_have_early_request(const struct checks *k);
-/* The scenario of a finding, or its regression test, has ended. Up to 0.6.0 a finding could end at an
- * acknowledgement that merely preceded the execution, and such a scenario must not pass in silence. */
+/* The scenario of a finding, or its regression test, has ended. Checks the acknowledgements whose commands are
+ * not executed yet. Unless a check is awaited, such a command or a commit without an effect leaves the run undecided. */
 void checks_end_reproducer(struct checks *k);
 /* The liveness phase did not reach its goal. The stall replaces a limit of raftsim that the run has
  * reached. */

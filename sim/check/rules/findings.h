@@ -29,8 +29,6 @@ struct findings {
     bool is_lost_on_request;    /* That reason is a warning that the user ignores. */
     bool skips_stages;          /* The liveness phase has only its final requests left. */
     bool has_ignored_harm;      /* An ignored violation was an outcome. */
-    bool has_awaited_resend;    /* See checks_have_awaited_resend(). */
-    bool has_asked_early;       /* See checks_have_early_request(). */
     struct ignored ignored;
     struct case_counts cases;
     struct violation violation;

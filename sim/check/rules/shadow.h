@@ -275,10 +275,8 @@ struct checks {
     /* A node has replaced its vote. If the run continues, that field may hold more than votes, so no rule rests on it. */
     bool has_changed_vote;
     bool has_early_commit; /* A leader has committed before its own sync. */
-    /* What that first commit would have violated, if a scenario awaits commit-quorum. */
-    struct violation early_violation;
-    bool has_prevote;    /* A packet has promised a pre-vote. */
-    bool has_lease_read; /* A leader has served a read under its lease. */
+    bool has_prevote;      /* A packet has promised a pre-vote. */
+    bool has_lease_read;   /* A leader has served a read under its lease. */
     struct client_checker outcomes;
     struct kv_checker store;
     struct miss miss;

@@ -36,7 +36,7 @@ struct violation;
 enum met_event { MET_ROWS(MET_ID) MET_COUNT };
 extern const char *const met_names[MET_COUNT];
 
-/* All zeros: they are unknown, as in the result of a released version. */
+/* All zeros: they are unknown. */
 struct circumstances {
     struct cluster_config config;
     struct option_values

@@ -6,7 +6,7 @@
  * build: two builds with the same id give the same digests. The runs of a mutant depend on its
  * patch, too: see node_build_id in nodes.h. */
 extern const char build_id[];
-/* The version of raftsim, such as "0.7.0". */
+/* The version of raftsim, as MAJOR.MINOR.PATCH. */
 extern const char build_version[];
 
 #endif

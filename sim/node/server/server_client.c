@@ -4,9 +4,9 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/panic_text.h"
 #include "base/common/parse.h"
 #include "base/common/result_counts.h"
-#include "compat/driver_verdict.h"
 #include "key_value/history/kv_operation.h"
 
 struct client_request {
@@ -140,7 +140,7 @@ static void report_violation(struct server_client *c, uint64_t number, const cha
     snprintf(reason, sizeof reason, "%s: %s",
              number != 0 ? request_at(c, number)->name : "outside of a request",
              text != NULL ? text : "no reason is given");
-    c->host->panic(c->host, DRIVER_ASSERTION, reason);
+    c->host->panic(c->host, KIND_CLIENT_ASSERTION, reason);
 }
 
 bool server_client_take_answer(struct server_client *c, const char *line) {

@@ -34,7 +34,7 @@ struct server_output {
     struct arena lines;
     size_t last_at;
     uint64_t count, dropped;
-    /* Released signatures have the words of a cause that may be any line. Readers get one that is no frame. */
+    /* A signature has the words of a cause that may be any line. Readers get one that is no frame. */
     struct output_cause signature_line, headline, headline_before_frame;
     struct traceback {
         struct stack_frame innermost; /* This frame is generic only if all frames are. */

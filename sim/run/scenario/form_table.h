@@ -9,7 +9,7 @@ FORM(TITLE, HEAD, "title QUOTED", "title \"Two leaders\"", "what the scenario sh
 FORM(REFERENCE, HEAD, "reference QUOTED", "reference \"Raft, 5.4.2\"", "the source of the scenario")
 FORM(FOUND, HEAD, "found QUOTED COUNT ANSWER", "found \"a server\" 2014 \"https://example.org/1\"",
      "a system that had the bug, and the year and URL of the report")
-FORM(KEPT, HEAD, "kept QUOTED by VALUE [seeds NTH]", "kept \"progress/no-leader/election\" by 0.7.0 seeds 12",
+FORM(KEPT, HEAD, "kept QUOTED by VALUE [seeds NTH]", "kept \"progress/no-leader/election\" by 1.2.3 seeds 12",
      "the signature and the version that `keep` has saved, and how many seeds a replay runs")
 FORM(COVERS, HEAD, "covers NAMES", "covers stale-term-is-rejected", "the rules of raft/ that the scenario tests")
 FORM(ASSUMES, HEAD, "assumes QUOTED", "assumes \"log compaction on request\"",
@@ -173,20 +173,17 @@ FORM(STORE, DOES(STORE), "store NODE", "store n1",
 FORM(WIPE, DOES(WIPE), "wipe NODE", "wipe n1", "erase the disk of a crashed node", .traits = TRAIT_EACH,
      .effect = EFFECT_DISK)
 FORM(CORRUPT_VOTE, DOES(CORRUPT), "corrupt NODE vote", "corrupt n1 vote",
-     "corrupt the term and vote of a crashed node, which never starts again", .released = "damage NODE vote",
-     .effect = EFFECT_DISK)
+     "corrupt the term and vote of a crashed node, which never starts again", .effect = EFFECT_DISK)
 FORM(CORRUPT, DOES(CORRUPT), "corrupt NODE entry COUNT", "corrupt n1 entry 3",
      "corrupt this entry, or the snapshot that covers it; later entries are lost too", .capability = NODE_HAS_RECOVERY,
-     .released = "damage NODE entry COUNT", .effect = EFFECT_DISK)
+     .effect = EFFECT_DISK)
 FORM(CORRUPT_SECTOR, DOES(CORRUPT), "corrupt NODE sector NTH [bit COUNT]", "corrupt n1 sector 3",
-     "make a sector of a crashed node's files unreadable, or flip one bit",
-     .released = "damage NODE sector NTH [bit COUNT]", .effect = EFFECT_DISK)
+     "make a sector of a crashed node's files unreadable, or flip one bit", .effect = EFFECT_DISK)
 FORM(CORRUPT_PLACE, DOES(CORRUPT), "corrupt NODE sector NTH gets COUNT", "corrupt n1 sector 3 gets 5",
-     "misdirect a write: the sector gets the contents of the other sector",
-     .released = "damage NODE sector NTH gets COUNT", .effect = EFFECT_DISK)
+     "misdirect a write: the sector gets the contents of the other sector", .effect = EFFECT_DISK)
 FORM(CORRUPT_FOREIGN, DOES(CORRUPT), "corrupt NODE sector NTH foreign", "corrupt n1 sector 3 foreign",
      "put the node's last record there, as another Raft group wrote it in an earlier term",
-     .capability = NODE_HAS_FORMAT, .released = "damage NODE sector NTH foreign", .effect = EFFECT_DISK)
+     .capability = NODE_HAS_FORMAT, .effect = EFFECT_DISK)
 FORM(KILL, DOES(INTERRUPT), "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",
      "with `set disk files`: start a crashed node and kill it after this write (1 to 4), which stays visible but "
      "unsynced; for a live node, end its last save so when it crashes", .capability = NODE_HAS_FORMAT)
@@ -317,7 +314,7 @@ FORM(LIVENESS, ACTION, "liveness [quorum SET] [STEADY] [restart SOURCE] [transfe
      "liveness steady within 20s",
      "run the liveness phase: the live quorum must converge; with `steady` it must keep its leader, with `restart` "
      "also while that follower restarts, with `transfer` transfer leadership, and with `remove` remove up to that "
-     "many voters", .released = "calm [core SET] [STEADY] [handover NODE] [within TIME]", .traits = TRAIT_LIVENESS)
+     "many voters", .traits = TRAIT_LIVENESS)
 
 FORM(LEADER_ANY, CONDITION, "leader any", "expect leader any", "some node is leader")
 FORM(LEADER_NONE, CONDITION, "no leader", "expect no leader", "no live node is leader")

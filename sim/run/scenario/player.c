@@ -43,7 +43,7 @@ void player_begin(struct player *p, struct simulator *simulator, const struct sc
     p->next = p->postponed_at = 0;
     p->loaded = p->planned.count = 0;
     p->log = (struct played_log){0};
-    p->older = older_release_begin(scenario);
+    p->symptom = (struct symptom_watch){0};
     client_history_begin(&p->history);
     liveness_script_begin(&p->liveness, simulator->cluster);
 }
@@ -82,12 +82,17 @@ struct operation_names player_operation_names(const struct player *p) {
 
 /* ---- steps ---- */
 
+void player_observe_symptom(struct player *p) {
+    if (p->scenario->symptom.kind != SYMPTOM_NONE)
+        symptom_observe(&p->symptom, &p->scenario->symptom, p->simulator);
+}
+
 void player_observe(struct player *p) {
     const struct cluster *c = p->simulator->cluster;
     checks_observe(p->simulator->checks, c, &c->record);
     client_history_observe(&p->history, c);
     played_observe(&p->log, c);
-    older_release_observe(&p->older, p->scenario, p->simulator);
+    player_observe_symptom(p);
     if (p->simulator->heartbeat != NULL)
         atomic_fetch_add_explicit(p->simulator->heartbeat, 1, memory_order_relaxed);
     uint64_t events_max = p->options->events_max == 0 ? PLAY_EVENTS_MAX : p->options->events_max;

@@ -15,7 +15,6 @@
 #include "check/describe/performed_text.h"
 #include "client_history.h"
 #include "cluster/world/guarantee.h"
-#include "compat/older_release.h"
 #include "played.h"
 #include "run/scenario/liveness/liveness_script.h"
 #include "run/scenario/packets/planned_faults.h"
@@ -77,7 +76,7 @@ struct player {
     struct liveness_script liveness;
     struct planned_faults planned;
     struct played_log log;
-    struct older_release older;
+    struct symptom_watch symptom;
     size_t postponed_at; /* The last statement that began without a postponed violation. */
     size_t next;         /* The statement that comes next. */
     uint64_t loaded;     /* The commands that `load` has proposed. */
@@ -123,6 +122,8 @@ struct operation_names player_operation_names(const struct player *p);
 
 /* Passes the last step of the cluster to the checks and the client history, and updates `has_ended`. */
 void player_observe(struct player *p);
+/* Looks for the symptom of the scenario in that step. player_observe() includes this. */
+void player_observe_symptom(struct player *p);
 /* Performs the action now, unless the result says why it is not enabled. */
 enum action_status player_act(struct player *p, struct action *a);
 /* Fires the node's timers until it starts an election, also if other timers send packets before. */

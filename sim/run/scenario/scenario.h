@@ -10,6 +10,7 @@
 
 #include "grammar.h"
 #include "raftsim/node.h"
+#include "run/scenario/migration/symptom.h"
 
 /* `raftsim list statements` prints these limits. */
 enum {
@@ -111,6 +112,15 @@ struct scenario_item {
     text_id name;
 };
 
+/* What happens at `expect violation` or `expect no violation`. */
+enum scenario_ending {
+    ENDING_AT_ONCE,
+    /* A leader that has removed itself gets its time to step down, and open acknowledgements are checked. */
+    ENDING_CONCLUDES,
+    /* The same, and the run is undecided if a commit or an acknowledgement has had no effect yet. */
+    ENDING_NEEDS_EFFECTS
+};
+
 /* The arrays are owned, and grow. Statements refer to texts and items by number, so that a copy of
  * statements is one of the whole scenario: a shrinker leaves lines out and keeps the rest. */
 struct scenario {
@@ -122,9 +132,11 @@ struct scenario {
     size_t text_size, text_capacity;
     text_id names[SCENARIO_NAMES_MAX]; /* Those of `let`, in the order of their aliases. */
     uint32_t name_count;
-    alias_set set_names;        /* The names that stand for sets. */
-    bool has_failed;            /* There was no memory for an addition, which was left out. */
-    bool has_released_spelling; /* The printer writes `corruption` for `corrupt`, and so on. */
+    alias_set set_names; /* The names that stand for sets. */
+    bool has_failed;     /* There was no memory for an addition, which was left out. */
+    /* No line states these two. The parser infers them (scenario_migration.h). */
+    enum scenario_ending ending;
+    struct symptom symptom;
 };
 
 /* A scenario without lines. */

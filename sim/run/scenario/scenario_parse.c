@@ -7,6 +7,7 @@
 
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
+#include "run/scenario/migration/scenario_migration.h"
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"
 #include "run/scenario/syntax/name_set.h"
@@ -84,12 +85,6 @@ static bool is_other_word(const struct reader *r, const char *pattern) {
     return r->is_brief && islower((unsigned char)*pattern) && *r->at != *pattern;
 }
 
-/* Returns the released pattern of a renamed statement if the line has its first word. */
-static const char *pattern_for(const struct reader *r, const struct grammar_row *row) {
-    const char *old = row->released;
-    return old != NULL && strncmp(r->at, old, strcspn(old, " ")) == 0 ? old : row->pattern;
-}
-
 /* Tries the forms in the order of the grammar. Texts and items of forms that do not fit stay in the
  * scenario unused. */
 static bool read_form(struct reader *r, struct statement *s) {
@@ -101,7 +96,7 @@ static bool read_form(struct reader *r, struct statement *s) {
     for (int form = first; form < FORM_COUNT; form++) {
         const struct grammar_row *row = &grammar_table[form];
         r->at = begin;
-        const char *pattern = pattern_for(r, row);
+        const char *pattern = scenario_migrate_pattern((enum form)form, r->at);
         if (!is_kind_allowed(s->clause, row->kind) || is_other_word(r, pattern)) continue;
         *s = empty;
         s->form = (enum form)form;
@@ -562,9 +557,9 @@ static bool parse(const char *text, size_t size, struct scenario *out,
     check_config(&p, errors);
     if (out->has_failed && errors->count < SCENARIO_ERRORS_MAX)
         errors->items[errors->count++] = (struct scenario_error){1, 1, "out of memory"};
-    if (errors->count == 0) return true;
-    scenario_free(out);
-    return false;
+    if (errors->count == 0) scenario_migrate(out);
+    else scenario_free(out);
+    return errors->count == 0;
 }
 
 bool scenario_parse(const char *text, size_t size, struct scenario *out,

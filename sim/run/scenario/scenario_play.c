@@ -57,7 +57,7 @@ static bool run_until(struct player *p, const struct statement *s, uint64_t unti
 
 /* ---- the liveness phase ---- */
 
-/* The client history follows the liveness phase, which run_resume() drives. */
+/* The client history and the symptom follow the liveness phase, which run_resume() drives. */
 struct liveness_observer {
     struct observer observer; /* First: the observer is this. */
     struct player *player;
@@ -66,7 +66,9 @@ struct liveness_observer {
 static void observe_liveness(struct observer *self, const struct cluster *c,
                              const struct performed *performed) {
     (void)performed;
-    client_history_observe(&((struct liveness_observer *)self)->player->history, c);
+    struct player *p = ((struct liveness_observer *)self)->player;
+    client_history_observe(&p->history, c);
+    player_observe_symptom(p);
 }
 
 /* Nodes that crashed come back, unless they were stopped or have lost their vote, and nodes that were
@@ -136,25 +138,35 @@ static void await_handover(struct player *p) {
     while (checks_await_handover(p->simulator->checks) && player_run_event(p, until_us)) continue;
 }
 
-static void end_reproducer(struct player *p, const struct statement *s) {
+/* These two checks give a node time after its wrong step, so a scenario about one of them lets that time pass. */
+static bool is_about_deadline(const struct player *p, const struct statement *end) {
+    enum check_id check;
+    if (end->form == FORM_VIOLATION) check = (enum check_id)(end->word - 1);
+    else if (!check_list_find_kept(p->scenario, &check)) return false;
+    return check == CHECK_CONFIGURATION || check == CHECK_ACKNOWLEDGED;
+}
+
+static void conclude(struct player *p, const struct statement *end) {
     struct checks *checks = p->simulator->checks;
+    const enum scenario_ending ending = p->scenario->ending;
+    if (ending == ENDING_AT_ONCE && !is_about_deadline(p, end)) return;
     if (p->options->is_lenient) {
-        if (s->form == FORM_VIOLATION && s->word == CHECK_CONFIGURATION + 1) await_handover(p);
+        if (end->form == FORM_VIOLATION && end->word == CHECK_CONFIGURATION + 1) await_handover(p);
         return;
     }
     await_handover(p);
     if (!p->has_ended) checks_end_reproducer(checks);
-    const bool is_undecided = checks_undecided(checks) != NULL && p->older.is_early_end_undecided;
+    const bool is_undecided = checks_undecided(checks) != NULL && ending == ENDING_NEEDS_EFFECTS;
     if (checks_violation(checks) != NULL || is_undecided) p->has_ended = true;
 }
 
-static void report_corrected_rule(struct player *p) {
-    older_release_observe(&p->older, p->scenario, p->simulator); /* The liveness phase does not. */
-    if (p->has_ended || p->options->is_lenient || p->older.reason == NULL) return;
+static void report_symptom(struct player *p) {
+    player_observe_symptom(p); /* In the liveness phase, the checks see each step after it. */
+    if (p->has_ended || p->options->is_lenient || !p->symptom.is_seen) return;
     p->result->outcome = PLAY_UNDECIDED;
     snprintf(p->result->text, sizeof p->result->text,
              "%s; run a campaign, and replace this test by its finding, if it has one",
-             p->older.reason);
+             p->scenario->symptom.reason);
 }
 
 /* Returns true if the expectation is met after each event until then. */
@@ -172,8 +184,8 @@ static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
     const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
-    if (is_end && p->older.may_end_early) end_reproducer(p, s);
-    if (is_end) report_corrected_rule(p);
+    if (is_end) conclude(p, s);
+    if (is_end) report_symptom(p);
     const bool is_timed = !p->simulator->cluster->is_manual;
     if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));
     else kv_commands_poll(p, s);
@@ -216,8 +228,8 @@ static const char *check_roles(const struct statement *written, const struct sta
         written->node < SCENARIO_FIRST_NAME)
         return "a role stands for a live node; name the node before it crashes, as in 'let old = "
                "leader', 'crash old' and 'restart old'";
-    const alias_set released = alias_bit(SCENARIO_FOLLOWERS) | alias_bit(SCENARIO_EVERY_NODE);
-    const bool has_roles = ((written->set_aliases | written->other_aliases) & ~released) != 0;
+    const alias_set wide = alias_bit(SCENARIO_FOLLOWERS) | alias_bit(SCENARIO_EVERY_NODE);
+    const bool has_roles = ((written->set_aliases | written->other_aliases) & ~wide) != 0;
     if (has_roles && action_table[type].operand == OPERAND_LINKS &&
         ((s->set & ~s->other) == 0 || (s->other & ~s->set) == 0))
         return "it cuts no link, because a node in both sets keeps its links; write the other "
@@ -340,7 +352,7 @@ static void check_option(struct player *p, const struct statement *s) {
     fail(p, PLAY_IMPOSSIBLE, problem);
 }
 
-/* A later release may have a check that finds the same bug sooner, so a scenario that expects a
+/* Another check may find the same bug sooner, so a scenario that expects a
  * violation runs on until that very check fires. Returns 1 + the check; 0: there is none. */
 static uint32_t awaited_check(const struct player *p) {
     if (p->options->is_lenient) return p->options->awaited;
@@ -348,7 +360,7 @@ static uint32_t awaited_check(const struct player *p) {
     return last != NULL ? last->word : 0;
 }
 
-/* A panic counts as a death, because it was one before host.h could report it. */
+/* A panic counts as a death, because it is one for a node that does not report it. */
 static bool expects_death(const struct player *p) {
     return scenario_find(p->scenario, FORM_DEATH) != NULL;
 }
@@ -383,7 +395,7 @@ static void begin(struct player *p) {
     bool has_node_seed = impl->is_strict || node_has_machine(impl);
     if (config->node_seed == 0 && has_node_seed && !p->setup.is_manual)
         config->node_seed = (uint32_t)p->setup.seed;
-    /* Up to 0.8.0, the datagrams of an executable were never reordered, and its scenarios do not say so. */
+    /* The datagrams of an executable keep their order, unless the scenario sets `links`. */
     if (node_facts(impl)->is_segment != NULL && !p->setup.settings.assigned.links)
         config->links = LINKS_TCP;
     check_set listed = check_list_read(p->scenario);

@@ -68,9 +68,7 @@ static void print_clause(const struct scenario *scenario, const struct statement
 void scenario_print_statement(const struct scenario *s, const struct statement *statement,
                               struct text *out) {
     print_clause(s, statement, out);
-    const struct grammar_row *row = &grammar_table[statement->form];
-    bool is_released = s->has_released_spelling && row->released != NULL;
-    print_pattern(s, statement, is_released ? row->released : row->pattern, out);
+    print_pattern(s, statement, grammar_table[statement->form].pattern, out);
     bool is_until = statement->clause == CLAUSE_UNTIL && statement->ticked == 0;
     bool has_time = statement->clause_us != 0 && (is_until || statement->clause == CLAUSE_EXPECT);
     if (has_time || (is_until && scenario_find(s, FORM_MANUAL) == NULL)) {

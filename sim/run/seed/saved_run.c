@@ -14,26 +14,18 @@
 #include <unistd.h>
 #include <zlib.h>
 
+#include "base/common/migration/name_migration.h"
 #include "base/common/setting.h"
 #include "base/common/store.h"
 #include "base/common/text.h"
-#include "compat/released_names.h"
-#include "run/plan/profile.h"
+#include "run/seed/migration/saved_run_migration.h"
 
 static const char magic_run[] = "raftsim-run ";
 static const char magic_bytes[] = "raftsim-bytes ";
 
-/* The line "check all" stands for the checks of version 0.2.0, and later ones have lines of their own.
- * A new check would otherwise end an old run before the failure that it was saved for. */
-#define CHECKS_OF_ALL_LINE (((check_set)2 << CHECK_PROGRESS) - 1)
-
 /* ---- writing ---- */
 
 static void write_checks(gzFile file, check_set enabled) {
-    if ((enabled & CHECKS_OF_ALL_LINE) == CHECKS_OF_ALL_LINE) {
-        gzputs(file, "check all\n");
-        enabled &= ~CHECKS_OF_ALL_LINE;
-    }
     for (int i = 0; i < CHECK_COUNT; i++)
         if (enabled >> i & 1) gzprintf(file, "check %s\n", check_table[i].name);
 }
@@ -49,8 +41,7 @@ static void write_all(gzFile file, const struct saved_run *a) {
     write_checks(file, a->enabled);
     gzprintf(file, "origin %s\n", a->origin);
     for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
-        gzprintf(file, "%s %u\n", spelling_released(config_fields[i].name),
-                 config_get(&a->config, &config_fields[i]));
+        gzprintf(file, "%s %u\n", config_fields[i].name, config_get(&a->config, &config_fields[i]));
     const struct option_values *options = &a->config.options;
     for (uint32_t i = 0; i < options->count; i++)
         gzprintf(file, "option %s %u\n", options->items[i].name, options->items[i].value);
@@ -63,8 +54,7 @@ static void write_all(gzFile file, const struct saved_run *a) {
     gzprintf(file, "choices %zu\n", a->choices.count);
     for (size_t i = 0; i < a->choices.count; i++) {
         const struct choice *c = &a->choices.items[i];
-        gzprintf(file, "%s %u %u %u\n",
-                 spelling_released(choice_label_name((enum choice_label)c->label)), c->subject,
+        gzprintf(file, "%s %u %u %u\n", choice_label_name((enum choice_label)c->label), c->subject,
                  c->bound, c->value);
     }
     write_block(file, "actions", a->actions);
@@ -274,12 +264,12 @@ static bool read_checks(struct reader *r, struct saved_run *a) {
     a->enabled = 0;
     while (next_is(r, "check ")) {
         char *name = NULL;
-        enum check_id check;
         if (!next_line(r) || !expect_word(r, "check") || !next_word(r, "a check", &name))
             return false;
-        if (strcmp(name, "all") == 0) a->enabled |= CHECKS_OF_ALL_LINE;
-        else if (check_find(name, &check)) a->enabled |= check_bit(check);
-        else return fail(r, "no check '%.40s'; expected one of 'raftsim list checks'", name);
+        const check_set checks = saved_run_migrate_check(name);
+        if (checks == 0)
+            return fail(r, "no check '%.40s'; expected one of 'raftsim list checks'", name);
+        a->enabled |= checks;
     }
     return true;
 }
@@ -311,12 +301,11 @@ static bool read_ignored(struct reader *r, struct ignored *ignored) {
 /* Lines "FIELD VALUE", up to any of those or the line "outcome ...". */
 static bool read_config(struct reader *r, struct cluster_config *config) {
     struct settings read = {0};
-    for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
-        config_set(&read.config, &config_fields[i], config_fields[i].min);
+    saved_run_migrate_config(&read.config);
     while (!next_is(r, "option ") && !next_is(r, "ignore ") && !next_is(r, "outcome ")) {
         char *name = NULL, invalid[200];
         if (!next_line(r) || !next_word(r, "a setting", &name)) return false;
-        const struct config_field *field = config_find(name);
+        const struct config_field *field = config_find(name_migrate_setting(name));
         if (field == NULL) {
             r->word = name;
             return fail(r, "'%.40s' is out of place; expected one of 'raftsim list config'", name);
@@ -333,7 +322,7 @@ static bool read_choice(struct reader *r, struct choice *out) {
     char *name = NULL;
     uint64_t subject = 0, bound = 0, value = 0;
     if (!next_line(r) || !next_word(r, "the label of a choice", &name)) return false;
-    out->label = (uint16_t)choice_label_find(name);
+    out->label = (uint16_t)choice_label_find(name_migrate_choice(name));
     if (out->label == CHOICE_LABEL_COUNT) {
         r->word = name;
         return fail(r, "no choice '%.40s'; expected a label", name);
@@ -447,76 +436,15 @@ size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run 
     uint32_t version = (uint32_t)(line[magic] - '0');
     if (memcmp(line, magic_bytes, magic) != 0 || line[magic + 1] != ' ') return 0;
     if (version < 1 || version > SAVED_RUN_BYTES_VERSION) return 0;
-    bool has_build = version > 1;
+    const char *implied_build = saved_run_migrate_build(version);
+    const bool has_build = implied_build == NULL;
     size_t build = has_build ? strcspn(line + prefix, " ") : 0;
     const char *node = line + prefix + build + has_build;
     if (build >= sizeof a->build || node >= line + length) return 0;
     if (strlen(node) >= sizeof a->node) return 0;
-    memcpy(a->build, line + prefix, build);
-    a->build[build] = 0;
+    if (has_build) snprintf(a->build, sizeof a->build, "%.*s", (int)build, line + prefix);
+    else snprintf(a->build, sizeof a->build, "%s", implied_build);
     a->bytes_version = version;
     memcpy(a->node, node, strlen(node) + 1);
     return length + 1;
-}
-
-/* Each byte of the head chooses one field of the configuration; what is missing counts as 0. */
-enum { HEAD_VALUES = 8 };
-struct head_field {
-    size_t offset; /* In struct cluster_config. */
-    uint32_t values[HEAD_VALUES];
-};
-#define FIELD(name) offsetof(struct cluster_config, name)
-static const struct head_field head_fields[] = {
-    {FIELD(nodes), {3, 5, 4, 3, 2, 1, 6, 7}},
-    {FIELD(spares), {0, 1, 2, 3, 0, 1, 2, 3}},
-    {FIELD(reserve), {0, 0, 1, 1, 2, 2, 3, 3}},
-    {FIELD(slack_us), {0, UINT32_MAX, 20000, 1000, 200000, UINT32_MAX, 0, UINT32_MAX}},
-    {FIELD(batch_max), {1, 2, 4, 8, 1, 2, 4, 8}},
-    {FIELD(window), {32, 1, 2, 4, 8, 16, 64, 512}},
-    {FIELD(compact_after), {32, 1, 2, 4, 8, 16, 32, 32}},
-    {FIELD(chunk), {1000, 1, 10, 100, 500, 1000, 1000, 1000}},
-    {FIELD(snapshot), {1000, 10, 100, 2000, 3000, 1000, 1000, 1000}},
-    {FIELD(clients), {2, 0, 1, 3, 4, 8, 2, 2}},
-    {FIELD(operator_us), {0, 20000, 5000, 100000, 20000, 5000, 20000, 100000}},
-    {FIELD(client_us), {20000, 1000, 5000, 60000, 20000, 1000, 5000, 60000}},
-    {FIELD(fault_us), {20000, 5000, 50000, 100000, 20000, 5000, 50000, 100000}},
-    {FIELD(retry_us), {300000, 50000, 100000, 800000, 300000, 50000, 100000, 800000}},
-    {FIELD(delay_us_max), {300000, 20000, 2000000, 20000000, 300000, 20000, 2000000, 20000000}},
-    {FIELD(latency_us_max), {10000, 1000, 2000, 40000, 10000, 1000, 2000, 40000}},
-    {FIELD(hang_us_max), {1000000, 20000, 100000, 4000000, 1000000, 20000, 100000, 4000000}},
-    {FIELD(election_us_min), {150000, 150000, 200000, 150000, 150000, 150000, 200000, 150000}},
-    {FIELD(election_us_max), {300000, 400000, 600000, 250000, 300000, 400000, 600000, 250000}},
-    {FIELD(drift), {0, 100, 10, 50, 0, 100, 10, 50}},
-    {FIELD(pre_vote), {255, 0, 85, 240, 255, 0, 255, 0}},
-    {FIELD(check_quorum), {255, 0, 85, 240, 255, 255, 255, 0}},
-    {FIELD(lease_us), {0, 120000, 60000, 130000, 0, 0, 0, 0}},
-};
-enum { HEAD_SIZE = sizeof head_fields / sizeof head_fields[0] };
-
-static void apply_head(const uint8_t *bytes, size_t size, struct cluster_config *config) {
-    for (size_t i = 0; i < HEAD_SIZE; i++) {
-        const struct head_field *f = &head_fields[i];
-        uint8_t byte = i < size ? bytes[i] : 0;
-        memcpy((char *)config + f->offset, &f->values[byte % HEAD_VALUES], sizeof f->values[0]);
-    }
-    if (config->reserve > config->spares) config->reserve = config->spares;
-    if (config->check_quorum != CONFIG_OPTION_ALL) config->lease_us = 0;
-}
-
-size_t saved_run_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
-                              struct cluster_config *config) {
-    struct profile_request request = {
-        .profile = PROFILE_CALM,
-        .nodes_min = 3,
-        .nodes_max = 3,
-        .steps = 50 + (uint32_t)(size < 4096 ? size : 4096),
-        .log_max = log_max,
-    };
-    struct choice_probabilities probabilities;
-    profile_draw(&request, 0, config, &probabilities);
-    uint32_t compact_max = config->compact_after;
-    apply_head(bytes, size, config);
-    if (config->compact_after > compact_max) config->compact_after = compact_max;
-    assert(config_problem(config) == NULL);
-    return size < HEAD_SIZE ? size : HEAD_SIZE;
 }

@@ -3,8 +3,8 @@
  *     raftsim-run 1                         text, compressed with gzip; plain text is read as well
  *     build 1f0c9a7be2d4-log256
  *     node mutant:C01
- *     check all                             the checks of version 0.2.0
- *     check read-quorum                     and each later one
+ *     check election-safety                 each check that was on
+ *     ...
  *     origin seed 42, profile swarm
  *     nodes 5                               each field of the configuration (config.h)
  *     ...
@@ -24,12 +24,10 @@
  *     ...
  *     end
  *
- * The choices lead to the same run on the same build alone. Another build goes by the actions,
- * which runs of the commits 51d4a56 and f9b74b4 do not have. A field of the configuration that is
- * missing, because the build did not have it, gets its least value.
+ * The choices lead to the same run on the same build alone. Another build uses the actions, if the run has any.
  *
  * An input of the fuzzer is a saved run, too: one line, then bytes, which sim/search/fuzzing/input.h
- * describes. Format 1 has no build in that line.
+ * describes.
  *
  *     raftsim-bytes 3 1f0c9a7be2d4-log256 raft
  *     ... */
@@ -55,10 +53,9 @@ struct saved_run {
     struct choice_list choices; /* Its items are owned after saved_run_load. */
     char *actions;              /* Text; NULL: it has none. Owned after saved_run_load. */
     char *inputs;               /* As in real_inputs.h; NULL: it has none. Owned likewise. */
-    bool is_bytes;              /* It has bytes instead of choices; outcome and digest are unknown,
-                                 * and the build may be "". */
-    uint32_t bytes_version;     /* The format of the bytes. */
-    uint8_t *bytes;             /* Owned after saved_run_load. */
+    bool is_bytes;          /* It has bytes instead of choices; outcome and digest are unknown. */
+    uint32_t bytes_version; /* The format of the bytes. */
+    uint8_t *bytes;         /* Owned after saved_run_load. */
     size_t size;
 };
 
@@ -77,11 +74,6 @@ bool saved_run_path(const char *directory, const char *stem, const struct saved_
 bool saved_run_load(const char *path, struct saved_run *a, struct saved_run_error *error);
 void saved_run_free(struct saved_run *a);
 
-/* Draws the configuration of a run from an input of format 1 or 2: each of the first bytes chooses a
- * field, and the number of bytes decides how long the run is. `log_max` is that of the node.
- * Returns how many bytes at the front were used. */
-size_t saved_run_bytes_config(const uint8_t *bytes, size_t size, uint32_t log_max,
-                              struct cluster_config *config);
 /* Copies format, build and node from the line "raftsim-bytes 3 BUILD NODE\n" at the front, and returns the
  * length of the line; 0 when there is no such line. */
 size_t saved_run_bytes_head(const uint8_t *bytes, size_t size, struct saved_run *a);

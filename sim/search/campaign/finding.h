@@ -85,8 +85,8 @@ void finding_signature(const struct finding *finding, char signature[FINDING_SIG
  * the out-of-memory killer. */
 bool finding_signal_is_external(int signal_number);
 
-/* Writes the JSON members "signature" and "variant"; both are null for an empty signature. Released
- * versions had no variants, so "signature" does not include the variant. */
+/* Writes the JSON members "signature" and "variant"; both are null for an empty signature. The
+ * first does not include the second. */
 void signature_put(struct json_writer *w, const char *signature);
 
 #endif

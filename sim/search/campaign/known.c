@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/common/migration/name_migration.h"
 #include "base/os/path.h"
 #include "pattern.h"
 
@@ -147,6 +148,13 @@ static bool parse_fields(const char *file, char *line, struct known_entry *e, st
     return true;
 }
 
+static char *copy_options(const char *options) {
+    char copy[2 * KNOWN_LINE_MAX];
+    struct text t = text_begin(copy, sizeof copy);
+    name_migrate_options(options, &t);
+    return exit_if_null(strdup(copy));
+}
+
 /* The strings of `parsed` are borrowed from the line. */
 static bool add_entry(struct known_list *list, const struct known_entry *parsed,
                       struct text *error) {
@@ -162,13 +170,14 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
     struct known_entry *entry = known_add(list, name, parsed->reason);
     if (entry == NULL) return fail(error, "more than 1000 entries");
     entry->pattern = exit_if_null(strdup(parsed->pattern));
+    entry->migration = known_migrate(entry->pattern);
     entry->conditions = parsed->conditions;
     entry->is_harmless = parsed->is_harmless;
     entry->has_doubtful_reason = parsed->has_doubtful_reason;
     entry->line = parsed->line;
     entry->rate_field = parsed->rate_field;
     entry->rate = parsed->rate;
-    if (parsed->rate.seeds > 0) entry->rate.options = exit_if_null(strdup(parsed->rate.options));
+    if (parsed->rate.seeds > 0) entry->rate.options = copy_options(parsed->rate.options);
     if (parsed->scenario != NULL) entry->scenario = resolve(list->path, parsed->scenario);
     return true;
 }
@@ -224,6 +233,7 @@ void known_free(struct known_list *list) {
     for (size_t i = 0; i < list->count; i++) {
         struct known_entry *e = &list->entries[i];
         free(e->name), free(e->pattern), free(e->reason), free(e->scenario), free(e->rate.options);
+        known_migration_free(&e->migration);
     }
     free(list->entries);
     free(list->options);
@@ -232,13 +242,15 @@ void known_free(struct known_list *list) {
 /* ---- findings ---- */
 
 /* An entry that comes from the result of a shard has only a count, and no pattern. */
-static bool matches(const struct known_entry *entry, const char *signature) {
+bool known_matches(const struct known_entry *entry, const char *signature) {
+    for (size_t i = 0; i < entry->migration.pattern_count; i++)
+        if (pattern_matches(entry->migration.patterns[i], signature)) return true;
     return entry->pattern != NULL && pattern_matches(entry->pattern, signature);
 }
 
 bool known_accepts(const struct known_entry *entry, const char *signature,
                    const struct circumstances *run) {
-    return matches(entry, signature) && conditions_unmet(&entry->conditions, run) == NULL;
+    return known_matches(entry, signature) && conditions_unmet(&entry->conditions, run) == NULL;
 }
 
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
@@ -265,7 +277,7 @@ struct known_entry *known_find_harmless(const struct known_list *list,
 
 bool known_has_signature(const struct known_list *list, const char *signature) {
     for (size_t i = 0; list != NULL && i < list->count; i++)
-        if (matches(&list->entries[i], signature)) return true;
+        if (known_matches(&list->entries[i], signature)) return true;
     return false;
 }
 
@@ -274,7 +286,7 @@ void known_explain(const struct known_list *list, const char *signature,
     for (size_t i = 0; list != NULL && i < list->count; i++) {
         const struct known_entry *entry = &list->entries[i];
         const struct condition *unmet = conditions_unmet(&entry->conditions, run);
-        if (!matches(entry, signature) || unmet == NULL) continue;
+        if (!known_matches(entry, signature) || unmet == NULL) continue;
         text_add_printable(out, list->path);
         text_add(out, ":%u needs '%s': ", entry->line, unmet->text);
         condition_explain(unmet, run, out);

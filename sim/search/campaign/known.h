@@ -13,6 +13,7 @@
 
 #include "exit_code.h"
 #include "known_condition.h"
+#include "search/campaign/migration/known_migration.h"
 
 enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
 
@@ -30,6 +31,7 @@ struct known_rate {
 struct known_entry {
     char *name; /* Unique: the pattern, and any conditions after " when ". */
     char *pattern, *reason;
+    struct known_migration migration;
     char *scenario; /* Relative to the working directory. NULL: there is none. */
     struct conditions conditions;
     struct known_rate rate;
@@ -65,6 +67,8 @@ void known_free(struct known_list *list);
 /* Returns the entry with that name, which is added if it is new; NULL: the list is full. */
 struct known_entry *known_add(struct known_list *list, const char *name, const char *reason);
 
+/* True if a pattern of the entry matches, whatever its conditions. */
+bool known_matches(const struct known_entry *entry, const char *signature);
 bool known_accepts(const struct known_entry *entry, const char *signature,
                    const struct circumstances *run);
 /* Return the first entry of the file that accepts the finding, or NULL. The list may be NULL. */

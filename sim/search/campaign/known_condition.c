@@ -5,6 +5,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "base/common/migration/name_migration.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "node/catalog/declared_options.h"
@@ -89,7 +90,7 @@ static bool parse_subject(const char *text, struct condition *c, struct text *er
         return false;
     }
     if (strcmp(name, "voters") == 0) return parse_voters(value, c, error);
-    c->field = config_find(name);
+    c->field = config_find(name_migrate_setting(name));
     return c->field != NULL ? parse_setting(value, c, error) : parse_option(name, value, c, error);
 }
 

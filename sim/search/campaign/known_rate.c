@@ -18,10 +18,10 @@ struct known_sample known_rate_sample(const struct campaign *c, const struct tal
 }
 
 /* Returns the entry's rate in this campaign. The counts of shards are not trusted. */
-static struct known_rate observed_rate(const struct known_entry *entry, struct known_sample sample,
-                                       bool has_adversary) {
+static struct known_rate observed_rate(const struct known_entry *entry,
+                                       struct known_sample sample) {
     struct known_rate rate = {.runs = entry->count, .seeds = sample.seeds};
-    if (!has_adversary) {
+    if (!entry->rate.has_adversary) {
         rate.runs -= entry->unrated < rate.runs ? entry->unrated : rate.runs;
         rate.seeds -= sample.of_adversary;
     }
@@ -90,18 +90,14 @@ bool known_rates_are_testable(const struct campaign *c, const struct campaign_re
     return true;
 }
 
-static bool exceeds(const struct known_list *list, const struct known_entry *entry,
-                    struct known_rate observed) {
+bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
+                            struct known_sample sample) {
+    const struct known_rate observed = observed_rate(entry, sample);
     size_t tests = 0;
     if (!applies(list, entry)) return false;
     for (size_t i = 0; i < list->count; i++) tests += applies(list, &list->entries[i]);
     double probability = known_rate_probability(&entry->rate, observed.runs, observed.seeds);
     return probability * (double)tests * (double)KNOWN_RATE_CAMPAIGNS < 1;
-}
-
-bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,
-                            struct known_sample sample) {
-    return exceeds(list, entry, observed_rate(entry, sample, entry->rate.has_adversary));
 }
 
 bool known_rate_is_surprising(const struct known_entry *entry) {
@@ -128,7 +124,7 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
                     entry->rate.seeds, advice);
         return;
     }
-    const struct known_rate observed = observed_rate(entry, sample, entry->rate.has_adversary);
+    const struct known_rate observed = observed_rate(entry, sample);
     verdict_add(
         v, exit_code_of_pattern(entry->name), "rate",
         "%s%s accepted %" PRIu64 " of %" PRIu64 " runs, but its rate %" PRIu64 "/%" PRIu64
@@ -137,24 +133,21 @@ void known_rate_report(const struct known_list *list, const struct known_entry *
         (double)entry->rate.runs * (double)observed.seeds / (double)entry->rate.seeds, advice);
 }
 
-#define EXCEEDED_WITH_ADVERSARY                                                                    \
-    "these entries exceed rates that were measured without the adversary's seeds: %s. "            \
-    "If those runs show the known bugs, measure again with --update-rates"
-
-void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
-                                 struct verdict *v) {
+void known_rates_note_unrated(const struct known_list *list, struct verdict *v) {
     char names[KNOWN_LINE_MAX];
     struct text t = text_begin(names, sizeof names);
-    enum exit_code code = EXIT_PASSED;
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
-        if (e->is_excessive || !exceeds(list, e, observed_rate(e, sample, true))) continue;
-        text_add(&t, "%s%s (%" PRIu64 " runs)", t.length > 0 ? ", " : "", e->name, e->count);
-        if (e->rate.runs == 0) code = exit_code_worse(code, exit_code_of_pattern(e->name));
+        if (!applies(list, e) || e->rate.has_adversary || e->unrated == 0) continue;
+        text_add(&t, "%s%s (%" PRIu64 " of its runs)", t.length > 0 ? ", " : "", e->name,
+                 e->unrated);
     }
-    if (t.length == 0) return;
-    if (code == EXIT_PASSED) verdict_note(v, EXCEEDED_WITH_ADVERSARY, names);
-    else verdict_add_warning(v, code, "rate", EXCEEDED_WITH_ADVERSARY, names);
+    if (t.length > 0)
+        verdict_note(
+            v,
+            "these rates were measured without the adversary's seeds, and do not limit them: "
+            "%s. If those runs show the known bugs, measure again with --update-rates",
+            names);
 }
 
 /* ---- rewriting ---- */
@@ -247,7 +240,8 @@ void known_rates_update(const struct campaign *c, const struct campaign_result *
     char cause[2 * PATH_MAX];
     struct text error = text_begin(cause, sizeof cause);
     const char *obstacle = find_obstacle(c, r);
-    if (c->known->options == NULL) obstacle = "the results are from an earlier version";
+    if (c->known->options == NULL)
+        obstacle = "the results do not record the options of their campaign";
     if (obstacle != NULL) text_add(&error, "%s", obstacle);
     else rewrite(c->known, known_rate_sample(c, &r->tally), &error);
     if (error.length == 0) return;

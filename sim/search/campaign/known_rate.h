@@ -5,8 +5,8 @@
  * them. It allows for the sampling error of both, however few seeds they have. The accepted
  * probability of a false alarm is divided among the entries (Bonferroni correction).
  *
- * The rates of releases up to 0.7.0 leave out the seeds that the default profile gives to the adversary.
- * Those seeds meet some bugs many times as often, so with such a rate they can only cause a warning. */
+ * A rate that was measured without the adversary's seeds is compared only with the other seeds, because the
+ * adversary meets some bugs many times as often. */
 #ifndef KNOWN_RATE_H
 #define KNOWN_RATE_H
 
@@ -41,10 +41,8 @@ bool known_rate_is_surprising(const struct known_entry *entry);
  * text ends with `advice`. */
 void known_rate_report(const struct known_list *list, const struct known_entry *entry,
                        struct known_sample sample, const char *advice, struct verdict *v);
-/* Adds a note if rates are exceeded only with the adversary's seeds, which they leave out. If such a
- * rate is 0, it is a warning. */
-void known_rates_check_adversary(const struct known_list *list, struct known_sample sample,
-                                 struct verdict *v);
+/* Adds a note if entries have accepted runs that their rates leave out. */
+void known_rates_note_unrated(const struct known_list *list, struct verdict *v);
 
 /* Replaces the rates in the file by the counts of the campaign, and keeps all other bytes. If that is
  * impossible, the file stays as it is, and the verdict gets an error. */

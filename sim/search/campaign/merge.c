@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/common/json_reader.h"
-#include "compat/released_seeds.h"
 #include "merge_read.h"
 #include "node/catalog/needs.h"
 #include "results_json.h"
+#include "search/campaign/migration/shard_migration.h"
 
 static const char other_version[] = "the summary is from an incompatible version of raftsim";
 
@@ -111,13 +111,11 @@ static void sort_findings(struct merge *m) {
     m->finding_count = kept;
 }
 
-/* The shards of 0.9.0 and earlier name no kinds, and the earliest have no adversary. */
-static enum profile kind_of(const struct merge *m, const struct merged_finding *f) {
-    const bool is_move = m->result.tally.counts[COVERAGE_ADVERSARY] > 0 &&
-                         released_seed_is_adversary(f->finding.seed);
-    enum profile kind = is_move ? PROFILE_MOVES : PROFILE_SWARM;
-    if (f->profile != NULL) profile_find(f->profile, &kind);
-    return kind;
+/* A sample without the adversary's runs leaves out none. */
+static bool is_rated(const struct merge *m, const struct merged_finding *f) {
+    enum profile kind;
+    return m->result.tally.counts[COVERAGE_ADVERSARY] == 0 || f->profile == NULL ||
+           !profile_find(f->profile, &kind) || campaign_rates_kind(&m->campaign, kind);
 }
 
 /* Removes the known findings. A shard that stopped at one has not run its other seeds. */
@@ -132,7 +130,7 @@ static void accept_known(struct merge *m) {
             m->findings[kept++] = *f;
             continue;
         }
-        known_count(known, f->finding.seed, campaign_rates_kind(&m->campaign, kind_of(m, f)));
+        known_count(known, f->finding.seed, is_rated(m, f));
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
         merged_finding_free(f);
@@ -220,8 +218,7 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
 }
 
 static void add_capabilities(struct merge *m, struct json_object *record) {
-    struct json_object *declared =
-        json_member(record, "capabilities"); /* Released versions have none. */
+    struct json_object *declared = json_member(record, "capabilities");
     for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
         uint64_t runs;
         if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
@@ -230,38 +227,26 @@ static void add_capabilities(struct merge *m, struct json_object *record) {
     }
 }
 
-/* The earliest versions have none of these objects, and all omit what is 0. Before "exempted_cases"
- * existed, each use counted against the first message of its exemption. */
-static void add_exemptions(struct json_object *record, struct exemption_counts *counts) {
-    struct json_object *uses = json_member(record, "exemptions");
-    struct json_object *exempted = json_member(record, "exempted_cases");
-    if (uses == NULL) return;
+/* A summary omits the counts that are 0. */
+static void add_exemptions(struct json_object *exempted, struct exemption_counts *counts) {
     for (int i = 0; i < EXEMPTION_COUNT; i++) {
         const struct exemption *e = &exemption_table[i];
-        struct json_object *of_rules = exempted != NULL ? json_member(exempted, e->name) : NULL;
-        if (exempted == NULL) counts->uses[i][0] += number_member(uses, e->name);
-        for (uint32_t m = 0; of_rules != NULL && m < e->message_count; m++)
+        struct json_object *of_rules = json_member(exempted, e->name);
+        for (uint32_t m = 0; m < e->message_count; m++)
             counts->uses[i][m] += number_member(of_rules, message_signature(e->messages[m]).text);
     }
 }
 
-/* Releases up to 0.10.0 counted only the cases of rules with exemptions, by their signatures. */
 static void add_cases(struct json_object *record, struct campaign_result *r) {
-    struct json_object *cases = json_member(record, "cases"),
-                       *of_rules = json_member(record, "rule_cases");
+    struct json_object *cases = json_member(record, "cases");
     struct json_object *decoded = json_member(record, "decoded");
     struct case_counts counts = {0};
-    for (int i = 0; i < CASE_COUNT && cases != NULL; i++)
-        counts.of[i] = number_member(cases, case_table[i].name);
-    for (int i = 0; i < DECODED_TOTAL_COUNT && decoded != NULL; i++)
+    for (int i = 0; i < CASE_COUNT; i++) counts.of[i] = number_member(cases, case_table[i].name);
+    for (int i = 0; i < DECODED_TOTAL_COUNT; i++)
         counts.decoded[i] = number_member(decoded, decoded_total_names[i]);
-    for (enum message_id m = 0; m < MESSAGE_COUNT && cases == NULL && of_rules != NULL; m++) {
-        uint64_t *count = &counts.of[message_table[m].judges];
-        if (*count == 0) *count = number_member(of_rules, message_signature(m).text);
-    }
-    add_exemptions(record, &counts.exemptions);
+    add_exemptions(json_member(record, "exempted_cases"), &counts.exemptions);
     case_counts_add(&r->tally.cases, &counts);
-    r->lacks_counts |= cases == NULL;
+    r->lacks_counts |= json_is_true(json_member(record, SHARD_LACKS_COUNTS));
 }
 
 static void add_kinds(struct json_object *record, struct tally *t) {
@@ -282,7 +267,7 @@ static void add_kinds(struct json_object *record, struct tally *t) {
     }
 }
 
-/* Returns false for a name that is unknown here. Earlier versions have fewer counters. */
+/* Returns false for a name that is unknown here. A missing counter is 0. */
 static bool add_counts(struct json_object *record, struct tally *t) {
     struct json_object *counts = json_member(record, "sometimes"),
                        *sequences = json_member(record, "sequences");
@@ -424,7 +409,7 @@ static void read_rules_off(struct rules_off *off, struct json_object *record) {
 }
 
 /* Gives the node declarations with which the merged summary names the same faults as the shard's. A
- * shard has no list if its node can get no such fault, or if it is from a released version. */
+ * shard has no list if its node can get no such fault. */
 static void declare_faults(struct host_impl *host, struct json_object *record) {
     if (json_member(record, "faults_off") == NULL) {
         host->requirements = HOST_NO_CRASHES;

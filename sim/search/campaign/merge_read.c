@@ -14,6 +14,7 @@
 #include "base/common/json_reader.h"
 #include "base/common/text_file.h"
 #include "circumstances_json.h"
+#include "search/campaign/migration/shard_migration.h"
 
 /* Makes room for one more item. The capacity is a power of two. */
 static void *grow(void *items, size_t count, size_t size) {
@@ -63,13 +64,11 @@ static void append_variant(struct merged_finding *f, const char *variant) {
     free(base);
 }
 
-/* Released versions wrote no signature, so the name of the finding stands in for it. A signature is
- * not safe in a file name, so the stem has its hash. */
+/* A signature is not safe in a file name, so the stem has its hash. */
 static void read_signature(struct merged_finding *f, struct json_object *record) {
     const char *name = finding_name(&f->finding);
     struct text stem = text_begin(f->stem, sizeof f->stem);
-    f->signature = json_member_copy(record, "signature");
-    if (f->signature == NULL) f->signature = exit_if_null(strdup(name));
+    f->signature = exit_if_null(json_member_copy(record, "signature"));
     append_variant(f, json_member_text(record, "variant"));
     text_add(&stem, "%s", name);
     if (strcmp(f->signature, name) != 0)
@@ -109,8 +108,7 @@ static bool add_shard(struct merge *m, const char *file, struct json_object *rec
         !json_number(json_member(record, "runs"), &summary.runs) ||
         !json_number(json_member(record, "failures"), &summary.failures))
         return false;
-    json_number(json_member(record, "unfinished"),
-                &summary.gaps); /* Released versions have none. */
+    json_number(json_member(record, "unfinished"), &summary.gaps);
     summary.record = json_object_get(record);
     m->shards = grow(m->shards, m->shard_count, sizeof summary);
     m->shards[m->shard_count++] = summary;
@@ -138,6 +136,7 @@ static void add_notice(struct merge *m, struct json_object *record, uint64_t cod
 /* The record was parsed from the text. Objects of other types are ignored. */
 static bool add_record(struct merge *m, const char *file, struct json_object *record,
                        const char *text, size_t length) {
+    shard_migrate(record);
     const char *type = json_member_text(record, "type");
     bool is_known = true;
     if (type != NULL && strcmp(type, "finding") == 0)

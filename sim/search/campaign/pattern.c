@@ -6,7 +6,6 @@
 
 #include "base/common/ignored.h"
 #include "base/common/text.h"
-#include "compat/driver_verdict.h"
 #include "finding.h"
 
 /* Only the last `*` is ever retried, so the time is at most the product of the lengths. */
@@ -122,68 +121,22 @@ bool pattern_is_about_safety(const char *pattern) {
     return glob(pattern, strcspn(pattern, "/"), finding_kind_name(FINDING_ABORTED));
 }
 
-/* A pattern keeps matching the signatures that were split from its own. In earlier releases, a
- * stall that waits for replies had one of the kinds below, and "deadlock-behind-a-lock" was
- * "too-many-threads". */
-static bool matches_former(const char *pattern, const char *signature) {
-    static const char *const kinds[] = {"replication", "clients"};
-    static const char pile_up[] = "panic/panicked/deadlock-behind-a-lock";
-    if (strncmp(signature, pile_up, strlen(pile_up)) == 0)
-        return glob(pattern, strlen(pattern), "panic/panicked/too-many-threads");
-    const char *kind = strrchr(signature, '/');
-    if (strncmp(signature, "progress/", strlen("progress/")) != 0 || strcmp(kind, "/replies") != 0)
-        return false;
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
-        char former[FINDING_SIGNATURE_MAX];
-        struct text t = text_begin(former, sizeof former);
-        text_add(&t, "%.*s/%s", (int)(kind - signature), signature, kinds[i]);
-        if (glob(pattern, strlen(pattern), former)) return true;
-    }
-    return false;
-}
-
-/* Any node can have two leaders, so only a pattern for servers matches those. */
-static bool matches_former_panic(const char *pattern, const char *signature) {
-    char former[FINDING_SIGNATURE_MAX];
-    struct text t = text_begin(former, sizeof former);
-    if (driver_verdict_add_former(&t, signature)) return glob(pattern, strlen(pattern), former);
-    return strstr(pattern, "/server:") != NULL &&
-           strcmp(signature, message_signature(MESSAGE_TWO_LEADERS).text) == 0 &&
-           glob(pattern, strlen(pattern), "panic/panicked/server:-two-leaders-in-one-term");
-}
-
-/* The signature of a server's exit had no function until 0.9.0, and no earlier error until 0.10.0. */
+/* The kind of a panic may have further parts, such as the function in which a server has exited. */
 static bool matches_fewer_parts(const char *pattern, const char *signature) {
     static const char panic[] = "panic/panicked/";
-    char former[FINDING_SIGNATURE_MAX];
+    char shorter[FINDING_SIGNATURE_MAX];
     if (strncmp(signature, panic, strlen(panic)) != 0) return false;
     for (const char *end = signature + strlen(panic); (end = strchr(end, '/')) != NULL; end++) {
-        snprintf(former, sizeof former, "%.*s", (int)(end - signature), signature);
-        if (glob(pattern, strlen(pattern), former)) return true;
-    }
-    return false;
-}
-
-/* A pattern for a variant also matches the variants that were split from it. */
-static bool matches_variant(const char *pattern, const char *base, const char *signature) {
-    if (glob(pattern, strlen(pattern), signature)) return true;
-    struct ignored named = {0}; /* Each variant that was split off can be ignored. */
-    if (ignored_parse(&named, signature) != NULL) return false;
-    for (enum variant_id whole = VARIANT_NONE + 1; whole < VARIANT_COUNT; whole++) {
-        if (!variant_includes(whole, named.items[0].variant)) continue;
-        char former[FINDING_SIGNATURE_MAX];
-        struct text t = text_begin(former, sizeof former);
-        text_add(&t, "%s" VARIANT_SEPARATOR "%s", base, variant_table[whole].name);
-        if (glob(pattern, strlen(pattern), former)) return true;
+        snprintf(shorter, sizeof shorter, "%.*s", (int)(end - signature), signature);
+        if (glob(pattern, strlen(pattern), shorter)) return true;
     }
     return false;
 }
 
 bool pattern_matches(const char *pattern, const char *signature) {
     char base[FINDING_SIGNATURE_MAX];
-    snprintf(base, sizeof base, "%.*s", (int)signature_base_length(signature), signature);
     if (pattern[signature_base_length(pattern)] != 0)
-        return matches_variant(pattern, base, signature);
-    return glob(pattern, strlen(pattern), base) || matches_former(pattern, base) ||
-           matches_former_panic(pattern, base) || matches_fewer_parts(pattern, base);
+        return glob(pattern, strlen(pattern), signature);
+    snprintf(base, sizeof base, "%.*s", (int)signature_base_length(signature), signature);
+    return glob(pattern, strlen(pattern), base) || matches_fewer_parts(pattern, base);
 }

@@ -6,8 +6,7 @@
 
 /* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
 const char *pattern_problem(const char *pattern);
-/* A pattern also matches the signatures into which a later release has split its own. One without a
- * variant therefore matches every variant. */
+/* A pattern without a variant matches every variant, and that of a panic may omit the last parts of its kind. */
 bool pattern_matches(const char *pattern, const char *signature);
 /* True if a run can continue past every violation that the valid pattern matches (ignored.h). */
 bool pattern_is_ignorable(const char *pattern);

@@ -44,13 +44,10 @@ void benchmark_pairs_put(struct json_writer *w,
 
 /* ---- reading ---- */
 
-/* The shards of earlier releases lack the last figures. */
 static bool read_figures(struct json_object *object, struct benchmark_figures *out) {
     if (object == NULL) return false;
     for (int i = 0; i < FIGURE_COUNT; i++)
-        if (!json_number(json_member(object, figure_names[i]), &out->means[i]) &&
-            i < FIGURE_DISK_MAX)
-            return false;
+        if (!json_number(json_member(object, figure_names[i]), &out->means[i])) return false;
     return json_number(json_member(object, "runs"), &out->runs) &&
            json_number(json_member(object, "unrecovered"), &out->unrecovered);
 }

@@ -61,7 +61,7 @@ struct differential {
     /* The seeds that both builds pass, and those of them whose runs end at the same virtual time. */
     uint64_t passed, same_end;
     bool
-        is_merged; /* The base cannot be run, and the shards of earlier releases did not always search it. */
+        is_merged; /* The base cannot be searched any more, so the shards' examination counts as its search. */
     bool has_more_seeds; /* The counts are not final. */
     size_t count;
     struct compared *rows; /* Owned. */

@@ -73,11 +73,6 @@ static bool add_number(struct json_object *object, const char *name, uint64_t *s
     return true;
 }
 
-/* The shards of earlier releases lack some counts. */
-static bool add_optional(struct json_object *object, const char *name, uint64_t *sum) {
-    return json_member(object, name) == NULL || add_number(object, name, sum);
-}
-
 static enum base_answer read_answer(struct json_object *element) {
     const char *name = json_member_text(element, "on_base");
     enum base_answer answer = ANSWER_NONE;
@@ -129,14 +124,14 @@ static bool add_counts(struct json_object *object, struct seed_counts *sum) {
     return add_number(object, "both", &sum->both) &&
            add_number(object, "only_node", &sum->only_node) &&
            add_number(object, "only_base", &sum->only_base) &&
-           add_optional(object, "hidden", &sum->hidden);
+           add_number(object, "hidden", &sum->hidden);
 }
 
 /* The member base_fails includes the variations. */
 static bool add_outcomes(struct json_object *element, uint64_t sums[BASE_OUTCOME_COUNT]) {
     uint64_t fails = sums[BASE_FAILS] + sums[BASE_FAILS_VARIED];
     if (!add_number(element, "base_fails", &fails) ||
-        !add_optional(element, "base_fails_varied", &sums[BASE_FAILS_VARIED]) ||
+        !add_number(element, "base_fails_varied", &sums[BASE_FAILS_VARIED]) ||
         sums[BASE_FAILS_VARIED] > fails)
         return false;
     sums[BASE_FAILS] = fails - sums[BASE_FAILS_VARIED];
@@ -153,8 +148,8 @@ static bool add_row(struct differential *d, struct json_object *element) {
     return add_counts(element, &row->all) &&
            (defaults == NULL || add_counts(defaults, &row->defaults)) &&
            add_outcomes(element, row->outcomes) &&
-           add_optional(element, "searches", &row->searches) &&
-           add_optional(element, "search_hits", &row->search_hits) &&
+           add_number(element, "searches", &row->searches) &&
+           add_number(element, "search_hits", &row->search_hits) &&
            add_number(element, "runs", &row->runs);
 }
 
@@ -170,6 +165,6 @@ bool differential_add_json(struct differential *d, struct json_object *member) {
            benchmark_pairs_add_json(d->benchmarks, json_member(member, "benchmarks")) &&
            add_number(member, "runs", &d->base_runs) &&
            add_number(member, "affected", &d->affected) &&
-           add_optional(member, "both_passed", &d->passed) &&
-           add_optional(member, "same_end", &d->same_end) && d->same_end <= d->passed;
+           add_number(member, "both_passed", &d->passed) &&
+           add_number(member, "same_end", &d->same_end) && d->same_end <= d->passed;
 }

@@ -7,8 +7,10 @@
 #include "search/campaign/pattern.h"
 
 /* The symptoms that several bugs share. */
+#define MATCH_AT_COMMIT "match-truth/match-not-durable@starts-at-commit"
 #define FALSE_MATCH                                                                                \
-    "match-truth/match-not-durable@never-stored", "commit-quorum/too-few-copies@never-stored"
+    "match-truth/match-not-durable@never-stored", MATCH_AT_COMMIT,                                 \
+        "commit-quorum/too-few-copies@never-stored"
 #define EARLY_ACKNOWLEDGEMENT "promise-durable/entry-not-durable", "commit-quorum/too-few-copies"
 #define SECOND_VOTE "vote-once/*", "election-safety/two-leaders"
 #define NO_QUORUM "election-safety/too-few-votes", "election-safety/two-leaders"
@@ -24,7 +26,7 @@
 #define NO_COMMIT "progress/not-converged/*", "progress/not-applied/*"
 #define STALE_READ "linearizable-reads/*"
 
-enum { PATTERNS_MAX = 6 };
+enum { PATTERNS_MAX = 7 };
 
 static const struct row {
     const char *id, *patterns[PATTERNS_MAX + 1];
@@ -62,7 +64,7 @@ static const struct row {
     {"P03", {EARLY_ACKNOWLEDGEMENT}},
     {"PV1", {"pre-vote/too-few-pre-votes"}},
     {"PV5", {SECOND_VOTE}},
-    {"R01", {ENTRY_LOST, WRONG_ENTRY, "match-truth/match-not-durable@deleted"}},
+    {"R01", {ENTRY_LOST, WRONG_ENTRY, "match-truth/match-not-durable@deleted", MATCH_AT_COMMIT}},
     {"R04", {"log-matching/logs-differ", ENTRY_LOST, WRONG_ENTRY}},
     {"R06", {"monotonic/match-decreased"}},
     {"R08", {FALSE_MATCH}},

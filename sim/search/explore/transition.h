@@ -27,7 +27,7 @@ enum bound {
     BOUND_COUNT
 };
 
-/* The singular and the plural in text, and the released name of the JSON field. */
+/* The singular and the plural in text, and the name of the JSON field. */
 struct bound_name {
     const char *one, *several, *key;
 };

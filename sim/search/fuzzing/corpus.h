@@ -5,7 +5,7 @@
  *     CORPUS/failing/   inputs at which a fuzzer exited; no fuzzer reads them
  *     CORPUS/near-HASH/ a corpus of its own for each set of scenarios that the user has named
  *
- * The first release kept the inputs of fuzz_cluster in CORPUS itself. */
+ * corpus_adopt() links inputs of fuzz_cluster that lie in CORPUS itself into the first of these. */
 #ifndef CORPUS_H
 #define CORPUS_H
 

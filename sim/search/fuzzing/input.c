@@ -3,7 +3,9 @@
 
 #include <string.h>
 
+#include "base/common/migration/name_migration.h"
 #include "base/common/parse.h"
+#include "search/fuzzing/migration/input_migration.h"
 
 /* ---- the request ---- */
 
@@ -36,7 +38,7 @@ static const char *parse_override(const char *text, struct campaign *c) {
     if (length >= sizeof name || text[length] != '=') return NULL;
     memcpy(name, text, length);
     name[length] = 0;
-    const struct config_field *field = config_find(name);
+    const struct config_field *field = config_find(name_migrate_setting(name));
     if (field == NULL) return parse_option(name, text + length + 1, c);
     if (field >= config_fields + CONFIG_FIELD_COUNT || c->override_count == CONFIG_FIELD_COUNT)
         return NULL;
@@ -147,7 +149,7 @@ const char *input_draw(const struct input *input, const struct node_impl *impl,
                        struct choice_list *record, struct cluster_config *config,
                        struct choices *choices) {
     if (input->version < SAVED_RUN_BYTES_VERSION) {
-        size_t head = saved_run_bytes_config(input->bytes, input->size, impl->log_max, config);
+        size_t head = input_migrate_config(input->bytes, input->size, impl->log_max, config);
         choices_bytes(choices, input->bytes + head, input->size - head);
         choices->record = record;
         return NULL;

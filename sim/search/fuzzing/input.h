@@ -5,7 +5,7 @@
  *     ...                                          a plan (plan.h), in little-endian binary
  *
  * Any bytes are a valid plan: missing ones count as 0, and values are reduced to their range.
- * Formats 1 and 2 have no request, and their bytes answer the choices of the run one by one. */
+ * input_migration.h reads the other formats. */
 #ifndef INPUT_H
 #define INPUT_H
 

@@ -6,7 +6,7 @@
  *     # fuzz edit 4 2 delay 90210     a statement, a point within it, a kind, and a random number
  *
  * An edit names no node or packet. Its number selects one of those that exist at that point, so it stays
- * possible when an earlier edit changes the state. The inputs of earlier releases have neither comment. */
+ * possible when an earlier edit changes the state. Both comments are optional. */
 #ifndef NEAR_INPUT_H
 #define NEAR_INPUT_H
 

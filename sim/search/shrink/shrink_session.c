@@ -151,7 +151,7 @@ void session_record(struct session *a, struct short_run run, struct budget *budg
     if (run.steps != 0) short_runs_draw(&a->runs, run, &config, &choices);
     if (input->scenario != NULL)
         recording_of_scenario(&a->simulator, input->scenario, input->seed, out);
-    else if (input->has_released_spelling)
+    else if (input->is_for_saved_run)
         recording_of_saved_run(&a->simulator, &config, &choices, input->title, out);
     else recording_of_run(&a->simulator, &config, &choices, input->title, out);
     trials_count(&a->shrinker.trials, budget, a->simulator.cluster->steps);

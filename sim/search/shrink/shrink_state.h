@@ -24,16 +24,16 @@ struct shrink_input {
      * the same signature but perhaps another cause: one that shrinks better (short_runs.h), or that has
      * a witness (witness_seeds.h). */
     const struct campaign *campaign;
-    uint32_t seconds;           /* The time limit; 0: none. */
-    uint64_t budget;            /* The limit of work (trial.h); 0: none. */
-    uint32_t workers;           /* 0: cpu_count(). */
-    uint32_t hang_seconds;      /* The limit of one step; 0: the default. */
-    bool keeps_options;         /* The scenario has the same options of the node as the input. */
-    bool confirms_witness;      /* The result is continued (confirmation.h). */
-    bool is_recorded_only;      /* The run is recorded, and not shrunk; it need not fail. */
-    bool is_verified;           /* That recording is replayed, to set `export_fault`. */
-    bool is_explained;          /* The recording gets comments at its key events. */
-    bool has_released_spelling; /* The recording becomes part of a saved run (released_names.h). */
+    uint32_t seconds;      /* The time limit; 0: none. */
+    uint64_t budget;       /* The limit of work (trial.h); 0: none. */
+    uint32_t workers;      /* 0: cpu_count(). */
+    uint32_t hang_seconds; /* The limit of one step; 0: the default. */
+    bool keeps_options;    /* The scenario has the same options of the node as the input. */
+    bool confirms_witness; /* The result is continued (confirmation.h). */
+    bool is_recorded_only; /* The run is recorded, and not shrunk; it need not fail. */
+    bool is_verified;      /* That recording is replayed, to set `export_fault`. */
+    bool is_explained;     /* The recording gets comments at its key events. */
+    bool is_for_saved_run; /* The recording becomes part of a saved run. */
 };
 
 enum {

@@ -29,10 +29,10 @@ def test_a_rate_that_covers_them_is_silent(merge):
     assert "rate" not in merge("2000/5000 with-adversary", 0)
 
 
-def test_a_released_rate_of_0_warns(merge):
+def test_a_rate_of_0_without_the_adversary_warns(merge):
     assert "although its rate is 0/5000" in merge("0/5000", 0)
-    merge("0/5000", 1, "--warnings-as-errors")
+    merge("0/5000", 3, "--warnings-as-errors")
 
 
-def test_another_released_rate_asks_to_be_measured_again(merge):
+def test_another_such_rate_asks_to_be_measured_again(merge):
     assert "measure again with --update-rates" in merge("1/5000", 0, "--warnings-as-errors")

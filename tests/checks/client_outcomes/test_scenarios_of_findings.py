@@ -12,7 +12,7 @@ def test_its_scenario_still_reproduces_it(sim):
 
 
 def test_its_regression_test_says_why_it_is_undecided(sim):
-    assert "ends before an acknowledged command is applied" in replay(sim, "expect no violation\n", 3)
+    assert "ends before an acknowledged command is applied" in replay(sim, "# Faults needed: none.\nexpect no violation\n", 3)
 
 
 def test_a_later_command_shows_the_loss(sim):

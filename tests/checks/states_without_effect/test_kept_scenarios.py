@@ -2,8 +2,12 @@
 
 import pytest
 
+OLD_COMMENT = "# Faults needed: none."
 
-def test_a_regression_test_that_ends_at_the_commit_waits_for_the_deadline(sim):
+
+def test_a_test_of_that_time_that_ends_at_the_commit_waits_for_the_deadline(sim):
+    sim.run("replay removal.scn --node ./never_hands_over.so")
+    sim.shell(f"sed -i '1a {OLD_COMMENT}' removal.scn")
     assert "is still leader" in sim.run("replay removal.scn --node ./never_hands_over.so", 1).text
     sim.run("replay removal.scn --node ./hand_over.so")
 
@@ -32,9 +36,9 @@ def test_that_scenario_may_end_at_another_known_finding_before_the_deadline(sim)
     assert "new finding" not in sim.run(campaign).text
 
 
-@pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 0, "reproduced"), ("no violation", 3, "has had no effect yet")])
+@pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 1, "every check held"), ("no violation", 3, "has had no effect yet")])
 def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
-    sim.shell(f"echo expect {end} >>no_op.scn")
+    sim.shell(f"printf '%s\\n' '{OLD_COMMENT}' 'expect {end}' >>no_op.scn")
     assert text in sim.run("replay no_op.scn --node hosted:C15", status).text
 
 

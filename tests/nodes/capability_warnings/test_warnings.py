@@ -77,7 +77,7 @@ def test_too_few_attempts_are_no_warning(sim, options):
     "--nodes 1 --set spares=0",
     "--nodes 2 --steps 100",
     "--profile calm",
-    "--nodes 1 --set spares=0 --profile crashy --set beyond-promise=1",
+    "--nodes 1 --set spares=0 --profile crashy --set excess-corruption=1",
     "--profile crashy --steps 100",
     "--steps 200 --set pre-vote=0 --set check-quorum=0",
 ])

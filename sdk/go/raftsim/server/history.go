@@ -77,7 +77,7 @@ func (h *history) failOnChange(old, now Record) {
 const kindPrefix = "server: "
 
 // fail reports a contradiction between the reads of one incarnation, which no call of the host can express.
-// sim/compat/driver_verdict.c gives each kind its rule.
+// sim/check/properties/contract/failure_report.c gives each kind its rule.
 func (h *history) fail(kind, format string, args ...any) {
 	h.host.Panic(kindPrefix+kind, fmt.Sprintf(format, args...))
 }

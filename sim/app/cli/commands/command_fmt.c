@@ -20,15 +20,6 @@ static enum exit_code rewrite_file(const struct options *o, const char *path, co
     return EXIT_INTERNAL;
 }
 
-/* CI jobs run --check, so it accepts what an earlier release has formatted. */
-static bool has_released_form(struct scenario *scenario, const char *own, size_t own_size) {
-    scenario->has_released_spelling = true;
-    char *text = exit_if_null(scenario_to_text(scenario));
-    bool is_same = strlen(text) == own_size && memcmp(text, own, own_size) == 0;
-    free(text);
-    return is_same;
-}
-
 static enum exit_code format_file(const struct options *o, const char *path) {
     struct scenario scenario;
     char *own;
@@ -37,7 +28,6 @@ static enum exit_code format_file(const struct options *o, const char *path) {
     char *text = exit_if_null(scenario_to_text(&scenario));
     size_t size = strlen(text);
     bool is_same = size == own_size && memcmp(text, own, size) == 0;
-    if (!is_same && o->is_checked) is_same = has_released_form(&scenario, own, own_size);
     scenario_free(&scenario);
     free(own);
     enum exit_code code = EXIT_PASSED;

@@ -193,7 +193,7 @@ static void list_coverage(void) {
         puts(coverage_point_label((enum coverage_point)i));
 }
 
-/* The keys of the JSON member "sometimes", which keep their released spelling. */
+/* The keys of the JSON member "sometimes". */
 static void list_coverage_keys(void) {
     for (int i = 0; i < COVERAGE_POINT_COUNT; i++)
         puts(coverage_point_name((enum coverage_point)i));

@@ -44,17 +44,6 @@ static bool needs_own_probe(const struct checks *k, const struct observation *o)
     return may_be_early(k, o) && o->step->effects->packet_count == 0;
 }
 
-/* A scenario of an older release may expect a violation for the commit itself. */
-static void keep_early_violation(struct checks *k, const struct observation *o, node_set durable) {
-    if (k->found.postponing != (check_set)~check_bit(CHECK_COMMIT_QUORUM) ||
-        k->found.violation.is_found)
-        return;
-    commit_report_too_few_copies(k, o, o->after->commit, shadow_acting(k, o->node), durable);
-    findings_settle(&k->found);
-    k->early_violation = k->found.violation;
-    k->found.violation.is_found = false;
-}
-
 /* `durable` is no quorum. Returns true if the commit is only early. The node may have used a part of it that is safe. */
 static bool postpone_if_early(struct checks *k, const struct observation *o, uint64_t oldest,
                               node_set durable) {
@@ -71,7 +60,6 @@ static bool postpone_if_early(struct checks *k, const struct observation *o, uin
             return false;
         chain_extend(&k->chain, &n->memory, used, term, origin_now(k, o));
     }
-    if (!k->early_violation.is_found) keep_early_violation(k, o, durable);
     n->early_commit = index;
     unseen_note_early_commit(k, index, term);
     return true;

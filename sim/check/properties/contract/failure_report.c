@@ -8,7 +8,6 @@
 #include "base/common/text.h"
 #include "check/describe/node_text.h"
 #include "check/rules/evidence/history_cite.h"
-#include "compat/driver_verdict.h"
 #include "key_value/requests/kv_state.h"
 #include "node/host/panic_limit.h"
 
@@ -44,19 +43,34 @@ static bool is_verdict_of_runtime(const char *kind, const char *reason) {
     return false;
 }
 
-/* A scenario of 0.7.0 expects the verdict of a server's driver as a panic, or has only that check on. */
-static bool expects_panic(const struct checks *k, enum message_id message) {
-    return k->found.postponing == ~check_bit(CHECK_PANIC) ||
-           !(k->found.enabled & check_bit(message_table[message].check));
+/* The Go package raftsim/server compares the reads of a driver with Write and Read, and reports a contradiction through
+ * panic(). Any other kind is a real panic. */
+static enum message_id message_of_kind(const char *kind) {
+    static const struct {
+        const char *kind;
+        enum message_id message;
+    } verdicts[] = {{"server: the stored values have changed", MESSAGE_VALUE_CHANGED},
+                    {"server: two values have one position", MESSAGE_POSITION_SHARED},
+                    {"server: a value is corrupt", MESSAGE_VALUE_CORRUPT},
+                    {"server: a linearizable read lacks a value", MESSAGE_READ_LACKS_VALUE},
+                    {KIND_CLIENT_ASSERTION, MESSAGE_KV_ASSERTION}};
+    for (size_t i = 0; i < sizeof verdicts / sizeof verdicts[0]; i++)
+        if (strcmp(verdicts[i].kind, kind) == 0) return verdicts[i].message;
+    return MESSAGE_PANICKED;
+}
+
+/* A verdict about a server stops the run like a panic, and is reported as one if its own check is off. */
+static enum message_id verdict_or_panic(const struct checks *k, enum message_id verdict) {
+    return k->found.enabled & check_bit(message_table[verdict].check) ? verdict : MESSAGE_PANICKED;
 }
 
 void failure_report_named_leaders(struct checks *k, const struct observation *o,
                                   const struct leader_record *first) {
     const node_id second = o->cluster->processes[o->node].named.id;
-    check_fail(
-        &k->found, expects_panic(k, MESSAGE_TWO_LEADERS) ? MESSAGE_PANICKED : MESSAGE_TWO_LEADERS,
-        .node = second, .other = first->leader, .term = first->term, .kind = DRIVER_TWO_LEADERS,
-        .reason = "a server has named another leader", .is_observed = true);
+    check_fail(&k->found, verdict_or_panic(k, MESSAGE_TWO_LEADERS), .node = second,
+               .other = first->leader, .term = first->term,
+               .kind = "server: two leaders in one term",
+               .reason = "a server has named another leader", .is_observed = true);
     check_cite(&k->found, first->step, 0, "a server named n%u as its leader", first->leader);
     check_cite(&k->found, k->found.step, o->node, "n%u named n%u as its leader", o->node, second);
 }
@@ -87,8 +101,8 @@ void failure_report_panic(struct checks *k, const struct observation *o) {
     char reason[VIOLATION_TEXT_SIZE];
     snprintf(reason, sizeof reason, "%.*s", (int)strcspn(text, "\n"), text);
     const bool is_observed = is_verdict_of_runtime(o->fact->u.panic.kind, reason);
-    const enum message_id message = driver_verdict_message(o->fact->u.panic.kind);
-    check_fail(&k->found, expects_panic(k, message) ? MESSAGE_PANICKED : message, .node = o->node,
+    const enum message_id message = message_of_kind(o->fact->u.panic.kind);
+    check_fail(&k->found, verdict_or_panic(k, message), .node = o->node,
                .kind = o->fact->u.panic.kind,
                .repeats_kind = panic_repeats_kind(o->fact->u.panic.kind, reason), .reason = reason,
                .is_observed = is_observed, .count = count_outage_timeouts(k->cluster));

@@ -67,12 +67,11 @@ static void check_heartbeat(struct checks *k, const struct observation *o, node_
     uint64_t due = u->due[peer];
     u->due[peer] = o->after->last;
     if (!lacks_entry(k, o->node, peer, due) || cluster_view(c, peer)->term != u->term) {
-        u->late_heartbeats[peer] = u->idle_heartbeats[peer] = 0;
+        u->late_heartbeats[peer] = 0;
         return;
     }
     if (!is_at_rest(c, o->node) || !is_at_rest(c, peer) || has_traffic(&c->network, o->node, peer))
         return;
-    if (++u->idle_heartbeats[peer] > LATE_HEARTBEATS_MAX) k->found.has_awaited_resend = true;
     if (may_await_resend(k, u, peer)) return;
     if (u->late_heartbeats[peer] == 0) u->late_step[peer] = k->found.step;
     if (++u->late_heartbeats[peer] > LATE_HEARTBEATS_MAX) replication_report_slow(k, o, peer, due);
@@ -91,7 +90,7 @@ static bool is_heartbeat(struct catch_up *u, const struct cluster *c, node_id pe
 static void note_packet(struct catch_up *u, const struct cluster *c, node_id peer) {
     const struct node_view *v = cluster_view(c, peer);
     const bool is_first = !node_set_has(u->replied, peer);
-    if (is_first) u->due[peer] = u->late_heartbeats[peer] = u->idle_heartbeats[peer] = 0;
+    if (is_first) u->due[peer] = u->late_heartbeats[peer] = 0;
     if (is_first || u->first[peer].term != u->term)
         u->first[peer] = (struct first_reply){v->term, v->last_term, v->last, c->clock_us};
     u->replied |= node_bit(peer);

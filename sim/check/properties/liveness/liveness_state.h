@@ -31,9 +31,8 @@ struct catch_up {
     struct first_reply {
         uint64_t term, last_term, last, at_us;
     } first[NODE_MAX + 1];
-    uint64_t contact_us[NODE_MAX + 1];      /* The last heartbeat to the peer, or packet from it. */
-    uint64_t due[NODE_MAX + 1];             /* The end of its log at the last heartbeat. */
-    uint32_t idle_heartbeats[NODE_MAX + 1]; /* The late ones, and those that await a resend. */
+    uint64_t contact_us[NODE_MAX + 1]; /* The last heartbeat to the peer, or packet from it. */
+    uint64_t due[NODE_MAX + 1];        /* The end of its log at the last heartbeat. */
     uint32_t late_heartbeats[NODE_MAX + 1];
     uint64_t late_step[NODE_MAX + 1]; /* The step of the first of these. */
 };

@@ -72,8 +72,7 @@ static void check_durable_vote(struct checks *k, const struct observation *o,
             return;
         if (has_stored_winner(k, o, p->term)) return;
     }
-    if (is_writing_own_vote(k, o, p)) k->found.has_asked_early = true;
-    else promise_report_vote(k, o, p);
+    if (!is_writing_own_vote(k, o, p)) promise_report_vote(k, o, p);
 }
 
 /* A node that is no voter may have to campaign (D 4.2.2). Its own vote would not count, so it need cast none. */

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "argument_node.h"
+#include "base/common/migration/name_migration.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
 #include "base/common/violation.h"
@@ -333,12 +334,6 @@ static void print_quoted(const struct scenario *scenario, const struct argument 
     text_add(out, "\"%s\"", scenario_text(scenario, *CONST_FIELD(text_id, a, s)));
 }
 
-static void print_setting(const struct scenario *scenario, const struct argument *a,
-                          const struct statement *s, struct text *out) {
-    (void)a;
-    text_add(out, "%s", argument_spelling(scenario, s->name));
-}
-
 static void print_text(const struct scenario *scenario, const struct argument *a,
                        const struct statement *s, struct text *out) {
     text_add(out, "%s", scenario_text(scenario, *CONST_FIELD(text_id, a, s)));
@@ -357,6 +352,14 @@ static bool read_name(struct reader *r, const struct argument *a, struct stateme
         return reader_complain(r, r->at, "the name is longer than %u bytes",
                                (unsigned)SCENARIO_NAME_MAX);
     return reader_keep_text(r, r->at, length, FIELD(text_id, a, s));
+}
+
+static bool read_setting(struct reader *r, const struct argument *a, struct statement *s) {
+    if (!read_name(r, a, s)) return false;
+    const char *written = scenario_text(r->scenario, s->name),
+               *name = name_migrate_setting(written);
+    if (name != written) s->name = scenario_add_text(r->scenario, name, strlen(name));
+    return true;
 }
 
 /* A value is one word, but the name of a node may contain quoted paths (node_name.h). */
@@ -444,7 +447,7 @@ const struct argument argument_table[] = {
     {"READ", offsetof(struct statement, value), "a read such as r1", NULL, read_name, print_text,
      is_set_word},
     {"SETTING", offsetof(struct statement, name), "a setting of 'raftsim list settings'", NULL,
-     read_name, print_setting, is_set_word},
+     read_setting, print_text, is_set_word},
     {"NAME", offsetof(struct statement, name), "an option that the node declares", NULL, read_name,
      print_text, is_set_word},
     {"OPERATION", offsetof(struct statement, name), "an operation that the store declares", NULL,

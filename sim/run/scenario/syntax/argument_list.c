@@ -8,7 +8,7 @@
 
 #include "argument_node.h"
 #include "base/common/choice_table.h"
-#include "compat/released_names.h"
+#include "base/common/migration/name_migration.h"
 
 typedef unsigned long long ull; /* For printf. */
 
@@ -85,12 +85,13 @@ static bool read_share(struct reader *r, struct scenario_item *item) {
     size_t length = reader_word_length(r->at);
     char word[24];
     snprintf(word, sizeof word, "%.*s", (int)length, r->at);
-    const char *name = spelling_current(word);
+    const char *name = name_migrate_choice(word);
     if (reader_find_word(argument_faults, name, strlen(name)) == 0) {
         for (uint8_t i = 1; argument_faults[i] != NULL; i++) reader_suggest(r, argument_faults[i]);
         return reader_expect(r, "a fault such as loss, crash or partition");
     }
-    reader_keep_text(r, r->at, length, &item->name);
+    item->name = scenario_add_text(r->scenario, name, strlen(name));
+    r->at += length;
     return argument_read_percent(r, &item->count);
 }
 
@@ -99,17 +100,12 @@ bool argument_read_shares(struct reader *r, const struct argument *a, struct sta
     return read_list(r, s, read_share);
 }
 
-const char *argument_spelling(const struct scenario *scenario, text_id name) {
-    const char *text = scenario_text(scenario, name);
-    return scenario->has_released_spelling ? spelling_released(text) : spelling_current(text);
-}
-
 void argument_print_shares(const struct scenario *scenario, const struct argument *a,
                            const struct statement *s, struct text *out) {
     (void)a;
     const struct scenario_item *items = scenario_items(scenario, s);
     for (uint32_t i = 0; i < s->item_count; i++)
-        text_add(out, "%s%s %llu%%", i == 0 ? "" : " ", argument_spelling(scenario, items[i].name),
+        text_add(out, "%s%s %llu%%", i == 0 ? "" : " ", scenario_text(scenario, items[i].name),
                  (ull)items[i].count);
 }
 

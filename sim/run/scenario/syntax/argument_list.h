@@ -28,7 +28,4 @@ void argument_print_entries(const struct scenario *scenario, const struct argume
                             const struct statement *s, struct text *out);
 bool argument_has_items(const struct argument *a, const struct statement *s);
 
-/* Returns the name of a setting or a fault in the spelling in which the scenario is printed. */
-const char *argument_spelling(const struct scenario *scenario, text_id name);
-
 #endif

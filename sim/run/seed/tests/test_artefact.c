@@ -116,22 +116,37 @@ Test(artefact, what_is_saved_is_loaded) {
     saved_run_free(&b);
 }
 
-/* Goal: a run is replayed with the checks that it was saved with. Method: the line "check all" alone,
- * which is what version 0.2.0 wrote, does not enable the later checks. */
-Test(artefact, later_checks_have_lines_of_their_own) {
-    const check_set sets[] = {check_bit(CHECK_READ_QUORUM) - 1, CHECK_ALL};
-    for (size_t i = 0; i < 2; i++) {
-        struct saved_run a = sample(), b;
-        struct saved_run_error error;
-        size_t size;
-        a.enabled = sets[i];
-        cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
-        const char *lines = i == 0 ? "\ncheck all\norigin " : "\ncheck all\ncheck read-quorum\n";
-        cr_assert_not_null(strstr(slurp(&size), lines));
-        cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
-        cr_assert_eq(b.enabled, sets[i]);
-        saved_run_free(&b);
-    }
+/* Goal: a run is replayed with the checks that it was saved with, so a later check cannot end it early. */
+Test(artefact, each_check_has_a_line) {
+    struct saved_run a = sample(), b;
+    struct saved_run_error error;
+    size_t size;
+    a.enabled = CHECK_ALL;
+    cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
+    cr_assert_null(strstr(slurp(&size), "\ncheck all\n"));
+    cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
+    cr_assert_eq(b.enabled, CHECK_ALL);
+    saved_run_free(&b);
+}
+
+/* Goal: the former names are read, and "check all" stands for the checks of 0.2.0 alone. */
+Test(artefact, former_names_are_read) {
+    static const char text[] = "raftsim-run 1\nbuild b\nnode raft\ncheck all\norigin seed 1\n%s"
+                               "dice 7\nbeyond-promise 1\noutcome held\ntext none\nat-step 0\n"
+                               "digest 0\nchoices 1\ndamage 1 2 1\nend\n";
+    char settings[4000], file[5000];
+    struct saved_run a = sample(), b;
+    struct saved_run_error error;
+    struct text t = text_begin(settings, sizeof settings);
+    for (size_t i = 0; i < CONFIG_FIELD_COUNT; i++)
+        text_add(&t, "%s %u\n", config_fields[i].name, config_get(&a.config, &config_fields[i]));
+    write_plain(file, (size_t)snprintf(file, sizeof file, text, settings));
+    cr_assert(saved_run_load(path, &b, &error), "%s", error.text);
+    cr_expect_eq(b.enabled, check_bit(CHECK_READ_QUORUM) - 1);
+    cr_expect_eq(b.config.node_seed, 7);
+    cr_expect_eq(config_get(&b.config, config_find("excess-corruption")), 1);
+    cr_expect_eq(b.choices.items[0].label, choice_label_find("corrupt"));
+    saved_run_free(&b);
 }
 
 /* Goal: a run of a build that had fewer fields, and saved no actions, is read. */
@@ -256,7 +271,8 @@ Test(artefact, fuzzer_inputs_are_artefacts) {
     struct saved_run_error error;
     static const struct {
         const char *head, *build;
-    } good[] = {{"raftsim-bytes 1 mutant:C01\n", ""}, {"raftsim-bytes 2 abc mutant:C01\n", "abc"}};
+    } good[] = {{"raftsim-bytes 1 mutant:C01\n", "0.1.0"},
+                {"raftsim-bytes 2 abc mutant:C01\n", "abc"}};
     for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
         char input[64];
         int length = snprintf(input, sizeof input, "%sab%cc", good[i].head, 0);
@@ -275,75 +291,6 @@ Test(artefact, fuzzer_inputs_are_artefacts) {
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         write_plain(wrong[i], strlen(wrong[i]));
         cr_expect(!load(&error), "'%s' was accepted", wrong[i]);
-    }
-}
-
-/* Goal: every input of the fuzzer gives a valid configuration, and inputs reach values of every
- * field. Method: random bytes, inputs of all lengths. */
-Test(artefact, any_bytes_give_a_valid_configuration) {
-    uint64_t random = 1;
-    uint32_t changes[CONFIG_FIELD_COUNT] = {0};
-    struct cluster_config first, config;
-    saved_run_bytes_config(NULL, 0, 256, &first);
-    for (unsigned i = 0; i < 20000; i++) {
-        uint64_t bytes[8];
-        for (unsigned k = 0; k < 8; k++) bytes[k] = random_next(&random);
-        size_t size = i % (sizeof bytes + 1);
-        size_t head = saved_run_bytes_config((uint8_t *)bytes, size, i % 2 ? 256 : 16, &config);
-        cr_assert(head <= size);
-        cr_assert_null(config_problem(&config));
-        for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++)
-            changes[k] +=
-                config_get(&config, &config_fields[k]) != config_get(&first, &config_fields[k]);
-    }
-    static const char *const fixed[] = {"latency-min",
-                                        "sync-min",
-                                        "sync-max",
-                                        "heartbeat",
-                                        "down-max",
-                                        "pause-max",
-                                        "wipe-same-id",
-                                        "node-seed",
-                                        "links",
-                                        "excess-corruption",
-                                        "ids",
-                                        "voters-min",
-                                        "disk",
-                                        "liveness-load",
-                                        "observe",
-                                        "command-size",
-                                        "wall-jump",
-                                        "strict-names",
-                                        "garbage",
-                                        "file-errors",
-                                        "file-corruption",
-                                        "compact-late",
-                                        "install-time",
-                                        "schedules",
-                                        "warm-up",
-                                        "byte-time",
-                                        "large-sectors",
-                                        "stall-limit",
-                                        "creation-crash",
-                                        "range-syncs",
-                                        "directory-order",
-                                        "split-writes",
-                                        "final-requests",
-                                        "tcp-model",
-                                        "rare-stalls",
-                                        "socket-buffer",
-                                        "tcp-timers",
-                                        "pause-model",
-                                        "stall-calls",
-                                        "dial-model",
-                                        "kernel-model",
-                                        "space-model",
-                                        "fast-links"};
-    for (uint32_t k = 0; k < CONFIG_FIELD_COUNT; k++) {
-        bool is_fixed = false;
-        for (size_t n = 0; n < sizeof fixed / sizeof fixed[0]; n++)
-            is_fixed |= strcmp(fixed[n], config_fields[k].name) == 0;
-        cr_expect(is_fixed || changes[k] > 100, "%s: %u", config_fields[k].name, changes[k]);
     }
 }
 

@@ -84,8 +84,7 @@ static struct claim judge(const struct property *p, const struct claimed_runs *r
     claim.cases = count_cases(p, runs->counts);
     claim.reason = is_off ? explain_off(p->rule) : find_excuse(runs, p->rule);
     if (claim.reason == NULL && claim.cases == 0)
-        claim.reason =
-            runs->lacks_counts ? "an earlier release did not count its cases" : p->absence;
+        claim.reason = runs->lacks_counts ? "a shard did not count its cases" : p->absence;
     claim.status = claim.reason == NULL ? CLAIM_HELD : CLAIM_UNCHECKED;
     return claim;
 }

@@ -43,7 +43,7 @@ struct claimed_runs {
     bool has_passed; /* Some run has passed, and none has failed. */
     bool has_other_runs;
     bool has_lost_track; /* Some runs were judged only by their outcomes. */
-    bool lacks_counts;   /* An earlier release has written some of the results. */
+    bool lacks_counts;   /* Some of the results have counted only a part of the cases. */
     bool is_store;
 };
 

@@ -76,7 +76,6 @@ void scope_put(struct json_writer *w, const struct campaign_scope *scope) {
     json_close(w);
 }
 
-/* Releases up to 0.10.0 wrote neither field. */
 void scope_read(struct campaign_scope *scope, struct json_object *summary) {
     struct json_object *points = json_member(summary, "points_off");
     for (size_t at = 0; at < json_length(points); at++) {

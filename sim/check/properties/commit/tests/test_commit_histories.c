@@ -48,9 +48,9 @@ static const struct pairs early_commits[] = {
     {"The leader may apply the part of an early commit that is safe.", LEGAL, "commit-quorum/too-few-copies",
      "level 2; " SETTLED "n1 propose c1: append 1 c1, [store|flush]; n1: append 1, flush; n2: append 1 c1, append 1, store; "
      "n1: commit 3, apply 2 c1"},
-    {"A scenario that ends at an early commit has shown nothing, unless it expects the violation of an earlier release.",
+    {"A scenario that ends at an early commit has shown nothing, unless it awaits a violation.",
      "undecided: the scenario ends at a commit that is not durable", LEGAL,
-     "[|without commit-quorum|await commit-quorum => commit-quorum/too-few-copies|await vote-once]; level 2; " UNSYNCED
+     "[|without commit-quorum|await vote-once]; level 2; " UNSYNCED
      "n1: commit 2; n1:; [|sync n1|crash n1]; end scenario"},
     {"After an early commit, the leader is no longer believed to store what it shows.", "commit-quorum/too-few-copies", LEGAL,
      "level 2; " UNSYNCED "n1: commit 2; sync n1; n1 propose c2: append 1 c2[|, store]; n2: append 1 c2, store; "
