@@ -27,7 +27,7 @@ def test_entries_of_the_deposed_leader_are_no_append_of_the_new_one(sim: Simulat
 
 
 @pytest.mark.parametrize("node, title, actions", [
-    ("pings", "after 4 heartbeats on an idle link it still lacks entry 1", LOST_APPEND),
+    ("pings", "leader n1 of term 1 does not bring n2 up to date: after 4 heartbeats on an idle link it still lacks entry 1", LOST_APPEND),
     ("commits_in_steps", "leader n1 of term 3 committed up to entry 9, which is from term 1", OLD_ENTRIES),
 ], ids=["catch-up", "commit"])
 def test_an_older_test_of_an_accepted_case_is_undecided(sim: Simulator, node: str, title: str, actions: str) -> None:

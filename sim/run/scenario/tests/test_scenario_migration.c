@@ -37,8 +37,10 @@ Test(scenario_migration, a_kept_test_is_known_by_its_version_comment_or_title) {
         {FEW_COPIES KEPT("1.0.0"), ENDING_AT_ONCE, SYMPTOM_NONE},
         {OWN_VOTE KEPT("0.9.0"), ENDING_AT_ONCE, SYMPTOM_EARLY_REQUEST},
         {OWN_VOTE KEPT("0.10.0"), ENDING_AT_ONCE, SYMPTOM_NONE},
-        {"title \"n2 sent a vote for n1 in term 3\"", ENDING_AT_ONCE, SYMPTOM_NONE},
-        {"title \"n99 sent a vote for n99 in term 3\"", ENDING_AT_ONCE, SYMPTOM_NONE},
+        {"title \"n2 sent a vote for n1 in term 3, but could forget it\"", ENDING_AT_ONCE,
+         SYMPTOM_NONE},
+        {"title \"n99 sent a vote for n99 in term 3, but could forget it\"", ENDING_AT_ONCE,
+         SYMPTOM_NONE},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct scenario s = parse(rows[i].head, "no violation");
