@@ -43,7 +43,7 @@ node=$target${counters:+.$counters}$(node_suffix "$adapters/$name")
 # An earlier build has left a library, or a node with its directory. Anything else there belongs to the user.
 old=build/adapters/$node
 if [ -e "$old" ]; then
-    [ -f "$old" ] && { [ -d "$old.d" ] || [ ! -s "$old" ] || [ "$(head -c 4 "$old" | tr -d '\0')" = "$(printf '\177ELF')" ]; } ||
+    { [ -f "$old" ] && { [ -d "$old.d" ] || [ ! -s "$old" ] || [ "$(head -c 4 "$old" | tr -d '\0')" = "$(printf '\177ELF')" ]; }; } ||
         stop 2 "cannot replace $old: it is not a node that raftsim has built; move or delete it"
 elif [ -e "$old.d" ]; then
     stop 2 "cannot replace $old.d: its node $old is missing; move or delete it"

@@ -84,8 +84,8 @@ rust_ranges() {
 # check_old FILE PATTERN - stops unless that file of the report is missing or empty, or its first line matches the pattern.
 check_old() {
     [ -e "$report/$1" ] || return 0
-    [ -f "$report/$1" ] && { [ ! -s "$report/$1" ] || head -n 1 "$report/$1" | LC_ALL=C grep -aqE "$2"; } ||
-        stop 2 "--out: cannot replace $report/$1: it is not part of a report of line coverage; delete it, or choose another directory"
+    if [ -f "$report/$1" ] && { [ ! -s "$report/$1" ] || head -n 1 "$report/$1" | LC_ALL=C grep -aqE "$2"; }; then return 0; fi
+    stop 2 "--out: cannot replace $report/$1: it is not part of a report of line coverage; delete it, or choose another directory"
 }
 
 [ -n "$adapter" ] || [ -f Cargo.toml ] || [ -f go.mod ] ||

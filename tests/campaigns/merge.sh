@@ -149,7 +149,7 @@ done
 
 : >file
 merge 5 "--out" job-1/part.json job-2/part.json --out file
-expect 5 "--junit" merge job-1/part.json job-2/part.json --junit nowhere/all.xml
+expect 2 "--junit" merge job-1/part.json job-2/part.json --junit nowhere/all.xml
 
 # ---- unedited shards of a release ----
 

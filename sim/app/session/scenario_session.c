@@ -296,11 +296,6 @@ static enum exit_code run_files(struct session *s) {
 
 static enum exit_code run_session(struct session *s) {
     const struct common_options *o = s->options;
-    struct store_error error;
-    if (o->junit != NULL && !store_probe_file(o->junit, &error)) {
-        output_remark("--junit: %s", error.text);
-        return EXIT_USAGE;
-    }
     if (o->junit != NULL) junit_begin(&s->junit, "scenarios");
     if (!read_files(s)) return EXIT_INTERNAL;
     if (s->totals.unreadable > 0) s->code = EXIT_USAGE;

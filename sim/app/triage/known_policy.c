@@ -13,6 +13,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
+#include "named_outputs.h"
 #include "repro_command.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/harmless.h"
@@ -27,7 +28,8 @@ static bool may_update(const struct common_options *o) {
     if (o->known == NULL) return output_fail("--update-rates needs --known");
     if (o->campaign.shards > 1)
         return output_fail("--update-rates cannot be used with --shard; use it with 'merge'");
-    return store_probe_file(o->known, &error) || output_fail("--update-rates: %s", error.text);
+    return store_probe_file(o->known, STORE_UPDATE, &error) ||
+           output_fail("--update-rates: %s", error.text);
 }
 
 static void warn_of_reasons(const struct known_list *list) {
@@ -39,6 +41,13 @@ static void warn_of_reasons(const struct known_list *list) {
                           list->path, list->entries[i].line, list->entries[i].reason);
 }
 
+/* The scenario of an entry is often the file of an earlier finding. */
+static bool spare_scenarios(const struct common_options *o, const struct known_list *list) {
+    for (size_t i = 0; i < list->count; i++)
+        if (list->entries[i].scenario != NULL) store_spare(list->entries[i].scenario);
+    return list->count == 0 || named_outputs_probe(o);
+}
+
 bool known_policy_load(const struct common_options *o, struct known_list *out) {
     char message[OUTPUT_COMMAND_MAX];
     struct text error = text_begin(message, sizeof message);
@@ -46,7 +55,7 @@ bool known_policy_load(const struct common_options *o, struct known_list *out) {
     bool is_loaded = o->known == NULL || known_load(out, o->known, &error) ||
                      output_fail("--known: %s", message);
     if (is_loaded) warn_of_reasons(out);
-    if (is_loaded && (!o->updates_rates || may_update(o))) return true;
+    if (is_loaded && spare_scenarios(o, out) && (!o->updates_rates || may_update(o))) return true;
     known_free(out);
     return false;
 }

@@ -81,7 +81,7 @@ bool saved_run_save(const char *path, const struct saved_run *a, struct saved_ru
     assert(!a->is_bytes);
     struct store s;
     struct store_error why;
-    bool is_good = store_begin(&s, path, &why);
+    bool is_good = store_begin(&s, path, STORE_SAVED_RUN, &why);
     if (is_good && !write_packed(s.fd, a)) {
         store_abandon(&s, errno, &why);
         is_good = false;
@@ -107,10 +107,13 @@ static bool is_same_run(const char *path, const struct saved_run *a) {
 bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
                     size_t size, struct saved_run_error *error) {
     enum { TRIES_MAX = 1000 };
+    static const struct store_name names[] = {
+        {".run", STORE_SAVED_RUN}, {".scn", STORE_SCENARIO}, {".html", STORE_REPORT}, {0}};
     for (int i = 1; i <= TRIES_MAX; i++) {
         struct text t = text_begin(path, size);
         text_add(&t, "%s/%s", directory, stem);
         if (i > 1) text_add(&t, "-%d", i);
+        if (!store_are_free(path, names)) continue;
         text_add(&t, ".run");
         struct stat status;
         if (t.is_cut) break;

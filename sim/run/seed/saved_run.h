@@ -67,7 +67,7 @@ struct saved_run_error {
 bool saved_run_save(const char *path, const struct saved_run *a, struct saved_run_error *error);
 /* Finds the path "DIRECTORY/STEM.run", or with "-2", "-3", ... after the stem: the first one at
  * which there is no file, or a saved run of the same node, seed, checks and configuration, which
- * the new one may replace. */
+ * the new one may replace. The scenario and the report beside it must be replaceable too. */
 bool saved_run_path(const char *directory, const char *stem, const struct saved_run *a, char *path,
                     size_t size, struct saved_run_error *error);
 /* Loads the whole file or nothing: on an error there is nothing to free. */

@@ -227,7 +227,7 @@ static void rewrite(const struct known_list *list, struct known_sample sample, s
     if (is_loaded && !has_same_entries(list, &now)) {
         text_add(error, "the campaign ran with other entries than %s has now", list->path);
     } else if (is_loaded) {
-        FILE *out = store_open(&store, list->path, &store_error);
+        FILE *out = store_open(&store, list->path, STORE_UPDATE, &store_error);
         if (out == NULL ||
             !store_close(&store, out, copy_file(list, &now, sample, out), &store_error))
             text_add(error, "%s", store_error.text);

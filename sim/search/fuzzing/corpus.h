@@ -16,10 +16,10 @@
  * set, if one cannot be linked. */
 bool corpus_adopt(const char *directory, uint32_t *count);
 /* Removes the inputs that are copies of the file `failing`, because a fuzzer that restarts would fail
- * at them again. Returns true if there was one. */
+ * at them again. One that the user has named is moved beside that file. Returns true if there was one. */
 bool corpus_remove_copies(const char *directory, const char *failing);
-/* Removes empty inputs and returns their number. They are left by a full disk, which libFuzzer does
- * not notice, or by a fuzzer that was killed while it wrote one. */
+/* Removes the fuzzer's empty inputs, and returns their number. They are left by a full disk, which
+ * libFuzzer does not notice, or by a fuzzer that was killed while it wrote one. */
 uint32_t corpus_clean(const char *directory);
 
 #endif

@@ -15,7 +15,7 @@ static enum exit_code rewrite_file(const struct options *o, const char *path, co
     struct store_error error;
     puts(path);
     if (o->is_checked) return EXIT_VIOLATED;
-    if (store_file(path, text, size, &error)) return EXIT_PASSED;
+    if (store_file(path, STORE_UPDATE, text, size, &error)) return EXIT_PASSED;
     output_remark("%s", error.text);
     return EXIT_INTERNAL;
 }
