@@ -19,8 +19,8 @@ struct expansion {
 static void add_if_matched(struct expansion *e, const char *former, const char *present) {
     struct known_migration *m = &e->out;
     if (!pattern_matches(e->pattern, former)) return;
-    m->patterns =
-        exit_if_null(realloc(m->patterns, (m->pattern_count + 1) * sizeof m->patterns[0]));
+    m->patterns = (char **)exit_if_null(
+        realloc((void *)m->patterns, (m->pattern_count + 1) * sizeof m->patterns[0]));
     m->patterns[m->pattern_count++] = exit_if_null(strdup(present));
 }
 
@@ -97,5 +97,5 @@ struct known_migration known_migrate(const char *pattern) {
 
 void known_migration_free(struct known_migration *m) {
     for (size_t i = 0; i < m->pattern_count; i++) free(m->patterns[i]);
-    free(m->patterns);
+    free((void *)m->patterns);
 }
