@@ -34,4 +34,11 @@ apply_patch options --output options.c
 node options.so options.c
 expect 1 "a high mode" replay "$released/ab5d47ce/options.run" --node ./options.so
 exits 0 replay "$released/ab5d47ce/options.scn" --node ./options.so
+
+# This test was kept for a rule that is retired, so it is undecided until the node has the declaration that it lacked.
+edit "$root/tests/nodes/extended_files/linker.c" undeclared.c /HOST_EXTENDED_FILES/d
+node undeclared.so undeclared.c
+node declared.so "$root/tests/nodes/extended_files/linker.c"
+expect 3 "need no declaration" replay "$released/3a06f157/undeclared-call.scn" --node ./undeclared.so
+exits 0 replay "$released/3a06f157/undeclared-call.scn" --node ./declared.so
 finish

@@ -7,7 +7,15 @@
 
 #include "run/scenario/check_list.h"
 
-enum release { RELEASE_0_5 = 5, RELEASE_0_6, RELEASE_0_7, RELEASE_0_8, RELEASE_0_9, RELEASE_0_10 };
+enum release {
+    RELEASE_0_5 = 5,
+    RELEASE_0_6,
+    RELEASE_0_7,
+    RELEASE_0_8,
+    RELEASE_0_9,
+    RELEASE_0_10,
+    RELEASE_0_12 = 12
+};
 
 /* ---- statements ---- */
 
@@ -82,6 +90,8 @@ static const struct correction {
     {RELEASE_0_10, SYMPTOM_EARLY_REQUEST, "nN sent a vote for nN ", " in term ",
      "the node still asks for votes before its own is durable, but since 0.10.0 that is accepted "
      "unless it wins with that vote"},
+    {RELEASE_0_12, SYMPTOM_UNDECLARED_CALL, "nN called ", " does not declare HOST_EXTENDED_FILES",
+     "the node still lacks HOST_EXTENDED_FILES, but since 0.12.0 its calls need no declaration"},
 };
 
 /* True if the text begins with the subject. A node that occurs twice must be the same. */
