@@ -19,6 +19,7 @@ mock ninja 'echo 1.11.1.git.kitware'
 mock patch :
 mock pkg-config 'echo 1.3'
 mock cc :
+mock c++ :
 dev 0 build
 lacks err dependencies
 

@@ -94,21 +94,21 @@ static void cut_clone_suffix(char *name) {
 
 /* Writes the name of the frame's function. False: it belongs to a run-time library, or to no object.
  * Without symbols, the offset of the function in its file still distinguishes it within one build. */
-static bool name_frame(const struct frame *frame, char name[CRASH_SITE_MAX]) {
+static bool name_frame(const struct frame *frame, char *name, size_t size) {
     struct object object = object_at(frame->address);
     if (object.path == NULL || is_runtime_library(object.path)) return false;
-    if (elf_symbol_find(object.path, frame->address - object.base, name, CRASH_SITE_MAX)) {
+    if (elf_symbol_find(object.path, frame->address - object.base, name, size)) {
         cut_clone_suffix(name);
         return !is_sanitizer_function(name);
     }
-    struct text t = text_begin(name, CRASH_SITE_MAX);
+    struct text t = text_begin(name, size);
     text_add(&t, "%.100s+0x%zx", is_named(object.path) ? file_name(object.path) : "stripped",
              (size_t)(frame->function - object.base));
     return true;
 }
 
-bool crash_stack_name(uintptr_t function, char name[CRASH_SITE_MAX]) {
-    return name_frame(&(struct frame){function, function}, name);
+bool crash_stack_name(uintptr_t function, char *name, size_t size) {
+    return name_frame(&(struct frame){function, function}, name, size);
 }
 
 /* ---- the stack ---- */
@@ -149,7 +149,7 @@ static _Unwind_Reason_Code visit_frame(struct _Unwind_Context *context, void *ar
     struct frame frame = {is_interrupted ? next : next - 1, _Unwind_GetRegionStart(context)};
     if (w->crash->site[0] == 0) {
         char name[CRASH_SITE_MAX];
-        if (!name_frame(&frame, name)) {
+        if (!name_frame(&frame, name, sizeof name)) {
             w->has_left_handler = true;
         } else if (w->has_left_handler) {
             memcpy(w->crash->site, name, strlen(name) + 1);
@@ -177,7 +177,7 @@ static uintptr_t wild_call(const ucontext_t *context) {
 
 static void replace_site(const struct frame *frame, struct crash *out) {
     char name[CRASH_SITE_MAX];
-    if (!name_frame(frame, name)) return;
+    if (!name_frame(frame, name, sizeof name)) return;
     memcpy(out->site, name, strlen(name) + 1);
     out->position = 0;
 }

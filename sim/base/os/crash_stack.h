@@ -3,6 +3,7 @@
 #define CRASH_STACK_H
 
 #include <stdbool.h>
+#include <stddef.h>
 
 #include "crash_site.h"
 
@@ -13,6 +14,6 @@ void crash_stack_locate(const void *context, struct crash *out);
 
 /* Writes the symbol of the function that starts at this address, or its offset in a stripped file.
  * False: it belongs to a run-time library, or to no file. */
-bool crash_stack_name(uintptr_t function, char name[CRASH_SITE_MAX]);
+bool crash_stack_name(uintptr_t function, char *name, size_t size);
 
 #endif
