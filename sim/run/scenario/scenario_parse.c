@@ -7,6 +7,7 @@
 
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
+#include "base/common/text_file.h"
 #include "run/scenario/migration/scenario_migration.h"
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"
@@ -483,14 +484,6 @@ static void parse_line(struct parser *p, const char *line, uint32_t number,
     note_names(p, &s);
 }
 
-size_t scenario_line_length(const char *text, const char *end, const char **next) {
-    const char *at = text;
-    while (at < end && *at != '\n' && *at != '\r') at++;
-    bool is_pair = end - at > 1 && at[0] == '\r' && at[1] == '\n';
-    *next = at + 1 + is_pair;
-    return (size_t)(at - text);
-}
-
 /* Copies the line. NULL, or why it cannot be read, at `column`. */
 static const char *copy_line(const char *from, size_t length, char *line, uint32_t *column) {
     static_assert(SCENARIO_LINE_MAX == 8000, "the message says so");
@@ -518,19 +511,17 @@ static void complain_of_line(struct scenario_errors *errors, uint32_t line, uint
 static void parse_lines(struct parser *p, const char *text, size_t size,
                         struct scenario_errors *errors) {
     char line[SCENARIO_LINE_MAX + 1];
-    const char *end = text + size, *next;
-    text += text_byte_order_mark(text, size);
-    for (uint32_t number = 1; text < end && errors->count < SCENARIO_ERRORS_MAX; number++) {
-        size_t length = scenario_line_length(text, end, &next);
+    struct text_lines l = text_lines_begin(text, size);
+    while (errors->count < SCENARIO_ERRORS_MAX && text_lines_next(&l)) {
+        const uint32_t number = l.number;
         if (number > SCENARIO_LINES_MAX) {
             complain_of_line(errors, number, 1, "the scenario has more than a million lines");
             return;
         }
         uint32_t column;
-        const char *problem = copy_line(text, length, line, &column);
+        const char *problem = copy_line(l.line, l.length, line, &column);
         if (problem == NULL) parse_line(p, line, number, errors);
         else complain_of_line(errors, number, column, problem);
-        text = next;
     }
 }
 

@@ -25,10 +25,6 @@ struct scenario_suggestions {
 };
 void scenario_suggest(const char *text, size_t size, struct scenario_suggestions *out);
 
-/* The length of the line that begins at `text`, and where the next one begins. Lines end as on
- * Unix, as on Windows or as on old Macs; the last one may end with the text. */
-size_t scenario_line_length(const char *text, const char *end, const char **next);
-
 /* Reads one statement, which may name any node up to NODE_MAX, and adds it to the scenario. */
 bool scenario_parse_line(struct scenario *s, const char *line, struct scenario_error *error);
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/text_file.h"
 #include "key_value/scenario/kv_statement.h"
 #include "near_input.h"
 #include "node/catalog/declared_options.h"
@@ -37,10 +38,12 @@ static void add_settings(struct scenario *s, const struct campaign *c) {
 }
 
 static text_id add_path(struct scenario *s, const char *text, size_t size) {
-    const char *path = memmem(text, size, NEAR_START_MARK, strlen(NEAR_START_MARK)), *next;
+    const char *path = memmem(text, size, NEAR_START_MARK, strlen(NEAR_START_MARK));
     if (path == NULL) return 0;
     path += strlen(NEAR_START_MARK);
-    return scenario_add_text(s, path, scenario_line_length(path, text + size, &next));
+    struct text_lines l = text_lines_begin(path, (size_t)(text + size - path));
+    text_lines_next(&l);
+    return scenario_add_text(s, l.line, l.length);
 }
 
 /* ---- whether it fits ---- */
