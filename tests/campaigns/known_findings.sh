@@ -129,7 +129,7 @@ vote-once/typo | reason;no such message
 vote-once/*;needs a reason
 vote-once/*\treason;only '|' separates fields
 hung # reason;only '|' separates fields
-# comment\rhung | reason\r;bad:1: a line ends with CR alone
+# comment\rhung\r;bad:2: the entry needs a reason
 vote-once/*typo | reason;no such message
 panic/typo*crc | reason;no such message
 hung | a | when crsh;bad:1: invalid condition 'crsh'
@@ -139,7 +139,7 @@ hung | REASON | when crash;needs a reason
 hung | a | b | c;each field is 'when CONDITIONS'
 pre-vote/* | a | | harmless | harmless;two clauses of the same kind
 hung | a\nhung | b;bad:2: an earlier entry has the same pattern
-h\0000u;zero byte
+h\0000u;line 1 is not text in UTF-8
 END
 head -c 5000 /dev/zero | tr '\0' x >bad
 rejects "more than 4096 bytes" run --known bad

@@ -42,7 +42,8 @@ ends_with 0
 # Any other file gets the same message, whatever its kind.
 for encoding in ISO-8859-1 UTF-16 UTF-16LE UTF-16BE UTF-32; do
     iconv -f UTF-8 -t $encoding plain | tee other.scn >other.server
-    for command in 'replay other.scn' 'fmt other.scn' 'run --node other.server' 'run --continue other.scn' 'merge other.scn'; do
+    for command in 'replay other.scn' 'fmt other.scn' 'run --node other.server' 'run --known other.scn' \
+        'run --continue other.scn' 'merge other.scn'; do
         # shellcheck disable=SC2086 # The command has several words.
         expect 2 "line 1 is not text in UTF-8; save the file in that encoding" $command
     done

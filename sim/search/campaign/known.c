@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "base/common/migration/name_migration.h"
+#include "base/common/text_file.h"
 #include "base/os/path.h"
 #include "pattern.h"
 
@@ -26,15 +27,6 @@ struct known_entry *known_add(struct known_list *list, const char *name, const c
     entry->name = exit_if_null(strdup(name));
     entry->reason = exit_if_null(strdup(reason));
     return entry;
-}
-
-static char *trim(char *text) {
-    static const char blanks[] = " \t\r";
-    if (text == NULL) return NULL;
-    text += strspn(text, blanks);
-    for (size_t end = strlen(text); end > 0 && strchr(blanks, text[end - 1]) != NULL; end--)
-        text[end - 1] = 0;
-    return text;
 }
 
 /* A scenario is named relative to the file. */
@@ -64,7 +56,7 @@ static bool parse_rate(char *text, struct known_rate *rate, struct text *error) 
     text = text != NULL && *text == '/' ? parse_count(text + 1, &rate->seeds) : NULL;
     rate->has_adversary = text != NULL && strstr(text, KNOWN_WITH_ADVERSARY) == text;
     if (rate->has_adversary) text += strlen(KNOWN_WITH_ADVERSARY);
-    rate->options = trim(text);
+    rate->options = text_trim(text);
     bool is_whole = text != NULL && (*text == 0 || (*text == ' ' && rate->options[0] == '-'));
     return (is_whole && rate->seeds > 0 && rate->runs <= rate->seeds) ||
            fail(error, "invalid rate; expected RUNS/SEEDS, as --update-rates writes it");
@@ -72,7 +64,8 @@ static bool parse_rate(char *text, struct known_rate *rate, struct text *error) 
 
 /* Returns the text after the keyword, or NULL. */
 static char *after(char *clause, const char *keyword) {
-    return strncmp(clause, keyword, strlen(keyword)) == 0 ? trim(clause + strlen(keyword)) : NULL;
+    return strncmp(clause, keyword, strlen(keyword)) == 0 ? text_trim(clause + strlen(keyword))
+                                                          : NULL;
 }
 
 /* A scenario may have any name, even one that begins with a keyword. */
@@ -127,9 +120,9 @@ static bool parse_fields(const char *file, char *line, struct known_entry *e, st
                                    "CONDITIONS', 'rate RUNS/SEEDS' or 'harmless'";
     char *texts[2] = {NULL, NULL};
     size_t count = 0;
-    e->reason = trim(strsep(&line, "|"));
+    e->reason = text_trim(strsep(&line, "|"));
     for (unsigned index = 2; line != NULL; index++) {
-        char *field = trim(strsep(&line, "|"));
+        char *field = text_trim(strsep(&line, "|"));
         if (has_keyword(field) && !(index == 2 && names_scenario(file, field))) {
             if (!parse_clause(field, index, e, error)) return false;
         } else if (field[0] != 0) {
@@ -183,10 +176,10 @@ static bool add_entry(struct known_list *list, const struct known_entry *parsed,
 }
 
 static bool add_line(struct known_list *list, char *line, unsigned number, struct text *error) {
-    line = trim(line + text_byte_order_mark(line, strlen(line)));
+    line = text_trim(line);
     if (line[0] == 0 || line[0] == '#') return true;
     struct known_entry e = {.line = number};
-    e.pattern = trim(strsep(&line, "|"));
+    e.pattern = text_trim(strsep(&line, "|"));
     const char *problem = pattern_problem(e.pattern);
     /* A valid pattern may have spaces too, in the site of a crash. */
     if (problem != NULL && strpbrk(e.pattern, " \t") != NULL)
@@ -195,37 +188,25 @@ static bool add_line(struct known_list *list, char *line, unsigned number, struc
     return parse_fields(list->path, line, &e, error) && add_entry(list, &e, error);
 }
 
-/* Reads up to the next newline. Returns the problem with those bytes, or NULL. */
-static const char *read_line(FILE *in, char line[KNOWN_LINE_MAX + 1]) {
-    size_t length = 0;
-    for (int byte; (byte = getc(in)) != EOF && byte != '\n'; line[length++] = (char)byte) {
-        if (byte == 0) return "the file has a zero byte; save it as UTF-8 text";
-        if (length > 1 && line[length - 1] == '\r' && !isspace(byte))
-            return "a line ends with CR alone; save the file with LF or CRLF line ends";
-        if (length == KNOWN_LINE_MAX) return "the line has more than 4096 bytes";
-    }
-    line[length] = 0;
-    return ferror(in) ? strerror(errno) : NULL;
-}
-
 bool known_load(struct known_list *list, const char *path, struct text *error) {
     char line[KNOWN_LINE_MAX + 1], cause[600];
     struct text t = text_begin(cause, sizeof cause);
-    bool is_valid = true;
-    unsigned number = 0;
+    size_t size;
     *list = (struct known_list){.path = path};
-    FILE *in = fopen(path, "r");
-    if (in == NULL) {
-        text_add(error, "cannot open %s: %s", path, strerror(errno));
+    char *text = text_file_read(path, KNOWN_FILE_MAX, &size, &t);
+    if (text == NULL) {
+        text_add(error, "cannot open %s: %s", path, cause);
         return false;
     }
-    while (is_valid && !feof(in)) {
-        number++;
-        const char *problem = read_line(in, line);
-        is_valid = problem != NULL ? fail(&t, problem) : add_line(list, line, number, &t);
+    bool is_valid = true;
+    struct text_lines l = text_lines_begin(text, size);
+    while (is_valid && text_lines_next(&l)) {
+        snprintf(line, sizeof line, "%.*s", (int)l.length, l.line);
+        is_valid = l.length > KNOWN_LINE_MAX ? fail(&t, "the line has more than 4096 bytes")
+                                             : add_line(list, line, l.number, &t);
     }
-    if (!is_valid) text_add(error, "%s:%u: %s", path, number, cause);
-    fclose(in);
+    if (!is_valid) text_add(error, "%s:%u: %s", path, l.number, cause);
+    free(text);
     return is_valid;
 }
 

@@ -16,6 +16,7 @@
 #include "search/campaign/migration/known_migration.h"
 
 enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
+enum { KNOWN_FILE_MAX = 64 << 20 };
 
 #define KNOWN_WITH_ADVERSARY " with-adversary"
 

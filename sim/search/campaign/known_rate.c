@@ -7,6 +7,7 @@
 #include <string.h>
 
 #include "base/common/store.h"
+#include "base/common/text_file.h"
 
 /* ---- the sample ---- */
 
@@ -152,9 +153,9 @@ void known_rates_note_unrated(const struct known_list *list, struct verdict *v) 
 
 /* ---- rewriting ---- */
 
-/* Returns the length without the blanks and the line break at the end. */
+/* Returns the length without the blanks at the end. */
 static size_t trimmed_length(const char *text, size_t length) {
-    while (length > 0 && strchr(" \t\r\n", text[length - 1]) != NULL) length--;
+    while (length > 0 && strchr(" \t", text[length - 1]) != NULL) length--;
     return length;
 }
 
@@ -187,26 +188,29 @@ static bool write_entry(const char *line, unsigned rate_field, const struct know
     return !t.is_cut;
 }
 
-/* `now` has the entries of the file as it is, in the same order as `list`. */
+/* `now` has the entries of the file as it is, in the same order as `list`. All other bytes stay. */
 static bool copy_file(const struct known_list *list, const struct known_list *now,
                       struct known_sample sample, FILE *out) {
-    char line[KNOWN_LINE_MAX + 2];
-    size_t next = 0;
-    FILE *in = fopen(list->path, "r");
-    bool is_good = in != NULL;
-    for (unsigned number = 1; is_good && fgets(line, sizeof line, in) != NULL; number++) {
-        if (next == now->count || now->entries[next].line != number) {
-            fputs(line, out);
-            continue;
-        }
+    char line[KNOWN_LINE_MAX + 1];
+    struct text unused = text_begin(line, sizeof line);
+    size_t size, next = 0;
+    char *text = text_file_read(list->path, KNOWN_FILE_MAX, &size, &unused);
+    if (text == NULL) return false;
+    const char *copied = text;
+    bool is_good = true;
+    for (struct text_lines l = text_lines_begin(text, size); is_good && text_lines_next(&l);) {
+        if (next == now->count || now->entries[next].line != l.number) continue;
+        fwrite(copied, 1, (size_t)(l.line - copied), out);
+        copied = l.line + l.length;
+        snprintf(line, sizeof line, "%.*s", (int)l.length, l.line);
         is_good = write_entry(line, now->entries[next].rate_field, list, &list->entries[next],
                               sample, out);
         next++;
     }
-    is_good = is_good && !ferror(in);
     const int cause = errno;
-    if (in != NULL) fclose(in);
-    errno = cause;
+    fputs(copied, out);
+    free(text);
+    if (!is_good) errno = cause;
     return is_good;
 }
 
