@@ -25,7 +25,7 @@ FUZZES = "fuzz --node hosted:P07 --time 20s -j 1 corpus"
 @dataclass
 class Output:
     """`setup` runs first, whatever its status. The files that match `pattern` then become the user's, or else the file of that name does.
-    The command must refuse one of them by name, unless it `takes` another name."""
+    The command must refuse one of them by its path, or by the directory that it `names`, unless it `takes` another name."""
 
     covers: str
     command: str
@@ -33,6 +33,7 @@ class Output:
     status: int = 2
     setup: str = ""
     takes: str = ""
+    names: str = ""
     is_full: bool = False
 
 
@@ -62,8 +63,8 @@ OUTPUTS = [
     Output("keep", "keep fails.scn", "scenarios/fails.scn"),
     Output("fmt, fmt --write, command_fmt.c:rewrite_file", "fmt --write mine"),
     Output("replay --dump, STORE_NEW, node_dump.c", "replay passes.scn --node hosted:raft --dump mine"),
-    Output("replay --dump", "replay passes.scn --node hosted:raft --dump dump", "dump/n1/log"),
-    Output("new-node, command_new_node.c", "new-node c project", "project/node.c"),
+    Output("replay --dump", "replay passes.scn --node hosted:raft --dump dump", "dump/n1/log", names="create dump:"),
+    Output("new-node, command_new_node.c", "new-node c project", "project/node.c", names="create project:"),
 
     # `lab` and `line-coverage` pass these options on to `run`.
     Output("run --continue, lab --continue, line-coverage --continue, STORE_UPDATE, resume_file.c", f"run {SEEDS} --continue mine"),
@@ -110,7 +111,7 @@ OUTPUTS = [
     # ---- scripts ----
     *(Output("line-coverage, line-coverage --out", "line-coverage", f"raftsim-out/line-coverage/{name}", setup="touch go.mod")
       for name in ("unreached.txt", "profile.txt", "lcov.info", "node.so")),
-    *(Output("adapters", "adapters build pysyncobj --path .", f"build/adapters/{name}")
+    *(Output("adapters", "adapters build pysyncobj --path .", f"build/adapters/{name}", names="replace build/adapters/pysyncobj")
       for name in ("pysyncobj", "pysyncobj/main.c", "pysyncobj.d/main.c")),
     Output("lab", "lab solution/src", "build/lab/src.so", setup='"$ROOT/sdk/lab/tests/assemble.sh" solution 2025', is_full=True),
 ]
@@ -144,8 +145,7 @@ def test_a_file_of_another_kind_stays_intact(sim, monkeypatch, output):
     if output.takes:
         assert list(Path().glob(output.takes))
     else:
-        names = [str(name) for file in files for name in (file, *file.parents[:2]) if name not in (Path(), Path("raftsim-out"))]
-        assert any(name in result.text for name in names)
+        assert any((output.names or str(file)) in result.text for file in files)
     if output.status == 2 and "copy_page" not in output.covers:  # The overview of that site is still written.
         assert not result.out
     assert not list(Path().rglob("*.tmp"))

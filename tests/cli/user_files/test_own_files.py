@@ -160,12 +160,15 @@ def test_a_new_finding_spares_the_scenario_of_a_known_one(sim):
 
 
 def test_an_old_finding_of_the_base_deletes_no_file(sim):
-    options = "--node hosted:P07 --check vote-once --seeds 1..200 -j 1 --keep-going"
-    sim.run(f"run {options}", 1)
+    """The base panics with another signature until the shrinker has removed a setting."""
+    sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=1")
+    sim.build("panics_if", "old.so", "-UCONDITION -DCONDITION=1 -UIS_OTHER -DIS_OTHER=config->batch_max==3")
+    job = "run --node ./new.so --seed 1 --nodes 1 --steps 20 --profile calm --set batch-max=3"
+    sim.run(job, 1)
     before = snapshot()
-    del before[Path("raftsim-out/campaign.summary")]
-    sim.run(f"run {options} --base hosted:P07+tasks", None)
-    assert before.items() <= snapshot().items()
+    rows = sim.json(f"{job} --base ./old.so", 3).summary["base"]["signatures"]
+    assert [(row["status"], row["base_fails"]) for row in rows if row["only_node"]] == [("old", 1)]
+    assert snapshot() == before
 
 
 # ---- pages ----
