@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "base/common/base64.h"
+#include "base/common/encoding/base64.h"
 
 /* Compresses what the stream was given. */
 static void drain(struct packed *p, int flush) {

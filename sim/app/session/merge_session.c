@@ -16,7 +16,7 @@
 #include "app/output/summary_output.h"
 #include "app/triage/known_policy.h"
 #include "app/triage/repro_command.h"
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/os/warning.h"
 #include "conclusion.h"
 #include "search/campaign/merge.h"

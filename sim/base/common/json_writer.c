@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "base64.h"
+#include "base/common/encoding/base64.h"
 
 __attribute__((format(printf, 2, 0))) static void emit_list(struct json_writer *w,
                                                             const char *format, va_list args) {

@@ -6,9 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/parse.h"
 #include "base/common/spelling.h"
-#include "base/common/text_file.h"
 #include "base/os/warning.h"
 #include "key_value/history/kv_operation.h"
 

@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/store_kind.h"
-#include "base/common/text_file.h"
 #include "base/os/warning.h"
 #include "scenario_parse.h"
 #include "setup.h"

@@ -5,9 +5,9 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
-#include "base/common/text_file.h"
 #include "run/scenario/migration/scenario_migration.h"
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"

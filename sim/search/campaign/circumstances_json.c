@@ -1,7 +1,7 @@
 /* circumstances_json.c - writes and reads the circumstances of a finding. */
 #include "circumstances_json.h"
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/common/node_set.h"
 
 static void put_set(struct json_writer *w, const char *key, uint64_t set) {

@@ -8,8 +8,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/migration/name_migration.h"
-#include "base/common/text_file.h"
 #include "base/os/path.h"
 #include "pattern.h"
 

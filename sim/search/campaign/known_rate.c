@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/store.h"
-#include "base/common/text_file.h"
 
 /* ---- the sample ---- */
 

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "merge_read.h"
 #include "node/catalog/needs.h"
 #include "results_json.h"

@@ -10,9 +10,9 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/common/encoding/json_reader.h"
+#include "base/common/encoding/text_file.h"
 #include "base/common/hash.h"
-#include "base/common/json_reader.h"
-#include "base/common/text_file.h"
 #include "circumstances_json.h"
 #include "search/campaign/migration/shard_migration.h"
 

@@ -1,7 +1,7 @@
 /* recovery_times.c - a histogram of recovery times, and its JSON. */
 #include "recovery_times.h"
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 
 /* ---- the histogram ---- */
 

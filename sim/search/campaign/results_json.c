@@ -1,7 +1,7 @@
 /* results_json.c - writes the counts of a server's operations, and reads those of a shard. */
 #include "results_json.h"
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 
 void results_put(struct json_writer *w, const struct result_counts *counts) {
     if (counts->count == 0) return;

@@ -11,9 +11,9 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "base/common/encoding/text_file.h"
 #include "base/common/parse.h"
 #include "base/common/store.h"
-#include "base/common/text_file.h"
 
 static const uint64_t seed_max = UINT64_MAX / 2;
 

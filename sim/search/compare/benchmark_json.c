@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 
 static const char *const figure_names[] = {[FIGURE_TIME] = "time_us",
                                            [FIGURE_PACKETS] = "packets",

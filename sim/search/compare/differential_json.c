@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "benchmark_json.h"
 
 static const char *const answer_names[ANSWER_COUNT] = {[ANSWER_FAILS] = "fails",

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "differential_json.h"
 
 static bool add_shards(struct differential *d, struct merge *m) {

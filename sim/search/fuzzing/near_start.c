@@ -4,7 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/text_file.h"
+#include "base/common/encoding/text_file.h"
 #include "key_value/scenario/kv_statement.h"
 #include "near_input.h"
 #include "node/catalog/declared_options.h"

@@ -8,7 +8,7 @@
 #include "app/output/report/report_formats.h"
 #include "app/output/report/report_gallery.h"
 #include "app/triage/run_file.h"
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "commands.h"

@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "app/output/finding_advice.h"
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/os/path.h"
 #include "recovery_plot.h"
 #include "reports/page.h"

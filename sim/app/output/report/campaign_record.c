@@ -10,7 +10,7 @@
 #include "app/output/differential_output.h"
 #include "app/output/finding_output.h"
 #include "app/output/summary_output.h"
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/os/path.h"
 
 static const char *path_of(const char *directory, char path[PATH_MAX]) {

@@ -8,7 +8,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/text_file.h"
+#include "base/common/encoding/text_file.h"
 #include "base/os/warning.h"
 
 void gallery_guide_read(struct gallery_guide *g, const char *directory) {

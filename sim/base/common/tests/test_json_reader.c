@@ -1,5 +1,5 @@
 /* test_json_reader.c - only a whole object is parsed, and no value is converted to another type. */
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 
 #include <criterion/criterion.h>
 #include <string.h>

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 
 static const char sample[] =
     "{\"empty\":{},\"list\":[[],18446744073709551615,{\"a\\\"b\":null},true],\"time\":0.250,"

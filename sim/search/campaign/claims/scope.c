@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "node/catalog/node_facts.h"
 #include "run/seed/capability.h"
 

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/common/case_counts.h"
-#include "base/common/json_reader.h"
+#include "base/common/encoding/json_reader.h"
 #include "base/common/migration/name_migration.h"
 #include "base/common/violation.h"
 #include "run/plan/profile.h"

@@ -6,7 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "shortage.h"
+#include "base/common/shortage.h"
 
 char *text_file_read_bytes(const char *path, size_t size_max, size_t *size, struct text *problem) {
     enum { KIB = 1024, MIB = KIB * KIB };

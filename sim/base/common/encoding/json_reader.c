@@ -6,7 +6,7 @@
 #include <math.h>
 #include <string.h>
 
-#include "shortage.h"
+#include "base/common/shortage.h"
 
 /* The parser is not strict, because that mode of json-c 0.18 rejects all text beyond ASCII. */
 struct json_object *json_parse(const char *text, size_t size, size_t *end) {

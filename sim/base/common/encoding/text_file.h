@@ -3,7 +3,7 @@
 #ifndef TEXT_FILE_H
 #define TEXT_FILE_H
 
-#include "text.h"
+#include "base/common/text.h"
 
 /* Returns the bytes of the file and a final 0, which the caller frees. If it is unreadable, has more
  * than `size_max` bytes or is not such text, this returns NULL, and adds the cause to `problem`. errno
