@@ -36,7 +36,8 @@ def test_that_scenario_may_end_at_another_known_finding_before_the_deadline(sim)
     assert "new finding" not in sim.run(campaign).text
 
 
-@pytest.mark.parametrize("end, status, text", [("violation commit-quorum", 1, "every check held"), ("no violation", 3, "has had no effect yet")])
+@pytest.mark.parametrize("end, status, text", [
+    ("violation commit-quorum", 1, "every check held"), ("no violation", 3, "has had no effect yet")])
 def test_a_scenario_that_ends_at_an_early_commit_does_not_pass_in_silence(sim, end, status, text):
     sim.shell(f"printf '%s\\n' '{OLD_COMMENT}' 'expect {end}' >>no_op.scn")
     assert text in sim.run("replay no_op.scn --node hosted:C15", status).text
