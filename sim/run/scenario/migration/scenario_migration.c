@@ -87,7 +87,7 @@ static const struct correction {
      " heartbeats on an idle link ",
      "the follower still waits, but since 0.9.0 a leader has two election timeouts to repeat a "
      "lost append"},
-    {RELEASE_0_10, SYMPTOM_EARLY_REQUEST, "nN sent a vote for nN ", " in term ",
+    {RELEASE_0_10, SYMPTOM_EARLY_REQUEST, "nN sent a vote for nN ", ", but could forget it",
      "the node still asks for votes before its own is durable, but since 0.10.0 that is accepted "
      "unless it wins with that vote"},
     {RELEASE_0_12, SYMPTOM_UNDECLARED_CALL, "nN called ", " does not declare HOST_EXTENDED_FILES",
