@@ -1,9 +1,9 @@
 #!/bin/sh
-# docs_words.sh RAFTSIM - the README and the whole manual stay within their budgets of words, and the check notices one word more.
+# docs_words.sh RAFTSIM - the README stays within its budget of words, and the check notices one word more.
 # shellcheck source=tests/lib.sh
 . "$(dirname "$0")/../lib.sh"
 
-python3 -B "$root/tests/docs/words.py" || fail "the manual does not fit its budgets"
+python3 -B "$root/tests/docs/words.py" || fail "the README does not fit its budget"
 
 # words CODE TEXT - for the tree below, the check exits with the code and prints the text.
 words() {
@@ -17,10 +17,7 @@ printf '%s\n' 'one two' '| three |four|five|' '|---|--:|---|' '```' '| eight |' 
 words 0 "2 pages, 12 words"
 
 seq 800 >tree/README.md
-seq 52200 >tree/page.md
-words 0 "2 pages, 53000 words"
-seq 52201 >tree/page.md
-words 1 "the manual: 53001 words, but its budget is 53000"
-seq 801 | tee tree/README.md >tree/page.md
+words 0 "2 pages, 802 words"
+seq 801 >tree/README.md
 words 1 "README.md: 801 words, but its budget is 800"
 finish

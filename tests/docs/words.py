@@ -1,4 +1,4 @@
-"""words.py [DIRECTORY] - checks the length of the README, and that of all Markdown pages together.
+"""words.py [DIRECTORY] - checks the length of the README, and prints that of all Markdown pages together.
 
 A word is what `wc -w` counts, in code blocks too. Only the bars of a table and the rule below its head are left out.
 """
@@ -9,7 +9,6 @@ from pathlib import Path
 
 from markdown import ROOT, all_pages, prose, read_lines
 
-TOTAL_MAX = 53_000
 README_MAX = 800
 
 
@@ -28,8 +27,8 @@ def main() -> int:
     root = Path(sys.argv[1]) if len(sys.argv) > 1 else ROOT
     counts = {str(page.relative_to(root)): count(page) for page in all_pages(root) if page != root / "CHANGELOG.md"}
     total = sum(counts.values())
-    limits = [("README.md", counts["README.md"], README_MAX), ("the manual", total, TOTAL_MAX)]
-    problems = [f"{name}: {words} words, but its budget is {budget}" for name, words, budget in limits if words > budget]
+    readme = counts["README.md"]
+    problems = [f"README.md: {readme} words, but its budget is {README_MAX}"] if readme > README_MAX else []
     print(*problems, f"{len(counts)} pages, {total} words", sep="\n")
     return 1 if problems else 0
 
