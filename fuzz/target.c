@@ -12,6 +12,8 @@
 #include "base/common/simulated_libc.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
+#include "base/os/confinement/confine.h"
+#include "base/os/confinement/writable.h"
 #include "base/os/threaded_library.h"
 #include "behaviour.h"
 #include "node/catalog/build_id.h"
@@ -26,6 +28,7 @@ struct target target;
 static struct known_entry *accepted;
 static size_t accepted_count;
 static struct fuzzer_totals totals;
+static bool is_started_by_raftsim;
 
 /* For --keep-going. */
 static bool keeps_going;
@@ -113,6 +116,7 @@ static void parse_option(char *argument, check_set *checks) {
     char *conditions = value_of(argument, "--when="), *build = value_of(argument, "--build=");
     if (build != NULL && strcmp(build, build_id) != 0)
         reject("build", build, "the fuzzer was built from other sources; run './dev fuzz' again");
+    is_started_by_raftsim |= build != NULL;
     if (node != NULL) target.node = node;
     if (request != NULL) target.request = request;
     if (check != NULL) parse_check(check, checks);
@@ -142,6 +146,16 @@ static void print_totals(void) {
     fprintf(stderr, "raftsim-totals%s\n", line);
 }
 
+/* `raftsim fuzz` names the directories in which the engine saves inputs, and confines its targets. Started by hand, an
+ * engine may write anywhere, and start copies of the target. */
+static void confine_node(int argc, char **argv) {
+    if (!is_started_by_raftsim) return;
+    for (int i = 1; i < argc; i++)
+        if (argv[i][0] != '-') writable_add(argv[i], "/");
+    writable_add(finding_prefix, "/");
+    confine_enter();
+}
+
 void target_initialize(int argc, char **argv) {
     const char *variable = getenv("RAFTSIM_NODE");
     check_set checks = 0;
@@ -154,6 +168,7 @@ void target_initialize(int argc, char **argv) {
     if (impl == NULL) reject("node", target.node, problem.text);
     if (!input_request_parse(target.request, impl, &target.campaign))
         reject("request", target.request, "expected text such as '3..5 lease=0'");
+    confine_node(argc, argv);
     if (!simulator_new(&target.simulator, impl, checks != 0 ? checks : CHECK_ALL))
         reject("node", target.node, "cannot allocate the simulator");
     atexit(print_totals);

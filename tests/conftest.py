@@ -35,6 +35,12 @@ def sim(request, tmp_path, monkeypatch):
 
 
 @pytest.fixture
+def nodes_may_write(tmp_path, monkeypatch):
+    """Like let_nodes_write of lib.sh."""
+    monkeypatch.setenv("GCOV_PREFIX", str(tmp_path))
+
+
+@pytest.fixture
 def template(sim):
     """Creates the project of `new-node server`. Returns a function that replaces a text, which must occur once, in one of its files."""
     sim.run("new-node server sample")

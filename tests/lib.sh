@@ -198,6 +198,10 @@ children() { grep -ls "^PPid:[[:space:]]*$1\$" /proc/[0-9]*/status | cut -d / -f
 # quick_go_builds - without -trimpath, Go's build cache misses in each new directory. Debug information takes half the time of a link.
 quick_go_builds() { export GOFLAGS="${GOFLAGS:-} -trimpath -ldflags=-w"; }
 
+# let_nodes_write - nodes may change the real files in $work, in which some test nodes keep notes across processes. raftsim allows that
+# in the directory that gcov is told to use.
+let_nodes_write() { export GCOV_PREFIX="$work"; }
+
 # without_shrinking - writes the program $work/without-shrinking, a raftsim for the variable RAFTSIM of a project's own test.
 without_shrinking() {
     # shellcheck disable=SC2016 # The script expands them.

@@ -151,6 +151,28 @@ checks_reports() {
     cat "$work/correct" >"$source"
 }
 
+# is_confined - with real_world.patch, the node tries to write, rename and delete a real file, and to send a datagram. Nothing changes,
+# and the finding names the call. A temporary file is allowed.
+is_confined() {
+    require python3
+    cp "$source" "$work/correct"
+    apply_patch real_world
+    builds
+    echo untouched >precious
+    set -- python3 "$root/tests/support/listener.py" "$raftsim" run --node "$node" --seed 1 --steps 50 --nodes 3
+    for _call in open rename unlink; do
+        command_exits 1 env ATTEMPT=$_call "$@" --no-shrink
+        prints "denied call: $_call precious; a node may change no real file"
+    done
+    command_exits 1 env ATTEMPT=sendto "$@"
+    matches out 'denied call: (sendto 127.0.0.1:[0-9]+|bind .*:0); a node may use no real socket'
+    prints 'expect death'
+    command_exits 0 env ATTEMPT=temporary "$@"
+    equal "$(cat precious)" untouched 'the real file'
+    rm -r precious raftsim-out
+    cat "$work/correct" >"$source"
+}
+
 # obeys_environment - the project's test uses RAFTSIM, RAFTSIM_SEEDS and known.txt, and refuses a bare number of seeds. If a command fails,
 # the test fails with its output. It still runs the seeds after a failed scenario.
 obeys_environment() {
@@ -203,5 +225,6 @@ accept_template() {
         export CFLAGS='-Wall -Wextra' CXXFLAGS='-Wall -Wextra' # The other builds hardly run, so they are not optimised.
         detects sync
     fi
+    is_confined
     checks_reports
 }

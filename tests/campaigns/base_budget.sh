@@ -5,6 +5,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
+let_nodes_write
 build_node hashes node.so
 
 # The base completes no scenario, so each examination ends with a search.

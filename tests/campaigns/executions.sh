@@ -6,6 +6,7 @@
 require jq
 
 # nodes/counted.h describes $BUG, $DEAF and the file `log`.
+let_nodes_write
 build_node counted
 set -- run --node ./counted.so --profile calm --nodes 3 --steps 20 --no-shrink
 export BUG DEAF=0

@@ -57,6 +57,7 @@ END
 (cd sample && command_exits 0 go build -trimpath -buildmode=c-shared -o ../go.so .)
 for kib in $(seq 400000 200000 2600000); do is_short "$kib" run --node ./go.so --seeds 1..2 -j 1 --no-shrink; done
 limited 3600000 0 run --node ./go.so --seeds 1..2 -j 1
+let_nodes_write
 export FAIL_AT_RELOAD="$PWD/loaded"
 for kib in 2800000 3600000; do
     rm -f loaded

@@ -7,6 +7,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq xmllint python3
 
+let_nodes_write
 build_node flaky 'flaky node.so'
 set -- run --node './flaky node.so' --steps 20 --profile calm
 export FLAKY

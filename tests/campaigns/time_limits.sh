@@ -7,6 +7,7 @@
 require jq xmllint
 
 # nodes/slow.h describes the environment variables.
+let_nodes_write
 build_node slow
 set -- run --node ./slow.so --steps 50 --nodes 3 --profile calm --hang-after 1h
 key() { LOG=1 "$raftsim" run --node ./slow.so --steps 50 --nodes 3 --profile calm --seed "$1" 2>&1 | sed -n 's/^key //p' | head -n 1; }

@@ -30,6 +30,7 @@ ends_with 130
 
 # This state machine sends the signal that $SIGNAL names once, in the middle of a campaign: KILL to its worker, and STOP or
 # INT to the process group, which setsid has separated from that of the test.
+let_nodes_write
 build_node signal
 set -- run --machine ./signal.so --seeds 1..100 -j 2
 exits 0 "$@" --format json

@@ -9,6 +9,7 @@ are_gone() {
     while read -r process; do ! grep -qs '^State:.[^Z]' "/proc/$process/status" || return 1; done <pids
 }
 
+let_nodes_write
 cp "$root/tests/nodes/programs/mock.sh" .
 export ON_TIMER='trap "" INT TERM HUP; sleep 600 & echo $! >>pids; : >hanging; wait'
 expect 1 hung run --node ./mock.sh --seed 1 --no-shrink --hang-after 1s

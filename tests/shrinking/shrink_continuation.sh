@@ -5,6 +5,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq
 
+let_nodes_write
 build_node stopping_store store.so
 search 20 '.check == "machine-invariant"' --machine ./store.so --nodes 3
 exits 1 run --machine ./store.so --nodes 3 --seed "$seed" --no-shrink --out found

@@ -6,6 +6,7 @@
 . "$(dirname "$0")/../lib.sh"
 require jq script
 
+let_nodes_write
 build_node cued
 search 200 '.check == "promise-durable"' --node ./cued.so
 campaign="run --node ./cued.so --seed $seed --out shrunk"

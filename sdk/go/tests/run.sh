@@ -9,6 +9,13 @@ quick_go_builds
 cmp "$root/include/raftsim/host.h" "$sdk/raftsim/host.h" || fail "copy include/raftsim/host.h to sdk/go/raftsim"
 accept_template
 
+# A campaign keeps the build that it has loaded, in its workers and in the main process.
+builds
+start "$raftsim" run --node $node --time 1s -j 1
+wait_for children "$pid" >/dev/null
+: >$node
+ends_with 0
+
 # `go test .` caches results, and cannot see that raftsim reads the scenarios.
 if is_full; then
     succeeds go test .
@@ -35,9 +42,6 @@ command_exits 1 env PROBE=fault "$raftsim" run --node $node --seed 1
 prints 'panic/panicked/startFaulty:-invalid-memory-address' 'scenario: '
 command_exits 1 env PROBE=fault "$raftsim" replay "$sdk/tests/files.scn" --node $node --trace
 prints 'violation panic' 'main.startFaulty'
-command_exits 1 env PROBE=mapping "$raftsim" run --node $node --seeds 1..2 -j 2 --keep-going --no-shrink
-prints 'the-code-is-in-libnode.so'
-lacks out memfd
 command_exits 2 env PROBE=no-reader "$raftsim" run --node $node
 prints 'declares reads, but has no read'
 command_exits 2 env PROBE=no-next-indexes "$raftsim" run --node $node

@@ -21,6 +21,7 @@ else
     survives_file_errors 12
     runner="$javac $source && raftsim run --node $node --seeds 1..50 --no-shrink"
     detects sync
+    is_confined
     checks_reports
 fi
 

@@ -5,8 +5,8 @@ drops the tasks, and their `finally` clauses have no effect.
 
 Importing this module makes `time`, `datetime.now()`, `random`, `os.urandom()` and `uuid.uuid4()` follow the running node. Import it
 before a library that stores these functions, for example as default arguments. Sockets, subprocesses, threads, waits for threads and
-time.sleep() are findings. So is a change of a real file through open(), os or sqlite3.connect() within an event. Other C extensions, such
-as dbm and lmdb, and files that were opened at import, do change real files; a campaign warns only if such a file stays open.
+time.sleep() are findings. So is a change of a real file through open(), os or sqlite3.connect() within an event. raftsim itself denies
+such a change to other C extensions, such as dbm and lmdb.
 run_in_executor() and to_thread() run their function in one piece, but raftsim delays such jobs, and reorders them unless their executor
 has one worker.
 

@@ -12,6 +12,7 @@
 
 #include "base/os/elf_symbol.h"
 #include "base/os/function_name.h"
+#include "base/os/loaded_files.h"
 #include "base/os/threaded_library.h"
 #include "output.h"
 #include "search/campaign/exit_code.h"
@@ -25,7 +26,7 @@ struct frame {
 
 static bool take_library(struct frame *f, const char *path) {
     const char *slash = strrchr(path, '/');
-    if (slash != NULL && strcmp(slash + 1, f->name) == 0) f->path = path;
+    if (slash != NULL && strcmp(slash + 1, f->name) == 0) f->path = loaded_files_path(path);
     return f->path != NULL;
 }
 

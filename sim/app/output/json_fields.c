@@ -173,7 +173,7 @@ static const struct field kinds_rows[] = {
     {"client", "exit 0: a client was not copied, its assertion was not counted, or its own "
                "operation failed after the faults"},
     {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
-    {"real-file", "exit 0: the code under test has a real file open for writing"},
+    {"real-file", "exit 0: Linux cannot keep the code under test from changing real files"},
     {"inconclusive", "exit 3: no run of fuzz has passed"},
     {"unreproduced", "exit 1: an input has failed in the fuzzer, and passed in its replay"},
     {"time", "exit 3: no seed finished within --time"},

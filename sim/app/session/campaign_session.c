@@ -136,7 +136,6 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
     bool is_stopped = r->findings > 0 && !c->keep_going;
     verdict_check_faults(v, c, &r->tally);
     check_preemption(v);
-    verdict_check_real_files(v, r);
     verdict_check_packet_bytes(v, r);
     for (uint32_t i = 0; i < r->slow_seed_count; i++) check_slow_seed(s, &r->slow_seeds[i]);
     if (r->is_failed && r->error.number == ENOMEM)

@@ -9,6 +9,7 @@
 
 #include "app/output/output.h"
 #include "base/common/store.h"
+#include "base/os/confinement/guard.h"
 #include "base/os/shared_memory.h"
 #include "node/files/files.h"
 #include "node/server/core_file.h"
@@ -83,6 +84,7 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
     (void)observer, (void)result;
     struct files *copy = exit_if_null(files_new());
     bool is_saved = true;
+    guard_trust(true);
     for (node_id id = 1; is_saved && id <= cluster_count(c); id++) {
         char path[PATH_MAX];
         snprintf(path, sizeof path, "%s/n%u", dump->directory, id);
@@ -90,6 +92,7 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
         is_saved = copy_directory(copy, path, strlen(path) + 1) &&
                    (!c->processes[id].is_alive || server_process_of(id) == NULL || save_core(id));
     }
+    guard_trust(false);
     dump->is_complete = is_saved;
     files_free(copy);
 }

@@ -9,8 +9,10 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "base/common/text.h"
+#include "base/os/confinement/guard.h"
 #include "crash_stack.h"
 #include "threaded_library.h"
 
@@ -97,16 +99,33 @@ _Noreturn void __assert_fail(const char *expression, const char *file, LINE_TYPE
     abort();
 }
 
+/* ---- denied calls ---- */
+
+/* The position stays 0, because the signal need not arrive at the call. */
+static void record_denial(const struct denial *denial) {
+    memcpy(kept->assertion, denial->text, sizeof kept->assertion);
+    memcpy(kept->site, denial->site, sizeof kept->site);
+    kept->position = 0;
+}
+
+_Noreturn void crash_for_denial(const struct denial *denial) {
+    if (kept != NULL) record_denial(denial);
+    else fprintf(stderr, "%s\n", denial->text);
+    abort();
+}
+
 /* ---- signals and exits ---- */
 
 void crash_record(const void *context) {
     static _Thread_local sigjmp_buf resume;
     static _Thread_local volatile sig_atomic_t is_recording;
     if (is_recording) siglongjmp(resume, 1);
+    const struct denial *volatile denial = guard_take_denial(getpid());
     if (kept == NULL || kept->site[0] != 0) return; /* A failed assertion raises SIGABRT. */
     is_recording = true;
     if (sigsetjmp(resume, 0) == 0) crash_stack_locate(context, kept);
     is_recording = false;
+    if (denial != NULL) record_denial(denial);
     flatten(kept->site);
 }
 

@@ -18,6 +18,7 @@
 
 #include "base/common/text.h"
 #include "elf_symbol.h"
+#include "loaded_files.h"
 
 /* ---- frames ---- */
 
@@ -97,7 +98,7 @@ static void cut_clone_suffix(char *name) {
 static bool name_frame(const struct frame *frame, char *name, size_t size) {
     struct object object = object_at(frame->address);
     if (object.path == NULL || is_runtime_library(object.path)) return false;
-    if (elf_symbol_find(object.path, frame->address - object.base, name, size)) {
+    if (elf_symbol_find(loaded_files_path(object.path), frame->address - object.base, name, size)) {
         cut_clone_suffix(name);
         return !is_sanitizer_function(name);
     }

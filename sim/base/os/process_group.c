@@ -10,6 +10,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "base/os/confinement/guard.h"
 #include "clock.h"
 
 static struct process_group *running;
@@ -75,6 +76,7 @@ void process_group_attach_lifeline(int reader, int signal_number) {
 static void prepare_child(void *context) {
     const struct setup *s = context;
     setpgid(0, 0);
+    guard_own(GUARD_PROGRAM);
     process_group_attach_lifeline(s->lifeline[READER], SIGKILL);
     /* The pipes are moved twice, because either may occupy the other's place. */
     int requests = fcntl(s->requests[READER], F_DUPFD_CLOEXEC, OWN_DESCRIPTOR_FIRST);
@@ -148,8 +150,7 @@ void process_groups_disown(void) {
 /* ---- measuring ---- */
 
 /* The numbers of the fields are those of proc_pid_stat(5). */
-static void add_process(pid_t pid, void *usage) {
-    struct process_group_usage *sum = usage;
+static void add_process(pid_t pid, struct process_group_usage *sum) {
     enum { NAME = 2, TIME_FIRST = 14, TIME_LAST = 17, RESIDENT_PAGES = 24 };
     char path[64], line[1024];
     snprintf(path, sizeof path, "/proc/%ld/stat", (long)pid);
@@ -167,25 +168,15 @@ static void add_process(pid_t pid, void *usage) {
     }
 }
 
-static void visit_members(const struct process_group *g, void (*visit)(pid_t, void *),
-                          void *context) {
-    DIR *processes = opendir("/proc");
-    if (processes == NULL) return;
-    for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
-        pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
-        if (pid > 0 && getpgid(pid) == g->leader.pid) visit(pid, context);
-    }
-    closedir(processes);
-}
-
-void process_groups_visit(void (*visit)(pid_t, void *context), void *context) {
-    for (const struct process_group *g = running; g != NULL; g = g->next)
-        visit_members(g, visit, context);
-}
-
 struct process_group_usage process_group_usage(const struct process_group *g) {
     struct process_group_usage sum = {0};
-    visit_members(g, add_process, &sum);
+    DIR *processes = opendir("/proc");
+    if (processes == NULL) return sum;
+    for (const struct dirent *entry; (entry = readdir(processes)) != NULL;) {
+        pid_t pid = (pid_t)strtol(entry->d_name, NULL, 10);
+        if (pid > 0 && getpgid(pid) == g->leader.pid) add_process(pid, &sum);
+    }
+    closedir(processes);
     return sum;
 }
 

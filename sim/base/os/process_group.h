@@ -37,9 +37,6 @@ void process_group_stop(struct process_group *g);
 /* For a forked process: lets go of the groups of its parent, which keep running. */
 void process_groups_disown(void);
 
-/* Calls the function for each process in the running groups. */
-void process_groups_visit(void (*visit)(pid_t, void *context), void *context);
-
 struct process_group_usage {
     uint64_t resident_bytes; /* Unlike the address space, it omits what a runtime only reserves. */
     double cpu_seconds;

@@ -12,15 +12,16 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "base/common/hash.h"
 #include "base/common/shortage.h"
 #include "base/os/address_space.h"
+#include "base/os/confinement/confine.h"
 #include "base/os/elf_symbol.h"
 #include "base/os/gcov.h"
+#include "base/os/loaded_files.h"
 #include "base/os/path.h"
 #include "base/os/threaded_library.h"
 
@@ -100,20 +101,9 @@ static uint32_t count_threads(void) {
     return count;
 }
 
-/* Returns -1 without memory. */
-static int copy_file(const char *path) {
-    int from = open(path, O_RDONLY | O_CLOEXEC), to = memfd_create("library", MFD_CLOEXEC);
-    ssize_t size = 1;
-    while (from >= 0 && to >= 0 && size > 0) size = sendfile(to, from, NULL, 1 << 30);
-    if (from >= 0) close(from);
-    if (from >= 0 && to >= 0 && size == 0) return to;
-    if (to >= 0) close(to);
-    return -1;
-}
-
 static bool make_copies(struct shared_object *object, const char *path) {
     while (object->copy_count < SHARED_COPIES) {
-        int copy = copy_file(path);
+        int copy = loaded_files_copy(path);
         if (copy < 0) return false;
         object->copies[object->copy_count++] = copy;
     }
@@ -175,6 +165,15 @@ static int map_original_code(struct dl_phdr_info *library, size_t info_size, voi
     return 1;
 }
 
+static void show_to_profiler(const char *copy, uint64_t hash) {
+    struct renewal renewal = {copy, open_original(hash)};
+    if (renewal.original < 0) return;
+    char *earlier = loaded_files_list();
+    dl_iterate_phdr(map_original_code, &renewal);
+    close(renewal.original);
+    loaded_files_detach(earlier, true);
+}
+
 bool shared_renew(struct shared_object *object) {
     char path[32];
     if (object->copy_count == 0) return false;
@@ -186,16 +185,60 @@ bool shared_renew(struct shared_object *object) {
         fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
         abort();
     }
-    struct renewal renewal = {path, open_original(object->hash)};
-    if (renewal.original >= 0) {
-        dl_iterate_phdr(map_original_code, &renewal);
-        close(renewal.original);
-    }
+    show_to_profiler(path, object->hash);
     gcov_register(handle, true);
     return true;
 }
 
+/* True if the library names directories in which the loader looks for its dependencies. */
+static bool has_search_path(const char *path) {
+    struct elf_image image;
+    if (!elf_map(path, &image)) return false;
+    const ElfW(Shdr) *section = elf_section_named(&image, ".dynamic");
+    bool has_one = false;
+    for (size_t at = 0; section != NULL && at + sizeof(ElfW(Dyn)) <= section->sh_size;
+         at += sizeof(ElfW(Dyn))) {
+        ElfW(Dyn) entry;
+        memcpy(&entry, image.bytes + section->sh_offset + at, sizeof entry);
+        has_one |= entry.d_tag == DT_RPATH || entry.d_tag == DT_RUNPATH;
+    }
+    munmap(image.bytes, image.size);
+    return has_one;
+}
+
+/* Go's threads may write its variables at any time, so loaded_files_detach() cannot copy these. Such a library is loaded
+ * from a copy, unless it needs its place. A debugger opens the path, too, so it has no "self". */
+static bool use_copy_of_go(const char *path, char *full, size_t size) {
+    if (!elf_symbol_is_exported(path, "crosscall2") || has_search_path(path)) return false;
+    const int copy = loaded_files_copy(path);
+    if (copy >= 0) snprintf(full, size, "/proc/%ld/fd/%d", (long)getpid(), copy);
+    return copy >= 0;
+}
+
 /* ---- all of them ---- */
+
+struct loading {
+    const char *path;
+    void *handle;
+    bool has_runtime;
+    struct shared_error *error;
+};
+
+static void load_confined(void *context) {
+    struct loading *l = context;
+    const uint32_t threads = count_threads();
+    l->handle = load(l->path);
+    if (l->handle == NULL) shared_fail(l->error, "%s", dlerror());
+    l->has_runtime = count_threads() != threads;
+}
+
+static bool open_threaded(const char *full, struct shared_object *out, struct shared_error *error) {
+    char *earlier = loaded_files_list();
+    loaded_files_keep(full);
+    out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
+    loaded_files_detach(earlier, false);
+    return out->symbol != NULL;
+}
 
 bool shared_open(const char *path, const char *symbol, const char *alternative,
                  struct shared_object *out, struct shared_error *error) {
@@ -208,26 +251,27 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     char full[SHARED_PATH_SIZE + 2];
     path_for_loader(path, full, sizeof full);
     out->is_threaded = threaded_library_is(path);
-    if (out->is_threaded) {
-        out->name = alternative != NULL ? alternative : symbol;
-        out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
-        return out->symbol != NULL;
-    }
-    uint32_t threads = count_threads();
+    out->name = alternative != NULL ? alternative : symbol;
+    if (out->is_threaded) return open_threaded(full, out, error);
+    const bool is_copy = use_copy_of_go(path, full, sizeof full);
+    if (!is_copy) loaded_files_keep(full);
     uintptr_t handler = fault_handler();
-    void *handle = load(full);
-    if (handle == NULL) return shared_fail(error, "%s", dlerror());
-    out->name = alternative != NULL && dlsym(handle, symbol) == NULL ? alternative : symbol;
-    out->symbol = dlsym(handle, out->name);
+    struct loading l = {.path = full, .error = error};
+    char *earlier = loaded_files_list();
+    confine_load(load_confined, &l);
+    loaded_files_detach(earlier, l.has_runtime);
+    if (l.handle == NULL) return false;
+    if (dlsym(l.handle, symbol) != NULL) out->name = symbol;
+    out->symbol = dlsym(l.handle, out->name);
     if (out->symbol == NULL && alternative != NULL)
         return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
-    bool has_runtime = count_threads() != threads;
-    gcov_register(handle, has_runtime);
-    if (!has_runtime) return true;
+    gcov_register(l.handle, l.has_runtime);
+    if (!l.has_runtime) return true;
     out->is_go = fault_handler() != handler;
     runtime_handles_faults |= out->is_go;
     note_original(path, out->hash);
+    if (is_copy) show_to_profiler(full, out->hash);
     return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
 }

@@ -37,7 +37,7 @@ bool shared_is_meant(const char *name);
 bool shared_exists(const char *name);
 /* Returns an ending for the error about an unknown name if a file has that name, and otherwise "". */
 const char *shared_name_advice(const char *name);
-/* Loads the library, which stays until the process ends: also one that lacks the symbol, since its
+/* Loads the library, confined (confine.h). This build stays until the process ends: also one that lacks the symbol, since its
  * code may have left something behind. If it lacks `symbol`, it may export `alternative`, unless that
  * is NULL; a threaded library must export that one. Both are borrowed for ever. */
 bool shared_open(const char *path, const char *symbol, const char *alternative,

@@ -242,8 +242,6 @@ static bool merge_slice(void *context, const void *state) {
     const struct slice *slice = state;
     const struct slice_results *finished = slice_results(slice);
     s->result->has_other_bytes |= slice->has_other_bytes;
-    if (s->result->real_file[0] == 0)
-        memcpy(s->result->real_file, slice->real_file, REAL_FILE_PATH_SIZE - 1);
     for (int i = 0; i < TIME_PURPOSE_COUNT && s->watcher->time_use != NULL; i++)
         s->watcher->time_use->seconds[i] += slice->time_use.seconds[i];
     merge_seeds(s, slice);

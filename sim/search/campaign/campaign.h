@@ -12,7 +12,6 @@
 #define CAMPAIGN_H
 
 #include "base/os/os_error.h"
-#include "base/os/real_files.h"
 #include "campaign_parameters.h"
 #include "claims/scope.h"
 #include "finding.h"
@@ -51,8 +50,7 @@ struct campaign_result {
     uint64_t invalid_seed;    /* That seed; the campaign ended before it. */
     char invalid_reason[120]; /* The problem with its configuration. */
     bool has_other_bytes;     /* Two runs of a seed have differed only in the bytes of packets. */
-    char real_file[REAL_FILE_PATH_SIZE]; /* One that the code under test writes to, or "". */
-    const struct time_use *time_use;     /* Borrowed from the watcher. */
+    const struct time_use *time_use; /* Borrowed from the watcher. */
 };
 
 /* The functions that campaign_run() calls: for each new finding, in the order of the seeds; for each

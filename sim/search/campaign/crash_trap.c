@@ -8,6 +8,7 @@
 #include <sys/time.h>
 
 #include "base/common/simulated_libc.h"
+#include "base/os/confinement/confine.h"
 #include "base/os/shared_memory.h"
 #include "base/os/threaded_library.h"
 #include "node/catalog/node_pair.h"
@@ -65,6 +66,7 @@ static struct {
     void *context;
     pthread_t thread;
     volatile sig_atomic_t is_working; /* `trap` is valid. */
+    int signal_number;                /* The result. */
 } watched;
 
 /* The runtime of a library may have threads that accept the signal, too. */
@@ -83,20 +85,25 @@ static void work_watched(void *context) {
 }
 
 /* The ticks follow the wall clock, because a node that deadlocks uses no CPU time. */
-int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context), void *context) {
+static void watch(void *unused) {
+    (void)unused;
     const struct timeval period = {.tv_usec = 1000000 / CRASH_TRAP_TICKS_PER_SECOND};
     struct sigaction before, ticker = {.sa_handler = tick, .sa_flags = SA_RESTART | SA_ONSTACK};
-    watched.work = work;
-    watched.is_hung = is_hung;
-    watched.context = context;
     watched.thread = pthread_self();
     sigaction(SIGALRM, &ticker, &before);
     setitimer(ITIMER_REAL, &(struct itimerval){period, period}, NULL);
-    int signal_number = crash_trap_call(work_watched, context, 0);
+    watched.signal_number = crash_trap_call(work_watched, watched.context, 0);
     watched.is_working = false;
     setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
     sigaction(SIGALRM, &before, NULL);
-    return signal_number;
+}
+
+int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context), void *context) {
+    watched.work = work;
+    watched.is_hung = is_hung;
+    watched.context = context;
+    confine_call(watch, NULL);
+    return watched.signal_number;
 }
 
 /* ---- a node from a library ---- */

@@ -19,7 +19,7 @@ enum { CRASH_TRAP_TICKS_PER_SECOND = 10 };
  * time, where 0 means no limit. Calls must not be nested. */
 int crash_trap_call(void (*work)(void *context), void *context, unsigned seconds);
 /* Like crash_trap_call(), but stops the work when is_hung(context) returns true. A signal handler
- * calls that function at each tick in which the process runs. */
+ * calls that function at each tick in which the process runs. The work is confined (confine.h). */
 int crash_trap_watch(void (*work)(void *context), bool (*is_hung)(void *context), void *context);
 /* Like crash_trap_call(), for work that uses the simulator, which remains usable afterwards. For a
  * library, the work is done twice. `crash` receives the crash, or is cleared. */

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/confinement/confine.h"
 #include "base/os/interrupt.h"
 #include "base/os/leak_check.h"
 #include "base/os/shared_memory.h"
@@ -300,7 +301,7 @@ bool job_run_shared(const struct job *job, struct job_result *shared) {
 bool job_run(const struct job *job, struct job_result *out) {
     if (job->is_unforked) {
         clear_results(job, out);
-        job_run_in_child(job, out);
+        confine_call(run_shared_job, &(struct shared_job){job, out});
         return true;
     }
     struct job_result *shared = shared_memory_new(sizeof *shared);

@@ -2,7 +2,6 @@
 #ifndef SLICE_H
 #define SLICE_H
 
-#include "base/os/real_files.h"
 #include "campaign_parameters.h"
 #include "finding.h"
 #include "tally.h"
@@ -46,7 +45,6 @@ struct slice {
     } harmless[SLICE_SEEDS_MAX + 1];
     uint64_t ends_us[SLICE_SEEDS_MAX + 1]; /* The virtual time of each run; 0: it has failed. */
     struct ignored ignored;                /* In the run of `seed`. */
-    char real_file[REAL_FILE_PATH_SIZE];   /* real_files_found() of the worker. */
     bool has_other_bytes; /* Two runs of a seed have differed only in the bytes of packets. */
     uint32_t texts_size;
     char texts[SLICE_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */

@@ -3,6 +3,7 @@
 
 #include <stdio.h>
 
+#include "base/os/confinement/confine.h"
 #include "base/os/process_group.h"
 #include "node/catalog/library.h"
 
@@ -10,6 +11,7 @@
  * do not survive a fork. */
 static void renew(void) {
     process_groups_disown();
+    confine_enter();
     libraries_renew();
 }
 

@@ -6,8 +6,8 @@
 #include "base/os/subprocess.h"
 #include "finding.h"
 
-/* Like subprocess_start(), for a child that calls nodes or state machines: libraries that do not
- * survive a fork are reloaded first. */
+/* Like subprocess_start(), for a child that calls nodes or state machines: it is confined
+ * (confine.h), and libraries that do not survive a fork are reloaded first. */
 bool supervisor_start(struct subprocess *p);
 
 /* In the child: creates a simulator that drives the heartbeat and records each call of a node in

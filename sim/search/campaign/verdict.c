@@ -160,17 +160,6 @@ void verdict_check_faults(struct verdict *v, const struct campaign *c, const str
             verdict_add(v, EXIT_PASSED, "fault", NEVER_HAPPENED, fault->name);
 }
 
-void verdict_check_real_files(struct verdict *v, const struct campaign_result *result) {
-    if (result->real_file[0] == 0) return;
-    char path[REAL_FILE_PATH_SIZE];
-    struct text t = text_begin(path, sizeof path);
-    text_add_printable(&t, result->real_file);
-    verdict_add(v, EXIT_PASSED, "real-file",
-                "the code under test has the real file %s open for writing; no crash affects that "
-                "file, so unless it is only a log, use the files of the host",
-                path);
-}
-
 void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result *result) {
     if (!result->has_other_bytes) return;
     verdict_add(v, EXIT_PASSED, "packet-bytes",

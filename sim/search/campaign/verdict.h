@@ -50,8 +50,6 @@ void verdict_check_undecided(struct verdict *v, const struct campaign_result *re
 void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally);
 /* Warns of each fault that the node declares, and that a long campaign has never injected. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
-/* Warns if the code under test had a real file open for writing. */
-void verdict_check_real_files(struct verdict *v, const struct campaign_result *result);
 /* Warns if --check-determinism has seen other bytes in otherwise equal runs. */
 void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result *result);
 /* Warns if writes have succeeded, but a decoder has found hardly any of the messages that they need. */

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 
 #include "base/common/text.h"
+#include "base/os/confinement/confine.h"
 #include "check/describe/action_text.h"
 #include "run/scenario/packets/packet_type.h"
 #include "run/scenario/scenario_parse.h"
@@ -100,6 +101,16 @@ void counterexample_add(struct explorer *x, struct scenario *s) {
     add_line(s, end);
 }
 
+struct addition {
+    struct explorer *explorer;
+    struct scenario *scenario;
+};
+
+static void add_confined(void *context) {
+    const struct addition *a = context;
+    counterexample_add(a->explorer, a->scenario);
+}
+
 bool counterexample_save(struct explorer *x, struct scenario *s, const char *path, char **text,
                          struct store_error *error) {
     /* Finding the path calls the nodes again, without a watchdog. A node that has left a lock behind
@@ -107,7 +118,7 @@ bool counterexample_save(struct explorer *x, struct scenario *s, const char *pat
     struct sigaction fatal = {.sa_handler = SIG_DFL}, interrupt, terminate;
     sigaction(SIGINT, &fatal, &interrupt);
     sigaction(SIGTERM, &fatal, &terminate);
-    counterexample_add(x, s);
+    confine_call(add_confined, &(struct addition){x, s});
     sigaction(SIGINT, &interrupt, NULL);
     sigaction(SIGTERM, &terminate, NULL);
 

@@ -68,7 +68,7 @@ def test_a_flag_is_not_proposed_if_no_seed_has_met_its_fault(sim):
     pytest.fail("each seed counts as a test of file corruption")
 
 
-def test_a_failure_that_does_not_repeat_is_no_evidence(sim):
+def test_a_failure_that_does_not_repeat_is_no_evidence(sim, nodes_may_write):
     """Without the known finding, that failure would be examined first."""
     Path("once").touch()
     text = sim.run("check-node ./erratic.so --propose --seeds 1..25 --known known_completion.txt").text

@@ -39,7 +39,7 @@ def test_a_test_that_depends_on_the_order_of_sending_gets_seeds(sim):
     assert Path("kept.scn").read_text() == kept
 
 
-def test_keep_says_that_a_test_is_not_reliable(sim):
+def test_keep_says_that_a_test_is_not_reliable(sim, nodes_may_write):
     Path("finding.scn").write_text(DEATH)
     text = sim.run("keep finding.scn --node ./one_seed.so").text
     assert "the test is not reliable" in text and "until the bug is fixed" not in text

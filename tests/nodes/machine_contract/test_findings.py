@@ -41,7 +41,7 @@ def test_commands_scenarios_and_saved_runs_name_the_model(sim):
     assert 'but the model with "none"' in sim.run("replay raftsim-out/*.run", 1).text
 
 
-def test_each_machine_that_starts_is_stopped(sim):
+def test_each_machine_that_starts_is_stopped(sim, nodes_may_write):
     sim.run("check-machine ./balance.so", 1)
     sim.shrink("--machine ./balance.so -j 1", "*", 2)
     signs = Path("balance").read_text()

@@ -54,7 +54,7 @@ extern "C" fn promise(bytes: Data, size: usize, out: Out) -> bool { (naive().pro
 // The numbers are those of node.h, and of the end of node_naive.c.
 #[no_mangle]
 pub static raftsim_node: Impl = Impl {
-    version: 2, name: std::ptr::null(), size: 8, log_max: 512, supports: 64 + 128 + 256,
+    version: 3, name: std::ptr::null(), size: 8, log_max: 512, supports: 64 + 128 + 256,
     start, step, stop, view, entry, verdict, members, image, progress, promise,
     optional: [0; 4], is_strict: false,
 };

@@ -3,6 +3,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.usefixtures("nodes_may_write")
+
 # Each row has a line that a program sends, and the problem that raftsim reports.
 MALFORMED = [row.split(" | ") for row in Path(__file__).with_name("malformed_lines.txt").read_text().splitlines()]
 RUN = "run --node ./mock.sh --seed 1 --no-shrink"

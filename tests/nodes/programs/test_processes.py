@@ -8,7 +8,7 @@ PIDS = Path("pids")
 
 
 @pytest.fixture(autouse=True)
-def panicking_program(sim, monkeypatch):
+def panicking_program(sim, monkeypatch, nodes_may_write):
     Path("mock.sh").rename("my node")
     monkeypatch.setenv("ON_TIMER", """echo printed by the node; say '{"call":"panic","kind":"oops","text":"it broke"}'""")
 

@@ -2,6 +2,8 @@ from pathlib import Path
 
 import pytest
 
+pytestmark = pytest.mark.usefixtures("nodes_may_write")
+
 
 def shrink_twice(sim, options, expectation, mean):
     """Returns the shortest scenario. Only the second shrink is sure to finish, because that of a campaign has a time limit."""

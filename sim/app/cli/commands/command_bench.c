@@ -3,6 +3,7 @@
 #include <sys/resource.h>
 
 #include "base/common/json_writer.h"
+#include "base/os/confinement/confine.h"
 #include "base/os/warning.h"
 #include "commands.h"
 #include "search/bench/bench_checkpoint.h"
@@ -87,6 +88,7 @@ enum exit_code command_bench(const struct options *o) {
     bool is_settled = true;
     struct simulator s;
     const struct node_impl *impl = o->common.campaign.impl;
+    confine_enter();
     if (!simulator_new(&s, impl, CHECK_ALL)) {
         fprintf(stderr, "raftsim: cannot allocate the simulator: out of memory\n");
         return EXIT_INTERNAL;
