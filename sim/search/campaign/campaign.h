@@ -43,7 +43,7 @@ struct campaign_result {
     uint64_t kills;           /* Workers that were killed from outside, and replaced. */
     bool is_covered;          /* The campaign ended because of until_covered. */
     bool is_interrupted;      /* By Ctrl-C or SIGTERM. */
-    bool lacks_counts;        /* A merged shard is of a release that counted few cases. */
+    bool lacks_counts;        /* A merged shard has counted only a part of the cases. */
     bool is_failed;           /* A worker could not be started. */
     struct os_error error;    /* The cause of that failure. */
     bool has_invalid_seed;    /* The overrides make the configuration of a seed invalid. */

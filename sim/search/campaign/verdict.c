@@ -21,11 +21,8 @@ __attribute__((format(printf, 1, 0))) static char *format_text(const char *forma
 }
 
 /* A new bug may be the reason why the scenario of an entry no longer shows its finding, so such an error sets the
- * exit code only if nothing else has failed. The shards of released versions report it as a known-scenario. */
-static bool is_stale(const struct notice *n) {
-    return strcmp(n->kind, "stale-entry") == 0 ||
-           (n->code == EXIT_USAGE && strcmp(n->kind, "known-scenario") == 0);
-}
+ * exit code only if nothing else has failed. */
+static bool is_stale(const struct notice *n) { return strcmp(n->kind, "stale-entry") == 0; }
 
 static void append(struct verdict *v, struct notice notice) {
     v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
