@@ -51,6 +51,16 @@ static struct extent measure_record(const struct raft *r, const struct raft_cont
     return (struct extent){from, is_first, size, padded_size(size)};
 }
 
+/* The simulator ends segments early, so that short runs fill one. A large snapshot keeps the usual limit,
+ * because each save would otherwise write it again. */
+static uint64_t segment_limit(const struct raft_contents *contents) {
+#ifdef RAFT_SHORT_SEGMENT
+    if (contents->state.size <= RAFT_SHORT_SEGMENT / 2) return RAFT_SHORT_SEGMENT;
+#endif
+    (void)contents;
+    return RAFT_SEGMENT_MAX;
+}
+
 /* Within a segment the log only grows. If entries were replaced there, a damaged record could bring
  * back those that it had replaced. */
 static struct extent plan_record(const struct raft_storage *s, const struct raft *r,
@@ -59,7 +69,7 @@ static struct extent plan_record(const struct raft_storage *s, const struct raft
     while (from > r->snapshot.index + 1 && raft_log_write(r, from - 1) > s->written) from--;
     if (s->offset > 0 && r->snapshot.index == s->snapshot && from > s->newest.last) {
         struct extent next = measure_record(r, contents, from, false);
-        if (s->offset + next.padded_size <= RAFT_SEGMENT_MAX) return next;
+        if (s->offset + next.padded_size <= segment_limit(contents)) return next;
     }
     return measure_record(r, contents, r->snapshot.index + 1, true);
 }

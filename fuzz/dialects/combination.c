@@ -110,8 +110,13 @@ static void add_lacks(struct text *t, const struct dialect *d) {
                  {HOST_FILE_CORRUPTION, "file-corruption"},
                  {HOST_HUNG_DISKS, "hung-disks"}};
     struct host_impl impl = {.capabilities = UINT32_MAX};
-    for (size_t i = 0; i < dialect_count; i++)
-        if (implies(d, &dialect_table[i])) declare(&impl, &dialect_table[i]);
+    bool needs_log = false;
+    for (size_t i = 0; i < dialect_count; i++) {
+        if (!implies(d, &dialect_table[i])) continue;
+        declare(&impl, &dialect_table[i]);
+        needs_log |= dialect_table[i].needs_log;
+    }
+    if (needs_log) text_add(t, " storage-files");
     for (size_t i = 0; i < sizeof flags / sizeof flags[0]; i++)
         if (!(impl.capabilities & flags[i].flag)) text_add(t, " %s", flags[i].name);
     if (impl.requirements & HOST_ORDERED_LINKS) text_add(t, " unordered-links");

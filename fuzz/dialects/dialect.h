@@ -91,6 +91,7 @@ struct dialect {
     uint32_t level_min;    /* host.h allows it only from this level. */
     uint32_t removes;      /* Capabilities. */
     uint32_t requirements, variations;
+    bool needs_log; /* It changes the core's write-ahead log, and so ignores storage-files. */
     const struct hooks *hooks; /* NULL: it differs only in its declarations. */
 };
 

@@ -43,12 +43,13 @@ const struct dialect dialect_table[] = {
     {"two-writes",
      "It stores a new term before the vote, so a crash may leave it with the vote of an earlier "
      "term; it still compares logs when that candidate asks.",
-     .hooks = &two_writes},
+     .needs_log = true, .hooks = &two_writes},
     {"separate-vote",
      "It stores a vote for another node in a file of its own, which may overtake a deletion of "
      "entries, "
      "and grants that vote again without comparing logs. Those entries were uncommitted.",
-     .conflicts = "two-writes", .removes = HOST_FILE_ERRORS, .hooks = &separate_vote},
+     .conflicts = "two-writes", .removes = HOST_FILE_ERRORS, .needs_log = true,
+     .hooks = &separate_vote},
     {"durable-appends",
      "A leader sends entries only once its own copy is durable, as in figure 2 of the paper.",
      .repairs = "D01", .hooks = &durable_appends},
@@ -69,15 +70,16 @@ const struct dialect dialect_table[] = {
      .hooks = &blocking_syncs},
     {"syncs-last",
      "It blocks in one sync at the end of an event, and then sends the packets that needed it.",
-     .conflicts = "never-syncs no-storage", .repairs = "C15 D01 D02", .hooks = &syncs_last},
+     .conflicts = "never-syncs no-storage", .repairs = "C15 D01 D02", .needs_log = true,
+     .hooks = &syncs_last},
     {"never-syncs", "It never syncs its log, and rules out the loss of power.",
      .conflicts = "no-storage", .removes = FILE_FAULTS, .requirements = HOST_NO_POWER_LOSS,
-     .hooks = &never_syncs},
+     .needs_log = true, .hooks = &never_syncs},
     {"no-storage", "It stores nothing, and rules out crashes.",
      .conflicts = "two-writes separate-vote durable-commit resumes-term",
      .removes = FILE_FAULTS | HOST_MEMBERSHIP, .requirements = HOST_NO_CRASHES,
      /* Without removals and hung disks, no leader steps down while its lease is valid. */
-     .repairs = "RD14", .hooks = &no_storage},
+     .repairs = "RD14", .needs_log = true, .hooks = &no_storage},
 
     /* ---- snapshots ---- */
     {"no-snapshots", "It keeps its whole log, and catches up by applying each command.",

@@ -149,6 +149,8 @@ FILE_CALL(int, truncate, (struct host * h, int file, uint64_t size), file, size)
 FILE_CALL(int, sync, (struct host * h, int file), file)
 FILE_CALL(int, sync_directory, (struct host * h, const char *path), path)
 FILE_CALL(int, rename, (struct host * h, const char *from, const char *to), from, to)
+FILE_CALL(int, mkdir, (struct host * h, const char *path), path)
+FILE_CALL(int, list, (struct host * h, const char *p, uint32_t i, char *b, size_t n), p, i, b, n)
 
 static const struct host inner_host = {
     .send = inner_send,
@@ -169,6 +171,8 @@ static const struct host inner_host = {
     .sync_async = inner_sync_async,
     .sync_directory = inner_sync_directory,
     .rename = inner_rename,
+    .mkdir = inner_mkdir,
+    .list = inner_list,
 };
 
 /* ---- the node that the host sees ---- */
@@ -192,6 +196,7 @@ static void *start(struct host *host, const struct host_config *config) {
         w->layers[i].wrapper = w;
         w->layers[i].hooks = c->dialects[i]->hooks != NULL ? c->dialects[i]->hooks : &no_hooks;
         w->layers[i].position = i;
+        if (c->dialects[i]->needs_log) w->sim.config.options[OPTION_STORAGE_FILES] = 0;
     }
     handle(w, (struct item){.type = EVENT_START});
     return w;

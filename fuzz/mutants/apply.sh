@@ -10,8 +10,10 @@ files=$(sed -n 's,^+++ b/,,p' "$patch")
 (cd "$root" && cp --parents $files "$work")
 patch --quiet --fuzz=0 --strip=1 --directory="$work" --input="$patch"
 for file in $files; do
-    if [ "$file" = raft/storage_files.h ]; then # A header is compiled as a part of the file that includes it.
-        sed -e "\,^#include \"raft/storage_files.h\",{r $work/$file" -e 'd;}' "$root/sim/node/catalog/raft_files.c" >"$1"
+    if [ "$file" = raft/storage_files.h ]; then # Its include guard keeps the original out of the two files that use it.
+        cat "$work/$file" "$root/sim/node/catalog/raft_files.c" >"$1"
+        shift
+        cat "$work/$file" "$root/raft/host/core.c" >"$1"
     else
         cp "$work/$file" "$1"
     fi

@@ -5,8 +5,9 @@
 . "$(dirname "$0")/../lib.sh"
 
 # fingerprint NODE SEEDS - prints what distinguishes the campaigns of two nodes. A finding would end a run early, so few checks are on.
+# Some dialects ignore storage-files, which alone would be a difference.
 fingerprint() {
-    "$raftsim" run --node "$1" --seeds "$2" --check contract --format json | grep '"type":"summary"' |
+    "$raftsim" run --node "$1" --seeds "$2" --check contract --set storage-files=0 --format json | grep '"type":"summary"' |
         grep -oE '"digest":"[^"]*"|"(checks|signatures|signatures_partly)_off":\[[^]]*\]'
 }
 

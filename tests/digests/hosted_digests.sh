@@ -14,6 +14,7 @@ for profile in swarm reads changes load independent adversary; do digest hosted:
 for level in 0 1 2; do digest hosted:raft 13 --level $level; done
 digest hosted:raft 2 --set warm-up=300
 digest hosted:raft 6 --machine kv
+for value in 0 1; do digest hosted:raft 13 --set storage-files=$value; done
 digest ./template.so 26
 digest ./template.so 13 --level 0
 digest ./spared.so 13

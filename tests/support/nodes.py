@@ -19,7 +19,7 @@ BASES = {
     "template": ([TEMPLATE], []),
     "variant": ([DATA / "variant.c", TEMPLATE], ["-O0"]),
     "naive": ([CATALOG / "node_naive.c"], ["-O0", "-Dnode_naive=raftsim_node"]),
-    "hosted core": ([*CORE, ROOT / "raft/host/core.c"], ["-O0"]),
+    "hosted core": ([*CORE, ROOT / "raft/host/core.c"], ["-O0", "-DCORE_OPTIONS=0"]),
     "stepped core": ([*CORE, *(CATALOG / f"{name}.c" for name in ("node_raft", "raft_bytes", "node_bytes", "disk")),
                       ROOT / "sim/base/common/text.c"],
                      ["-O0", f"-I{ROOT}", f"-I{ROOT}/sim", "-DNODE_RAFT=raftsim_node", '-DNODE_RAFT_NAME="core"', "-DRAFT_SECTOR=512",

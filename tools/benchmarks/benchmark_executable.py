@@ -19,7 +19,7 @@ from benchmark_lib import adopt_orphans, tree_seconds
 
 ROOT = Path(__file__).resolve().parents[2]
 OWN_FILES = ROOT / "tools/benchmarks/server"
-FEATURES = {"check-quorum", "crashes", "hung-disks", "power-loss", "pre-vote", "reads", "snapshots", "unordered-links"}
+FEATURES = {"check-quorum", "crashes", "hung-disks", "power-loss", "pre-vote", "reads", "snapshots", "storage-files", "unordered-links"}
 # These mutants apply, but cannot show here, because the benchmark lacks what they need.
 HIDDEN = {"asynchronous syncs": "C10 C15 D01", "a durable or lagging state machine": "D04 D07 S07", "more nodes": "E02 L02",
           "leases": "RD05 RD10", "corruption": "ST10 ST15", "faults at the first start": "ST14"}
@@ -30,7 +30,8 @@ def possible_mutants() -> dict[str, Path]:
     for patch in sorted((ROOT / "fuzz/mutants").glob("*.patch")):
         text = patch.read_text()
         needs = " ".join(re.findall(r"^needs: (.*)", text, re.M)).split()
-        if set(needs) <= FEATURES and all(re.fullmatch(r"raft/\w+\.[ch]", path) for path in re.findall(r"^\+\+\+ b/(\S+)", text, re.M)):
+        paths = set(re.findall(r"^\+\+\+ b/(\S+)", text, re.M)) - {"raft/host/core.c"}
+        if set(needs) <= FEATURES and paths and all(re.fullmatch(r"raft/\w+\.[ch]", path) for path in paths):
             mutants[patch.name.split("-")[0]] = patch
     return mutants
 

@@ -59,8 +59,8 @@ def build(bug: Path, directory: Path, compiler: str, flags: list[str], root: Pat
     call(["patch", "--strip=1", "--fuzz=0", f"--input={bug}"], directory)
     sources = ["node.c"]
     if "\n+++ b/raft/" in bug.read_text(encoding="utf-8"):
-        core = [path for path in sorted(directory.glob("raft/*.c")) if path.name not in ("example.c", "storage.c")]
-        sources = [*map(str, core), "raft/host/core.c"]
+        core = [path for path in sorted(directory.glob("raft/*.c")) if path.name != "example.c"]
+        sources = [*map(str, core), "raft/host/core.c", "-DCORE_OPTIONS=0"]
     includes = ["-Iraft", f"-I{root}/include", f"-I{root}/sdk/c/include"]
     call([compiler, *flags, "-shared", "-fPIC", "-fvisibility=hidden", *includes, *sources, "-o", "node.so"], directory)
     return directory / "node.so"

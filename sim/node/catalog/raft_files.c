@@ -48,7 +48,8 @@ static const struct storage_calls calls = {.fail = file_disk_fail,
 /* A first record holds a snapshot and a full log, and must fit into a segment. */
 enum {
     STATE_MAX = 2048,
-    ENTRY_ROOM = (RAFT_SEGMENT_MAX - 2 * STATE_MAX) / RAFT_LOG_MAX - sizeof(struct raft_entry) - 16,
+    ENTRY_ROOM =
+        (RAFT_SHORT_SEGMENT - 2 * STATE_MAX) / RAFT_LOG_MAX - sizeof(struct raft_entry) - 16,
     COMMAND_MAX = ENTRY_ROOM < 64 ? ENTRY_ROOM : 64,
     PLACES = 4093 /* A prime, so that the number of each client matters. */
 };
@@ -91,7 +92,7 @@ static void compare_bytes(const struct raft_stored *stored) {
 /* ---- saving ---- */
 
 static struct raft raft;
-static uint8_t buffer[RAFT_SEGMENT_MAX];
+static uint8_t buffer[RAFT_SHORT_SEGMENT];
 
 /* Sets `raft` to the node of a server that holds what the disk holds, and the server's contents from
  * that index on. Loading a checkpoint calls this with unchecked numbers, which must not reach the

@@ -11,3 +11,20 @@ def test_the_core_passes_without_a_warning(sim, level):
 
 def test_the_core_is_deterministic(sim):
     sim.run(f"run --node {CORE} --seeds 1..20 --check-determinism")
+
+
+@pytest.mark.parametrize("settings", ["", "--set strict-names=on --set garbage=on", "--set creation-crash=on --profile crashy"])
+def test_the_storage_of_a_real_server_passes(sim, settings):
+    sim.run(f"run --node {CORE} --set storage-files=1 --seeds 1..100 {settings}")
+
+
+def test_a_snapshot_may_exceed_the_short_segments_of_the_simulator(sim):
+    sim.run(f"run --node {CORE} --set storage-files=1 --seeds 1..2 --profile large-snapshot")
+
+
+@pytest.mark.parametrize("settings, file", [([], "wal"), (["option storage-files 1"], "data/log."),
+                                            (["option storage-files 1", "file-corruption on"], "wal")])
+def test_the_option_selects_the_files_unless_they_may_be_corrupted(sim, settings, file):
+    lines = ["cluster 1", "mode manual", "set disk manual", *(f"set {setting}" for setting in settings), "timeout n1", "crash n1"]
+    (sim.work / "crash.scn").write_text("\n".join(lines) + "\n")
+    assert f"n1 loses 1 write ({file}" in sim.run(f"replay crash.scn --node {CORE} --trace").out
