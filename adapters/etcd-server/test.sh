@@ -1,7 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - the findings are reproduced, those of 3.5.0 are fixed, and runs are deterministic. With FULL=1, a
 # longer campaign passes, the bug of the watch also shows without raftsim, and 3.5.0 has its bugs, also as a checkout.
-# check-node: full
 # suite: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"

@@ -2,7 +2,6 @@
 # test.sh RAFTSIM NODE - the findings are reproduced, and runs are deterministic, also in the production variant.
 # With FULL=1, the known-findings file accepts those findings but not a new one, nothing leaks, older releases and a checkout build,
 # and the bugs also show without raftsim.
-# check-node: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn

@@ -1,8 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - the findings are reproduced. With FULL=1, runs are deterministic, the standalone reproductions
 # work, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
-# raftsim starts a JVM for each test of check-node, which takes most of a minute in all.
-# check-node: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn

@@ -1,7 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - the findings and the standalone reproductions work, and a checkout builds. With FULL=1, runs are
 # deterministic, the known-findings file accepts a campaign but not a new bug, and the findings of older releases are reproduced.
-# check-node: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn

@@ -1,8 +1,7 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - a finding is reproduced. With FULL=1, all are, runs are deterministic, the standalone reproductions
 # work, and the known-findings file accepts a campaign.
-# raftsim starts a JVM for each scenario and each test of check-node, which takes seconds.
-# check-node: full
+# raftsim starts a JVM for each scenario, which takes seconds.
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 if ! $is_full; then

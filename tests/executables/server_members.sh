@@ -57,16 +57,15 @@ sed -e '/^\[join\]/a setup = python3 -S -c "import os, time; os.makedirs(\x27a/b
 scenario setup 'leave n3 via n1' 'run 500ms' 'stop n3' 'wipe n3' 'restart n3' 'run 500ms' 'crash n3 keep 100' 'restart n3' liveness
 expect 0 '1 passed' replay setup.scn --node members/setup.server
 
-# Campaigns complete a replacement during the faults, although another node is away, and then elect the new member.
-expect_json 0 'summary.kinds.replacement.reached >= 4 and summary.sometimes["new member elected"] > 0' \
-    run --node members/none.server --profile replacement --nodes 3 --seeds 1..8
-
 member_server fixed none
 expect 2 'needs an executable with leave and join' run --node members/fixed.server --profile replacement
 member_server half none leave
 rejects 'needs both operations' run --node members/half.server
 
 if is_full; then
+    # Campaigns complete a replacement during the faults, although another node is away, and then elect the new member.
+    expect_json 0 'summary.kinds.replacement.reached >= 4 and summary.sometimes["new member elected"] > 0' \
+        run --node members/none.server --profile replacement --nodes 3 --seeds 1..8
     search 200 '.signature | startswith("progress/")' --node members/unknown-leader.server
     exits 3 run --node members/unknown-leader.server --seed "$seed" --out shrunk
     matches shrunk/*.scn 'leave [a-z0-9]+ via '

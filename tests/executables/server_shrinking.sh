@@ -34,18 +34,6 @@ prints 'a partition separated' 'the leader instead of'
 equal "$(for seed in 2 3 4 5 6 7; do "$raftsim" replay short.scn --node stale/sample.server --seed $seed --quiet && echo fails; done |
     grep -c -m 4 '^fails')" 4 'the first other seeds that fail'
 
-# Both ends of a link get roles, and statements about all nodes are joined.
-template forgetful server.py 's/self.save()  # A killed.*/del self.log[1:]/'
-echo 'cluster 2;run 1s;put leader k1 v1;run 1s;crash n1;crash n2;restart n1;restart n2;run 1s;get leader k1;run 1s' | tr ';' '\n' >all.scn
-expect 0 'restart all' shrink all.scn --node forgetful/sample.server -j 1
-template impatient server.py 's/^    def begin_term.*/&\n        assert not self.leader/'
-for seed in 1 2 3 4 5 6; do # Some runs need the exact times of their first election, whose nodes have other roles.
-    echo "seed $seed;cluster 2;run 3s;delay leader -> follower until 6s;run 2s" | tr ';' '\n' >link.scn
-    exits 0 shrink link.scn --node impatient/sample.server -j 1
-    if grep -q 'delay leader -> follower' out; then break; fi
-done
-prints 'delay leader -> follower'
-
 # A recording has the settings that the node ignores, and the pauses of processes.
 program store "$programs/store.c" -DRACE
 printf '%s\n' 'server = ./store' 'client = ./store client' 'election-timeout = 1s' >racing.server
@@ -66,4 +54,17 @@ echo 'cluster 1;set sync-time 1ms..1ms;run 1s;put n1 k1 v1;stall n1 250ms nth 2;
     tr ';' '\n' >race.scn
 expect 0 'in "store_entry"' shrink race.scn --node racing.server -j 1
 prints 'lost write: '
+is_full || finish
+
+# Both ends of a link get roles, and statements about all nodes are joined.
+template forgetful server.py 's/self.save()  # A killed.*/del self.log[1:]/'
+echo 'cluster 2;run 1s;put leader k1 v1;run 1s;crash n1;crash n2;restart n1;restart n2;run 1s;get leader k1;run 1s' | tr ';' '\n' >all.scn
+expect 0 'restart all' shrink all.scn --node forgetful/sample.server -j 1
+template impatient server.py 's/^    def begin_term.*/&\n        assert not self.leader/'
+for seed in 1 2 3 4 5 6; do # Some runs need the exact times of their first election, whose nodes have other roles.
+    echo "seed $seed;cluster 2;run 3s;delay leader -> follower until 6s;run 2s" | tr ';' '\n' >link.scn
+    exits 0 shrink link.scn --node impatient/sample.server -j 1
+    if grep -q 'delay leader -> follower' out; then break; fi
+done
+prints 'delay leader -> follower'
 finish

@@ -68,8 +68,9 @@ finds() {
     cat raftsim-out/*.scn >found.scn
     has found.scn "$3"
 }
-finds late-reply 'the reply to an earlier request' 'suspend '
 finds half-done 'the state is half done' 'stall '
+is_full || finish
+finds late-reply 'the reply to an earlier request' 'suspend '
 finds rename 'no such file' 'in "file:rename'
 # shellcheck disable=SC2086
 exits 0 $campaign --seeds 1..50 --set rare-stalls=0

@@ -62,6 +62,7 @@ for DISCONNECTS in '' 1; do
     exits 0 replay faults.scn --node ./node.so --seeds 1..5
     prints 'echo of 300 bytes' 'echo of 12000 bytes' 'echo of 1100000 bytes'
 done
+is_full || finish
 
 # Campaigns split writes, and shrinking keeps that only for a bug that needs it.
 set -- run --node ./node.so --nodes 2 --check all,-progress --steps 500 -j 1

@@ -12,6 +12,6 @@ as_user executables <<'SCRIPT'
 cp -R /opt/raftsim raftsim
 cd raftsim
 ./dev test --suite executables --no-suite full --timeout-multiplier 3
-tools/ci/test_summary.sh --allow .ci/skips build/meson-logs/testlog.json
+tools/ci/test_summary.sh --allow .ci/skips build/meson-logs/testlog-all.json
 SCRIPT
 echo passed

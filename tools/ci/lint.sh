@@ -1,6 +1,7 @@
 #!/bin/sh
 # lint.sh CLANG_TIDY BUILD [--deep] - runs the linter of each language, from the root of the project; ./dev lint installs them.
 # BUILD is a configured build with tests. --deep adds clang's static analyzer, which takes longer than all other checks of C.
+# It also adds the tests in C, and the adapters that Go or Rust can check only after compiling a large library.
 # .ci/unlinted names the files that are left out, most of them tests and scripts that are older than this check.
 #
 # A linter that has passed runs again only if its tools or the contents of its inputs change (cached.sh). --deep checks everything,
@@ -10,9 +11,10 @@ set -u
 tidy=$1 build=$2 no_analyzer='--checks=-clang-analyzer-*'
 cached=$PWD/tools/ci/cached.sh lint_c_file=$PWD/tools/ci/lint_c_file.sh
 if [ "${3:-}" = --deep ]; then
-    analyzer=--checks= LINT_CACHE=''
+    analyzer=--checks= LINT_CACHE='' deep_only='^$'
 else
     analyzer=$no_analyzer cache=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/lint
+    deep_only='/tests/.*\.c$|^adapters/(dragonboat|etcd-server)/go\.mod|^adapters/.*/Cargo\.toml'
     find "$cache" -mindepth 1 -mtime +30 -delete 2>/dev/null
     LINT_CACHE=$cache/$({
         for tool in "$tidy" shellcheck flake8 mypy node cargo-clippy javac; do "$tool" --version; done
@@ -49,7 +51,7 @@ clang_tidy() {
 # Of the commands that compile a file, one is enough: that with marks, which sees the most code. Each assertion of a test doubles
 # the analyzer's paths, and the sanitizers run the one that is taken.
 lint_c() {
-    sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support | grep -v /mutant_bound.c |
+    sources '*.c' raft reports sim fuzz examples/server tests/checks/porcupine tests/support | grep -v /mutant_bound.c | grep -vE "$deep_only" |
         jq --raw-input --raw-output --slurpfile database "$build/compile_commands.json" --arg root "$PWD" --arg analyzer "$analyzer" \
             --arg no_analyzer "$no_analyzer" '("../" + .) as $file | [$database[0][] | select(.file | IN($file, $root + $file[2:])).command]
             | max_by([contains("RAFT_MARKS"), (contains("mutant_symbols") | not)]) // error("the build lacks \($file)")
@@ -103,16 +105,17 @@ lint_python() {
 lint_go() {
     unformatted=$(sources '*.go' tests/checks/porcupine $outside | xargs gofmt -l) || return 1
     [ -z "$unformatted" ] || { echo "gofmt would change: $unformatted"; return 1; }
-    for module in $(sources go.mod tests/checks/porcupine $outside); do
+    for module in $(sources go.mod tests/checks/porcupine $outside | grep -vE "$deep_only"); do
         inputs "${module%/*}" sdk/go/raftsim | "$cached" go -C "${module%/*}" vet ./... || return 1
     done
 }
 
 lint_rust() {
     for manifest in $(sources Cargo.toml tests/threads $outside); do
-        cargo fmt --check --manifest-path "$manifest" &&
-            inputs "${manifest%/*}" sdk/rust | CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
-                "$cached" cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
+        cargo fmt --check --manifest-path "$manifest" || return 1
+        if echo "$manifest" | grep -qE "$deep_only"; then continue; fi
+        inputs "${manifest%/*}" sdk/rust | CARGO_TARGET_DIR=${XDG_CACHE_HOME:-$HOME/.cache}/raftsim/cargo \
+            "$cached" cargo clippy --quiet --locked --all-targets --manifest-path "$manifest" -- -D warnings || return 1
     done
 }
 

@@ -35,6 +35,7 @@ def test_a_worse_build_is_noticed(sim, node, base, name, figure):
     assert benchmarks(sim.json(job(node, base)))[name]["worse"] == figure
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("node, names", [
     ("waits_for_heartbeat", {"serial-writes", "serial-reads", "recovered-writes", "recovered-reads"}),
     ("remembers_failures", {"recovered-writes", "recovered-reads"})])
@@ -43,6 +44,7 @@ def test_slower_requests_are_noticed(sim, node, names):
             if name.startswith(("serial-", "recovered-")) and figures["worse"] == "time_us"} == names
 
 
+@pytest.mark.full
 def test_slower_requests_at_a_follower_are_noticed(sim: Simulator) -> None:
     figures = benchmarks(sim.json(job("silent_commits", "follower_requests")))
     assert [figures[name]["worse"] for name in ("follower-writes", "follower-reads", "serial-writes")] == ["time_us", "time_us", None]
@@ -63,6 +65,7 @@ def test_the_warning_has_both_figures_and_a_command(sim):
     assert sim.shell(warning[3]).out.count("append-reply refused") >= 20
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("level", [1, 2])
 def test_less_than_a_doubling_is_noticed(sim, level):
     sim.build("late_elections", "old.so", "-UTIMEOUTS -DTIMEOUTS=1")
@@ -117,9 +120,10 @@ def test_shards_divide_the_benchmarks(sim):
     assert "malformed" in sim.run("merge ?.json", 2).err
 
 
+@pytest.mark.full
 @pytest.mark.parametrize("node, base", [
     ("template", "slow_repair"), ("shorter", "usual"), ("longer", "usual"), ("patient", "usual"),
-    *(pytest.param("usual", base, marks=pytest.mark.full) for base in ("shorter", "longer", "patient"))])
+    ("usual", "shorter"), ("usual", "longer"), ("usual", "patient")])
 def test_a_faster_build_or_other_timeouts_get_no_warning(sim, node, base):
     assert "recovery benchmarks: 16 compared, 0 worse, 10 skipped; largest ratio " in sim.run(job(node, base)).out
 

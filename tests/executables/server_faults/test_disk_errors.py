@@ -63,7 +63,8 @@ def test_the_error_of_a_read_is_kept_for_the_server(sim, server):
     sim.run(f"replay case.scn {node}")
 
 
-@pytest.mark.parametrize("transport", [[], pytest.param(["tcp"], marks=pytest.mark.full)])
+@pytest.mark.full
+@pytest.mark.parametrize("transport", [[], ["tcp"]])
 def test_a_campaign_finds_a_server_that_lingers(sim, server, transport):
     sim.search(f"{server(*transport, LINGERS)} --nodes 3 --profile disk-errors --set stall-limit=10", "progress/*", 2)
 

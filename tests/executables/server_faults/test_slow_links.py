@@ -17,6 +17,7 @@ def test_only_the_links_without_a_fast_node_have_the_latency(sim, server):
     assert {node: round(time - sent, 3) for node, time in arrived.items()} == {"n2": 0.032, "n3": 0.002}
 
 
+@pytest.mark.full
 def test_a_campaign_finds_a_dial_that_only_a_fast_link_completes(sim, server):
     sim.search(f"{server('tcp', IMPATIENT)} --nodes 3 --profile slow-links --steps 100 --set stall-limit=10", "progress/*", 2)
 

@@ -33,6 +33,7 @@ def test_a_correct_node_passes_its_pairs_and_no_other_kind_counts_one(sim, optio
         assert rounds[point] == 0
 
 
+@pytest.mark.full
 def test_a_server_that_trusts_an_unsynced_rename_loses_a_write(sim):
     """About one seed in five finds it, and the campaign ends there."""
     finding = sim.json(f"run {server(sim, '')} --profile pairs --seeds 1..50 --no-shrink", None).finding
@@ -50,6 +51,7 @@ def test_a_server_whose_recovery_writes_nothing_is_not_interrupted_later(sim):
     assert points["recovery interrupted"] == 0
 
 
+@pytest.mark.full
 def test_a_server_that_rewrites_its_state_in_place_as_it_recovers_cannot_start_again(sim):
     """The rewrite is over before the first sync, so only a crash between its file calls destroys the state."""
     rewrite = """\
