@@ -68,7 +68,7 @@ class NodeFile(pytest.File):
         for campaign in campaigns:
             name = " ".join(filter(None, [campaign.verdict, campaign.patterns, campaign.options]))
             case = Case.from_parent(self, name=name, callobj=partial(check_campaign, self.path, campaign))
-            if campaign.is_full:
+            if campaign.is_full or (campaign in searches and not self.config.getoption("measure")):
                 case.add_marker("full")
             yield case
 
