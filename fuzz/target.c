@@ -225,7 +225,7 @@ static bool save_and_continue(const struct violation *violation) {
     struct store_error error;
     violation_add_signature(&name, violation);
     text_add(&t, "%sviolation-%d-%zu", finding_prefix, (int)getpid(), reported.count);
-    if (t.is_cut || !store_file(path, (const char *)current.data, current.size, &error))
+    if (t.is_cut || !store_file(path, STORE_NEW, (const char *)current.data, current.size, &error))
         return false;
     finding_table_add(&reported, signature, 0);
     fprintf(stderr, "raftsim-saved %s\n", path);

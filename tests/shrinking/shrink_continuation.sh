@@ -10,9 +10,10 @@ build_node stopping_store store.so
 search 20 '.check == "machine-invariant"' --machine ./store.so --nodes 3
 exits 1 run --machine ./store.so --nodes 3 --seed "$seed" --no-shrink --out found
 
-# continues FILE - the printed command turns the file, which says that it is incomplete, into a complete scenario.
+# continues FILE [RESULT] - the printed command turns the file, which says that it is incomplete, into a complete scenario.
 continues() {
     has "$1" "To continue, run 'raftsim shrink'"
+    [ $# -eq 1 ] || shift
     command=$(sed -n 's/.*shrinking was cut short; continue with: //p' out err)
     [ -n "$command" ] || fail "no command continues $1"
     sh -c "$command" >out 2>err || fail "$command: $(cat err)"
@@ -32,7 +33,7 @@ expect 130 'save the scenario on standard output as shrunk.scn' shrink found/*.r
 cp out shrunk.scn
 unset STOP
 has shrunk.scn 'interrupted'
-continues shrunk.scn
+continues shrunk.scn shorter.scn
 
 export STOP=interrupt
 expect 130 'cut short' run --machine ./store.so --nodes 3 --seed "$seed" --out stopped

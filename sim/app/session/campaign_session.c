@@ -85,16 +85,6 @@ static bool export_seed(const struct common_options *o) {
     return run_file_export(o, run) || interrupt_signal;
 }
 
-/* The file of --junit is probed before the first run. */
-static bool begin_junit(struct run_session *s) {
-    const char *path = s->options->junit;
-    struct store_error error;
-    if (path == NULL) return true;
-    if (!store_probe_file(path, &error)) return output_fail("--junit: %s", error.text);
-    junit_begin(&s->junit, "seeds");
-    return true;
-}
-
 static void end_junit(struct run_session *s, const struct campaign_result *result,
                       const struct differential *differential, double seconds) {
     struct store_error error;
@@ -234,7 +224,7 @@ enum exit_code campaign_session_run(struct common_options options,
     struct run_session s = {.options = o};
     struct campaign_watcher watcher = {.killed = on_killed, .progress = on_progress};
     run_findings_watch(&s, &watcher);
-    if (!begin_junit(&s)) return EXIT_USAGE;
+    if (o->junit != NULL) junit_begin(&s.junit, "seeds");
     struct resume_file resume;
     if (!begin_resume(&resume, own->resume_path, &options.campaign)) return EXIT_USAGE;
     interrupt_catch();

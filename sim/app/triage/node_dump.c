@@ -41,7 +41,7 @@ static bool copy_blocks(struct files *files, int file, size_t size, int out) {
 
 static bool copy_file(struct files *files, const char *from, size_t size, const char *to) {
     struct store store;
-    if (!store_begin(&store, to, &dump->error)) return false;
+    if (!store_begin(&store, to, STORE_NEW, &dump->error)) return false;
     const int file = files_open(files, from, 0);
     assert(file > 0);
     const bool is_copied = copy_blocks(files, file, size, store.fd);
@@ -72,7 +72,7 @@ static bool save_core(node_id id) {
     char path[PATH_MAX];
     struct store store;
     snprintf(path, sizeof path, "%s/n%u.core", dump->directory, id);
-    if (!store_begin(&store, path, &dump->error)) return false;
+    if (!store_begin(&store, path, STORE_NEW, &dump->error)) return false;
     if (core_file_write(server_process_of(id), store.fd)) return store_commit(&store, &dump->error);
     store_abandon(&store, errno, &dump->error);
     return false;

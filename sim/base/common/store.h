@@ -84,21 +84,4 @@ bool store_probe(const char *directory, struct store_error *error);
  * errno says why. */
 bool store_make_directories(char *path);
 
-/* A caller that names no kind yet replaces its file as before. */
-#define STORE_PICK(a, b, c, d, e, f, ...) f
-#define STORE_AS_UPDATE_2(name, a, b) (name)(a, STORE_UPDATE, b)
-#define STORE_AS_UPDATE_3(name, a, b, c) (name)(a, b, STORE_UPDATE, c)
-#define STORE_AS_UPDATE_4(name, a, b, c, d) (name)(a, STORE_UPDATE, b, c, d)
-#define STORE_AS_IS(name, ...) (name)(__VA_ARGS__)
-#ifndef STORE_IMPLEMENTATION
-#define store_probe_file(...)                                                                      \
-    STORE_PICK(__VA_ARGS__, 0, 0, STORE_AS_IS, STORE_AS_UPDATE_2, 0)(store_probe_file, __VA_ARGS__)
-#define store_open(...)                                                                            \
-    STORE_PICK(__VA_ARGS__, 0, STORE_AS_IS, STORE_AS_UPDATE_3, 0)(store_open, __VA_ARGS__)
-#define store_begin(...)                                                                           \
-    STORE_PICK(__VA_ARGS__, 0, STORE_AS_IS, STORE_AS_UPDATE_3, 0)(store_begin, __VA_ARGS__)
-#define store_file(...)                                                                            \
-    STORE_PICK(__VA_ARGS__, STORE_AS_IS, STORE_AS_UPDATE_4, 0)(store_file, __VA_ARGS__)
-#endif
-
 #endif

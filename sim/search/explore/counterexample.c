@@ -124,5 +124,6 @@ bool counterexample_save(struct explorer *x, struct scenario *s, const char *pat
 
     *error = (struct store_error){.text = "cannot save the counterexample: out of memory"};
     *text = scenario_to_text(s);
-    return *text != NULL && !s->has_failed && store_file(path, *text, strlen(*text), error);
+    return *text != NULL && !s->has_failed &&
+           store_file(path, STORE_SCENARIO, *text, strlen(*text), error);
 }

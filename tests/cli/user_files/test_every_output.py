@@ -120,6 +120,7 @@ OUTPUTS = [
 HARMLESS = {
     "check-machine", "explain", "list", "completions", "bench",
     "detect", "fuzz_trial.c",  # The corpus is in a directory from mkdtemp().
+    "writable.c:remove_entry",  # It removes the private directory of the nodes, which is also from mkdtemp().
     "github.c:open_summary",  # It appends.
     "subprocess.c", "backtrace_places.c",  # They open /dev/null.
     "target.c:save_and_continue", "near_corpus.c:near_corpus_add",  # They create a file only if its name is unused.

@@ -74,6 +74,11 @@ def test_an_output_may_be_a_stream(sim, writer):
     assert "No space left" in sim.run(f"{writer} /dev/full", None).err
 
 
+def test_a_campaign_accepts_streams_too(sim):
+    out = sim.run("run --seed 1 --steps 10 --junit /dev/null --export /dev/stdout").out
+    assert out.startswith("title ") and "1 passed" in out
+
+
 def test_a_link_stays_and_its_target_is_written(sim):
     sim.shell("mkdir results && ln -s today.xml results/latest.xml")
     for _ in range(2):
@@ -137,6 +142,15 @@ def test_a_finding_takes_another_name_only_after_an_edit(sim):
         assert [second[name] for name in edited] == [first["scenario"].replace(".scn", f"-2.{end}") for end in ("scn", "run", "html")]
     assert second["scenario"] in Path(second["report"]).read_text()
     assert {name: Path(first[name]).read_bytes() for name in edited} == edited
+
+
+@pytest.mark.parametrize("command", ["explore --node mutant:E03", "merge shard.json", "check-node hosted:E03 -j 1"])
+def test_a_repeated_command_adds_no_file(sim, command):
+    sim.run(f"{FINDS} --out shard --format json >shard.json", 1)
+    sim.run(command, 1)
+    names = set(snapshot())
+    sim.run(command, 1)
+    assert set(snapshot()) == names
 
 
 @pytest.mark.parametrize("names_scenario", [True, False])
