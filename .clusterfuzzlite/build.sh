@@ -16,7 +16,7 @@ honggfuzz) export CFLAGS="$CFLAGS -DREJECTED=0" ;;
 afl) export AFL_LLVM_IJON=1 ;;
 esac
 
-targets=(cluster actions step storage scenario artefact)
+targets=(cluster actions step storage scenario saved_run)
 build=$WORK/build
 rm -rf "$build"
 meson setup "$build" -Dfuzzing_engine=oss-fuzz -Dtests=false -Dmutants=false -Dengine=disabled \

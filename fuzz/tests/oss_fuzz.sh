@@ -14,7 +14,7 @@ build() {
 }
 
 build libfuzzer -fsanitize=fuzzer "-fsanitize=address,fuzzer-no-link -fsanitize-address-use-after-scope"
-for target in cluster actions step storage scenario artefact; do
+for target in cluster actions step storage scenario saved_run; do
     name=$work/libfuzzer/fuzz_$target
     [ -s "$name.options" ] || { echo "$target has no options"; exit 1; }
     mkdir "$work/$target"

@@ -1,4 +1,4 @@
-/* fuzz_artefact.c - libFuzzer over the reader of saved runs, which loads a file or says what is
+/* fuzz_saved_run.c - libFuzzer over the reader of saved runs, which loads a file or says what is
  * wrong with it. */
 #include <assert.h>
 #include <stdio.h>
@@ -13,7 +13,7 @@ static char path[64];
 int LLVMFuzzerInitialize(int *argc, char ***argv) {
     (void)argc;
     (void)argv;
-    snprintf(path, sizeof path, "/tmp/fuzz_artefact.%ld", (long)getpid());
+    snprintf(path, sizeof path, "/tmp/fuzz_saved_run.%ld", (long)getpid());
     return 0;
 }
 

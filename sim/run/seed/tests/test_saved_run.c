@@ -1,4 +1,4 @@
-/* test_artefact.c - artefacts: what is written is read, and anything else is refused with a
+/* test_saved_run.c - saved runs: what is written is read, and anything else is refused with a
  * position. */
 #include <criterion/criterion.h>
 #include <dirent.h>
@@ -17,7 +17,7 @@
 static char folder[64], path[96];
 
 static void begin(void) {
-    snprintf(folder, sizeof folder, "artefact-test.XXXXXX");
+    snprintf(folder, sizeof folder, "saved-run-test.XXXXXX");
     cr_assert_not_null(mkdtemp(folder));
     snprintf(path, sizeof path, "%s/a.run", folder);
 }
@@ -93,10 +93,10 @@ static bool load(struct saved_run_error *error) {
     return is_good;
 }
 
-TestSuite(artefact, .init = begin, .fini = end);
+TestSuite(saved_run, .init = begin, .fini = end);
 
-/* Goal: an artefact that is saved and loaded is the same. */
-Test(artefact, what_is_saved_is_loaded) {
+/* Goal: a run that is saved and loaded is the same. */
+Test(saved_run, what_is_saved_is_loaded) {
     struct saved_run a = sample(), b;
     struct saved_run_error error;
     cr_assert(saved_run_save(path, &a, &error), "%s", error.text);
@@ -117,7 +117,7 @@ Test(artefact, what_is_saved_is_loaded) {
 }
 
 /* Goal: a run is replayed with the checks that it was saved with, so a later check cannot end it early. */
-Test(artefact, each_check_has_a_line) {
+Test(saved_run, each_check_has_a_line) {
     struct saved_run a = sample(), b;
     struct saved_run_error error;
     size_t size;
@@ -130,7 +130,7 @@ Test(artefact, each_check_has_a_line) {
 }
 
 /* Goal: the former names are read, and "check all" stands for the checks of 0.2.0 alone. */
-Test(artefact, former_names_are_read) {
+Test(saved_run, former_names_are_read) {
     static const char text[] = "raftsim-run 1\nbuild b\nnode raft\ncheck all\norigin seed 1\n%s"
                                "dice 7\nbeyond-promise 1\noutcome held\ntext none\nat-step 0\n"
                                "digest 0\nchoices 1\ndamage 1 2 1\nend\n";
@@ -150,7 +150,7 @@ Test(artefact, former_names_are_read) {
 }
 
 /* Goal: a run of a build that had fewer fields, and saved no actions, is read. */
-Test(artefact, what_an_older_build_did_not_save_has_a_default) {
+Test(saved_run, what_an_older_build_did_not_save_has_a_default) {
     struct saved_run a = sample(), b;
     struct saved_run_error error;
     a.actions = NULL;
@@ -171,7 +171,7 @@ Test(artefact, what_an_older_build_did_not_save_has_a_default) {
 }
 
 /* Goal: every truncation is refused, plain or compressed, with the file's name in front. */
-Test(artefact, every_truncation_is_refused) {
+Test(saved_run, every_truncation_is_refused) {
     struct saved_run a = sample();
     struct saved_run_error error;
     cr_assert(saved_run_save(path, &a, &error));
@@ -186,7 +186,7 @@ Test(artefact, every_truncation_is_refused) {
     cr_expect(load(&error), "%s", error.text);
 }
 
-Test(artefact, every_truncation_of_the_compressed_file_is_refused) {
+Test(saved_run, every_truncation_of_the_compressed_file_is_refused) {
     struct saved_run a = sample();
     struct saved_run_error error;
     cr_assert(saved_run_save(path, &a, &error));
@@ -201,7 +201,7 @@ Test(artefact, every_truncation_of_the_compressed_file_is_refused) {
 }
 
 /* Goal: each wrong line is refused at its place. Method: replace one piece of a good file. */
-Test(artefact, wrong_lines_are_refused_with_their_position) {
+Test(saved_run, wrong_lines_are_refused_with_their_position) {
     static const struct {
         const char *good, *bad, *expected;
     } cases[] = {
@@ -247,7 +247,7 @@ Test(artefact, wrong_lines_are_refused_with_their_position) {
 }
 
 /* Goal: no change of one byte crashes the reader. */
-Test(artefact, any_changed_byte_is_read_or_refused) {
+Test(saved_run, any_changed_byte_is_read_or_refused) {
     struct saved_run a = sample();
     struct saved_run_error error;
     cr_assert(saved_run_save(path, &a, &error));
@@ -265,8 +265,8 @@ Test(artefact, any_changed_byte_is_read_or_refused) {
     }
 }
 
-/* Goal: an input of the fuzzer is an artefact if its first line is right. */
-Test(artefact, fuzzer_inputs_are_artefacts) {
+/* Goal: an input of the fuzzer is a saved run if its first line is right. */
+Test(saved_run, fuzzer_inputs_are_saved_runs) {
     struct saved_run a;
     struct saved_run_error error;
     static const struct {
@@ -295,7 +295,7 @@ Test(artefact, fuzzer_inputs_are_artefacts) {
 }
 
 /* Goal: a path that cannot be opened or written is an error, and an older file stays. */
-Test(artefact, files_that_cannot_be_are_errors) {
+Test(saved_run, files_that_cannot_be_are_errors) {
     struct saved_run a = sample(), b;
     struct saved_run_error error;
     cr_expect(!saved_run_load("no/such/file", &b, &error));
@@ -316,7 +316,7 @@ Test(artefact, files_that_cannot_be_are_errors) {
 
 /* Goal: a file without permission to write stays as it is. Method: root may write
  * everything, so the test becomes another user, who owns the folder. */
-Test(artefact, a_file_that_must_not_be_written_stays) {
+Test(saved_run, a_file_that_must_not_be_written_stays) {
     enum { NOBODY = 65534 };
     struct saved_run a = sample();
     struct saved_run_error error;
@@ -333,9 +333,9 @@ Test(artefact, a_file_that_must_not_be_written_stays) {
     cr_expect_eq(size, 4);
 }
 
-/* Goal: on a full disk an older artefact stays, and no part of the new one does. Method: a limit of
- * the size of files, from nothing to all of the artefact. */
-Test(artefact, a_full_disk_loses_nothing) {
+/* Goal: on a full disk an older saved run stays, and no part of the new one does. Method: a limit of
+ * the size of files, from nothing to all of the saved run. */
+Test(saved_run, a_full_disk_loses_nothing) {
     struct saved_run old = sample(), new = sample(), loaded;
     struct saved_run_error error;
     new.at_step = 7;
@@ -370,8 +370,8 @@ static const char *free_path(const struct saved_run *a) {
     return found + strlen(folder) + 1;
 }
 
-/* Goal: an artefact replaces one of the same run, and no other file. */
-Test(artefact, only_the_same_run_is_replaced) {
+/* Goal: a saved run replaces one of the same run, and no other file. */
+Test(saved_run, only_the_same_run_is_replaced) {
     struct saved_run a = sample(), other = sample();
     struct saved_run_error error;
     cr_expect_str_eq(free_path(&a), "a.run");
