@@ -125,7 +125,7 @@ HARMLESS = {
     "subprocess.c", "backtrace_places.c",  # They open /dev/null.
     "target.c:save_and_continue", "near_corpus.c:near_corpus_add",  # They create a file only if its name is unused.
     "corpus.c", "fuzz_session.c:handle_finding",  # See test_the_fuzzer_loses_no_file_of_its_corpus.
-    "fuzz_artefact.c",  # It fuzzes raftsim's own reader, and no command starts it.
+    "fuzz_saved_run.c",  # It fuzzes raftsim's own reader, and no command starts it.
     "store.c",
 }
 INPUT_OPTIONS = ("--known", "--path")
