@@ -93,6 +93,13 @@ build_node traps_at_commit dying.so
 expect 1 "aborted SIGILL" fuzz --node ./dying.so --no-shrink
 has err "warning: ./dying.so has no coverage counters"
 
+# The targets confine the node.
+(_nodes=$root/tests/nodes/confinement && build_node attempts)
+echo untouched >precious
+command_exits 1 env WHEN=election CALL=unlink TARGET=precious PORT=1 "$raftsim" fuzz --node ./attempts.so --no-shrink
+prints 'denied call: unlink precious'
+has precious untouched
+
 # libFuzzer's own limit of memory would fail this node, which a campaign passes.
 build_node maps_gigabytes
 expect 0 "0 failed" fuzz --node ./maps_gigabytes.so --time 4s -j 1

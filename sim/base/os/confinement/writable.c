@@ -36,9 +36,9 @@ static size_t prefix_count;
 
 bool writable_resolve(const char *path, bool follows, char *out) {
     char known[PATH_MAX];
-    if (strlen(path) >= sizeof known) return false;
-    strcpy(known, path);
-    size_t length = strlen(known);
+    size_t length = strlen(path);
+    if (length >= sizeof known) return false;
+    memcpy(known, path, length + 1);
     while (length > 1 && known[length - 1] == '/') known[--length] = 0;
     const size_t end = length;
     /* Each round moves one component from the known part to the rest. */
