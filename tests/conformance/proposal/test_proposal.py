@@ -46,6 +46,7 @@ def test_only_the_declared_flag_that_fails_is_dropped(sim):
     assert "HOST_TIMER_RESETS" not in code and "HOST_DISCONNECTS" in code
 
 
+@pytest.mark.full
 def test_a_known_finding_does_not_count_against_a_flag(sim):
     assert "ok    HOST_TIMER_RESETS" in sim.run("check-node ./late_reset.so --propose --seeds 1..25 --known known_contact.txt").out
 
@@ -58,6 +59,7 @@ def test_a_flag_is_not_proposed_if_one_that_it_needs_fails(sim):
     assert "lasting_errors" not in declaration["capabilities"] and "garbage" in declaration["capabilities"]
 
 
+@pytest.mark.full
 def test_a_flag_is_not_proposed_if_no_seed_has_met_its_fault(sim):
     """Most seeds corrupt no file."""
     for seed in range(1, 21):
@@ -87,6 +89,7 @@ def test_nothing_is_proposed_if_most_seeds_fail(sim):
     assert "most seeds fail, so no capability was tried" in text and "This declaration" not in text
 
 
+@pytest.mark.full
 def test_a_failed_conformance_test_alone_earns_no_hint(sim):
     ranges = (f"{first}..{first + 3}" for first in range(1, 80, 4))
     passing = next(seeds for seeds in ranges if sim.run(f"run --node ./needs_two.so --seeds {seeds} --no-shrink", None).status == 0)
@@ -94,6 +97,7 @@ def test_a_failed_conformance_test_alone_earns_no_hint(sim):
     assert 'the test "commits a command alone' in out and "hint" not in out
 
 
+@pytest.mark.full
 def test_a_requirement_that_hides_failed_seeds_stays_out_of_the_code(sim):
     flags, declaration = propose(sim, "needs_two")
     assert [name for name, record in flags.items() if record["answer"] == "hides"] == ["two_voters"]
@@ -101,6 +105,7 @@ def test_a_requirement_that_hides_failed_seeds_stays_out_of_the_code(sim):
     assert "timer_resets" in declaration["capabilities"]
 
 
+@pytest.mark.full
 def test_a_requirement_that_replaces_one_failure_by_another_earns_no_hint(sim):
     out = sim.run("check-node ./needs_three.so --propose --seeds 1..300").out
     assert "panic/panicked/alone, in " in out and "hint" not in out
