@@ -128,7 +128,8 @@ bool pipe_child_start(struct pipe_child *c, const char *path) {
     /* The JVM ignores TMPDIR. A program with threads has a simulated disk, on which that directory does not exist. */
     char java[PATH_MAX + 32];
     snprintf(java, sizeof java, "-Djava.io.tmpdir='%s'", writable_temporary());
-    const bool sets_java = !c->has_tasks && writable_temporary()[0] != 0;
+    const bool sets_java =
+        !c->has_tasks && writable_temporary()[0] != 0 && strchr(writable_temporary(), '\'') == NULL;
     /* Without a fixed hash seed, the order of a Python set differs between processes. */
     const char *const defaults[] = {
         "RAFTSIM_PIPE", "1", "PYTHONHASHSEED", "0", sets_java ? "JDK_JAVA_OPTIONS" : NULL,
