@@ -24,7 +24,7 @@ struct kind_row {
      .seal = "<!-- Written",          .seal_end = " -->",          .can_stream = true}
 
 static const struct kind_row rows[STORE_KIND_COUNT] = {
-    [STORE_NEW] = {"it exists"},
+    [STORE_NEW] = {.refusal = "it exists"},
     [STORE_UPDATE] = {.head = ""},
     /* saved_run_path() has also compared the run within this gzip file. */
     [STORE_SAVED_RUN] = {"it is not a saved run", .head = "\x1f\x8b"},
