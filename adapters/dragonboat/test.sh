@@ -1,8 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - the findings are reproduced. With FULL=1, the known-findings file accepts those findings but not a new
 # one, runs are deterministic, a checkout builds and loses a finding with its fix, and the bugs also show without raftsim.
-# The library takes minutes to compile. On each commit, hashicorp-raft stands for the adapters with goroutines.
-# suite: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 reproduces "$node" "$here"/findings/*.scn

@@ -1,8 +1,6 @@
 #!/bin/sh
 # test.sh RAFTSIM NODE - the findings are reproduced, and runs are deterministic. With FULL=1, the known-findings file accepts
 # those findings but not a new one, the standalone reproduction and the scenarios of earlier releases show their bugs, and a checkout builds.
-# The library takes minutes to compile. On each commit, raft-rs stands for the adapters in Rust.
-# suite: full
 # shellcheck source=adapters/scripts/test_lib.sh
 . "$(dirname "$(realpath "$0")")/../scripts/test_lib.sh"
 # shellcheck source=adapters/scripts/cargo_lib.sh
