@@ -64,8 +64,9 @@ static bool hash_file(const char *path, uint64_t *out, struct shared_error *erro
     return true;
 }
 
-static void *load(const char *path) {
-    if (!address_space_fits(path)) shortage_exit("load the library within the limit of ulimit -v");
+/* A confined child tries the load first, and cannot open its parent's descriptors, so `tried` may be another copy. */
+static void *load(const char *path, const char *tried) {
+    if (!address_space_fits(tried)) shortage_exit("load the library within the limit of ulimit -v");
     return dlopen(path, RTLD_NOW | RTLD_LOCAL);
 }
 
@@ -179,7 +180,7 @@ bool shared_renew(struct shared_object *object) {
     if (object->copy_count == 0) return false;
     int copy = object->copies[--object->copy_count];
     snprintf(path, sizeof path, "/proc/self/fd/%d", copy);
-    void *handle = load(path);
+    void *handle = load(path, path);
     object->symbol = handle == NULL ? NULL : dlsym(handle, object->name);
     if (object->symbol == NULL) {
         fprintf(stderr, "raftsim: cannot reload the library: %s\n", dlerror());
@@ -208,17 +209,17 @@ static bool has_search_path(const char *path) {
 
 /* Go's threads may write its variables at any time, so loaded_files_detach() cannot copy these. Such a library is loaded
  * from a copy, unless it needs its place. A debugger opens the path, too, so it has no "self". */
-static bool use_copy_of_go(const char *path, char *full, size_t size) {
+static bool make_copy_of_go(const char *path, char *name, size_t size) {
     if (!elf_symbol_is_exported(path, "crosscall2") || has_search_path(path)) return false;
     const int copy = loaded_files_copy(path);
-    if (copy >= 0) snprintf(full, size, "/proc/%ld/fd/%d", (long)getpid(), copy);
+    if (copy >= 0) snprintf(name, size, "/proc/%ld/fd/%d", (long)getpid(), copy);
     return copy >= 0;
 }
 
 /* ---- all of them ---- */
 
 struct loading {
-    const char *path;
+    const char *path, *original;
     void *handle;
     bool has_runtime;
     struct shared_error *error;
@@ -227,7 +228,7 @@ struct loading {
 static void load_confined(void *context) {
     struct loading *l = context;
     const uint32_t threads = count_threads();
-    l->handle = load(l->path);
+    l->handle = load(l->path, l->original);
     if (l->handle == NULL) shared_fail(l->error, "%s", dlerror());
     l->has_runtime = count_threads() != threads;
 }
@@ -253,10 +254,11 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     out->is_threaded = threaded_library_is(path);
     out->name = alternative != NULL ? alternative : symbol;
     if (out->is_threaded) return open_threaded(full, out, error);
-    const bool is_copy = use_copy_of_go(path, full, sizeof full);
+    char copy[48];
+    const bool is_copy = make_copy_of_go(path, copy, sizeof copy);
     if (!is_copy) loaded_files_keep(full);
     uintptr_t handler = fault_handler();
-    struct loading l = {.path = full, .error = error};
+    struct loading l = {.path = is_copy ? copy : full, .original = full, .error = error};
     char *earlier = loaded_files_list();
     confine_load(load_confined, &l);
     loaded_files_detach(earlier, l.has_runtime);
@@ -271,7 +273,7 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     out->is_go = fault_handler() != handler;
     runtime_handles_faults |= out->is_go;
     note_original(path, out->hash);
-    if (is_copy) show_to_profiler(full, out->hash);
+    if (is_copy) show_to_profiler(copy, out->hash);
     return make_copies(out, path) ||
            shared_fail(error, "cannot copy it into memory: %s", strerror(errno));
 }
