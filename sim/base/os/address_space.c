@@ -56,13 +56,19 @@ static bool mentions_memory(int output) {
     return false;
 }
 
-bool address_space_fits(const char *path) {
+static bool is_limited(void) {
     struct rlimit limit;
-    if (getrlimit(RLIMIT_AS, &limit) != 0 || limit.rlim_cur == RLIM_INFINITY) return true;
+    return getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY;
+}
+
+void address_space_share_heap(void) {
 #ifdef M_ARENA_MAX
-    /* Otherwise each thread takes 64 MiB if it can, which leaves none for the runtime. */
-    mallopt(M_ARENA_MAX, 1);
+    if (is_limited()) mallopt(M_ARENA_MAX, 1);
 #endif
+}
+
+bool address_space_fits(const char *path) {
+    if (!is_limited()) return true;
     if (room_mib() == AMPLE_MIB) return true;
     struct trial trial = {path, memfd_create("output", MFD_CLOEXEC)};
     struct subprocess child = {.work = load,

@@ -11,4 +11,8 @@
  * Any other failure is left to the real attempt. If the limit is near, this loads it in a child. */
 bool address_space_fits(const char *path);
 
+/* Under that limit, all later threads use one heap. Otherwise each takes 64 MiB if it can, which leaves none for a
+ * runtime. */
+void address_space_share_heap(void);
+
 #endif

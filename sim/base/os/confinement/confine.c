@@ -7,6 +7,7 @@
 #include <signal.h>
 #include <stdlib.h>
 
+#include "base/os/address_space.h"
 #include "base/os/subprocess.h"
 #include "base/os/warning.h"
 #include "call_filter.h"
@@ -99,6 +100,7 @@ static void delegate(void (*work)(void *context), void *context, enum guard_role
 static void start_deputy(void) {
     enum { STACK_SIZE = 9 << 20 }; /* A node gets as much as in a worker. */
     deputy.is_started = true;
+    address_space_share_heap();
     writable_begin();
     sem_init(&deputy.has_work, 0, 0);
     sem_init(&deputy.is_done, 0, 0);
