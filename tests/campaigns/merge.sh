@@ -72,6 +72,10 @@ change 2.json '.covered = false'
 merge 3 "too few seeds" 1.json other 3.json
 change 2.json 'del(.failures)'
 merge 2 "incompatible version" 1.json other 3.json
+for time in '"long"' 1e30; do
+    change 2.json ".recovery.worst = $time"
+    merge 2 "incompatible version" 1.json other 3.json
+done
 change 2.json '.shard = 9'
 merge 2 "shard number is out of range" 1.json other
 change 2.json '.build = "0"'

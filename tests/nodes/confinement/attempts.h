@@ -9,9 +9,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/un.h>
+#include <sys/wait.h>
 #include <sys/xattr.h>
 #include <unistd.h>
 
@@ -41,6 +43,16 @@ static int use_pair(void) {
     socketpair(AF_UNIX, SOCK_STREAM, 0, ends);
     const int sent = send(ends[0], "x", 1, 0) + sendmsg(ends[0], &message, 0);
     return close(ends[0]) + close(ends[1]) + sent - 2;
+}
+
+/* The error of a call that the guard makes must reach the caller. */
+static int without_descriptors(void) {
+    int status;
+    if (fork() == 0) {
+        setrlimit(RLIMIT_NOFILE, &(struct rlimit){0, 0});
+        _exit(open("/dev/null", O_WRONLY) < 0 && errno == EMFILE ? 0 : 1);
+    }
+    return wait(&status) > 0 && status == 0 ? 0 : -1;
 }
 
 static int look_up_names(void) {
@@ -85,6 +97,7 @@ static int make_call(const char *name, char *path) {
     CASE("bind", bind(socket(AF_UNIX, SOCK_STREAM, 0), (void *)&local, sizeof local));
     CASE("listen", listen(socket(AF_UNIX, SOCK_STREAM, 0), 1));
     CASE("socketpair", use_pair());
+    CASE("no-descriptor", without_descriptors());
     CASE("names", look_up_names());
     abort();
 }

@@ -83,7 +83,8 @@ def test_a_socket_is_denied_and_named(attempt, call, denied):
 
 @pytest.mark.parametrize("call, target", [
     ("read", "precious"), ("mkdir", "data"), ("append", "/dev/null"), ("append", "/dev/stderr"), ("tmpfile", ""), ("io_uring", ""),
-    ("socketpair", ""), ("names", ""), ("shell", "mkdir -p $TMPDIR/a/b && echo x >$TMPDIR/a/b/c && mv $TMPDIR/a/b/c $TMPDIR/a/b/d"),
+    ("socketpair", ""), ("names", ""), ("no-descriptor", ""),
+    ("shell", "mkdir -p $TMPDIR/a/b && echo x >$TMPDIR/a/b/c && mv $TMPDIR/a/b/c $TMPDIR/a/b/d"),
 ])
 def test_a_harmless_call_works(attempt, call, target):
     attempt(call, target, f"{RUN} --node ./attempts.so", 0, variables="MUST_WORK=1")

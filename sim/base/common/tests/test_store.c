@@ -6,6 +6,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/time.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 static char directory[] = "/tmp/raftsim-store-XXXXXX", path[64];
@@ -60,4 +63,30 @@ Test(store, a_failed_write_leaves_the_file) {
     cr_expect_not(is_saved);
     cr_expect_not_null(strstr(error.text, "File too large"), "%s", error.text);
     expect_only_file("old");
+}
+
+static void ignore_signal(int number) { (void)number; }
+
+/* The pipe is full until its reader wakes up, and meanwhile a timer interrupts the writes. */
+Test(store, a_slow_reader_of_a_named_pipe_gets_all_bytes) {
+    static char bytes[1 << 18];
+    cr_assert_not_null(mkdtemp(directory));
+    snprintf(path, sizeof path, "%s/pipe", directory);
+    cr_assert_eq(mkfifo(path, 0600), 0);
+    const pid_t reader = fork();
+    if (reader == 0) {
+        FILE *in = fopen(path, "r");
+        usleep(200 * 1000);
+        _exit(fread(bytes, 1, sizeof bytes, in) == sizeof bytes ? 0 : 1);
+    }
+    cr_assert(store_begin(&store, path, STORE_JUNIT, &error)); /* This waits for the reader. */
+    sigaction(SIGALRM, &(struct sigaction){.sa_handler = ignore_signal}, NULL);
+    setitimer(ITIMER_REAL, &(struct itimerval){{0, 1000}, {0, 1000}}, NULL);
+    cr_expect(store_file(path, STORE_JUNIT, bytes, sizeof bytes, &error), "%s", error.text);
+    setitimer(ITIMER_REAL, &(struct itimerval){0}, NULL);
+    cr_expect(store_commit(&store, &error));
+    int status = -1;
+    waitpid(reader, &status, 0);
+    cr_expect_eq(status, 0);
+    cr_expect(unlink(path) == 0 && rmdir(directory) == 0);
 }
