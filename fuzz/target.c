@@ -14,11 +14,11 @@
 #include "base/os/clock.h"
 #include "base/os/confinement/confine.h"
 #include "base/os/confinement/writable.h"
+#include "base/os/exit_code.h"
 #include "base/os/threaded_library.h"
 #include "behaviour.h"
 #include "node/catalog/build_id.h"
 #include "node/catalog/nodes.h"
-#include "search/campaign/exit_code.h"
 #include "search/campaign/finding_table.h"
 #include "search/campaign/known.h"
 #include "search/fuzzing/fuzzer.h"
@@ -188,8 +188,8 @@ void target_begin_input(const uint8_t *data, size_t size) {
 
 /* Returns the first entry that accepts the violation, or NULL. */
 static const struct known_entry *find_accepted(const struct violation *violation,
-                                               char signature[FINDING_SIGNATURE_MAX]) {
-    struct text t = text_begin(signature, FINDING_SIGNATURE_MAX);
+                                               char signature[OUTCOME_SIGNATURE_MAX]) {
+    struct text t = text_begin(signature, OUTCOME_SIGNATURE_MAX);
     violation_add_signature(&t, violation);
     const struct circumstances run =
         circumstances_of(&target.simulator.cluster->circumstances, violation);
@@ -199,7 +199,7 @@ static const struct known_entry *find_accepted(const struct violation *violation
 }
 
 bool target_ignores(const struct violation *violation, struct ignored *ignored) {
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     const struct known_entry *entry =
         violation->is_found ? find_accepted(violation, signature) : NULL;
     if (entry == NULL || !entry->is_harmless || !ignored_add(ignored, violation)) return false;
@@ -209,7 +209,7 @@ bool target_ignores(const struct violation *violation, struct ignored *ignored) 
 }
 
 static bool is_accepted(const struct violation *violation) {
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     const struct known_entry *entry = find_accepted(violation, signature);
     if (entry == NULL && !finding_table_has(&reported, signature)) return false;
     fprintf(stderr, "raftsim-accepted %zu %s\n",
@@ -220,7 +220,7 @@ static bool is_accepted(const struct violation *violation) {
 /* After abort(), a new process would have to run the whole corpus again. Returns false if the input cannot be
  * saved. */
 static bool save_and_continue(const struct violation *violation) {
-    char signature[FINDING_SIGNATURE_MAX], path[PATH_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX], path[PATH_MAX];
     struct text name = text_begin(signature, sizeof signature), t = text_begin(path, sizeof path);
     struct store_error error;
     violation_add_signature(&name, violation);
@@ -235,7 +235,7 @@ static bool save_and_continue(const struct violation *violation) {
 /* If the replay of the input passes, nothing else describes the failure. */
 static void print_details(const struct violation *violation) {
     static struct description description;
-    char line[FINDING_SIGNATURE_MAX + EVIDENCE_TEXT_SIZE];
+    char line[OUTCOME_SIGNATURE_MAX + EVIDENCE_TEXT_SIZE];
     struct text t = text_begin(line, sizeof line);
     violation_add_signature(&t, violation);
     fprintf(stderr, "raftsim-signature %s\n", line);

@@ -14,7 +14,6 @@
 #include <unistd.h>
 
 #include "app/output/project_note.h"
-#include "app/triage/named_outputs.h"
 #include "base/common/setting.h"
 #include "base/common/store.h"
 #include "base/os/cpu_count.h"
@@ -27,6 +26,7 @@
 #include "option_table.h"
 #include "run/scenario/file_list.h"
 #include "search/bench/detect_trial.h"
+#include "search/triage/named_outputs.h"
 
 __attribute__((format(printf, 1, 2))) static bool fail(const char *format, ...) {
     va_list args;

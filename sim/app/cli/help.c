@@ -4,7 +4,7 @@
 #include <assert.h>
 #include <string.h>
 
-#include "app/output/line_wrap.h"
+#include "base/os/terminal/line_wrap.h"
 #include "option_table.h"
 
 static const char help_end[] =

@@ -8,13 +8,13 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "app/output/output.h"
 #include "base/common/exemption.h"
 #include "base/os/confinement/writable.h"
 #include "base/os/interrupt.h"
 #include "base/os/large_stack.h"
 #include "base/os/os_error.h"
 #include "base/os/subprocess.h"
+#include "base/os/terminal/output.h"
 #include "base/os/warning.h"
 #include "command_line.h"
 #include "help.h"

@@ -2,9 +2,9 @@
 #ifndef OPTIONS_H
 #define OPTIONS_H
 
-#include "app/triage/common_options.h"
 #include "search/campaign/job.h"
 #include "search/explore/explore.h"
+#include "search/triage/common_options.h"
 
 enum { OPTIONS_GIVEN_MAX = 100 };
 

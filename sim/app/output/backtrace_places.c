@@ -10,12 +10,13 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+#include "base/common/text.h"
 #include "base/os/elf_symbol.h"
+#include "base/os/exit_code.h"
 #include "base/os/function_name.h"
 #include "base/os/loaded_files.h"
+#include "base/os/terminal/output.h"
 #include "base/os/threaded_library.h"
-#include "output.h"
-#include "search/campaign/exit_code.h"
 
 /* ---- the library and the offset ---- */
 

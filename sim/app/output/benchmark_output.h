@@ -4,9 +4,7 @@
 
 #include <stdio.h>
 
-#include "search/campaign/verdict.h"
-#include "search/compare/benchmark_pair.h"
-#include "search/compare/service.h"
+#include "search/compare/benchmark_notices.h"
 
 /* Each prints a table: that of one build, or that of both. */
 void benchmarks_print(FILE *out, const struct benchmark benchmarks[BENCHMARK_COUNT]);
@@ -15,11 +13,5 @@ void benchmark_pairs_print(FILE *out, const struct benchmark_pair pairs[BENCHMAR
 /* Prints a line that says how many are worse, and how many were not compared, with the largest
  * ratio of any figure to that of the base. */
 void benchmark_pairs_print_counts(FILE *out, const struct benchmark_pair pairs[BENCHMARK_COUNT]);
-/* Adds a warning for each benchmark that has become worse, and an error for each
- * new crash. */
-void benchmark_pairs_add_notices(const struct benchmark_pair pairs[BENCHMARK_COUNT],
-                                 struct verdict *v);
-/* Adds the warning. `again` replays its run, or is NULL. */
-void benchmark_add_poor_service(const struct poor_service *s, const char *again, struct verdict *v);
 
 #endif

@@ -5,7 +5,7 @@
 #include <string.h>
 
 #include "base/common/json_writer.h"
-#include "output.h"
+#include "base/os/terminal/output.h"
 
 static void print_held(FILE *out, const struct claims *claims, const char *before, bool of_messages,
                        bool is_verbose) {

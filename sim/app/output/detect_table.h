@@ -2,7 +2,7 @@
 #ifndef DETECT_TABLE_H
 #define DETECT_TABLE_H
 
-#include "output.h"
+#include "base/os/terminal/output.h"
 #include "search/bench/detect.h"
 
 /* Text has Markdown tables and a summary per method. JSON has a record per row and oracle. */

@@ -11,12 +11,6 @@
  * the rule that has decided. The counts follow. */
 void differential_print(FILE *out, const struct differential *d, bool lists_all);
 
-/* Adds an error for each new signature that no finding has shown, and if no seed has passed. Adds a notice
- * for each suspicious or more frequent signature, for each worse benchmark, and if most runs have old
- * findings. A campaign that a finding has stopped has not judged its other signatures, so they get none. */
-void differential_add_notices(const struct differential *d, const struct campaign_result *result,
-                              bool is_stopped, struct verdict *v);
-
 /* Returns the heading of the table that lists the row, such as "new" or "not examined". */
 const char *differential_status_text(const struct compared *row);
 

@@ -3,9 +3,9 @@
 
 #include <string.h>
 
+#include "base/os/terminal/output.h"
 #include "explanation.h"
 #include "node/catalog/programs.h"
-#include "output.h"
 
 void advice_print_line(enum wording wording, const char *label, const char *text) {
     char line[OUTPUT_COMMAND_MAX];

@@ -24,7 +24,7 @@ const char *advice_cause(const struct violation *v);
 struct advice_context {
     enum wording wording;
     const char *signature;
-    const char *with_paper; /* As in struct finding_context. */
+    const char *with_paper; /* As in struct finding. */
     bool is_verbose;
 };
 /* Prints the usual cause of the finding, or else the rule that it has broken,

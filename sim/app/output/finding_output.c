@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "backtrace_places.h"
+#include "base/os/exit_code.h"
 #include "base/os/path.h"
 #include "finding_advice.h"
 #include "finding_json.h"
@@ -13,7 +14,6 @@
 #include "node/catalog/nodes.h"
 #include "node/catalog/programs.h"
 #include "node/machine/shared_object.h"
-#include "search/campaign/exit_code.h"
 
 void finding_print_known(const char *indent, const struct finding_known *known) {
     struct output_buffer unmet;
@@ -130,49 +130,51 @@ void finding_print_backtrace(const char *backtrace, bool is_verbose) {
 }
 
 /* A seed reproduces the run without any file, so its command comes first. */
-static void print_reproduction(FILE *out, const struct finding_context *context) {
+static void print_reproduction(FILE *out, const struct finding *f) {
     char replay[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(replay, sizeof replay);
-    if (context->again == NULL && context->saved_run == NULL) return;
-    if (context->again == NULL) {
-        text_add_quoted(&t, context->program);
+    if (f->again == NULL && f->saved_run == NULL) return;
+    if (f->again == NULL) {
+        text_add_quoted(&t, f->options->program);
         text_add(&t, " replay ");
-        text_add_quoted(&t, context->saved_run);
+        text_add_quoted(&t, f->saved_run);
         program_add_option(&t);
     }
-    fprintf(out, "  reproduce: %s\n", context->again != NULL ? context->again : replay);
+    fprintf(out, "  reproduce: %s\n", f->again != NULL ? f->again : replay);
 }
 
 static void print_node_options(FILE *out, const struct option_values *options) {
     char line[OPTION_VALUES_TEXT_SIZE];
-    if (options == NULL || options->count == 0) return;
+    if (options->count == 0) return;
     struct text t = text_begin(line, sizeof line);
     option_values_print(options, " ", &t);
     fprintf(out, "    options:%s\n", line);
 }
 
 /* The finding cites the steps of its scenario, which the run of its seed does not have. */
-static void print_trace(const struct finding_context *context) {
+static void print_trace(const struct finding *f) {
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
-    if (context->scenario == NULL) return;
-    text_add_quoted(&t, context->program);
+    if (f->scenario == NULL) return;
+    text_add_quoted(&t, f->options->program);
     text_add(&t, " replay ");
-    text_add_quoted(&t, context->scenario);
+    text_add_quoted(&t, f->scenario);
     program_add_option(&t);
     if (!t.is_cut) printf("  trace:     %s --trace\n", command);
 }
 
 /* A hang, a run that differs each time and a crash after its end have no actions that could be kept. */
-static void print_keep(const struct finding *f, const struct finding_context *context) {
-    const char *path = context->scenario != NULL ? context->scenario : context->saved_run;
-    if (path == NULL || (!finding_violation(f)->is_found && f->kind != FINDING_ABORTED)) return;
-    if (f->place.event == CLUSTER_PLACE_STOP && context->scenario == NULL) return;
-    advice_print_keep("  ", context->program, path);
+static void print_keep(const struct finding *f) {
+    const char *path = f->scenario != NULL ? f->scenario : f->saved_run;
+    if (path == NULL ||
+        (!outcome_violation(&f->outcome)->is_found && f->outcome.kind != OUTCOME_ABORTED))
+        return;
+    if (f->outcome.place.event == CLUSTER_PLACE_STOP && f->scenario == NULL) return;
+    advice_print_keep("  ", f->options->program, path);
 }
 
-static void print_heading(FILE *out, const struct finding *f, enum wording wording, bool has_step) {
-    fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), finding_describe(f).outcome,
+static void print_heading(FILE *out, const struct outcome *f, enum wording wording, bool has_step) {
+    fprintf(out, "\n%s%s%s", output_style(out, STYLE_BAD), outcome_describe(f).outcome,
             output_style(out, STYLE_PLAIN));
     const char *section = finding_section(&f->result.violation);
     bool is_of_paper = section != NULL && strstr(section, ".h") == NULL;
@@ -184,12 +186,11 @@ static void print_heading(FILE *out, const struct finding *f, enum wording wordi
     fputc('\n', out);
 }
 
-static struct advice_context advice_of(const struct finding_context *context,
-                                       const char *signature) {
-    return (struct advice_context){.wording = wording_of(context->node),
+static struct advice_context advice_of(const struct finding *f, const char *signature) {
+    return (struct advice_context){.wording = wording_of(f->impl->name),
                                    .signature = signature,
-                                   .with_paper = context->with_paper,
-                                   .is_verbose = context->is_verbose};
+                                   .with_paper = f->with_paper,
+                                   .is_verbose = f->options->is_verbose};
 }
 
 /* True if the text has only one line, and the sentence contains it. */
@@ -199,125 +200,109 @@ static bool is_repeated(const char *text, const char *sentence) {
 }
 
 /* The stacks of a stall are long, and seldom matter unless a task is blocked. Those of a server are condensed. */
-static void print_shrunk_run(const struct finding_context *context,
-                             const struct advice_context *advice) {
-    const struct signature *shrunk = context->scenario_failure;
-    const struct description *d = context->scenario_description;
+static void print_shrunk_run(const struct finding *f, const struct advice_context *advice) {
+    const struct signature *shrunk = f->shrunk.failure;
+    const struct description *d = f->shrunk.description;
     const struct violation *v = &shrunk->violation;
     advice_print_line(advice->wording, "  ", shrunk->sentence);
-    advice_print_evidence(advice->wording, v, context->is_verbose);
+    advice_print_evidence(advice->wording, v, f->options->is_verbose);
     if (!is_repeated(d->waits_for, shrunk->sentence))
         advice_print_lines(advice->wording, "waits for", d->waits_for);
-    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || context->is_verbose ||
-        path_has_suffix(context->node, SERVER_SUFFIX))
-        finding_print_backtrace(d->backtrace, context->is_verbose);
+    if (v->check != CHECK_PROGRESS || v->blocked_call[0] != 0 || f->options->is_verbose ||
+        path_has_suffix(f->impl->name, SERVER_SUFFIX))
+        finding_print_backtrace(d->backtrace, f->options->is_verbose);
     advice_print_log_lines(advice->wording, d->log_lines);
     advice_print_cause(advice, v);
-    if (context->shrink_again == NULL)
+    if (f->shrink_again == NULL)
         advice_print_creation_crash(advice->wording, &shrunk->circumstances);
     advice_print_peer_names(advice->wording);
-    print_actions(context->scenario_text);
-    if (!context->is_verbose) return;
-    const char *origin = strstr(context->scenario_text, origin_mark);
+    print_actions(f->shrunk.text);
+    if (!f->options->is_verbose) return;
+    const char *origin = strstr(f->shrunk.text, origin_mark);
     if (origin != NULL) printf("    %.*s\n", (int)strcspn(origin, "\n"), origin);
     advice_print_logs(advice->wording, d->logs);
 }
 
-static void print_violation(const struct finding *f, const struct finding_context *context,
-                            const struct advice_context *advice) {
-    advice_print_line(advice->wording, "  ", finding_describe(f).message);
-    advice_print_evidence(advice->wording, &f->result.violation, context->is_verbose);
-    if (context->description != NULL)
-        advice_print_log_lines(advice->wording, context->description->log_lines);
-    advice_print_cause(advice, &f->result.violation);
+static void print_violation(const struct finding *f, const struct advice_context *advice) {
+    advice_print_line(advice->wording, "  ", outcome_describe(&f->outcome).message);
+    advice_print_evidence(advice->wording, &f->outcome.result.violation, f->options->is_verbose);
+    advice_print_log_lines(advice->wording, f->description.log_lines);
+    advice_print_cause(advice, &f->outcome.result.violation);
     advice_print_peer_names(advice->wording);
-    if (context->description != NULL)
-        advice_print_logs(advice->wording, context->description->logs);
+    advice_print_logs(advice->wording, f->description.logs);
 }
 
 /* Shrinking changes node numbers and indexes, so the original run then has its own message. */
-static void print_original_run(FILE *out, const struct finding *f,
-                               const struct finding_context *context, enum wording wording) {
-    bool is_shrunk = context->scenario_failure != NULL;
-    const char *label = context->has_other_scenario ? "first found in: "
-                                                    : "before shrinking (other node numbers): ";
-    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", context->origin,
-            f->nodes, plural(f->nodes), context->node, context->build);
-    print_node_options(out, context->node_options);
+static void print_original_run(FILE *out, const struct finding *f, enum wording wording) {
+    bool is_shrunk = f->shrunk.failure != NULL;
+    const char *label =
+        f->shrunk.is_of_other_run ? "first found in: " : "before shrinking (other node numbers): ";
+    fprintf(out, "  %s%s, %u node%s, node %s, build %s\n", is_shrunk ? label : "", f->origin,
+            f->outcome.nodes, plural(f->outcome.nodes), f->impl->name, node_build_id(f->impl));
+    print_node_options(out, &f->node_options);
     if (is_shrunk) {
         fputs("    ", out);
-        if (f->result.steps > 0) fprintf(out, "step %" PRIu64 ": ", f->result.steps);
-        advice_print_line(wording, "", finding_describe(f).message);
+        if (f->outcome.result.steps > 0)
+            fprintf(out, "step %" PRIu64 ": ", f->outcome.result.steps);
+        advice_print_line(wording, "", outcome_describe(&f->outcome).message);
     }
-    if (context->description != NULL)
-        finding_print_backtrace(context->description->backtrace, context->is_verbose);
-    if (context->is_verbose && context->trace != NULL) {
+    finding_print_backtrace(f->description.backtrace, f->options->is_verbose);
+    if (f->options->is_verbose && f->trace != NULL) {
         fprintf(out, "  last actions (replay --trace prints all of them):\n");
-        trace_ring_print(context->trace, out);
+        trace_ring_print(f->trace, out);
     }
-    if (context->description != NULL) {
-        if (context->is_verbose ||
-            !is_repeated(context->description->waits_for, finding_describe(f).message))
-            advice_print_lines(wording, "waits for", context->description->waits_for);
-        if (context->is_verbose) advice_print_lines(wording, "state", context->description->state);
-    }
-    if (!is_shrunk && context->scenario_text != NULL) print_actions(context->scenario_text);
+    if (f->options->is_verbose ||
+        !is_repeated(f->description.waits_for, outcome_describe(&f->outcome).message))
+        advice_print_lines(wording, "waits for", f->description.waits_for);
+    if (f->options->is_verbose) advice_print_lines(wording, "state", f->description.state);
+    if (!is_shrunk && f->shrunk.text != NULL) print_actions(f->shrunk.text);
 }
 
 /* Shrinking may have renumbered the nodes since. */
-static void print_changes(FILE *out, const struct finding_context *context) {
-    if (context->is_random_run) fputs("  found in: a random run of the fuzzer\n", out);
-    if (context->start == NULL) return;
-    output_line(out, context->changes[0] != 0 ? "  found near: " : "  found without any edit in: ",
-                context->start);
-    output_lines(out, "differences from it (with its node numbers)", context->changes);
+static void print_changes(FILE *out, const struct finding *f) {
+    if (f->is_random_run) fputs("  found in: a random run of the fuzzer\n", out);
+    if (f->start == NULL) return;
+    output_line(out,
+                f->changes[0] != 0 ? "  found near: " : "  found without any edit in: ", f->start);
+    output_lines(out, "differences from it (with its node numbers)", f->changes);
 }
 
 /* The last lines are those that a reader of a long log sees first, so they lead towards a fix. */
-static void print_text(FILE *out, const struct finding *f, const struct finding_context *context) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(f, signature);
-    const struct advice_context advice = advice_of(context, signature);
+static void print_text(FILE *out, const struct finding *f) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(&f->outcome, signature);
+    const struct advice_context advice = advice_of(f, signature);
     const enum wording wording = advice.wording;
-    const bool is_shrunk = context->scenario_failure != NULL;
-    const bool shows_original = !is_shrunk || context->is_verbose;
-    print_heading(out, f, wording, !is_shrunk);
-    if (is_shrunk) print_shrunk_run(context, &advice);
-    else print_violation(f, context, &advice);
-    if (shows_original) print_original_run(out, f, context, wording);
-    print_changes(out, context);
-    const struct mutant *mutant = mutant_find(context->node);
+    const bool is_shrunk = f->shrunk.failure != NULL;
+    const bool shows_original = !is_shrunk || f->options->is_verbose;
+    print_heading(out, &f->outcome, wording, !is_shrunk);
+    if (is_shrunk) print_shrunk_run(f, &advice);
+    else print_violation(f, &advice);
+    if (shows_original) print_original_run(out, f, wording);
+    print_changes(out, f);
+    const struct mutant *mutant = mutant_find(f->impl->name);
     if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
-    if (finding_has_known_file(context->known) || (context->is_verbose && wording != WORDING_LAB)) {
+    if (finding_has_known_file(f->known) || (f->options->is_verbose && wording != WORDING_LAB)) {
         struct finding_known known;
-        finding_relate_in(f, context, &known);
+        finding_relate_in(f->known, &f->outcome, f->shrunk.failure, &known);
         finding_print_known("  ", &known);
     }
-    output_line(out, "  shrinking was cut short; continue with: ", context->shrink_again);
-    output_line(out, "  scenario:  ", context->scenario);
-    output_line(out, "  report:    ", context->report);
-    if (shows_original) output_line(out, "  saved run: ", context->saved_run);
-    if (context->nondeterminism != NULL) nondeterminism_print(context->nondeterminism);
-    print_reproduction(out, context);
-    print_trace(context);
-    advice_print_explain(context->program, signature);
+    output_line(out, "  shrinking was cut short; continue with: ", f->shrink_again);
+    output_line(out, "  scenario:  ", f->scenario);
+    output_line(out, "  report:    ", f->report);
+    if (shows_original) output_line(out, "  saved run: ", f->saved_run);
+    if (finding_nondeterminism(f) != NULL) nondeterminism_print(finding_nondeterminism(f));
+    print_reproduction(out, f);
+    print_trace(f);
+    advice_print_explain(f->options->program, signature);
     /* Only `lab` builds a solution again, and it keeps its failures by itself. */
     if (wording == WORDING_LAB)
         puts("  after a fix: raftsim lab, which replays this finding first");
-    else print_keep(f, context);
+    else print_keep(f);
 }
 
-void finding_print(enum output_format format, const struct finding *finding,
-                   const struct finding_context *context) {
-    struct finding_context c = *context;
-    /* A replay that has left its recorded choices ends anywhere. */
-    bool has_end = finding->kind != FINDING_NONDETERMINISTIC || finding->divergence.is_found;
-    const struct description *d = c.description;
-    if (!has_end || (d != NULL && d->state[0] == 0 && d->waits_for[0] == 0 &&
-                     d->backtrace[0] == 0 && d->log_lines[0] == 0))
-        c.description = NULL;
-    if (!has_end || (c.trace != NULL && c.trace->count == 0)) c.trace = NULL;
-    if (format == OUTPUT_JSON) finding_print_json(finding, &c);
-    else print_text(stdout, finding, &c);
+void finding_print(const struct finding *f) {
+    if (f->options->format == OUTPUT_JSON) finding_print_json(f);
+    else print_text(stdout, f);
     fflush(stdout);
 }

@@ -2,11 +2,11 @@
 #ifndef FINDING_OUTPUT_H
 #define FINDING_OUTPUT_H
 
-#include "finding_text.h"
+#include "search/triage/finding.h"
+#include "search/triage/outcome_text.h"
 
 /* Prints the finding on stdout, and flushes it. */
-void finding_print(enum output_format format, const struct finding *finding,
-                   const struct finding_context *context);
+void finding_print(const struct finding *f);
 /* Returns a copy of the scenario, to be freed, in which a comment replaces the middle of a long one. */
 char *finding_abridge(const char *scenario);
 /* The same without the blank lines, and those that repeat the finding or are about the original run. */

@@ -103,46 +103,43 @@ static void draw_file(FILE *out, const char *path, const struct node_impl *impl)
 /* ---- failures ---- */
 
 /* The diagram and the scenario are those of the shrunk run, which numbers its nodes and steps anew. */
-static void add_failure(struct text *t, const struct finding *finding,
-                        const struct finding_context *context) {
-    const struct signature *shrunk = context->scenario_failure;
-    const struct violation *v = shrunk != NULL ? &shrunk->violation : &finding->result.violation;
-    const uint64_t step = shrunk != NULL ? v->step : finding->result.steps;
+static void add_failure(struct text *t, const struct finding *f) {
+    const struct signature *shrunk = f->shrunk.failure;
+    const struct violation *v = finding_violation(f);
+    const uint64_t step = shrunk != NULL ? v->step : f->outcome.result.steps;
     if (step != 0) text_add(t, "step %" PRIu64 ": ", step);
-    text_add(t, "%s", shrunk != NULL ? shrunk->sentence : finding_describe(finding).message);
+    text_add(t, "%s", shrunk != NULL ? shrunk->sentence : outcome_describe(&f->outcome).message);
     finding_add_evidence(t, v);
     if (advice_cause(v) != NULL) text_add(t, "\n  " CAUSE_LABEL "%s", advice_cause(v));
-    if (context->nondeterminism != NULL) nondeterminism_add_lines(t, context->nondeterminism, "\n");
-    if (context->again != NULL) text_add(t, "\nreproduce: %s", context->again);
+    if (finding_nondeterminism(f) != NULL)
+        nondeterminism_add_lines(t, finding_nondeterminism(f), "\n");
+    if (f->again != NULL) text_add(t, "\nreproduce: %s", f->again);
 }
 
-static void summarize_finding(const char *title, const char *words,
-                              const struct finding_context *context, const struct node_impl *impl) {
+static void summarize_finding(const char *title, const char *words, const struct finding *f) {
     FILE *out = open_summary();
     if (out == NULL) return;
     fprintf(out, "\n### %s\n", title);
     write_block(out, "text", words);
-    if (context->scenario != NULL) draw_file(out, context->scenario, impl);
-    char *abridged =
-        context->scenario_text != NULL ? finding_abridge(context->scenario_text) : NULL;
+    if (f->scenario != NULL) draw_file(out, f->scenario, f->impl);
+    char *abridged = f->shrunk.text != NULL ? finding_abridge(f->shrunk.text) : NULL;
     if (abridged != NULL) write_block(out, "text", abridged);
     free(abridged);
     fclose(out);
 }
 
-void github_show_finding(enum output_format format, uint64_t nth, const struct finding *finding,
-                         const struct finding_context *context, const struct node_impl *impl) {
-    if (nth > GITHUB_ANNOTATIONS_MAX && context->scenario == NULL) return;
+void github_show_finding(uint64_t nth, const struct finding *f) {
+    if (nth > GITHUB_ANNOTATIONS_MAX && f->scenario == NULL) return;
     char title[200], words[OUTPUT_COMMAND_MAX];
-    snprintf(title, sizeof title, "%s, seed %" PRIu64, finding_describe(finding).outcome,
-             finding->seed);
+    snprintf(title, sizeof title, "%s, seed %" PRIu64, outcome_describe(&f->outcome).outcome,
+             f->outcome.seed);
     struct text t = text_begin(words, sizeof words);
-    add_failure(&t, finding, context);
-    summarize_finding(title, words, context, impl);
-    char *actions = context->scenario_text != NULL ? finding_actions(context->scenario_text) : NULL;
+    add_failure(&t, f);
+    summarize_finding(title, words, f);
+    char *actions = f->shrunk.text != NULL ? finding_actions(f->shrunk.text) : NULL;
     if (actions != NULL) text_add(&t, "\nshrunk scenario:\n%s", actions);
     free(actions);
-    annotate(format, &(struct annotation){.title = title, .text = words});
+    annotate(f->options->format, &(struct annotation){.title = title, .text = words});
 }
 
 void github_show_scenario(enum output_format format, uint64_t nth,

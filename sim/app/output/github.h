@@ -15,8 +15,7 @@ bool github_is_wanted(bool is_requested);
 enum { GITHUB_ANNOTATIONS_MAX = 10 };
 
 /* Later findings are shown only if they have a shrunk scenario, as the first of each group has. */
-void github_show_finding(enum output_format format, uint64_t nth, const struct finding *finding,
-                         const struct finding_context *context, const struct node_impl *impl);
+void github_show_finding(uint64_t nth, const struct finding *f);
 void github_show_scenario(enum output_format format, uint64_t nth,
                           const struct scenario_report *report);
 /* For a new finding of a shard, which `merge` has confirmed. `again` may be NULL. */

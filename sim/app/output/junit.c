@@ -156,36 +156,33 @@ void junit_add_skipped(struct junit *j, const char *path, const char *missing) {
 
 /* ---- seeds and saved runs ---- */
 
-static bool is_of_check(const struct finding *finding) {
-    return finding->kind == FINDING_VIOLATED || finding->kind == FINDING_STALLED;
+static bool is_of_check(const struct outcome *outcome) {
+    return outcome->kind == OUTCOME_VIOLATED || outcome->kind == OUTCOME_STALLED;
 }
 
 /* The text describes the shrunk run, as the terminal does. The attributes describe the original run. */
-static void add_finding(struct junit *j, const struct finding *finding,
-                        const struct finding_context *context) {
-    const struct signature *shrunk = context->scenario_failure;
-    const struct violation *v = shrunk != NULL ? &shrunk->violation : &finding->result.violation;
-    const struct description *description =
-        shrunk != NULL ? context->scenario_description : context->description;
-    struct finding_text text = finding_describe(finding);
+static void add_finding(struct junit *j, const struct finding *f) {
+    const struct signature *shrunk = f->shrunk.failure;
+    const struct description *description = finding_description(f);
+    struct outcome_text text = outcome_describe(&f->outcome);
     struct finding_known known;
-    finding_relate_in(finding, context, &known);
+    finding_relate_in(f->known, &f->outcome, f->shrunk.failure, &known);
     char place[80];
-    snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", finding->result.steps,
-             finding->nodes);
-    add_failure(
-        j, &(struct case_failure){.is_error = !is_of_check(finding),
-                                  .type = finding_name(finding),
-                                  .message = text.message,
-                                  .place = shrunk != NULL ? NULL : place,
-                                  .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
-                                  .scenario = context->scenario_text,
-                                  .again = context->again,
-                                  .violation = v,
-                                  .backtrace = description != NULL ? description->backtrace : NULL,
-                                  .log_lines = description != NULL ? description->log_lines : NULL,
-                                  .unmet = known.unmet,
-                                  .nondeterminism = context->nondeterminism});
+    snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", f->outcome.result.steps,
+             f->outcome.nodes);
+    add_failure(j,
+                &(struct case_failure){.is_error = !is_of_check(&f->outcome),
+                                       .type = outcome_name(&f->outcome),
+                                       .message = text.message,
+                                       .place = shrunk != NULL ? NULL : place,
+                                       .shrunk_message = shrunk != NULL ? shrunk->sentence : NULL,
+                                       .scenario = f->shrunk.text,
+                                       .again = f->again,
+                                       .violation = finding_violation(f),
+                                       .backtrace = description->backtrace,
+                                       .log_lines = description->log_lines,
+                                       .unmet = known.unmet,
+                                       .nondeterminism = finding_nondeterminism(f)});
 }
 
 static int compare_names(const void *a, const void *b) { return strcmp(a, b); }
@@ -211,17 +208,16 @@ static void end_seed(struct junit *j, const char *attached) {
     end_case(j);
 }
 
-void junit_add_finding(struct junit *j, const struct finding *finding,
-                       const struct finding_context *context) {
-    begin_seed(j, finding->seed);
-    add_finding(j, finding, context);
-    end_seed(j, context->report != NULL ? context->report : context->saved_run);
+void junit_add_finding(struct junit *j, const struct finding *f) {
+    begin_seed(j, f->outcome.seed);
+    add_finding(j, f);
+    end_seed(j, f->report != NULL ? f->report : f->saved_run);
 }
 
 void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet) {
-    begin_seed(j, f->finding.seed);
-    add_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->finding),
-                                          .type = finding_name(&f->finding),
+    begin_seed(j, f->outcome.seed);
+    add_failure(j, &(struct case_failure){.is_error = !is_of_check(&f->outcome),
+                                          .type = outcome_name(&f->outcome),
                                           .message = f->text != NULL ? f->text : f->signature,
                                           .scenario = f->scenario,
                                           .unmet = unmet,
@@ -229,10 +225,9 @@ void junit_add_merged(struct junit *j, const struct merged_finding *f, const cha
     end_seed(j, f->report != NULL ? f->report : f->saved_run);
 }
 
-void junit_add_replay(struct junit *j, const char *path, const struct finding *finding,
-                      double seconds) {
+void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds) {
     begin_case(j, "saved", path, seconds);
-    if (finding != NULL) add_finding(j, finding, &(struct finding_context){0});
+    if (f != NULL) add_finding(j, f);
     end_case(j);
 }
 
@@ -276,13 +271,12 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
     end_case(j);
 }
 
-void junit_add_fuzzed(struct junit *j, const struct finding *finding,
-                      const struct finding_context *context) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(finding, signature);
+void junit_add_fuzzed(struct junit *j, const struct finding *f) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(&f->outcome, signature);
     begin_case(j, "fuzzed", signature, 0);
-    add_finding(j, finding, context);
-    end_seed(j, context->report != NULL ? context->report : context->saved_run);
+    add_finding(j, f);
+    end_seed(j, f->report != NULL ? f->report : f->saved_run);
 }
 
 void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,

@@ -30,8 +30,7 @@ void junit_add_unreadable(struct junit *j, const char *path, const char *errors)
 void junit_add_skipped(struct junit *j, const char *path, const char *missing);
 /* A test case for the seed of a finding. Its HTML report, or else the saved run, is attached in
  * the syntax of GitLab. */
-void junit_add_finding(struct junit *j, const struct finding *finding,
-                       const struct finding_context *context);
+void junit_add_finding(struct junit *j, const struct finding *f);
 /* The same for a finding of a shard, with `unmet` as in struct finding_known. */
 void junit_add_merged(struct junit *j, const struct merged_finding *f, const char *unmet);
 /* A test case for all other seeds of the campaign: a case for each would make the file too large for
@@ -39,17 +38,15 @@ void junit_add_merged(struct junit *j, const struct merged_finding *f, const cha
 void junit_add_campaign(struct junit *j, const struct campaign *campaign,
                         const struct campaign_result *result, double seconds);
 /* A test case for a finding of the fuzzer, named by its signature, and one for all its other runs. */
-void junit_add_fuzzed(struct junit *j, const struct finding *finding,
-                      const struct finding_context *context);
+void junit_add_fuzzed(struct junit *j, const struct finding *f);
 void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
                        double seconds);
 /* A skipped test case for each old signature, and a passing one for each that is fixed. */
 void junit_add_differential(struct junit *j, const struct differential *d);
 /* A test case for each notice. An error fails it; a warning skips it, which CI servers show. */
 void junit_add_notices(struct junit *j, const struct verdict *verdict);
-/* A test case for a saved run, named by its path; `finding` is NULL if it passed. */
-void junit_add_replay(struct junit *j, const char *path, const struct finding *finding,
-                      double seconds);
+/* A test case for a saved run, named by its path; `f` is NULL if it passed. */
+void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds);
 /* Writes the file atomically, and frees the memory. */
 bool junit_end(struct junit *j, const char *path, struct store_error *error);
 

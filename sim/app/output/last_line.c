@@ -3,7 +3,7 @@
 
 #include <inttypes.h>
 
-#include "output.h"
+#include "base/os/terminal/output.h"
 
 static void print_steps(uint64_t steps) {
     static const char prefixes[] = "kMGTPE";

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "base/os/path.h"
+#include "base/os/terminal/output.h"
 #include "base/os/warning.h"
-#include "output.h"
 
 static const struct project {
     const char *source, *node;

@@ -2,7 +2,7 @@
 #ifndef PROPOSAL_OUTPUT_H
 #define PROPOSAL_OUTPUT_H
 
-#include "output.h"
+#include "base/os/terminal/output.h"
 #include "search/conformance/proposal.h"
 
 void proposal_print(const struct proposal *p, enum output_format format);

@@ -15,81 +15,6 @@
 
 enum { STATEMENT_MAX = 8300 };
 
-/* ---- the outcome ---- */
-
-const char *scenario_outcome(const struct job_result *r) {
-    static const char *const names[] = {[PLAY_PASSED] = "held",
-                                        [PLAY_UNMET] = "unmet",
-                                        [PLAY_IMPOSSIBLE] = "impossible",
-                                        [PLAY_VIOLATED] = "violation",
-                                        [PLAY_UNDECIDED] = "undecided"};
-    if (r == NULL) return "held";
-    return r->has_died ? finding_kind_name(r->finding.kind) : names[r->play.outcome];
-}
-
-static const struct statement *statement_of(const struct scenario_report *report) {
-    const struct scenario *s = report->job->scenario;
-    return &s->statements[report->result->failure->play.statement];
-}
-
-/* Adds the statement that failed, in its canonical form. */
-static void scenario_quote(const struct scenario_report *report, struct text *out) {
-    scenario_print_statement(report->job->scenario, statement_of(report), out);
-}
-
-void scenario_place(const struct scenario_report *report, struct text *out) {
-    const struct statement *s = statement_of(report);
-    text_add(out, "%s:%u:%u: ", report->path, s->line, s->column);
-    scenario_quote(report, out);
-}
-
-/* The condition without `expect`, `run until` and `within`. */
-static void add_condition(const struct scenario_report *report, struct text *out) {
-    struct statement condition = *statement_of(report);
-    text_add(out, condition.clause == CLAUSE_REFUTE ? "not " : "");
-    condition.clause = CLAUSE_PLAIN;
-    condition.clause_us = 0;
-    scenario_print_statement(report->job->scenario, &condition, out);
-}
-
-static void explain_violation(const struct play_result *play, struct text *out) {
-    const char *section = finding_section(&play->violation);
-    text_add(out, "violation %s", check_table[play->violation.check].name);
-    if (section != NULL) text_add(out, " (%s)", section);
-    text_add(out, ": %s", play->text);
-}
-
-static void explain_unmet(const struct scenario_report *report, struct text *out) {
-    const struct play_result *play = &report->result->failure->play;
-    text_add(out, "expected ");
-    if (report->job->verdict == JOB_VIOLATED)
-        text_add(out, "violation %s", check_table[report->job->check].name);
-    else add_condition(report, out);
-    text_add(out, ", but %s", play->text);
-}
-
-static void explain_run(const struct scenario_report *report, struct text *out) {
-    const struct job_result *r = report->result->failure;
-    if (r->has_died) {
-        struct finding_text text = finding_describe(&r->finding);
-        text_add(out, "%s", text.message);
-        return;
-    }
-    switch (r->play.outcome) {
-    case PLAY_PASSED: return;
-    case PLAY_UNMET: explain_unmet(report, out); return;
-    case PLAY_IMPOSSIBLE: text_add(out, "the action is not possible: %s", r->play.text); return;
-    case PLAY_VIOLATED: explain_violation(&r->play, out); return;
-    case PLAY_UNDECIDED: text_add(out, "undecided: %s", r->play.text); return;
-    }
-}
-
-void scenario_explain(const struct scenario_report *report, struct text *out) {
-    explain_run(report, out);
-    if (report->nondeterminism != NULL)
-        nondeterminism_add_other_run(out, &report->nondeterminism->divergence);
-}
-
 /* ---- text ---- */
 
 static void print_seconds(uint64_t time_us) {
@@ -113,7 +38,7 @@ static bool is_no_longer_reproduced(const struct scenario_report *report) {
     const struct job_result *r = report->result->failure;
     if (r == NULL || r->has_died || report->job->verdict != JOB_AS_WRITTEN) return false;
     if (!scenario_expects_failure(report->job->scenario)) return false;
-    const enum form form = statement_of(report)->form;
+    const enum form form = scenario_failed_statement(report)->form;
     if (r->play.outcome == PLAY_IMPOSSIBLE) return grammar_table[form].kind == KIND_ACTION;
     return r->play.outcome == PLAY_UNMET && (form == FORM_VIOLATION || form == FORM_DEATH);
 }
@@ -136,9 +61,9 @@ static void print_line(const struct scenario_report *report) {
 }
 
 /* A failure without a violation or a crash is explained by its outcome. */
-static void write_topic(const struct job_result *r, char topic[FINDING_SIGNATURE_MAX]) {
-    if (r->has_died || r->play.outcome == PLAY_VIOLATED) finding_signature(&r->finding, topic);
-    else snprintf(topic, FINDING_SIGNATURE_MAX, "%s", scenario_outcome(r));
+static void write_topic(const struct job_result *r, char topic[OUTCOME_SIGNATURE_MAX]) {
+    if (r->has_died || r->play.outcome == PLAY_VIOLATED) outcome_signature(&r->outcome, topic);
+    else snprintf(topic, OUTCOME_SIGNATURE_MAX, "%s", scenario_outcome(r));
 }
 
 static void print_commands(const struct scenario_report *report, const char *topic) {
@@ -162,7 +87,7 @@ static void print_failure(const struct scenario_report *report) {
     const struct job_result *r = report->result->failure;
     const struct violation *v = report->traced != NULL ? report->traced : &r->play.violation;
     enum wording wording = wording_of(report->job->impl->name);
-    char line[STATEMENT_MAX], topic[FINDING_SIGNATURE_MAX];
+    char line[STATEMENT_MAX], topic[OUTCOME_SIGNATURE_MAX];
     write_topic(r, topic);
     struct text t = text_begin(line, sizeof line);
     scenario_place(report, &t);
@@ -197,7 +122,7 @@ static void print_failure(const struct scenario_report *report) {
 /* ---- JSON ---- */
 
 void scenario_put_signature(struct json_writer *w, const struct job_result *r) {
-    finding_put_signature(w, r != NULL && r->has_finding ? &r->finding : NULL);
+    finding_put_signature(w, r != NULL && r->has_finding ? &r->outcome : NULL);
 }
 
 static void put_failure(struct json_writer *w, const struct scenario_report *report) {
@@ -205,9 +130,9 @@ static void put_failure(struct json_writer *w, const struct scenario_report *rep
     const struct violation *v = &r->play.violation;
     char line[STATEMENT_MAX];
     struct text t = text_begin(line, sizeof line);
-    json_put_uint(w, "line", statement_of(report)->line);
-    json_put_uint(w, "column", statement_of(report)->column);
-    scenario_quote(report, &t);
+    json_put_uint(w, "line", scenario_failed_statement(report)->line);
+    json_put_uint(w, "column", scenario_failed_statement(report)->column);
+    scenario_print_statement(report->job->scenario, scenario_failed_statement(report), &t);
     json_put_string(w, "statement", line);
     t = text_begin(line, sizeof line);
     scenario_explain(report, &t);

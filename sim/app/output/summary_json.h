@@ -3,7 +3,7 @@
 #define SUMMARY_JSON_H
 
 #include "search/campaign/verdict.h"
-#include "summary.h"
+#include "search/judge/summary.h"
 
 void summary_print_json(const struct summary *summary, const struct verdict *verdict);
 

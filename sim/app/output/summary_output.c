@@ -7,12 +7,12 @@
 #include "base/common/json_writer.h"
 #include "base/common/setting.h"
 #include "base/common/text.h"
+#include "base/os/terminal/line_wrap.h"
 #include "claims_output.h"
 #include "differential_output.h"
 #include "finding_advice.h"
 #include "github.h"
 #include "last_line.h"
-#include "line_wrap.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "summary_json.h"
@@ -236,8 +236,8 @@ static void print_notices(const struct verdict *v, const struct summary_options 
 
 /* The top of a finding has usually left the screen. Several signatures have their table instead. */
 static void repeat_headline(const struct summary *s) {
-    if (s->groups->table.count != 1 || line_wrap_width(stdout) == SIZE_MAX) return;
-    const char *message = s->groups->examples[0].message;
+    if (s->groups->count != 1 || line_wrap_width(stdout) == SIZE_MAX) return;
+    const char *message = s->groups->rows[0].message;
     if (message != NULL)
         advice_print_line(wording_of(s->campaign->impl->name), "failed: ", message);
 }
@@ -249,9 +249,7 @@ struct last_line summary_last_line(const struct summary *s, const struct verdict
         const struct tally *t = &s->result->tally;
         struct affected_runs compared = {0};
         if (s->differential != NULL) compared = s->differential->runs;
-        uint64_t others = t->failures + s->result->known + s->result->undecided +
-                          compared.undecided + compared.unexamined;
-        line = (struct last_line){.passed = t->runs > others ? t->runs - others : 0,
+        line = (struct last_line){.passed = summary_passed(s),
                                   .failed = t->failures,
                                   .known = s->result->known,
                                   .skipped = s->result->undecided,

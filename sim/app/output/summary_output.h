@@ -2,12 +2,12 @@
 #ifndef SUMMARY_OUTPUT_H
 #define SUMMARY_OUTPUT_H
 
+#include "base/os/terminal/output.h"
 #include "last_line.h"
-#include "output.h"
 #include "search/campaign/finding_table.h"
 #include "search/campaign/known.h"
 #include "search/campaign/verdict.h"
-#include "summary.h"
+#include "search/judge/summary.h"
 
 struct summary_options {
     enum output_format format;

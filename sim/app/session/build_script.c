@@ -7,12 +7,12 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
-#include "app/output/output.h"
-#include "app/output/progress_line.h"
 #include "base/common/text.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/process_group.h"
+#include "base/os/terminal/output.h"
+#include "base/os/terminal/progress_line.h"
 
 enum { READER, WRITER };
 

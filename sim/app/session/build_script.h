@@ -9,7 +9,7 @@
 #ifndef BUILD_SCRIPT_H
 #define BUILD_SCRIPT_H
 
-#include "search/campaign/exit_code.h"
+#include "base/os/exit_code.h"
 
 enum { BUILD_OUTPUT_SIZE = 4096 }; /* The scripts print only a few short lines. */
 

@@ -9,11 +9,8 @@
 #include "app/output/differential_output.h"
 #include "app/output/github.h"
 #include "app/output/report/campaign_record.h"
+#include "app/output/results.h"
 #include "app/output/summary_output.h"
-#include "app/triage/known_policy.h"
-#include "app/triage/repro_command.h"
-#include "app/triage/run_file.h"
-#include "app/triage/run_findings.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
@@ -21,17 +18,21 @@
 #include "base/os/path.h"
 #include "base/os/threaded_library.h"
 #include "base/os/warning.h"
-#include "base_session.h"
-#include "conclusion.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/resume_file.h"
-#include "server_trial.h"
+#include "search/judge/base_comparison.h"
+#include "search/judge/conclusion.h"
+#include "search/judge/server_trial.h"
+#include "search/triage/known_policy.h"
+#include "search/triage/repro_command.h"
+#include "search/triage/run_file.h"
+#include "search/triage/run_findings.h"
 
 /* A finding at the end of a timed campaign may be repeated, saved and shrunk for this much longer. */
 enum { FINDING_GRACE_SECONDS = 5 };
 
 static void on_killed(void *context, uint64_t seed, int signal_number) {
-    progress_line_clear(&((struct run_session *)context)->line);
+    progress_line_clear(&((struct run_findings *)context)->line);
     fprintf(stderr,
             "raftsim: seed %" PRIu64 ": its worker was killed externally by %s; restarting it\n",
             seed, crash_signal_name(signal_number));
@@ -48,7 +49,7 @@ static double time_left(const struct campaign *c, const struct tally *tally, dou
 
 static void on_progress(void *context, const struct campaign *c, const struct tally *tally,
                         double seconds) {
-    struct run_session *s = context;
+    struct run_findings *s = context;
     char words[OUTPUT_TEXT_MAX];
     struct text t = text_begin(words, sizeof words);
     if (s->options->is_quiet || !progress_line_is_due(&s->line)) return;
@@ -65,7 +66,7 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
 }
 
 /* Runs the one seed of the campaign with a trace. The campaign runs it again for the verdict. */
-static bool trace_seed(struct run_session *s) {
+static bool trace_seed(struct run_findings *s) {
     const struct campaign *c = &s->of_seed.campaign;
     static struct job_result unused;
     struct job job = job_of_seed(c, c->first, NULL);
@@ -85,23 +86,23 @@ static bool export_seed(const struct common_options *o) {
     return run_file_export(o, run) || interrupt_signal;
 }
 
-static void end_junit(struct run_session *s, const struct campaign_result *result,
+static void end_junit(struct run_findings *s, const struct campaign_result *result,
                       const struct differential *differential, double seconds) {
     struct store_error error;
     if (s->options->junit == NULL) return;
-    junit_add_campaign(&s->junit, &s->options->campaign, result, seconds);
-    if (differential != NULL) junit_add_differential(&s->junit, differential);
-    junit_add_notices(&s->junit, &s->verdict);
-    if (!junit_end(&s->junit, s->options->junit, &error))
-        verdict_add(&s->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
+    junit_add_campaign(results_junit(), &s->options->campaign, result, seconds);
+    if (differential != NULL) junit_add_differential(results_junit(), differential);
+    junit_add_notices(results_junit(), s->verdict);
+    if (!junit_end(results_junit(), s->options->junit, &error))
+        verdict_add(s->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
 }
 
-static void check_slow_seed(struct run_session *s, const struct slow_seed *slow) {
+static void check_slow_seed(struct run_findings *s, const struct slow_seed *slow) {
     const struct common_options *o = s->options;
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     repro_command(&o->campaign, o->program, slow->seed, &t);
-    verdict_add(&s->verdict, EXIT_PASSED, "slow-seed",
+    verdict_add(s->verdict, EXIT_PASSED, "slow-seed",
                 "seed %" PRIu64 " was cut off without a verdict after %.1f s, at step %" PRIu64
                 "%s%s",
                 slow->seed, slow->seconds, slow->steps,
@@ -120,9 +121,9 @@ static void check_preemption(struct verdict *v) {
 }
 
 /* Adds the reasons, other than findings, for which the campaign does not pass. */
-static void check_result(struct run_session *s, const struct campaign_result *r) {
+static void check_result(struct run_findings *s, const struct campaign_result *r) {
     const struct campaign *c = &s->options->campaign;
-    struct verdict *v = &s->verdict;
+    struct verdict *v = s->verdict;
     bool is_stopped = r->findings > 0 && !c->keep_going;
     verdict_check_faults(v, c, &r->tally);
     check_preemption(v);
@@ -154,19 +155,19 @@ static void check_result(struct run_session *s, const struct campaign_result *r)
 
 /* A campaign that has saved nothing creates no directory. The run of one seed usually reproduces a
  * finding of the recorded campaign, and so leaves that record alone. */
-static bool save_record(struct run_session *s, const struct summary *summary) {
+static bool save_record(struct run_findings *s, const struct summary *summary) {
     const struct common_options *o = s->options;
     struct store_error error;
     if (o->campaign.first == o->campaign.last || !path_is_directory(o->out_dir)) return false;
-    if (campaign_record_save(o->out_dir, summary, &s->groups, &s->verdict, &error)) return true;
+    if (campaign_record_save(o->out_dir, summary, &s->groups, s->verdict, &error)) return true;
     warning_print("output", "--out: %s", error.text);
-    verdict_conclude(&s->verdict, o->warnings_are_errors);
+    verdict_conclude(s->verdict, o->warnings_are_errors);
     return false;
 }
 
-static void print_overview_command(const struct run_session *s) {
+static void print_overview_command(const struct run_findings *s) {
     const struct common_options *o = s->options;
-    if (s->findings < 2 || o->is_quiet || o->format != OUTPUT_TEXT) return;
+    if (s->count < 2 || o->is_quiet || o->format != OUTPUT_TEXT) return;
     char command[OUTPUT_COMMAND_MAX];
     struct text t = text_begin(command, sizeof command);
     text_add_quoted(&t, o->program);
@@ -175,16 +176,23 @@ static void print_overview_command(const struct run_session *s) {
     output_unbroken(stdout, "for an overview in HTML: ", command);
 }
 
+/* Many findings often are a few bugs. */
+static void print_groups(const struct run_findings *s) {
+    if (s->count < 2 || s->options->format != OUTPUT_TEXT) return;
+    summary_print_groups(&s->groups);
+    if (s->count > s->groups.count) puts("only the first finding of each signature is shown");
+}
+
 /* `differential` is NULL without --base. */
-static void report_result(struct run_session *s, const struct campaign_result *result,
+static void report_result(struct run_findings *s, const struct campaign_result *result,
                           const struct differential *differential, double seconds) {
     const struct common_options *o = s->options;
-    known_policy_apply_rates(o, &o->campaign, result, &s->verdict, run_findings_investigate, s);
+    known_policy_apply_rates(o, &o->campaign, result, s->verdict, run_findings_investigate, s);
     run_findings_test_conditions(s);
     check_result(s, result);
-    recheck_end(&s->recheck, &s->verdict);
-    finding_table_sort(&s->groups.table);
-    if (differential == NULL) run_findings_print_groups(s);
+    recheck_end(&s->recheck, s->verdict);
+    finding_table_sort(&s->groups);
+    if (differential == NULL) print_groups(s);
     struct summary summary = {.campaign = &o->campaign,
                               .result = result,
                               .groups = &s->groups,
@@ -194,12 +202,12 @@ static void report_result(struct run_session *s, const struct campaign_result *r
                               .seconds = seconds,
                               .has_counts = o->has_coverage,
                               .is_verbose = o->is_verbose};
-    conclusion_draw(o, &summary, &s->verdict);
+    conclusion_draw(o, &summary, s->verdict);
     if (save_record(s, &summary)) print_overview_command(s);
     end_junit(s, result, differential, seconds);
     /* If the first seed already has an invalid setting, the error is all there is to print. */
     bool is_quiet = o->is_quiet || (result->has_invalid_seed && result->tally.runs == 0);
-    summary_print(&summary, &s->verdict,
+    summary_print(&summary, s->verdict,
                   &(struct summary_options){o->format, is_quiet, github_is_wanted(o->is_github)});
 }
 
@@ -221,45 +229,41 @@ enum exit_code campaign_session_run(struct common_options options,
      * written by one system call, so that their output cannot land inside it. */
     static char buffer[1 << 20];
     if (o->format == OUTPUT_JSON) setvbuf(stdout, buffer, _IOFBF, sizeof buffer);
-    struct run_session s = {.options = o};
-    struct campaign_watcher watcher = {.killed = on_killed, .progress = on_progress};
-    run_findings_watch(&s, &watcher);
-    if (o->junit != NULL) junit_begin(&s.junit, "seeds");
+    results_begin(o, "seeds");
     struct resume_file resume;
     if (!begin_resume(&resume, own->resume_path, &options.campaign)) return EXIT_USAGE;
     interrupt_catch();
+    struct run_findings s;
+    run_findings_begin(&s, o, &results_of_seeds, verdict);
+    const struct campaign_watcher watcher = {.failed = run_findings_take,
+                                             .killed = on_killed,
+                                             .progress = on_progress,
+                                             .context = &s,
+                                             .time_use = o->is_verbose ? &s.time_use : NULL};
     struct paired_campaign paired = {.result.seed_next = o->campaign.first};
     const bool has_seeds = server_trial_run(&o->campaign, verdict, &paired.result);
     if (own->rechecks && has_seeds) recheck_begin(&s.recheck, &options, verdict);
     if (o->campaign.seconds > 0 && own->base == NULL)
         interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
-    tracing_begin(&s.tracing, o);
     double start = clock_seconds();
     s.of_seed = options;
     if (o->has_trace || o->export != NULL)
         s.of_seed.campaign.ignored = known_policy_ignored(&o->campaign, o->campaign.first, NULL);
-    s.repetition =
-        (struct repetition){.options = &s.of_seed, .tracing = &s.tracing, .start_time = start};
     if (o->has_trace && !trace_seed(&s)) return EXIT_INTERNAL;
     if (o->export != NULL && !export_seed(&s.of_seed)) return EXIT_INTERNAL;
-    s.verdict = *verdict;
-    *verdict = (struct verdict){0};
-    progress_line_begin(&s.line);
     const bool has_base = has_seeds && own->base != NULL;
-    if (has_base) base_session_run(&s, own->base, &watcher, &paired);
+    if (has_base) base_comparison_run(&s, own->base, &watcher, &paired);
     else if (has_seeds) campaign_run(&o->campaign, &watcher, &paired.result);
     progress_line_clear(&s.line);
     if (!resume_file_end(&resume, &paired.result)) {
         fprintf(stderr,
                 "raftsim: --continue: %s; the next campaign starts at seed %" PRIu64 " again\n",
                 resume.error, o->campaign.first);
-        verdict_add(&s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
+        verdict_add(s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
     }
     report_result(&s, &paired.result, has_base ? &paired.differential : NULL,
                   clock_seconds() - start);
-    enum exit_code code = s.verdict.code;
-    verdict_free(&s.verdict);
     run_findings_free(&s);
     paired_campaign_free(&paired);
-    return code;
+    return verdict->code;
 }

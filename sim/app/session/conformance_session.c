@@ -12,8 +12,6 @@
 #include "app/output/finding_output.h"
 #include "app/output/scenario_report.h"
 #include "app/output/summary_output.h"
-#include "app/triage/benchmark_file.h"
-#include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
@@ -26,6 +24,8 @@
 #include "search/conformance/diagnosis.h"
 #include "search/conformance/guide.h"
 #include "search/conformance/node_suite.h"
+#include "search/triage/benchmark_file.h"
+#include "search/triage/repro_command.h"
 
 struct test_totals {
     const struct common_options *options;
@@ -76,7 +76,7 @@ static void explain_failure(const struct common_options *o, const struct node_te
 static void print_known_line(const struct common_options *o, const struct job_result *r) {
     struct finding_known known;
     if (!finding_has_known_file(o->campaign.known) || !r->has_finding) return;
-    finding_relate_in(&r->finding, &(struct finding_context){.known = o->campaign.known}, &known);
+    finding_relate_in(o->campaign.known, &r->outcome, NULL, &known);
     finding_print_known("      ", &known);
 }
 

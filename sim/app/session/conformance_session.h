@@ -2,7 +2,7 @@
 #ifndef CONFORMANCE_SESSION_H
 #define CONFORMANCE_SESSION_H
 
-#include "app/triage/common_options.h"
+#include "search/triage/common_options.h"
 
 enum exit_code conformance_session_run(const struct common_options *o,
                                        const struct node_impl *impl);

@@ -9,19 +9,19 @@
 
 #include "app/output/finding_output.h"
 #include "app/output/last_line.h"
-#include "app/output/progress_line.h"
-#include "app/output/shrink_output.h"
-#include "app/triage/node_choice.h"
-#include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
+#include "base/os/terminal/progress_line.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/setup.h"
 #include "search/explore/counterexample.h"
 #include "search/explore/explore_file.h"
 #include "search/explore/initial_state.h"
+#include "search/triage/node_choice.h"
+#include "search/triage/repro_command.h"
+#include "search/triage/shrink_progress.h"
 
 struct session {
     const struct common_options *options;
@@ -186,12 +186,9 @@ static void print_summary(const struct session *s, enum explore_end end, double 
 /* The files of a failure: the counterexample as it was found, and its shrunk form. */
 struct failure_scenarios {
     char path[PATH_MAX], shrunk_path[PATH_MAX];
-    char *text; /* The text of the first file; owned. */
-    struct shrink_result shrunk;
-    char shrink_again[OUTPUT_COMMAND_MAX];
 };
 
-static bool name_files(const struct session *s, const struct finding *finding,
+static bool name_files(const struct session *s, const struct outcome *outcome,
                        struct failure_scenarios *out, struct store_error *error) {
     static const struct store_name names[] = {
         {".scn", STORE_SCENARIO}, {"-shrunk.scn", STORE_SCENARIO}, {0}};
@@ -199,7 +196,7 @@ static bool name_files(const struct session *s, const struct finding *finding,
     struct text t = text_begin(stem, sizeof stem);
     text_add(&t, "%s/", s->options->out_dir);
     repro_node_name(s->impl, &t);
-    text_add(&t, "-explored-%s", finding_name(finding));
+    text_add(&t, "-explored-%s", outcome_name(outcome));
     const bool is_chosen = store_choose_stem(stem, names, error);
     t = text_begin(out->path, sizeof out->path);
     text_add(&t, "%s%s", stem, names[0].suffix);
@@ -208,7 +205,8 @@ static bool name_files(const struct session *s, const struct finding *finding,
     return is_chosen;
 }
 
-static bool shrink_counterexample(const struct session *s, struct failure_scenarios *files) {
+static void shrink_counterexample(const struct session *s, const char *path, struct finding *f) {
+    char command[OUTPUT_COMMAND_MAX];
     struct shrink_input reduction = {.impl = s->impl,
                                      .reference = shrink_reference_for(s->impl),
                                      .enabled = s->simulator.enabled,
@@ -216,49 +214,38 @@ static bool shrink_counterexample(const struct session *s, struct failure_scenar
                                      .seed = 1,
                                      .budget = SHRINK_BUDGET,
                                      .workers = s->options->shrink_workers};
-    return shrink_and_save(&reduction, files->shrunk_path, &files->shrunk) &&
-           files->shrunk.text != NULL;
+    const bool is_shrunk = shrink_and_save(&reduction, path, &f->shrunk) && f->shrunk.text != NULL;
+    if (is_shrunk) finding_set(&f->scenario, path);
+    struct text again = text_begin(command, sizeof command);
+    shrink_add_command(&again, s->options->program, is_shrunk ? path : f->saved_run, path);
+    if (f->shrunk.is_cut_short) finding_set(&f->shrink_again, command);
 }
 
 static enum exit_code report_failure(struct session *s, enum explore_end end) {
     static struct failure_scenarios files;
-    static struct description description;
-    struct finding finding = counterexample_finding(&s->explorer, &s->place, &s->crash);
-    char origin[80];
-    if (end == EXPLORE_VIOLATED) describe_cluster(s->simulator.cluster, &description);
-    description.waits_for[0] = 0;
-    snprintf(origin, sizeof origin, "found by the model checker at depth %u",
+    static struct finding f;
+    char *text = NULL;
+    finding_begin(&f, s->options, s->impl, "");
+    snprintf(f.origin, sizeof f.origin, "found by the model checker at depth %u",
              s->explorer.depth + 1);
+    f.outcome = counterexample_finding(&s->explorer, &s->place, &s->crash);
+    if (end == EXPLORE_VIOLATED) describe_cluster(s->simulator.cluster, &f.description);
+    f.description.waits_for[0] = 0;
     struct store_error error;
     mkdir(s->options->out_dir, 0777); /* If this fails, so does the next call. */
-    bool is_saved = name_files(s, &finding, &files, &error) &&
-                    counterexample_save(&s->explorer, &s->start, files.path, &files.text, &error);
-    if (!is_saved) fprintf(stderr, "raftsim: %s\n", error.text);
+    const bool is_saved = name_files(s, &f.outcome, &files, &error) &&
+                          counterexample_save(&s->explorer, &s->start, files.path, &text, &error);
+    if (is_saved) finding_set(&f.saved_run, files.path);
+    else fprintf(stderr, "raftsim: %s\n", error.text);
     /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
-    bool is_shrunk = is_saved && finding.kind != FINDING_HUNG && shrink_counterexample(s, &files);
-    const char *text = is_shrunk ? files.shrunk.text : files.text;
-    struct text again = text_begin(files.shrink_again, sizeof files.shrink_again);
-    shrink_add_command(&again, s->options->program, is_shrunk ? files.shrunk_path : files.path,
-                       files.shrunk_path);
-    struct finding_context about = {.node = s->impl->name,
-                                    .is_verbose = s->options->is_verbose,
-                                    .build = node_build_id(s->impl),
-                                    .origin = origin,
-                                    .program = s->options->program,
-                                    .saved_run = is_saved ? files.path : NULL,
-                                    .scenario = is_shrunk ? files.shrunk_path : NULL,
-                                    .scenario_text = text,
-                                    .scenario_failure = is_shrunk ? files.shrunk.failure : NULL,
-                                    .scenario_description = files.shrunk.description,
-                                    .shrink_again =
-                                        files.shrunk.is_cut_short ? files.shrink_again : NULL,
-                                    .description = &description};
-    finding_print(s->options->format, &finding, &about);
-    shrink_result_free(&files.shrunk);
-    free(files.text);
+    const bool has_hung = f.outcome.kind == OUTCOME_HUNG;
+    if (is_saved && !has_hung) shrink_counterexample(s, files.shrunk_path, &f);
+    if (f.shrunk.text == NULL) f.shrunk.text = text;
+    finding_print(&f);
+    finding_free(&f);
+    free(text);
     if (!is_saved) return EXIT_INTERNAL;
-    bool is_interrupted = finding.kind == FINDING_HUNG && interrupt_signal;
-    return is_interrupted ? EXIT_INTERRUPTED : EXIT_VIOLATED;
+    return has_hung && interrupt_signal ? EXIT_INTERRUPTED : EXIT_VIOLATED;
 }
 
 /* ---- saved searches ---- */

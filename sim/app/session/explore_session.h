@@ -2,8 +2,8 @@
 #ifndef EXPLORE_SESSION_H
 #define EXPLORE_SESSION_H
 
-#include "app/triage/common_options.h"
 #include "search/explore/explore.h"
+#include "search/triage/common_options.h"
 
 struct explore_options {
     const char *scenario; /* The search begins where this file ends; NULL: in a new cluster. */

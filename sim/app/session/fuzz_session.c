@@ -15,24 +15,25 @@
 #include <unistd.h>
 
 #include "app/output/claims_output.h"
-#include "app/output/junit.h"
 #include "app/output/last_line.h"
-#include "app/output/progress_line.h"
+#include "app/output/results.h"
 #include "app/output/summary_output.h"
-#include "app/triage/fuzz_finding.h"
-#include "app/triage/known_policy.h"
 #include "base/common/hash.h"
 #include "base/common/json_writer.h"
 #include "base/common/setting.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
+#include "base/os/terminal/progress_line.h"
 #include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
+#include "node_check.h"
 #include "search/campaign/claims/notes.h"
 #include "search/fuzzing/corpus.h"
 #include "search/fuzzing/counters.h"
 #include "search/fuzzing/near_corpus.h"
+#include "search/triage/fuzz_finding.h"
+#include "search/triage/known_policy.h"
 
 enum {
     SECONDS_DEFAULT = 60,
@@ -56,7 +57,6 @@ struct fuzzing {
     struct progress_line line;
 
     struct verdict verdict;
-    struct junit junit;
     struct fuzzer_totals earlier; /* The totals of the processes that were replaced. */
     struct known_list known;
     struct finding_table groups;
@@ -110,7 +110,7 @@ static void report_skipped(struct fuzzing *f) {
         const char *path = f->starts->files.paths[i], *missing = f->starts->items[i].missing;
         if (missing == NULL) continue;
         scenario_skip_print(o->format, path, o->campaign.impl->name, missing);
-        if (o->junit != NULL) junit_add_skipped(&f->junit, path, missing);
+        if (o->junit != NULL) junit_add_skipped(results_junit(), path, missing);
     }
 }
 
@@ -225,14 +225,14 @@ static void stop_fuzzers(struct fuzzing *f) {
 /* The failing input is deleted if a report or an earlier finding stands for it. An input of the corpus
  * stays in `failing`. */
 static void handle_finding(struct fuzzing *f, struct fuzz_finding *found, const char *path) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(&found->finding, signature);
-    struct known_entry *entry = known_find(&f->known, &found->finding);
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(&found->outcome, signature);
+    struct known_entry *entry = known_find(&f->known, &found->outcome);
     bool is_new = count_failure(f, signature, entry) && f->groups.count <= SIGNATURES_MAX;
-    if (entry == NULL) fail_with(f, exit_code_of(found->finding.kind));
+    if (entry == NULL) fail_with(f, exit_code_of(found->outcome.kind));
     if (entry == NULL && !f->options->campaign.keep_going) stop_fuzzers(f);
     if (is_new) progress_line_clear(&f->line);
-    if (is_new && !fuzz_finding_report(found, f->options, &f->known, &f->junit)) {
+    if (is_new && !fuzz_finding_report(found, f->options, &results_of_fuzzer)) {
         verdict_add(&f->verdict, EXIT_INTERNAL, "output", "cannot save the finding of %s", path);
         stop_with_error(f);
     } else if (f->is_stopping || !corpus_remove_copies(f->corpus, path)) {
@@ -511,9 +511,10 @@ static void print_summary(struct fuzzing *f, uint32_t lost) {
 
 static void save_junit(struct fuzzing *f) {
     struct store_error error;
-    junit_add_fuzzing(&f->junit, &f->known, count_totals(f).passed, clock_seconds() - f->begin);
-    junit_add_notices(&f->junit, &f->verdict);
-    if (!junit_end(&f->junit, f->options->junit, &error))
+    junit_add_fuzzing(results_junit(), &f->known, count_totals(f).passed,
+                      clock_seconds() - f->begin);
+    junit_add_notices(results_junit(), &f->verdict);
+    if (!junit_end(results_junit(), f->options->junit, &error))
         verdict_add(&f->verdict, EXIT_INTERNAL, "output", "--junit: %s", error.text);
 }
 
@@ -525,7 +526,7 @@ static enum exit_code fuzz(struct fuzzing *f) {
     const uint32_t drawn =
         (uint32_t)XXH3_64bits_withSeed(&f->begin, sizeof f->begin, (uint64_t)getpid());
     f->seed = f->random = o->has_seeds ? o->campaign.first : drawn;
-    if (o->junit != NULL) junit_begin(&f->junit, "fuzzing");
+    results_begin(o, "fuzzing");
     report_skipped(f);
     if (!is_near(f) || f->starts->fitting > 0) run_fuzzers(f);
     uint32_t lost = corpus_clean(f->corpus);

@@ -2,7 +2,7 @@
 #ifndef FUZZ_SESSION_H
 #define FUZZ_SESSION_H
 
-#include "app/triage/fuzz_starts.h"
+#include "search/triage/fuzz_starts.h"
 
 /* Without `corpus`, the inputs are kept in a directory of the node below --out. */
 enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus,

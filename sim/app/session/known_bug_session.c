@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "app/output/scenario_report.h"
-#include "app/triage/repro_command.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
@@ -15,6 +14,7 @@
 #include "run/scenario/scenario_file.h"
 #include "search/conformance/activity.h"
 #include "search/conformance/known_bug.h"
+#include "search/triage/repro_command.h"
 
 static const struct {
     const char *label, *json;

@@ -2,7 +2,7 @@
 #ifndef KNOWN_BUG_SESSION_H
 #define KNOWN_BUG_SESSION_H
 
-#include "app/triage/common_options.h"
+#include "search/triage/common_options.h"
 
 /* `node_name` is the argument that has named the node. */
 enum exit_code known_bug_session_run(const struct common_options *o, const struct node_impl *impl,

@@ -14,13 +14,13 @@
 #include "app/output/report/campaign_page.h"
 #include "app/output/report/campaign_record.h"
 #include "app/output/summary_output.h"
-#include "app/triage/known_policy.h"
-#include "app/triage/repro_command.h"
 #include "base/common/encoding/json_reader.h"
 #include "base/os/warning.h"
-#include "conclusion.h"
 #include "search/campaign/merge.h"
 #include "search/compare/differential_merge.h"
+#include "search/judge/conclusion.h"
+#include "search/triage/known_policy.h"
+#include "search/triage/repro_command.h"
 
 static void report_error(struct merge *m, const char *option, const struct store_error *error) {
     verdict_add(&m->verdict, EXIT_INTERNAL, "output", "%s: %s", option, error->text);
@@ -40,7 +40,7 @@ static bool stem_in(const struct common_options *o, const char *name, char *path
 /* Only the shard had the shrunk scenario, from which it has proposed conditions. */
 static void relate(const struct merge *m, const struct merged_finding *f,
                    struct finding_known *out) {
-    finding_relate(m->input->known, f->signature, &f->finding.result.circumstances, NULL, out);
+    finding_relate(m->input->known, f->signature, &f->outcome.result.circumstances, NULL, out);
     if (f->known_line != NULL) snprintf(out->line, sizeof out->line, "%s", f->known_line);
 }
 
@@ -54,7 +54,7 @@ static void show_group(const struct common_options *o, struct merge *m,
         printf("\n%s", output_style(stdout, STYLE_BAD));
         output_printable(stdout, f->signature);
         printf("%s in %zu %s, such as seed %" PRIu64 "\n", output_style(stdout, STYLE_PLAIN), count,
-               count == 1 ? "run" : "runs", f->finding.seed);
+               count == 1 ? "run" : "runs", f->outcome.seed);
         output_line(stdout, "  ", f->text);
         output_line(stdout, "  saved run: ", f->saved_run);
         output_line(stdout, "  reproduce: ", f->again);
@@ -75,28 +75,28 @@ static void show_group(const struct common_options *o, struct merge *m,
 }
 
 static void show_findings(const struct common_options *o, struct merge *m,
-                          struct finding_groups *groups) {
+                          struct finding_table *groups) {
     const struct merged_finding *shortest;
     for (size_t i = 0, count; i < m->finding_count; i += count) {
         count = merge_group(m, i, &shortest);
         show_group(o, m, shortest, count);
-        const struct finding_example example = {.signature = shortest->signature,
-                                                .message = shortest->text,
-                                                .again = shortest->again,
-                                                .report = shortest->report,
-                                                .scenario = shortest->scenario};
         for (const struct merged_finding *f = m->findings + i; f < m->findings + i + count; f++) {
-            finding_groups_add(groups, f->finding.seed, &example);
+            finding_table_add(groups, shortest->signature, f->outcome.seed);
             if (o->format == OUTPUT_JSON) puts(f->line);
         }
+        struct finding_row *row = finding_table_find(groups, shortest->signature);
+        finding_set(&row->message, shortest->text);
+        finding_set(&row->again, shortest->again);
+        finding_set(&row->report, shortest->report);
+        finding_set(&row->scenario, shortest->scenario);
     }
-    finding_table_sort(&groups->table);
-    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(&groups->table);
+    finding_table_sort(groups);
+    if (o->format == OUTPUT_TEXT && !merge_has_base(m)) summary_print_groups(groups);
 }
 
 /* A merge without findings creates no directory, but it replaces the record that a shard has left. */
 static void save_page(const struct common_options *o, struct merge *m,
-                      const struct summary *summary, const struct finding_groups *groups) {
+                      const struct summary *summary, const struct finding_table *groups) {
     static const struct store_name names[] = {{".html", STORE_OVERVIEW}, {0}};
     struct store_error error;
     char path[PATH_MAX];
@@ -166,7 +166,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (has_totals)
         known_policy_apply_rates(o, &m.campaign, &m.result, &m.verdict, advise,
                                  &(struct advice){o, &m});
-    struct finding_groups groups = {0};
+    struct finding_table groups = {0};
     if (is_merged) show_findings(o, &m, &groups);
     struct summary summary = {.campaign = &m.campaign,
                               .result = &m.result,
@@ -187,7 +187,7 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     enum exit_code code = m.verdict.code;
     known_free(&known);
     differential_free(&counts);
-    finding_groups_free(&groups);
+    finding_table_free(&groups);
     merge_free(&m);
     return code;
 }

@@ -2,7 +2,7 @@
 #ifndef MERGE_SESSION_H
 #define MERGE_SESSION_H
 
-#include "app/triage/common_options.h"
+#include "search/triage/common_options.h"
 
 /* `read_options` is as in struct merge_input. */
 enum exit_code merge_session_run(const struct common_options *o, char **files, size_t file_count,

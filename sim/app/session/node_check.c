@@ -2,6 +2,7 @@
 #include "node_check.h"
 
 #include "app/output/summary_output.h"
+#include "search/triage/known_policy.h"
 
 struct subject node_check_subject(const struct common_options *o, const struct node_impl *impl) {
     return (struct subject){.impl = impl,
@@ -13,7 +14,7 @@ struct subject node_check_subject(const struct common_options *o, const struct n
 const struct known_entry *node_check_accept_known(const struct common_options *o,
                                                   const struct job_result *r) {
     if (!r->has_finding) return NULL;
-    struct known_entry *entry = known_find(o->campaign.known, &r->finding);
+    struct known_entry *entry = known_find(o->campaign.known, &r->outcome);
     if (entry != NULL) entry->count++;
     return entry;
 }
@@ -35,4 +36,15 @@ void node_check_show_progress(struct progress_line *p, const struct last_line *l
     const uint64_t count = line->passed + line->failed + line->known + line->skipped;
     if (progress_line_is_due(p))
         progress_line_show(p, "tests done: %llu", (unsigned long long)count);
+}
+
+enum exit_code known_policy_verify(const struct common_options *o, const struct known_list *list,
+                                   const struct node_impl *impl) {
+    struct verdict v = {0};
+    enum exit_code code = known_policy_replay(o, list, impl, &v);
+    verdict_conclude(&v, o->warnings_are_errors);
+    summary_print(NULL, &v, &(struct summary_options){.format = o->format, .is_quiet = true});
+    code = exit_code_worse(code, v.code);
+    verdict_free(&v);
+    return code;
 }

@@ -3,11 +3,11 @@
 #define NODE_CHECK_H
 
 #include "app/output/last_line.h"
-#include "app/output/progress_line.h"
-#include "app/triage/common_options.h"
+#include "base/os/terminal/progress_line.h"
 #include "run/scenario/requirement.h"
 #include "search/campaign/job.h"
 #include "search/campaign/known.h"
+#include "search/triage/common_options.h"
 
 enum { NODE_CHECK_TEXT_MAX = 4000 + NODE_NAME_SIZE };
 
@@ -19,5 +19,8 @@ const struct known_entry *node_check_accept_known(const struct common_options *o
 enum exit_code node_check_report_untested(const struct common_options *o, struct last_line *line,
                                           const char *text);
 void node_check_show_progress(struct progress_line *p, const struct last_line *line);
+/* Calls known_policy_replay() for a command without a verdict: it prints the notices, and returns their code. */
+enum exit_code known_policy_verify(const struct common_options *o, const struct known_list *list,
+                                   const struct node_impl *impl);
 
 #endif

@@ -9,14 +9,14 @@
 
 #include "app/output/junit.h"
 #include "app/output/last_line.h"
-#include "app/triage/run_file.h"
-#include "app/triage/tracing.h"
 #include "base/os/clock.h"
 #include "base/os/os_error.h"
 #include "node/host/real_inputs.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/saved_run_source.h"
 #include "search/campaign/job.h"
+#include "search/triage/run_file.h"
+#include "search/triage/tracing.h"
 
 /* The replay of a saved run. */
 struct replay {
@@ -33,7 +33,7 @@ struct replay {
  * of the run it may end anywhere. */
 static bool is_same(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
-    const struct finding *f = &r->end.finding;
+    const struct outcome *f = &r->end.outcome;
     if (r->options->has_checks) return true;
     if (a->is_bytes)
         return r->end.has_failed || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
@@ -79,13 +79,13 @@ static bool print_changed_inputs(const struct replay *r) {
 
 static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
     const struct saved_run *a = r->saved_run;
-    const struct run_result *now = &r->end.finding.result;
+    const struct run_result *now = &r->end.outcome.result;
     bool is_same_build = strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
     fprintf(stderr, "raftsim: %s: ", r->path);
     if (!a->is_bytes)
         fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
                 a->at_step, a->digest);
-    if (r->end.has_failed && r->end.finding.kind == FINDING_NONDETERMINISTIC)
+    if (r->end.has_failed && r->end.outcome.kind == OUTCOME_NONDETERMINISTIC)
         fprintf(stderr, "in the replay, %s at step %" PRIu64, now->reason, now->steps);
     else
         fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
@@ -97,22 +97,24 @@ static enum exit_code report_mismatch(const struct replay *r, const char *outcom
     return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
 }
 
-static void show(const struct replay *r) {
+static void describe(const struct replay *r, struct finding *f) {
+    finding_begin(f, r->options, r->run->impl, r->saved_run->origin);
+    f->outcome = r->end.outcome;
+    f->node_options = r->run->config.options;
+    finding_set(&f->saved_run, r->path);
+    /* A replay that has left its recorded choices ends anywhere. */
+    if (f->outcome.kind == OUTCOME_NONDETERMINISTIC) return;
+    f->description = r->end.description;
+    finding_set_trace(f, tracing_of_finding(&r->tracing, r->options));
+}
+
+static void show(const struct replay *r, const struct finding *f) {
     const struct common_options *o = r->options;
-    const struct run_result *result = &r->end.finding.result;
-    struct finding_context about = {.node = r->run->impl->name,
-                                    .is_verbose = o->is_verbose,
-                                    .build = node_build_id(r->run->impl),
-                                    .origin = r->saved_run->origin,
-                                    .node_options = &r->run->config.options,
-                                    .program = o->program,
-                                    .saved_run = r->path,
-                                    .description = &r->end.description,
-                                    .trace = tracing_of_finding(&r->tracing, o)};
+    const struct run_result *result = &r->end.outcome.result;
     if (r->end.has_failed) {
-        finding_print(o->format, &r->end.finding, &about);
+        finding_print(f);
         if (o->format == OUTPUT_TEXT && !o->is_quiet &&
-            strcmp(finding_describe(&r->end.finding).outcome, r->saved_run->outcome) == 0)
+            strcmp(outcome_describe(&r->end.outcome).outcome, r->saved_run->outcome) == 0)
             puts("reproduced the finding of the saved run");
     } else if (o->format == OUTPUT_TEXT) {
         printf("no violation: %" PRIu64 " steps, digest %016" PRIx64 "\n", result->steps,
@@ -125,31 +127,34 @@ static void show(const struct replay *r) {
     }
 }
 
-static bool save_junit(const struct replay *r, double seconds) {
+static bool save_junit(const struct replay *r, const struct finding *f, double seconds) {
     const struct common_options *o = r->options;
     struct junit junit;
     struct store_error error;
     if (o->junit == NULL) return true;
     junit_begin(&junit, "runs");
-    junit_add_replay(&junit, r->path, r->end.has_failed ? &r->end.finding : NULL, seconds);
+    junit_add_replay(&junit, r->path, r->end.has_failed ? f : NULL, seconds);
     return junit_end(&junit, o->junit, &error) || output_fail("--junit: %s", error.text);
 }
 
 static enum exit_code report_outcome(const struct replay *r, double seconds) {
-    struct finding_text text = finding_describe(r->end.has_failed ? &r->end.finding : NULL);
-    if (r->end.finding.kills > 0)
+    struct outcome_text text = outcome_describe(r->end.has_failed ? &r->end.outcome : NULL);
+    if (r->end.outcome.kills > 0)
         fprintf(stderr, "raftsim: the run was killed externally, and restarted\n");
     if (!is_same(r, text.outcome)) return report_mismatch(r, text.outcome);
-    show(r);
-    bool is_saved = save_junit(r, seconds);
+    struct finding f;
+    describe(r, &f);
+    show(r, &f);
+    bool is_saved = save_junit(r, &f, seconds);
+    finding_free(&f);
     if (r->options->format == OUTPUT_TEXT && !r->options->is_quiet)
         last_line_print(&(struct last_line){.passed = !r->end.has_failed,
                                             .failed = r->end.has_failed,
                                             .errors = !is_saved,
-                                            .steps = r->end.finding.result.steps,
+                                            .steps = r->end.outcome.result.steps,
                                             .seconds = seconds});
     if (!is_saved) return EXIT_INTERNAL;
-    return r->end.has_failed ? exit_code_of(r->end.finding.kind) : EXIT_PASSED;
+    return r->end.has_failed ? exit_code_of(r->end.outcome.kind) : EXIT_PASSED;
 }
 
 static enum exit_code replay(const struct common_options *o, const char *path,
@@ -166,7 +171,7 @@ static enum exit_code replay(const struct common_options *o, const char *path,
     job.is_unforked = o->no_fork;
     job.trace = &r.tracing.trace;
     bool is_done = job_run(&job, &r.end);
-    if (job.scenario != NULL) r.end.finding.nodes = r.saved_run->config.nodes;
+    if (job.scenario != NULL) r.end.outcome.nodes = r.saved_run->config.nodes;
     tracing_end(&r.tracing, o);
     if (!is_done) os_error_print("replay the run");
     return is_done ? report_outcome(&r, clock_seconds() - start) : EXIT_INTERNAL;

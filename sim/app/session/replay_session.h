@@ -2,7 +2,7 @@
 #ifndef REPLAY_SESSION_H
 #define REPLAY_SESSION_H
 
-#include "app/triage/common_options.h"
+#include "search/triage/common_options.h"
 
 enum exit_code replay_session_run(const struct common_options *o, const char *path);
 

@@ -9,8 +9,6 @@
 #include "app/output/github.h"
 #include "app/output/junit.h"
 #include "app/output/summary_output.h"
-#include "app/triage/node_choice.h"
-#include "app/triage/repetition.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
@@ -19,6 +17,8 @@
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
 #include "search/campaign/claims/notes.h"
+#include "search/triage/node_choice.h"
+#include "search/triage/repetition.h"
 
 /* All files of the command line that could be read. */
 struct session {

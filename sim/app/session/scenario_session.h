@@ -2,8 +2,8 @@
 #ifndef SCENARIO_SESSION_H
 #define SCENARIO_SESSION_H
 
-#include "app/triage/common_options.h"
 #include "search/campaign/job.h"
+#include "search/triage/common_options.h"
 
 struct scenario_options {
     char **paths; /* Files and directories. */

@@ -102,17 +102,17 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     struct cluster_config config;
     uint64_t seed = slice->is_before_first ? slice->early_seed : slice->seed;
     campaign_draw(c, seed, NULL, &config, &choices);
-    struct finding crash = {.seed = seed, .nodes = config.nodes}, *finding = slice_current(slice);
+    struct outcome crash = {.seed = seed, .nodes = config.nodes}, *outcome = slice_current(slice);
     supervisor_report(worker, &slice->place, &crash);
     if (slice->is_repeating) {
-        finding_diverge(finding, finding_classify(finding), &crash, true);
-        finding->divergence.is_in_one_process = true;
+        outcome_diverge(outcome, outcome_classify(outcome), &crash, true);
+        outcome->divergence.is_in_one_process = true;
     } else {
-        *finding = crash;
+        *outcome = crash;
     }
     slice->place = (struct cluster_place){0};
     slice_add_run(c, slice, true, NULL, NULL);
-    return slice_advance(c, slice, finding);
+    return slice_advance(c, slice, outcome);
 }
 
 /* A run that stalls takes far longer than others, so the time limit would cut off mostly such runs,
@@ -127,7 +127,7 @@ static void cut_slice(void *context, void *state) {
     struct campaign_state *s = context;
     struct slice *slice = state;
     s->cut_time = clock_seconds();
-    if (slice->is_repeating && finding_classify(slice_current(slice)))
+    if (slice->is_repeating && outcome_classify(slice_current(slice)))
         slice_add_run(s->campaign, slice, true, NULL, NULL);
 }
 
@@ -172,33 +172,33 @@ static void report_ends(const struct campaign_state *s, const struct slice *slic
             w->ended(w->context, slice->first + run * s->campaign->shards, slice->ends_us[run]);
 }
 
-static void count_undecided(struct campaign_result *r, const struct finding *finding) {
+static void count_undecided(struct campaign_result *r, const struct outcome *outcome) {
     if (r->undecided++ > 0) return;
-    r->undecided_seed = finding->seed;
-    memcpy(r->undecided_reason, finding->result.reason, sizeof r->undecided_reason);
+    r->undecided_seed = outcome->seed;
+    memcpy(r->undecided_reason, outcome->result.reason, sizeof r->undecided_reason);
 }
 
 /* Returns false if the finding ends the campaign. */
 static bool merge_finding(struct campaign_state *s, const struct slice *slice, uint32_t index) {
-    static struct finding_origin origin;
-    const struct finding *finding = &slice->findings[index];
-    struct known_entry *known = known_find(s->campaign->known, finding);
-    if (known != NULL || campaign_tolerates(s->campaign, &finding->result)) {
+    static struct outcome_origin origin;
+    const struct outcome *outcome = &slice->findings[index];
+    struct known_entry *known = known_find(s->campaign->known, outcome);
+    if (known != NULL || campaign_tolerates(s->campaign, &outcome->result)) {
         if (known != NULL)
             known_count(
-                known, finding->seed,
-                campaign_rates_kind(s->campaign, campaign_kind(s->campaign, finding->seed)));
-        else count_undecided(s->result, finding);
+                known, outcome->seed,
+                campaign_rates_kind(s->campaign, campaign_kind(s->campaign, outcome->seed)));
+        else count_undecided(s->result, outcome);
         s->result->known += known != NULL;
         s->result->tally.failures--;
-        s->result->tally.steps_to_failure -= finding->result.steps;
+        s->result->tally.steps_to_failure -= outcome->result.steps;
         return true;
     }
     s->result->findings++;
     slice_explain(s->campaign, slice, index, &origin);
-    s->watcher->finding(s->watcher->context, s->campaign, finding, &origin);
+    s->watcher->failed(s->watcher->context, s->campaign, outcome, &origin);
     return s->campaign->keep_going &&
-           !(finding->kind == FINDING_HUNG && s->campaign->stops_at_hang);
+           !(outcome->kind == OUTCOME_HUNG && s->campaign->stops_at_hang);
 }
 
 static void merge_seeds(struct campaign_state *s, const struct slice *slice) {
@@ -280,7 +280,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                      .runs_ahead = campaign->keep_going,
                                      .deadline = campaign->seconds > 0 ? deadline : 0,
                                      .state_size = sizeof(struct slice) +
-                                                   (s.slice_seeds + 1) * sizeof(struct finding),
+                                                   (s.slice_seeds + 1) * sizeof(struct outcome),
                                      .context = &s,
                                      .next = next_slice,
                                      .run = run_slice,

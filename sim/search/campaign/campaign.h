@@ -14,7 +14,7 @@
 #include "base/os/os_error.h"
 #include "campaign_parameters.h"
 #include "claims/scope.h"
-#include "finding.h"
+#include "outcome.h"
 #include "run/seed/trace.h"
 #include "tally.h"
 #include "time_use.h"
@@ -58,8 +58,8 @@ struct campaign_result {
  * for each worker that was killed from outside; and several times a
  * second with the progress. All but the first may be NULL. */
 struct campaign_watcher {
-    void (*finding)(void *context, const struct campaign *, const struct finding *,
-                    const struct finding_origin *);
+    void (*failed)(void *context, const struct campaign *, const struct outcome *,
+                   const struct outcome_origin *);
     void (*ignored)(void *context, uint64_t seed, const struct ignored *);
     void (*ended)(void *context, uint64_t seed, uint64_t clock_us);
     void (*killed)(void *context, uint64_t seed, int signal_number);

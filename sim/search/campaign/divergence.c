@@ -184,7 +184,7 @@ void divergence_diagnose(const struct diagnosis_input *input, struct diagnosis *
     if (divergence->second.signature[0] != 0) v.failure = &divergence->second;
     if (divergence->first.signature[0] != 0) v.failure = &divergence->first;
     /* The step of a stall only says when the run was stopped, so it need not match. */
-    v.needs_step = divergence->failure_kind != FINDING_STALLED;
+    v.needs_step = divergence->failure_kind != OUTCOME_STALLED;
     *out = (struct diagnosis){0};
     run_fresh(&v);
     if (out->do_fresh_runs_differ) {

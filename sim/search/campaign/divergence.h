@@ -8,7 +8,7 @@
 #ifndef DIVERGENCE_H
 #define DIVERGENCE_H
 
-#include "finding.h"
+#include "outcome.h"
 #include "seed_list.h"
 
 struct trial_request {

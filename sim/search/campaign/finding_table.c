@@ -4,23 +4,30 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "exit_code.h"
+#include "base/os/exit_code.h"
 
-bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed) {
-    for (size_t i = 0; i < t->count; i++) {
-        if (strcmp(t->rows[i].signature, signature) != 0) continue;
-        t->rows[i].findings++;
-        return false;
+struct finding_row *finding_table_find(const struct finding_table *t, const char *signature) {
+    for (size_t i = 0; i < t->count; i++)
+        if (strcmp(t->rows[i].signature, signature) == 0) return &t->rows[i];
+    return NULL;
+}
+
+struct finding_row *finding_table_add(struct finding_table *t, const char *signature,
+                                      uint64_t seed) {
+    struct finding_row *row = finding_table_find(t, signature);
+    if (row != NULL) {
+        row->findings++;
+        return NULL;
     }
     t->rows = exit_if_null(realloc(t->rows, (t->count + 1) * sizeof t->rows[0]));
-    t->rows[t->count++] = (struct finding_row){exit_if_null(strdup(signature)), 1, seed};
-    return true;
+    t->rows[t->count] = (struct finding_row){
+        .signature = exit_if_null(strdup(signature)), .findings = 1, .first_seed = seed};
+    return &t->rows[t->count++];
 }
 
 uint64_t finding_table_count(const struct finding_table *t, const char *signature) {
-    for (size_t i = 0; i < t->count; i++)
-        if (strcmp(t->rows[i].signature, signature) == 0) return t->rows[i].findings;
-    return 0;
+    const struct finding_row *row = finding_table_find(t, signature);
+    return row != NULL ? row->findings : 0;
 }
 
 bool finding_table_has(const struct finding_table *t, const char *signature) {
@@ -48,6 +55,10 @@ void finding_table_sort(struct finding_table *t) {
 }
 
 void finding_table_free(struct finding_table *t) {
-    for (size_t i = 0; i < t->count; i++) free(t->rows[i].signature);
+    for (size_t i = 0; i < t->count; i++) {
+        const struct finding_row *r = &t->rows[i];
+        char *texts[] = {r->signature, r->message, r->cause, r->again, r->report, r->scenario};
+        for (size_t j = 0; j < sizeof texts / sizeof texts[0]; j++) free(texts[j]);
+    }
     free(t->rows);
 }

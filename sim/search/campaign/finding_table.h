@@ -10,16 +10,25 @@
 struct finding_table {
     size_t count;
     struct finding_row {
-        char *signature; /* Owned. */
+        char *signature; /* Owned, like the other texts. */
         uint64_t findings, first_seed;
+        /* For a summary, these describe the first finding. Each may be NULL. */
+        char *message, *cause;
+        char *again;    /* The command that reproduces it. */
+        char *report;   /* The path of its HTML report. */
+        char *scenario; /* The text of its shrunk scenario. */
     } *rows;
 };
 
-/* Returns true for the first finding with that signature (see finding_signature). */
-bool finding_table_add(struct finding_table *t, const char *signature, uint64_t seed);
+/* Returns the new row for the first finding with that signature (see outcome_signature), and else NULL. */
+struct finding_row *finding_table_add(struct finding_table *t, const char *signature,
+                                      uint64_t seed);
+/* Returns NULL if no finding has the signature. */
+struct finding_row *finding_table_find(const struct finding_table *t, const char *signature);
 bool finding_table_has(const struct finding_table *t, const char *signature);
 /* Returns the number of findings with that signature. */
 uint64_t finding_table_count(const struct finding_table *t, const char *signature);
+/* Copies only the signatures and the numbers. */
 struct finding_table finding_table_copy(const struct finding_table *t);
 /* Puts the largest group first. */
 void finding_table_sort(struct finding_table *t);

@@ -5,15 +5,15 @@
 #ifndef HARMLESS_H
 #define HARMLESS_H
 
-#include "finding.h"
 #include "known.h"
+#include "outcome.h"
 
 struct harmless_loop {
     const struct known_list *known; /* May be NULL. */
     bool ignores_all;        /* Every violation of ignored_may_be_automatic() counts as harmless. */
     struct ignored *ignored; /* Gets the signatures. */
     /* Runs once with that list, and returns the finding. NULL ends the loop. */
-    const struct finding *(*run)(void *context);
+    const struct outcome *(*run)(void *context);
     /* May be NULL. It is called after the list has got a signature, and returns false to end the loop.
      * With `ignores_all`, the entry is NULL. */
     bool (*on_ignored)(void *context, const struct known_entry *entry);
@@ -21,6 +21,6 @@ struct harmless_loop {
 };
 
 /* Returns the result of the last run. */
-const struct finding *harmless_loop_run(const struct harmless_loop *loop);
+const struct outcome *harmless_loop_run(const struct harmless_loop *loop);
 
 #endif

@@ -44,8 +44,8 @@ static void run_choices(const struct job *job, struct simulator *s, struct obser
     s->description = &out->description;
     if (job->campaign != NULL) slice_run_after(job->campaign, s, &(uint64_t){0});
     s->cluster->observer = observer;
-    run_execute(s, &job->config, &choices, &out->finding.result);
-    out->has_failed = out->has_finding = finding_classify(&out->finding);
+    run_execute(s, &job->config, &choices, &out->outcome.result);
+    out->has_failed = out->has_finding = outcome_classify(&out->outcome);
 }
 
 /* ---- a scenario ---- */
@@ -168,12 +168,12 @@ static void play_earlier_seeds(const struct job *job, struct simulator *s, struc
 
 static void describe_play(const struct simulator *s, struct job_result *out) {
     const struct violation *v = &out->play.violation;
-    struct run_result *r = &out->finding.result;
+    struct run_result *r = &out->outcome.result;
     out->has_failed = out->play.outcome != PLAY_PASSED;
     out->has_finding = v->is_found;
-    out->finding.kind = job_has_stalled(out) ? FINDING_STALLED
-                        : v->is_found        ? FINDING_VIOLATED
-                                             : FINDING_UNDECIDED;
+    out->outcome.kind = job_has_stalled(out) ? OUTCOME_STALLED
+                        : v->is_found        ? OUTCOME_VIOLATED
+                                             : OUTCOME_UNDECIDED;
     *r = (struct run_result){.violation = *v,
                              .steps = out->play.steps,
                              .digest = out->play.digest,
@@ -224,7 +224,7 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
     if (job->log_history != NULL) observer = log_history_begin(job->log_history, observer);
     if (is_scenario) play_seeds(job, &s, observer, out);
     else run_choices(job, &s, observer, out);
-    struct run_result *result = &out->finding.result;
+    struct run_result *result = &out->outcome.result;
     if (job->trace != NULL) trace_explain(&trace, s.cluster, &result->violation, &out->description);
     if (is_scenario) out->play.violation = result->violation; /* The trace has added evidence. */
     if (job->conclude != NULL) job->conclude(job->observer, s.cluster, result);
@@ -236,9 +236,9 @@ void job_run_in_child(const struct job *job, struct job_result *out) {
 void job_record_crash(const struct subprocess *child, struct job_result *r) {
     r->has_failed = r->has_died = r->has_finding = true;
     /* A death after the end of a run replaces its finding. */
-    r->finding = (struct finding){.nodes = r->finding.nodes};
-    r->finding.seed = r->seed;
-    supervisor_report(child, &r->place, &r->finding);
+    r->outcome = (struct outcome){.nodes = r->outcome.nodes};
+    r->outcome.seed = r->seed;
+    supervisor_report(child, &r->place, &r->outcome);
     snprintf(r->description.backtrace, sizeof r->description.backtrace, "%.*s",
              CRASH_FRAMES_SIZE - 1, child->progress->crash.frames);
     r->runs++;
@@ -259,7 +259,7 @@ static void run_shared_job(void *context) {
 static void clear_results(const struct job *job, struct job_result *r) {
     memset(r, 0, sizeof *r);
     r->seed = job->first;
-    r->finding.nodes = job->config.nodes;
+    r->outcome.nodes = job->config.nodes;
     if (job->choices.record != NULL) job->choices.record->count = 0;
     if (job->trace != NULL && job->trace->ring != NULL) job->trace->ring->count = 0;
 }
@@ -280,7 +280,7 @@ static bool supervise_job(const struct job *job, struct job_result *shared) {
     }
     if (child.state == SUBPROCESS_DIED || child.state == SUBPROCESS_HUNG)
         job_record_crash(&child, shared);
-    shared->finding.kills = kills;
+    shared->outcome.kills = kills;
     return child.state != SUBPROCESS_FAILED && !interrupt_signal;
 }
 
@@ -292,8 +292,8 @@ bool job_run_shared(const struct job *job, struct job_result *shared) {
     logged.log_history = shared_memory_new(sizeof *logged.log_history);
     const bool is_done = logged.log_history != NULL && supervise_job(&logged, shared);
     if (is_done && shared->has_finding)
-        log_history_describe(logged.log_history, &shared->finding.result.violation,
-                             shared->finding.place.node, &shared->description);
+        log_history_describe(logged.log_history, &shared->outcome.result.violation,
+                             shared->outcome.place.node, &shared->description);
     shared_memory_free(logged.log_history, sizeof *logged.log_history);
     return is_done;
 }

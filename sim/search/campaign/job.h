@@ -77,7 +77,7 @@ struct job_result {
     /* This differs from `has_failed` only for a scenario. There it means a death or a violation, even
      * an expected one. */
     bool has_finding;
-    struct finding finding;         /* The end of the last run, even if that has passed. */
+    struct outcome outcome;         /* The end of the last run, even if that has passed. */
     struct description description; /* The nodes after a failure, or an expected violation. */
 
     /* These describe a scenario. */

@@ -241,18 +241,18 @@ struct known_entry *known_find_signature(const struct known_list *list, const ch
     return NULL;
 }
 
-struct known_entry *known_find(const struct known_list *list, const struct finding *finding) {
-    char signature[FINDING_SIGNATURE_MAX];
-    if (finding->kind == FINDING_ABORTED && finding_signal_is_external(finding->signal))
+struct known_entry *known_find(const struct known_list *list, const struct outcome *outcome) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    if (outcome->kind == OUTCOME_ABORTED && outcome_signal_is_external(outcome->signal))
         return NULL;
-    finding_signature(finding, signature);
-    return known_find_signature(list, signature, &finding->result.circumstances);
+    outcome_signature(outcome, signature);
+    return known_find_signature(list, signature, &outcome->result.circumstances);
 }
 
 struct known_entry *known_find_harmless(const struct known_list *list,
-                                        const struct finding *finding) {
+                                        const struct outcome *outcome) {
     struct known_entry *entry =
-        finding->kind == FINDING_VIOLATED ? known_find(list, finding) : NULL;
+        outcome->kind == OUTCOME_VIOLATED ? known_find(list, outcome) : NULL;
     return entry != NULL && entry->is_harmless ? entry : NULL;
 }
 

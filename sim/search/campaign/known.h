@@ -11,8 +11,8 @@
 #ifndef KNOWN_H
 #define KNOWN_H
 
-#include "exit_code.h"
 #include "known_condition.h"
+#include "outcome.h"
 #include "search/campaign/migration/known_migration.h"
 
 enum { KNOWN_ENTRIES_MAX = 1000, KNOWN_LINE_MAX = 4096, KNOWN_SEEDS_MAX = 8 };
@@ -75,10 +75,10 @@ bool known_accepts(const struct known_entry *entry, const char *signature,
 /* Return the first entry of the file that accepts the finding, or NULL. The list may be NULL. */
 struct known_entry *known_find_signature(const struct known_list *list, const char *signature,
                                          const struct circumstances *run);
-struct known_entry *known_find(const struct known_list *list, const struct finding *finding);
+struct known_entry *known_find(const struct known_list *list, const struct outcome *outcome);
 /* Returns the entry that accepts the finding if it lets the run continue, or else NULL. */
 struct known_entry *known_find_harmless(const struct known_list *list,
-                                        const struct finding *finding);
+                                        const struct outcome *outcome);
 /* True if the pattern of an entry matches, whatever its conditions. */
 bool known_has_signature(const struct known_list *list, const char *signature);
 /* Adds a line for each entry whose pattern matches, with the condition that the run does not meet. */

@@ -107,7 +107,7 @@ bool known_rate_is_surprising(const struct known_entry *entry) {
 
 static enum exit_code exit_code_of_pattern(const char *pattern) {
     const char *const unreached[] = {check_table[CHECK_PROGRESS].name,
-                                     finding_kind_name(FINDING_UNDECIDED)};
+                                     outcome_kind_name(OUTCOME_UNDECIDED)};
     for (size_t i = 0; i < sizeof unreached / sizeof unreached[0]; i++)
         if (strncmp(pattern, unreached[i], strlen(unreached[i])) == 0) return EXIT_UNREACHED;
     return EXIT_VIOLATED;

@@ -61,7 +61,7 @@ static bool is_one_campaign(struct merge *m) {
         if (build != NULL && expected != NULL && strcmp(build, expected) == 0) continue;
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "seed %" PRIu64 " failed in a different build than the one that wrote %s",
-                    m->findings[i].finding.seed, m->shards[0].file);
+                    m->findings[i].outcome.seed, m->shards[0].file);
         return false;
     }
     return true;
@@ -79,7 +79,7 @@ static int compare_findings(const void *a, const void *b) {
     const struct merged_finding *x = a, *y = b;
     int order = strcmp(x->signature, y->signature);
     if (order != 0) return order;
-    if (x->finding.seed != y->finding.seed) return x->finding.seed < y->finding.seed ? -1 : 1;
+    if (x->outcome.seed != y->outcome.seed) return x->outcome.seed < y->outcome.seed ? -1 : 1;
     return (x->scenario_lines > y->scenario_lines) - (x->scenario_lines < y->scenario_lines);
 }
 
@@ -88,7 +88,7 @@ static void shorten_stems(struct merge *m) {
     const char *first[CHECK_COUNT] = {0};
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i];
-        const struct violation *v = &f->finding.result.violation;
+        const struct violation *v = &f->outcome.result.violation;
         if (!v->is_found) continue;
         if (first[v->check] == NULL) first[v->check] = f->signature;
         if (strcmp(first[v->check], f->signature) == 0)
@@ -103,7 +103,7 @@ static void sort_findings(struct merge *m) {
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i],
                               *last = kept > 0 ? &m->findings[kept - 1] : NULL;
-        bool is_duplicate = last != NULL && last->finding.seed == f->finding.seed &&
+        bool is_duplicate = last != NULL && last->outcome.seed == f->outcome.seed &&
                             strcmp(last->signature, f->signature) == 0;
         if (is_duplicate) merged_finding_free(f);
         else m->findings[kept++] = *f;
@@ -124,13 +124,13 @@ static void accept_known(struct merge *m) {
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i];
         struct known_entry *known =
-            known_find_signature(m->input->known, f->signature, &f->finding.result.circumstances);
+            known_find_signature(m->input->known, f->signature, &f->outcome.result.circumstances);
         if (known == NULL) {
-            verdict_add_finding(&m->verdict, &f->finding);
+            verdict_add_outcome(&m->verdict, &f->outcome);
             m->findings[kept++] = *f;
             continue;
         }
-        known_count(known, f->finding.seed, is_rated(m, f));
+        known_count(known, f->outcome.seed, is_rated(m, f));
         m->result.known++;
         m->result.tally.failures -= m->result.tally.failures > 0; /* Its shard may be missing. */
         merged_finding_free(f);
@@ -206,7 +206,7 @@ static void check_records(struct merge *m, const struct merged_shard *summary) {
     const struct campaign *c = &m->campaign;
     uint64_t records = 0;
     for (size_t i = 0; i < m->finding_count && records < summary->failures; i++) {
-        uint64_t seed = m->findings[i].finding.seed;
+        uint64_t seed = m->findings[i].outcome.seed;
         records += seed >= c->first && seed <= c->last &&
                    (seed - c->first) % c->shards == summary->shard - 1;
     }

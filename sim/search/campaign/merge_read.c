@@ -37,16 +37,16 @@ static char *find_file(char *path, const char *result) {
     return strdup(beside);
 }
 
-static bool read_kind(struct json_object *record, struct finding *out) {
+static bool read_kind(struct json_object *record, struct outcome *out) {
     const char *kind = json_member_text(record, "kind"), *check = json_member_text(record, "check");
     bool is_known = false;
-    for (int i = 0; i <= FINDING_HUNG && kind != NULL && check != NULL && !is_known; i++) {
-        out->kind = (enum finding_kind)i;
-        is_known = strcmp(kind, finding_kind_name(out->kind)) == 0;
+    for (int i = 0; i <= OUTCOME_HUNG && kind != NULL && check != NULL && !is_known; i++) {
+        out->kind = (enum outcome_kind)i;
+        is_known = strcmp(kind, outcome_kind_name(out->kind)) == 0;
     }
     struct violation *v = &out->result.violation;
     if (is_known) v->is_found = check_find(check, &v->check);
-    is_known = is_known && strcmp(check, finding_name(out)) == 0;
+    is_known = is_known && strcmp(check, outcome_name(out)) == 0;
     return is_known && json_number(json_member(record, "seed"), &out->seed);
 }
 
@@ -66,7 +66,7 @@ static void append_variant(struct merged_finding *f, const char *variant) {
 
 /* A signature is not safe in a file name, so the stem has its hash. */
 static void read_signature(struct merged_finding *f, struct json_object *record) {
-    const char *name = finding_name(&f->finding);
+    const char *name = outcome_name(&f->outcome);
     struct text stem = text_begin(f->stem, sizeof f->stem);
     f->signature = exit_if_null(json_member_copy(record, "signature"));
     append_variant(f, json_member_text(record, "variant"));
@@ -79,11 +79,11 @@ static void read_signature(struct merged_finding *f, struct json_object *record)
 static bool add_finding(struct merge *m, const char *file, struct json_object *record,
                         const char *text, size_t length) {
     struct merged_finding f = {0};
-    if (!read_kind(record, &f.finding)) return false;
+    if (!read_kind(record, &f.outcome)) return false;
     while (isspace((unsigned char)text[length - 1])) length--;
     f.line = exit_if_null(strndup(text, length));
     read_signature(&f, record);
-    f.finding.result.circumstances = circumstances_read(json_member(record, "circumstances"));
+    f.outcome.result.circumstances = circumstances_read(json_member(record, "circumstances"));
     f.known_line = json_member_copy(record, "known_line");
     f.build = json_member_copy(record, "build");
     f.profile = json_member_copy(record, "profile");

@@ -22,7 +22,7 @@ struct merge_input {
 
 /* A finding as its shard reported it. The strings are owned; those after `line` may be NULL. */
 struct merged_finding {
-    struct finding finding; /* Only its seed, kind, check and circumstances are set. */
+    struct outcome outcome; /* Only its seed, kind, check and circumstances are set. */
     char *signature;
     char stem[64]; /* Identifies the signature in file names and HTML ids. */
     char *line;    /* The whole JSON record. */

@@ -6,7 +6,7 @@
 
 #include "base/common/ignored.h"
 #include "base/common/text.h"
-#include "finding.h"
+#include "outcome.h"
 
 /* Only the last `*` is ever retried, so the time is at most the product of the lengths. */
 static bool glob(const char *pattern, size_t length, const char *text) {
@@ -81,12 +81,12 @@ const char *pattern_problem(const char *pattern) {
     size_t length = strcspn(pattern, "/");
     const char *rest = pattern[length] == '/' ? pattern + length + 1 : NULL;
     snprintf(name, sizeof name, "%.*s", (int)length, pattern);
-    if (strcmp(name, finding_kind_name(FINDING_NONDETERMINISTIC)) == 0)
+    if (strcmp(name, outcome_kind_name(OUTCOME_NONDETERMINISTIC)) == 0)
         return "nondeterminism cannot be accepted";
-    if (strcmp(name, finding_kind_name(FINDING_HUNG)) == 0 ||
-        strcmp(name, finding_kind_name(FINDING_UNDECIDED)) == 0)
+    if (strcmp(name, outcome_kind_name(OUTCOME_HUNG)) == 0 ||
+        strcmp(name, outcome_kind_name(OUTCOME_UNDECIDED)) == 0)
         return rest == NULL ? NULL : "this signature has only one part";
-    bool is_crash = strcmp(name, finding_kind_name(FINDING_ABORTED)) == 0;
+    bool is_crash = strcmp(name, outcome_kind_name(OUTCOME_ABORTED)) == 0;
     if (!is_crash && !check_find(name, &check))
         return "a pattern starts with the name of a check, aborted, hung or undecided";
     if (rest == NULL) return "the pattern is incomplete; NAME/* matches every finding of NAME";
@@ -118,13 +118,13 @@ bool pattern_is_about_safety(const char *pattern) {
     for (unsigned i = 0; i < MESSAGE_COUNT; i++)
         if (matches_message(pattern, i) && message_table[i].class != CLASS_AVAILABILITY)
             return true;
-    return glob(pattern, strcspn(pattern, "/"), finding_kind_name(FINDING_ABORTED));
+    return glob(pattern, strcspn(pattern, "/"), outcome_kind_name(OUTCOME_ABORTED));
 }
 
 /* The kind of a panic may have further parts, such as the function in which a server has exited. */
 static bool matches_fewer_parts(const char *pattern, const char *signature) {
     static const char panic[] = "panic/panicked/";
-    char shorter[FINDING_SIGNATURE_MAX];
+    char shorter[OUTCOME_SIGNATURE_MAX];
     if (strncmp(signature, panic, strlen(panic)) != 0) return false;
     for (const char *end = signature + strlen(panic); (end = strchr(end, '/')) != NULL; end++) {
         snprintf(shorter, sizeof shorter, "%.*s", (int)(end - signature), signature);
@@ -134,7 +134,7 @@ static bool matches_fewer_parts(const char *pattern, const char *signature) {
 }
 
 bool pattern_matches(const char *pattern, const char *signature) {
-    char base[FINDING_SIGNATURE_MAX];
+    char base[OUTCOME_SIGNATURE_MAX];
     if (pattern[signature_base_length(pattern)] != 0)
         return glob(pattern, strlen(pattern), signature);
     snprintf(base, sizeof base, "%.*s", (int)signature_base_length(signature), signature);

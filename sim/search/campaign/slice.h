@@ -3,7 +3,7 @@
 #define SLICE_H
 
 #include "campaign_parameters.h"
-#include "finding.h"
+#include "outcome.h"
 #include "tally.h"
 #include "time_use.h"
 
@@ -48,7 +48,7 @@ struct slice {
     bool has_other_bytes; /* Two runs of a seed have differed only in the bytes of packets. */
     uint32_t texts_size;
     char texts[SLICE_TEXTS_SIZE]; /* The strings of the descriptions, one after the other. */
-    struct finding findings[];    /* One per seed, and one for a death after the last run. */
+    struct outcome findings[];    /* One per seed, and one for a death after the last run. */
 };
 
 /* Runs the remaining seeds. REQUIRES: the process is a worker, which always passes the same
@@ -60,7 +60,7 @@ void slice_run_after(const struct campaign *campaign, struct simulator *s, uint6
 
 const struct slice_results *slice_results(const struct slice *slice);
 /* Returns the place for the result of the current seed, which is a finding if it fails. */
-struct finding *slice_current(struct slice *slice);
+struct outcome *slice_current(struct slice *slice);
 /* Adds that result to the finished runs. `sequences` has observed the run in the cluster `c`; each may be
  * NULL. */
 void slice_add_run(const struct campaign *campaign, struct slice *slice, bool has_failed,
@@ -68,11 +68,11 @@ void slice_add_run(const struct campaign *campaign, struct slice *slice, bool ha
 
 /* Fills in what the worker knew of findings[index]. The description may be empty. */
 void slice_explain(const struct campaign *campaign, const struct slice *slice, uint32_t index,
-                   struct finding_origin *out);
+                   struct outcome_origin *out);
 
 /* Advances to the next seed, or returns false if none needs to run. `finding` is that of the
  * current seed, or NULL. */
 bool slice_advance(const struct campaign *campaign, struct slice *slice,
-                   const struct finding *finding);
+                   const struct outcome *outcome);
 
 #endif

@@ -31,13 +31,13 @@ void supervisor_simulator_new(struct simulator *s, const struct node_impl *impl,
 }
 
 bool supervisor_was_killed_externally(const struct subprocess *p) {
-    return p->state == SUBPROCESS_DIED && finding_signal_is_external(p->signal);
+    return p->state == SUBPROCESS_DIED && outcome_signal_is_external(p->signal);
 }
 
 void supervisor_report(const struct subprocess *p, const struct cluster_place *place,
-                       struct finding *out) {
+                       struct outcome *out) {
     const struct crash *crash = &p->progress->crash;
-    out->kind = p->state == SUBPROCESS_HUNG ? FINDING_HUNG : FINDING_ABORTED;
+    out->kind = p->state == SUBPROCESS_HUNG ? OUTCOME_HUNG : OUTCOME_ABORTED;
     out->place = *place;
     out->result.steps = place->step;
     out->result.circumstances = circumstances_of_death(&place->circumstances, place->node);

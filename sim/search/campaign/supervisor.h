@@ -4,7 +4,7 @@
 #define SUPERVISOR_H
 
 #include "base/os/subprocess.h"
-#include "finding.h"
+#include "outcome.h"
 
 /* Like subprocess_start(), for a child that calls nodes or state machines: it is confined
  * (confine.h), and libraries that do not survive a fork are reloaded first. */
@@ -21,6 +21,6 @@ bool supervisor_was_killed_externally(const struct subprocess *p);
 
 /* Fills the fields of a finding that describe the crash or hang of the child. */
 void supervisor_report(const struct subprocess *p, const struct cluster_place *place,
-                       struct finding *out);
+                       struct outcome *out);
 
 #endif

@@ -79,8 +79,8 @@ void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
         v->code = v->notices[i].code;
 }
 
-void verdict_add_finding(struct verdict *v, const struct finding *finding) {
-    v->code = exit_code_worse(v->code, exit_code_of(finding->kind));
+void verdict_add_outcome(struct verdict *v, const struct outcome *outcome) {
+    v->code = exit_code_worse(v->code, exit_code_of(outcome->kind));
 }
 
 void verdict_check_known(struct verdict *v, const struct campaign_result *result) {

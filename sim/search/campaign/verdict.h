@@ -5,8 +5,8 @@
 #ifndef VERDICT_H
 #define VERDICT_H
 
+#include "base/os/exit_code.h"
 #include "campaign.h"
-#include "exit_code.h"
 #include "search/campaign/claims/claims.h"
 
 struct notice {
@@ -38,7 +38,7 @@ __attribute__((format(printf, 2, 3))) void verdict_note(struct verdict *v, const
 bool verdict_has_notice(const struct verdict *v, const char *text);
 /* Adds the warnings of warning.h, and decides the exit code. It may be called again after further notices. */
 void verdict_conclude(struct verdict *v, bool warnings_are_errors);
-void verdict_add_finding(struct verdict *v, const struct finding *finding);
+void verdict_add_outcome(struct verdict *v, const struct outcome *outcome);
 /* Adds a warning if known findings ended each of several runs, because the campaign then shows little. */
 void verdict_check_known(struct verdict *v, const struct campaign_result *result);
 /* Adds an error if more than that share of the runs has ended at a limit of raftsim. `again` is the

@@ -5,11 +5,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/exit_code.h"
 #include "base/os/interrupt.h"
 #include "near_settings.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/setup.h"
-#include "search/campaign/exit_code.h"
 #include "search/campaign/worker_pool.h"
 
 /* ---- variations ---- */
@@ -93,7 +93,7 @@ static void vary(const struct base_replay *r, struct variation v, struct scenari
 
 struct search {
     const struct base_replay *replay;
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     size_t places[PLACES_MAX], place_count;
     size_t settings, settings_tried; /* Indexes of near_settings.h. */
     size_t started; /* The other trials so far. The first is the unedited scenario. */
@@ -107,7 +107,7 @@ struct trial {
     uint64_t steps;
     bool is_complete; /* Every action was possible, and nothing ended the run. */
     bool has_stalled;
-    char signature[FINDING_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
+    char signature[OUTCOME_SIGNATURE_MAX]; /* That of the finding that ended it, or empty. */
 };
 
 static bool is_stall(const struct violation *v) {
@@ -121,7 +121,7 @@ static void run_trial(void *context, void *state) {
     static struct scenario varied;
     static struct play_result played;
     const struct base_replay *r = ((const struct search *)context)->replay;
-    const struct violation *expected = &r->finding->result.violation;
+    const struct violation *expected = &r->outcome->result.violation;
     struct trial *t = state;
     if (s.cluster == NULL) {
         supervisor_simulator_new(&s, r->base->impl, r->base->enabled, &t->place);
@@ -178,10 +178,10 @@ static bool next_trial(void *context, void *state) {
 
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
     struct trial *t = state;
-    struct finding crash = {0};
+    struct outcome crash = {0};
     (void)context;
     supervisor_report(worker, &t->place, &crash);
-    finding_signature(&crash, t->signature);
+    outcome_signature(&crash, t->signature);
     return false;
 }
 
@@ -190,7 +190,7 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
 static bool has_same_bug(const struct search *s, const struct trial *t) {
     if (strncmp(t->signature, s->signature, sizeof t->signature) == 0) return true;
     return t->variation.edit == EDIT_NONE && t->has_stalled &&
-           is_stall(&s->replay->finding->result.violation);
+           is_stall(&s->replay->outcome->result.violation);
 }
 
 static bool merge_trial(void *context, const void *state) {
@@ -212,7 +212,7 @@ static enum base_outcome outcome_of(enum base_answer answer, bool is_short) {
 
 bool base_replay_run(const struct base_replay *replay, struct base_replay_result *out) {
     struct search s = {.replay = replay, .answer = ANSWER_DEVIATES};
-    finding_signature(replay->finding, s.signature);
+    outcome_signature(replay->outcome, s.signature);
     const size_t actions = count_actions(replay->scenario);
     const bool is_short = actions <= SHORT_ACTIONS_MAX;
     if (is_short) s.settings = NEAR_SETTINGS_COUNT;

@@ -12,7 +12,7 @@
 struct base_replay {
     const struct campaign *base;
     struct scenario *scenario;     /* Only the workers change their copies. */
-    const struct finding *finding; /* That of the node. */
+    const struct outcome *outcome; /* That of the node. */
 };
 
 struct base_replay_result {

@@ -36,9 +36,9 @@ struct trial {
     bool is_found, has_hung;
 };
 
-static bool is_wanted(const struct search *s, const struct finding *finding) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(finding, signature);
+static bool is_wanted(const struct search *s, const struct outcome *outcome) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(outcome, signature);
     return strcmp(signature, s->signature) == 0;
 }
 
@@ -59,9 +59,9 @@ static bool draw(const struct search *s, size_t index, struct cluster_config *co
     return true;
 }
 
-static const struct finding *run_once(void *context) {
+static const struct outcome *run_once(void *context) {
     static struct simulator s;
-    static struct finding finding;
+    static struct outcome outcome;
     struct trial *t = context;
     const struct campaign *base = t->search->base;
     struct cluster_config config;
@@ -73,13 +73,13 @@ static const struct finding *run_once(void *context) {
     if (s.cluster == NULL) supervisor_simulator_new(&s, base->impl, base->enabled, &t->place);
     subprocess_beat();
     t->steps += START_STEPS;
-    finding = (struct finding){0};
-    run_execute(&s, &config, &choices, &finding.result);
+    outcome = (struct outcome){0};
+    run_execute(&s, &config, &choices, &outcome.result);
     simulator_stop(&s); /* The parent kills this process after its last run. */
-    t->steps += finding.result.steps;
-    if (!finding_classify(&finding)) return NULL;
-    t->is_found = is_wanted(t->search, &finding);
-    return t->is_found ? NULL : &finding;
+    t->steps += outcome.result.steps;
+    if (!outcome_classify(&outcome)) return NULL;
+    t->is_found = is_wanted(t->search, &outcome);
+    return t->is_found ? NULL : &outcome;
 }
 
 /* As in the campaign, a run continues past the other findings that it can ignore. */
@@ -102,11 +102,11 @@ static bool next_trial(void *context, void *state) {
 
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
     struct trial *t = state;
-    struct finding crash = {0};
+    struct outcome crash = {0};
     supervisor_report(worker, &t->place, &crash);
     t->steps += t->place.step;
     t->is_found = is_wanted(context, &crash);
-    t->has_hung = crash.kind == FINDING_HUNG;
+    t->has_hung = crash.kind == OUTCOME_HUNG;
     return false;
 }
 

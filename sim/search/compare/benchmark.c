@@ -29,7 +29,7 @@ struct task {
     struct observer observer; /* It is the first member, so that count_action() finds the task. */
     size_t index;
     struct benchmark_run run;
-    char crash[FINDING_SIGNATURE_MAX]; /* Its signature, or empty. */
+    char crash[OUTCOME_SIGNATURE_MAX]; /* Its signature, or empty. */
     char needs[BENCHMARK_NEEDS_SIZE];  /* If it is not empty, the run does not count. */
     bool is_impossible;
 };
@@ -158,10 +158,10 @@ static bool next_task(void *context, void *state) {
 /* A run that crashes has not recovered. Hangs take too long to be repeated with each seed. */
 static bool record_crash(void *context, void *state, const struct subprocess *worker) {
     struct task *t = state;
-    struct finding crash = {0};
+    struct outcome crash = {0};
     (void)context;
     supervisor_report(worker, &(struct cluster_place){0}, &crash);
-    finding_signature(&crash, t->crash);
+    outcome_signature(&crash, t->crash);
     if (worker->state == SUBPROCESS_HUNG) rule_out(t, "a node that does not hang");
     return false;
 }

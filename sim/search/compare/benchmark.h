@@ -4,7 +4,7 @@
 #define BENCHMARK_H
 
 #include "benchmark_scenario.h"
-#include "search/campaign/finding.h"
+#include "search/campaign/outcome.h"
 
 enum figure {
     FIGURE_TIME,    /* In microseconds. A run that never recovers counts at its limit. */
@@ -30,7 +30,7 @@ struct benchmark_run {
 /* A run in which a node has panicked, died or hung, even during the set-up. */
 struct benchmark_crash {
     uint64_t seed;
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
 };
 
 /* The runs of one benchmark. It is all zeros at first. */

@@ -3,7 +3,7 @@
 
 #include <string.h>
 
-#include "search/campaign/exit_code.h"
+#include "base/os/exit_code.h"
 
 /* ---- one figure ---- */
 

@@ -6,10 +6,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "search/campaign/exit_code.h"
+#include "base/os/exit_code.h"
 #include "search/campaign/known_rate.h"
 
-size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind) {
+size_t differential_row(struct differential *d, const char *signature, enum outcome_kind kind) {
     for (size_t i = 0; i < d->count; i++)
         if (strcmp(d->rows[i].signature, signature) == 0) return i;
     d->rows = exit_if_null(realloc(d->rows, (d->count + 1) * sizeof d->rows[0]));
@@ -85,7 +85,7 @@ static bool is_gone(const struct differential *d, const struct compared *row) {
 /* True for a crash, and for the violation of a rule that is not about progress or availability. */
 static bool is_about_safety(const struct compared *row) {
     const size_t length = strcspn(row->signature, VARIANT_SEPARATOR);
-    if (row->kind != FINDING_VIOLATED) return row->kind == FINDING_ABORTED;
+    if (row->kind != OUTCOME_VIOLATED) return row->kind == OUTCOME_ABORTED;
     for (enum message_id id = 0; id < MESSAGE_COUNT; id++) {
         if (message_table[id].class != CLASS_AVAILABILITY) continue;
         const struct message_signature name = message_signature(id);
@@ -103,7 +103,7 @@ struct decision_evidence differential_evidence(const struct differential *d,
                                   .is_in_base = is_in_base(row, seeds),
                                   .has_search = row->searches > 0 ||
                                                 (d->is_merged && differential_is_examined(row)),
-                                  .is_hang = row->kind == FINDING_HUNG,
+                                  .is_hang = row->kind == OUTCOME_HUNG,
                                   .is_about_safety = is_about_safety(row),
                                   .gained_seeds = seeds->only_node};
     memcpy(e.scenarios, row->outcomes, sizeof e.scenarios);
@@ -120,13 +120,13 @@ struct decision differential_decide(const struct differential *d, const struct c
 
 bool differential_has_old_hang(const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++)
-        if (row->kind == FINDING_HUNG && is_in_base(row, &row->all)) return true;
+        if (row->kind == OUTCOME_HUNG && is_in_base(row, &row->all)) return true;
     return false;
 }
 
 bool differential_has_new_hang(const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++)
-        if (row->kind == FINDING_HUNG && row->all.only_node > 0 && !is_in_base(row, &row->all))
+        if (row->kind == OUTCOME_HUNG && row->all.only_node > 0 && !is_in_base(row, &row->all))
             return true;
     return false;
 }

@@ -35,8 +35,8 @@ static inline uint64_t seed_counts_base(const struct seed_counts *c) {
 }
 
 struct compared {
-    char signature[FINDING_SIGNATURE_MAX];
-    enum finding_kind kind;
+    char signature[OUTCOME_SIGNATURE_MAX];
+    enum outcome_kind kind;
     /* A bug under one option must not excuse it under the defaults, so those seeds also have their own counts. */
     struct seed_counts all, defaults;
     /* The seeds of all.only_node in which it is the first signature that the base lacks. */
@@ -80,7 +80,7 @@ static inline const struct compared *differential_end(const struct differential 
 
 /* Returns the index of the row, which is added if there is none. Adding one invalidates all
  * pointers to rows. */
-size_t differential_row(struct differential *d, const char *signature, enum finding_kind kind);
+size_t differential_row(struct differential *d, const char *signature, enum outcome_kind kind);
 void differential_free(struct differential *d);
 
 const char *diff_status_name(enum diff_status status);

@@ -25,7 +25,7 @@ static void put_row(struct json_writer *w, const struct compared *row) {
     json_put_string(w, "status", diff_status_name(decision.status));
     json_put_bool(w, "more_frequent", decision.is_more_frequent);
     json_put_uint(w, "rule", decision.rule);
-    json_put_string(w, "kind", finding_kind_name(row->kind));
+    json_put_string(w, "kind", outcome_kind_name(row->kind));
     signature_put(w, row->signature);
     put_counts(w, &row->all);
     json_begin_object(w, "default_options");
@@ -86,13 +86,13 @@ static struct compared *find_row(struct differential *d, struct json_object *ele
     const char *name = json_member_text(element, "signature"),
                *kind = json_member_text(element, "kind"),
                *variant = json_member_text(element, "variant");
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     struct text t = text_begin(signature, sizeof signature);
     struct compared *row = NULL;
     if (name != NULL) text_add(&t, "%s", name);
     if (variant != NULL) text_add(&t, VARIANT_SEPARATOR "%s", variant);
-    for (enum finding_kind i = 0; i <= FINDING_HUNG && name != NULL && kind != NULL; i++) {
-        if (strcmp(kind, finding_kind_name(i)) != 0) continue;
+    for (enum outcome_kind i = 0; i <= OUTCOME_HUNG && name != NULL && kind != NULL; i++) {
+        if (strcmp(kind, outcome_kind_name(i)) != 0) continue;
         size_t index = differential_row(d, signature, i);
         row = &d->rows[index];
     }

@@ -44,8 +44,8 @@ bool differential_merge(struct differential *d, struct merge *m) {
             merged_finding_free(f);
             continue;
         }
-        verdict_add_finding(&m->verdict, &f->finding);
-        others += f->finding.kind == FINDING_NONDETERMINISTIC;
+        verdict_add_outcome(&m->verdict, &f->outcome);
+        others += f->outcome.kind == OUTCOME_NONDETERMINISTIC;
         m->findings[kept++] = *f;
     }
     m->result.findings = m->finding_count = kept;

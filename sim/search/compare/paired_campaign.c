@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/exit_code.h"
 #include "base/os/interrupt.h"
-#include "search/campaign/exit_code.h"
 
 /* The distance between the sampled seeds is a prime, so that the sample has all kinds of run. */
 enum { SAMPLE_DISTANCE = 17 };
@@ -146,14 +146,14 @@ static bool count(struct paired_campaign *s) {
     return differs;
 }
 
-static size_t row_of(struct paired_campaign *s, const struct finding *finding) {
-    char signature[FINDING_SIGNATURE_MAX];
-    finding_signature(finding, signature);
-    return differential_row(&s->differential, signature, finding->kind);
+static size_t row_of(struct paired_campaign *s, const struct outcome *outcome) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(outcome, signature);
+    return differential_row(&s->differential, signature, outcome->kind);
 }
 
 void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
-                             const struct finding *actual) {
+                             const struct outcome *actual) {
     struct occurrences *list = &s->of_node;
     if (actual != NULL) o->row = row_of(s, actual);
     else memmove(o, o + 1, (size_t)(list->items + --list->count - o) * sizeof *o);
@@ -177,17 +177,17 @@ static struct occurrence *note(struct pass *p, uint64_t seed, size_t row) {
     return o;
 }
 
-static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
-                       const struct finding_origin *origin) {
+static void on_finding(void *context, const struct campaign *c, const struct outcome *outcome,
+                       const struct outcome_origin *origin) {
     struct pass *p = context;
     struct paired_campaign *s = p->paired;
-    p->has_stopped = c->stops_at_hang && finding->kind == FINDING_HUNG;
-    if (finding->kind == FINDING_NONDETERMINISTIC) {
-        s->watcher->finding(s->watcher->context, s->campaign, finding, origin);
+    p->has_stopped = c->stops_at_hang && outcome->kind == OUTCOME_HUNG;
+    if (outcome->kind == OUTCOME_NONDETERMINISTIC) {
+        s->watcher->failed(s->watcher->context, s->campaign, outcome, origin);
         return;
     }
-    struct occurrence *o = note(p, finding->seed, row_of(s, finding));
-    o->ignored = finding->ignored;
+    struct occurrence *o = note(p, outcome->seed, row_of(s, outcome));
+    o->ignored = outcome->ignored;
     o->ends_run = true;
 }
 
@@ -196,11 +196,11 @@ static void on_ignored(void *context, uint64_t seed, const struct ignored *ignor
     struct pass *p = context;
     struct ignored earlier = p->paired->campaign->ignored;
     while (earlier.count < ignored->count) {
-        char signature[FINDING_SIGNATURE_MAX];
+        char signature[OUTCOME_SIGNATURE_MAX];
         struct text t = text_begin(signature, sizeof signature);
         struct ignored_signature item = ignored->items[earlier.count];
         ignored_add_signature(&t, item);
-        size_t row = differential_row(&p->paired->differential, signature, FINDING_VIOLATED);
+        size_t row = differential_row(&p->paired->differential, signature, OUTCOME_VIOLATED);
         note(p, seed, row)->ignored = earlier;
         earlier.items[earlier.count++] = item;
     }
@@ -239,7 +239,7 @@ static bool run_pass(struct pass *p, struct campaign c) {
     if (campaign_tolerates(s->campaign, &(struct run_result){.is_at_limit = true}))
         c.undecided_percent = 100;
     campaign_run(&c,
-                 &(struct campaign_watcher){.finding = on_finding,
+                 &(struct campaign_watcher){.failed = on_finding,
                                             .ignored = on_ignored,
                                             .ended = on_end,
                                             .killed = on_killed,

@@ -53,7 +53,7 @@ struct paired_campaign {
 bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds);
 /* Corrects an occurrence of the node after its seed has run again. NULL: the run has passed. */
 void paired_campaign_correct(struct paired_campaign *s, struct occurrence *o,
-                             const struct finding *actual);
+                             const struct outcome *actual);
 /* Returns the options of the node in that seed that differ from their defaults. */
 struct option_values paired_campaign_options(const struct paired_campaign *s, uint64_t seed);
 void paired_campaign_free(struct paired_campaign *s);

@@ -15,22 +15,22 @@ static void add_finding(struct flag_trial *t, const char *signature, uint64_t se
         finding_table_add(&t->findings, signature, seed);
 }
 
-static void on_finding(void *context, const struct campaign *c, const struct finding *finding,
-                       const struct finding_origin *origin) {
+static void on_finding(void *context, const struct campaign *c, const struct outcome *outcome,
+                       const struct outcome_origin *origin) {
     struct flag_trial *t = context;
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     (void)c, (void)origin;
-    t->flawed_runs += finding->ignored.count == 0;  /* Otherwise on_ignored() counts it. */
-    if (finding->kind == FINDING_UNDECIDED) return; /* It says nothing about a flag. */
-    finding_signature(finding, signature);
-    add_finding(t, signature, finding->seed);
+    t->flawed_runs += outcome->ignored.count == 0;  /* Otherwise on_ignored() counts it. */
+    if (outcome->kind == OUTCOME_UNDECIDED) return; /* It says nothing about a flag. */
+    outcome_signature(outcome, signature);
+    add_finding(t, signature, outcome->seed);
 }
 
 static void on_ignored(void *context, uint64_t seed, const struct ignored *ignored) {
     struct flag_trial *t = context;
     t->flawed_runs++;
     for (uint32_t i = 0; i < ignored->count; i++) {
-        char signature[FINDING_SIGNATURE_MAX];
+        char signature[OUTCOME_SIGNATURE_MAX];
         struct text text = text_begin(signature, sizeof signature);
         ignored_add_signature(&text, ignored->items[i]);
         add_finding(t, signature, seed);
@@ -65,7 +65,7 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
     c.lists_signatures = c.keep_going = true;
     c.undecided_percent = 100; /* A run that ends at a limit of raftsim has not failed. */
     const struct campaign_watcher watcher = {
-        .finding = on_finding, .ignored = on_ignored, .progress = on_progress, .context = t};
+        .failed = on_finding, .ignored = on_ignored, .progress = on_progress, .context = t};
     campaign_run(&c, &watcher, &result);
     tally_merge(&t->tally, &result.tally);
     if (result.is_failed) os_error = result.error;
@@ -73,7 +73,7 @@ bool flag_trial_run_seeds(struct flag_trial *t) {
 }
 
 static bool is_known(const struct flag_trial *t, const struct violation *v) {
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     struct text text = text_begin(signature, sizeof signature);
     if (!v->is_found) return false;
     violation_add_signature(&text, v);

@@ -25,7 +25,7 @@ static bool is_critical(const struct scenario *s, size_t statement) {
 }
 
 static bool is_own(const char *path, const struct violation *v) {
-    char signature[FINDING_SIGNATURE_MAX];
+    char signature[OUTCOME_SIGNATURE_MAX];
     struct text t = text_begin(signature, sizeof signature);
     violation_add_signature(&t, v);
     return known_bug_has_signature(path, signature);

@@ -161,14 +161,14 @@ static void run_round(struct test_context *s, uint32_t seed) {
     replicas_reset(s->replicas, seed);
     for (uint32_t node = 1; node <= NODES; node++) replicas_start(s->replicas, node, 0, false);
     s->test->play(s);
-    const struct violation *finding = replicas_violation(s->replicas);
-    if (finding == NULL) return;
+    const struct violation *outcome = replicas_violation(s->replicas);
+    if (outcome == NULL) return;
     char signature[sizeof s->result.cause];
     struct text t = text_begin(signature, sizeof signature);
-    violation_add_signature(&t, finding);
+    violation_add_signature(&t, outcome);
     /* Without a cluster, the only evidence is the advice of reopen.c. */
-    if (finding->evidence_count == 0) fail(s, signature, "%s", finding->text);
-    else fail(s, signature, "%s; %s", finding->text, finding->evidence[0].text);
+    if (outcome->evidence_count == 0) fail(s, signature, "%s", outcome->text);
+    else fail(s, signature, "%s; %s", outcome->text, outcome->evidence[0].text);
 }
 
 /* The leak is the smallest growth over many identical rounds; job.c explains why. */

@@ -8,11 +8,11 @@
 #include <string.h>
 
 #include "base/common/store.h"
+#include "base/os/exit_code.h"
 #include "base/os/os_error.h"
 #include "node/catalog/needs.h"
 #include "other_setups.h"
 #include "run/scenario/scenario_parse.h"
-#include "search/campaign/exit_code.h"
 
 static const char title_prefix[] = "A node that ";
 
@@ -97,15 +97,15 @@ static bool compare_runs(struct node_test *test) {
 }
 
 /* The signature is empty if the test has no violation, crash or hang. */
-static void write_signature(const struct node_test *test, char signature[FINDING_SIGNATURE_MAX]) {
+static void write_signature(const struct node_test *test, char signature[OUTCOME_SIGNATURE_MAX]) {
     signature[0] = 0;
-    if (test->result.has_finding) finding_signature(&test->result.finding, signature);
+    if (test->result.has_finding) outcome_signature(&test->result.outcome, signature);
 }
 
 /* A bug that cuts the runs short is no nondeterminism. The test is skipped then, unless that would hide
  * the bug because no earlier test has failed with it. In that case it fails under another description. */
 static void skip_if_cut_short(struct node_test *test, const struct node_test *first) {
-    char own[FINDING_SIGNATURE_MAX], other[FINDING_SIGNATURE_MAX];
+    char own[OUTCOME_SIGNATURE_MAX], other[OUTCOME_SIGNATURE_MAX];
     if (!test->job.is_repeated || test->difference != NULL) return;
     write_signature(test, own);
     for (const struct node_test *earlier = first; earlier < test && own[0] != 0; earlier++) {

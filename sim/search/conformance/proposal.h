@@ -23,7 +23,7 @@ struct flag_result {
     enum flag_answer answer;
     /* The failure that the flag adds or hides: a signature that `runs` of `seeds` runs have, or the
      * description of a conformance test if `seeds` is 0. */
-    char failure[FINDING_SIGNATURE_MAX];
+    char failure[OUTCOME_SIGNATURE_MAX];
     uint64_t runs, seeds;
 };
 

@@ -14,16 +14,16 @@
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"
 
-struct finding counterexample_finding(const struct explorer *x, const struct cluster_place *place,
+struct outcome counterexample_finding(const struct explorer *x, const struct cluster_place *place,
                                       const struct crash *crash) {
     const struct simulator *s = x->cache.codec.simulator;
-    struct finding f = {.kind = FINDING_VIOLATED, .nodes = cluster_count(s->cluster)};
+    struct outcome f = {.kind = OUTCOME_VIOLATED, .nodes = cluster_count(s->cluster)};
     if (x->signal == 0) {
         f.result.violation = *checks_violation(s->checks);
         return f;
     }
-    f.kind = x->signal == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED;
-    if (f.kind == FINDING_ABORTED) f.signal = x->signal;
+    f.kind = x->signal == SIGVTALRM ? OUTCOME_HUNG : OUTCOME_ABORTED;
+    if (f.kind == OUTCOME_ABORTED) f.signal = x->signal;
     f.place = *place;
     memcpy(f.assertion, crash->assertion, sizeof f.assertion);
     memcpy(f.site, crash->site, sizeof f.site);

@@ -5,12 +5,12 @@
 #include "base/common/store.h"
 #include "explore.h"
 #include "run/scenario/scenario.h"
-#include "search/campaign/finding.h"
+#include "search/campaign/outcome.h"
 
 /* Returns the failure with which explore_run() has ended. `place` and `crash` are the records that
  * the cluster and crash_keep() filled during the search. Call this first, because the other
  * functions overwrite the simulator. */
-struct finding counterexample_finding(const struct explorer *x, const struct cluster_place *place,
+struct outcome counterexample_finding(const struct explorer *x, const struct cluster_place *place,
                                       const struct crash *crash);
 
 /* Appends the path to the scenario from which the search started. That scenario has no expectation

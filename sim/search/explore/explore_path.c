@@ -8,9 +8,9 @@
  * step. */
 static bool leads_to(struct explorer *x, const struct state *from, uint32_t to, node_id id,
                      uint32_t inbox, const struct explore_step *step) {
-    static uint32_t words[OUTCOME_SIZE_MAX];
+    static uint32_t words[STEP_RESULT_SIZE_MAX];
     uint32_t candidate[1 + STATE_SIZE_MAX];
-    struct outcome *o = (struct outcome *)(void *)words;
+    struct step_result *o = (struct step_result *)(void *)words;
     struct state *state = candidate_state(candidate);
     state_codec_perform(&x->cache.codec, from, id, step, o);
     if (o->scope == OUTCOME_NONE) return false;

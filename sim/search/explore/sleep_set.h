@@ -40,7 +40,7 @@ static inline uint32_t sleep_next(const struct sleep_bits *b, uint32_t id, uint3
 }
 
 /* The sleep set after a transition. `self_loops` includes the sleep set before it. */
-static inline uint32_t sleep_after(const struct sleep_bits *b, const struct outcome *o,
+static inline uint32_t sleep_after(const struct sleep_bits *b, const struct step_result *o,
                                    uint32_t self_loops, uint32_t local) {
     uint32_t sleep_set = (self_loops | (local & (b->first[o->node] - 1))) & ~b->all[o->node];
     if (o->bound == BOUND_PROPOSALS || o->bound == BOUND_READS) sleep_set &= ~b->own_events;

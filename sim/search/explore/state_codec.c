@@ -261,7 +261,7 @@ uint32_t state_codec_enabled(struct state_codec *s, const struct state *from, no
 /* Encodes the changes of a transition. The checks' history of other nodes may have changed, too,
  * because it refers to the tree of entries, or because a check has updated it. */
 static void encode_outcome(struct state_codec *s, const struct state *from, node_id id,
-                           struct outcome *out) {
+                           struct step_result *out) {
     uint32_t first = 1, last = s->nodes;
     bool has_changed = false;
     out->world = encode_world(s, 0);
@@ -285,7 +285,7 @@ static void encode_outcome(struct state_codec *s, const struct state *from, node
 }
 
 bool state_codec_perform(struct state_codec *s, const struct state *from, node_id id,
-                         const struct explore_step *step, struct outcome *out) {
+                         const struct explore_step *step, struct step_result *out) {
     const struct simulator *sim = s->simulator;
     struct transition transition = step->transition;
     state_codec_decode(s, from);
@@ -293,7 +293,7 @@ bool state_codec_perform(struct state_codec *s, const struct state *from, node_i
         transition = (struct transition){.action = {.type = ACTION_DELIVER, .node = id},
                                          .bound = BOUND_COUNT};
     if (step->is_delivery) transition.action.slot = inject_packet(s, step->packet);
-    *out = (struct outcome){.node = id, .bound = (uint8_t)transition.bound};
+    *out = (struct step_result){.node = id, .bound = (uint8_t)transition.bound};
     s->performed++;
     checks_reach(sim->checks);
     s->node_calls++;

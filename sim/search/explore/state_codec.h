@@ -29,7 +29,7 @@ struct explore_step {
 };
 
 /* The effect of a transition. */
-struct outcome {
+struct step_result {
     uint8_t scope;         /* enum outcome_scope */
     uint8_t bound;         /* enum bound */
     node_id node;          /* The node that took the transition. */
@@ -48,15 +48,16 @@ enum outcome_scope {
     OUTCOME_BY_PARTS
 };
 enum {
-    OUTCOME_SIZE_MIN = sizeof(struct outcome) / sizeof(uint32_t),
-    OUTCOME_SIZE_MAX = OUTCOME_SIZE_MIN + NODE_MAX + NETWORK_PACKETS_MAX
+    STEP_RESULT_SIZE_MIN = sizeof(struct step_result) / sizeof(uint32_t),
+    STEP_RESULT_SIZE_MAX = STEP_RESULT_SIZE_MIN + NODE_MAX + NETWORK_PACKETS_MAX
 };
 
-static inline size_t outcome_size(const struct outcome *o, uint32_t nodes) {
-    return (size_t)OUTCOME_SIZE_MIN + o->sent_count + (o->scope == OUTCOME_ALL ? nodes : 0);
+static inline size_t step_result_size(const struct step_result *o, uint32_t nodes) {
+    return (size_t)STEP_RESULT_SIZE_MIN + o->sent_count + (o->scope == OUTCOME_ALL ? nodes : 0);
 }
-static inline const struct outcome *outcome_next(const struct outcome *o, uint32_t nodes) {
-    return (const void *)((const uint32_t *)o + outcome_size(o, nodes));
+static inline const struct step_result *step_result_next(const struct step_result *o,
+                                                         uint32_t nodes) {
+    return (const void *)((const uint32_t *)o + step_result_size(o, nodes));
 }
 
 struct state_codec {
@@ -111,10 +112,10 @@ void state_codec_decode(struct state_codec *s, const struct state *state);
 /* Lists the enabled transitions of a node, except deliveries, and returns their number. */
 uint32_t state_codec_enabled(struct state_codec *s, const struct state *from, node_id id,
                              struct transition transitions[TRANSITIONS_MAX]);
-/* Performs one step of that node. `out` has room for OUTCOME_SIZE_MAX words. Returns false if a
+/* Performs one step of that node. `out` has room for STEP_RESULT_SIZE_MAX words. Returns false if a
  * check has fired or the checks are undecided; the simulator shows which. */
 bool state_codec_perform(struct state_codec *s, const struct state *from, node_id id,
-                         const struct explore_step *step, struct outcome *out);
+                         const struct explore_step *step, struct step_result *out);
 
 /* Returns the world without the leaders of terms in which none of these nodes can still be
  * elected. */

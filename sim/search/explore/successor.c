@@ -30,7 +30,7 @@ static bool may_duplicate(const struct state_codec *codec, const struct state *s
 }
 
 /* A request that names other nodes breaks the symmetry of all of them. */
-static inline void apply_node(const struct state_codec *codec, const struct outcome *o,
+static inline void apply_node(const struct state_codec *codec, const struct step_result *o,
                               struct state *to) {
     to->nodes[o->node - 1].part = o->part;
     to->used += bound_units[o->bound];
@@ -41,14 +41,14 @@ static inline void apply_node(const struct state_codec *codec, const struct outc
 }
 
 /* The nodes determine which leaders the world must still record. */
-static void apply_world(const struct state_codec *codec, const struct outcome *o,
+static void apply_world(const struct state_codec *codec, const struct step_result *o,
                         struct state *to) {
     for (uint32_t i = 0; o->scope == OUTCOME_ALL && i < codec->nodes; i++)
         to->nodes[i].part = o->words[o->sent_count + i];
     to->world = state_codec_prune_world(codec, o->world, to->nodes) & WORLD_MAX;
 }
 
-static bool apply_packets(struct state_codec *codec, const struct outcome *o,
+static bool apply_packets(struct state_codec *codec, const struct step_result *o,
                           struct state_node *nodes) {
     const uint32_t *packets = o->words;
     for (uint32_t i = 0; i < o->sent_count; i++) {
@@ -60,7 +60,7 @@ static bool apply_packets(struct state_codec *codec, const struct outcome *o,
     return true;
 }
 
-bool successor_apply(struct state_codec *codec, const struct outcome *o, struct state *to) {
+bool successor_apply(struct state_codec *codec, const struct step_result *o, struct state *to) {
     apply_node(codec, o, to);
     if (o->may_change_world) apply_world(codec, o, to);
     return apply_packets(codec, o, to->nodes);
@@ -70,7 +70,7 @@ bool successor_apply(struct state_codec *codec, const struct outcome *o, struct 
 
 /* `inbox` is that of the node before it sends. */
 static bool compute_transition(struct transition_cache *p, const struct state *s,
-                               const struct outcome *o, uint32_t inbox) {
+                               const struct step_result *o, uint32_t inbox) {
     struct state_node nodes[NODE_MAX];
     if (outcome_is_dependent(o)) o = transition_cache_resolve(p, s, o);
     if (o == NULL || o->sent_count == 0) return o != NULL;
@@ -83,8 +83,8 @@ static bool compute_event(struct transition_cache *p, const struct state *s, nod
                           struct inbox_event event) {
     const struct outcomes *answer = transition_cache_get(p, s, id, event.packet);
     if (answer == NULL) return false;
-    const struct outcome *o = (const void *)answer->words;
-    for (uint32_t i = 0; i < answer->count; i++, o = outcome_next(o, p->codec.nodes)) {
+    const struct step_result *o = (const void *)answer->words;
+    for (uint32_t i = 0; i < answer->count; i++, o = step_result_next(o, p->codec.nodes)) {
         if (!compute_transition(p, s, o, event.rest)) return false;
         if (may_duplicate(&p->codec, s) && !compute_transition(p, s, o, s->nodes[id - 1].inbox))
             return false;
@@ -130,7 +130,7 @@ struct group_event {
 };
 
 struct group_transition {
-    const struct outcome *outcome;
+    const struct step_result *outcome;
     struct source *from;
     struct state *to;
     uint32_t sleep_set, inbox; /* INBOX_SAME: the delivered packet is duplicated. */
@@ -152,7 +152,7 @@ struct group {
 
 /* Replaces dependent outcomes by the actual ones. */
 static void resolve_dependent(struct group *g, size_t transition_count) {
-    static const struct outcome none = {.scope = OUTCOME_NONE};
+    static const struct step_result none = {.scope = OUTCOME_NONE};
     const struct transition_cache *p = g->cache;
     struct group_transition *dependent[FIND_MAX];
     uint32_t keys[FIND_MAX * DEPENDENT_KEY_MAX];
@@ -167,7 +167,7 @@ static void resolve_dependent(struct group *g, size_t transition_count) {
                                        &keys[i * size]);
     u32_map_find_all(&p->dependent, keys, size, count, answers);
     for (size_t i = 0; i < count; i++) {
-        const struct outcome *o = answers[i];
+        const struct step_result *o = answers[i];
         if (o != NULL && outcome_is_dependent(o))
             o = transition_cache_find_dependent(p, source_state(dependent[i]->from), o);
         if (o == NULL) dependent[i]->from->is_known = false;
@@ -248,8 +248,8 @@ static void write_successors(struct group *g, size_t count) {
 static size_t list_transitions(struct group *g, size_t count, size_t event,
                                const struct outcomes *answer) {
     struct source *from = g->events[event].from;
-    const struct outcome *o = (const void *)answer->words;
-    for (uint32_t left = answer->count;; o = outcome_next(o, g->codec->nodes)) {
+    const struct step_result *o = (const void *)answer->words;
+    for (uint32_t left = answer->count;; o = step_result_next(o, g->codec->nodes)) {
         uint32_t sleep_set = sleep_after(&g->bits, o, from->self_loops, from->local);
         g->transitions[count++] =
             (struct group_transition){o, from, NULL, sleep_set, g->events[event].inbox};

@@ -23,6 +23,6 @@ bool successors_compute(struct transition_cache *p, const struct state *s);
 
 /* Applies the outcome to the state, except for the delivered packet and the sleep set. Returns
  * false if memory runs out. */
-bool successor_apply(struct state_codec *codec, const struct outcome *o, struct state *to);
+bool successor_apply(struct state_codec *codec, const struct step_result *o, struct state *to);
 
 #endif

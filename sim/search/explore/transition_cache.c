@@ -7,11 +7,11 @@
 
 /* Delivers the packet or, if that is 0, performs the transition at that position of the node's
  * list. Returns NULL if a check has fired. */
-static const struct outcome *perform(struct transition_cache *p, const struct state *s, node_id id,
-                                     uint32_t packet, uint32_t position) {
+static const struct step_result *perform(struct transition_cache *p, const struct state *s,
+                                         node_id id, uint32_t packet, uint32_t position) {
     static struct transition transitions[TRANSITIONS_MAX];
-    static uint32_t words[OUTCOME_SIZE_MAX];
-    struct outcome *out = (struct outcome *)(void *)words;
+    static uint32_t words[STEP_RESULT_SIZE_MAX];
+    struct step_result *out = (struct step_result *)(void *)words;
     if (packet == 0) state_codec_enabled(&p->codec, s, id, transitions);
     if (packet != 0) p->step = (struct explore_step){true, .packet = packet};
     else p->step = (struct explore_step){.transition = transitions[position]};
@@ -22,23 +22,24 @@ static const struct outcome *perform(struct transition_cache *p, const struct st
 
 /* A dependent outcome stores its number in `world`. Its words are the packet and the position of
  * the transition. */
-enum { DEPENDENT_SIZE = OUTCOME_SIZE_MIN + 2 };
-static struct outcome *dependent_outcome(struct transition_cache *p, node_id id, uint32_t packet,
-                                         uint32_t position, uint32_t words[DEPENDENT_SIZE]) {
-    struct outcome *dependent = (struct outcome *)(void *)words;
+enum { DEPENDENT_SIZE = STEP_RESULT_SIZE_MIN + 2 };
+static struct step_result *dependent_outcome(struct transition_cache *p, node_id id,
+                                             uint32_t packet, uint32_t position,
+                                             uint32_t words[DEPENDENT_SIZE]) {
+    struct step_result *dependent = (struct step_result *)(void *)words;
     bool is_wide = p->codec.reach == REACH_PARTS;
-    *dependent = (struct outcome){.scope = is_wide ? OUTCOME_BY_PARTS : OUTCOME_BY_PROJECTIONS,
-                                  .node = id,
-                                  .sent_count = 2,
-                                  .world = ++p->dependent_count};
+    *dependent = (struct step_result){.scope = is_wide ? OUTCOME_BY_PARTS : OUTCOME_BY_PROJECTIONS,
+                                      .node = id,
+                                      .sent_count = 2,
+                                      .world = ++p->dependent_count};
     dependent->words[0] = packet;
     dependent->words[1] = position;
     return dependent;
 }
 
-const struct outcome *transition_cache_find_dependent(const struct transition_cache *p,
-                                                      const struct state *s,
-                                                      const struct outcome *dependent) {
+const struct step_result *transition_cache_find_dependent(const struct transition_cache *p,
+                                                          const struct state *s,
+                                                          const struct step_result *dependent) {
     uint32_t key[DEPENDENT_KEY_MAX];
     transition_cache_dependent_key(p, s, dependent, key);
     return (const void *)u32_map_find(&p->dependent, key, p->dependent.key_size);
@@ -46,7 +47,7 @@ const struct outcome *transition_cache_find_dependent(const struct transition_ca
 
 /* Some transitions read more than projections only in some states. */
 static void store_dependent(struct transition_cache *p, const struct state *s,
-                            const struct outcome *dependent, const struct outcome *o) {
+                            const struct step_result *dependent, const struct step_result *o) {
     uint32_t words[DEPENDENT_SIZE], key[DEPENDENT_KEY_MAX];
     transition_cache_dependent_key(p, s, dependent, key);
     if (dependent->scope == OUTCOME_BY_PROJECTIONS && p->codec.reach == REACH_PARTS) {
@@ -55,12 +56,13 @@ static void store_dependent(struct transition_cache *p, const struct state *s,
         store_dependent(p, s, dependent, o);
         o = dependent;
     }
-    u32_map_add(&p->dependent, key, o, outcome_size(o, p->codec.nodes));
+    u32_map_add(&p->dependent, key, o, step_result_size(o, p->codec.nodes));
 }
 
-const struct outcome *transition_cache_resolve(struct transition_cache *p, const struct state *s,
-                                               const struct outcome *dependent) {
-    const struct outcome *o = transition_cache_find_dependent(p, s, dependent);
+const struct step_result *transition_cache_resolve(struct transition_cache *p,
+                                                   const struct state *s,
+                                                   const struct step_result *dependent) {
+    const struct step_result *o = transition_cache_find_dependent(p, s, dependent);
     if (o != NULL) return outcome_is_dependent(o) ? transition_cache_resolve(p, s, o) : o;
     o = perform(p, s, dependent->node, dependent->words[0], dependent->words[1]);
     if (o != NULL) store_dependent(p, s, dependent, o);
@@ -82,17 +84,17 @@ static bool compute_outcomes(struct transition_cache *p, const struct state *s, 
     if (u32_list_next(value, sizeof answer / sizeof(uint32_t)) == NULL) return false;
     for (uint32_t i = 0; i < count; i++) {
         uint32_t words[DEPENDENT_SIZE];
-        const struct outcome *o = perform(p, s, id, packet, i);
+        const struct step_result *o = perform(p, s, id, packet, i);
         if (o == NULL) return false;
         if (p->codec.reach != REACH_NODE) {
-            const struct outcome *dependent = dependent_outcome(p, id, packet, i, words);
+            const struct step_result *dependent = dependent_outcome(p, id, packet, i, words);
             store_dependent(p, s, dependent, o);
             o = dependent;
         }
         if (o->scope == OUTCOME_NONE) continue;
         answer.count++;
         answer.is_local &= o->scope == OUTCOME_LOCAL;
-        u32_list_add(value, o, outcome_size(o, p->codec.nodes));
+        u32_list_add(value, o, step_result_size(o, p->codec.nodes));
     }
     memcpy(value->items, &answer, sizeof answer);
     u32_map_add(&p->known, q, value->items, value->count);

@@ -60,7 +60,7 @@ struct outcomes {
 const struct outcomes *transition_cache_get(struct transition_cache *p, const struct state *s,
                                             node_id id, uint32_t packet);
 
-static inline bool outcome_is_dependent(const struct outcome *o) {
+static inline bool outcome_is_dependent(const struct step_result *o) {
     return o->scope >= OUTCOME_BY_PROJECTIONS;
 }
 /* Writes the key of a dependent outcome in that state: its number, the projection or the part of
@@ -68,7 +68,8 @@ static inline bool outcome_is_dependent(const struct outcome *o) {
 enum { DEPENDENT_KEY_MAX = 2 + NODE_MAX };
 static inline void transition_cache_dependent_key(const struct transition_cache *p,
                                                   const struct state *s,
-                                                  const struct outcome *dependent, uint32_t *key) {
+                                                  const struct step_result *dependent,
+                                                  uint32_t *key) {
     bool by_parts = dependent->scope == OUTCOME_BY_PARTS;
     key[0] = dependent->world;
     key[p->dependent.key_size - 1] = 0;
@@ -78,12 +79,13 @@ static inline void transition_cache_dependent_key(const struct transition_cache 
 }
 /* Looks up a dependent outcome in that state, and returns NULL on a miss. The result is dependent,
  * too, if the transition reads more than projections there. Safe for concurrent readers. */
-const struct outcome *transition_cache_find_dependent(const struct transition_cache *p,
-                                                      const struct state *s,
-                                                      const struct outcome *dependent);
+const struct step_result *transition_cache_find_dependent(const struct transition_cache *p,
+                                                          const struct state *s,
+                                                          const struct step_result *dependent);
 /* Resolves a dependent outcome fully, and performs it on a cache miss. Returns NULL as
  * transition_cache_get() does. */
-const struct outcome *transition_cache_resolve(struct transition_cache *p, const struct state *s,
-                                               const struct outcome *dependent);
+const struct step_result *transition_cache_resolve(struct transition_cache *p,
+                                                   const struct state *s,
+                                                   const struct step_result *dependent);
 
 #endif

@@ -10,10 +10,10 @@
 #include "base/common/store.h"
 #include "base/os/clock.h"
 #include "base/os/executable.h"
+#include "base/os/exit_code.h"
 #include "input.h"
 #include "near_input.h"
 #include "node/catalog/build_id.h"
-#include "search/campaign/exit_code.h"
 #include "search/campaign/known.h"
 
 /* The file name of each target, and its subdirectory of the corpus. */

@@ -18,7 +18,7 @@
 #include "base/common/case_counts.h"
 #include "base/os/subprocess.h"
 #include "search/campaign/campaign_parameters.h"
-#include "search/campaign/finding.h"
+#include "search/campaign/outcome.h"
 
 /* The fuzz targets find different bugs. */
 enum fuzzer_target {
@@ -63,7 +63,7 @@ struct fuzzer {
     double totals_time;                    /* When it started, or last reported its totals. */
     uint64_t inputs;                       /* The size of its corpus. */
     enum check_id check;                   /* The check that fired; CHECK_COUNT: none. */
-    char signature[FINDING_SIGNATURE_MAX]; /* That of its violation; "": it is unknown. */
+    char signature[OUTCOME_SIGNATURE_MAX]; /* That of its violation; "": it is unknown. */
     char failure[8192];                    /* The lines of its message, evidence and backtrace. */
     char finding[PATH_MAX];                /* The path of the failing input; "": none. */
     bool has_continued;      /* It has survived that finding, which the next poll forgets. */

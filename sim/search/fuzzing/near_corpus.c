@@ -9,12 +9,12 @@
 
 #include "base/common/hash.h"
 #include "base/common/store.h"
+#include "base/os/exit_code.h"
 #include "base/os/os_error.h"
 #include "near_input.h"
 #include "near_start.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/scenario_file.h"
-#include "search/campaign/exit_code.h"
 
 /* The file may itself be an input, whose edits then stay at the end. */
 char *near_corpus_read(const char *path, FILE *errors) {

@@ -4,12 +4,12 @@
 #include <errno.h>
 #include <string.h>
 
+#include "base/os/exit_code.h"
 #include "base/os/interrupt.h"
 #include "base/os/shared_memory.h"
 #include "near_play.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_print.h"
-#include "search/campaign/exit_code.h"
 #include "search/campaign/supervisor.h"
 
 struct shared {

@@ -3,10 +3,10 @@
 
 #include <string.h>
 
+#include "base/os/exit_code.h"
 #include "run/scenario/condition.h"
 #include "run/scenario/scenario_play.h"
 #include "run/scenario/scenario_print.h"
-#include "search/campaign/exit_code.h"
 
 /* ---- statements ---- */
 

@@ -4,8 +4,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/exit_code.h"
 #include "node/catalog/node_name.h"
-#include "search/campaign/exit_code.h"
 
 /* ---- starts ---- */
 

@@ -5,13 +5,13 @@
 #include <string.h>
 
 #include "base/common/encoding/text_file.h"
+#include "base/os/exit_code.h"
 #include "key_value/scenario/kv_statement.h"
 #include "near_input.h"
 #include "node/catalog/declared_options.h"
 #include "node/catalog/needs.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_parse.h"
-#include "search/campaign/exit_code.h"
 
 /* ---- the head ---- */
 

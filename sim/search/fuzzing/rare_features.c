@@ -3,7 +3,7 @@
 
 #include <stdlib.h>
 
-#include "search/campaign/exit_code.h"
+#include "base/os/exit_code.h"
 
 /* The counts of the coverage points are read as bytes too. Their higher bytes show only that a run was
  * long, so they begin as common features. */

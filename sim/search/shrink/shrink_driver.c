@@ -140,9 +140,9 @@ void shrink_result_free(struct shrink_result *r) {
     *r = (struct shrink_result){0};
 }
 
-void shrink_input_expect(struct shrink_input *input, const struct finding *finding) {
+void shrink_input_expect(struct shrink_input *input, const struct outcome *outcome) {
     struct text t = text_begin(input->signature, sizeof input->signature);
-    const struct violation *violation = finding_violation(finding);
+    const struct violation *violation = outcome_violation(outcome);
     if (violation->is_found) violation_add_signature(&t, violation);
 }
 

@@ -36,7 +36,7 @@ bool shrink_driver_run(const struct shrink_input *input,
 void shrink_result_free(struct shrink_result *r);
 
 /* Notes the signature of the finding that the input reproduces, and whether it is a confirmed stall. */
-void shrink_input_expect(struct shrink_input *input, const struct finding *finding);
+void shrink_input_expect(struct shrink_input *input, const struct outcome *outcome);
 /* Returns the built-in Raft as a reference, or NULL if `impl` is that Raft. */
 const struct node_impl *shrink_reference_for(const struct node_impl *impl);
 /* Returns a quiet job for the input, which ignores the expectations of a scenario. */

@@ -2,11 +2,12 @@
  * options select. */
 #include "app/session/conformance_session.h"
 #include "app/session/known_bug_session.h"
+#include "app/session/node_check.h"
 #include "app/session/proposal_session.h"
-#include "app/triage/known_policy.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
 #include "node/catalog/node_facts.h"
+#include "search/triage/known_policy.h"
 
 static bool check_options(const struct options *o) {
     if (o->proposes && o->common.campaign.has_known_bugs)

@@ -2,10 +2,10 @@
 #include <stdlib.h>
 
 #include "app/output/detect_table.h"
-#include "app/output/progress_line.h"
-#include "app/output/shrink_output.h"
 #include "base/os/interrupt.h"
+#include "base/os/terminal/progress_line.h"
 #include "commands.h"
+#include "search/triage/shrink_progress.h"
 
 /* ---- the rows ---- */
 

@@ -3,28 +3,28 @@
 #include <limits.h>
 #include <string.h>
 
-#include "app/triage/regression_test.h"
 #include "base/os/interrupt.h"
 #include "base/os/path.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
+#include "search/triage/regression_test.h"
 
 /* The name of a finding begins with its node, which the kept file does not depend on. */
-static void add_name(const char *finding, struct text *out) {
+static void add_name(const char *outcome, struct text *out) {
     char name[NAME_MAX + sizeof ".scn"];
-    const char *slash = strrchr(finding, '/');
-    path_beside(slash != NULL ? slash + 1 : finding, ".scn", name, sizeof name);
+    const char *slash = strrchr(outcome, '/');
+    path_beside(slash != NULL ? slash + 1 : outcome, ".scn", name, sizeof name);
     const char *seed = strstr(name, "-seed-");
     text_add(out, "%s", seed != NULL ? seed + 1 : name + strspn(name, "."));
 }
 
-static bool choose_path(const char *output, const char *finding, char path[PATH_MAX]) {
+static bool choose_path(const char *output, const char *outcome, char path[PATH_MAX]) {
     struct text t = text_begin(path, PATH_MAX);
     bool has_slash = path_has_suffix(output, "/");
     text_add(&t, "%s%s", output[0] == '-' ? "./" : "", output);
     if (has_slash || path_is_directory(output)) {
         if (!has_slash) text_add(&t, "/");
-        add_name(finding, &t);
+        add_name(outcome, &t);
     }
     if (t.is_cut) return output_fail("--output: %s", strerror(ENAMETOOLONG));
     return path_has_suffix(path, ".scn") ||

@@ -2,10 +2,10 @@
  * the file. */
 #include "app/session/replay_session.h"
 #include "app/session/scenario_session.h"
-#include "app/triage/node_dump.h"
-#include "app/triage/run_file.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
+#include "search/triage/node_dump.h"
+#include "search/triage/run_file.h"
 
 static bool is_scenario(const char *path) {
     return path_is_directory(path) || path_is_scenario(path);

@@ -7,12 +7,12 @@
 #include "app/output/report/campaign_record.h"
 #include "app/output/report/report_formats.h"
 #include "app/output/report/report_gallery.h"
-#include "app/triage/run_file.h"
 #include "base/common/encoding/json_reader.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
+#include "search/triage/run_file.h"
 
 static struct report_run describe_run(const struct options *o, const char *path,
                                       const struct shrink_input *run) {
@@ -96,7 +96,7 @@ static enum exit_code report_directory(const struct options *o) {
 
 /* On another build the choices of a run may ask for what it never recorded. */
 static bool has_diverged(const struct report_run *run) {
-    const char *name = finding_kind_name(FINDING_NONDETERMINISTIC);
+    const char *name = outcome_kind_name(OUTCOME_NONDETERMINISTIC);
     struct report_run first = *run;
     struct report_about about = {0};
     if (run->run.scenario != NULL || !report_run_replay(&first, NULL, &about)) return false;

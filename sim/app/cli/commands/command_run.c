@@ -1,11 +1,11 @@
 /* command_run.c - raftsim run: rejects options that conflict, and starts the campaign. */
 #include "app/session/campaign_session.h"
-#include "app/triage/known_policy.h"
-#include "app/triage/repetition.h"
-#include "app/triage/repro_command.h"
-#include "app/triage/trial_process.h"
 #include "base/common/store.h"
 #include "commands.h"
+#include "search/triage/known_policy.h"
+#include "search/triage/repetition.h"
+#include "search/triage/repro_command.h"
+#include "search/triage/trial_process.h"
 
 static bool check_base(const struct options *o) {
     static const char one_run[] = "it needs no base; use the command that a finding prints",

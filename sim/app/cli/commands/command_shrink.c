@@ -1,10 +1,10 @@
 /* command_shrink.c - raftsim shrink: finds the shortest scenario that fails in the same way. */
-#include "app/output/shrink_output.h"
-#include "app/triage/known_policy.h"
-#include "app/triage/run_file.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
+#include "search/triage/known_policy.h"
+#include "search/triage/run_file.h"
+#include "search/triage/shrink_progress.h"
 
 /* Without a result, shrinking can only begin again from the input. */
 static void report_cut(const struct options *o, const struct shrink_input *input,

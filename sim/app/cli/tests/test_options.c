@@ -7,9 +7,9 @@
 
 #include "app/cli/command_line.h"
 #include "app/cli/option_table.h"
-#include "app/triage/repro_command.h"
 #include "base/os/cpu_count.h"
 #include "reports/play/play_page.h"
+#include "search/triage/repro_command.h"
 
 enum { LINE_SIZE = 1024, WORDS_MAX = 64 };
 

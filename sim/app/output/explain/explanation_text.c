@@ -5,10 +5,10 @@
 #include <string.h>
 
 #include "app/output/explanation.h"
-#include "app/output/output.h"
 #include "base/common/case_counts.h"
 #include "base/common/exemption.h"
 #include "base/common/spelling.h"
+#include "base/os/terminal/output.h"
 #include "check/rules/observables.h"
 
 /* ---- names ---- */

@@ -5,10 +5,10 @@
 #include <ctype.h>
 #include <string.h>
 
-#include "app/output/line_wrap.h"
-#include "app/output/output.h"
 #include "base/common/embedded_text.h"
 #include "base/common/spelling.h"
+#include "base/os/terminal/line_wrap.h"
+#include "base/os/terminal/output.h"
 #include "run/scenario/grammar_words.h"
 
 extern const struct embedded_text glossary_texts[];

@@ -23,7 +23,7 @@ static const char *path_of(const char *directory, char path[PATH_MAX]) {
 struct record {
     struct json_writer json;
     const char *directory;
-    const struct finding_groups *groups;
+    const struct finding_table *groups;
 };
 
 static void begin_row(struct record *r, const char *signature, const char *status, uint64_t seeds) {
@@ -34,7 +34,7 @@ static void begin_row(struct record *r, const char *signature, const char *statu
 }
 
 static void put_example(struct record *r, const char *signature) {
-    const struct finding_example *e = finding_groups_example(r->groups, signature);
+    const struct finding_row *e = finding_table_find(r->groups, signature);
     char report[PATH_MAX];
     if (e == NULL) return;
     json_put_string(&r->json, "message", e->message);
@@ -56,8 +56,8 @@ static bool is_compared(const struct differential *d, const char *signature) {
 
 /* With a base, the groups hold only the examined seeds, and the comparison has the counts. */
 static void put_failed(struct record *r, const struct differential *d) {
-    for (size_t i = 0; i < r->groups->table.count; i++) {
-        const struct finding_row *row = &r->groups->table.rows[i];
+    for (size_t i = 0; i < r->groups->count; i++) {
+        const struct finding_row *row = &r->groups->rows[i];
         if (is_compared(d, row->signature)) continue;
         begin_row(r, row->signature, "failed", row->findings);
         put_example(r, row->signature);
@@ -175,7 +175,7 @@ static void put_totals(struct json_writer *w, const struct summary *s, const str
 /* ---- the file ---- */
 
 bool campaign_record_save(const char *directory, const struct summary *summary,
-                          const struct finding_groups *groups, const struct verdict *verdict,
+                          const struct finding_table *groups, const struct verdict *verdict,
                           struct store_error *error) {
     struct store store;
     char path[PATH_MAX];

@@ -4,15 +4,15 @@
 #ifndef CAMPAIGN_RECORD_H
 #define CAMPAIGN_RECORD_H
 
-#include "app/output/summary.h"
 #include "base/common/store.h"
 #include "search/campaign/verdict.h"
+#include "search/judge/summary.h"
 
 struct json_object;
 
 /* `summary` is NULL for a merge in which no shard has finished. The directory must exist. */
 bool campaign_record_save(const char *directory, const struct summary *summary,
-                          const struct finding_groups *groups, const struct verdict *verdict,
+                          const struct finding_table *groups, const struct verdict *verdict,
                           struct store_error *error);
 
 bool campaign_record_exists(const char *directory);

@@ -5,10 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/output/output.h"
 #include "base/common/store.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
+#include "base/os/terminal/output.h"
 #include "reports/mermaid.h"
 #include "reports/perfetto.h"
 #include "reports/raft_trace.h"

@@ -6,11 +6,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/output/output.h"
 #include "base/common/store.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
+#include "base/os/terminal/output.h"
 #include "gallery_guide.h"
 #include "report_html.h"
 #include "reports/gallery.h"

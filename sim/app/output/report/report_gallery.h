@@ -2,8 +2,8 @@
 #ifndef REPORT_GALLERY_H
 #define REPORT_GALLERY_H
 
+#include "base/os/exit_code.h"
 #include "report_run.h"
-#include "search/campaign/exit_code.h"
 
 struct gallery_input {
     const char *directory; /* It is searched recursively. */

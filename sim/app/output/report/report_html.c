@@ -7,11 +7,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "app/output/output.h"
 #include "base/common/embedded_text.h"
 #include "base/common/store.h"
 #include "base/os/os_error.h"
 #include "base/os/shared_memory.h"
+#include "base/os/terminal/output.h"
 #include "node/catalog/nodes.h"
 #include "node/catalog/programs.h"
 #include "reports/page.h"

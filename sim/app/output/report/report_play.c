@@ -4,12 +4,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#include "app/output/output.h"
 #include "base/common/store.h"
+#include "base/os/exit_code.h"
+#include "base/os/terminal/output.h"
 #include "node/catalog/node_pair.h"
 #include "reports/play/play_page.h"
 #include "run/scenario/scenario_print.h"
-#include "search/campaign/exit_code.h"
 
 static bool save_page(const char *path, const char *title, const char *text) {
     struct store store;

@@ -31,7 +31,7 @@ static void take_violation(const struct violation *v, const struct description *
 }
 
 static void describe_choices(const struct job_result *result, struct report_about *about) {
-    struct finding_text text = finding_describe(result->has_failed ? &result->finding : NULL);
+    struct outcome_text text = outcome_describe(result->has_failed ? &result->outcome : NULL);
     snprintf(about->outcome, sizeof about->outcome, "%s", text.outcome);
     snprintf(about->text, sizeof about->text, "%s", text.message);
 }
@@ -54,7 +54,7 @@ static void describe_scenario(const struct job *job, const struct job_result *re
 
 static void describe_end(const struct job *job, const struct job_result *result,
                          struct report_about *about) {
-    const struct finding *end = &result->finding;
+    const struct outcome *end = &result->outcome;
     about->has_failed = result->has_failed;
     about->step = end->result.steps;
     about->digest = end->result.digest;
@@ -80,7 +80,7 @@ static void cite_faults(struct observer *self, const struct cluster *c,
                         const struct run_result *result) {
     const struct fault_observer *o = (struct fault_observer *)self;
     if (result->violation.is_found)
-        fault_history_cite(&o->history, c, &o->run->result->finding.result.violation);
+        fault_history_cite(&o->history, c, &o->run->result->outcome.result.violation);
 }
 
 bool report_run_replay(struct report_run *r, struct observer *observer,

@@ -3,9 +3,9 @@
 #ifndef REPORT_RUN_H
 #define REPORT_RUN_H
 
-#include "app/output/shrink_output.h"
 #include "reports/about.h"
 #include "search/campaign/job.h"
+#include "search/triage/shrink_progress.h"
 
 struct report_run {
     struct shrink_input run;    /* The choices or the scenario. */

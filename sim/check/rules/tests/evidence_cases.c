@@ -20,7 +20,7 @@ static void add_expected(struct text *t, const char *output) {
 
 /* The report draws each item at its node, so the text must be about that node. */
 static void add_actual(struct text *t, const struct violation *v) {
-    text_add(t, "%s\n%s\n", finding(), v->text);
+    text_add(t, "%s\n%s\n", outcome(), v->text);
     for (const struct evidence *e = v->evidence; e < v->evidence + v->evidence_count; e++) {
         char name[8];
         snprintf(name, sizeof name, "n%u", e->node);

@@ -218,7 +218,7 @@ void store(node_id id) {
 
 struct checks *scripted_checks(void) { return checks; }
 
-const char *finding(void) {
+const char *outcome(void) {
     static char signature[200];
     struct text t = text_begin(signature, sizeof signature);
     if (checks_violation(checks) != NULL) violation_add_signature(&t, checks_violation(checks));

@@ -99,7 +99,7 @@ void store(node_id id);
 
 struct checks *scripted_checks(void);
 /* The signature of the violation, or "". The run must not be undecided without one. */
-const char *finding(void);
+const char *outcome(void);
 /* True if the run is undecided, without a violation. */
 bool is_undecided(void);
 /* True if the run continues without a finding, but only with the rules of level 0. */

@@ -6,7 +6,7 @@
 
 #include "scripted.h"
 
-#define EXPECT(signature) cr_assert_str_eq(finding(), signature)
+#define EXPECT(signature) cr_assert_str_eq(outcome(), signature)
 
 /* The target makes these calls when it handles the oldest packet of the source. */
 #define RECEIVE(from, to, ...)                                                                     \

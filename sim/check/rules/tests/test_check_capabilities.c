@@ -254,6 +254,6 @@ Test(hosted_recovery, is_no_excuse_without_corruption) {
     crash(2, 0);
     has_forgetful_start = true;
     restart(2);
-    cr_assert_str_neq(finding(), "");
+    cr_assert_str_neq(outcome(), "");
     cr_assert(node_set_has(cluster_electors(cluster), 2));
 }

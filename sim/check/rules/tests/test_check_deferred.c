@@ -19,7 +19,7 @@ static void defer(node_id id) {
     node(id)->status.is_deferred = false;
 }
 
-static bool finds(const char *prefix) { return strncmp(finding(), prefix, strlen(prefix)) == 0; }
+static bool finds(const char *prefix) { return strncmp(outcome(), prefix, strlen(prefix)) == 0; }
 
 /* n1 has raised its term, but not yet left its role. */
 Test(deferred, a_change_that_is_half_done_is_hidden_only_if_that_is_declared) {
@@ -28,7 +28,7 @@ Test(deferred, a_change_that_is_half_done_is_hidden_only_if_that_is_declared) {
         elect(2);
         node(1)->status.term = 2;
         defer(1);
-        cr_assert_eq(finds("election-safety/"), !is_declared, "%s", finding());
+        cr_assert_eq(finds("election-safety/"), !is_declared, "%s", outcome());
     }
     cr_assert_eq(cluster_view(cluster, 1)->term, 1);
     cr_assert_eq(cluster_backlog(cluster, 1), 1);
@@ -48,7 +48,7 @@ Test(deferred, a_finding_notes_a_status_that_may_be_half_done) {
             node(1)->status.term = 2;
             if (has_sync) EVENT(1, SAVE, SYNC_ASYNC(1));
             else EVENT(1, NOTHING);
-            cr_assert(finds("election-safety/"), "%s", finding());
+            cr_assert(finds("election-safety/"), "%s", outcome());
             cr_assert_eq(checks_violation(scripted_checks())->half_done_node,
                          has_tasks && has_sync);
         }
@@ -73,7 +73,7 @@ Test(deferred, the_next_status_is_checked) {
     defer(1);
     EXPECT("");
     EVENT(1, NOTHING);
-    cr_assert(finds("election-safety/"), "%s", finding());
+    cr_assert(finds("election-safety/"), "%s", outcome());
 }
 
 /* Only a comparison of all uncommitted entries finds this change, and the last event writes nothing. */
@@ -88,7 +88,7 @@ Test(deferred, a_write_counts_for_the_next_status) {
     node(2)->status.is_deferred = false;
     EXPECT("");
     EVENT(2, NOTHING);
-    cr_assert(finds("log-matching/"), "%s", finding());
+    cr_assert(finds("log-matching/"), "%s", outcome());
 }
 
 /* Only n2 has the entry on its disk, so the finding shows who is blamed for its commit. */
@@ -107,7 +107,7 @@ Test(deferred, a_commit_that_a_follower_shows_first_is_its_leaders_only_while_th
         commit_with_one_copy();
         cr_assert(finds(deferring == 1 ? "commit-quorum/too-few-copies"
                                        : "state-machine-safety/commit-ahead"),
-                  "%s", finding());
+                  "%s", outcome());
     }
 }
 
@@ -123,7 +123,7 @@ Test(deferred, a_crash_hides_what_a_leader_has_committed_unseen) {
         store(2);
         cr_assert(finds(has_deferred ? "committed-durability/"
                                      : "state-machine-safety/snapshot-wrong-state"),
-                  "%s", finding());
+                  "%s", outcome());
     }
 }
 
@@ -146,7 +146,7 @@ Test(deferred, a_leader_still_needs_a_quorum) {
     replicate(1, 1);
     defer(1);
     commit(1);
-    cr_assert(finds("commit-quorum/"), "%s", finding());
+    cr_assert(finds("commit-quorum/"), "%s", outcome());
 }
 
 /* If the snapshot is of term 1, it covers the entries that n1 has shown. If it is of term 2, other
@@ -192,7 +192,7 @@ Test(deferred, a_snapshot_of_an_unseen_change_leaves_only_the_outcomes) {
         s->base_term = 1;
         s->members.voters = is_change ? 0x6 : 0xe;
         store(1);
-        cr_assert_eq(has_lost_track(), is_change, "%s", is_change ? "" : finding());
+        cr_assert_eq(has_lost_track(), is_change, "%s", is_change ? "" : outcome());
     }
 }
 
@@ -264,6 +264,6 @@ Test(repeated_configuration, overlaps_with_a_change_but_two_changes_do_not) {
         append_members(0x6);
         EXPECT("");
         append_members(0x2);
-        cr_assert(finds("configuration/concurrent-change"), "%s", finding());
+        cr_assert(finds("configuration/concurrent-change"), "%s", outcome());
     }
 }

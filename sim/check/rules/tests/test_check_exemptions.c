@@ -64,7 +64,7 @@ Test(votes, a_reply_may_wait_until_the_winner_has_replaced_its_vote) {
         }
         if (has_won) lead(1);
         EVENT(4, GRANT(5));
-        cr_assert_eq(finding()[0] == 0, has_won, "%s", finding());
+        cr_assert_eq(outcome()[0] == 0, has_won, "%s", outcome());
     }
 }
 

@@ -500,7 +500,7 @@ Test(growth, a_leader_appends_entries_only_for_requests_and_timers) {
         EVENT(1, TIMER(0, HEARTBEAT_US));
         struct host_status *s = &node(1)->status;
         s->base_term = 1;
-        for (uint64_t index = 1; index <= 600 && finding()[0] == 0; index++) {
+        for (uint64_t index = 1; index <= 600 && outcome()[0] == 0; index++) {
             read.u.request.command = command_of(0, index);
             s->base = s->last = s->commit = index;
             if (variant == NO_CAUSE || variant == EARLIER_READS) EVENT(1, NOTHING);

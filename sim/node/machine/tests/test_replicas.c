@@ -138,10 +138,10 @@ static struct replicas *play(const struct machine_impl *impl) {
 
 static void expect(enum message_id message, const char *text) {
     struct replicas *r = play(&wrong);
-    const struct violation *finding = replicas_violation(r);
-    cr_assert_not_null(finding);
-    cr_assert_eq(finding->message, message, "%s", finding->text);
-    cr_assert_str_eq(finding->text, text);
+    const struct violation *outcome = replicas_violation(r);
+    cr_assert_not_null(outcome);
+    cr_assert_eq(outcome->message, message, "%s", outcome->text);
+    cr_assert_str_eq(outcome->text, text);
     replicas_free(r);
 }
 
@@ -149,8 +149,8 @@ TestSuite(replicas, .init = begin);
 
 Test(replicas, a_correct_machine_is_no_finding) {
     struct replicas *r = play(right);
-    const struct violation *finding = replicas_violation(r);
-    cr_assert_null(finding, "%s", finding->text);
+    const struct violation *outcome = replicas_violation(r);
+    cr_assert_null(outcome, "%s", outcome->text);
     run_scenario(r); /* The next run begins from nothing. */
     cr_assert_null(replicas_violation(r));
     replicas_free(r);
@@ -240,10 +240,10 @@ Test(replicas, query_that_differs_when_asked_again) {
 Test(replicas, query_that_writes) {
     wrong.query = query_writing;
     struct replicas *r = play(&wrong);
-    const struct violation *finding = replicas_violation(r);
-    cr_assert_eq(finding->message, MESSAGE_QUERY_WRITES);
+    const struct violation *outcome = replicas_violation(r);
+    cr_assert_eq(outcome->message, MESSAGE_QUERY_WRITES);
     /* The query has changed the reference, too, so only the saved bytes show the state before it. */
-    cr_expect(strstr(finding->text, "(output of save())") != NULL, "%s", finding->text);
+    cr_expect(strstr(outcome->text, "(output of save())") != NULL, "%s", outcome->text);
     replicas_free(r);
 }
 

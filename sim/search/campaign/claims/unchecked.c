@@ -6,10 +6,10 @@
 #include <string.h>
 
 #include "base/common/text.h"
+#include "base/os/exit_code.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
 #include "node/catalog/wording.h"
-#include "search/campaign/exit_code.h"
 
 enum { WORDS_SIZE = 512 };
 

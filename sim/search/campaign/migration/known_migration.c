@@ -8,8 +8,8 @@
 #include <string.h>
 
 #include "base/common/ignored.h"
-#include "search/campaign/exit_code.h"
-#include "search/campaign/finding.h"
+#include "base/os/exit_code.h"
+#include "search/campaign/outcome.h"
 #include "search/campaign/pattern.h"
 
 struct expansion {
@@ -52,7 +52,7 @@ static void add_verdicts(struct expansion *e) {
 /* A stall that waits for replies had one of two other kinds. */
 static void add_replies(struct expansion *e, enum message_id message) {
     static const char *const kinds[] = {"replication", "clients"};
-    char former[FINDING_SIGNATURE_MAX], present[FINDING_SIGNATURE_MAX];
+    char former[OUTCOME_SIGNATURE_MAX], present[OUTCOME_SIGNATURE_MAX];
     snprintf(present, sizeof present, "%s/replies", message_signature(message).text);
     for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++) {
         snprintf(former, sizeof former, "%s/%s", message_signature(message).text, kinds[i]);

@@ -8,8 +8,8 @@
 #include "base/common/encoding/json_reader.h"
 #include "base/common/migration/name_migration.h"
 #include "base/common/violation.h"
+#include "base/os/exit_code.h"
 #include "run/plan/profile.h"
-#include "search/campaign/exit_code.h"
 
 /* The object takes the value. Anything else than an object is left for the reader to refuse. */
 static void put(struct json_object *object, const char *name, struct json_object *value) {

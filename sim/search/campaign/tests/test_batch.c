@@ -76,15 +76,15 @@ static void run(const struct job *trials, size_t count, uint32_t workers) {
 
 static const struct {
     const char *text;
-    enum finding_kind kind;
+    enum outcome_kind kind;
     int signal, exit_status;
     const char *assertion;
 } deaths[] = {
-    {"mode manual\ntimeout n1\npropose n1 c1.1\nheal\n", FINDING_ABORTED, SIGABRT, 0,
+    {"mode manual\ntimeout n1\npropose n1 c1.1\nheal\n", OUTCOME_ABORTED, SIGABRT, 0,
      "what != ABORTS"},
-    {"mode manual\ntimeout n1\npropose n1 c1.2\nheal\n", FINDING_ABORTED, 0, 5, ""},
-    {"mode manual\ntimeout n1\npropose n1 c1.3\nheal\n", FINDING_HUNG, 0, 0, ""},
-    {"mode manual\ntimeout n1\npropose n1 c1.4\nheal\n", FINDING_ABORTED, SIGKILL, 0, ""},
+    {"mode manual\ntimeout n1\npropose n1 c1.2\nheal\n", OUTCOME_ABORTED, 0, 5, ""},
+    {"mode manual\ntimeout n1\npropose n1 c1.3\nheal\n", OUTCOME_HUNG, 0, 0, ""},
+    {"mode manual\ntimeout n1\npropose n1 c1.4\nheal\n", OUTCOME_ABORTED, SIGKILL, 0, ""},
 };
 enum { DEATH_COUNT = sizeof deaths / sizeof deaths[0] };
 
@@ -104,11 +104,11 @@ Test(batch, a_death_is_a_finding_with_its_statement) {
         const struct job_result *r = &seen.failures[i];
         cr_assert(seen.results[i].failure != NULL && r->has_died);
         cr_expect_eq(r->play.statement, 2);
-        cr_expect_eq(r->finding.kind, deaths[i].kind);
-        cr_expect_eq(r->finding.signal, deaths[i].signal);
-        cr_expect_eq(r->finding.exit_status, deaths[i].exit_status);
-        cr_expect_eq(r->finding.place.node, 1);
-        cr_expect(strstr(r->finding.assertion, deaths[i].assertion) != NULL);
+        cr_expect_eq(r->outcome.kind, deaths[i].kind);
+        cr_expect_eq(r->outcome.signal, deaths[i].signal);
+        cr_expect_eq(r->outcome.exit_status, deaths[i].exit_status);
+        cr_expect_eq(r->outcome.place.node, 1);
+        cr_expect(strstr(r->outcome.assertion, deaths[i].assertion) != NULL);
     }
     cr_expect_null(seen.results[DEATH_COUNT].failure, "a signal from outside is no finding");
     cr_expect_eq(atomic_load(kills), 2);

@@ -94,19 +94,19 @@ static struct node_impl wrap(const char *name, void (*step)(void *, const struct
 enum { SEEN_MAX = 64 };
 struct seen {
     uint32_t count;
-    struct finding findings[SEEN_MAX];
+    struct outcome findings[SEEN_MAX];
     struct seed_list earlier[SEEN_MAX];
     uint64_t killed_seed; /* The seed of the last worker that was killed from outside. */
     int killed_by;
 };
 
-static void see_finding(void *context, const struct campaign *c, const struct finding *finding,
-                        const struct finding_origin *origin) {
+static void see_finding(void *context, const struct campaign *c, const struct outcome *outcome,
+                        const struct outcome_origin *origin) {
     (void)c;
     struct seen *seen = context;
     cr_assert_lt(seen->count, SEEN_MAX);
     seen->earlier[seen->count] = origin->earlier;
-    seen->findings[seen->count++] = *finding;
+    seen->findings[seen->count++] = *outcome;
 }
 
 static void see_killed(void *context, uint64_t seed, int signal_number) {
@@ -142,7 +142,7 @@ static struct campaign plain(const struct node_impl *impl) {
 static struct campaign_result run(const struct campaign *c, struct seen *seen) {
     *seen = (struct seen){0};
     struct campaign_watcher watcher = {
-        .finding = see_finding, .killed = see_killed, .progress = see_progress, .context = seen};
+        .failed = see_finding, .killed = see_killed, .progress = see_progress, .context = seen};
     struct campaign_result result;
     campaign_run(c, &watcher, &result);
     cr_assert(!result.is_failed);
@@ -203,7 +203,7 @@ Test(campaign, a_node_that_aborts_is_a_finding) {
     static struct seen one, many;
     struct campaign_result a = run(&c, &one);
     cr_assert_eq(one.count, 1);
-    cr_expect_eq(one.findings[0].kind, FINDING_ABORTED);
+    cr_expect_eq(one.findings[0].kind, OUTCOME_ABORTED);
     cr_expect_eq(one.findings[0].signal, SIGABRT);
     c.workers = 4;
     struct campaign_result b = run(&c, &many);
@@ -218,8 +218,8 @@ Test(campaign, a_death_is_told_with_its_place) {
     static struct seen seen;
     run(&c, &seen);
     cr_assert_eq(seen.count, 1);
-    const struct finding *f = &seen.findings[0];
-    cr_expect_eq(f->kind, FINDING_ABORTED);
+    const struct outcome *f = &seen.findings[0];
+    cr_expect_eq(f->kind, OUTCOME_ABORTED);
     cr_expect_eq(f->signal, SIGABRT);
     cr_expect_gt(f->place.step, 0);
     cr_expect_eq(f->result.steps, f->place.step);
@@ -240,7 +240,7 @@ Test(campaign, a_node_that_exits_loses_its_seed) {
     struct campaign_result result = run(&c, &seen);
     cr_expect_eq(result.tally.runs, 40);
     cr_assert_gt(seen.count, 1);
-    cr_expect_eq(seen.findings[0].kind, FINDING_ABORTED);
+    cr_expect_eq(seen.findings[0].kind, OUTCOME_ABORTED);
     cr_expect_eq(seen.findings[0].signal, 0);
     cr_expect_eq(seen.findings[0].exit_status, 5);
 }
@@ -295,7 +295,7 @@ Test(campaign, a_node_that_kills_itself_is_a_finding) {
     struct campaign_result result = run(&c, &seen);
     cr_expect_eq(result.kills, CAMPAIGN_KILLS_MAX);
     cr_assert_eq(seen.count, 1);
-    cr_expect_eq(seen.findings[0].kind, FINDING_ABORTED);
+    cr_expect_eq(seen.findings[0].kind, OUTCOME_ABORTED);
     cr_expect_eq(seen.findings[0].signal, SIGKILL);
     cr_expect_eq(seen.findings[0].place.event, NODE_PROPOSE);
 }
@@ -351,8 +351,8 @@ Test(campaign, a_guarded_run_that_is_killed_is_run_again) {
     plan_accident(SIGKILL, 1);
     cr_assert(job_run(&guarded, &r));
     cr_expect(!r.has_finding);
-    cr_expect_eq(r.finding.kills, 1);
-    cr_expect_eq(r.finding.result.digest, good.finding.result.digest);
+    cr_expect_eq(r.outcome.kills, 1);
+    cr_expect_eq(r.outcome.result.digest, good.outcome.result.digest);
 }
 
 /* Goal: the time for which a worker is stopped does not count as hanging. */
@@ -438,7 +438,7 @@ Test(campaign, a_node_that_hangs_is_a_finding) {
         c.hang_seconds = 1;
         run(&c, &seen);
         cr_assert_eq(seen.count, 1);
-        cr_expect_eq(seen.findings[0].kind, FINDING_HUNG);
+        cr_expect_eq(seen.findings[0].kind, OUTCOME_HUNG);
         cr_expect_eq(seen.findings[0].place.event, NODE_PROPOSE);
         cr_expect_gt(seen.findings[0].result.steps, 20);
     }
@@ -452,7 +452,7 @@ Test(campaign, check_determinism_finds_dice) {
     c.check_determinism = true;
     run(&c, &seen);
     cr_assert_eq(seen.count, 1);
-    cr_expect_eq(seen.findings[0].kind, FINDING_NONDETERMINISTIC);
+    cr_expect_eq(seen.findings[0].kind, OUTCOME_NONDETERMINISTIC);
     cr_expect(seen.findings[0].divergence.is_in_one_process);
     cr_expect_gt(seen.findings[0].divergence.step, 0);
     struct campaign good = plain(&node_raft);
@@ -477,9 +477,9 @@ Test(campaign, the_record_of_a_guarded_run_survives_it) {
     static struct job_result r;
     cr_assert(job_run(&guarded, &r));
     cr_expect(r.has_finding);
-    cr_expect_eq(r.finding.kind, FINDING_ABORTED);
+    cr_expect_eq(r.outcome.kind, OUTCOME_ABORTED);
     cr_assert_gt(record->count, 20);
     choices_replay(&guarded.choices, record->items, record->count);
     cr_assert(job_run(&guarded, &r));
-    cr_expect_eq(r.finding.kind, FINDING_ABORTED);
+    cr_expect_eq(r.outcome.kind, OUTCOME_ABORTED);
 }

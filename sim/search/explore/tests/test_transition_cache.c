@@ -43,7 +43,7 @@ static uint32_t list_packets(const struct state_codec *s, const struct state *st
 
 /* The packets in flight after a transition, computed without any table. */
 static uint32_t change_packets(const struct state_codec *s, const struct state *from,
-                               uint32_t arrived, const struct outcome *o, uint32_t *out) {
+                               uint32_t arrived, const struct step_result *o, uint32_t *out) {
     uint32_t count = list_packets(s, from, out);
     for (uint32_t i = 0; i < count && arrived != 0; i++)
         if (out[i] == arrived) {
@@ -58,7 +58,7 @@ static uint32_t change_packets(const struct state_codec *s, const struct state *
 /* The simulator has performed the transition. Its fully encoded state must equal the successor, and
  * the search must have visited that. */
 static void check_successor(struct explorer *x, const struct state *from, uint32_t arrived,
-                            const struct outcome *o, uint32_t *candidate) {
+                            const struct step_result *o, uint32_t *candidate) {
     static uint32_t words[STATE_SIZE_MAX], is[NETWORK_PACKETS_MAX], should[NETWORK_PACKETS_MAX];
     struct state_codec *s = &x->cache.codec;
     const struct state *successor = candidate_state(candidate);
@@ -79,8 +79,8 @@ static uint32_t *compare_event(struct explorer *x, const struct state *from, nod
                                uint32_t packet, uint32_t *successors) {
     struct state_codec *s = &x->cache.codec;
     static struct transition transitions[TRANSITIONS_MAX];
-    static uint32_t words[OUTCOME_SIZE_MAX];
-    struct outcome *o = (void *)words;
+    static uint32_t words[STEP_RESULT_SIZE_MAX];
+    struct step_result *o = (void *)words;
     uint32_t count = packet == 0 ? state_codec_enabled(s, from, id, transitions) : 1;
     for (uint32_t i = 0; i < count; i++) {
         struct explore_step step = {.is_delivery = packet != 0, .packet = packet};
@@ -169,11 +169,11 @@ Test(transition_cache, outcomes_hold_in_all_states, .timeout = 300) {
 static void exchange_nodes(struct state_codec *s, const struct state *from,
                            const struct state *other, node_id id, const struct explore_step *step,
                            uint32_t counts[2]) {
-    static uint32_t words[2][OUTCOME_SIZE_MAX], mixed[STATE_SIZE_MAX];
+    static uint32_t words[2][STEP_RESULT_SIZE_MAX], mixed[STATE_SIZE_MAX];
     struct state *mix = (void *)mixed;
     cr_assert(state_codec_perform(s, from, id, step, (void *)words[0]));
     enum check_reach reach = s->reach;
-    size_t size = outcome_size((void *)words[0], s->nodes);
+    size_t size = step_result_size((void *)words[0], s->nodes);
     memcpy(mixed, from, state_size(s->nodes) * sizeof mixed[0]);
     for (node_id peer = 1; peer <= s->nodes && reach != REACH_PARTS; peer++) {
         uint32_t part = from->nodes[peer - 1].part, exchanged = other->nodes[peer - 1].part;

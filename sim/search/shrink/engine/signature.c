@@ -65,7 +65,7 @@ bool signature_is_known(const struct signature *f, const struct known_list *know
     if (known == NULL) return false;
     if (f->signal_number == 0)
         return known_find_signature(known, f->name, &f->circumstances) != NULL;
-    struct finding death = {.kind = f->signal_number == SIGVTALRM ? FINDING_HUNG : FINDING_ABORTED,
+    struct outcome death = {.kind = f->signal_number == SIGVTALRM ? OUTCOME_HUNG : OUTCOME_ABORTED,
                             .result.circumstances = f->circumstances,
                             .signal = f->signal_number != CRASH_TRAP_EXITED ? f->signal_number : 0,
                             .exit_status = f->crash.exit_status};

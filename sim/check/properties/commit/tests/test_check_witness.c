@@ -183,7 +183,7 @@ Test(read_witness, replies_still_count_after_the_leader_has_stepped_down) {
         if (last == 4) RECEIVE(4, 1, NOTHING);
         EVENT(1, SEND(2));
         RECEIVE(1, 2, SERVE);
-        cr_assert_eq(finding()[0] == 0, last == 4, "%s", finding());
+        cr_assert_eq(outcome()[0] == 0, last == 4, "%s", outcome());
     }
 }
 
@@ -201,7 +201,7 @@ Test(read_witness, replies_still_count_after_the_leader_has_entered_a_later_term
         EVENT(1, SEND(2));
         vote(2, 2, 0);
         RECEIVE(1, 2, SERVE);
-        cr_assert_eq(finding()[0] == 0, last == 4, "%s", finding());
+        cr_assert_eq(outcome()[0] == 0, last == 4, "%s", outcome());
     }
 }
 

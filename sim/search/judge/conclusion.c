@@ -1,0 +1,66 @@
+/* conclusion.c - adds the notices that follow from the totals, and then the claims. */
+#include "conclusion.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "run/seed/capability.h"
+#include "search/campaign/claims/notes.h"
+#include "search/compare/differential_notices.h"
+#include "search/triage/known_policy.h"
+
+/* A merge loads no node, so only the results show that it is a store. */
+static bool has_gets(const struct result_counts *results) {
+    for (uint32_t i = 0; i < results->count; i++)
+        if (strcmp(results->items[i].name, kv_type_names[KV_GET]) == 0) return true;
+    return false;
+}
+
+/* A comparison continues past every finding, although the user has not ignored it. */
+static void note_compared_harm(struct verdict *v, const struct summary *s) {
+    const uint64_t runs = s->result->tally.ignored_harm;
+    if (runs == 0) return;
+    verdict_note(
+        v, "clients were harmed in %" PRIu64 " run%s: they saw wrong results of %s findings%s",
+        runs, plural(runs), s->result->known == s->differential->affected ? "old" : "old or new",
+        s->campaign->ignored.count > 0 ? ", or of ignored signatures" : "");
+}
+
+static void add_notes(const struct common_options *o, const struct summary *s, struct verdict *v) {
+    const uint64_t enough = 1000 * 1000 * 1000; /* Seeds for weeks. */
+    const bool names_all = o->is_verbose || o->format == OUTPUT_JSON;
+    const struct campaign *c = s->campaign;
+    notes_add_options(v, c, c->known, names_all);
+    if (s->differential != NULL) note_compared_harm(v, s);
+    else notes_add_ignored_harm(v, s->result->tally.ignored_harm);
+    notes_add_campaign(v, c, s->result, names_all);
+    if (summary_is_out_of_seeds(s))
+        verdict_note(v,
+                     "the seeds ran out before the time limit; use --seeds %" PRIu64 "..%" PRIu64
+                     " to continue until then",
+                     c->first, c->first + enough);
+}
+
+void conclusion_draw(const struct common_options *o, const struct summary *s, struct verdict *v) {
+    const struct campaign *c = s->campaign;
+    const struct campaign_result *r = s->result;
+    const struct tally *t = &r->tally;
+    verdict_check_capabilities(v, capability_declared(c->impl), t);
+    verdict_check_decoder(v, &t->cases, t->runs - t->failures);
+    known_policy_check_undecided(o, c, r, v);
+    if (s->differential == NULL) verdict_check_known(v, r);
+    else if (!r->is_interrupted)
+        differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, v);
+    add_notes(o, s, v);
+    const uint64_t passed = summary_passed(s);
+    v->claims = claims_make(
+        &(struct claimed_runs){.campaign = c,
+                               .known = c->known,
+                               .counts = &t->cases,
+                               .has_passed = v->code == EXIT_PASSED && passed > 0,
+                               .has_other_runs = passed < t->runs,
+                               .has_lost_track = t->lost_track > 0,
+                               .lacks_counts = r->lacks_counts,
+                               .is_store = node_is_store(c->impl) || has_gets(&t->results)});
+    verdict_conclude(v, o->warnings_are_errors);
+}

@@ -1,0 +1,97 @@
+/* finding.c - shrinks and saves a finding. */
+#include "finding.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "base/common/store.h"
+#include "run/scenario/file_list.h"
+#include "shrink_progress.h"
+
+void finding_begin(struct finding *f, const struct common_options *o, const struct node_impl *impl,
+                   const char *origin) {
+    *f = (struct finding){.options = o, .known = o->campaign.known, .impl = impl};
+    snprintf(f->origin, sizeof f->origin, "%s", origin);
+}
+
+void finding_set_trace(struct finding *f, const struct trace_ring *ring) {
+    if (ring == NULL || ring->count == 0) return;
+    const size_t size = trace_ring_size(ring->capacity);
+    f->trace = memcpy(exit_if_null(malloc(size)), ring, size);
+}
+
+void finding_set(char **member, const char *text) {
+    char *copy = text != NULL ? exit_if_null(strdup(text)) : NULL;
+    free(*member);
+    *member = copy;
+}
+
+void finding_free(struct finding *f) {
+    char *texts[] = {f->saved_run, f->scenario,   f->report,
+                     f->again,     f->with_paper, f->shrink_again};
+    for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) free(texts[i]);
+    free(f->trace);
+    saved_run_free(&f->unsaved);
+    shrink_result_free(&f->shrunk);
+}
+
+const struct nondeterminism *finding_nondeterminism(const struct finding *f) {
+    return f->outcome.divergence.is_found ? &f->nondeterminism : NULL;
+}
+
+const struct violation *finding_violation(const struct finding *f) {
+    return f->shrunk.failure != NULL ? &f->shrunk.failure->violation : &f->outcome.result.violation;
+}
+
+const struct description *finding_description(const struct finding *f) {
+    return f->shrunk.failure != NULL ? f->shrunk.description : &f->description;
+}
+
+/* ---- its files ---- */
+
+bool finding_can_shrink(const struct finding *f) {
+    return f->outcome.result.violation.is_found || f->outcome.kind == OUTCOME_ABORTED;
+}
+
+static void name_scenario(struct finding *f, const char *file, const char *scenario,
+                          bool is_saved) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text again = text_begin(command, sizeof command);
+    shrink_add_command(&again, f->options->program, is_saved ? scenario : file, scenario);
+    shrink_add_known(&again, f->known);
+    if (f->shrunk.is_cut_short && !again.is_cut) finding_set(&f->shrink_again, command);
+    if (is_saved) finding_set(&f->scenario, scenario);
+}
+
+void finding_shrink(struct finding *f, const struct shrink_input *run, const char *file) {
+    char scenario[PATH_MAX];
+    struct shrink_input input = *run;
+    if (input.budget == 0) input.budget = SHRINK_BUDGET;
+    input.confirms_witness = true;
+    if (file != NULL) path_beside(file, ".scn", scenario, sizeof scenario);
+    const bool is_done = shrink_and_save(&input, file != NULL ? scenario : NULL, &f->shrunk);
+    if (file != NULL) name_scenario(f, file, scenario, is_done && f->shrunk.text != NULL);
+}
+
+static void save_scenario(struct finding *f) {
+    char path[PATH_MAX];
+    struct store_error error;
+    path_beside(f->saved_run, ".scn", path, sizeof path);
+    const bool is_saved =
+        f->shrunk.text != NULL &&
+        (store_file(path, STORE_SCENARIO, f->shrunk.text, f->shrunk.size, &error) ||
+         output_fail("%s", error.text));
+    name_scenario(f, f->saved_run, path, is_saved);
+}
+
+bool finding_save(struct finding *f) {
+    char path[PATH_MAX];
+    struct saved_run_error error;
+    if (f->stem[0] == 0 || f->saved_run != NULL) return true;
+    if (!saved_run_path(f->options->out_dir, f->stem, &f->unsaved, path, sizeof path, &error) ||
+        !saved_run_save(path, &f->unsaved, &error))
+        return output_fail("%s", error.text);
+    finding_set(&f->saved_run, path);
+    if (f->shrunk.state != NULL) save_scenario(f);
+    return true;
+}

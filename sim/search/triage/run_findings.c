@@ -1,0 +1,237 @@
+/* run_findings.c - turns the failed runs of a campaign into findings. */
+#include "run_findings.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "base/os/clock.h"
+#include "base/os/interrupt.h"
+#include "known_policy.h"
+#include "node/catalog/nodes.h"
+#include "repro_command.h"
+#include "search/campaign/job.h"
+#include "search/campaign/known_rate.h"
+
+/* A node's panic messages could make every signature distinct. */
+enum { SHRUNK_SIGNATURES_MAX = 100 };
+
+static void count_time(struct run_findings *s, enum time_purpose purpose, double start) {
+    s->time_use.seconds[purpose] += clock_seconds() - start;
+}
+
+void run_findings_begin(struct run_findings *s, const struct common_options *o,
+                        const struct finding_printer *printer, struct verdict *verdict) {
+    *s = (struct run_findings){.options = o, .printer = printer, .verdict = verdict, .of_seed = *o};
+    s->repetition = (struct repetition){
+        .options = &s->of_seed, .tracing = &s->tracing, .start_time = clock_seconds()};
+    tracing_begin(&s->tracing, o);
+    progress_line_begin(&s->line);
+}
+
+void run_findings_free(struct run_findings *s) {
+    finding_table_free(&s->groups);
+    finding_table_free(&s->saved);
+    repetition_free(&s->repetition);
+}
+
+/* ---- one finding ---- */
+
+static struct finding_row *add_to_table(struct finding_table *table,
+                                        const struct outcome *outcome) {
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(outcome, signature);
+    return finding_table_add(table, signature, outcome->seed);
+}
+
+static struct shrink_input input_of(struct run_findings *s, const struct finding *f) {
+    struct campaign *c = &s->of_seed.campaign;
+    c->ignored = f->outcome.ignored;
+    struct shrink_input run = repetition_input(c, f->outcome.seed);
+    run.reference = shrink_reference_for(c->impl);
+    run.workers = s->options->shrink_workers;
+    run.seed = f->outcome.seed;
+    shrink_input_expect(&run, &f->outcome);
+    return run;
+}
+
+static void shrink(struct run_findings *s, const struct shrink_input *run, struct finding *f) {
+    const double start = clock_seconds();
+    finding_shrink(f, run, f->saved_run);
+    count_time(s, TIME_SHRINKING, start);
+}
+
+void run_findings_write_report(struct run_findings *s, struct finding *f) {
+    if (f->saved_run == NULL || f->shrunk.state == NULL) return;
+    const struct shrink_input run = input_of(s, f);
+    const double start = clock_seconds();
+    s->printer->write_report(f, &run, f->saved_run);
+    count_time(s, TIME_SHRINKING, start);
+}
+
+void run_findings_show(struct run_findings *s, const struct finding *f) {
+    s->count++;
+    verdict_add_outcome(s->verdict, &f->outcome);
+    recheck_add(&s->recheck, f->outcome.seed, f->scenario);
+    s->printer->show(f, add_to_table(&s->groups, &f->outcome));
+}
+
+static void repeat(struct run_findings *s, const struct outcome *outcome,
+                   const struct outcome_origin *origin, enum saving saving, struct finding *out) {
+    char command[OUTPUT_COMMAND_MAX];
+    struct text with_paper = text_begin(command, sizeof command);
+    const double start = clock_seconds();
+    if (!repetition_run(&s->repetition, outcome, origin, saving, out))
+        s->verdict->code = exit_code_worse(s->verdict->code, EXIT_INTERNAL);
+    count_time(s, TIME_REPETITIONS, start);
+    repro_with_paper(&s->options->campaign, s->options->program, &with_paper);
+    if (!with_paper.is_cut) finding_set(&out->with_paper, command);
+}
+
+/* ---- the findings of the campaign ---- */
+
+/* The later findings of a signature are most likely the same bug. The repetition of a crash may have
+ * another site, and then stands for both signatures. */
+void run_findings_take(void *context, const struct campaign *c, const struct outcome *outcome,
+                       const struct outcome_origin *of_worker) {
+    struct run_findings *s = context;
+    struct finding f;
+    char signature[OUTCOME_SIGNATURE_MAX];
+    progress_line_clear(&s->line);
+    s->of_seed.campaign = *c;
+    s->of_seed.campaign.ignored = outcome->ignored;
+    outcome_signature(outcome, signature);
+    repeat(s, outcome, of_worker, finding_table_has(&s->saved, signature) ? SAVE_NOTHING : SAVE_NOW,
+           &f);
+    const bool is_new = f.saved_run != NULL && add_to_table(&s->saved, &f.outcome) != NULL;
+    if (f.saved_run != NULL) add_to_table(&s->saved, outcome);
+    if (is_new && !s->options->no_shrink && !interrupt_signal && finding_can_shrink(&f) &&
+        s->saved.count <= SHRUNK_SIGNATURES_MAX) {
+        struct shrink_input run = input_of(s, &f);
+        run.campaign = &s->of_seed.campaign;
+        shrink(s, &run, &f);
+        run_findings_write_report(s, &f);
+    }
+    run_findings_show(s, &f);
+    finding_free(&f);
+}
+
+/* ---- single seeds ---- */
+
+bool run_findings_examine(struct run_findings *s, uint64_t seed, const struct ignored *ignored,
+                          struct shrink_effort effort, struct finding *out) {
+    static const struct outcome_origin unknown;
+    static struct job_result result;
+    s->of_seed.campaign.ignored = *ignored;
+    const double start = clock_seconds();
+    const struct job run = job_of_seed(&s->of_seed.campaign, seed, NULL);
+    const bool has_run = job_run(&run, &result);
+    count_time(s, TIME_REPETITIONS, start);
+    if (!has_run || !result.has_failed) return false;
+    result.outcome.seed = seed;
+    result.outcome.ignored = *ignored;
+    repeat(s, &result.outcome, &unknown, SAVE_LATER, out);
+    if (out->stem[0] == 0 || interrupt_signal || !finding_can_shrink(out)) return true;
+    struct shrink_input input = input_of(s, out);
+    input.budget = effort.budget;
+    input.keeps_options = effort.keeps_options;
+    shrink(s, &input, out);
+    return true;
+}
+
+void run_findings_save(struct run_findings *s, struct finding *f) {
+    if (!finding_save(f)) s->verdict->code = exit_code_worse(s->verdict->code, EXIT_INTERNAL);
+}
+
+/* ---- the runs of a known finding ---- */
+
+/* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
+ * result, it has another cause. A scenario leaves out the settings of random faults even if it needs those
+ * faults, so the settings of the original run count too. */
+static bool has_other_cause(const struct run_findings *s, const struct known_entry *entry,
+                            const struct finding *f) {
+    const struct signature *shrunk = f->shrunk.failure;
+    if (!entry->is_excessive && !known_needs_shrinking(entry)) return false;
+    if (shrunk == NULL || signature_is_known(shrunk, s->options->campaign.known)) return false;
+    struct circumstances run = shrunk->circumstances;
+    run.config = f->outcome.result.circumstances.config;
+    run.config.options = shrunk->circumstances.config.options;
+    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != NULL;
+}
+
+/* The finding gets the circumstances of its scenario. The campaign has counted its run as known, so an
+ * error must explain the failure, as that of an exceeded rate does. */
+static void show_other_cause(struct run_findings *s, const struct known_entry *entry,
+                             struct finding *f) {
+    struct outcome *outcome = &f->outcome;
+    outcome->result.circumstances = f->shrunk.failure->circumstances;
+    run_findings_show(s, f);
+    if (entry->is_excessive) return;
+    verdict_add(s->verdict, exit_code_of(outcome->kind), "known-conditions",
+                "%s:%u: new finding: seed %" PRIu64
+                " meets the conditions of %s, but its shrunk run does not: see %s",
+                s->options->campaign.known->path, entry->line, outcome->seed, entry->name,
+                f->scenario != NULL ? f->scenario : "above");
+}
+
+/* Stops at the first run that has another cause, and returns its seed; otherwise NULL. Without `scenarios`, the other runs leave no files. Otherwise it
+ * gets the path of that run, or else of all. */
+static const uint64_t *shrink_known_runs(struct run_findings *s, const struct known_entry *entry,
+                                         uint64_t work_max, struct text *scenarios) {
+    uint64_t work = 0;
+    for (uint32_t i = 0; i < entry->seed_count && work < work_max; i++) {
+        struct finding f;
+        if (s->options->no_shrink || interrupt_signal) break;
+        const struct ignored ignored =
+            known_policy_ignored(&s->options->campaign, entry->seeds[i], entry);
+        const struct shrink_effort effort = {.budget = work_max < SHRINK_BUDGET ? work_max - work
+                                                                                : SHRINK_BUDGET};
+        if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &f)) continue;
+        if (f.shrunk.state != NULL) work += f.shrunk.state->work;
+        const bool is_other = has_other_cause(s, entry, &f);
+        if (is_other || scenarios != NULL) {
+            run_findings_save(s, &f);
+            run_findings_write_report(s, &f);
+        }
+        if (is_other) show_other_cause(s, entry, &f);
+        if (scenarios != NULL && f.scenario != NULL) {
+            if (is_other) *scenarios = text_begin(scenarios->out, scenarios->size);
+            text_add(scenarios, " %s", f.scenario);
+        }
+        finding_free(&f);
+        if (is_other) return &entry->seeds[i];
+    }
+    return NULL;
+}
+
+void run_findings_investigate(void *context, const struct known_entry *entry, struct text *advice) {
+    struct run_findings *s = context;
+    char paths[OUTPUT_COMMAND_MAX];
+    struct text scenarios = text_begin(paths, sizeof paths);
+    const uint64_t *other = shrink_known_runs(s, entry, 4 * (uint64_t)SHRINK_BUDGET, &scenarios);
+    if (other != NULL) text_add(advice, "Seed %" PRIu64 " has another cause: see%s", *other, paths);
+    else if (scenarios.length > 0)
+        text_add(advice, "Compare these shrunk runs with the known bug:%s", paths);
+    else known_policy_advise(s->options->program, &s->options->campaign, entry, advice);
+}
+
+/* Passing campaigns pay for this test too, so an entry gets only a few seconds. A run that is not fully
+ * shrunk keeps more of its conditions. */
+void run_findings_test_conditions(struct run_findings *s) {
+    const struct common_options *o = s->options;
+    const struct known_list *list = o->campaign.known;
+    char seeds[OUTPUT_COMMAND_MAX];
+    struct text untested = text_begin(seeds, sizeof seeds);
+    for (size_t i = 0; i < list->count && (s->count == 0 || o->campaign.keep_going); i++) {
+        const struct known_entry *entry = &list->entries[i];
+        if (!known_needs_shrinking(entry) || entry->is_excessive || known_rate_is_surprising(entry))
+            continue;
+        if (!o->no_shrink) shrink_known_runs(s, entry, SHRINK_BUDGET / 10, NULL);
+        else
+            text_add(&untested, "%s line %u (seed %" PRIu64 ")", untested.length > 0 ? "," : "",
+                     entry->line, entry->seeds[0]);
+    }
+    if (untested.length > 0)
+        verdict_note(s->verdict,
+                     "%s: with --no-shrink, a new bug may have met the conditions of%s by accident",
+                     list->path, seeds);
+}

@@ -1,0 +1,151 @@
+/* run_record.c - builds a saved run from a finding, and the records of its choices and actions. */
+#include "run_record.h"
+
+#include <string.h>
+
+#include "base/os/shared_memory.h"
+#include "node/catalog/nodes.h"
+#include "node/host/real_inputs.h"
+#include "outcome_text.h"
+#include "run/scenario/check_list.h"
+#include "run/scenario/scenario_parse.h"
+#include "run/scenario/scenario_print.h"
+#include "shrink_progress.h"
+
+/* ---- choices ---- */
+
+static size_t size_of(size_t capacity) {
+    return sizeof(struct choice_list) + sizeof(struct choice) * capacity;
+}
+
+/* Memory that is not used is only reserved. */
+struct choice_list *run_record_new(uint32_t nodes, uint32_t steps) {
+    const size_t most = (size_t)1 << 26; /* The limit of the reader of saved runs. */
+    enum { LIVENESS_STEPS = 100000, STEP_CHOICES = 16, NODE_CHOICES = 8 }; /* Generous guesses. */
+    size_t capacity =
+        ((size_t)steps + LIVENESS_STEPS) * (STEP_CHOICES + NODE_CHOICES * (size_t)nodes);
+    if (capacity > most) capacity = most;
+    struct choice_list *record = shared_memory_new(size_of(capacity));
+    if (record == NULL) return NULL;
+    record->items = (struct choice *)(record + 1);
+    record->capacity = capacity;
+    real_inputs_keep_list(true);
+    return record;
+}
+
+void run_record_free(struct choice_list *record) {
+    if (record == NULL) return;
+    shared_memory_free(record, size_of(record->capacity));
+    real_inputs_keep_list(false);
+}
+
+/* ---- actions ---- */
+
+struct recorded_text {
+    bool is_complete;
+    bool is_doubtful; /* Its liveness phase or its final crash may differ from that of the run. */
+    char text[SHRINK_TEXT_MAX];
+};
+
+/* The scenario of a stall leaves out the actions of its liveness phase, which are most of them. Other
+ * findings come early in that phase. */
+static void observe(struct observer *self, const struct cluster *c, const struct performed *p) {
+    enum { LIVENESS_STATEMENTS_MAX = 20000, STATEMENTS_MAX = 1000000 };
+    struct scenario_record *a = (struct scenario_record *)self;
+    const size_t count = a->scenario.statement_count, from = a->recorder.liveness_from;
+    a->is_cut = count >= STATEMENTS_MAX || (from > 0 && count >= from + LIVENESS_STATEMENTS_MAX);
+    if (!a->is_cut) a->recorder.observer.observe(&a->recorder.observer, c, p);
+}
+
+static void write_actions(struct observer *observer, const struct cluster *c,
+                          const struct run_result *result) {
+    struct scenario_record *a = (struct scenario_record *)observer;
+    if (!result->violation.is_found) return;
+    recorder_end(&a->recorder, c, (int)result->violation.check);
+    const bool has_liveness = scenario_find(&a->scenario, FORM_LIVENESS) != NULL;
+    if (a->scenario.has_failed || (a->is_cut && !has_liveness)) return;
+    a->shared->is_doubtful = has_liveness || recorder_ends_in_crash(c);
+    FILE *out = fmemopen(a->shared->text, sizeof a->shared->text - 1, "w");
+    if (out == NULL) return;
+    scenario_print(&a->scenario, out);
+    bool is_written = !ferror(out);
+    a->shared->is_complete = fclose(out) == 0 && is_written;
+}
+
+void scenario_record_attach(struct scenario_record *a, const char *title, struct job *run) {
+    a->shared = shared_memory_new(sizeof *a->shared);
+    if (a->shared == NULL) return;
+    recorder_begin(&a->recorder, &a->scenario, title, run->impl->name, &run->config);
+    check_list_add(&a->scenario, run->enabled);
+    a->observer = (struct observer){.observe = observe};
+    run->observer = &a->observer;
+    run->conclude = write_actions;
+}
+
+/* The run has already reached the limit of its stall, so screening is enough here. */
+static bool reproduces(const char *text, const struct campaign *c, const struct outcome *outcome) {
+    static struct scenario_errors errors;
+    static struct job_result result;
+    struct scenario scenario;
+    if (!scenario_parse(text, strlen(text), &scenario, &errors)) return false;
+    struct job job = job_of_scenario(&scenario, c->impl);
+    job.verdict = JOB_PASSED;
+    job.enabled = c->enabled;
+    job.hang_seconds = c->hang_seconds;
+    job.screens_stalls = true;
+    bool has_failed = job_run(&job, &result) && result.has_finding;
+    scenario_free(&scenario);
+    return has_failed && strcmp(outcome_run_end(&result.outcome, true).signature,
+                                outcome_run_end(outcome, true).signature) == 0;
+}
+
+const char *scenario_record_text(const struct scenario_record *a, const struct campaign *c,
+                                 const struct outcome *outcome) {
+    if (a->shared == NULL || !a->shared->is_complete) return NULL;
+    return !a->shared->is_doubtful || reproduces(a->shared->text, c, outcome) ? a->shared->text
+                                                                              : NULL;
+}
+
+void scenario_record_free(struct scenario_record *a) {
+    if (a->shared == NULL) return;
+    scenario_free(&a->scenario);
+    shared_memory_free(a->shared, sizeof *a->shared);
+    a->shared = NULL;
+}
+
+/* Returns the run as a scenario, from which other builds replay it. Returns NULL if it is too long,
+ * or has no end to which its actions could lead. */
+static char *record_actions(struct shrink_input run, const struct outcome *outcome) {
+    struct shrink_result recorded;
+    if (outcome->kind == OUTCOME_HUNG) return NULL;
+    run.is_recorded_only = run.is_for_saved_run = true;
+    shrink_input_expect(&run, outcome);
+    shrink_and_save(&run, NULL, &recorded);
+    char *text = recorded.text != NULL ? strdup(recorded.text) : NULL;
+    shrink_result_free(&recorded);
+    return text;
+}
+
+/* ---- the saved run ---- */
+
+bool run_record_describe(const struct choice_list *record, const char *actions,
+                         const struct shrink_input *run, const struct outcome *outcome,
+                         const char *origin, struct saved_run *out) {
+    *out = (struct saved_run){.enabled = run->enabled,
+                              .config = run->config,
+                              .choices = *record,
+                              .at_step = outcome->result.steps,
+                              .digest = outcome->result.digest};
+    if (record->count > record->capacity)
+        return output_fail("cannot save the run: too many choices");
+    out->actions = actions != NULL ? strdup(actions) : record_actions(*run, outcome);
+    out->inputs = real_inputs_list();
+    struct outcome_text text = outcome_describe(outcome);
+    snprintf(out->build, sizeof out->build, "%s", node_build_id(run->impl));
+    snprintf(out->node, sizeof out->node, "%s", run->impl->name);
+    snprintf(out->origin, sizeof out->origin, "%s", origin);
+    snprintf(out->outcome, sizeof out->outcome, "%s", text.outcome);
+    struct text message = text_begin(out->text, sizeof out->text);
+    text_add(&message, "%s", text.message);
+    return true;
+}

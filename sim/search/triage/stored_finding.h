@@ -1,0 +1,36 @@
+/* stored_finding.h - replays the scenario of an earlier finding, for --known, --recheck and `fuzz`.
+ *
+ * Expectations are ignored and impossible actions are skipped, so only a check or a crash fails it. The
+ * node that the scenario names is ignored too, because a data file must not load a library. */
+#ifndef STORED_FINDING_H
+#define STORED_FINDING_H
+
+#include "search/campaign/job.h"
+#include "search/campaign/known.h"
+#include "tracing.h"
+
+struct stored_finding {
+    struct scenario *scenario; /* Gets a line `ignore` for each harmless finding that is passed. */
+    const struct node_impl *impl;
+    const struct known_list *known;
+    bool trusts_entry; /* A stall that `entry` accepts is only screened (run.h). */
+    /* These may be NULL. */
+    const struct known_entry *entry; /* Its findings end the replay, even if they are harmless. */
+    struct ignored *ignored;         /* Also gets the harmless findings. */
+    struct tracing *tracing;         /* Keeps the last actions of the last run. */
+
+    /* The results. */
+    bool has_failed;
+    bool is_ruled_out; /* The node now rules out one of its faults, so the outcome means nothing. */
+    struct outcome outcome;
+    const struct job_result *result; /* Borrowed until the next replay. */
+};
+
+/* Obeys --check and --hang-after. Returns false after Ctrl-C, or with os_error set. */
+bool stored_finding_replay(struct stored_finding *f, const struct common_options *o);
+/* Adds the command that replays the file in the same way: on that node or, if it is NULL, on the one
+ * that the file names. */
+void stored_finding_add_command(const struct common_options *o, const char *path,
+                                const struct node_impl *impl, struct text *out);
+
+#endif
