@@ -26,10 +26,10 @@ lacks err warning
 with_client library && expect 0 'AssertionError: within a library' replay call.scn "$@" --trace
 has err 'not counted as a finding: within a library'
 expect 0 'warning: an assertion in the client was not counted' run "$@" --nodes 1 --seed 1 --steps 100
-with_client cleanup && exits 0 replay call.scn "$@"
-has err 'not counted as a finding: the sum is wrong (followed by OSError)'
+with_client dismissed && expect 0 'the sum is not ready' replay call.scn "$@" --trace
+lacks err warning
 mkdir checks && echo 'assert False, "the sum is wrong"' >checks/sums.py
-for bug in helper thread wrapped module; do
+for bug in helper thread wrapped cleanup refused-cleanup module; do
     with_client $bug '[files]' '/checks = checks' && expect 1 'the sum is wrong (' replay call.scn "$@"
 done
 describe './probe wait' 'own-operations = check-sum' '[n1]' 'client = python3 -S project/own_client.py sum'

@@ -78,15 +78,22 @@ def _answer(number: str, operation: str, function: Callable[..., object], argume
     try:
         values = map(int, arguments) if operation in ("leave", "join") else (None if word == "-" else word for word in arguments)
         answer = _describe(operation, function(*values))
-    except Refused as error:
-        answer = f"refused {error}"
-    except (NameError, TypeError, AttributeError, ImportError) as error:  # These are mistakes in the client.
-        sys.excepthook(type(error), error, error.__traceback__)
-        os._exit(1)
     except Exception as error:
-        answer = _describe_assertion(error) or f"unknown {type(error).__name__}: {error}"
+        answer = _describe_error(error)
     del _requests[_thread.get_ident()]
     _print(number, answer)
+
+
+def _describe_error(error: Exception) -> str:
+    assertion = _describe_assertions(error)
+    if assertion.startswith("violation"):
+        return assertion
+    if isinstance(error, Refused):
+        return f"refused {error}"
+    if isinstance(error, (NameError, TypeError, AttributeError, ImportError)):  # These are mistakes in the client.
+        sys.excepthook(type(error), error, error.__traceback__)
+        os._exit(1)
+    return assertion or f"unknown {type(error).__name__}: {error}"
 
 
 def _print(number: str, answer: str) -> None:
@@ -100,8 +107,8 @@ def _watch_threads() -> None:
     earlier_hook = getattr(module, name, None)
 
     def hook(failure: Any) -> None:
-        answer = _describe_assertion(failure.exc_value)
-        if answer is not None:
+        answer = _describe_assertions(failure.exc_value)
+        if answer:
             _print("0", answer)
         if earlier_hook is not None:
             earlier_hook(failure)
@@ -109,16 +116,21 @@ def _watch_threads() -> None:
     setattr(module, name, hook)
 
 
-def _describe_assertion(error: BaseException) -> str | None:
-    """Returns the answer if the error is a failed assertion, or wraps one. An assertion of a library says nothing about the server."""
-    if not isinstance(error, AssertionError):
-        members = getattr(error, "exceptions", None)  # An ExceptionGroup has them.
-        wrapped = [error.__cause__, *(members if isinstance(members, tuple) else ())]
-        answers = [_describe_assertion(inner) for inner in wrapped if isinstance(inner, BaseException) and inner is not error]
-        # A failed cleanup hides an assertion in this way. But the client may also have caught it on purpose.
-        if isinstance(error.__context__, AssertionError) and not error.__suppress_context__:
-            answers.append(f"unknown AssertionError: {error.__context__} (followed by {type(error).__name__})")
-        return max(answers, key=lambda answer: (answer is not None, str(answer).startswith("violation")), default=None)
+def _describe_assertions(error: BaseException) -> str:
+    """Returns the answer if the error is a failed assertion, wraps one, or hides one as a failed cleanup does. Otherwise returns ""."""
+    errors = [error]
+    for outer in errors:
+        members = getattr(outer, "exceptions", None)  # An ExceptionGroup has them.
+        context = None if outer.__suppress_context__ else outer.__context__
+        for inner in (outer.__cause__, context, *(members if isinstance(members, tuple) else ())):
+            if isinstance(inner, BaseException) and not any(inner is known for known in errors):
+                errors.append(inner)
+    answers = [_describe_assertion(inner) for inner in errors if isinstance(inner, AssertionError)]
+    return max(answers, key=lambda answer: answer.startswith("violation"), default="")
+
+
+def _describe_assertion(error: AssertionError) -> str:
+    """An assertion of a library says nothing about the server."""
     verdict, place = "unknown AssertionError:", "an unknown place"
     is_in_helper = False
     entry = error.__traceback__

@@ -45,6 +45,19 @@ def check_sum():
             fail()
         finally:
             os.close(-1)
+    if BUG == "refused-cleanup":
+        try:
+            fail()
+        finally:
+            try:
+                os.close(-1)
+            finally:
+                raise Refused("the lock is not held")
+    if BUG == "dismissed":
+        try:
+            fail()
+        except AssertionError:
+            raise Refused("the sum is not ready") from None
     if BUG == "module":
         sys.path.append("/checks")
         __import__("sums")
