@@ -4,7 +4,7 @@
 # shellcheck source=tests/executables/lib.sh
 . "$(dirname "$0")/lib.sh"
 require python3 patch jq
-for bug in none unknown-leader dies-leaving never-adds; do member_server $bug $bug checksum leave join; done
+for bug in none unknown-leader dies-leaving raises-leaving never-adds; do member_server $bug $bug checksum leave join; done
 
 # scenario NAME LINE... - writes NAME.scn, in which n1 leads and has a write.
 scenario() {
@@ -24,6 +24,7 @@ expect 3 'n3 does not catch up' replay whole.scn --node members/unknown-leader.s
 scenario leader 'leave n1 via n1' 'run 500ms' 'expect down n1'
 expect 0 'its supervisor will restart it' replay leader.scn --node members/none.server --trace
 expect 1 'exits with status 3' replay leader.scn --node members/dies-leaving.server
+expect 1 'KeyError' replay leader.scn --node members/raises-leaving.server
 
 # The liveness phase completes a replacement from each of its steps, also that of the leader.
 scenario unknown 'isolate n1' 'leave n1 via n1' 'run 3s' liveness

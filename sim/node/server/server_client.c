@@ -106,6 +106,7 @@ static bool finish(struct server_client *c, struct client_request *r,
     if (result.value != NULL) result.value_size = strlen(result.value);
     if (result.outcome != HOST_OK && c->leader != c->config->id) result.leader = c->leader;
     c->has_succeeded |= result.outcome == HOST_OK;
+    c->awaits_success &= result.outcome != HOST_OK;
     c->host->kv_reply(c->host, r->id, &result);
     return true;
 }

@@ -16,6 +16,7 @@ struct server_client {
     uint64_t expired_number;      /* The requests up to this one no longer count as open. */
     uint64_t last_number;
     bool is_ready, has_succeeded;
+    bool awaits_success; /* No request has succeeded since the server has printed a disk error. */
     char not_ready_reason[200];
     char long_error[CLIENT_ERROR_SIZE]; /* The last error that was too long for the history. */
     uint32_t leader;

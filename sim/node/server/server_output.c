@@ -22,6 +22,16 @@ bool printed_line_add(struct printed_line *line, char byte) {
     return byte == '\n';
 }
 
+/* The C library, libuv, SQLite, RocksDB and the servers themselves all have other words. */
+bool printed_line_names_disk_error(const char *line) {
+    static const char *const words[] = {"input/output error", "i/o error",    "io error",
+                                        "no space",           "disk space",   "disk full",
+                                        "disk is full",       "out of space", "enospc"};
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++)
+        if (strcasestr(line, words[i]) != NULL) return true;
+    return strstr(line, "EIO") != NULL;
+}
+
 static bool is_routine(const char *line) {
     static const char *const marks[] = {"INFO",  "[INF]", "=info",  "\"info\"",
                                         "DEBUG", "[DBG]", "=debug", "\"debug\""};

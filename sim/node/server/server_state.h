@@ -30,7 +30,9 @@ struct server_node {
     struct server_client client;
     struct arena inbox; /* The packets that wait for either program. Each follows its size. */
     uint32_t received;  /* The packets from other nodes since TIMER_POLL. */
-    bool is_new;        /* Its disk was empty. */
+    /* The election timeouts of running for which an error of the disk still excuses an exit. */
+    uint32_t excused_timeouts;
+    bool is_new; /* Its disk was empty. */
     bool is_stopping, has_ended;
 };
 

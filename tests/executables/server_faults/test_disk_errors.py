@@ -44,6 +44,37 @@ def test_only_an_invalid_access_is_no_decision_to_stop(sim, server, ending, is_f
     assert ("SIGSEGV" in text) == is_finding
 
 
+REQUEST = "        request = client.recv(1000).decode()\n"
+ACCESS_LOG = REQUEST + """        try:
+            with open("access.log", "a") as file:
+                file.write(request)
+        except OSError as error:
+            self.error = error
+            {handle}
+        if request == "local k2":
+            {end}
+"""
+
+
+@pytest.mark.parametrize("handle, wait, end, is_finding", [
+    ("pass", ["run 3s"], "assert False, 'unrelated'", True),
+    ("print(error, flush=True)", ["run 3s"], "sys.exit('unrelated')", True),
+    ("pass", ["run 3s"], "raise self.error", False),
+    ("pass", ["run 3s"], "sys.exit('the disk is full')", False),
+    ("pass", ["run 1s"], "sys.exit('unrelated')", False),
+    ("pass", ["run 10ms", "pause n2", "run 5s", "resume n2"], "sys.exit('unrelated')", False),
+    ("print(error, flush=True); time.sleep(5); sys.exit('stopped')", ["run 6s"], "pass", False),
+], ids=["late", "logged", "named", "own-words", "close", "paused", "slow-shutdown"])
+def test_an_error_excuses_only_an_exit_that_names_it_or_follows_closely(sim, server, handle, wait, end, is_finding):
+    node = server((REQUEST, ACCESS_LOG.format(handle=handle, end=end)))
+    sim.shell("sed -i '/^operations/s/ leader//' sample/sample.server")  # Only the scenario's requests reach the access log.
+    (sim.work / "case.scn").write_text("\n".join([
+        "cluster 3", "set election-timeout 500ms..1s", "set file-errors on", "run 2s", "disk n2 fail write", "local-get n2 k1", *wait,
+        *(["local-get n2 k2"] if end != "pass" else []), "run 100ms", ""]))
+    out = sim.run(f"replay case.scn {node} --trace", int(is_finding)).out
+    assert (RESTARTED not in out) == is_finding
+
+
 def test_an_error_excuses_no_later_incarnation(sim, server):
     write(sim, *ERRORS["sync"])
     assert "it cannot restart" in sim.run(f"replay case.scn {server((LOAD, LOAD + CANNOT_RESTART))}", 1).text
