@@ -11,6 +11,7 @@
 #include "cluster/engine/engine.h"
 #include "cluster/liveness/goal.h"
 #include "cluster/world/link_quality.h"
+#include "cluster/world/wire/wire_traffic.h"
 #include "condition.h"
 #include "key_value/final_reads/final_reads.h"
 #include "key_value/rules/miss.h"
@@ -524,4 +525,6 @@ void scenario_play(struct player *p, struct simulator *simulator, const struct s
                    const struct play_options *options, struct play_result *out) {
     scenario_play_begin(p, simulator, scenario, options, out);
     scenario_play_to(p, scenario->statement_count);
+    if (!options->is_lenient && out->outcome == PLAY_PASSED && !p->has_ended)
+        wire_traffic_conclude(simulator->cluster);
 }

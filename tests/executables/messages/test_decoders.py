@@ -43,6 +43,26 @@ def test_writes_without_a_decoded_append_are_an_error(sim, template):
     assert 'with port 7000: ["append"' in result.err
 
 
+@pytest.mark.parametrize("edits, text", [
+    ([("decoder.py", 'kind == "append"', 'kind == "apend"')], "no append with entries"),
+    ([("decoder.py", "entries, commit)", "entries, 0)")], "no commit index"),
+    ([("decoder.py", 'kind == "vote"', 'kind == "voted"'), ("sample.server", "messages =", "voters = 1\nmessages =")], "no vote"),
+], ids=["entries", "commits", "votes"])
+def test_a_decoder_that_misses_all_of_a_kind_is_an_error_in_every_command(sim, template, edits, text):
+    for edit in edits:
+        template(*edit)
+    ending = "liveness" if len(edits) > 1 else "run 300ms"  # Before that phase, the cluster might have a single voter.
+    (sim.work / "puts.scn").write_text(f"cluster 3\nrun 2s\nput n1 k1 v1\nput n2 k2 v2\nput n3 k3 v3\nrun 10ms\n{ending}\n")
+    assert f"the decoder has found {text}" in sim.run(f"replay puts.scn {NODE}", 2).err
+    assert f"the decoder has found {text}" in sim.run(f"{CAMPAIGN} --format json >shard.json", 2).err
+
+
+def test_a_run_may_end_before_its_first_commit_is_announced(sim, template):
+    template("server.py", '            self.propose("get nothing")', "            self.broadcast()")
+    (sim.work / "put.scn").write_text("cluster 3\nelect n1\nput n1 k1 v1\nexpect result n1 k1 ok within 1s\n")
+    sim.run(f"replay put.scn {NODE}")
+
+
 def test_a_wrong_message_in_the_trial_run_points_to_the_decoder(sim, template):
     template("server.py", "os.fsync(file)", "pass")
     template("server.py", "os.fsync(directory)", "pass")

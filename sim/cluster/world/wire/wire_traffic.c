@@ -110,10 +110,60 @@ bool wire_packet_has(const struct cluster *c, const struct packet *p,
 
 /* ---- the whole run ---- */
 
+/* Returns 0 if no write has succeeded. */
+static uint64_t first_acknowledged_step(const struct kv_history *h) {
+    uint64_t step = 0;
+    for (kv_id id = 1; id <= h->last; id++) {
+        const struct kv_operation *o = kv_at(h, id);
+        if (kv_has_written(o) && (step == 0 || o->ended.step < step)) step = o->ended.step;
+    }
+    return step;
+}
+
+/* The leader that has committed a write says so in its later appends. Its first one to each follower may have been made
+ * before, and a heartbeat or an append without a previous entry need not have a commit index. */
+static bool lacks_commits(const struct wire_log *log, uint64_t written_step) {
+    uint64_t term = 0;
+    node_set targets = 0;
+    bool is_due = false;
+    for (wire_id id = 1; id <= log->last; id++) {
+        const struct wire_message *m = wire_at(log, id);
+        if (m->commit > 0 && m->kind != WIRE_SNAPSHOT) return false;
+        if (m->kind != WIRE_APPEND || m->is_resent) continue;
+        if (m->step <= written_step && m->term > term) term = m->term;
+        if (m->step <= written_step || m->term != term || m->index == 0) continue;
+        is_due |= node_set_has(targets, m->target);
+        targets |= node_bit(m->target);
+    }
+    return is_due;
+}
+
+/* The founder of a cluster may lead without a vote, but then it has not asked for one. */
+static bool lacks_votes(const struct wire_log *log) {
+    uint64_t asked_terms[NODE_MAX + 1] = {0};
+    node_id founder = 0;
+    for (wire_id id = 1; id <= log->last && log->totals[WIRE_VOTE_REPLY] == 0; id++) {
+        const struct wire_message *m = wire_at(log, id);
+        if (m->kind == WIRE_VOTE) asked_terms[m->source] = m->term;
+        if (!wire_is_of_leader(m)) continue;
+        if (founder == 0) founder = m->source;
+        if (m->source != founder || (m->term != 0 && m->term == asked_terms[founder])) return true;
+    }
+    return false;
+}
+
+/* A single voter writes without a message, and may still be the only one before the liveness phase. */
 void wire_traffic_conclude(const struct cluster *c) {
     const struct wire_decoder *decoder = node_facts(c->impl)->decoder;
-    if (decoder == NULL || c->config.nodes == 1 || c->acknowledged_count == 0) return;
+    if (decoder == NULL || c->config.nodes == 1) return;
+    const uint64_t written_step = first_acknowledged_step(&c->kv_history);
+    if (written_step == 0) return;
+    if (!c->is_liveness_phase && (!decoder->has_all_voters || c->setup_awaits != 0)) return;
     if (c->wire.entries.count == 0)
         decoder->reject(decoder->state,
                         "has found no append with entries, although writes succeed");
+    else if (lacks_commits(&c->wire, written_step))
+        decoder->reject(decoder->state, "has found no commit index, although writes succeed");
+    else if (lacks_votes(&c->wire))
+        decoder->reject(decoder->state, "has found no vote, although a leader was elected");
 }

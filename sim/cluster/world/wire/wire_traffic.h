@@ -27,7 +27,7 @@ bool wire_packet_has(const struct cluster *c, const struct packet *p,
 
 /* The live node that has sent as the leader of the newest term, and not stepped down visibly; 0: there is none. */
 node_id wire_leader(const struct cluster *c, node_set among);
-/* The run has passed. It ends the process if the decoder has evidently missed the replication. */
+/* The run has passed. It ends the process if the decoder has evidently missed all entries, commits or votes. */
 void wire_traffic_conclude(const struct cluster *c);
 
 #endif
