@@ -61,7 +61,7 @@ exits 0 report campaign
 has campaign/index.html "leader-completeness/grants-stale-log"
 decoded=$released/3a06f157/decoded
 expect 0 "$(cat "$decoded/held.digest")" merge -v "$decoded"/held-*.json
-prints "one leader per term (7 cases)" "comparison of checksums 4"
+prints "commits by a quorum (57 cases)" "comparison of checksums 4"
 
 for name in P01 T03; do expect_json 0 '.[0].outcome == "held"' replay "$released/f9b74b4/$name.scn"; done
 # This one expects a false positive: both of its nodes have acknowledged the entry of an earlier term, so the commit is safe.

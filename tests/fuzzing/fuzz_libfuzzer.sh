@@ -14,7 +14,7 @@ expect 0 "1 passed" replay "$(find corpus/choices -type f | head -n 1)"
 
 # The summary claims only what the targets have counted, and the rules of the paper pass a design that others reject.
 expect 0 "held: election safety" fuzz --time 2s --nodes 3 --node hosted:raft
-expect 0 "not checked: election safety (no leader of several nodes" fuzz --time 2s --nodes 1 --set spares=0 --node hosted:raft
+expect 0 "not checked: election safety (no leader was seen with a rival" fuzz --time 2s --nodes 1 --set spares=0 --node hosted:raft
 PYTHONPATH=$root/tests python3 -m support.nodes "$root/tests/checks/paper_set" pre_vote_in_vote unusual.so
 expect 1 "violation vote-once" fuzz --node ./unusual.so --no-shrink
 exits 0 fuzz --node ./unusual.so --time 3s --check paper

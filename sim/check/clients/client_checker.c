@@ -128,8 +128,9 @@ struct client_verdict client_checker_serve(struct client_checker *c, uint64_t re
     op->is_answered = true;
     client_checker_show(c, (struct client_reply){read, OPERATION_READ, position, origin});
     const struct client_reply *floor = client_checker_floor(c, op->replies);
-    if (floor == NULL || (floor->position != 0 && floor->position <= position)) return no_fault;
-    return (struct client_verdict){CLIENT_FAULT_STALE_READ, op, floor};
+    const bool is_stale = floor != NULL && (floor->position == 0 || floor->position > position);
+    return (struct client_verdict){is_stale ? CLIENT_FAULT_STALE_READ : CLIENT_FAULT_NONE, op,
+                                   floor};
 }
 
 struct client_verdict client_checker_conclude(const struct client_checker *c) {

@@ -47,7 +47,7 @@ enum client_fault {
 struct client_verdict {
     enum client_fault fault;
     const struct client_operation *operation;
-    const struct client_reply *reply;
+    const struct client_reply *reply; /* Without a fault: what a read had to see, or NULL. */
 };
 
 void client_checker_reset(struct client_checker *c);

@@ -364,6 +364,12 @@ static void clear_verdict(struct kv_verdict *v) {
     v->variant = VARIANT_NONE;
 }
 
+static bool has_checksum_varied(const struct kv_history *h, const struct kv_operation *last) {
+    for (kv_id id = last->previous; id != 0; id = kv_at(h, id)->previous)
+        if (strcmp(kv_at(h, id)->note, last->note) != 0) return true;
+    return false;
+}
+
 /* The earlier checksums of one index agree with each other, so the last one stands for all. */
 const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct kv_history *h,
                                             kv_id id) {
@@ -373,8 +379,11 @@ const struct kv_verdict *kv_checker_compare(struct kv_checker *k, const struct k
     kv_id other = o->previous;
     while (other != 0 && kv_at(h, other)->revision != o->revision)
         other = kv_at(h, other)->previous;
-    k->verdict.has_compared = other != 0;
-    if (other != 0 && strcmp(kv_at(h, other)->note, o->note) != 0)
+    if (other == 0) return &k->verdict;
+    const bool differs = strcmp(kv_at(h, other)->note, o->note) != 0;
+    k->verdict.has_compared =
+        differs || (kv_at(h, other)->node != o->node && has_checksum_varied(h, o));
+    if (differs)
         fail(&(struct reply){k, h, id, o, .reads = READS_ALL}, MESSAGE_CHECKSUM_DIFFERS,
              (kv_id[CITED_MAX]){id, other});
     return &k->verdict;

@@ -14,7 +14,7 @@ struct kv_verdict {
     enum message_id message;
     enum variant_id variant; /* VARIANT_ANOMALY_UNDECIDED: a stale read would explain it. */
     bool fits_repeat;        /* With that variant: so would a second execution of a write. */
-    bool has_compared;       /* There was another state of a replica to compare with. */
+    bool has_compared;       /* The state of another replica could have differed. */
     uint32_t count;          /* 0: nothing is wrong. */
     kv_id cited
         [REGISTER_CALLS_MAX]; /* The operations that contradict each other; the first is blamed. */

@@ -13,16 +13,27 @@ static void check_replicas(struct checks *k, const struct kv_history *h, kv_id i
     if (verdict->count > 0 && k->miss.state != MISS_READING) kv_report_verdict(k, verdict);
 }
 
-static void count_reply(struct checks *k, const struct kv_history *h,
-                        const struct kv_operation *o) {
+/* Any result is legal until a client knows that the key has had a value. */
+static bool reads_known_key(const struct kv_history *h, const struct kv_operation *o) {
+    if ((o->type != KV_GET && o->type != KV_CAS) || o->result == KV_REFUSED) return false;
+    FOR_EACH_OF_KEY (id, h, o->key) {
+        const struct kv_operation *earlier = kv_at(h, id);
+        if (earlier->result == KV_OK && earlier->ended.tick < o->begun.tick &&
+            (kv_sets_value(earlier->type) ||
+             (earlier->type == KV_GET && earlier->value != KV_ABSENT)))
+            return true;
+    }
+    return false;
+}
+
+static void count_reply(struct checks *k, const struct kv_history *h, const struct kv_operation *o,
+                        const struct kv_verdict *verdict) {
     if (o->type == KV_EVENT || o->type == KV_PROGRESS) count_case(k, CASE_KV_WATCH);
     if (o->type == KV_CALL || kv_is_open(o)) return;
     count_case(k, CASE_KV_REPLY);
     if (o->revision != 0 || o->store_revision != 0) count_case(k, CASE_KV_REVISION);
-    if (o->type != KV_GET && o->type != KV_CAS) return;
-    while (o->previous != 0 && !kv_sets_value(kv_at(h, o->previous)->type))
-        o = kv_at(h, o->previous);
-    if (o->previous != 0) count_case(k, CASE_KV_READ);
+    const bool has_no_order = verdict->count > 0 && verdict->message == MESSAGE_KV_NOT_LINEARIZABLE;
+    if (has_no_order || reads_known_key(h, o)) count_case(k, CASE_KV_READ);
 }
 
 void check_key_value(struct checks *k, const struct observation *o) {
@@ -33,9 +44,9 @@ void check_key_value(struct checks *k, const struct observation *o) {
     if (k->found.enabled & check_bit(CHECK_STATE_MACHINE_SAFETY))
         check_replicas(k, h, o->fact->u.operation);
     if (!(k->found.enabled & check_bit(CHECK_KEY_VALUE))) return;
-    count_reply(k, h, kv_at(h, o->fact->u.operation));
     const struct kv_verdict *verdict =
         kv_checker_observe(&k->store, h, o->fact->u.operation, sees(k, SEES_WATCHES));
+    count_reply(k, h, kv_at(h, o->fact->u.operation), verdict);
     if (k->miss.state == MISS_READING) return;
     if (verdict->variant == VARIANT_ANOMALY_UNDECIDED) miss_observe(k, verdict);
     else if (verdict->count > 0) kv_report_verdict(k, verdict);

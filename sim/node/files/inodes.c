@@ -67,7 +67,7 @@ void files_clear(struct files *f) {
     f->operation_count = 1;
     f->free_operation = f->journal_count = f->open_count = f->name_count = 0;
     f->used_bytes = 0;
-    f->last = f->last_of_crash = 0;
+    f->last = f->last_of_crash = f->data_syncs = 0;
     f->durable_version++;
     f->undecided_count = f->lost_file_count = 0;
     f->limit = NULL;

@@ -99,7 +99,7 @@ struct files {
     uint32_t operation_count, operation_capacity, free_operation;
     uint32_t journal_count;
     size_t used_bytes; /* What all inodes store, and the written bytes in the journal. */
-    uint64_t last, durable_version;
+    uint64_t last, durable_version, data_syncs;
     int64_t now_ns;
     uint64_t last_of_crash; /* The operations up to this one precede the last crash. */
     uint64_t pass; /* Numbers the passes over the journal, so that marks need no clearing. */

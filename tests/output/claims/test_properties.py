@@ -9,24 +9,24 @@ from support import ROOT
 LIBRARY = "run --node hosted:raft --seeds 1..30"
 SERVER = "run --node sample/sample.server --nodes 3 --seeds 1..2 --steps 600 --profile crashy"
 FIRST_LEADER = "replay first_leader.scn --node sample/sample.server"
+RIVALS = "replay rivals.scn --node sample/sample.server"
 ALONE = "--nodes 1 --set spares=0 --profile calm"
 NO_VOTES = [('== "ask_vote"', '== ""'), ('== "vote"', '== ""')]
 NO_COMMITS = [("entries, commit)", "entries, 0)")]
 NO_APPENDS = [('== "append"', '== ""'), ('== "appended"', '== ""')]
-NO_PROMISES = [("yield Vote(", "Vote("), ('== "vote"', '== ""'), *NO_APPENDS]
 
 # By the id of the property: a command in which it holds, one that hides it, the edits of the decoder for that, and the reason.
 CASES = {
-    "ELECTION_SAFETY": (LIBRARY, f"{LIBRARY} {ALONE}", [], "no leader of several nodes"),
+    "ELECTION_SAFETY": (LIBRARY, f"{LIBRARY} {ALONE}", [], "no leader was seen with a rival"),
     "APPEND_ONLY": (LIBRARY, f"{LIBRARY} --level 1", [], "logs are hidden"),
     "LOG_MATCHING": (LIBRARY, f"{LIBRARY} --check all,-log-matching", [], "left out by --check"),
-    "LEADER_COMPLETENESS": (LIBRARY, "replay one_term.scn --node hosted:raft", [], "no leader was elected after a commit"),
+    "LEADER_COMPLETENESS": (LIBRARY, "replay one_term.scn --node hosted:raft", [], "no other node was elected after a commit"),
     "STATE_MACHINE_SAFETY": (SERVER, FIRST_LEADER, [], "no two replicas were compared"),
     "LINEARIZABILITY": (SERVER, FIRST_LEADER, [], "no written key was read"),
-    "WIRE_ONE_LEADER": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no election was decoded"),
-    "WIRE_ONE_VOTE": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote was decoded"),
-    "WIRE_TERMS": (FIRST_LEADER, FIRST_LEADER, NO_PROMISES, "no promise was decoded"),
-    "WIRE_LOG_MATCHING": (FIRST_LEADER, FIRST_LEADER, NO_APPENDS, "no two appends"),
+    "WIRE_ONE_LEADER": (RIVALS, FIRST_LEADER, [], "no leader was decoded with a rival"),
+    "WIRE_ONE_VOTE": (RIVALS, FIRST_LEADER, [], "no vote between two candidates"),
+    "WIRE_TERMS": (RIVALS, FIRST_LEADER, [], "no two promises were decoded after the first term"),
+    "WIRE_LOG_MATCHING": (FIRST_LEADER, FIRST_LEADER, NO_APPENDS, "no entry was decoded twice"),
     "WIRE_COMPLETENESS": (SERVER, SERVER, NO_COMMITS, "no election was decoded after a commit"),
     "WIRE_QUORUM": (FIRST_LEADER, FIRST_LEADER, NO_COMMITS, "no commit was decoded"),
     "WIRE_SYNCS": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote or no acceptance"),
@@ -62,6 +62,39 @@ def test_a_property_is_held_only_with_its_evidence(sim, template, key):
     assert [line for line in lines if line.startswith("not checked:") and name[0] in line and reason in line]
 
 
+def held(sim, command):
+    record = sim.json(command).records("scenario" if command.startswith("replay") else "summary")[0]
+    return {p["property"] for p in record["held"]}
+
+
+def test_a_single_node_shows_only_that_a_leader_appends(sim):
+    for node in ("hosted:raft", "raft"):
+        assert held(sim, f"run --node {node} --nodes 1 --set spares=0 --profile crashy --seeds 1..30") == {"leader append-only"}
+
+
+def test_election_safety_needs_two_candidates_in_a_term(sim):
+    assert "election safety" in held(sim, "replay two_candidates.scn --node hosted:raft")
+    assert "election safety" not in held(sim, "replay one_term.scn --node hosted:raft")
+
+
+def test_linearizability_needs_a_get_with_a_result(sim, template):
+    sim.shell("sed 's/^get n2/get n1/' refused_get.scn >served_get.scn")
+    assert "linearizability of each key" in held(sim, "replay served_get.scn --node sample/sample.server")
+    assert "linearizability of each key" not in held(sim, "replay refused_get.scn --node sample/sample.server")
+
+
+@pytest.mark.parametrize("name, command, edit", [
+    ("syncs before replies", FIRST_LEADER, ("server.py", "os.fsync(file)", "pass")),
+    ("log matching", FIRST_LEADER, ("decoder.py", "entries, commit)", '[(entry[0], "") for entry in entries], commit)')),
+    ("one vote per term", f"{RIVALS} --check vote-once", ("decoder.py", '== "vote"', '== ""')),
+    ("state machine safety", "replay checksums.scn --node sample/sample.server", ("client.py", "return int(index), state", 'return int(index), "0"')),
+], ids=["only the directory is synced", "entries have no data", "votes are not decoded", "the checksum is constant"])
+def test_a_comparison_that_cannot_fail_is_no_case(sim, template, name, command, edit):
+    assert name in held(sim, command)
+    template(*edit)
+    assert name not in held(sim, command)
+
+
 def test_all_formats_and_a_merge_agree(sim, template):
     template("decoder.py", *NO_COMMITS[0])
     warning = "0 committed entries"
@@ -82,4 +115,4 @@ def test_a_decoder_of_another_group_gets_a_warning(sim, template):
     template("server.py", "        self.postpone_election()\n\n    def save",
              '        self.postpone_election()\n        self.send(peers[0], "append", 1, 0, [], 0)\n\n    def save')
     out = sim.run(SERVER).out
-    assert "follow another Raft group" in out and "one vote per term (no vote was decoded)" in out
+    assert "follow another Raft group" in out and "one vote per term (no vote between two candidates was decoded)" in out

@@ -70,6 +70,7 @@ bool check_apply_command(struct checks *k, const struct observation *o) {
         check_apply_committed(k);
     }
     const struct chain_entry *e = chain_at(&k->chain, index);
+    if (e->applied.node != o->node) count_case(k, CASE_SHARED_APPLICATION);
     if (verdict == NODE_EXECUTED && e->command != entry->command) apply_report_different(k, o);
     if (verdict != NODE_EXECUTED && e->command != 0) apply_report_result(k, o);
     if (verdict == NODE_EXPIRED && index <= k->chain.last &&

@@ -26,6 +26,7 @@ static bool check_verdict(struct checks *k, const struct observation *o) {
     const struct chain_entry *e = chain_at(&k->chain, index);
     bool is_same = (e->verdict == NODE_EXECUTED) == (verdict == NODE_EXECUTED);
     count_case(k, CASE_REPEATED_APPLICATION);
+    if (e->applied.node != o->node) count_case(k, CASE_SHARED_APPLICATION);
     if (index <= k->chain.applied && !is_same) apply_report_result(k, o);
     return false;
 }

@@ -75,7 +75,7 @@ void check_outcomes_serve(struct checks *k, const struct observation *o) {
     const uint64_t position = served_position(k, o);
     const struct client_verdict verdict =
         client_checker_serve(&k->outcomes, o->fact->u.read.handle, position, origin_now(k, o));
-    count_case(k, CASE_READ);
+    if (verdict.reply != NULL) count_case(k, CASE_READ);
     if (verdict.fault != CLIENT_FAULT_NONE) client_report_stale_read(k, o, position, verdict);
 }
 

@@ -313,7 +313,9 @@ void check_commit_prefix(struct checks *k, const struct observation *o) {
     if (index <= o->before->commit && !is_rewritten) return;
     if (k->nodes[o->node].early_commit != 0) index = k->chain.last;
     if (index > k->chain.last && unseen_may_hide_commit(k, o, index)) index = k->chain.last;
-    if (o->after->role != NODE_LEADER && index > 0) count_case(k, CASE_ADOPTED_COMMIT);
+    const node_id committer = chain_at(&k->chain, k->chain.last)->committed.node;
+    if (o->after->role != NODE_LEADER && index > 0 && committer != 0 && committer != o->node)
+        count_case(k, CASE_ADOPTED_COMMIT);
     if (index > k->chain.last) commit_report_ahead(k, o);
     else if (!chain_is_held(&k->chain, &k->nodes[o->node].memory, index))
         commit_report_wrong_entry(k, o, index);

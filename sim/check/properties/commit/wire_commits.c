@@ -107,10 +107,14 @@ void wire_judge_commit(struct wire_checker *w, wire_id id) {
 void wire_judge_write(struct wire_checker *w, node_id node, uint64_t request_step) {
     if (!w->judges_syncs || w->voter_count <= 1 || request_step <= w->unjudged_step) return;
     node_set synced = 0;
-    FOR_EACH_NODE (id, node_set_up_to(w->voter_count))
+    uint32_t with_data = 0;
+    FOR_EACH_NODE (id, node_set_up_to(w->voter_count)) {
         if (w->nodes[id].synced_step >= request_step) synced |= node_bit(id);
-    findings_count(w->found, CASE_WIRE_WRITE);
-    if (node_set_count(synced) >= wire_majority(w)) return;
+        with_data += w->nodes[id].data_sync_step >= request_step;
+    }
+    const bool is_synced = node_set_count(synced) >= wire_majority(w);
+    if (!is_synced || with_data >= wire_majority(w)) findings_count(w->found, CASE_WIRE_WRITE);
+    if (is_synced) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_WRITE, .node = node, .count = node_set_count(synced),
                .size = w->voter_count, .voters = synced != 0 ? nodes_text(synced).text : NULL);
     check_cite(w->found, request_step, node, "n%u got the write", node);

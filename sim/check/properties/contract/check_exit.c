@@ -38,12 +38,12 @@ void check_exit_step(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     if (c->has_changed) follow_removals(k, o);
     if (!c->processes[o->node].has_quit || k->nodes[o->node].was_wiped) return;
-    count_case(k, CASE_EXIT);
     const struct node_view *v = o->before;
     const node_id leader = v->role == NODE_LEADER     ? o->node
                            : v->role == NODE_FOLLOWER ? v->leader
                                                       : 0;
     if (leader == 0) return;
+    count_case(k, CASE_EXIT);
     if (c->has_changed ? is_member(k, o, leader) : node_set_has(cluster_voters(c), o->node))
         failure_report_exit(k, o);
 }

@@ -7,7 +7,10 @@
 void check_completeness_leader(struct checks *k, const struct observation *o) {
     uint64_t term = o->after->term;
     uint64_t index = chain_committed_before(&k->chain, k->tree.base, term);
+    const struct leader_record *committer =
+        index > 0 ? leader_of(k, chain_at(&k->chain, index)->term) : NULL;
     if (index > 0) count_case(k, CASE_LEADER_AFTER_COMMIT);
+    if (committer != NULL && committer->leader != o->node) count_case(k, CASE_SUCCESSOR);
     if (chain_is_held(&k->chain, &k->nodes[o->node].memory, index)) return;
     completeness_report_leader(k, o, index);
 }

@@ -6,18 +6,33 @@
 #include "election_quorum.h"
 #include "election_report.h"
 
+/* A term can get two leaders only if two nodes stand in it. The second may do so after the victory of the first. */
+void check_election_candidate(struct checks *k, const struct observation *o) {
+    const struct leader_record *r = leader_of(k, o->after->term);
+    k->nodes[o->node].votes.stood_term = o->after->term;
+    if (r != NULL && r->leader != o->node) count_case(k, CASE_RIVAL);
+}
+
+static bool has_rival(const struct checks *k, const struct observation *o) {
+    for (node_id id = 1; id <= k->node_count; id++)
+        if (id != o->node && k->nodes[id].votes.stood_term == o->after->term) return true;
+    return false;
+}
+
 void check_election_unique(struct checks *k, const struct observation *o) {
     const struct leader_record *r = leader_of(k, o->after->term);
+    const bool is_second = r != NULL && r->leader != o->node;
     count_case(k, CASE_VICTORY);
-    if (k->node_count > 1) count_case(k, CASE_LEADERSHIP);
-    if (r != NULL && r->leader != o->node) election_report_two_leaders(k, o, r->leader);
+    if (is_second || (o->after->term > 0 && has_rival(k, o))) count_case(k, CASE_RIVAL);
+    if (is_second) election_report_two_leaders(k, o, r->leader);
 }
 
 void check_election_named(struct checks *k, const struct observation *o) {
     const struct named_leader *named = &o->cluster->processes[o->node].named;
     if (named->id == 0 || named->term == 0) return;
     const struct leader_record *r = leader_of(k, named->term);
-    if (k->node_count > 1 && (r == NULL || r->leader != named->id)) count_case(k, CASE_LEADERSHIP);
+    const struct leader_record *previous = r != NULL ? r : leader_of(k, k->term_max);
+    if (previous != NULL && previous->leader != named->id) count_case(k, CASE_RIVAL);
     if (r == NULL) leaders_add_named(k, named);
     else if (r->leader != named->id) failure_report_named_leaders(k, o, r);
 }

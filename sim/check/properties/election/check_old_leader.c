@@ -29,6 +29,6 @@ static bool has_only_old_source(const struct checks *k, const struct observation
 
 void check_old_leader_step(struct checks *k, const struct observation *o) {
     if (o->is_first_of_incarnation || o->changed_from > o->after->last) return;
-    count_case(k, CASE_FOLLOWED_LOG);
+    if (o->step->cause.source != 0 && o->after->term > 1) count_case(k, CASE_FOLLOWED_LOG);
     if (is_stale_request(k, o) && has_only_old_source(k, o)) vote_report_old_leader(k, o);
 }

@@ -23,7 +23,7 @@ static void note_voteless_term(struct checks *k, const struct observation *o) {
 /* A restart without a vote that a probe has shown means that a later write has destroyed it. */
 static void check_term(struct checks *k, const struct observation *o) {
     uint64_t term = k->nodes[o->node].votes.durable_term;
-    count_case(k, CASE_RECOVERED_TERM);
+    if (term > 0) count_case(k, CASE_RECOVERED_TERM);
     if (o->after->term >= term) return;
     if (is_exempt(k, EXEMPTION_CORRUPTED_TERM, MESSAGE_DURABLE_TERM_LOST,
                   o->cluster->config.file_corruption != 0))

@@ -18,7 +18,7 @@ static bool is_withdrawal(const struct checks *k, const struct observation *o,
 bool check_vote_step(struct checks *k, const struct observation *o) {
     const struct node_view *before = o->before, *after = o->after;
     bool had_vote = after->term == before->term && before->vote != 0;
-    count_case(k, CASE_NEW_STANDING);
+    if (before->term > 0) count_case(k, CASE_NEW_STANDING);
     if (after->term < before->term) vote_report_lower_term(k, o);
     if (had_vote) count_case(k, CASE_KEPT_VOTE);
     if (had_vote && after->vote == 0 && !is_withdrawal(k, o, MESSAGE_VOTE_FORGOTTEN))
@@ -83,7 +83,7 @@ void check_vote_up_to_date(struct checks *k, const struct observation *o) {
     struct log_key log = c->first;
     k->found.reach |= REACH_PROJECTIONS;
     if (c->term != o->after->term || o->is_first_of_incarnation) return;
-    count_case(k, CASE_VOTE);
+    if (o->after->last > 0) count_case(k, CASE_VOTE);
     if (!is_behind_view(log, o->after)) return;
     if (!sees(k, SEES_PLAIN_VOTES) &&
         unseen_excuses_vote(k, MESSAGE_VOTE_FOR_STALE_LOG, o->node, candidate, c->term))

@@ -31,6 +31,7 @@ struct grant {
 
 /* What check_vote.c knows of the votes of a node that reports. */
 struct vote_history {
+    uint64_t stood_term;         /* Of its last election. It only serves to count cases. */
     uint64_t cast_term;          /* The last term in which a view showed it casting a vote. */
     uint64_t voteless_term;      /* Its disk has held this term without a vote. */
     uint64_t durable_term;       /* A probe has shown a vote of this term, or a later term. */

@@ -11,10 +11,11 @@
 void wire_require_term(struct wire_checker *w, wire_id id, uint64_t term, wire_id earlier) {
     const node_id node = wire_at(w->log, id)->source;
     if (earlier == 0) return;
-    findings_count(w->found, CASE_WIRE_LATER_PROMISE);
-    if (term >= wire_at(w->log, earlier)->term) return;
-    check_fail(w->found, MESSAGE_WIRE_OLD_TERM, .node = node, .term = term,
-               .previous = wire_at(w->log, earlier)->term);
+    const uint64_t promised = wire_at(w->log, earlier)->term;
+    if (term < promised || terms_below(&w->terms, promised) > 0)
+        findings_count(w->found, CASE_WIRE_LATER_PROMISE);
+    if (term >= promised) return;
+    check_fail(w->found, MESSAGE_WIRE_OLD_TERM, .node = node, .term = term, .previous = promised);
     check_variant(w->found, earlier <= w->nodes[node].before_crash ? VARIANT_BACK_RESTART
                                                                    : VARIANT_BACK_OTHER);
     wire_cite(w, earlier);
@@ -41,7 +42,10 @@ void wire_judge_request(struct wire_checker *w, wire_id id) {
     struct held_entry held = n->at_crash.held;
     if (m->kind == WIRE_VOTE) {
         wire_require_term(w, id, m->term, n->at_crash.term_promise);
+        const struct term_record *t = terms_find(&w->terms, m->term);
         struct ballot *b = wire_ballot(w, m->source, m->term);
+        if (b->request == 0 && t != NULL && t->leader != 0 && t->leader != m->source)
+            findings_count(w->found, CASE_WIRE_RIVAL);
         if (b->request == 0 || is_below(wire_key(wire_at(w->log, b->request)), wire_key(m)))
             b->request = id;
         held = wire_promised(w, m->source, m->term);
@@ -81,8 +85,23 @@ void wire_judge_pre_vote(struct wire_checker *w, wire_id id) {
     const struct arrival request =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_PRE_VOTE, m->term, m->target});
     if (request.message == 0) return;
-    findings_count(w->found, CASE_WIRE_PREVOTE);
+    if (request.held.shown.message != 0) findings_count(w->found, CASE_WIRE_PREVOTE);
     require_up_to_date(w, id, &request, request.held);
+}
+
+/* A second vote needs a second candidate, and a decoder that can show votes. */
+static void count_rivals(struct wire_checker *w, const struct ballot *b) {
+    if (b->choice != 0 && (b->askers & ~node_bit(b->choice)) != 0 &&
+        w->log->totals[WIRE_VOTE_REPLY] > 0)
+        findings_count(w->found, CASE_WIRE_CONTESTED_VOTE);
+}
+
+void wire_note_asker(struct wire_checker *w, wire_id id) {
+    const struct wire_message *m = wire_at(w->log, id);
+    struct ballot *b = wire_ballot(w, m->target, m->term);
+    if (node_set_has(b->askers, m->source)) return;
+    b->askers |= node_bit(m->source);
+    count_rivals(w, b);
 }
 
 /* "Each server will vote for at most one candidate in a given term" (5.2). Returns true for its first vote. */
@@ -92,9 +111,11 @@ static bool cast_vote(struct wire_checker *w, wire_id id, node_id choice) {
     if (b->choice == 0) {
         b->choice = w->nodes[m->source].last_choice = choice;
         b->vote = id;
+        count_rivals(w, b);
         return true;
     }
     if (b->choice == choice) return false;
+    findings_count(w->found, CASE_WIRE_CONTESTED_VOTE);
     check_fail(w->found, MESSAGE_WIRE_TWO_VOTES, .node = m->source, .term = m->term, .vote = choice,
                .previous_vote = b->choice);
     check_variant(w->found, b->vote <= w->nodes[m->source].before_crash ? VARIANT_REVOTE_RESTART
@@ -147,8 +168,7 @@ void wire_judge_vote(struct wire_checker *w, wire_id id) {
     if (!cast_vote(w, id, m->target)) return;
     require_up_to_date(w, id, &request, wire_promised(w, m->source, m->term));
     if (!w->judges_syncs || may_have_recovered_vote(w, m)) return;
-    findings_count(w->found, CASE_WIRE_SYNCED_VOTE);
-    if (wire_has_synced_since(w, m->source, &request)) return;
+    if (wire_judge_sync(w, m->source, &request, CASE_WIRE_SYNCED_VOTE)) return;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_VOTE, .node = m->source, .candidate = m->target,
                .term = m->term);
     wire_cite_arrival(w, &request);
@@ -212,6 +232,12 @@ static void require_complete(struct wire_checker *w, wire_id id, wire_id request
     }
 }
 
+static bool has_rival(struct wire_checker *w, const struct wire_message *m) {
+    FOR_EACH_NODE (id, w->asked & ~node_bit(m->source))
+        if (wire_ballot(w, id, m->term)->request != 0) return true;
+    return false;
+}
+
 bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
     const struct wire_message *m = wire_at(w->log, id);
     assert(wire_is_of_leader(m));
@@ -219,7 +245,7 @@ bool wire_judge_leadership(struct wire_checker *w, wire_id id) {
     wire_promise_term(w, id);
     if (t->leader == m->source) return true;
     const struct ballot b = *wire_ballot(w, m->source, m->term);
-    if (w->has_leader || b.request != 0) findings_count(w->found, CASE_WIRE_LEADER);
+    if (t->leader != 0 || has_rival(w, m)) findings_count(w->found, CASE_WIRE_RIVAL);
     w->has_leader = true;
     if (t->leader != 0) {
         check_fail(w->found, MESSAGE_WIRE_TWO_LEADERS, .node = m->source, .other = t->leader,

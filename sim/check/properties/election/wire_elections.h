@@ -10,6 +10,8 @@ void wire_promise_term(struct wire_checker *w, wire_id id);
 void wire_require_term(struct wire_checker *w, wire_id id, uint64_t term, wire_id earlier);
 void wire_judge_request(struct wire_checker *w, wire_id id);
 void wire_judge_pre_vote(struct wire_checker *w, wire_id id);
+/* That request for a vote arrives. */
+void wire_note_asker(struct wire_checker *w, wire_id id);
 void wire_judge_vote(struct wire_checker *w, wire_id id);
 /* Returns false if another node leads the term of this message of a leader. */
 bool wire_judge_leadership(struct wire_checker *w, wire_id id);

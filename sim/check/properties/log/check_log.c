@@ -42,8 +42,9 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     uint64_t top = k->tree.top;
     tree_id record = parent == 0 ? 0 : tree_add(&k->tree, parent, entry, &rival);
     bool is_new = k->tree.used != used || k->tree.free_first != free_first;
+    if (rival != 0 || (record != 0 && !is_new && record_of(k, record)->origin.node != o->node))
+        count_case(k, CASE_SHARED_ENTRY);
     if (is_new) {
-        count_case(k, CASE_NEW_ENTRY);
         k->tree.records[record].origin = origin_now(k, o);
         k->tree.records[record].origin.is_start = o->is_first_of_incarnation;
     }

@@ -94,7 +94,7 @@ static void check_peer(struct checks *k, const struct observation *o, node_id pe
     count_case(k, CASE_PROGRESS_OF_PEER);
     if (is_next_too_low(k, p)) match_report_next(k, o, peer, p);
     if (p.match == previous) return;
-    count_case(k, CASE_CHANGED_MATCH);
+    if (previous > 0) count_case(k, CASE_CHANGED_MATCH);
     if (p.match < previous) check_lowered(k, o, peer, p.match);
     n->match[peer] = p.match;
     n->provenance.matched |= node_bit(peer);

@@ -25,11 +25,14 @@ static void match_entry(struct wire_checker *w, wire_id id, struct log_key previ
     if (t->has_sent_entry || previous.term > e->term)
         findings_count(w->found, CASE_WIRE_KNOWN_ENTRY);
     t->has_sent_entry = true;
+    if (w->entries.keys.count == 0) w->first_hash = e->hash;
+    if (e->hash != w->first_hash) w->has_varied_data = true;
     if (t->parent.message == 0 && previous.term < e->term)
         t->parent = (struct shown_entry){previous, id};
     struct sent_entry *sent =
         key_map_at(&w->entries, (struct map_key){{entry.term, entry.index}}, sizeof *sent);
     if (sent->message == 0) *sent = (struct sent_entry){id, e->hash, previous.term};
+    else if (w->has_varied_data && t->leader != 0) findings_count(w->found, CASE_WIRE_RESENT_ENTRY);
     const bool has_other_data = sent->hash != e->hash && t->leader != 0;
     const bool has_other_prefix = sent->previous_term != previous.term || previous.term > e->term;
     const bool has_other_start = previous.term < e->term && t->parent.entry.index != previous.index;
@@ -125,8 +128,8 @@ static bool judge_entry(struct wire_checker *w, wire_id id, const struct term_re
         return false;
     }
     wire_require_term(w, id, t->term, first->term_promise);
-    if (w->judges_syncs) findings_count(w->found, CASE_WIRE_SYNCED_ENTRY);
-    if (!w->judges_syncs || wire_has_synced_since(w, node, first)) return snapshot == NULL;
+    if (!w->judges_syncs || wire_judge_sync(w, node, first, CASE_WIRE_SYNCED_ENTRY))
+        return snapshot == NULL;
     check_fail(w->found, MESSAGE_WIRE_UNSYNCED_ENTRY, .node = node, .index = index,
                .entry_term = term);
     const bool has_crashed = first->step <= w->nodes[node].crash_step;
@@ -164,11 +167,12 @@ void wire_judge_rejection(struct wire_checker *w, wire_id id) {
     const struct arrival append =
         *wire_arrival(w, (struct arrival_name){m->source, ARRIVED_APPEND, m->term, m->index});
     const struct log_key entry = wire_still_held(w, m->source, append.held);
-    if (entry.index > 0) findings_count(w->found, CASE_WIRE_HELD_ENTRY);
-    if (append.held.term > m->term || m->hint >= entry.index) return;
+    if (entry.index == 0 || append.held.term > m->term) return;
     /* A node that cannot read its log may ask for it again, as long as it votes as if it still had it. */
     if (wire_at(w->log, append.held.shown.message)->step < w->nodes[m->source].failed_read_step)
         return;
+    findings_count(w->found, CASE_WIRE_HELD_ENTRY);
+    if (m->hint >= entry.index) return;
     check_fail(w->found, MESSAGE_WIRE_ENTRY_DENIED, .node = m->source, .last = m->hint,
                .index = entry.index, .entry_term = entry.term);
     wire_cite(w, append.held.shown.message);

@@ -82,7 +82,7 @@ void check_read_index(struct checks *k, const struct observation *o) {
     uint64_t index = o->fact->u.read.read_index;
     if (index == 0 || read == NULL) return;
     const struct client_reply *floor = client_checker_floor(&k->outcomes, read->replies);
-    count_case(k, CASE_READ_INDEX);
+    if (floor != NULL) count_case(k, CASE_READ_INDEX);
     if (floor != NULL && index < floor->position) client_report_read_index(k, o, read, floor);
 }
 

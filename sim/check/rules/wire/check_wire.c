@@ -41,7 +41,8 @@ void check_wire_fact(struct checks *k, const struct observation *o) {
     const struct cluster *c = o->cluster;
     const enum fact_type type = o->fact->type;
     if (type == FACT_WRITE) wire_checker_begin_sync(w, o->node);
-    if (type == FACT_DURABLE || type == FACT_GONE) wire_checker_end_sync(w, o->node);
+    if (type == FACT_DURABLE || type == FACT_GONE)
+        wire_checker_end_sync(w, o->node, files_data_syncs(c->disk_driver->files(c, o->node)));
     if (type == FACT_CRASH) wire_checker_crash(w, o->node, disk_after_crash(c, o->node));
     if (type == FACT_WIPE) wire_checker_crash(w, o->node, DISK_IS_WIPED);
     if (type == FACT_KV) follow_reply(k, c, o->fact->u.operation);

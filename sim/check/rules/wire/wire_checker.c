@@ -121,6 +121,7 @@ static void arrive_from_candidate(struct wire_checker *w, wire_id id) {
     const enum arrival_type type = m->kind == WIRE_VOTE ? ARRIVED_VOTE : ARRIVED_PRE_VOTE;
     struct arrival *a = arrive(w, id, (struct arrival_name){m->target, type, m->term, m->source});
     if (a->best == 0 || is_below(wire_key(wire_at(w->log, a->best)), wire_key(m))) a->best = id;
+    if (m->kind == WIRE_VOTE) wire_note_asker(w, id);
 }
 
 void wire_checker_arrive(struct wire_checker *w, wire_id id) {
@@ -142,18 +143,22 @@ void wire_checker_acknowledge(struct wire_checker *w, node_id node, uint64_t req
 
 void wire_checker_begin_sync(struct wire_checker *w, node_id id) { w->nodes[id].syncs_begun++; }
 
-void wire_checker_end_sync(struct wire_checker *w, node_id id) {
+void wire_checker_end_sync(struct wire_checker *w, node_id id, uint64_t data_syncs) {
     struct wire_node *n = &w->nodes[id];
     assert(n->syncs_over < n->syncs_begun);
     n->last_synced = ++n->syncs_over;
     n->synced_step = w->found->step;
+    if (data_syncs == n->data_syncs) return;
+    n->data_syncs = data_syncs;
+    n->last_data_sync = n->last_synced;
+    n->data_sync_step = n->synced_step;
 }
 
-/* Whatever has survived a power loss is durable, as after a sync. */
 void wire_checker_set_failed_read(struct wire_checker *w, node_id id, uint64_t step) {
     w->nodes[id].failed_read_step = step;
 }
 
+/* Whatever has survived a power loss is durable, as after a sync. */
 void wire_checker_crash(struct wire_checker *w, node_id id, enum crashed_disk disk) {
     struct wire_node *n = &w->nodes[id];
     if (disk == DISK_IS_WIPED) *n = (struct wire_node){.disk = n->disk + 1};

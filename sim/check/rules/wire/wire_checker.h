@@ -27,7 +27,8 @@ void wire_checker_acknowledge(struct wire_checker *w, node_id node, uint64_t req
 
 /* The syncs of a node end in the order in which they have begun. */
 void wire_checker_begin_sync(struct wire_checker *w, node_id id);
-void wire_checker_end_sync(struct wire_checker *w, node_id id);
+/* `data_syncs` is files_data_syncs() of its disk. */
+void wire_checker_end_sync(struct wire_checker *w, node_id id, uint64_t data_syncs);
 
 /* The node could not read its disk in that step, so it may ask for the entries again that it has acknowledged before. */
 void wire_checker_set_failed_read(struct wire_checker *w, node_id id, uint64_t step);

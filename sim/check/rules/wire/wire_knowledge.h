@@ -29,10 +29,13 @@ void wire_note_snapshot(struct wire_checker *w, wire_id id);
 /* Returns the first arrival of a snapshot that includes the index, or NULL. */
 const struct arrival *wire_snapshot_arrival(const struct wire_checker *w, node_id node,
                                             uint64_t index);
-/* Any file counts, because raftsim cannot know which one holds the log. */
-static inline bool wire_has_synced_since(const struct wire_checker *w, node_id node,
-                                         const struct arrival *a) {
-    return w->nodes[node].last_synced > a->syncs_begun;
+/* True if the node has synced since the arrival. Any sync will do, because raftsim cannot know where the node keeps its
+ * state. But one that has saved only names, like a power loss, is no evidence, and so leaves the case uncounted. */
+static inline bool wire_judge_sync(struct wire_checker *w, node_id node, const struct arrival *a,
+                                   enum case_id id) {
+    const bool has_synced = w->nodes[node].last_synced > a->syncs_begun;
+    if (!has_synced || w->nodes[node].last_data_sync > a->syncs_begun) findings_count(w->found, id);
+    return has_synced;
 }
 
 /* The part of one node in the election of one term. */
@@ -40,6 +43,7 @@ struct ballot {
     node_id choice;  /* The node that has its vote; 0: none is known to. */
     wire_id vote;    /* The message that has shown it. */
     wire_id request; /* Its own request with the most up-to-date log. */
+    node_set askers; /* The candidates whose requests have reached it. */
     node_set grants; /* The votes that have reached it. */
 };
 /* The result is valid until the next call. */

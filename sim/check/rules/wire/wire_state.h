@@ -18,6 +18,8 @@ struct wire_node {
     /* Its syncs are numbered from 1. A crash abandons those that have not ended. */
     uint64_t syncs_begun, syncs_over, last_synced;
     uint64_t synced_step; /* The last step in which a sync has ended. */
+    /* How many of them have saved the contents of a file, and the number and the step of the last. */
+    uint64_t data_syncs, last_data_sync, data_sync_step;
     /* The appends of the newest term that have reached it, and the last moment at which it had answered them all. */
     struct {
         uint64_t term, unanswered, syncs_begun;
@@ -46,6 +48,8 @@ struct wire_checker {
     struct findings *found;
     const struct wire_log *log;
     bool judges_syncs, has_leader;
+    uint64_t first_hash; /* Of the data of the first entry that was sent. */
+    bool has_varied_data;
     wire_id last; /* The last message that has been sent. */
     /* The highest term and index that a candidate or a leader has sent. */
     uint64_t last_term, last_index;
