@@ -2,6 +2,8 @@
 
 import shlex
 
+import pytest
+
 from support.simulator import BUDGET_FACTOR
 
 NODE = "--node sample/sample.server"
@@ -23,6 +25,7 @@ def test_a_finding_is_shrunk_kept_and_known(sim, template):
     assert "1 passed" in sim.run(f"replay kept.scn {NODE}").out
 
 
+@pytest.mark.full
 def test_rounds_bring_rivals_and_crash_voters(sim, template):
     missing = {"two candidates of one term", "crash just after a vote", "late reply in a later candidacy",
                "late reply in a later leadership"}

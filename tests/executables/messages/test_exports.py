@@ -6,8 +6,9 @@ import pytest
 from support.simulator import Simulator
 
 NODE = "--node sample/sample.server"
-QUICK_KINDS = ["calm", "lossy", "split", "crashy", "swarm", "moves", "rounds", "pairs", "silence", "disk-errors"]
-OTHER_KINDS = ["reads", "changes", "load", "independent", "adversary", "mixed", "hot-key", "long-outage", "slow-links"]
+QUICK_KINDS = ["swarm", "rounds", "silence", "disk-errors"]
+OTHER_KINDS = ["calm", "lossy", "split", "crashy", "moves", "pairs",
+               "reads", "changes", "load", "independent", "adversary", "mixed", "hot-key", "long-outage", "slow-links"]
 # These kinds refuse --steps, so a short warm-up limits them.
 LONG_KINDS = ["warm-up", "late-warm-up", "absence", "fill"]
 # These kinds need snapshots, or the operations leave and join.

@@ -26,6 +26,7 @@ def test_a_safe_design_passes(sim, template, scenario, old, new):
     assert "1 passed" in sim.run(f"replay {scenario}.scn {NODE}").out
 
 
+@pytest.mark.full
 def test_a_node_that_obeys_a_deposed_leader_is_found(sim, template):
     template("server.py", "if term == self.term:", 'if term == self.term or kind == "append" and not self.leader:')
     finding = sim.search(f"{NODE} --nodes 3", "leader-completeness/* or log-retention/*", 5)

@@ -23,8 +23,8 @@ MEAN_SEEDS = 6  # Every kind reaches its aim in more than one of so many seeds.
 
 
 def case(node, kind):
-    """The template of a server saves its whole log for each write, so thousands of writes take minutes."""
-    is_slow = node.endswith(".server") and kind in ("warm-up", "late-warm-up", "absence", "fill", "hot-key")
+    """A server's runs are slow, so a commit leaves most of the kinds that it also tests on a library to FULL=1."""
+    is_slow = node.endswith(".server") and kind in COMMON + OF_STORES and kind not in ("crashy", "load", "rounds")
     return pytest.param(node, kind, marks=[pytest.mark.full] if is_slow else [])
 
 
