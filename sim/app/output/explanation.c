@@ -8,7 +8,7 @@ bool explanation_is_within(const char *signature, const char *name) {
     size_t length = strlen(name);
     if (strncmp(signature, name, length) != 0) return false;
     char next = signature[length];
-    return next == 0 || next == '/' || next == VARIANT_SEPARATOR[0];
+    return next == 0 || next == '/' || next == VARIANT_SEPARATOR[0] || name[length - 1] == ':';
 }
 
 static enum scope_kind kind_for(const struct scope *s, const struct topic *t) {
@@ -43,16 +43,18 @@ static const struct explanation *find(enum explanation_part part, struct topic t
 
 static const char *text_of(const struct explanation *e) { return e != NULL ? e->text : NULL; }
 
-static const struct explanation *find_rule(const char *signature) {
-    return find(PART_RULE, (struct topic){signature, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE});
-}
-
 const struct explanation *explanation_of_kind(const char *signature) {
-    const struct explanation *e = find_rule(signature);
-    return e != NULL && strchr(e->name, '/') == NULL ? e : NULL;
+    for (const struct explanation *e = explanation_table; e->text != NULL; e++)
+        if (e->part == PART_RULE && strchr(e->name, '/') == NULL &&
+            explanation_is_within(signature, e->name))
+            return e;
+    return NULL;
 }
 
-const char *explanation_rule(const char *signature) { return text_of(find_rule(signature)); }
+const char *explanation_rule(const char *signature) {
+    return text_of(
+        find(PART_RULE, (struct topic){signature, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE}));
+}
 
 static bool selects(const struct scope *s, const struct violation *v) {
     return s->kind == SCOPE_SELECTION && s->message == v->message &&

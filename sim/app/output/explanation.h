@@ -49,7 +49,7 @@ struct topic {
 
 /* Returns the narrowest of the explanation's scopes that includes the topic, or SCOPE_NONE. */
 enum scope_kind explanation_scope(const struct explanation *e, const struct topic *topic);
-/* True if the signature is `name`, or continues it with a further part or a variant. */
+/* True if the signature is `name`, or continues it with a further part or a variant. Any text may follow a final colon. */
 bool explanation_is_within(const char *signature, const char *name);
 /* Returns the kind of the signature, or NULL if it is that of a violation. */
 const struct explanation *explanation_of_kind(const char *signature);

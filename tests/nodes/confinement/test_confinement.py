@@ -81,6 +81,13 @@ def test_a_socket_is_denied_and_named(attempt, call, denied):
     assert f"denied call: {denied}" in text and NO_SOCKET in text
 
 
+def test_a_denied_call_has_a_rule_of_its_own(sim, attempt):
+    rule = "a node changes no real file, and uses no real socket"
+    assert f"rule: {rule}" in attempt("unlink", "precious", f"{RUN} --node ./attempts.so --no-shrink", 1).out
+    assert f"Rule: {rule}" in sim.run("explain 'aborted/SIGABRT/denied call: unlink'").out
+    assert rule not in sim.run("explain aborted/SIGABRT/step").out
+
+
 @pytest.mark.parametrize("call, target", [
     ("read", "precious"), ("mkdir", "data"), ("append", "/dev/null"), ("append", "/dev/stderr"), ("tmpfile", ""), ("io_uring", ""),
     ("socketpair", ""), ("names", ""), ("no-descriptor", ""),

@@ -88,7 +88,7 @@ void explanation_suggest(const char *name, struct text *out) {
     for (const struct check *c = check_table; c < check_table + CHECK_COUNT; c++)
         if (strchr(name, '/') == NULL) consider(&s, c->name, c->name);
     for (const struct explanation *e = explanation_table; e->text != NULL; e++)
-        if (e->part == PART_RULE && explanation_of_kind(e->name) != NULL)
+        if (e->part == PART_RULE && explanation_of_kind(e->name) == e)
             consider(&s, e->name, e->name);
     FOR_EACH_MESSAGE (m) {
         const struct message_signature signature = message_signature(m);
@@ -291,7 +291,7 @@ bool explanation_print(const char *name, bool is_verbose) {
         print_topic(&topic, is_verbose);
         return true;
     }
-    output_wrapped(stdout, "Rule: ", kind->text);
+    output_wrapped(stdout, "Rule: ", explanation_rule(name));
     print_parts(&(struct topic){name, CHECK_COUNT, MESSAGE_COUNT, VARIANT_NONE}, is_verbose);
     return true;
 }
