@@ -5,31 +5,43 @@
 . "$(dirname "$0")/lib.sh"
 require c++ rustc
 
-# is_named NODE NAME FORMER OTHER - the crash of the node has this name, and is accepted under the former name but not under the other.
-is_named() {
-    crash=panic/panicked/SIGSEGV-in-
-    expect_json 1 "finding.signature == \"$crash$2\"" run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink
-    echo "$crash$3 | former" >known.txt
-    exits 0 run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink --known known.txt
-    echo "$crash$4 | other" >known.txt
-    exits 1 run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink --known known.txt
+crash=panic/panicked/SIGSEGV-in-
+
+# with_entry STATUS NODE PATTERN - a run with this known finding has that exit status.
+with_entry() {
+    echo "$3 | a bug" >known.txt
+    exits "$1" run --node "./$2" --seed 1 --nodes 1 --profile calm --no-shrink --known known.txt
 }
 
-# The class of the case `long` has so long an argument that a crash's record would cut its symbol.
+# is_named NODE NAME FORMER OTHER - the crash of the node has this name, and is accepted under the former name but not under the other.
+is_named() {
+    expect_json 1 "finding.signature == \"$crash$2\"" run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink
+    with_entry 0 "$1" "$crash$3"
+    with_entry 1 "$1" "$crash$4"
+}
+
+# Symbols were cut at 199 bytes: that of the case `long` before the function's name, and that of `word` within it.
+long=$(printf 'L%0300d' 0) word=$(printf 'W%0173d' 0) wide=$(printf 'wide_%080d' 0)
 cat >replica.cpp <<END
 #include <cstring>
 namespace raft {
 enum class Role { follower, leader = 12 };
-struct $(printf 'L%0300d' 0) {};
+struct $long {};
+struct $word {};
 template <Role> struct Replica {
     static void truncate_log(int *volatile at) { *at = 1; }
 };
 template <class> struct Log {
     static void append(int *volatile at) { *at = 1; }
+    static void apply(int *volatile at) { *at = 1; }
+    static void $wide(int *volatile at) { *at = 1; }
 };
 }
 extern "C" void exercise(const char *name) {
-    if (strcmp(name, "long") == 0) raft::Log<raft::$(printf 'L%0300d' 0)>::append(nullptr);
+    if (strcmp(name, "long") == 0) raft::Log<raft::$long>::append(nullptr);
+    if (strcmp(name, "word") == 0) raft::Log<raft::$word>::append(nullptr);
+    if (strcmp(name, "wide") == 0) raft::Log<raft::$long>::$wide(nullptr);
+    if (strcmp(name, "short") == 0) raft::Log<int>::apply(nullptr);
     if (strcmp(name, "leader") == 0) raft::Replica<raft::Role::leader>::truncate_log(nullptr);
     raft::Replica<raft::Role::follower>::truncate_log(nullptr);
 }
@@ -41,6 +53,15 @@ export CASE=leader
 is_named replica.so raft::Replica::truncate_log raft::Replica::operator raft::Replica::operator--
 export CASE=long
 is_named replica.so raft::Log::append raft::Log raft::Replica::operator
+with_entry 0 replica.so 'panic/panicked/*::Log'
+export CASE=word
+is_named replica.so raft::Log::append raft::Log::app raft::Log::appe
+export CASE=wide
+is_named replica.so "$(printf %.69s "raft::Log::$wide")" raft::Log raft::Log::app
+# This function has always had its name, so the former names of others do not accept it.
+export CASE=short
+is_named replica.so raft::Log::apply raft::Log::apply raft::Log
+with_entry 1 replica.so "${crash}raft::Log::app"
 
 cat >node.rs <<'END'
 struct Log;
@@ -56,5 +77,5 @@ pub extern "C" fn exercise(_: *const u8) {
 END
 rustc --edition 2021 --crate-type staticlib -C symbol-mangling-version=v0 node.rs || exit 1
 exercised node.so "${CC:-cc}" libnode.a -Wl,--gc-sections -Wl,--strip-debug
-is_named node.so node::Log::core::ops::drop::Drop::drop node::Log::core::ops::drop::Drop node::Log::flush
+is_named node.so node::Log::drop node::Log::core::ops::drop::Drop node::Log
 finish

@@ -30,6 +30,11 @@ const char *threaded_library_path(size_t number) {
     return NULL;
 }
 
+const struct link_map *threaded_library_files(size_t number) {
+    (void)number;
+    return NULL;
+}
+
 #else
 
 #include <dlfcn.h>
@@ -55,6 +60,7 @@ extern const size_t threaded_runtime_size;
 enum { RUNTIMES_MAX = 8 };
 static const struct threaded_entry *runtimes[RUNTIMES_MAX];
 static char library_paths[RUNTIMES_MAX][PATH_MAX];
+static struct link_map *library_files[RUNTIMES_MAX];
 static size_t runtime_count;
 static char operation[PATH_MAX]; /* The loading or unloading that is in progress, for refuse(). */
 
@@ -205,6 +211,7 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
     const struct threaded_entry *entry = dlsym(runtime, "raftsim_runtime");
     Lmid_t namespace;
     dlinfo(runtime, RTLD_DI_LMID, &namespace);
+    dlinfo(runtime, RTLD_DI_LINKMAP, (void *)&library_files[runtime_count]);
     snprintf(library_paths[runtime_count], PATH_MAX, "%s", path);
     runtimes[runtime_count++] = entry;
     entry->prepare(&services);
@@ -225,6 +232,10 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
 
 const char *threaded_library_path(size_t number) {
     return number < runtime_count ? library_paths[number] : NULL;
+}
+
+const struct link_map *threaded_library_files(size_t number) {
+    return number < runtime_count ? library_files[number] : NULL;
 }
 
 const char *threaded_library_without_preemption(void) {

@@ -6,6 +6,7 @@
 #ifndef THREADED_LIBRARY_H
 #define THREADED_LIBRARY_H
 
+#include <link.h>
 #include <signal.h>
 #include <stdbool.h>
 #include <stddef.h>
@@ -22,6 +23,8 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
 const char *threaded_library_without_preemption(void);
 /* The path of each loaded library, counted from 0; NULL after the last one. */
 const char *threaded_library_path(size_t number);
+/* The dynamic linker's list of that library and its dependencies; NULL after the last one. */
+const struct link_map *threaded_library_files(size_t number);
 
 /* For the handler of a fatal signal, which must have SA_NODEFER. If a simulated thread has caused the
  * signal, this does not return: its node reports a panic, and the process continues. */

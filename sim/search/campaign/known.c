@@ -224,9 +224,9 @@ void known_free(struct known_list *list) {
 
 /* An entry that comes from the result of a shard has only a count, and no pattern. */
 bool known_matches(const struct known_entry *entry, const char *signature) {
-    for (size_t i = 0; i < entry->migration.pattern_count; i++)
-        if (pattern_matches(entry->migration.patterns[i], signature)) return true;
-    return entry->pattern != NULL && pattern_matches(entry->pattern, signature);
+    if (entry->pattern == NULL) return false;
+    return pattern_matches(entry->pattern, signature) ||
+           known_migration_matches(&entry->migration, entry->pattern, signature);
 }
 
 bool known_accepts(const struct known_entry *entry, const char *signature,

@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "base/common/prefix.h"
 #include "run/scenario/setup.h"
 
 static const char elect_line[] = "\nelect n1\n";
@@ -38,10 +39,6 @@ static void add_with_winner(struct text *out, const char *test, uint32_t winner,
 }
 
 /* ---- votes without loss ---- */
-
-static bool starts_with(const char *text, const char *prefix) {
-    return strncmp(text, prefix, strlen(prefix)) == 0;
-}
 
 /* The voter's timeout before `drop all` is left out, and so is the repeated timeout with which each
  * candidate overtakes the voter's term. The requests that nodes send at their start are answered. */

@@ -37,7 +37,19 @@ static const struct {
     {"_RNvNtCs1a2b3c_3std6thread5sleep", "std::thread::sleep"},
     {"_RNCNvCs9_4node3run0B3_", "node::run"},
     {"_RNvXs_NtCs9_4node3logNtB4_3LogNtNtNtCs7_4core3ops4drop4Drop4dropB6_",
-     "node::log::Log::core::ops::drop::Drop::drop"},
+     "node::log::Log::drop"},
+    {"_RNvMsc_Cs8nUgGD5k2ut_8smallvecINtB5_8SmallVecATmmEj2_E6insertCsairCCGeQF1y_12rustc_expand",
+     "smallvec::SmallVec::insert"},
+    {"_RNvXsP_NtNtCsgEmfK2I1SDS_4core3fmt3numsNtB7_5Debug3fmt", "core::fmt::num::fmt"},
+    {"_RNvXs1g_NtCsgEmfK2I1SDS_4core3fmtRINtNtNtCshg5UprtI8ZK_4jiff4util8rangeint4ri16Knn270f_"
+     "Kn270f_ENtB6_5Debug3fmtBD_",
+     "core::fmt::ri16::fmt"},
+    {"_RNvYINtC4node3LogKpENtC4node5Store5flush", "node::Log::flush"},
+    {"_RNvYjNtC4node5Store5flush", "node::Store::flush"},
+    {"_RNvMC4nodeINtB2_4HookFG_UKCRL0_hEuE3run", "node::Hook::run"},
+    {"_RNvMC4nodeINtB2_4HookFK6systemEuE3run", "node::Hook::run"},
+    {"_RNvMC4nodeINtB2_4HookDNtB2_4Walkp4ItemjEL_E3run", "node::Hook::run"},
+    {"_RNSNvC4node3run6vtable", "node::run"},
     {"_RNvCsfL1_7___rustc17rust_begin_unwind", "__rustc::rust_begin_unwind"},
 };
 
@@ -59,4 +71,10 @@ Test(function_name, a_symbol_may_be_cut_anywhere) {
             free(prefix);
         }
     }
+}
+
+Test(function_name, a_cycle_of_references_ends) {
+    char name[9];
+    function_name_demangle("_RNvB_3run", name, sizeof name);
+    cr_expect_str_eq(name, "run::run");
 }

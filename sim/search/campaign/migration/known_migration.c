@@ -2,13 +2,13 @@
  * signature gets the present one as a further pattern. */
 #include "known_migration.h"
 
-#include <regex.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "base/common/ignored.h"
 #include "base/os/exit_code.h"
+#include "former_functions.h"
 #include "search/campaign/outcome.h"
 #include "search/campaign/pattern.h"
 
@@ -17,17 +17,12 @@ struct expansion {
     struct known_migration out;
 };
 
-/* Adds the first `length` bytes of the text, and then the suffix. */
-static void add_pattern(struct expansion *e, const char *text, size_t length, const char *suffix) {
+static void add_if_matched(struct expansion *e, const char *former, const char *present) {
     struct known_migration *m = &e->out;
+    if (!pattern_matches(e->pattern, former)) return;
     m->patterns = (char **)exit_if_null(
         realloc((void *)m->patterns, (m->pattern_count + 1) * sizeof m->patterns[0]));
-    if (asprintf(&m->patterns[m->pattern_count++], "%.*s%s", (int)length, text, suffix) < 0)
-        exit_if_null(NULL);
-}
-
-static void add_if_matched(struct expansion *e, const char *former, const char *present) {
-    if (pattern_matches(e->pattern, former)) add_pattern(e, present, strlen(present), "");
+    m->patterns[m->pattern_count++] = exit_if_null(strdup(present));
 }
 
 /* 0.7.0 reported the verdicts of a Go server's driver as panics. */
@@ -80,29 +75,6 @@ static void add_special_cases(struct expansion *e, enum message_id message) {
     }
 }
 
-/* Up to 0.11.0, the name of a function of C++ or Rust could lack its last parts. In their place, it could have a piece
- * of its symbol, or the bare word "operator", which also stood for every real operator. A real operator now has its sign. */
-static void add_function_names(struct expansion *e) {
-    static const char wrong_part[] =
-        ":+(:h[0-9a-f]{0,16}$|:(E[E0-9].*::)?operator$|:E[E0-9][^:]*$|:EE+:|:E?$)";
-    const char *pattern = e->pattern, *name = strstr(pattern, "-in-");
-    const size_t length = strlen(pattern), word = strlen("operator");
-    if (name == NULL) return;
-    add_pattern(e, pattern, length, "::*");
-    if (length > word && strcmp(pattern + length - word, "operator") == 0)
-        add_pattern(e, pattern, length, "-*");
-    regex_t regex;
-    regmatch_t match[2];
-    if (regcomp(&regex, wrong_part, REG_EXTENDED) != 0) exit_if_null(NULL);
-    if (strchr(name, '*') == NULL && regexec(&regex, name, 2, match, 0) == 0) {
-        const size_t scope = (size_t)(name + match[0].rm_so - pattern);
-        const bool is_hash = name[match[1].rm_so + 1] == 'h'; /* It follows a whole name. */
-        add_pattern(e, pattern, scope, "");
-        if (!is_hash) add_pattern(e, pattern, scope, "::*");
-    }
-    regfree(&regex);
-}
-
 /* Up to 0.8.0, the first three were reported instead of a graver violation of the same step. Up to 0.7.0, the
  * last one was reported before the leader's deadline, which another bug may now precede. */
 static bool may_meet_other_bug(const char *pattern) {
@@ -117,12 +89,18 @@ struct known_migration known_migrate(const char *pattern) {
     struct expansion e = {pattern, {.may_meet_other_bug = may_meet_other_bug(pattern)}};
     add_if_matched(&e, "panic/panicked/too-many-threads", "panic/panicked/deadlock-behind-a-lock*");
     add_verdicts(&e);
-    add_function_names(&e);
     for (enum message_id message = 0; message < MESSAGE_COUNT; message++) {
         if (message_table[message].check == CHECK_PROGRESS) add_replies(&e, message);
         add_special_cases(&e, message);
     }
     return e.out;
+}
+
+bool known_migration_matches(const struct known_migration *m, const char *pattern,
+                             const char *signature) {
+    for (size_t i = 0; i < m->pattern_count; i++)
+        if (pattern_matches(m->patterns[i], signature)) return true;
+    return former_functions_match(pattern, signature);
 }
 
 void known_migration_free(struct known_migration *m) {

@@ -15,6 +15,9 @@ struct known_migration {
 
 /* REQUIRES: the pattern is valid. */
 struct known_migration known_migrate(const char *pattern);
+/* True if the entry with that pattern matches a former signature of the same finding. */
+bool known_migration_matches(const struct known_migration *m, const char *pattern,
+                             const char *signature);
 void known_migration_free(struct known_migration *m);
 
 #endif

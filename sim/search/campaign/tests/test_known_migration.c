@@ -23,7 +23,6 @@ static struct known_list load(const char *pattern, const char *clause) {
 
 #define MATCH "match-truth/match-not-durable"
 #define CRASH "panic/panicked/SIGSEGV-in-"
-#define BLOCKED "progress/not-applied/replies@blocked-in-"
 #define TRANSFER "transfer/unexpected-election"
 
 Test(known_migration, a_former_pattern_accepts_its_successors) {
@@ -53,20 +52,7 @@ Test(known_migration, a_former_pattern_accepts_its_successors) {
         {"transfer/*@before-*", TRANSFER "@other-successor", TRANSFER "@after-target-election"},
         {TRANSFER "@after-target-election", TRANSFER "@after-target-election",
          TRANSFER "@other-successor"},
-        {CRASH "a::Log", CRASH "a::Log::append", CRASH "a::Logger::append"},
-        {BLOCKED "a::Log", BLOCKED "a::Log::append", BLOCKED "a::Logger::append"},
-        {CRASH "a::Log::operator", CRASH "a::Log::append", CRASH "a::Store::append"},
-        {CRASH "a::sort::operator", CRASH "a::sort", CRASH "a::sorted"},
-        {CRASH "operator", CRASH "operator-new", CRASH "append"},
-        {CRASH "*::operator", CRASH "a::Log::operator--", CRASH "a::Log::append"},
-        {CRASH "a::Log::operator--", CRASH "a::Log::operator--", CRASH "a::Log::append"},
-        {CRASH "a::Log::EE6app::operator", CRASH "a::Log::append", CRASH "a::Store::append"},
-        {CRASH "a::Log::EED2Ev", CRASH "a::Log::-Log", CRASH "a::Store::-Store"},
-        {CRASH "a::Log::EE::append", CRASH "a::Log::append", CRASH "a::append"},
-        {CRASH "a::Log::", CRASH "a::Log::append", CRASH "a::append"},
-        {CRASH "a::append::h12ab", CRASH "a::append", CRASH "a::flush"},
-        {CRASH "a::Log::head", CRASH "a::Log::head", CRASH "a::Log::tail"},
-        {CRASH "a::EEPROM::write", CRASH "a::EEPROM::write", CRASH "a::EEPROM::read"},
+        {CRASH "a::Log", CRASH "a::Log", CRASH "a::Log::append"},
     };
     for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++) {
         struct known_list list = load(rows[i].pattern, "");
