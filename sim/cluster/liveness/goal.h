@@ -47,7 +47,8 @@ void goal_advance(struct cluster *c);
  * longer calls goal_advance(). */
 void goal_skip_stages(struct cluster *c);
 /* Follows one event. It extends the deadline while the final requests of a store advance, and counts the commands
- * that were applied but not acknowledged. */
+ * that were applied but not acknowledged. The operator intervenes as in the stages, so that a stall is the fault of the
+ * nodes. */
 void goal_observe_clients(struct cluster *c);
 /* These handle EVENT_OPERATOR and EVENT_FAULT in the liveness phase. */
 void goal_operator_tick(struct cluster *c);

@@ -63,7 +63,7 @@ static void count_unanswered(struct cluster *c) {
     }
 }
 
-void goal_observe_clients(struct cluster *c) {
+static void observe_clients(struct cluster *c) {
     count_unanswered(c);
     if (c->kv->audit.has_advanced) stage_extend(c); /* A long run has many keys to read. */
     c->kv->audit.has_advanced = false;
@@ -109,14 +109,23 @@ static bool is_intervention_due(const struct cluster *c) {
            liveness_can_widen(c);
 }
 
-void settle_observe(struct cluster *c) {
-    goal_observe_clients(c);
-    count_established(c);
-    count_reelections(c);
-    stage_observe_read(c);
+static void call_operator(struct cluster *c) {
     if (!is_intervention_due(c)) return;
     stage_extend(c);
     schedule_again(c, 0, EVENT_OPERATOR, 0);
+}
+
+void settle_observe(struct cluster *c) {
+    observe_clients(c);
+    count_established(c);
+    count_reelections(c);
+    stage_observe_read(c);
+    call_operator(c);
+}
+
+void goal_observe_clients(struct cluster *c) {
+    observe_clients(c);
+    call_operator(c);
 }
 
 void settle_tick(struct cluster *c) {
