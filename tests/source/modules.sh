@@ -88,7 +88,7 @@ named_runtimes() {
 # A warning that bypasses warning.h and the verdict would escape --warnings-as-errors. The exceptions only print those.
 stray_warnings() {
     grep -rnE --exclude-dir=tests --include='*.c' '"(raftsim: )?warning: ' sim fuzz reports |
-        grep -vE '^sim/(base/os/warning|app/output/(junit|summary_output|report/campaign_record))\.c:'
+        grep -vE '^sim/(base/os/warning|app/output/(junit|results|report/campaign_record))\.c:'
 }
 
 # A printer shows the verdict, and decides nothing.

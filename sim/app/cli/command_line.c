@@ -48,6 +48,7 @@ static void set_defaults(struct options *o) {
                             .request = PROFILE_REQUEST_DEFAULT,
                             .first = 1,
                             .last = SEEDS_DEFAULT,
+                            .hang_seconds = CAMPAIGN_HANG_SECONDS,
                             .shard = 1,
                             .shards = 1},
         .common.out_dir = "raftsim-out",

@@ -8,6 +8,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "app/output/results.h"
 #include "base/common/exemption.h"
 #include "base/os/confinement/writable.h"
 #include "base/os/interrupt.h"
@@ -15,7 +16,6 @@
 #include "base/os/os_error.h"
 #include "base/os/subprocess.h"
 #include "base/os/terminal/output.h"
-#include "base/os/warning.h"
 #include "command_line.h"
 #include "help.h"
 #include "node/catalog/build_id.h"
@@ -75,11 +75,8 @@ static int run_program(int argc, char **argv) {
     subprocess_adopt_orphans();
     enum exit_code code = run_command(&options);
     subprocess_await_orphans();
-    if (code == EXIT_PASSED && options.common.warnings_are_errors && warning_at(0) != NULL) {
-        output_remark("--warnings-as-errors: %s", warning_at(0)->text);
-        code = EXIT_UNREACHED;
-    }
     if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
+    results_complete(&options.common, code);
     if (fflush(stdout) != 0 || ferror(stdout)) {
         int why = errno;
         if (has_lost_reader()) end_by_signal(SIGPIPE);

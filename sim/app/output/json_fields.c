@@ -162,7 +162,12 @@ static const struct field kinds_rows[] = {
     {"poor-service",
      "exit 0: with check-node, a disturbance that Raft can hide has reached the clients"},
     {"slow-recovery", "exit 0: with --base, a recovery benchmark has become worse"},
-    {"unrepeated", "exit 4: with --base, a seed has failed, and passed when it was run again"},
+    {"unrepeated", "exit 4: a run has failed, and passed when it was run again"},
+    {"other-end", "exit 3 or 4: a saved run has not ended as it was saved"},
+    {"own-failure",
+     "exit 1 or 3: the node has failed in check-node --propose, in detect or in bench"},
+    {"start", "exit 1 or 2: explore has not reached the start of its search"},
+    {"unfinished", "a command has ended before it had a result; standard error has the cause"},
     {"slow-seed", "exit 0: a slow run was cut off; the text ends "
                   "with its command"},
     {"no-write", "exit 3: no write to an executable succeeds in a run without faults"},
@@ -174,7 +179,8 @@ static const struct field kinds_rows[] = {
                "operation failed after the faults"},
     {"packet-bytes", "exit 0: two runs of a seed differ only in the bytes of packets"},
     {"real-file", "exit 0: Linux cannot keep the code under test from changing real files"},
-    {"inconclusive", "exit 3: no run of fuzz has passed"},
+    {"inconclusive", "exit 3: no run of fuzz has passed, replay has skipped every scenario (or 0), "
+                     "explore has stopped early, or detect has missed a mutant"},
     {"unreproduced", "exit 1: an input has failed in the fuzzer, and passed in its replay"},
     {"time", "exit 3: no seed finished within --time"},
     {"coverage", "exit 3: the seeds ran out before --until-covered was satisfied"},
@@ -186,7 +192,7 @@ static const struct field kinds_rows[] = {
      "exit 1: a summary counts more failed runs than merge has finding records"},
     {"conflicting-digests",
      "exit 4: a shard ran twice with different digests, so the node is nondeterministic"},
-    {"input", "exit 2: merge cannot use one of its files"},
+    {"input", "exit 2: a command cannot use one of its files"},
     {0},
 };
 
@@ -380,10 +386,10 @@ static const struct section {
     const char *heading;
     const struct field *rows;
 } sections[] = {
-    {"finding, of run, fuzz, explore and replay", finding_rows},
+    {"finding, of run, fuzz, explore, replay and check-node", finding_rows},
     {"The members of nondeterminism", diagnosis_rows},
     {"action, of --trace", action_rows},
-    {"warning and error, of run, fuzz and merge, before the summary", error_rows},
+    {"warning and error, of every command, before any summary", error_rows},
     {"The kinds of warning and error", kinds_rows},
     {"summary, the last line of run", summary_rows},
     {"The members of each of its signatures, with --base", compared_rows},

@@ -318,6 +318,12 @@ void junit_add_notices(struct junit *j, const struct verdict *verdict) {
         }
         end_case(j);
     }
+    if (verdict->code == EXIT_PASSED || j->failures + j->errors > 0) return;
+    begin_case(j, "campaign", "exit status", 0);
+    add_failure(j, &(struct case_failure){.is_error = true,
+                                          .type = "unfinished",
+                                          .message = "raftsim has printed an error"});
+    end_case(j);
 }
 
 /* ---- the document ---- */

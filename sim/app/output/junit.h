@@ -11,7 +11,7 @@
 #include "search/compare/differential.h"
 
 struct junit {
-    const char *suite; /* "scenarios", "seeds", "runs" or "fuzzing". */
+    const char *suite; /* "scenarios", "seeds", "runs", "fuzzing" or "raftsim". */
     FILE *cases;       /* Writes to `text`. */
     char *text;        /* Owned: an element for each test case. */
     size_t size;
@@ -43,7 +43,8 @@ void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t
                        double seconds);
 /* A skipped test case for each old signature, and a passing one for each that is fixed. */
 void junit_add_differential(struct junit *j, const struct differential *d);
-/* A test case for each notice. An error fails it; a warning skips it, which CI servers show. */
+/* A test case for each notice. An error fails it; a warning skips it, which CI servers show. Afterwards a case
+ * fails if the verdict does. */
 void junit_add_notices(struct junit *j, const struct verdict *verdict);
 /* A test case for a saved run, named by its path; `f` is NULL if it passed. */
 void junit_add_replay(struct junit *j, const char *path, const struct finding *f, double seconds);

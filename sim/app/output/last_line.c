@@ -14,23 +14,22 @@ static void print_steps(uint64_t steps) {
     else printf("%.1f%c steps, ", scaled, prefixes[prefix]);
 }
 
-bool last_line_has_failed(const struct last_line *l) {
-    return l->failed > 0 || l->errors > 0 || l->is_interrupted;
-}
-
-void last_line_print_counts(FILE *out, const struct last_line *l) {
+void last_line_print_counts(FILE *out, const struct verdict *v) {
+    const struct verdict_counts *l = &v->counts;
+    const uint64_t errors = verdict_count_errors(v);
     fprintf(out, "%" PRIu64 " passed, %" PRIu64 " failed", l->passed, l->failed);
     if (l->known > 0) fprintf(out, ", %" PRIu64 " known", l->known);
     if (l->undecided > 0) fprintf(out, ", %" PRIu64 " undecided", l->undecided);
     if (l->unexamined > 0) fprintf(out, ", %" PRIu64 " not examined", l->unexamined);
     if (l->skipped > 0) fprintf(out, ", %" PRIu64 " skipped", l->skipped);
-    if (l->errors > 0) fprintf(out, ", %" PRIu64 " error%s", l->errors, plural(l->errors));
-    if (l->is_interrupted) fputs(", interrupted", out);
+    if (errors > 0) fprintf(out, ", %" PRIu64 " error%s", errors, plural(errors));
+    if (v->code == EXIT_INTERRUPTED) fputs(", interrupted", out);
 }
 
-void last_line_print(const struct last_line *l) {
-    fputs(output_style(stdout, last_line_has_failed(l) ? STYLE_BAD : STYLE_GOOD), stdout);
-    last_line_print_counts(stdout, l);
+void last_line_print(const struct verdict *v) {
+    const struct verdict_counts *l = &v->counts;
+    fputs(output_style(stdout, v->code != EXIT_PASSED ? STYLE_BAD : STYLE_GOOD), stdout);
+    last_line_print_counts(stdout, v);
     printf("%s (", output_style(stdout, STYLE_PLAIN));
     if (l->steps > 0) print_steps(l->steps);
     printf("%.1f s)\n", l->seconds);

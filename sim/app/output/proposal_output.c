@@ -4,7 +4,6 @@
 #include <inttypes.h>
 
 #include "base/common/json_writer.h"
-#include "base/os/warning.h"
 #include "finding_advice.h"
 #include "node/catalog/declaration_code.h"
 #include "node/catalog/node_facts.h"
@@ -100,11 +99,6 @@ static void print_text(const struct proposal *p, const char *code) {
         print_failures(&bare->findings, bare->tally.runs);
         putchar('\n');
     }
-    for (size_t i = 0; i < p->erratic.count; i++)
-        warning_print("nondeterminism",
-                      "the node seems nondeterministic, because a second run did not repeat "
-                      "this failure: %s",
-                      p->erratic.rows[i].signature);
     for (uint32_t i = 0; i < p->count; i++)
         print_result(&p->results[i], node_declarations(c->impl), wording_of(c->impl->name));
     if (p->is_untested) return;

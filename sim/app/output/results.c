@@ -1,4 +1,4 @@
-/* results.c - hands each finding to the writers of all formats. */
+/* results.c - hands each finding and the verdict to the writers of all formats. */
 #include "results.h"
 
 #include <signal.h>
@@ -7,9 +7,11 @@
 #include "base/os/interrupt.h"
 #include "finding_advice.h"
 #include "github.h"
+#include "last_line.h"
 #include "run/scenario/file_list.h"
 
 static struct junit junit;
+static bool has_ended;
 
 struct junit *results_junit(void) { return junit.cases != NULL ? &junit : NULL; }
 
@@ -49,11 +51,79 @@ static void show_seed(const struct finding *f, struct finding_row *example) {
     if (ferror(stdout)) interrupt_signal = SIGPIPE; /* The reader of the output is gone. */
 }
 
-static void show_fuzzed(const struct finding *f, struct finding_row *example) {
+static void show_other(const struct finding *f, struct finding_row *example) {
     (void)example;
     finding_print(f);
     if (results_junit() != NULL) junit_add_fuzzed(&junit, f);
 }
 
 const struct finding_printer results_of_seeds = {write_report, show_seed},
-                             results_of_fuzzer = {write_report, show_fuzzed};
+                             results_of_others = {write_report, show_other};
+
+/* ---- the verdict ---- */
+
+static void print_notice_json(const struct notice *n) {
+    struct json_writer w = json_begin_line(stdout, n->code == EXIT_PASSED ? "warning" : "error");
+    json_put_string(&w, "kind", n->kind);
+    json_put_string(&w, "text", n->text);
+    json_put_uint(&w, "exit", n->code);
+    json_end_line(&w);
+}
+
+static void print_notice(const struct notice *n, const struct common_options *o) {
+    const bool is_warning = n->code == EXIT_PASSED;
+    if (o->format == OUTPUT_JSON) print_notice_json(n);
+    fflush(stdout);
+    if (!is_warning) output_line(stderr, "raftsim: ", n->text);
+    else if (!n->is_shown && o->format == OUTPUT_JSON)
+        output_line(stderr, "raftsim: warning: ", n->text);
+    else if (!n->is_shown) output_line(stdout, "warning: ", n->text);
+    if (github_is_wanted(o->is_github)) github_show_notice(o->format, n);
+}
+
+static bool save_junit(const struct common_options *o, const struct verdict *v,
+                       struct store_error *error) {
+    if (o->junit == NULL) return true;
+    if (results_junit() == NULL) junit_begin(&junit, "raftsim");
+    junit_add_notices(&junit, v);
+    return junit_end(&junit, o->junit, error);
+}
+
+/* The last line reports an interruption, which after a closed pipe must not print anything. */
+void results_add_notices(const struct common_options *o, struct verdict *v) {
+    struct store_error error;
+    has_ended = true;
+    if (!save_junit(o, v, &error))
+        verdict_add(v, EXIT_INTERNAL, "output", "--junit: %s", error.text);
+    for (size_t i = 0; i < v->notice_count; i++)
+        if (v->notices[i].code != EXIT_INTERRUPTED) print_notice(&v->notices[i], o);
+}
+
+void results_print_last_line(const struct common_options *o, const struct verdict *v) {
+    if (o->format == OUTPUT_TEXT && !o->is_quiet) last_line_print(v);
+    fflush(stdout);
+}
+
+enum exit_code results_end_without_counts(const struct common_options *o, struct verdict *v) {
+    results_add_notices(o, v);
+    verdict_free(v);
+    return v->code;
+}
+
+enum exit_code results_end(const struct common_options *o, struct verdict *v) {
+    results_add_notices(o, v);
+    results_print_last_line(o, v);
+    verdict_free(v);
+    return v->code;
+}
+
+/* The command has printed the cause, which may be that JUnit's file must not be replaced. */
+void results_complete(const struct common_options *o, enum exit_code code) {
+    struct verdict v = {0};
+    if (has_ended || code == EXIT_PASSED) return;
+    verdict_add(&v, code, "unfinished", "raftsim has ended with status %d before it had a result",
+                (int)code);
+    save_junit(o, &v, &(struct store_error){0});
+    if (o->format == OUTPUT_JSON) print_notice_json(v.notices);
+    verdict_free(&v);
+}

@@ -10,7 +10,6 @@
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "finding_output.h"
-#include "last_line.h"
 #include "run/scenario/scenario_print.h"
 
 enum { STATEMENT_MAX = 8300 };
@@ -205,25 +204,16 @@ void scenario_skip_print(enum output_format format, const char *path, const char
 
 /* ---- totals ---- */
 
-void scenario_totals_print(enum output_format format, const struct scenario_totals *t) {
-    if (format == OUTPUT_JSON) {
-        struct json_writer w = json_begin_line(stdout, "summary");
-        json_put_uint(&w, "files", t->files);
-        json_put_uint(&w, "failures", t->failures);
-        json_put_uint(&w, "runs", t->runs);
-        json_put_uint(&w, "steps", t->steps);
-        json_put_double(&w, "seconds", t->seconds, 3);
-        json_put_bool(&w, "interrupted", t->is_interrupted);
-        json_put_uint(&w, "unreadable", t->unreadable);
-        json_put_uint(&w, "skipped", t->skipped);
-        json_end_line(&w);
-        return;
-    }
-    last_line_print(&(struct last_line){.passed = t->files - t->failures,
-                                        .failed = t->failures,
-                                        .skipped = t->skipped,
-                                        .errors = t->unreadable,
-                                        .is_interrupted = t->is_interrupted,
-                                        .steps = t->steps,
-                                        .seconds = t->seconds});
+void scenario_totals_print_json(const struct verdict *v, uint64_t runs) {
+    const struct verdict_counts *t = &v->counts;
+    struct json_writer w = json_begin_line(stdout, "summary");
+    json_put_uint(&w, "files", t->passed + t->failed);
+    json_put_uint(&w, "failures", t->failed);
+    json_put_uint(&w, "runs", runs);
+    json_put_uint(&w, "steps", t->steps);
+    json_put_double(&w, "seconds", t->seconds, 3);
+    json_put_bool(&w, "interrupted", v->code == EXIT_INTERRUPTED);
+    json_put_uint(&w, "unreadable", t->unreadable);
+    json_put_uint(&w, "skipped", t->skipped);
+    json_end_line(&w);
 }

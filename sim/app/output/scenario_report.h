@@ -14,12 +14,7 @@ void scenario_report_print(enum output_format format, const struct scenario_repo
 void scenario_skip_print(enum output_format format, const char *path, const char *node,
                          const char *missing);
 
-struct scenario_totals {
-    uint64_t files, failures, runs, steps;
-    uint64_t unreadable, skipped; /* Files that were not run. */
-    double seconds;               /* Wall-clock time. */
-    bool is_interrupted;
-};
-void scenario_totals_print(enum output_format format, const struct scenario_totals *totals);
+/* Prints the last record of JSON. */
+void scenario_totals_print_json(const struct verdict *v, uint64_t runs);
 
 #endif

@@ -12,9 +12,9 @@
 #include "differential_output.h"
 #include "finding_advice.h"
 #include "github.h"
-#include "last_line.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/node_facts.h"
+#include "results.h"
 #include "summary_json.h"
 
 /* The signature comes last, so that a long one does not push the numbers off the screen. */
@@ -209,30 +209,7 @@ static void print_totals(const struct summary *s, const struct verdict *v) {
     output_buffer_print(&lines, stdout);
 }
 
-/* ---- the verdict ---- */
-
-static void print_notice(const struct notice *n, const struct summary_options *o) {
-    bool is_warning = n->code == EXIT_PASSED;
-    if (o->format == OUTPUT_JSON) {
-        struct json_writer w = json_begin_line(stdout, is_warning ? "warning" : "error");
-        json_put_string(&w, "kind", n->kind);
-        json_put_string(&w, "text", n->text);
-        json_put_uint(&w, "exit", n->code);
-        json_end_line(&w);
-    }
-    fflush(stdout);
-    if (!is_warning) output_line(stderr, "raftsim: ", n->text);
-    else if (!n->is_shown && o->format == OUTPUT_JSON)
-        output_line(stderr, "raftsim: warning: ", n->text);
-    else if (!n->is_shown) output_line(stdout, "warning: ", n->text);
-    if (o->is_github) github_show_notice(o->format, n);
-}
-
-/* The summary reports an interruption, which after a closed pipe must not print anything. */
-static void print_notices(const struct verdict *v, const struct summary_options *o) {
-    for (size_t i = 0; i < v->notice_count; i++)
-        if (v->notices[i].code != EXIT_INTERRUPTED) print_notice(&v->notices[i], o);
-}
+/* ---- the end ---- */
 
 /* The top of a finding has usually left the screen. Several signatures have their table instead. */
 static void repeat_headline(const struct summary *s) {
@@ -242,52 +219,27 @@ static void repeat_headline(const struct summary *s) {
         advice_print_line(wording_of(s->campaign->impl->name), "failed: ", message);
 }
 
-/* The line shows a failure, an error or an interruption if and only if the exit code is not 0. */
-struct last_line summary_last_line(const struct summary *s, const struct verdict *v) {
-    struct last_line line = {0};
-    if (s != NULL) {
-        const struct tally *t = &s->result->tally;
-        struct affected_runs compared = {0};
-        if (s->differential != NULL) compared = s->differential->runs;
-        line = (struct last_line){.passed = summary_passed(s),
-                                  .failed = t->failures,
-                                  .known = s->result->known,
-                                  .skipped = s->result->undecided,
-                                  .undecided = compared.undecided,
-                                  .unexamined = compared.unexamined,
-                                  .steps = t->steps,
-                                  .seconds = s->seconds};
-    }
-    for (size_t i = 0; i < v->notice_count; i++)
-        line.errors += v->notices[i].code != EXIT_PASSED && v->notices[i].code != EXIT_INTERRUPTED;
-    line.is_interrupted = v->code == EXIT_INTERRUPTED;
-    if (v->code != EXIT_PASSED && !line.is_interrupted && line.failed + line.errors == 0)
-        line.errors = 1;
-    return line;
-}
-
-void summary_print(const struct summary *s, const struct verdict *v,
-                   const struct summary_options *o) {
-    bool has_totals = s != NULL && !o->is_quiet;
-    if (o->is_github && s != NULL && s->differential != NULL)
+void summary_print(const struct summary *s, struct verdict *v, const struct common_options *o) {
+    const struct tally *t = &s->result->tally;
+    if (github_is_wanted(o->is_github) && s->differential != NULL)
         github_show_differential(s->differential);
-    if (o->format == OUTPUT_JSON) {
-        print_notices(v, o);
-        if (has_totals) summary_print_json(s, v); /* It must be the last line. */
-    } else {
-        if (has_totals && s->has_counts) {
+    if (!o->is_quiet && o->format == OUTPUT_TEXT) {
+        if (s->has_counts) {
             puts("\ncoverage points");
             summary_print_coverage(stdout, s->result);
-            print_kinds(stdout, &s->result->tally);
-            print_cases(stdout, &s->result->tally.cases);
-            print_exemptions(stdout, &s->result->tally.cases.exemptions);
+            print_kinds(stdout, t);
+            print_cases(stdout, &t->cases);
+            print_exemptions(stdout, &t->cases.exemptions);
         }
-        if (has_totals && s->campaign->has_sequences) print_sequences(stdout, &s->result->tally);
-        if (has_totals) print_totals(s, v);
-        print_notices(v, o);
-        if (has_totals) repeat_headline(s);
-        const struct last_line line = summary_last_line(s, v);
-        if (!o->is_quiet) last_line_print(&line);
+        if (s->campaign->has_sequences) print_sequences(stdout, t);
+        print_totals(s, v);
     }
-    fflush(stdout);
+    if (results_junit() != NULL)
+        junit_add_campaign(results_junit(), s->campaign, s->result, s->seconds);
+    if (results_junit() != NULL && s->differential != NULL)
+        junit_add_differential(results_junit(), s->differential);
+    results_add_notices(o, v);
+    if (!o->is_quiet && o->format == OUTPUT_JSON) summary_print_json(s, v);
+    if (!o->is_quiet && o->format == OUTPUT_TEXT) repeat_headline(s);
+    results_print_last_line(o, v);
 }

@@ -8,12 +8,7 @@
 #include "search/campaign/known.h"
 #include "search/campaign/verdict.h"
 #include "search/judge/summary.h"
-
-struct summary_options {
-    enum output_format format;
-    bool is_quiet;  /* Print only the notices. */
-    bool is_github; /* Also show the notices as annotations. */
-};
+#include "search/triage/common_options.h"
 
 /* Prints the table on stdout after an empty line. */
 void summary_print_groups(const struct finding_table *table);
@@ -26,10 +21,9 @@ void summary_print_settings(FILE *out, const struct summary *s);
 /* These print the main counts in one line, and all coverage points in one line each. */
 void summary_print_achieved(FILE *out, const struct tally *t);
 void summary_print_coverage(FILE *out, const struct campaign_result *result);
-/* `s` may be NULL. */
-struct last_line summary_last_line(const struct summary *s, const struct verdict *v);
 
-/* Prints the totals, unless `summary` is NULL, and the notices. Text ends with the verdict. */
-void summary_print(const struct summary *summary, const struct verdict *verdict,
-                   const struct summary_options *options);
+/* Ends the results (results.h) with the totals. */
+void summary_print(const struct summary *summary, struct verdict *v,
+                   const struct common_options *o);
+
 #endif

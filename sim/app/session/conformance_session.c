@@ -1,45 +1,25 @@
-/* conformance_session.c - runs the conformance tests, explains their failures, and suggests the
- * next step. */
+/* conformance_session.c - explains the failed conformance tests, and suggests the next step. */
 #include "conformance_session.h"
 
 #include <limits.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "app/output/benchmark_output.h"
 #include "app/output/claims_output.h"
 #include "app/output/finding_advice.h"
-#include "app/output/finding_output.h"
-#include "app/output/scenario_report.h"
+#include "app/output/results.h"
 #include "app/output/summary_output.h"
-#include "base/common/json_writer.h"
-#include "base/os/clock.h"
-#include "base/os/interrupt.h"
-#include "base/os/os_error.h"
 #include "node/catalog/needs.h"
 #include "node/catalog/programs.h"
-#include "node_check.h"
-#include "search/campaign/claims/notes.h"
 #include "search/campaign/claims/unchecked.h"
-#include "search/conformance/diagnosis.h"
 #include "search/conformance/guide.h"
-#include "search/conformance/node_suite.h"
-#include "search/triage/benchmark_file.h"
 #include "search/triage/repro_command.h"
 
-struct test_totals {
-    const struct common_options *options;
-    struct last_line line;
-    struct progress_line progress;
-    uint32_t setups, failed_setups;
-    uint64_t ignored_harm;
-    struct verdict service; /* It has the warnings of the benchmarks. */
-    char last_reason[NODE_CHECK_TEXT_MAX];
-};
+enum { TEST_TEXT_MAX = 4000 + NODE_NAME_SIZE };
 
 struct test_failure {
-    char path[PATH_MAX], place[NODE_CHECK_TEXT_MAX], reason[NODE_CHECK_TEXT_MAX];
-    char command[NODE_CHECK_TEXT_MAX]; /* Replays the test; empty if the test was not saved. */
+    char path[PATH_MAX], place[TEST_TEXT_MAX], reason[TEST_TEXT_MAX];
+    char command[TEST_TEXT_MAX]; /* Replays the test; empty if the test was not saved. */
 };
 
 static void explain_failure(const struct common_options *o, const struct node_test *test,
@@ -82,13 +62,14 @@ static void print_known_line(const struct common_options *o, const struct job_re
 
 /* Several tests often fail for the same reason, which is printed once. */
 static void print_failure(const struct common_options *o, const struct node_test *test,
-                          const struct test_failure *f, struct test_totals *totals) {
-    bool is_first = totals->line.failed == 1 && test->verdict == NODE_TEST_FAILED;
-    if (!is_first && strcmp(f->reason, totals->last_reason) == 0) {
+                          const struct test_failure *f, uint64_t failures) {
+    static char last_reason[TEST_TEXT_MAX];
+    bool is_first = failures == 1 && test->verdict == NODE_TEST_FAILED;
+    if (!is_first && strcmp(f->reason, last_reason) == 0) {
         printf("      as above\n");
         return;
     }
-    memcpy(totals->last_reason, f->reason, sizeof f->reason);
+    memcpy(last_reason, f->reason, sizeof f->reason);
     if (f->place[0] != 0) output_line(stdout, "      ", f->place);
     enum wording wording = wording_of(test->job.impl->name);
     advice_print_line(wording, "      ", f->reason);
@@ -102,9 +83,9 @@ static void print_failure(const struct common_options *o, const struct node_test
     if (test->difference == NULL) print_known_line(o, &test->result);
 }
 
-static bool report_test(void *context, struct node_test *test) {
-    struct test_totals *totals = context;
-    const struct common_options *o = totals->options;
+static void print_test(const struct node_check *c, const struct node_test *test,
+                       const struct known_entry *known) {
+    const struct common_options *o = c->options;
     static const struct {
         const char *label, *json;
         enum output_style style;
@@ -114,20 +95,8 @@ static bool report_test(void *context, struct node_test *test) {
     static struct test_failure f;
     bool has_failed = test->verdict == NODE_TEST_FAILED;
     bool has_signature = has_failed && test->difference == NULL;
-    const struct known_entry *known =
-        has_signature ? node_check_accept_known(o, &test->result) : NULL;
-    totals->line.passed += test->verdict == NODE_TEST_PASSED;
-    totals->line.failed += has_failed && known == NULL;
-    totals->line.known += known != NULL;
-    totals->line.skipped += test->verdict == NODE_TEST_UNSUPPORTED;
-    totals->ignored_harm += test->result.ignored_harm;
-    totals->setups += test->setup != NODE_SETUP_NONE;
-    totals->failed_setups += test->setup == NODE_SETUP_FAILED;
-    bool is_first = has_failed && known == NULL && totals->line.failed == 1;
-    if (is_first && !diagnosis_add_hint(test)) return false;
     bool has_reason = has_failed || test->setup == NODE_SETUP_FAILED;
     if (has_reason) explain_failure(o, test, &f);
-    progress_line_clear(&totals->progress);
     if (o->format == OUTPUT_JSON) {
         struct json_writer w = json_begin_line(stdout, "situation");
         json_put_string(&w, "shows", test->description);
@@ -146,16 +115,14 @@ static bool report_test(void *context, struct node_test *test) {
                verdicts[test->verdict].label, output_style(stdout, STYLE_PLAIN), test->description);
         if (test->missing != NULL) printf(": needs %s", test->missing);
         putchar('\n');
-        if (has_reason) print_failure(o, test, &f, totals);
+        if (has_reason) print_failure(o, test, &f, c->verdict.counts.failed);
     }
     fflush(stdout);
-    node_check_show_progress(&totals->progress, &totals->line);
-    return true;
 }
 
 static void write_command(const struct common_options *o, const char *command,
-                          const struct node_impl *impl, char out[NODE_CHECK_TEXT_MAX]) {
-    struct text t = text_begin(out, NODE_CHECK_TEXT_MAX);
+                          const struct node_impl *impl, char out[TEST_TEXT_MAX]) {
+    struct text t = text_begin(out, TEST_TEXT_MAX);
     text_add_quoted(&t, o->program);
     text_add(&t, " %s ", command);
     text_add_quoted(&t, impl->name);
@@ -166,41 +133,8 @@ static enum level level_of(const struct common_options *o, const struct node_imp
     return needs_level(impl, &(struct cluster_config){.observe = o->observe});
 }
 
-static void add_poor_service(const struct common_options *o,
-                             const struct benchmark benchmarks[BENCHMARK_COUNT],
-                             struct verdict *v) {
-    const uint64_t heartbeat_us = benchmark_timing(o->campaign.impl).heartbeat_us;
-    for (size_t i = 0; i < SERVICE_COMPARISON_COUNT; i++) {
-        struct poor_service service;
-        if (!service_is_poor(benchmarks, i, heartbeat_us, &service)) continue;
-        char *again = benchmark_save(o, service.benchmark, service.seed);
-        benchmark_add_poor_service(&service, again, v);
-        free(again);
-    }
-}
-
-/* A failed test often explains poor service, and a node that fails most tests would only run into the limits of the
- * benchmarks. Returns false after Ctrl-C, or with os_error set. */
-static bool run_benchmarks(struct test_totals *totals, const struct node_impl *impl) {
-    enum { SEEDS = 4 }; /* With all benchmarks, they take about as long as the tests. */
-    struct benchmark benchmarks[BENCHMARK_COUNT] = {0};
-    struct common_options o = *totals->options;
-    const bool compares = totals->line.failed == 0 && totals->line.passed > 0;
-    const bool prints =
-        o.is_verbose && o.format == OUTPUT_TEXT && totals->line.failed < totals->line.passed;
-    campaign_set_node(&o.campaign, impl);
-    if (compares) service_want_seeds(benchmarks, SEEDS);
-    for (size_t i = 0; i < BENCHMARK_COUNT && prints; i++) benchmarks[i].seeds_wanted = SEEDS;
-    if (!benchmarks_run(&o.campaign, benchmarks)) return false;
-    if (compares) add_poor_service(&o, benchmarks, &totals->service);
-    if (!prints) return true;
-    putchar('\n');
-    benchmarks_print(stdout, benchmarks);
-    return true;
-}
-
 static void print_untested(const struct common_options *o, const struct node_impl *impl) {
-    char command[NODE_CHECK_TEXT_MAX];
+    char command[TEST_TEXT_MAX];
     guide_print(stdout, impl, level_of(o, impl));
     unchecked_write_faults(stdout, &(struct campaign){.impl = impl});
     write_command(o, "check-node --propose", impl, command);
@@ -209,7 +143,7 @@ static void print_untested(const struct common_options *o, const struct node_imp
 }
 
 static void print_next(const struct common_options *o, const struct node_impl *impl) {
-    char command[NODE_CHECK_TEXT_MAX], advice[2 * NODE_CHECK_TEXT_MAX];
+    char command[TEST_TEXT_MAX], advice[2 * TEST_TEXT_MAX];
     struct text t = text_begin(advice, sizeof advice);
     write_command(o, "check-node --propose", impl, command);
     guide_add_next(&t, impl, level_of(o, impl), command);
@@ -217,58 +151,31 @@ static void print_next(const struct common_options *o, const struct node_impl *i
     output_line(stdout, "next: ", t.length > 0 ? advice : command);
 }
 
-static enum exit_code report_service(const struct common_options *o, struct test_totals *totals) {
-    struct verdict *v = &totals->service;
-    if (v->notice_count == 0) return EXIT_PASSED;
-    verdict_conclude(v, o->warnings_are_errors);
-    summary_print(NULL, v, &(struct summary_options){.format = o->format, .is_quiet = true});
-    const enum exit_code code = v->code;
-    totals->line.errors += summary_last_line(NULL, v).errors;
-    verdict_free(v);
-    return code;
-}
-
-static enum exit_code conclude_tests(const struct common_options *o, struct test_totals *totals) {
-    char text[NODE_CHECK_TEXT_MAX];
-    if (totals->line.failed > 0) return EXIT_VIOLATED;
-    const enum exit_code code = report_service(o, totals);
-    if (2 * totals->failed_setups <= totals->setups) return code;
-    snprintf(text, sizeof text,
-             "%u of %u tests could not be set up, so the node is mostly untested; -v shows why",
-             totals->failed_setups, totals->setups);
-    return node_check_report_untested(o, &totals->line, text);
-}
-
-enum exit_code conformance_session_run(const struct common_options *o,
-                                       const struct node_impl *impl) {
-    const struct subject node = node_check_subject(o, impl);
-    struct test_totals totals = {.options = o};
-    double start = clock_seconds();
-    progress_line_begin(&totals.progress);
-    bool is_done = node_tests_run(node_suite, &node, o->campaign.workers, report_test, &totals);
-    progress_line_clear(&totals.progress);
-    is_done = is_done && run_benchmarks(&totals, impl);
-    if (!is_done) {
-        os_error_print("run the conformance test");
-        return interrupt_signal ? EXIT_INTERRUPTED : EXIT_INTERNAL;
+static void print_totals(const struct node_check *c) {
+    const struct common_options *o = c->options;
+    if (c->has_benchmarks) {
+        putchar('\n');
+        benchmarks_print(stdout, c->benchmarks);
     }
-    totals.line.seconds = clock_seconds() - start;
-    if (o->format != OUTPUT_TEXT) return conclude_tests(o, &totals);
-    if (o->is_verbose || totals.line.failed > 0) putchar('\n');
-    struct verdict notes = {0};
-    notes_add_options(&notes, &o->campaign, o->campaign.known, o->is_verbose);
-    notes_add_ignored_harm(&notes, totals.ignored_harm);
+    if (o->is_verbose || c->verdict.counts.failed > 0) putchar('\n');
     struct output_buffer lines;
     FILE *out = output_buffer_begin(&lines);
     summary_print_known(out, o->campaign.known);
-    claims_print_notes(out, &notes);
+    claims_print_notes(out, &c->verdict);
     output_buffer_print(&lines, stdout);
-    verdict_free(&notes);
-    if (o->is_verbose) print_untested(o, impl);
-    enum exit_code code = conclude_tests(o, &totals);
-    last_line_print(&totals.line);
-    if (code == EXIT_PASSED) print_next(o, impl);
-    if (totals.line.failed > 1)
+    if (o->is_verbose) print_untested(o, o->campaign.impl);
+}
+
+void conformance_session_run(struct node_check *c) {
+    const struct common_options *o = c->options;
+    c->print_test = print_test;
+    c->printer = &results_of_others;
+    node_check_conformance(c);
+    if (o->format == OUTPUT_TEXT) print_totals(c);
+    results_add_notices(o, &c->verdict);
+    results_print_last_line(o, &c->verdict);
+    if (o->format != OUTPUT_TEXT) return;
+    if (c->verdict.code == EXIT_PASSED) print_next(o, o->campaign.impl);
+    if (c->verdict.counts.failed > 1)
         puts("next: fix the first failure, which often explains the others");
-    return code;
 }

@@ -1,10 +1,10 @@
-/* conformance_session.h - raftsim check-node: the conformance tests. */
+/* conformance_session.h - what raftsim check-node prints of the conformance tests. */
 #ifndef CONFORMANCE_SESSION_H
 #define CONFORMANCE_SESSION_H
 
-#include "search/triage/common_options.h"
+#include "search/judge/node_check.h"
 
-enum exit_code conformance_session_run(const struct common_options *o,
-                                       const struct node_impl *impl);
+/* Calls node_check_conformance() with its printers, and ends the results. */
+void conformance_session_run(struct node_check *c);
 
 #endif

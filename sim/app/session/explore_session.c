@@ -8,7 +8,7 @@
 #include <unistd.h>
 
 #include "app/output/finding_output.h"
-#include "app/output/last_line.h"
+#include "app/output/results.h"
 #include "base/common/json_writer.h"
 #include "base/common/store.h"
 #include "base/os/clock.h"
@@ -19,6 +19,7 @@
 #include "search/explore/counterexample.h"
 #include "search/explore/explore_file.h"
 #include "search/explore/initial_state.h"
+#include "search/judge/other_verdicts.h"
 #include "search/triage/node_choice.h"
 #include "search/triage/repro_command.h"
 #include "search/triage/shrink_progress.h"
@@ -35,10 +36,11 @@ struct session {
     double begin;               /* The time at which the search began. */
     char *about;                /* --continue: all that the states depend on. */
     struct progress_line line;
+    struct verdict verdict;
 };
 
 static enum exit_code fail(enum exit_code code, const char *what, const char *why) {
-    fprintf(stderr, "raftsim: %s: %s\n", what, why);
+    output_remark("%s: %s", what, why);
     return code;
 }
 
@@ -87,13 +89,8 @@ static enum exit_code open_start(struct session *s) {
     enum initial_state_outcome outcome =
         is_good ? initial_state_reach(&s->simulator, &s->start, hang_seconds)
                 : INITIAL_STATE_FAILED;
-    if (outcome == INITIAL_STATE_HUNG)
-        return fail(EXIT_VIOLATED, s->impl->name, "a node hangs before the search begins");
-    if (outcome == INITIAL_STATE_CRASHED)
-        return fail(EXIT_VIOLATED, s->impl->name, "a node crashes before the search begins");
-    if (outcome == INITIAL_STATE_FAILED)
-        return fail(EXIT_USAGE, path != NULL ? path : "start",
-                    "the scenario fails before the search begins");
+    verdict_add_initial_state(&s->verdict, outcome, s->impl->name, path);
+    if (s->verdict.code != EXIT_PASSED) return results_end_without_counts(o, &s->verdict);
     if (s->simulator.cluster->config.lease_us == 0) return EXIT_PASSED;
     return fail(EXIT_USAGE, path,
                 "cannot explore lease reads: the model checker does not model time");
@@ -221,7 +218,7 @@ static void shrink_counterexample(const struct session *s, const char *path, str
     if (f->shrunk.is_cut_short) finding_set(&f->shrink_again, command);
 }
 
-static enum exit_code report_failure(struct session *s, enum explore_end end) {
+static void report_failure(struct session *s, enum explore_end end) {
     static struct failure_scenarios files;
     static struct finding f;
     char *text = NULL;
@@ -236,7 +233,7 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
     const bool is_saved = name_files(s, &f.outcome, &files, &error) &&
                           counterexample_save(&s->explorer, &s->start, files.path, &text, &error);
     if (is_saved) finding_set(&f.saved_run, files.path);
-    else fprintf(stderr, "raftsim: %s\n", error.text);
+    else verdict_add(&s->verdict, EXIT_INTERNAL, "output", "%s", error.text);
     /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */
     const bool has_hung = f.outcome.kind == OUTCOME_HUNG;
     if (is_saved && !has_hung) shrink_counterexample(s, files.shrunk_path, &f);
@@ -244,8 +241,7 @@ static enum exit_code report_failure(struct session *s, enum explore_end end) {
     finding_print(&f);
     finding_free(&f);
     free(text);
-    if (!is_saved) return EXIT_INTERNAL;
-    return has_hung && interrupt_signal ? EXIT_INTERRUPTED : EXIT_VIOLATED;
+    if (has_hung && interrupt_signal) verdict_add_abort(&s->verdict, "explore");
 }
 
 /* ---- saved searches ---- */
@@ -261,35 +257,19 @@ static enum exit_code open_saved(struct session *s) {
     return is_good ? EXIT_PASSED : fail(EXIT_USAGE, "--continue", error.text);
 }
 
-/* Saves a search that has stopped before its end. */
-static enum exit_code save_search(struct session *s, enum explore_end end, enum exit_code code) {
+/* Returns true if it has saved a search that has stopped before its end. */
+static bool save_search(struct session *s, enum explore_end end) {
     const char *path = s->own->resume_path;
     struct store_error error;
     bool is_stopped = end == EXPLORE_DEPTH || end == EXPLORE_TIME || end == EXPLORE_MEMORY ||
                       end == EXPLORE_INTERRUPTED;
-    if (path == NULL || !is_stopped) return code;
-    if (!explore_save(&s->explorer, s->about, path, &error))
-        return fail(EXIT_INTERNAL, "--continue", error.text);
-    if (!s->options->is_quiet && s->options->format == OUTPUT_TEXT)
-        printf("saved %s; run the same command to resume\n", path);
-    return code;
+    if (path == NULL || !is_stopped) return false;
+    if (explore_save(&s->explorer, s->about, path, &error)) return true;
+    verdict_add(&s->verdict, EXIT_INTERNAL, "output", "--continue: %s", error.text);
+    return false;
 }
 
 /* ---- the command ---- */
-
-static enum exit_code code_of(enum explore_end end) {
-    switch (end) {
-    case EXPLORE_COMPLETE:
-    case EXPLORE_DEPTH: return EXIT_PASSED;
-    case EXPLORE_TIME:
-    case EXPLORE_MEMORY:
-    case EXPLORE_UNDECIDED: return EXIT_UNREACHED;
-    case EXPLORE_INTERRUPTED: return EXIT_INTERRUPTED;
-    case EXPLORE_VIOLATED:
-    case EXPLORE_DIED: return EXIT_VIOLATED;
-    }
-    return EXIT_INTERNAL;
-}
 
 static enum exit_code explore(struct session *s) {
     const struct common_options *o = s->options;
@@ -312,10 +292,14 @@ static enum exit_code explore(struct session *s) {
     crash_keep(NULL);
     double seconds = s->explorer.seconds = clock_seconds() - s->begin;
     progress_line_clear(&s->line);
-    code = code_of(end);
-    if (code == EXIT_VIOLATED) code = report_failure(s, end);
+    verdict_add_exploration(&s->verdict, end);
+    if (s->verdict.counts.failed > 0) report_failure(s, end);
+    const bool is_saved = save_search(s, end);
+    code = results_end_without_counts(o, &s->verdict);
     if (!o->is_quiet) print_summary(s, end, seconds);
-    return save_search(s, end, code);
+    if (is_saved && !o->is_quiet && o->format == OUTPUT_TEXT)
+        printf("saved %s; run the same command to resume\n", s->own->resume_path);
+    return code;
 }
 
 enum exit_code explore_session_run(const struct common_options *o,

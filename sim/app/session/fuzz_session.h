@@ -1,10 +1,10 @@
-/* fuzz_session.h - raftsim fuzz: runs the fuzz targets until the time limit or a finding. */
+/* fuzz_session.h - what raftsim fuzz prints. */
 #ifndef FUZZ_SESSION_H
 #define FUZZ_SESSION_H
 
 #include "search/triage/fuzz_starts.h"
 
-/* Without `corpus`, the inputs are kept in a directory of the node below --out. */
+/* Calls fuzz_campaign_run() with its printer. */
 enum exit_code fuzz_session_run(const struct common_options *o, const char *corpus,
                                 const struct fuzz_starts *starts);
 

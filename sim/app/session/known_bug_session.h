@@ -1,11 +1,10 @@
-/* known_bug_session.h - raftsim check-node --known-bugs: tries to reproduce the bugs of other Rafts. */
+/* known_bug_session.h - what raftsim check-node --known-bugs prints. */
 #ifndef KNOWN_BUG_SESSION_H
 #define KNOWN_BUG_SESSION_H
 
-#include "search/triage/common_options.h"
+#include "search/judge/node_check.h"
 
-/* `node_name` is the argument that has named the node. */
-enum exit_code known_bug_session_run(const struct common_options *o, const struct node_impl *impl,
-                                     const char *node_name);
+/* Calls node_check_known_bugs() with its printer, and ends the results. `node_name` is the argument that has named the node. */
+void known_bug_session_run(struct node_check *c, const char *node_name);
 
 #endif

@@ -10,9 +10,9 @@
 #include "app/output/differential_output.h"
 #include "app/output/finding_advice.h"
 #include "app/output/github.h"
-#include "app/output/junit.h"
 #include "app/output/report/campaign_page.h"
 #include "app/output/report/campaign_record.h"
+#include "app/output/results.h"
 #include "app/output/summary_output.h"
 #include "base/common/encoding/json_reader.h"
 #include "base/os/warning.h"
@@ -118,23 +118,12 @@ static void save_page(const struct common_options *o, struct merge *m,
     else if (o->format == OUTPUT_TEXT) output_line(stdout, "report of all findings: ", path);
 }
 
-/* The file is written for refused input too, or a CI server would show that of an earlier run. */
-static void save_junit(const struct common_options *o, struct merge *m, bool has_totals,
-                       const struct differential *differential) {
-    struct junit j;
-    struct store_error error;
-    if (o->junit == NULL) return;
-    junit_begin(&j, "seeds");
-    for (size_t i = 0; i < m->finding_count; i++) {
-        const struct merged_finding *f = &m->findings[i];
+static void add_junit_cases(const struct merge *m) {
+    for (size_t i = 0; i < m->finding_count && results_junit() != NULL; i++) {
         struct finding_known known;
-        relate(m, f, &known);
-        junit_add_merged(&j, f, known.unmet);
+        relate(m, &m->findings[i], &known);
+        junit_add_merged(results_junit(), &m->findings[i], known.unmet);
     }
-    if (has_totals) junit_add_campaign(&j, &m->campaign, &m->result, m->seconds);
-    if (differential != NULL) junit_add_differential(&j, differential);
-    junit_add_notices(&j, &m->verdict);
-    if (!junit_end(&j, o->junit, &error)) report_error(m, "--junit", &error);
 }
 
 struct advice {
@@ -180,10 +169,14 @@ enum exit_code merge_session_run(const struct common_options *o, char **files, s
     if (has_totals) conclusion_draw(o, &summary, &m.verdict);
     if (is_merged) save_page(o, &m, has_totals ? &summary : NULL, &groups);
     verdict_conclude(&m.verdict, o->warnings_are_errors);
-    save_junit(o, &m, has_totals, differential);
-    summary_print(
-        has_totals ? &summary : NULL, &m.verdict,
-        &(struct summary_options){o->format, o->is_quiet, github_is_wanted(o->is_github)});
+    results_begin(o, "seeds");
+    add_junit_cases(&m);
+    if (has_totals) {
+        summary_print(&summary, &m.verdict, o);
+    } else {
+        results_add_notices(o, &m.verdict);
+        results_print_last_line(o, &m.verdict);
+    }
     enum exit_code code = m.verdict.code;
     known_free(&known);
     differential_free(&counts);

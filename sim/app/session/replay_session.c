@@ -1,190 +1,88 @@
-/* replay_session.c - replays the choices or the actions of a run, and compares the outcome with
- * the saved one. */
+/* replay_session.c - prints each scenario and the totals, or the end of a saved run. */
 #include "replay_session.h"
 
 #include <inttypes.h>
-#include <limits.h>
 #include <string.h>
-#include <unistd.h>
 
-#include "app/output/junit.h"
+#include "app/output/claims_output.h"
+#include "app/output/github.h"
 #include "app/output/last_line.h"
-#include "base/os/clock.h"
-#include "base/os/os_error.h"
-#include "node/host/real_inputs.h"
-#include "run/scenario/file_list.h"
-#include "run/scenario/saved_run_source.h"
-#include "search/campaign/job.h"
-#include "search/triage/run_file.h"
-#include "search/triage/tracing.h"
+#include "app/output/results.h"
+#include "search/judge/saved_replay.h"
 
-/* The replay of a saved run. */
-struct replay {
-    const struct common_options *options;
-    const char *path;
-    const struct saved_run *saved_run;
-    const struct shrink_input *run; /* It has a scenario if the actions are replayed. */
-    struct tracing tracing;
-    struct job_result end;
-};
+/* ---- scenarios ---- */
 
-/* True if the run has ended as saved. A process that has died leaves neither its step nor its
- * digest. Actions lead to the same failure, on a clock of their own. With other checks than those
- * of the run it may end anywhere. */
-static bool is_same(const struct replay *r, const char *outcome) {
-    const struct saved_run *a = r->saved_run;
-    const struct outcome *f = &r->end.outcome;
-    if (r->options->has_checks) return true;
-    if (a->is_bytes)
-        return r->end.has_failed || strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
-    if (strcmp(outcome, a->outcome) != 0) return false;
-    if (r->run->scenario != NULL || r->end.has_died) return true;
-    return f->result.steps == a->at_step && f->result.digest == a->digest;
+static void print_unreadable(const char *path, const char *errors) {
+    if (results_junit() != NULL) junit_add_unreadable(results_junit(), path, errors);
 }
 
-/* Where neither choices nor actions lead to the end that was saved, suggests what to do. */
-static void print_advice(const struct replay *r) {
-    char scenario[PATH_MAX];
-    path_beside(r->path, ".scn", scenario, sizeof scenario);
-    if (r->run->scenario != NULL && !r->end.has_failed)
-        fputs("the finding no longer reproduces; unless you have fixed it, ", stderr);
-    else fputs("this build does not reproduce the run; ", stderr);
-    if (access(scenario, R_OK) == 0) fprintf(stderr, "try its scenario: %s\n", scenario);
-    else fputs("use the build that saved it, or search again with 'raftsim run'\n", stderr);
+static void print_skipped(const struct common_options *o, const char *path,
+                          const struct node_impl *impl, const char *missing) {
+    if (!o->is_quiet || o->format == OUTPUT_JSON)
+        scenario_skip_print(o->format, path, impl->name, missing);
+    if (results_junit() != NULL) junit_add_skipped(results_junit(), path, missing);
 }
 
-/* The run was saved from a fresh process, as it is replayed in one, so no earlier run is the cause. */
-static void print_nondeterminism(const struct replay *r) {
-    char causes[2 * OUTPUT_TEXT_MAX];
-    struct text t = text_begin(causes, sizeof causes);
-    nondeterminism_add_causes(&t, CAUSE_PROCESS, node_language_of(r->run->impl));
-    fputs("nondeterminism: the same build gave two results\n", stderr);
-    if (r->saved_run->text[0] != 0) output_line(stderr, "  the saved run: ", r->saved_run->text);
-    output_line(stderr, "  ", causes);
+static void print_finished(const struct common_options *o, const struct scenario_report *report,
+                           const struct verdict *v) {
+    const bool has_failed = report->result->failure != NULL;
+    if (!o->is_quiet || has_failed) scenario_report_print(o->format, report);
+    if (results_junit() != NULL) junit_add_scenario(results_junit(), report);
+    if (has_failed && github_is_wanted(o->is_github))
+        github_show_scenario(o->format, v->counts.failed, report);
 }
 
-/* Returns false, and prints nothing, if all real files of the saved run are as they were. */
-static bool print_changed_inputs(const struct replay *r) {
-    char lines[2 * PATH_MAX], scenario[PATH_MAX];
-    struct text t = text_begin(lines, sizeof lines);
-    const char *inputs = r->saved_run->inputs;
-    if (inputs == NULL || real_inputs_add_changed(inputs, "\n  ", &t) == 0) return false;
-    fprintf(stderr, "the run has read real files that have changed since:%s\n", lines);
-    path_beside(r->path, ".scn", scenario, sizeof scenario);
-    if (access(scenario, R_OK) == 0)
-        fprintf(stderr, "restore them, or try its scenario: %s\n", scenario);
-    else fputs("restore them, or search again with 'raftsim run'\n", stderr);
-    return true;
+enum exit_code replay_session_scenarios(const struct common_options *o,
+                                        const struct scenario_options *own, struct verdict *v) {
+    static const struct scenario_printer printer = {
+        .unreadable = print_unreadable, .skipped = print_skipped, .finished = print_finished};
+    uint64_t runs = 0;
+    results_begin(o, "scenarios");
+    const bool has_run = scenario_replay_run(o, own, &printer, v, &runs);
+    claims_print_notes(o->format == OUTPUT_TEXT ? stdout : stderr, v);
+    results_add_notices(o, v);
+    /* A single scenario has no summary in JSON. */
+    const uint64_t read = v->counts.passed + v->counts.failed + v->counts.skipped;
+    const bool has_totals =
+        read + v->counts.unreadable > 1 || (o->format == OUTPUT_TEXT && read > 0);
+    if ((has_run && has_totals && !o->is_quiet) || v->code == EXIT_INTERRUPTED) {
+        if (o->format == OUTPUT_JSON) scenario_totals_print_json(v, runs);
+        else last_line_print(v);
+    }
+    verdict_free(v);
+    return v->code;
 }
 
-static enum exit_code report_mismatch(const struct replay *r, const char *outcome) {
-    const struct saved_run *a = r->saved_run;
-    const struct run_result *now = &r->end.outcome.result;
-    bool is_same_build = strcmp(a->build, saved_run_present_build(a, r->run->impl)) == 0;
-    fprintf(stderr, "raftsim: %s: ", r->path);
-    if (!a->is_bytes)
-        fprintf(stderr, "saved as '%s' at step %" PRIu64 ", digest %016" PRIx64 "; ", a->outcome,
-                a->at_step, a->digest);
-    if (r->end.has_failed && r->end.outcome.kind == OUTCOME_NONDETERMINISTIC)
-        fprintf(stderr, "in the replay, %s at step %" PRIu64, now->reason, now->steps);
-    else
-        fprintf(stderr, "replayed as '%s' at step %" PRIu64 ", digest %016" PRIx64, outcome,
-                now->steps, now->digest);
-    fputs(": ", stderr);
-    if (is_same_build && print_changed_inputs(r)) return EXIT_UNREACHED;
-    if (is_same_build) print_nondeterminism(r);
-    else print_advice(r);
-    return is_same_build ? EXIT_NONDETERMINISTIC : EXIT_UNREACHED;
-}
+/* ---- a saved run ---- */
 
-static void describe(const struct replay *r, struct finding *f) {
-    finding_begin(f, r->options, r->run->impl, r->saved_run->origin);
-    f->outcome = r->end.outcome;
-    f->node_options = r->run->config.options;
-    finding_set(&f->saved_run, r->path);
-    /* A replay that has left its recorded choices ends anywhere. */
-    if (f->outcome.kind == OUTCOME_NONDETERMINISTIC) return;
-    f->description = r->end.description;
-    finding_set_trace(f, tracing_of_finding(&r->tracing, r->options));
-}
-
-static void show(const struct replay *r, const struct finding *f) {
-    const struct common_options *o = r->options;
-    const struct run_result *result = &r->end.outcome.result;
-    if (r->end.has_failed) {
-        finding_print(f);
-        if (o->format == OUTPUT_TEXT && !o->is_quiet &&
-            strcmp(outcome_describe(&r->end.outcome).outcome, r->saved_run->outcome) == 0)
-            puts("reproduced the finding of the saved run");
-    } else if (o->format == OUTPUT_TEXT) {
+static void print_pass(const struct common_options *o, const struct run_result *result) {
+    if (o->format == OUTPUT_TEXT) {
         printf("no violation: %" PRIu64 " steps, digest %016" PRIx64 "\n", result->steps,
                result->digest);
-    } else {
-        struct json_writer w = json_begin_line(stdout, "held");
-        json_put_uint(&w, "step", result->steps);
-        json_put_digest(&w, "digest", result->digest);
-        json_end_line(&w);
+        return;
     }
+    struct json_writer w = json_begin_line(stdout, "held");
+    json_put_uint(&w, "step", result->steps);
+    json_put_digest(&w, "digest", result->digest);
+    json_end_line(&w);
 }
 
-static bool save_junit(const struct replay *r, const struct finding *f, double seconds) {
-    const struct common_options *o = r->options;
-    struct junit junit;
-    struct store_error error;
-    if (o->junit == NULL) return true;
-    junit_begin(&junit, "runs");
-    junit_add_replay(&junit, r->path, r->end.has_failed ? f : NULL, seconds);
-    return junit_end(&junit, o->junit, &error) || output_fail("--junit: %s", error.text);
-}
-
-static enum exit_code report_outcome(const struct replay *r, double seconds) {
-    struct outcome_text text = outcome_describe(r->end.has_failed ? &r->end.outcome : NULL);
-    if (r->end.outcome.kills > 0)
-        fprintf(stderr, "raftsim: the run was killed externally, and restarted\n");
-    if (!is_same(r, text.outcome)) return report_mismatch(r, text.outcome);
-    struct finding f;
-    describe(r, &f);
-    show(r, &f);
-    bool is_saved = save_junit(r, &f, seconds);
-    finding_free(&f);
-    if (r->options->format == OUTPUT_TEXT && !r->options->is_quiet)
-        last_line_print(&(struct last_line){.passed = !r->end.has_failed,
-                                            .failed = r->end.has_failed,
-                                            .errors = !is_saved,
-                                            .steps = r->end.outcome.result.steps,
-                                            .seconds = seconds});
-    if (!is_saved) return EXIT_INTERNAL;
-    return r->end.has_failed ? exit_code_of(r->end.outcome.kind) : EXIT_PASSED;
-}
-
-static enum exit_code replay(const struct common_options *o, const char *path,
-                             const struct run_file *file) {
-    static struct replay r;
-    r.options = o;
-    r.path = path;
-    r.saved_run = &file->saved_run;
-    r.run = &file->run;
-    tracing_begin(&r.tracing, o);
-    double start = clock_seconds();
-    struct job job = shrink_input_job(r.run);
-    job.is_quiet = false;
-    job.is_unforked = o->no_fork;
-    job.trace = &r.tracing.trace;
-    bool is_done = job_run(&job, &r.end);
-    if (job.scenario != NULL) r.end.outcome.nodes = r.saved_run->config.nodes;
-    tracing_end(&r.tracing, o);
-    if (!is_done) os_error_print("replay the run");
-    return is_done ? report_outcome(&r, clock_seconds() - start) : EXIT_INTERNAL;
-}
-
-enum exit_code replay_session_run(const struct common_options *o, const char *path) {
+enum exit_code replay_session_saved_run(const struct common_options *o, const char *path,
+                                        struct verdict *v) {
     struct run_file file;
+    struct finding f;
     if (!run_file_open(&file, o, path)) return EXIT_USAGE;
-    struct saved_run *a = &file.saved_run;
-    if (a->is_bytes) snprintf(a->origin, sizeof a->origin, "%zu bytes", a->size);
-    real_inputs_keep_list(a->inputs != NULL);
-    enum exit_code code = replay(o, path, &file);
-    real_inputs_keep_list(false);
+    results_begin(o, "runs");
+    saved_replay_run(o, path, &file, v, &f);
+    const bool has_failed = v->counts.failed > 0, has_passed = v->counts.passed > 0;
+    if (has_passed) print_pass(o, &f.outcome.result);
+    if (has_failed) finding_print(&f);
+    if (has_failed && o->format == OUTPUT_TEXT && !o->is_quiet &&
+        strcmp(outcome_describe(&f.outcome).outcome, file.saved_run.outcome) == 0)
+        puts("reproduced the finding of the saved run");
+    if ((has_failed || has_passed) && results_junit() != NULL)
+        junit_add_replay(results_junit(), path, has_failed ? &f : NULL, v->counts.seconds);
+    finding_free(&f);
     run_file_close(&file);
-    return code;
+    return results_end(o, v);
 }

@@ -53,12 +53,13 @@ static void draw(const struct simulator *s, uint32_t nodes, uint32_t steps, uint
     choices_random(choices, seed, &probabilities, NULL);
 }
 
-static void run_seed(struct simulator *s, uint32_t nodes, uint32_t steps, uint64_t seed,
+static void run_seed(struct simulator *s, struct step_measure *m, uint32_t steps, uint64_t seed,
                      struct run_result *result) {
     struct cluster_config config;
     struct choices choices;
-    draw(s, nodes, steps, seed, &config, &choices);
+    draw(s, m->nodes, steps, seed, &config, &choices);
     run_execute(s, &config, &choices, result);
+    if (result->violation.is_found && !m->violation.is_found) m->violation = result->violation;
 }
 
 /* The nanoseconds of a step, over the same seeds in each timing. */
@@ -67,7 +68,7 @@ static double measure_steps(struct simulator *s, struct step_measure *m, uint64_
     uint64_t steps = 0, commits = 0;
     double start = process_groups_cpu_seconds();
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        run_seed(s, m->nodes, STEPS_LONG, seed, &result);
+        run_seed(s, m, STEPS_LONG, seed, &result);
         steps += result.steps;
         commits += result.counts[COVERAGE_COMMIT];
     }
@@ -96,7 +97,7 @@ static void measure_short(struct simulator *s, struct step_measure *m, uint64_t 
     struct run_result result;
     double reset = 0, start = process_groups_cpu_seconds();
     for (uint64_t seed = 1; seed <= seeds; seed++) {
-        run_seed(s, m->nodes, STEPS_SHORT, seed, &result);
+        run_seed(s, m, STEPS_SHORT, seed, &result);
         struct cluster_config config;
         struct choices choices;
         draw(s, m->nodes, STEPS_SHORT, seed, &config, &choices);
@@ -113,7 +114,7 @@ static void measure_instructions(struct simulator *s, struct step_measure *m) {
     struct run_result result;
     int counter = instruction_counter_start();
     if (counter < 0) return;
-    run_seed(s, m->nodes, STEPS_LONG, 1, &result);
+    run_seed(s, m, STEPS_LONG, 1, &result);
     m->instructions = (double)instruction_counter_stop(counter) / (double)result.steps;
 }
 

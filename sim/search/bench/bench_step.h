@@ -12,9 +12,10 @@ struct step_measure {
     double queue_ns, step_ns, step_per_queue; /* The best of all timings. */
     double reset_steps, runs_per_second;      /* Of short runs; the cost of a reset is in steps. */
     double commits_per_1000;
-    double instructions; /* Per step; 0 if the system has no instruction counter. */
-    size_t bytes;        /* The size of the cluster. */
-    bool is_settled;     /* The timings agree, and no other process took CPU time from them. */
+    double instructions;        /* Per step; 0 if the system has no instruction counter. */
+    size_t bytes;               /* The size of the cluster. */
+    struct violation violation; /* The first one in any of the runs. */
+    bool is_settled; /* The timings agree, and no other process took CPU time from them. */
 };
 
 void step_measure(struct simulator *s, uint32_t nodes, bool quick, struct step_measure *m);

@@ -1,4 +1,4 @@
-/* verdict.c - collects the notices of a campaign. */
+/* verdict.c - collects the notices of a command. */
 #include "verdict.h"
 
 #include <inttypes.h>
@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "base/os/interrupt.h"
 #include "base/os/warning.h"
 #include "node/catalog/node_facts.h"
 
@@ -65,6 +66,11 @@ bool verdict_has_notice(const struct verdict *v, const char *text) {
 
 void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
     const struct warning *w;
+    if (v->failed_option != NULL && v->code == EXIT_PASSED &&
+        v->counts.known + v->counts.skipped == 0)
+        verdict_add(v, EXIT_NONDETERMINISTIC, "unrepeated",
+                    "nondeterminism: the run for %s failed, and passed when it was run again",
+                    v->failed_option);
     for (size_t i = 0; (w = warning_at(i)) != NULL; i++)
         if (!verdict_has_notice(v, w->text))
             append(v, (struct notice){w->kind, EXIT_PASSED, exit_if_null(strdup(w->text)),
@@ -79,8 +85,30 @@ void verdict_conclude(struct verdict *v, bool warnings_are_errors) {
         v->code = v->notices[i].code;
 }
 
+void verdict_add_failure(struct verdict *v, enum exit_code code) {
+    v->counts.failed++;
+    v->code = exit_code_worse(v->code, code);
+}
+
 void verdict_add_outcome(struct verdict *v, const struct outcome *outcome) {
-    v->code = exit_code_worse(v->code, exit_code_of(outcome->kind));
+    verdict_add_failure(v, exit_code_of(outcome->kind));
+}
+
+void verdict_add_abort(struct verdict *v, const char *purpose) {
+    if (interrupt_signal)
+        verdict_add(v, EXIT_INTERRUPTED, "interrupted", "the command was interrupted");
+    else
+        verdict_add(v, os_error.number == OS_ERROR_DESCRIPTION ? EXIT_USAGE : EXIT_INTERNAL,
+                    "worker", "cannot %s: %s: %s", purpose, os_error.operation,
+                    os_error_cause(&os_error));
+}
+
+uint64_t verdict_count_errors(const struct verdict *v) {
+    uint64_t count = v->counts.unreadable;
+    for (size_t i = 0; i < v->notice_count; i++)
+        count += v->notices[i].code != EXIT_PASSED && v->notices[i].code != EXIT_INTERRUPTED;
+    const bool has_failed = v->code != EXIT_PASSED && v->code != EXIT_INTERRUPTED;
+    return has_failed && count + v->counts.failed == 0 ? 1 : count;
 }
 
 void verdict_check_known(struct verdict *v, const struct campaign_result *result) {

@@ -1,4 +1,4 @@
-/* verdict.h - the result of a campaign as one value: its exit code, its claims, and the notes, warnings and errors that
+/* verdict.h - the result of a command as one value: its exit code, its claims, and the notes, warnings and errors that
  * are not findings of a seed. Text, JSON, JUnit, annotations and HTML only print it, so that they cannot disagree.
  *
  * A warning is something that the user may have to act on. What the user has asked for, or cannot change, is a note. */
@@ -17,9 +17,21 @@ struct notice {
     bool is_shown;              /* It was printed as a warning when it arose (warning.h). */
 };
 
+/* The runs, scenarios or tests of a command, by their end. */
+struct verdict_counts {
+    uint64_t passed, failed, known, skipped;
+    uint64_t undecided, unexamined; /* With --base: runs whose findings may be new or old. */
+    uint64_t unreadable;            /* Files. */
+    uint64_t steps;                 /* 0: they were not counted. */
+    double seconds;
+};
+
 /* An empty verdict is all zeros. */
 struct verdict {
     enum exit_code code; /* The worst code of all notices and findings. */
+    struct verdict_counts counts;
+    /* The option whose own run has failed, such as "--trace"; the run for the verdict must then fail too. */
+    const char *failed_option;
     struct notice *notices;
     size_t notice_count;
     char **notes; /* Owned. */
@@ -38,7 +50,13 @@ __attribute__((format(printf, 2, 3))) void verdict_note(struct verdict *v, const
 bool verdict_has_notice(const struct verdict *v, const char *text);
 /* Adds the warnings of warning.h, and decides the exit code. It may be called again after further notices. */
 void verdict_conclude(struct verdict *v, bool warnings_are_errors);
+/* Counts a failure that the caller reports. */
+void verdict_add_failure(struct verdict *v, enum exit_code code);
 void verdict_add_outcome(struct verdict *v, const struct outcome *outcome);
+/* For work that has ended early: adds the interrupt, or else "cannot PURPOSE" with os_error. */
+void verdict_add_abort(struct verdict *v, const char *purpose);
+/* Returns the number of causes of its exit code, other than failed runs and an interrupt. */
+uint64_t verdict_count_errors(const struct verdict *v);
 /* Adds a warning if known findings ended each of several runs, because the campaign then shows little. */
 void verdict_check_known(struct verdict *v, const struct campaign_result *result);
 /* Adds an error if more than that share of the runs has ended at a limit of raftsim. `again` is the
@@ -54,6 +72,7 @@ void verdict_check_faults(struct verdict *v, const struct campaign *c, const str
 void verdict_check_packet_bytes(struct verdict *v, const struct campaign_result *result);
 /* Warns if writes have succeeded, but a decoder has found hardly any of the messages that they need. */
 void verdict_check_decoder(struct verdict *v, const struct case_counts *counts, uint64_t runs);
+/* Leaves its code and its counts. */
 void verdict_free(struct verdict *v);
 
 #endif

@@ -29,8 +29,11 @@ struct task {
     struct observer observer; /* It is the first member, so that count_action() finds the task. */
     size_t index;
     struct benchmark_run run;
-    char crash[OUTCOME_SIGNATURE_MAX]; /* Its signature, or empty. */
-    char needs[BENCHMARK_NEEDS_SIZE];  /* If it is not empty, the run does not count. */
+    /* Of the run with all checks, and of that without them. Each has an empty signature if there is none. */
+    struct benchmark_failure failures[2];
+    bool is_checked;
+    struct play_result played;
+    char needs[BENCHMARK_NEEDS_SIZE]; /* If it is not empty, the run does not count. */
     bool is_impossible;
 };
 
@@ -92,51 +95,81 @@ static void play_measured_part(struct player *p) {
 static void measure(struct task *t, struct simulator *s, const struct scenario *scenario) {
     enum { EVENTS_MAX = 200 * 1000 }; /* In a message storm, the time limit may never come. */
     static struct player player;
-    static struct play_result played;
+    struct play_result *played = &t->played;
     const struct play_options options = {.seed = t->run.seed, .events_max = EVENTS_MAX};
-    scenario_play_begin(&player, s, scenario, &options, &played);
+    scenario_play_begin(&player, s, scenario, &options, played);
     const size_t first = (size_t)(scenario_find(scenario, FORM_SETUP_END) - scenario->statements);
     scenario_play_to(&player, first);
-    const char *needs = requirement_of_setup(scenario, &played);
+    const char *needs = requirement_of_setup(scenario, played);
     if (needs != NULL) {
         snprintf(t->needs, sizeof t->needs, "%s", needs);
         return;
     }
-    const uint64_t from_us = played.clock_us, elections = s->cluster->counts[COVERAGE_ELECTION];
+    const uint64_t from_us = played->clock_us, elections = s->cluster->counts[COVERAGE_ELECTION];
     t->observer.observe = count_action;
     s->cluster->observer = &t->observer;
     play_measured_part(&player);
     s->cluster->observer = NULL;
     count_requests(&player, first, &t->run);
     t->run.figures[FIGURE_ELECTIONS] = 100 * (s->cluster->counts[COVERAGE_ELECTION] - elections);
-    struct text crash = text_begin(t->crash, sizeof t->crash);
-    if (played.violation.is_found && played.violation.check == CHECK_PANIC)
-        violation_add_signature(&crash, &played.violation);
     FOR_EACH_NODE (id, cluster_ids(s->cluster))
         t->run.figures[FIGURE_DISK] += measure_disk(s->cluster, id, t->run.figures);
     t->run.is_at_limit = checks_undecided(s->checks) != NULL;
-    t->run.has_recovered = played.outcome == PLAY_PASSED;
-    if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played.clock_us - from_us;
+    t->run.has_recovered = played->outcome == PLAY_PASSED;
+    if (t->run.has_recovered) t->run.figures[FIGURE_TIME] = played->clock_us - from_us;
 }
 
-static void run_task(void *context, void *state) {
+/* A run that breaks a promise to the node shows nothing about it. Returns NULL then. */
+static struct benchmark_failure *add_failure(struct task *t) {
+    struct benchmark_failure *f = &t->failures[!t->is_checked];
+    *f = (struct benchmark_failure){.seed = t->run.seed, .is_checked = t->is_checked};
+    return t->played.broken == 0 ? f : NULL;
+}
+
+/* The campaign's checks are left out here, because a benchmark needs none of them. */
+static bool is_possible(struct task *t, const struct campaign *c) {
+    struct scenario scenario;
+    const char *missing = "other settings";
+    if (benchmark_scenario(c, t->index, t->run.seed, false, &scenario)) {
+        missing = requirement_missing(&scenario,
+                                      &(struct subject){.impl = c->impl, .must_be_tested = true});
+        scenario_free(&scenario);
+    }
+    if (missing != NULL) rule_out(t, missing);
+    return missing == NULL;
+}
+
+static void play(struct task *t, const struct campaign *c, bool is_checked) {
     static struct simulator s;
-    const struct campaign *c = ((const struct series *)context)->campaign;
-    struct task *t = state;
     struct scenario scenario;
     if (s.cluster == NULL) supervisor_simulator_new(&s, c->impl, CHECK_ALL, NULL);
-    subprocess_set_quiet(true);
-    subprocess_beat();
-    if (!benchmark_scenario(c, t->index, t->run.seed, &scenario)) {
+    t->is_checked = is_checked;
+    if (!benchmark_scenario(c, t->index, t->run.seed, is_checked, &scenario)) {
         rule_out(t, "other settings");
         return;
     }
-    const char *missing =
-        requirement_missing(&scenario, &(struct subject){.impl = c->impl, .must_be_tested = true});
-    if (missing != NULL) rule_out(t, missing);
-    else measure(t, &s, &scenario);
+    measure(t, &s, &scenario);
+    struct benchmark_failure *f = t->played.violation.is_found ? add_failure(t) : NULL;
+    if (f != NULL) {
+        struct text signature = text_begin(f->signature, sizeof f->signature);
+        violation_add_signature(&signature, &t->played.violation);
+    }
     simulator_stop(&s); /* The parent kills this process after its last run. */
     scenario_free(&scenario);
+}
+
+/* A violation may be known or old, and must not hide the figures or a later crash. */
+static void run_task(void *context, void *state) {
+    const struct campaign *c = ((const struct series *)context)->campaign;
+    struct task *t = state;
+    const struct benchmark_run fresh = t->run;
+    subprocess_set_quiet(true);
+    subprocess_beat();
+    if (!is_possible(t, c)) return;
+    play(t, c, true);
+    if (!t->played.violation.is_found || t->played.violation.check == CHECK_PANIC) return;
+    t->run = fresh;
+    play(t, c, false);
 }
 
 /* ---- the parent ---- */
@@ -161,7 +194,8 @@ static bool record_crash(void *context, void *state, const struct subprocess *wo
     struct outcome crash = {0};
     (void)context;
     supervisor_report(worker, &(struct cluster_place){0}, &crash);
-    outcome_signature(&crash, t->crash);
+    struct benchmark_failure *f = add_failure(t);
+    if (f != NULL) outcome_signature(&crash, f->signature);
     if (worker->state == SUBPROCESS_HUNG) rule_out(t, "a node that does not hang");
     return false;
 }
@@ -170,11 +204,8 @@ static bool merge_task(void *context, const void *state) {
     const struct task *t = state;
     struct benchmark *b = &((const struct series *)context)->benchmarks[t->index];
     if (b->is_impossible) return true;
-    if (t->crash[0] != 0) {
-        struct benchmark_crash *crash = &b->crashes[b->crash_count++];
-        crash->seed = t->run.seed;
-        memcpy(crash->signature, t->crash, sizeof t->crash - 1);
-    }
+    for (size_t i = 0; i < 2; i++)
+        if (t->failures[i].signature[0] != 0) b->failures[b->failure_count++] = t->failures[i];
     if (t->needs[0] == 0) b->runs[b->run_count++] = t->run;
     else snprintf(b->needs, sizeof b->needs, "%.*s", BENCHMARK_NEEDS_SIZE - 1, t->needs);
     b->is_impossible = t->is_impossible;

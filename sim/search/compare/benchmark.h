@@ -27,9 +27,10 @@ struct benchmark_run {
     bool is_at_limit; /* A limit of raftsim has ended it, such as that of the length of a log. */
 };
 
-/* A run in which a node has panicked, died or hung, even during the set-up. */
-struct benchmark_crash {
+/* A run in which a check has failed, or a node has died or hung, even during the set-up. */
+struct benchmark_failure {
     uint64_t seed;
+    bool is_checked; /* As for benchmark_scenario(). */
     char signature[OUTCOME_SIGNATURE_MAX];
 };
 
@@ -39,8 +40,8 @@ struct benchmark {
     uint32_t seeds;        /* The seeds from 1 up to this one have run. */
     uint32_t run_count;    /* Those of them that got through the set-up. */
     struct benchmark_run runs[BENCHMARK_SEEDS_MAX];
-    uint32_t crash_count;
-    struct benchmark_crash crashes[BENCHMARK_SEEDS_MAX];
+    uint32_t failure_count;
+    struct benchmark_failure failures[2 * BENCHMARK_SEEDS_MAX];
     char needs[BENCHMARK_NEEDS_SIZE]; /* Why a seed has no run. It completes "needs ...". */
     bool is_impossible;               /* No further seed will run. */
 };

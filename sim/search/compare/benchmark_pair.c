@@ -89,25 +89,25 @@ static enum change compare_figure(const struct benchmark_builds *b, size_t index
     return increase > needed && is_real ? CHANGE_WORSE : CHANGE_SUSPECTED;
 }
 
-/* ---- crashes ---- */
+/* ---- failures ---- */
 
-/* Another timing moves an old crash to other seeds and benchmarks, so any run of the base counts. */
-static bool base_has_crash(const struct benchmark_builds *b, const char *signature) {
+/* Another timing moves an old failure to other seeds and benchmarks, so any run of the base counts. */
+static bool base_has_failure(const struct benchmark_builds *b, const char *signature) {
     for (size_t i = 0; i < BENCHMARK_COUNT; i++) {
         const struct benchmark *base = &b->base.benchmarks[i];
-        for (uint32_t j = 0; j < base->crash_count; j++)
-            if (strcmp(base->crashes[j].signature, signature) == 0) return true;
+        for (uint32_t j = 0; j < base->failure_count; j++)
+            if (strcmp(base->failures[j].signature, signature) == 0) return true;
     }
     for (const char *const *old = b->old_signatures; *old != NULL; old++)
         if (strcmp(*old, signature) == 0) return true;
     return false;
 }
 
-static const struct benchmark_crash *find_new_crash(const struct benchmark_builds *b,
-                                                    size_t index) {
+static const struct benchmark_failure *find_new_failure(const struct benchmark_builds *b,
+                                                        size_t index) {
     const struct benchmark *node = &b->node.benchmarks[index];
-    for (uint32_t i = 0; i < node->crash_count; i++)
-        if (!base_has_crash(b, node->crashes[i].signature)) return &node->crashes[i];
+    for (uint32_t i = 0; i < node->failure_count; i++)
+        if (!base_has_failure(b, node->failures[i].signature)) return &node->failures[i];
     return NULL;
 }
 
@@ -116,7 +116,7 @@ static const struct benchmark_crash *find_new_crash(const struct benchmark_build
 static bool is_set_up(const struct benchmark *b) { return b->run_count > b->seeds / 4; }
 
 static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
-    if (find_new_crash(b, index) != NULL) return true;
+    if (find_new_failure(b, index) != NULL) return true;
     const bool has_node = is_set_up(&b->node.benchmarks[index]);
     if (has_node != is_set_up(&b->base.benchmarks[index])) return true;
     for (enum figure figure = 0; figure < FIGURE_COUNT && has_node; figure++)
@@ -128,7 +128,7 @@ static bool is_suspicious(const struct benchmark_builds *b, size_t index) {
  * node the base continues, because it may hang in another seed. */
 static bool want_seeds(struct benchmark_builds *b, size_t index, uint64_t seeds) {
     struct benchmark *node = &b->node.benchmarks[index], *base = &b->base.benchmarks[index];
-    if ((node->is_impossible && node->crash_count == 0) || base->is_impossible) return false;
+    if ((node->is_impossible && node->failure_count == 0) || base->is_impossible) return false;
     node->seeds_wanted = base->seeds_wanted = seeds < b->seeds_max ? (uint32_t)seeds : b->seeds_max;
     return base->seeds_wanted > base->seeds;
 }
@@ -147,10 +147,11 @@ void benchmark_pair_judge(const struct benchmark_builds *b, size_t index,
         (struct benchmark_pair){.node = benchmark_figures(node), .base = benchmark_figures(base)};
     if (!is_set_up(node) || !is_set_up(base))
         out->needs = exit_if_null(strdup(is_set_up(node) ? base->needs : node->needs));
-    const struct benchmark_crash *crash = find_new_crash(b, index);
+    const struct benchmark_failure *crash = find_new_failure(b, index);
     if (crash != NULL) {
         out->crash = exit_if_null(strdup(crash->signature));
         out->seed = crash->seed;
+        out->is_checked = crash->is_checked;
     }
     if (out->needs != NULL || crash != NULL) return;
     for (enum figure figure = 0; figure < FIGURE_COUNT && !out->is_worse; figure++) {

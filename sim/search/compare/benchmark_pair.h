@@ -23,11 +23,12 @@ struct benchmark_builds {
 /* It is all zeros if the benchmark has not run. */
 struct benchmark_pair {
     struct benchmark_figures node, base;
-    char *needs; /* Why it was skipped; owned, or NULL. */
-    char *crash; /* The signature of a crash that only the node has; owned, or NULL. */
+    char *needs;     /* Why it was skipped; owned, or NULL. */
+    char *crash;     /* The signature of a failure that only the node has; owned, or NULL. */
+    bool is_checked; /* As in struct benchmark_failure. */
     bool is_worse;
     enum figure figure; /* The first one that is worse. */
-    uint64_t seed;      /* That of the crash, or the node's worst seed by that figure. */
+    uint64_t seed;      /* That of the failure, or the node's worst seed by that figure. */
     char *again;        /* The command that replays it; owned, or NULL. */
 };
 

@@ -46,15 +46,24 @@ static void stretch_waits(struct scenario *s, uint64_t seed) {
             line->time_us += line->time_us * (seed * GOLDEN % WHOLE) / WHOLE;
 }
 
-/* Violations are left to the campaign. An old one would end each run, and their probes take much time. */
-bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed,
+static void add_checks(const struct campaign *c, bool is_checked, struct text *t) {
+    const check_set enabled = is_checked ? c->enabled & ~check_bit(CHECK_PROGRESS) : 0;
+    text_add(t, "check panic\n");
+    for (enum check_id check = 0; check < CHECK_COUNT; check++)
+        if (check != CHECK_PANIC && (enabled & check_bit(check)))
+            text_add(t, "check %s\n", check_table[check].name);
+    if (is_checked) ignored_print(&c->ignored, "ignore ", "\n", t);
+}
+
+bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed, bool is_checked,
                         struct scenario *out) {
-    enum { TEXT_SIZE = 8192 };
+    enum { TEXT_SIZE = 16384 };
     char text[TEXT_SIZE];
     struct scenario_errors errors;
     struct text t = text_begin(text, sizeof text);
     const char *title = benchmark_texts[index].text, *assumes = strchr(title, '\n') + 1;
-    text_add(&t, "%.*sseed %" PRIu64 "\ncheck panic\n", (int)(assumes - title), title, seed);
+    text_add(&t, "%.*sseed %" PRIu64 "\n", (int)(assumes - title), title, seed);
+    add_checks(c, is_checked, &t);
     add_settings(c, &t);
     add_statements(c->impl, strchr(assumes, '\n') + 1, &t);
     if (t.is_cut || !scenario_parse(text, t.length, out, &errors)) return false;

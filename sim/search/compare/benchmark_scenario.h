@@ -19,8 +19,9 @@ enum {
 /* They are in the order of meson.build. */
 extern const struct embedded_text benchmark_texts[];
 
-/* Returns false if the settings of the campaign conflict with the file. Otherwise the caller frees `out`. */
-bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed,
+/* With `is_checked`, the scenario has the campaign's checks of safety. Otherwise only a panic or a crash fails it.
+ * Returns false if the settings of the campaign conflict with the file. Otherwise the caller frees `out`. */
+bool benchmark_scenario(const struct campaign *c, size_t index, uint64_t seed, bool is_checked,
                         struct scenario *out);
 
 #endif

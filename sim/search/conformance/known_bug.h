@@ -36,6 +36,10 @@ struct known_bug_result {
     struct job_result played;
 };
 
+static inline bool known_bug_has_failed(const struct known_bug_result *r) {
+    return r->verdict == BUG_REPRODUCED || r->is_early || r->has_other_bug;
+}
+
 /* Sets up the job, which has no scenario if the node cannot run it. `out` borrows the scenario. */
 void known_bug_prepare(const char *path, const struct scenario *scenario,
                        const struct subject *node, struct known_bug_result *out);

@@ -327,7 +327,7 @@ static void run_benchmarks(struct comparer *c) {
     free((void *)old);
     for (size_t i = 0; i < BENCHMARK_COUNT; i++)
         if (pairs[i].is_worse || pairs[i].crash != NULL)
-            pairs[i].again = benchmark_save(s->options, i, pairs[i].seed);
+            pairs[i].again = benchmark_save(s->options, i, pairs[i].seed, pairs[i].is_checked);
 }
 
 /* ---- batches ---- */

@@ -41,10 +41,27 @@ static void add_notes(const struct common_options *o, const struct summary *s, s
                      c->first, c->first + enough);
 }
 
+static struct verdict_counts count_runs(const struct summary *s) {
+    const struct campaign_result *r = s->result;
+    struct verdict_counts n = {.failed = r->tally.failures,
+                               .known = r->known,
+                               .skipped = r->undecided,
+                               .steps = r->tally.steps,
+                               .seconds = s->seconds};
+    if (s->differential != NULL) {
+        n.undecided = s->differential->runs.undecided;
+        n.unexamined = s->differential->runs.unexamined;
+    }
+    const uint64_t others = n.failed + n.known + n.skipped + n.undecided + n.unexamined;
+    n.passed = r->tally.runs > others ? r->tally.runs - others : 0;
+    return n;
+}
+
 void conclusion_draw(const struct common_options *o, const struct summary *s, struct verdict *v) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
     const struct tally *t = &r->tally;
+    v->counts = count_runs(s);
     verdict_check_capabilities(v, capability_declared(c->impl), t);
     verdict_check_decoder(v, &t->cases, t->runs - t->failures);
     known_policy_check_undecided(o, c, r, v);
@@ -52,7 +69,7 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     else if (!r->is_interrupted)
         differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, v);
     add_notes(o, s, v);
-    const uint64_t passed = summary_passed(s);
+    const uint64_t passed = v->counts.passed;
     v->claims = claims_make(
         &(struct claimed_runs){.campaign = c,
                                .known = c->known,

@@ -18,14 +18,6 @@ struct summary {
     bool is_verbose; /* It has the digest, and names all that is off. */
 };
 
-static inline uint64_t summary_passed(const struct summary *s) {
-    const struct campaign_result *r = s->result;
-    uint64_t others = r->tally.failures + r->known + r->undecided;
-    if (s->differential != NULL)
-        others += s->differential->runs.undecided + s->differential->runs.unexamined;
-    return r->tally.runs > others ? r->tally.runs - others : 0;
-}
-
 /* Returns true if the campaign had a time limit too, and ran out of seeds before it. */
 static inline bool summary_is_out_of_seeds(const struct summary *s) {
     bool is_stopped = s->result->findings > 0 && !s->campaign->keep_going;

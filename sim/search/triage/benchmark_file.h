@@ -4,7 +4,7 @@
 
 #include "common_options.h"
 
-/* Returns the command that replays the file, which the caller frees, or NULL if it cannot be saved. */
-char *benchmark_save(const struct common_options *o, size_t index, uint64_t seed);
+/* `is_checked` is as for benchmark_scenario(). Returns the command that replays the file, which the caller frees, or NULL if it cannot be saved. */
+char *benchmark_save(const struct common_options *o, size_t index, uint64_t seed, bool is_checked);
 
 #endif

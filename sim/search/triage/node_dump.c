@@ -97,7 +97,7 @@ static void save_nodes(struct observer *observer, const struct cluster *c,
     files_free(copy);
 }
 
-bool node_dump_run(struct job job, const char *directory) {
+bool node_dump_run(struct job job, const char *directory, struct verdict *v) {
     static struct job_result result;
     if (!node_facts(job.impl)->has_own_files)
         return output_fail("--dump: the node %s has no files", job.impl->name);
@@ -108,6 +108,7 @@ bool node_dump_run(struct job job, const char *directory) {
     job.conclude = save_nodes;
     const bool is_saved = (job_run(&job, &result) && dump->is_complete) ||
                           output_fail("--dump: %s", dump->error.text);
+    if (result.has_finding) v->failed_option = "--dump";
     shared_memory_free(dump, sizeof *dump);
     return is_saved;
 }

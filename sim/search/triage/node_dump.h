@@ -3,8 +3,9 @@
 #define NODE_DUMP_H
 
 #include "search/campaign/job.h"
+#include "search/campaign/verdict.h"
 
 /* Creates the directory, which must not exist. Returns false after it has printed an error. */
-bool node_dump_run(struct job job, const char *directory);
+bool node_dump_run(struct job job, const char *directory, struct verdict *v);
 
 #endif

@@ -86,7 +86,7 @@ void run_file_close(struct run_file *file) {
     saved_run_free(&file->saved_run);
 }
 
-bool run_file_export(const struct common_options *o, struct shrink_input run) {
+bool run_file_export(const struct common_options *o, struct shrink_input run, struct verdict *v) {
     struct shrink_result recorded;
     run.is_recorded_only = run.is_verified = true;
     run.is_explained = o->is_explained;
@@ -98,6 +98,7 @@ bool run_file_export(const struct common_options *o, struct shrink_input run) {
         is_saved = output_fail("internal error: %s does not repeat the run; please report that, "
                                "unless 'raftsim run --check-determinism' blames the node",
                                o->export);
+    if (is_saved && recorded.state->has_failure) v->failed_option = "--export";
     shrink_result_free(&recorded);
     return is_saved;
 }

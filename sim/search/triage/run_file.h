@@ -4,6 +4,7 @@
 
 #include "common_options.h"
 #include "run/seed/saved_run.h"
+#include "search/campaign/verdict.h"
 #include "search/shrink/shrink_driver.h"
 
 struct run_file {
@@ -26,6 +27,6 @@ bool run_file_use_scenario(const struct common_options *o, const char *path,
                            const struct scenario *scenario, struct shrink_input *run);
 
 /* Records the run as a scenario in the file of --export. Returns false after printing why. */
-bool run_file_export(const struct common_options *o, struct shrink_input run);
+bool run_file_export(const struct common_options *o, struct shrink_input run, struct verdict *v);
 
 #endif

@@ -1,9 +1,14 @@
 /* stored_finding.c - repeats a scenario until it passes, or ends at a finding that is not harmless. */
 #include "stored_finding.h"
 
+#include <stdlib.h>
+
+#include "base/common/store.h"
+#include "base/os/interrupt.h"
 #include "node/catalog/programs.h"
 #include "repro_command.h"
 #include "run/scenario/check_list.h"
+#include "run/scenario/scenario_print.h"
 #include "search/campaign/harmless.h"
 
 static bool is_of_entry(const struct stored_finding *f) {
@@ -54,8 +59,7 @@ bool stored_finding_replay(struct stored_finding *f, const struct common_options
     struct job job = job_of_scenario(f->scenario, f->impl);
     job.verdict = JOB_PASSED;
     job.enabled = o->campaign.enabled;
-    /* Not every command has --hang-after. */
-    if (o->campaign.hang_seconds != 0) job.hang_seconds = o->campaign.hang_seconds;
+    job.hang_seconds = o->campaign.hang_seconds;
     if (f->tracing != NULL) job.trace = &f->tracing->trace;
     struct replay replay = {.stored = f, .job = &job};
     harmless_loop_run(
@@ -77,4 +81,42 @@ void stored_finding_add_command(const struct common_options *o, const char *path
     else program_add_option(out);
     text_add(out, " --expect pass");
     repro_add_checks(&o->campaign, out);
+}
+
+void stored_finding_report(const struct stored_finding *stored, const struct common_options *o,
+                           const char *stem, const char *origin,
+                           const struct finding_printer *printer, struct verdict *v) {
+    struct finding f;
+    struct store_error error;
+    char path[PATH_MAX], command[OUTPUT_COMMAND_MAX];
+    const struct shrink_input run = {.impl = stored->impl,
+                                     .reference = shrink_reference_for(stored->impl),
+                                     .scenario = stored->scenario,
+                                     .seed = setup_seed(stored->scenario),
+                                     .enabled = o->campaign.enabled,
+                                     .known = stored->known,
+                                     .workers = o->shrink_workers};
+    finding_begin(&f, o, stored->impl, origin);
+    f.outcome = stored->outcome;
+    f.outcome.seed = run.seed;
+    f.outcome.nodes = setup_read(run.scenario, run.seed).settings.config.nodes;
+    f.description = stored->result->description;
+    verdict_add_outcome(v, &f.outcome);
+    char *text = exit_if_null(scenario_to_text(run.scenario));
+    snprintf(path, sizeof path, "%s/%s", o->out_dir, stem);
+    if (store_scenario(path, text, &error)) {
+        struct text again = text_begin(command, sizeof command);
+        stored_finding_add_command(o, path, stored->impl, &again);
+        finding_set(&f.again, again.is_cut ? NULL : command);
+        finding_set(&f.scenario, path);
+    } else {
+        verdict_add(v, EXIT_INTERNAL, "output", "--out: %s", error.text);
+    }
+    if (f.scenario != NULL && finding_can_shrink(&f) && !o->no_shrink && !interrupt_signal) {
+        finding_shrink(&f, &run, path);
+        printer->write_report(&f, &run, path);
+    }
+    printer->show(&f, NULL);
+    finding_free(&f);
+    free(text);
 }

@@ -5,8 +5,9 @@
 #ifndef STORED_FINDING_H
 #define STORED_FINDING_H
 
-#include "search/campaign/job.h"
+#include "finding.h"
 #include "search/campaign/known.h"
+#include "search/campaign/verdict.h"
 #include "tracing.h"
 
 struct stored_finding {
@@ -28,6 +29,11 @@ struct stored_finding {
 
 /* Obeys --check and --hang-after. Returns false after Ctrl-C, or with os_error set. */
 bool stored_finding_replay(struct stored_finding *f, const struct common_options *o);
+/* Saves the scenario, which has just failed, as DIRECTORY/STEM.scn, shrinks it there, adds its finding to the verdict, and
+ * shows that. */
+void stored_finding_report(const struct stored_finding *f, const struct common_options *o,
+                           const char *stem, const char *origin,
+                           const struct finding_printer *printer, struct verdict *v);
 /* Adds the command that replays the file in the same way: on that node or, if it is NULL, on the one
  * that the file names. */
 void stored_finding_add_command(const struct common_options *o, const char *path,

@@ -101,6 +101,7 @@ OUTPUTS = [
              "raftsim-out/*.failures", takes=""),
     repeated("benchmark_file.c:benchmark_save", SLOWER, "raftsim-out/*-slow-recovery.scn", 0),
     repeated("check-node, check-node --out, node_suite.c:node_test_save", "check-node hosted:E03 -j 1", "raftsim-out/*.scn"),
+    repeated("stored_finding.c:stored_finding_report", "check-node ./dies_of_streak.so -j 1", "raftsim-out/check-*.scn"),
     repeated("explore, explore --out, counterexample.c:counterexample_save", EXPLORES, "raftsim-out/*[!k].scn"),
     repeated("explore", EXPLORES, "raftsim-out/*-shrunk.scn"),
     repeated("merge, merge --out, merge_session.c:show_group", "merge shard.json", "raftsim-out/*.scn", setup=SHARD),
@@ -124,7 +125,7 @@ HARMLESS = {
     "github.c:open_summary",  # It appends.
     "subprocess.c", "backtrace_places.c",  # They open /dev/null.
     "target.c:save_and_continue", "near_corpus.c:near_corpus_add",  # They create a file only if its name is unused.
-    "corpus.c", "fuzz_session.c:handle_finding",  # See test_the_fuzzer_loses_no_file_of_its_corpus.
+    "corpus.c", "fuzz_campaign.c:handle_finding",  # See test_the_fuzzer_loses_no_file_of_its_corpus.
     "fuzz_saved_run.c",  # It fuzzes raftsim's own reader, and no command starts it.
     "store.c",
 }

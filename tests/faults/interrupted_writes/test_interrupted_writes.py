@@ -34,4 +34,4 @@ def test_a_known_finding_may_have_the_fault_as_its_condition(sim):
 @pytest.mark.full
 def test_a_proposal_has_a_hint_at_the_requirement(sim):
     """The fault is rare, and a hint needs five runs with one signature. These seeds have about 20."""
-    assert "HOST_NO_CREATION_CRASH: it would hide " in sim.run("check-node ./fragile.so --propose --seeds 1..5000").text
+    assert "HOST_NO_CREATION_CRASH: it would hide " in sim.run("check-node ./fragile.so --propose --seeds 1..5000", 1).text

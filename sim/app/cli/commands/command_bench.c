@@ -2,12 +2,14 @@
 #include <math.h>
 #include <sys/resource.h>
 
+#include "app/output/results.h"
 #include "base/common/json_writer.h"
 #include "base/os/confinement/confine.h"
 #include "base/os/warning.h"
 #include "commands.h"
 #include "search/bench/bench_checkpoint.h"
 #include "search/bench/bench_step.h"
+#include "search/judge/other_verdicts.h"
 
 static void show_text(const struct step_measure *m) {
     printf("%5u %10.2f %10.1f %10.1f %8.2f %10.1f %8.1f %10.0f", m->nodes,
@@ -85,6 +87,7 @@ static void show_checkpoint(const struct checkpoint_measure *m, enum output_form
 enum exit_code command_bench(const struct options *o) {
     static const uint32_t sizes[] = {5, 3, 7, 15, 31};
     struct step_measure m = {0};
+    struct verdict v = {0};
     bool is_settled = true;
     struct simulator s;
     const struct node_impl *impl = o->common.campaign.impl;
@@ -102,6 +105,7 @@ enum exit_code command_bench(const struct options *o) {
         else show_json(&m);
         fflush(stdout);
         is_settled &= m.is_settled;
+        verdict_add_step_measure(&v, &m);
     }
     struct checkpoint_measure checkpoints[2];
     uint32_t checkpoint_count = impl->save != NULL ? 2 : 0;
@@ -113,5 +117,5 @@ enum exit_code command_bench(const struct options *o) {
         show_checkpoint(&checkpoints[i], o->common.format);
     if (!is_settled)
         warning_print("timings", "the timings vary too much; repeat on an idle machine");
-    return EXIT_PASSED;
+    return results_end_without_counts(&o->common, &v);
 }

@@ -3,13 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "app/output/last_line.h"
+#include "app/output/results.h"
 #include "base/common/json_writer.h"
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
-#include "base/os/os_error.h"
 #include "commands.h"
 #include "search/conformance/machine_suite.h"
+#include "search/judge/other_verdicts.h"
 
 enum { TESTS_MAX = 16 };
 
@@ -71,7 +71,7 @@ static const char *find_same(const struct test_outcome *first, const struct test
 enum exit_code command_check_machine(const struct options *o) {
     struct shared_error error;
     struct test_outcome outcomes[TESTS_MAX] = {0};
-    struct last_line line = {0};
+    struct verdict v = {0};
     double start = clock_seconds();
     const struct machine_impl *impl = machine_open(o->file, &error);
     if (impl == NULL) {
@@ -87,21 +87,15 @@ enum exit_code command_check_machine(const struct options *o) {
         t->missing = machine_test_missing(t->test, impl, model);
         fflush(stdout);
         if (t->missing == NULL && !machine_test_run(t->test, impl, model, &t->result)) {
-            if (interrupt_signal) return EXIT_INTERRUPTED;
-            os_error_print("run the conformance test");
-            return EXIT_INTERNAL;
+            verdict_add_abort(&v, "run the conformance test");
+            break;
         }
         t->same_as = find_same(outcomes, t);
         (o->common.format == OUTPUT_JSON ? print_json : print_text)(t);
-        ++*(t->missing != NULL     ? &line.skipped
-            : t->result.has_failed ? &line.failed
-                                   : &line.passed);
+        verdict_add_machine_test(&v, t->missing, &t->result);
     }
-    line.seconds = clock_seconds() - start;
-    if (o->common.format == OUTPUT_TEXT) {
-        putchar('\n');
-        if (line.failed == 0) print_next(o);
-        last_line_print(&line);
-    }
-    return line.failed == 0 ? EXIT_PASSED : EXIT_VIOLATED;
+    v.counts.seconds = clock_seconds() - start;
+    if (o->common.format == OUTPUT_TEXT) putchar('\n');
+    if (o->common.format == OUTPUT_TEXT && v.code == EXIT_PASSED) print_next(o);
+    return results_end(&o->common, &v);
 }

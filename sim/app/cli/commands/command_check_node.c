@@ -1,9 +1,11 @@
 /* command_check_node.c - raftsim check-node: opens the node, and starts the session that the
  * options select. */
+#include <stdlib.h>
+
+#include "app/output/proposal_output.h"
+#include "app/output/results.h"
 #include "app/session/conformance_session.h"
 #include "app/session/known_bug_session.h"
-#include "app/session/node_check.h"
-#include "app/session/proposal_session.h"
 #include "base/os/interrupt.h"
 #include "commands.h"
 #include "node/catalog/node_facts.h"
@@ -16,17 +18,34 @@ static bool check_options(const struct options *o) {
     return true;
 }
 
-static enum exit_code run_session(const struct options *o, const struct node_impl *impl,
-                                  struct known_list *known) {
+/* The declaration is the last record of JSON, while errors belong at the end of a text. */
+static void propose(struct node_check *c) {
+    static struct proposal proposal;
+    const enum output_format format = c->options->format;
+    const bool is_done = node_check_propose(c, &proposal);
+    if (format == OUTPUT_JSON) results_add_notices(c->options, &c->verdict);
+    if (is_done) proposal_print(&proposal, format);
+    if (format == OUTPUT_TEXT) results_add_notices(c->options, &c->verdict);
+    proposal_free(&proposal);
+}
+
+static enum exit_code check(const struct options *o, const struct node_impl *impl,
+                            struct known_list *known) {
     struct common_options common = o->common;
     common.campaign.known = known;
-    if (common.campaign.has_known_bugs) return known_bug_session_run(&common, impl, o->file);
-    if (!o->proposes) return conformance_session_run(&common, impl);
-    if (!node_facts(impl)->has_declarations) {
-        output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
-        return EXIT_USAGE;
+    campaign_set_node(&common.campaign, impl);
+    struct node_check *c = exit_if_null(calloc(1, sizeof *c));
+    c->options = &common;
+    enum exit_code code = known_policy_replay(&common, known, impl, &c->verdict);
+    if (code == EXIT_PASSED) {
+        if (o->proposes) propose(c);
+        else if (common.campaign.has_known_bugs) known_bug_session_run(c, o->file);
+        else conformance_session_run(c);
+        code = c->verdict.code;
     }
-    return proposal_session_run(&common, impl);
+    verdict_free(&c->verdict);
+    free(c);
+    return code;
 }
 
 enum exit_code command_check_node(const struct options *o) {
@@ -37,11 +56,14 @@ enum exit_code command_check_node(const struct options *o) {
         fprintf(stderr, "raftsim: node '%s': %s\n", o->file, problem.text);
         return EXIT_USAGE;
     }
+    if (o->proposes && !node_facts(impl)->has_declarations) {
+        output_remark("--propose: '%s' is no node of host.h, so it has no flags", o->file);
+        return EXIT_USAGE;
+    }
     interrupt_catch();
     struct known_list known;
     if (!known_policy_load(&o->common, &known)) return EXIT_USAGE;
-    enum exit_code code = known_policy_verify(&o->common, &known, impl);
-    if (code == EXIT_PASSED) code = run_session(o, impl, &known);
+    const enum exit_code code = check(o, impl, &known);
     known_free(&known);
     return code;
 }

@@ -2,9 +2,11 @@
 #include <stdlib.h>
 
 #include "app/output/detect_table.h"
+#include "app/output/results.h"
 #include "base/os/interrupt.h"
 #include "base/os/terminal/progress_line.h"
 #include "commands.h"
+#include "search/judge/other_verdicts.h"
 #include "search/triage/shrink_progress.h"
 
 /* ---- the rows ---- */
@@ -80,30 +82,7 @@ static void shrink_samples(const struct detection *d) {
     }
 }
 
-/* ---- the verdict ---- */
-
-/* True if a method has found the bug of the mutant in every trial. */
-static bool is_always_found(const struct detection *d, const struct mutant *mutant) {
-    for (uint32_t row = 0; row < d->row_count; row++) {
-        struct detect_summary s;
-        if (d->rows[row].mutant != mutant) continue;
-        detect_summarize(d, row, ORACLE_ANY, &s);
-        if (s.detected == s.trials) return true;
-    }
-    return false;
-}
-
-static enum exit_code detection_exit_code(const struct detection *d) {
-    bool is_missed = false;
-    for (uint32_t row = 0; row < d->row_count; row++) {
-        const struct mutant *mutant = d->rows[row].mutant;
-        struct detect_summary s;
-        detect_summarize(d, row, ORACLE_ANY, &s);
-        if (mutant->impl == &node_raft && s.detected > 0) return EXIT_VIOLATED;
-        if (mutant->impl != &node_raft && !is_always_found(d, mutant)) is_missed = true;
-    }
-    return is_missed ? EXIT_UNREACHED : EXIT_PASSED;
-}
+/* ---- the command ---- */
 
 static enum exit_code run_benchmark(const struct options *o, struct detection *d) {
     if (d->row_count == 0) {
@@ -131,7 +110,9 @@ static enum exit_code run_benchmark(const struct options *o, struct detection *d
         return EXIT_INTERNAL;
     }
     detect_table_print(d, o->common.format);
-    return interrupt_signal ? EXIT_INTERRUPTED : detection_exit_code(d);
+    struct verdict v = {0};
+    verdict_add_detection(&v, d);
+    return results_end_without_counts(&o->common, &v);
 }
 
 enum exit_code command_detect(const struct options *o) {

@@ -1,7 +1,6 @@
 /* command_replay.c - raftsim replay: chooses between scenarios and a saved run by the name of
  * the file. */
 #include "app/session/replay_session.h"
-#include "app/session/scenario_session.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
 #include "search/triage/node_dump.h"
@@ -26,14 +25,14 @@ static const char *problem_of(const struct options *o) {
 }
 
 /* Serves --export and --dump, each with a run of its own. */
-static bool export_file(const struct options *o) {
+static bool export_file(const struct options *o, struct verdict *v) {
     if (o->common.dump != NULL && o->file_count > 1)
         return output_fail("--dump needs a single file");
     struct run_file file;
     if (!run_file_open(&file, &o->common, o->file)) return false;
     bool is_saved =
-        (o->common.export == NULL || run_file_export(&o->common, file.run)) &&
-        (o->common.dump == NULL || node_dump_run(shrink_input_job(&file.run), o->common.dump));
+        (o->common.export == NULL || run_file_export(&o->common, file.run, v)) &&
+        (o->common.dump == NULL || node_dump_run(shrink_input_job(&file.run), o->common.dump, v));
     run_file_close(&file);
     return is_saved;
 }
@@ -43,11 +42,13 @@ enum exit_code command_replay(const struct options *o) {
                                                .path_count = o->file_count,
                                                .verdict = o->verdict,
                                                .check = o->verdict_check};
-    if ((o->common.export != NULL || o->common.dump != NULL) && !export_file(o)) return EXIT_USAGE;
-    if (is_scenario(o->file)) return scenario_session_run(&o->common, &scenarios);
+    struct verdict v = {0};
+    if ((o->common.export != NULL || o->common.dump != NULL) && !export_file(o, &v))
+        return EXIT_USAGE;
+    if (is_scenario(o->file)) return replay_session_scenarios(&o->common, &scenarios, &v);
     if (problem_of(o) != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, problem_of(o));
         return EXIT_USAGE;
     }
-    return replay_session_run(&o->common, o->file);
+    return replay_session_saved_run(&o->common, o->file, &v);
 }

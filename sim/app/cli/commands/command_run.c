@@ -76,7 +76,7 @@ enum exit_code command_run(const struct options *o) {
     enum exit_code code =
         known_policy_replay(&o->common, &known, o->common.campaign.impl, &verdict);
     if (code == EXIT_PASSED)
-        code = check_options(o) ? campaign_session_run(common, &own, &verdict) : EXIT_USAGE;
+        code = check_options(o) ? campaign_session_run(&common, own, &verdict) : EXIT_USAGE;
     verdict_free(&verdict);
     known_free(&known);
     return code;

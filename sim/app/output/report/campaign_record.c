@@ -114,11 +114,10 @@ static void put_caveats(struct json_writer *w, struct output_buffer *b) {
 }
 
 static void put_verdict(struct json_writer *w, const struct summary *s, const struct verdict *v) {
-    const struct last_line line = summary_last_line(s, v);
     struct output_buffer b;
-    json_put_bool(w, "has_failed", last_line_has_failed(&line));
+    json_put_bool(w, "has_failed", v->code != EXIT_PASSED);
     FILE *out = output_buffer_begin(&b);
-    if (s != NULL) last_line_print_counts(out, &line);
+    if (s != NULL) last_line_print_counts(out, v);
     else fputs("No shard has finished", out);
     put_buffer(w, "verdict", &b);
     out = output_buffer_begin(&b);

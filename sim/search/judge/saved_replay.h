@@ -1,0 +1,15 @@
+/* saved_replay.h - raftsim replay for a saved run or a fuzz input: replays its choices or its actions, and
+ * compares the outcome with the saved one. */
+#ifndef SAVED_REPLAY_H
+#define SAVED_REPLAY_H
+
+#include "search/campaign/verdict.h"
+#include "search/triage/finding.h"
+#include "search/triage/run_file.h"
+
+/* Concludes the verdict. That counts the run as passed or failed only if it has ended as it was saved; otherwise
+ * it has an error. The caller frees `out`, which has the outcome even of a run that has passed. */
+void saved_replay_run(const struct common_options *o, const char *path, struct run_file *file,
+                      struct verdict *v, struct finding *out);
+
+#endif

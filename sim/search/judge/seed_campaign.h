@@ -1,0 +1,24 @@
+/* seed_campaign.h - raftsim run: a campaign of many seeds, from the first seed to the verdict.
+ * run_findings.h handles each finding. */
+#ifndef SEED_CAMPAIGN_H
+#define SEED_CAMPAIGN_H
+
+#include "search/campaign/verdict.h"
+#include "search/triage/finding.h"
+#include "summary.h"
+
+struct campaign_options {
+    const char *resume_path;      /* The file of --continue; NULL: none. */
+    bool rechecks;                /* See recheck.h. */
+    const struct node_impl *base; /* See base_comparison.h; NULL: there is none. */
+    const struct finding_printer *printer;
+    /* Gets the concluded verdict, and adds to it what it cannot write. */
+    void (*print_summary)(const struct common_options *, const struct summary *, struct verdict *);
+};
+
+/* `options.campaign.known` must be set. `verdict` holds the notices about the scenarios of those known findings. Returns
+ * its code, or that of a printed error which has kept the seeds from running. */
+enum exit_code seed_campaign_run(struct common_options options, const struct campaign_options *own,
+                                 struct verdict *verdict);
+
+#endif
