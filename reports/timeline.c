@@ -325,7 +325,7 @@ static void note_event(void *context, const struct cluster *c, const struct repo
     t->checked_level = c->level;
     t->has_roles = t->level >= LEVEL_ROLE || wire_shows_roles(c);
     t->is_store = !node_takes_commands(c->impl);
-    t->index_origin = node_index_origin(c->impl);
+    t->index_origin = node_facts(c->impl)->index_origin;
     if (t->end_step != 0 && e->step > t->end_step) return;
     if (e->step >= t->gap_from && e->step <= t->gap_to && t->gap_to != 0) {
         t->is_resuming = true;

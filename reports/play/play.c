@@ -325,7 +325,7 @@ static bool read_seed(struct play *p, const char *request, struct seed *out) {
     if (!is_same && !use_node(p, impl)) return false;
     r.impl = p->simulator.cluster->impl;
     r.log_max = p->simulator.cluster->impl->log_max;
-    r.has_fixed_members = !(p->simulator.cluster->impl->supports & NODE_HAS_CHANGES);
+    r.has_fixed_members = !node_has(p->simulator.cluster->impl, HOST_MEMBERSHIP);
     profile_draw(&r, out->seed, &out->config, &out->probabilities);
     rates_fit(&out->config, &out->probabilities);
     snprintf(out->title, sizeof out->title, "Seed %llu, profile %s", out->seed, profile);

@@ -6,11 +6,12 @@ root=$(realpath "$1")
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 
-# The ways to find out the kind: the field that only a hosted node has, the setting of a running cluster, the address of a driver
-# or of its record, the level that only node.h has, and the private state of a driver.
+# The ways to find out the kind: the fields that only one kind of node has, the setting of a running cluster, the address of a driver,
+# the level that only node.h has, and the private state of a driver.
 ways='(->|\.)host\>([^ ]|$| [^=]| ==)
+\<NODE_(HAS|IS|NEEDS|LOGS|APPLIES|HEARS|SURVIVES|REPEATS|RELAYS|STORES)_[A-Z_]+\>([^)]|$|\)[^,])
 ->config\.disk\>
-\<(hosted|stepped|record|format)(_disk)?_(driver|facts|declarations)\>
+\<(hosted|stepped|record|format)(_disk)?_driver\>
 node_level\([^()]*\) *([!=]=|<|>=) *LEVEL_NODE_H
 node_level\([^()]*\) *(>|<=) *LEVEL_REPLICATION
 ->driver_state\>
@@ -39,7 +40,7 @@ if (!job.impl->host) return;
 if (c->config.disk != DISK_RECORDS) return;
 if (c->driver == &hosted_driver) return;
 if (c->disk_driver == &record_disk_driver) return;
-if (node_facts(impl) == &stepped_facts) return;
+if (c->impl->supports & NODE_HAS_READS) return;
 if (node_level(c->impl) == LEVEL_NODE_H) return;
 if (node_level(impl) > LEVEL_REPLICATION) return;
 struct hosted *h = c->driver_state;

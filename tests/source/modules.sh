@@ -75,11 +75,11 @@ counter_reads() {
 bypassed_facts() {
     grep -rnE --exclude-dir=tests --exclude-dir=hosted --exclude=observables.c 'LEVEL_[A-Z]|cluster_hides_writes' \
         sim/check/rules sim/check/properties sim/key_value/rules
-    grep -nE --exclude=check_applied_quorum.c '[.>]supports|variations|node_declarations|HOST_[A-Z_]+\)|[.>](unseen|held|is_behind)\>' \
+    grep -nE --exclude=check_applied_quorum.c 'node_(has|requires|varies)\(|[.>](capabilities|requirements)|variations|HOST_[A-Z_]+\)|[.>](unseen|held|is_behind)\>' \
         sim/check/properties/*/check_*.c sim/key_value/rules/check_*.c
 }
 
-# Only sim/node tests for a runtime. Other code asks for a column of its table.
+# Only sim/node tests for a runtime. Other code asks for a fact that follows from it.
 named_runtimes() {
     grep -rnE --include='*.[ch]' --exclude-dir=tests '\<RUNTIME_(BUILT_IN|LIBRARY|GO|PIPE|EXECUTABLE)\>|(\.|\)->|facts->)(machine_)?runtime\>' \
         sim reports fuzz | grep -vE '^sim/(node|linux)/'
@@ -132,7 +132,7 @@ finds from_examples sim/base/os/path.c '#include "examples/server/files.h"'
 finds from_examples sim/base/os/meson.build "module_sources += files('../../../examples/server/client.c')"
 finds counter_reads sim/cluster/liveness/goal.c 'static bool is_late(struct cluster *c) { return c->counts[COVERAGE_CRASH] > 0; }'
 finds bypassed_facts sim/check/properties/election/check_vote.c 'if (o->cluster->level < LEVEL_LOG) return;'
-finds bypassed_facts sim/check/properties/log/check_log.c 'if (o->cluster->impl->supports != 0) return;'
+finds bypassed_facts sim/check/properties/log/check_log.c 'if (node_has(o->cluster->impl, flag)) return;'
 finds named_runtimes sim/run/seed/run.c 'if (id == RUNTIME_GO) return;'
 finds named_runtimes sim/run/seed/phase.c 'if (node_facts(impl)->runtime > 2) return;'
 finds stray_warnings sim/run/seed/run.c 'fputs("raftsim: warning: a seed is slow\n", stderr);'

@@ -66,7 +66,7 @@ static bool check_settings(const struct campaign *c) {
     for (uint32_t i = 0; i < c->override_count; i++)
         config_set(&given, c->overrides[i].field, c->overrides[i].value);
     const char *disk = config_find("disk")->words[given.disk];
-    if (given.disk != DISK_RECORDS && (c->impl->supports & NODE_HAS_FORMAT) == 0)
+    if (given.disk != DISK_RECORDS && !node_has(c->impl, HAS_SECTOR_FORMAT))
         return fail("--set disk=%s: only 'raft' and its mutants support that, and '%s' does not",
                     disk, c->impl->name);
     if ((given.file_errors != 0 || given.file_corruption != 0) &&

@@ -70,11 +70,11 @@ static void print_failures(const struct finding_table *table, uint64_t seeds) {
         printf("  and %zu more %s\n", table->count - SHOWN_MAX, seeds > 0 ? "signatures" : "tests");
 }
 
-static void print_result(const struct flag_result *r, const struct host_impl *declared,
+static void print_result(const struct flag_result *r, struct host_flag_set declared,
                          enum wording wording) {
     char line[OUTPUT_TEXT_MAX];
     struct text t = text_begin(line, sizeof line);
-    const bool is_declared = host_flag_is_declared(r->flag, declared);
+    const bool is_declared = host_flag_is_in(r->flag, declared);
     text_add(&t, "%s", r->flag->name);
     if (r->answer != FLAG_PASSES) text_add(&t, is_declared ? ", which is declared: " : ": ");
     add_reason(&t, r);
@@ -100,7 +100,7 @@ static void print_text(const struct proposal *p, const char *code) {
         putchar('\n');
     }
     for (uint32_t i = 0; i < p->count; i++)
-        print_result(&p->results[i], node_declarations(c->impl), wording_of(c->impl->name));
+        print_result(&p->results[i], node_facts(c->impl)->written, wording_of(c->impl->name));
     if (p->is_untested) return;
     printf("\nThis declaration %s the conformance tests and the seeds %" PRIu64 "..%" PRIu64
            ":\n\n%s",

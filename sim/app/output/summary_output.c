@@ -184,9 +184,10 @@ void summary_print_settings(FILE *out, const struct summary *s) {
         fprintf(out, ", %s %u", c->option_overrides.items[i].name,
                 c->option_overrides.items[i].value);
     for (const struct node_need *need = node_needs; need->field != NULL; need++)
-        if (node_has_need(c->impl, need))
+        if (node_requires(c->impl, need->requirement))
             fprintf(out, ", %s %s", need->field,
                     setting_show(config_find(need->field), need->value));
+    if (node_facts(c->impl)->needs_sectors) fputs(", disk sectors", out);
     if (needs_equal_pre_vote(c->impl))
         fputs(needs_pre_vote(c->impl) ? ", pre-vote on" : ", pre-vote equal", out);
     if (node_requires(c->impl, HOST_NO_CREATION_CRASH)) fputs(", creation-crash off", out);

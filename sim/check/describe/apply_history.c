@@ -13,7 +13,7 @@ static enum apply_kind kind_of_apply(const struct fact *apply) {
 void apply_history_add(struct apply_history *h, const struct cluster *c,
                        const struct performed *p) {
     /* Only a durable state machine starts with entries that it has neither applied nor restored. */
-    bool is_durable = (c->impl->supports & NODE_HAS_STORE) != 0;
+    bool is_durable = node_has(c->impl, HAS_DURABLE_MACHINE);
     for (const struct fact *f = p->facts; f < p->facts + p->fact_count; f++) {
         uint64_t start = is_durable ? c->processes[f->node].applied : 0;
         if (f->type == FACT_START)

@@ -140,7 +140,7 @@ static void add_log_line(const struct log_source *s, node_id id, struct text *ou
     if (log.base.index > 0)
         text_add(out, " snapshot %llu/%llu%s", (ull)log.base.term,
                  (ull)cluster_own_index(s->cluster, log.base.index), count > 0 ? "," : "");
-    add_ranges(&log, first - 1, LINE_RANGES, node_index_origin(s->cluster->impl), ",", out);
+    add_ranges(&log, first - 1, LINE_RANGES, node_facts(s->cluster->impl)->index_origin, ",", out);
     for (uint64_t i = first; i <= log.last; i++) {
         struct node_entry entry = entry_at(&log, i);
         text_add(out, "%s %llu/%llu ", i > first ? "," : "", (ull)entry.term,

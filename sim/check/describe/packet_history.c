@@ -34,7 +34,7 @@ void packet_history_add(struct packet_history *h, const struct cluster *c,
     }
     uint64_t trigger = triggers_follow(&h->triggers, c, p);
     /* An executable reads its packets when it likes, so no earlier step is known to be a cause. */
-    if (trigger != c->steps && !node_runtime(c->impl)->has_kernel) s->trigger = trigger;
+    if (trigger != c->steps && !node_facts(c->impl)->has_kernel) s->trigger = trigger;
     follow_nodes(h, c, p, trigger);
     /* A packet that does not arrive takes no step, so `s` is then the record of an earlier event. */
     if (p->action->type != ACTION_DELIVER || p->fact_count == 0) return;

@@ -286,7 +286,7 @@ static void add_fact(struct list *l, const struct cluster *c, const struct fact 
         performed_text_loss(c, f, l->text);
         return;
     case FACT_CONTRACT:
-        if (f->u.breach.is_full && (c->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0)
+        if (f->u.breach.is_full && node_facts(c->impl)->has_unbounded_log)
             ADD(l, "outgrows the simulator: %s", f->u.breach.field);
         else ADD(l, "breaks the contract: %s", f->u.breach.field);
         return;

@@ -473,7 +473,7 @@ static void cite_notes(const struct stall *s, const char *lines, const char *mar
 }
 
 static void cite_programs(const struct stall *s, node_set nodes, const char *mark) {
-    FOR_EACH_NODE (id, node_runtime(s->c->impl)->has_kernel ? nodes : 0)
+    FOR_EACH_NODE (id, node_facts(s->c->impl)->has_kernel ? nodes : 0)
         if (s->c->processes[id].is_alive) cite_notes(s, s->c->driver->stacks(s->c, id), mark);
 }
 

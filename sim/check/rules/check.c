@@ -115,7 +115,7 @@ static void attach(struct checks *k, const struct cluster *c) {
     if (k->cluster == c) return;
     k->cluster = c;
     k->found.observables = observables_of(c->impl, c->level);
-    k->found.index_origin = node_index_origin(c->impl);
+    k->found.index_origin = node_facts(c->impl)->index_origin;
     if (sees(k, SEES_MESSAGES))
         wire_checker_reset(&k->wire, &k->found, &c->wire, sees(k, SEES_SYNCS));
 }

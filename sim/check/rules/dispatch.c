@@ -259,7 +259,7 @@ static const char *describe_full_log(const struct checks *k, const struct observ
 
 static void observe_breach(struct checks *k, const struct observation *o) {
     const struct contract_breach *b = &o->fact->u.breach;
-    if (b->is_full && (o->cluster->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0) {
+    if (b->is_full && node_facts(o->cluster->impl)->has_unbounded_log) {
         if (sees(k, SEES_STATUS | SEES_LOG) && o->step->effects != NULL)
             check_growth_to(k, o, b->value);
         findings_reach_limit(&k->found, describe_full_log(k, o));

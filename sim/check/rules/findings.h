@@ -17,7 +17,7 @@ enum check_reach {
 struct findings {
     check_set enabled;          /* Bit i: check i. */
     observable_set observables; /* What the nodes of this run offer. */
-    uint64_t index_origin;      /* node_index_origin() of those nodes. */
+    uint64_t index_origin;      /* As in the record of those nodes. */
     uint64_t step;              /* The number of the step that is being checked. */
     uint32_t reach;             /* enum check_reach */
     /* Bit i: a violation of check i does not end the run, because another check is awaited. */

@@ -14,7 +14,7 @@ static observable_set of_level(enum level level) {
            SEES_EVERY_PREVOTE | SEES_PLAIN_REPLIES | SEES_SERIAL_CHANGES | SEES_FIRST_MEMBERS;
 }
 
-static observable_set of_replies(uint32_t capabilities) {
+static observable_set of_replies(capability_set capabilities) {
     observable_set set = 0;
     if (capabilities & HOST_ENDS_COMMANDS) set |= SEES_COMMANDS_END;
     if (capabilities & HOST_ENDS_READS) set |= SEES_READS_END;
@@ -25,35 +25,34 @@ static observable_set of_replies(uint32_t capabilities) {
 
 static observable_set of_capabilities(const struct node_impl *impl) {
     observable_set set = 0;
-    if (impl->supports & NODE_IS_PROMPT) set |= SEES_PROMPT_STEPS;
-    if (impl->supports & NODE_HAS_CHECK_QUORUM) set |= SEES_CHECK_QUORUM;
-    if (impl->supports & NODE_HAS_PRE_VOTE) set |= SEES_PREVOTE_OPTION;
-    if (impl->supports & NODE_HAS_SESSIONS) set |= SEES_REPETITIONS;
-    if (node_resets_timer(impl)) set |= SEES_TIMER | SEES_CONTACT;
-    if (node_replicates_promptly(impl)) set |= SEES_PROMPT_REPLICATION;
-    if (node_declarations(impl)->capabilities & HOST_READ_INDEXES) set |= SEES_READ_INDEXES;
+    if (node_facts(impl)->has_prompt_steps) set |= SEES_PROMPT_STEPS;
+    if (node_has(impl, HOST_CHECK_QUORUM)) set |= SEES_CHECK_QUORUM;
+    if (node_has(impl, HOST_PRE_VOTE)) set |= SEES_PREVOTE_OPTION;
+    if (node_has(impl, HOST_SESSIONS)) set |= SEES_REPETITIONS;
+    if (node_has(impl, HOST_TIMER_RESETS)) set |= SEES_TIMER | SEES_CONTACT;
+    if (node_has(impl, HOST_PROMPT_REPLICATION)) set |= SEES_PROMPT_REPLICATION;
+    if (node_has(impl, HOST_READ_INDEXES)) set |= SEES_READ_INDEXES;
     if (node_has_kv(impl, KV_WATCH)) set |= SEES_WATCHES;
     if (node_reconnects(impl)) set |= SEES_RECONNECTS;
     if (node_names_leader(impl)) set |= SEES_LEADERS;
-    set |= of_replies(node_declarations(impl)->capabilities);
+    set |= of_replies(node_facts(impl)->capabilities);
     if (node_level(impl) == LEVEL_NODE_H) return set | SEES_PREVOTE_GROUNDS | SEES_EFFECTS;
     return set | SEES_CONTACT;
 }
 
 /* Ordered links duplicate no forwarded proposal. */
 static bool executes_once(const struct node_impl *impl) {
-    return !(node_declarations(impl)->variations & HOST_FORWARDS) ||
-           (node_declarations(impl)->requirements & HOST_ORDERED_LINKS) ||
-           (node_declarations(impl)->capabilities & HOST_AT_MOST_ONCE);
+    return !node_varies(impl, HOST_FORWARDS) || node_requires(impl, HOST_ORDERED_LINKS) ||
+           node_has(impl, HOST_AT_MOST_ONCE);
 }
 
 /* A variation widens what is legal, and so takes a fact away. */
 static observable_set of_variations(const struct node_impl *impl) {
-    uint32_t variations = node_declarations(impl)->variations;
+    uint32_t variations = node_facts(impl)->variations;
     observable_set set = 0;
-    if (!(impl->supports & NODE_RELAYS_HEARTBEATS)) set |= SEES_DIRECT_REPLIES;
-    if (!(impl->supports & NODE_HAS_STORE)) set |= SEES_VOLATILE_MACHINE;
-    if (!(impl->supports & NODE_STORES_MEMBERS)) set |= SEES_PROMPT_MEMBERS;
+    if (!node_varies(impl, HOST_RELAYS)) set |= SEES_DIRECT_REPLIES;
+    if (!node_has(impl, HAS_DURABLE_MACHINE)) set |= SEES_VOLATILE_MACHINE;
+    if (!node_facts(impl)->stores_members) set |= SEES_PROMPT_MEMBERS;
     if (!node_facts(impl)->repeats_writes) set |= SEES_SINGLE_WRITES;
     if (!(variations & HOST_FORWARDS)) set |= SEES_LOCAL_PROPOSALS;
     if (executes_once(impl)) set |= SEES_SINGLE_EXECUTION | SEES_REPETITIONS;
@@ -71,7 +70,7 @@ static observable_set of_decoder(const struct node_impl *impl) {
 }
 
 observable_set observables_of(const struct node_impl *impl, enum level level) {
-    bool has_next = level >= LEVEL_REPLICATION && (impl->supports & NODE_HAS_NEXT);
+    bool has_next = level >= LEVEL_REPLICATION && node_has(impl, HOST_NEXT_INDEXES);
     return of_level(level) | of_capabilities(impl) | of_variations(impl) | of_decoder(impl) |
            (has_next ? SEES_NEXT : 0);
 }

@@ -147,9 +147,9 @@ struct node_shadow {
     bool has_reported; /* It has reported a status in this run. */
     struct unseen_node unseen;
     /* The configuration in force is the one at this index. With INDEX_NONE it is the last one in the
-     * log, as in the paper; with NODE_APPLIES_MEMBERS it is the last one that the node has applied. */
+     * log, as in the paper; with HOST_MEMBERS_ON_APPLY it is the last one that the node has applied. */
     uint64_t config_index;
-    /* With NODE_APPLIES_MEMBERS: it applies the configurations up to here before it starts an election. */
+    /* With HOST_MEMBERS_ON_APPLY: it applies the configurations up to here before it starts an election. */
     uint64_t election_config_index;
     bool has_lost_first_members; /* Its disk, which held the first configuration, was wiped. */
     /* The highest term whose write was lost although later writes survived. */

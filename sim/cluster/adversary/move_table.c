@@ -11,10 +11,6 @@
 #include "move_election.h"
 #include "move_timed.h"
 
-static bool supports(const struct cluster *c, enum node_support feature) {
-    return (c->impl->supports & (uint32_t)feature) != 0;
-}
-
 /* ---- waiting: all timers of the group fire when they are due ---- */
 
 static bool wait_suits(const struct cluster *c, node_id id) { return c->processes[id].is_alive; }
@@ -95,8 +91,8 @@ static bool write_suits(const struct cluster *c, node_id id) {
 }
 
 static bool forward_suits(const struct cluster *c, node_id id) {
-    return (node_declarations(c->impl)->variations & HOST_FORWARDS) != 0 && may_ask(c, id) &&
-           !group_is_leader(c, id) && write_suits(c, cluster_view(c, id)->leader);
+    return node_varies(c->impl, HOST_FORWARDS) && may_ask(c, id) && !group_is_leader(c, id) &&
+           write_suits(c, cluster_view(c, id)->leader);
 }
 
 static void write_plan(struct cluster *c, struct move *m) {
@@ -144,13 +140,13 @@ static void sessions_request(struct cluster *c, struct move *m) {
 
 /* ---- the requests of the operator ---- */
 
-static bool operator_may_ask(const struct cluster *c, node_id id, enum node_support feature) {
-    return operator_exists(c) && supports(c, feature) && group_is_leader(c, id) &&
+static bool operator_may_ask(const struct cluster *c, node_id id, capability_set feature) {
+    return operator_exists(c) && node_has(c->impl, feature) && group_is_leader(c, id) &&
            cluster_backlog(c, id) == 0 && !cluster_reserves_log(c, id);
 }
 
 static bool change_suits(const struct cluster *c, node_id id) {
-    return c->level >= LEVEL_LOG && operator_may_ask(c, id, NODE_HAS_CHANGES);
+    return c->level >= LEVEL_LOG && operator_may_ask(c, id, HOST_MEMBERSHIP);
 }
 
 /* A leader must refuse a change until it has committed an entry of its term and the last change
@@ -177,7 +173,7 @@ static node_set other_voters(const struct cluster *c, node_id id) {
 }
 
 static bool transfer_suits(const struct cluster *c, node_id id) {
-    return operator_may_ask(c, id, NODE_HAS_TRANSFERS) && other_voters(c, id) != 0;
+    return operator_may_ask(c, id, HOST_TRANSFERS) && other_voters(c, id) != 0;
 }
 
 static void transfer_plan(struct cluster *c, struct move *m) {

@@ -68,7 +68,7 @@ static bool has_commits(const struct cluster *c) {
 }
 
 static bool has_later_term(const struct cluster *c) {
-    return (c->impl->supports & NODE_HAS_TRANSFERS) == 0 ||
+    return !node_has(c->impl, HOST_TRANSFERS) ||
            cluster_view(c, c->episode.follower)->term > c->episode.term;
 }
 
@@ -158,7 +158,7 @@ static bool transfer(struct cluster *c, node_id leader, node_id target) {
 static void depose(struct cluster *c) {
     const struct episode *e = &c->episode;
     if (!is_quorum(c, followers_of(c, e->leader))) episode_end(c);
-    else if (c->impl->supports & NODE_HAS_TRANSFERS) transfer(c, e->leader, e->follower);
+    else if (node_has(c->impl, HOST_TRANSFERS)) transfer(c, e->leader, e->follower);
 }
 
 static void isolate_leader(struct cluster *c) {
@@ -190,7 +190,7 @@ static void reconnect_leader(struct cluster *c) {
 static void bring_back(struct cluster *c) {
     const node_id old = c->episode.leader, successor = newest_leader(c);
     cluster_cover(c, COVERAGE_REELECT);
-    if ((c->impl->supports & NODE_HAS_TRANSFERS) == 0 || !transfer(c, successor, old))
+    if (!node_has(c->impl, HOST_TRANSFERS) || !transfer(c, successor, old))
         fault_favour_candidate(c, old, successor);
 }
 
@@ -362,11 +362,6 @@ static const struct episode_step empty_voter[] = {
     {may_wipe, wipe_holder}, {at_once, restart_apart}, {after_elections, episode_end}};
 /* clang-format on */
 
-static bool has_snapshots(const struct cluster *c) {
-    return !node_facts(c->impl)->has_own_snapshots ||
-           (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
-}
-
 /* The answers to CHOICE_EPISODE. */
 enum kind {
     NONE,
@@ -381,12 +376,12 @@ enum kind {
 
 /* Returns NULL if the episode does not suit the node. */
 static const struct episode_step *steps_of(const struct cluster *c, enum kind kind) {
-    bool has_changes = operator_exists(c) && (c->impl->supports & NODE_HAS_CHANGES) != 0;
+    bool has_changes = operator_exists(c) && node_has(c->impl, HOST_MEMBERSHIP);
     bool may_crash = node_may_crash(c->impl);
     switch (kind) {
     case READ: return node_serves_reads(c->impl) ? deposed_read : NULL;
     case TRUNCATED_TAIL: return lost_tail;
-    case REPLACED_TAIL: return has_snapshots(c) ? lost_tail : NULL;
+    case REPLACED_TAIL: return node_has_snapshots(c->impl) ? lost_tail : NULL;
     case LEARNERS: return has_changes ? only_learners : NULL;
     case FAILED_WRITE: return c->config.file_errors != 0 && may_crash ? failed_write : NULL;
     case EMPTY_VOTER: return empty_voter;

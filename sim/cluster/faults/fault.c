@@ -102,8 +102,7 @@ void fault_hang(struct cluster *c, node_id id) {
 }
 
 bool fault_may_compact(const struct cluster *c, node_id id) {
-    if (node_facts(c->impl)->has_own_snapshots)
-        return (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
+    if (node_facts(c->impl)->has_own_snapshots) return node_has(c->impl, HOST_SNAPSHOTS);
     return cluster_may_compact(c, id) &&
            c->processes[id].applied > cluster_view(c, id)->snapshot.index;
 }

@@ -50,8 +50,7 @@ void fault_tick(struct cluster *c) __attribute__((cold));
 
 /* True if a file may become unreadable in this run. */
 static inline bool fault_has_lasting_errors(const struct cluster *c) {
-    return c->config.file_errors != 0 &&
-           (node_declarations(c->impl)->capabilities & HOST_LASTING_ERRORS) != 0;
+    return c->config.file_errors != 0 && node_has(c->impl, HOST_LASTING_ERRORS);
 }
 /* Chooses how a node with tasks runs them in its next event. */
 void fault_schedule(struct cluster *c, node_id id);

@@ -12,7 +12,7 @@
  * so it is at most a quarter of an election timeout, which cannot depose a leader there. */
 static void stall_task(struct cluster *c, node_id id) {
     enum { TIME_HALVINGS = 8, CANDIDATE_POINTS = 40, CANDIDATE_HALVINGS = 2 };
-    uint32_t points_max = node_stall_points(c->impl), doublings_max = 0;
+    uint32_t points_max = node_facts(c->impl)->stall_points, doublings_max = 0;
     while (1u << doublings_max < points_max) doublings_max++;
     uint32_t doublings = choice_take(c->choices, CHOICE_STALL, id, 1 + doublings_max);
     if (doublings == 0) return;
@@ -85,7 +85,7 @@ bool fault_sync(struct cluster *c, node_id id) {
 /* An executable is launched at its first timer, so an error that is planned now hits its recovery. */
 static void disturb_start(struct cluster *c, node_id id) {
     c->disk_driver->interrupt_recovery(c, id);
-    if (c->config.file_errors == 0 || !node_runtime(c->impl)->has_kernel) return;
+    if (c->config.file_errors == 0 || !node_facts(c->impl)->has_kernel) return;
     const uint32_t outcome = choice_take(c->choices, CHOICE_FAIL_START, id, DISK_OUTCOME_COUNT);
     if (outcome == DISK_FAILS) fail_next_call(c, id);
     else if (outcome == DISK_FILLS && c->processes[id].full_us <= c->clock_us) fill_disk(c, id);

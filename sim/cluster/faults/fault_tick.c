@@ -69,7 +69,7 @@ static void partition(struct cluster *c) {
 }
 
 static void reset(struct cluster *c) {
-    if (!(node_declarations(c->impl)->capabilities & HOST_DISCONNECTS)) return;
+    if (!node_has(c->impl, HOST_DISCONNECTS)) return;
     node_id id = choose_victim(c, CHOICE_RESET);
     if (id != 0) fault_reset(c, id);
 }
@@ -115,7 +115,7 @@ static void crash(struct cluster *c) {
 
 /* The operator stops a node, and starts it as its other build, which may be the older one. */
 static void upgrade(struct cluster *c) {
-    if (!(c->impl->supports & NODE_HAS_BUILDS)) return;
+    if (!node_has(c->impl, HAS_TWO_BUILDS)) return;
     struct action upgrade = {.type = ACTION_UPGRADE, .node = choose_victim(c, CHOICE_UPGRADE)};
     if (upgrade.node == 0) return;
     upgrade.u.option =
@@ -158,7 +158,7 @@ static void replace(struct cluster *c) {
 
 /* A client that waits for a read asks for it again, under the same number and at any node. */
 static void repeat_read(struct cluster *c) {
-    if (!(c->impl->supports & NODE_REPEATS_READS)) return;
+    if (!node_has(c->impl, HOST_REPEATED_READS)) return;
     bool is_alone = client_last(c) == 0; /* Client 0 reads only if it is the only client. */
     uint32_t readers = is_alone ? 1 : client_last(c);
     uint32_t chosen = choice_take(c->choices, CHOICE_REPEAT, 0, 1 + readers);

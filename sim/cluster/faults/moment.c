@@ -70,7 +70,7 @@ static void handle_snapshot(struct cluster *c, node_id id) {
     if (fault == CRASH) fault_crash(c, id);
     if (fault != HANG) return;
     fault_hang(c, id);
-    if (!(c->impl->supports & NODE_SURVIVES_TEARS) || !c->disk_driver->has_records) return;
+    if (!node_has(c->impl, HAS_TORN_WRITES) || !c->disk_driver->has_records) return;
     struct action tear = {.type = ACTION_TEAR, .node = id, .nth = c->disks[id].pending};
     action_perform(c, &tear);
 }

@@ -95,7 +95,7 @@ static bool is_allowed(const struct cluster *c, const struct action *request) {
 
 /* Only the views show the members after a change. */
 static bool may_change(const struct cluster *c) {
-    return (c->impl->supports & NODE_HAS_CHANGES) && cluster_reported_level(c) >= LEVEL_LOG;
+    return node_has(c->impl, HOST_MEMBERSHIP) && cluster_reported_level(c) >= LEVEL_LOG;
 }
 
 static void choose_change(struct cluster *c, node_id leader) {
@@ -175,7 +175,7 @@ bool operator_change_now(struct cluster *c, node_id leader, uint32_t voters_min)
 
 /* Returns false if no transfer was chosen. */
 static bool request_transfer(struct cluster *c, node_id leader) {
-    if (!(c->impl->supports & NODE_HAS_TRANSFERS)) return false;
+    if (!node_has(c->impl, HOST_TRANSFERS)) return false;
     uint32_t target = choice_take(c->choices, CHOICE_TRANSFER, 0, cluster_count(c) + 1);
     if (target == 0) return false;
     action_perform(
@@ -221,8 +221,7 @@ void operator_note_commit(struct cluster *c, node_id leader) {
 }
 
 bool operator_exists(const struct cluster *c) {
-    uint32_t features = NODE_HAS_CHANGES | NODE_HAS_TRANSFERS;
-    return c->config.operator_us > 0 && (c->impl->supports & features) != 0;
+    return c->config.operator_us > 0 && node_has(c->impl, HOST_MEMBERSHIP | HOST_TRANSFERS);
 }
 
 /* During a long isolation the operator asks only for the planned change, which others would undo. */

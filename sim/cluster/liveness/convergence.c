@@ -18,7 +18,7 @@ uint64_t liveness_progress(const struct cluster *c, node_id id) {
 }
 
 bool liveness_has_new_entry(const struct cluster *c, const struct node_view *leader) {
-    return leader->last_term == leader->term || (c->impl->supports & NODE_HAS_NOOP) != 0 ||
+    return leader->last_term == leader->term || node_facts(c->impl)->appends_noop ||
            c->config.client_us > 0 || goal_has_final_requests(&c->goal);
 }
 

@@ -42,8 +42,7 @@ static node_id choose_node(struct cluster *c, enum choice_label label) {
 
 void goal_begin(struct cluster *c) {
     struct goal_agenda agenda = {.has_stay = choice_take(c->choices, CHOICE_STAY, 0, 2) != 0};
-    if (c->impl->supports & NODE_HAS_TRANSFERS)
-        agenda.target = choose_node(c, CHOICE_FINAL_TRANSFER);
+    if (node_has(c->impl, HOST_TRANSFERS)) agenda.target = choose_node(c, CHOICE_FINAL_TRANSFER);
     /* Both stages need to know the leader. */
     if (c->level == LEVEL_CALLS) agenda = (struct goal_agenda){0};
     c->goal = (struct goal){.agenda = agenda,
@@ -65,7 +64,7 @@ static bool has_abandoned_change(const struct cluster *c) {
 }
 
 static bool can_remove(const struct cluster *c) {
-    return (c->impl->supports & NODE_HAS_CHANGES) != 0 && c->level >= LEVEL_LOG;
+    return node_has(c->impl, HOST_MEMBERSHIP) && c->level >= LEVEL_LOG;
 }
 
 /* The first read of a new leader is tested after a transfer. If the node serves reads but has no
@@ -80,8 +79,7 @@ static void choose_rounds(struct cluster *c) {
     if (agenda->round_count != 0) {
         agenda->away = choose_node(c, CHOICE_FINAL_AWAY);
         agenda->has_bursts = choice_take(c->choices, CHOICE_FINAL_BURSTS, 0, 2) != 0;
-    } else if (agenda->follower != 0 && stage_has_reads(c) &&
-               !(c->impl->supports & NODE_HAS_TRANSFERS)) {
+    } else if (agenda->follower != 0 && stage_has_reads(c) && !node_has(c->impl, HOST_TRANSFERS)) {
         agenda->rounds[agenda->round_count++] = ROUND_RESTART;
     }
 }
@@ -91,7 +89,7 @@ void goal_choose_maintenance(struct cluster *c) {
     g->agenda.outside = cluster_ids(c) & ~c->live_quorum;
     if (c->level == LEVEL_CALLS) return;
     /* A follower that relays heartbeats is needed by other followers. */
-    bool may_restart = node_may_crash(c->impl) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS);
+    bool may_restart = node_may_crash(c->impl) && !node_varies(c->impl, HOST_RELAYS);
     if (g->has_stay && may_restart) g->agenda.follower = choose_node(c, CHOICE_FINAL_RESTART);
     if (can_remove(c)) {
         g->agenda.removals =

@@ -41,14 +41,14 @@ void liveness_retire(struct cluster *c) {
 void liveness_retire_others(struct cluster *c) {
     node_id leader = cluster_leader(c, c->live_quorum);
     struct node_members acting = cluster_members(c, leader), latest = acting;
-    if (c->impl->supports & NODE_APPLIES_MEMBERS) latest = active_members_latest(c, leader);
+    if (node_varies(c->impl, HOST_MEMBERS_ON_APPLY)) latest = active_members_latest(c, leader);
     retire(c, c->live_quorum & ~node_members_all(&acting) & ~node_members_all(&latest));
 }
 
 /* ---- a stale leader ---- */
 
 static bool has_check_quorum(const struct cluster *c, node_id id) {
-    return (c->impl->supports & NODE_HAS_CHECK_QUORUM) != 0 && node_options(c, id).check_quorum;
+    return node_has(c->impl, HOST_CHECK_QUORUM) && node_options(c, id).check_quorum;
 }
 
 /* True if a follower of that leader has leader stickiness. A follower need not report who its

@@ -70,7 +70,7 @@ node_set liveness_missing_voters(const struct cluster *c) {
     node_id newest = liveness_newest_log(c);
     if (newest == 0) return 0;
     node_set missing = find_missing(c, active_members_latest(c, newest));
-    if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0 && cluster_leader(c, c->live_quorum) == 0)
+    if (node_varies(c->impl, HOST_MEMBERS_ON_APPLY) && cluster_leader(c, c->live_quorum) == 0)
         missing |= find_missing(c, active_members_committed(c, newest));
     return missing;
 }
@@ -79,11 +79,10 @@ node_set liveness_missing_voters(const struct cluster *c) {
 
 /* Once an upgrade has changed any option of any node, the setting may no longer describe all
  * nodes. */
-bool liveness_all_have_option(const struct cluster *c, enum node_support feature,
-                              uint32_t setting) {
+bool liveness_all_have_option(const struct cluster *c, capability_set feature, uint32_t setting) {
     FOR_EACH_NODE (id, cluster_ids(c))
         if ((c->processes[id].changed & ~(1u << OPTION_NONE)) != 0) return false;
-    return (c->impl->supports & (uint32_t)feature) != 0 && setting == CONFIG_OPTION_ALL;
+    return node_has(c->impl, feature) && setting == CONFIG_OPTION_ALL;
 }
 
 static void join(struct cluster *c, node_id source, node_id target) {
@@ -95,8 +94,8 @@ static void join(struct cluster *c, node_id source, node_id target) {
  * voting (D 6.2, 9.6). With both it is harmless, unless the two nodes are a quorum: it could then
  * lead while the rest of the live quorum never hears of it. */
 static void keep_link(struct cluster *c, node_id id) {
-    if (!liveness_all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote)) return;
-    if (!liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (!liveness_all_have_option(c, HOST_PRE_VOTE, c->config.pre_vote)) return;
+    if (!liveness_all_have_option(c, HOST_CHECK_QUORUM, c->config.check_quorum)) return;
     if (c->live_quorum == 0) return;
     uint32_t nth = choice_take(c->choices, CHOICE_OUTSIDE_LINK, id, node_set_count(c->live_quorum));
     node_set rest = c->live_quorum;
@@ -114,10 +113,10 @@ static void keep_link(struct cluster *c, node_id id) {
 static void keep_hung(struct cluster *c, node_id id) {
     bool will_write = c->config.client_us != 0 || c->disks[id].pending != 0;
     if (c->goal.is_idle || !will_write) return;
-    if (!liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum)) return;
+    if (!liveness_all_have_option(c, HOST_CHECK_QUORUM, c->config.check_quorum)) return;
     /* Raft does not require a leader to notice a hung disk. A campaign therefore requires it only
      * of a node that declares it; a scenario may require it of any node. */
-    bool must_notice = c->is_scripted || (c->impl->supports & NODE_HAS_PENDING_WRITES);
+    bool must_notice = c->is_scripted || node_has(c->impl, HOST_HUNG_DISKS);
     if (!must_notice || !c->processes[id].is_alive) return;
     bool has_hung_node = c->reach != c->live_quorum;
     if (has_hung_node) return; /* Only one node can be the leader that blocks the others. */

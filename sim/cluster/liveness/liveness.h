@@ -31,7 +31,7 @@ void liveness_admit(struct cluster *c, node_id id);
 
 /* True if all nodes run with a feature such as pre-vote. `setting` is the value of the setting that
  * turns it on. */
-bool liveness_all_have_option(const struct cluster *c, enum node_support feature, uint32_t setting);
+bool liveness_all_have_option(const struct cluster *c, capability_set feature, uint32_t setting);
 
 /* ---- convergence.c ---- */
 

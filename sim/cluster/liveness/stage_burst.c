@@ -32,7 +32,7 @@ bool burst_has_room(const struct cluster *c, node_id id) {
  * learner, or removes it if it is one. If there is no such node, the change asks for the present
  * configuration. */
 static bool make_change(const struct cluster *c, struct action *a) {
-    if ((c->impl->supports & NODE_HAS_CHANGES) == 0 || c->level < LEVEL_LOG) return false;
+    if (!node_has(c->impl, HOST_MEMBERSHIP) || c->level < LEVEL_LOG) return false;
     struct node_members m = cluster_members(c, a->node);
     node_set others = cluster_ids(c) & ~c->live_quorum & ~c->goal.absent & ~members_voting(&m);
     a->u.wanted.voters = m.voters;
@@ -53,7 +53,7 @@ node_id burst_find_successor(const struct cluster *c, node_id id) {
 static bool make_transfer(const struct cluster *c, struct action *a) {
     a->source = a->node;
     a->node = burst_find_successor(c, a->source);
-    return (c->impl->supports & NODE_HAS_TRANSFERS) != 0;
+    return node_has(c->impl, HOST_TRANSFERS);
 }
 
 /* A transfer or a membership change may depose the leader at any later time. Only the rounds therefore

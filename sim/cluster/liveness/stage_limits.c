@@ -16,8 +16,8 @@ uint64_t stage_slack_us(const struct cluster *c, uint32_t heartbeats) {
 }
 
 bool stage_has_sticky_leader(const struct cluster *c) {
-    return liveness_all_have_option(c, NODE_HAS_PRE_VOTE, c->config.pre_vote) &&
-           liveness_all_have_option(c, NODE_HAS_CHECK_QUORUM, c->config.check_quorum);
+    return liveness_all_have_option(c, HOST_PRE_VOTE, c->config.pre_vote) &&
+           liveness_all_have_option(c, HOST_CHECK_QUORUM, c->config.check_quorum);
 }
 
 bool stage_hears_outside(const struct cluster *c, node_set nodes) {

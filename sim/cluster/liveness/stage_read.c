@@ -8,7 +8,7 @@
 #include "cluster/world/schedule.h"
 
 bool stage_has_reads(const struct cluster *c) {
-    return (c->impl->supports & NODE_HAS_READS) != 0 && cluster_has_clients(c);
+    return node_has(c->impl, HOST_READS) && cluster_has_clients(c);
 }
 
 /* GOAL_STAY lasts long enough for all of its reads, so it waits for none. */

@@ -81,8 +81,8 @@ static void begin_removal(struct cluster *c, node_id leaving) {
     struct removal *r = &g->removal;
     if (r->is_of_leader) burst_begin(c, node_bit(leaving));
     else g->removals_left--;
-    bool promises_replies = (node_declarations(c->impl)->capabilities &
-                             (HOST_ENDS_COMMANDS | HOST_ENDS_READS | HOST_ENDS_CHANGES)) != 0;
+    bool promises_replies =
+        node_has(c->impl, HOST_ENDS_COMMANDS | HOST_ENDS_READS | HOST_ENDS_CHANGES);
     r->keeps_voter =
         !stage_has_more(c) && (stage_has_sticky_leader(c) || (r->is_of_leader && promises_replies));
     if (!r->is_of_leader) g->no_election_us = find_no_election_us(c, leaving);

@@ -60,8 +60,7 @@ bool return_is_done(const struct cluster *c) { return c->goal.absent == 0; }
 static enum round_kind find_kind(const struct cluster *c, enum round_kind planned) {
     if (planned == ROUND_RESTART && (c->has_changed || !node_may_crash(c->impl)))
         return ROUND_ISOLATION;
-    if (planned == ROUND_TRANSFER && (c->impl->supports & NODE_HAS_TRANSFERS) == 0)
-        return ROUND_ISOLATION;
+    if (planned == ROUND_TRANSFER && !node_has(c->impl, HOST_TRANSFERS)) return ROUND_ISOLATION;
     return planned;
 }
 

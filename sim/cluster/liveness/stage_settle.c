@@ -219,7 +219,7 @@ void stage_note_leader(struct cluster *c) {
 
 node_set stage_find_unapplied(const struct cluster *c, node_set nodes) {
     node_set unapplied = 0;
-    if ((c->impl->supports & NODE_APPLIES_MEMBERS) == 0) return 0;
+    if (!node_varies(c->impl, HOST_MEMBERS_ON_APPLY)) return 0;
     FOR_EACH_NODE (id, nodes) {
         struct node_members acting = cluster_members(c, id), latest = active_members_latest(c, id);
         if (memcmp(&acting, &latest, sizeof acting) != 0) unapplied |= node_bit(id);

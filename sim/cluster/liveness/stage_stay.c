@@ -11,7 +11,7 @@
  * with leader stickiness it deposes nobody. The cluster must not need that node, and it needs a
  * follower that relays heartbeats to others. */
 static bool may_be_silent(const struct cluster *c, node_id id) {
-    return stage_has_sticky_leader(c) && !(c->impl->supports & NODE_RELAYS_HEARTBEATS) &&
+    return stage_has_sticky_leader(c) && !node_varies(c->impl, HOST_RELAYS) &&
            stage_find_dispensable(c, id) == id;
 }
 

@@ -107,7 +107,7 @@ static bool keeps_leader(struct stall_watch *w, const struct cluster *c) {
 /* The long limit is for elections among changing members. An executable cannot show that it elects, but its
  * errors show that nothing changes. */
 static bool is_judged_by_errors(const struct cluster *c) {
-    return node_runtime(c->impl)->answers_at_timeout;
+    return node_facts(c->impl)->answers_at_timeout;
 }
 
 /* Returns true if no request of this phase has failed with such an error before. */

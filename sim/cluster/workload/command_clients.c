@@ -41,8 +41,7 @@ static void send(struct cluster *c, enum action_type type, node_id id) {
 /* Client 0 reads, too, if no other client does. It does not wait for the answer, but its last
  * read counts as pending until it ends, so that it can be repeated (fault.c). */
 static bool reads_alone(struct cluster *c) {
-    if (c->is_liveness_phase || client_last(c) > 0 || !cluster_supports(c, NODE_HAS_READS))
-        return false;
+    if (c->is_liveness_phase || client_last(c) > 0 || !node_has(c->impl, HOST_READS)) return false;
     return choice_take(c->choices, CHOICE_CLIENT_READ, 0, 2) != 0;
 }
 
@@ -74,7 +73,7 @@ static void read_finally(struct cluster *c) {
 /* ---- clients with a session ---- */
 
 static bool wants_read(struct cluster *c, uint32_t number) {
-    if (!cluster_supports(c, NODE_HAS_READS)) return false;
+    if (!node_has(c->impl, HOST_READS)) return false;
     if (c->is_liveness_phase) return c->clients[number].has_written;
     return choice_take(c->choices, CHOICE_CLIENT_READ, (uint16_t)number, 2) != 0;
 }
@@ -256,7 +255,7 @@ static bool is_done(const struct cluster *c, uint32_t number) {
     const struct client *client = &c->clients[number];
     const bool is_final = goal_has_final_requests(&c->goal);
     if (number != 0 && is_final) return true;
-    const bool must_read = cluster_supports(c, NODE_HAS_READS) && (number != 0 || is_final);
+    const bool must_read = node_has(c->impl, HOST_READS) && (number != 0 || is_final);
     return client->has_written && (client->has_read || !must_read);
 }
 

@@ -42,7 +42,7 @@ bool client_may_ask(const struct cluster *c, node_id id) {
         cluster_reserves_log(c, id))
         return false;
     const struct node_view *v = cluster_view(c, id);
-    return !cluster_supports(c, NODE_LOGS_WITHOUT_LIMIT) || v->role != NODE_LEADER ||
+    return !node_facts(c->impl)->has_unbounded_log || v->role != NODE_LEADER ||
            v->last_term != v->term || !has_many_uncommitted(c, id);
 }
 

@@ -27,7 +27,7 @@ extern const struct workload command_workload, key_value_workload;
 
 /* Only the first client exists unless the nodes have sessions. */
 static inline uint32_t client_last(const struct cluster *c) {
-    return cluster_supports(c, NODE_HAS_SESSIONS) ? c->config.clients : 0;
+    return node_has(c->impl, HOST_SESSIONS) ? c->config.clients : 0;
 }
 
 #endif

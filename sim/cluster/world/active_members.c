@@ -34,7 +34,7 @@ static struct node_members base_members(const struct cluster *c, node_id id) {
         c->impl->image(cluster_node(c, id), &image);
         members = image.members;
     }
-    if (node_facts(c->impl)->has_own_snapshots && !(c->impl->supports & NODE_APPLIES_MEMBERS))
+    if (node_facts(c->impl)->has_own_snapshots && !node_varies(c->impl, HOST_MEMBERS_ON_APPLY))
         members = c->reports.committed_members;
     if (members.voters == 0) members.voters = cluster_voters(c);
     return members;
@@ -123,7 +123,7 @@ struct active_members active_members_find(const struct cluster *c, node_set set)
             struct node_entry entry = entry_of(c, id, i);
             if (entry.type == NODE_MEMBERS) include_members(c, &s, &entry.members);
         }
-    if ((c->impl->supports & NODE_APPLIES_MEMBERS) != 0) include_acting(c, commit, &s);
+    if (node_varies(c->impl, HOST_MEMBERS_ON_APPLY)) include_acting(c, commit, &s);
     if (node_facts(c->impl)->has_long_events) include_unreported(c, &s);
     else s.logged = s.named;
     return s;

@@ -43,11 +43,11 @@ bool cluster_reserves_log(const struct cluster *c, node_id id) {
     const struct node_view *v = cluster_view(c, id);
     if (c->is_liveness_phase || v->snapshot.index != 0 || v->last < c->log_max[id] / 4 * 3)
         return false;
-    return c->config.liveness_load != 0 || (c->impl->supports & NODE_LOGS_WITHOUT_LIMIT) != 0;
+    return c->config.liveness_load != 0 || node_facts(c->impl)->has_unbounded_log;
 }
 
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
-    return (c->impl->supports & NODE_HAS_SESSIONS) != 0 && client_of(command) != 0;
+    return node_has(c->impl, HOST_SESSIONS) && client_of(command) != 0;
 }
 
 uint64_t cluster_commit_bound(const struct cluster *c, node_id id) {
@@ -78,10 +78,9 @@ void cluster_begin_circumstances(struct cluster *c) {
     c->circumstances = (struct circumstances){.config = c->config,
                                               .voter_counts = (uint64_t)1 << c->config.nodes,
                                               .voters = cluster_voters(c)};
-    const struct host_impl *host = node_declarations(c->impl);
-    for (uint32_t i = 0; i < declared_options_count(host); i++)
-        option_values_set(&c->circumstances.defaults, host->options[i].name,
-                          host->options[i].values[0]);
+    const struct node_facts *f = node_facts(c->impl);
+    for (uint32_t i = 0; i < f->option_count; i++)
+        option_values_set(&c->circumstances.defaults, f->options[i].name, f->options[i].values[0]);
     publish_circumstances(c);
 }
 

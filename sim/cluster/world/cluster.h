@@ -308,7 +308,7 @@ static inline bool cluster_listens(const struct cluster *c, node_id id) {
 
 /* True if the kernel of a paused node still gets its packets. */
 static inline bool cluster_pauses_processes(const struct cluster *c) {
-    return c->config.pause_model != 0 && node_runtime(c->impl)->has_kernel;
+    return c->config.pause_model != 0 && node_facts(c->impl)->has_kernel;
 }
 
 /* The time until which a pause of its node holds the event back. */
@@ -322,10 +322,6 @@ static inline uint64_t cluster_resume_us(const struct cluster *c, struct event e
 /* True if packets have labels, which the nodes need not format otherwise. */
 static inline bool cluster_is_tracing(const struct cluster *c) {
     return c->observer != NULL || c->is_scripted;
-}
-
-static inline bool cluster_supports(const struct cluster *c, enum node_support feature) {
-    return (c->impl->supports & (uint32_t)feature) != 0;
 }
 
 static inline bool cluster_has_clients(const struct cluster *c) {
@@ -373,7 +369,7 @@ static inline bool cluster_may_compact(const struct cluster *c, node_id id) {
 }
 /* An index as the nodes count it, for texts and state machines. */
 static inline uint64_t cluster_own_index(const struct cluster *c, uint64_t index) {
-    return node_index_origin(c->impl) + index;
+    return node_facts(c->impl)->index_origin + index;
 }
 /* The number of nodes, whose ids start at 1. */
 static inline uint32_t cluster_count(const struct cluster *c) {
@@ -411,10 +407,9 @@ enum quorum { QUORUM_ELECTION, QUORUM_COMMIT };
 /* A majority of these voters, unless a hosted node declares another size. */
 static inline uint32_t cluster_quorum_size(const struct cluster *c, enum quorum kind,
                                            node_set voters) {
-    const struct host_impl *host = node_declarations(c->impl);
+    const struct node_facts *f = node_facts(c->impl);
     uint32_t count = node_set_count(voters);
-    uint32_t declared =
-        (kind == QUORUM_COMMIT ? host->commit_quorum : host->election_quorum)[count];
+    uint32_t declared = (kind == QUORUM_COMMIT ? f->commit_quorum : f->election_quorum)[count];
     return declared != 0 ? declared : count / 2 + 1;
 }
 static inline bool cluster_is_quorum(const struct cluster *c, enum quorum kind,

@@ -47,7 +47,7 @@ void downtime_note_corruption(struct cluster *c, node_id id, bool can_start, boo
 static void store_if_chosen(struct cluster *c, node_id id) {
     const struct disk *disk = &c->disks[id];
     uint64_t held = disk->applied > disk->snapshot.index ? disk->applied : disk->snapshot.index;
-    if (c->processes[id].applied <= held || !(c->impl->supports & NODE_HAS_STORE)) return;
+    if (c->processes[id].applied <= held || !node_has(c->impl, HAS_DURABLE_MACHINE)) return;
     if (choice_take(c->choices, CHOICE_STORE, id, 2) == 0) return;
     downtime_store(c, id);
     if (c->observer != NULL)
@@ -83,7 +83,7 @@ static void corrupt_if_chosen(struct cluster *c, node_id id) {
 static uint64_t least_down_us(const struct cluster *c, node_id id) {
     enum { DOWN_US_MIN = 1000 };
     const uint64_t full_us = c->processes[id].full_us;
-    if (c->processes[id].has_quit && node_runtime(c->impl)->is_supervised)
+    if (c->processes[id].has_quit && node_facts(c->impl)->is_supervised)
         return (uint64_t)c->config.election_us_max * (c->processes[id].late_exits + 1);
     if (c->config.file_errors == 0 || full_us <= c->clock_us) return DOWN_US_MIN;
     const uint64_t half_us = (full_us - c->clock_us) / 2;

@@ -9,11 +9,11 @@ static guarantee_set bit_if(bool condition, enum guarantee g) {
 
 /* needs_apply() has turned the first three requirements into settings. */
 guarantee_set guarantees_in_force(const struct cluster *c) {
-    uint32_t required = node_declarations(c->impl)->requirements;
+    uint32_t required = node_facts(c->impl)->requirements;
     return bit_if(c->config.links == LINKS_TCP, GUARANTEE_ORDERED_LINKS) |
            bit_if(c->config.ids == IDS_ONCE, GUARANTEE_FRESH_IDS) |
            bit_if(c->config.voters_min > 1, GUARANTEE_VOTERS_MIN) |
-           bit_if(c->impl->supports & NODE_NEEDS_EQUAL_OPTIONS, GUARANTEE_CHECK_QUORUM) |
+           bit_if(required & HOST_EQUAL_OPTIONS, GUARANTEE_CHECK_QUORUM) |
            bit_if(required & HOST_NO_POWER_LOSS, GUARANTEE_NO_POWER_LOSS) |
            bit_if(required & HOST_NO_CRASHES, GUARANTEE_NO_CRASHES) |
            bit_if(required & HOST_EQUAL_PRE_VOTE, GUARANTEE_EQUAL_PRE_VOTE) |

@@ -42,7 +42,7 @@ void log_members_truncate(struct cluster *c, node_id id, uint64_t from) {
 }
 
 void log_members_update(struct cluster *c, node_id id, uint64_t from) {
-    if (!(c->impl->supports & NODE_HAS_CHANGES)) return;
+    if (!node_has(c->impl, HOST_MEMBERSHIP)) return;
     log_members_truncate(c, id, from);
     for (uint64_t i = from; i <= cluster_view(c, id)->last; i++) {
         struct node_entry entry = c->impl->entry(cluster_node(c, id), i);

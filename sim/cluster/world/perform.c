@@ -43,7 +43,7 @@ static enum action_status fail(struct cluster *c, node_id id) {
     if (c->disks[id].pending == 0) return ACTION_TOO_FEW_WRITES;
     cluster_cover(c, COVERAGE_WRITE_FAILED);
     cluster_meet(c, MET_DISK_ERROR, node_bit(id));
-    if (c->impl->supports & NODE_HEARS_FAILURES) {
+    if (node_facts(c->impl)->hears_failures) {
         event.u.failed = writes_fail(c, id);
         return step_node(c, id, &event);
     }
@@ -191,7 +191,7 @@ static enum action_status wipe(struct cluster *c, node_id id) {
 }
 
 static enum action_status store(struct cluster *c, node_id id) {
-    if (!(c->impl->supports & NODE_HAS_STORE)) return ACTION_UNSUPPORTED;
+    if (!node_has(c->impl, HAS_DURABLE_MACHINE)) return ACTION_UNSUPPORTED;
     downtime_store(c, id);
     return ACTION_OK;
 }
@@ -205,7 +205,7 @@ static enum action_status interrupt_store(struct cluster *c, const struct action
 /* Leases need check-quorum on all nodes, and some libraries require an option, too. */
 static enum action_status upgrade(struct cluster *c, const struct action *a) {
     struct process *p = &c->processes[a->node];
-    if (!(c->impl->supports & NODE_HAS_BUILDS)) return ACTION_UNSUPPORTED;
+    if (!node_has(c->impl, HAS_TWO_BUILDS)) return ACTION_UNSUPPORTED;
     if (a->u.option == OPTION_CHECK_QUORUM && c->config.lease_us > 0)
         return ACTION_NEEDS_CHECK_QUORUM;
     if (guarantees_broken_by(c, a) != 0)

@@ -65,6 +65,6 @@ void leader_note_answer(struct cluster *c, node_id asker) {
 }
 
 void leader_note_write(struct cluster *c, node_id id) {
-    const bool may_forward = (node_declarations(c->impl)->variations & HOST_FORWARDS) != 0;
+    const bool may_forward = node_varies(c->impl, HOST_FORWARDS);
     add_sign(c, id, may_forward ? 1 : c->config.election_us_min);
 }

@@ -33,12 +33,12 @@
 
 /* A mixed cluster has the capability only if all its builds have it. */
 static inline bool wipe_is_declared(const struct cluster *c) {
-    return (node_declarations(c->impl)->capabilities & HOST_WIPES) != 0;
+    return node_has(c->impl, HOST_WIPES);
 }
 
 /* True if a wiped node can report is_recovering. */
 static inline bool wipe_may_be_reported(const struct cluster *c) {
-    return (node_declarations(c->impl)->capabilities & HOST_RECOVERY) != 0;
+    return node_has(c->impl, HOST_RECOVERY);
 }
 
 static inline bool wipe_is_behind(const struct cluster *c, node_id id) {

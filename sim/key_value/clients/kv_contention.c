@@ -75,16 +75,14 @@ static bool put_new_key(struct cluster *c, node_id id) {
 }
 
 const char *kv_contention_call_name(const struct cluster *c, uint32_t number) {
-    const char *name = host_kv_call(node_declarations(c->impl), number);
+    const char *name = node_kv_call(c->impl, number);
     if (name == NULL || !node_has_call(c->impl, name)) return NULL;
     const struct host_option *option = declared_option_find(c->impl, name);
     return option == NULL || declared_option_value(option, &c->config.options) != 0 ? name : NULL;
 }
 
 static bool chooses_call(struct cluster *c, node_id id) {
-    uint32_t count = 0;
-    while (host_kv_call(node_declarations(c->impl), count) != NULL) count++;
-    const uint32_t chosen = choose(c, CHOICE_KV_CALL, count + 1);
+    const uint32_t chosen = choose(c, CHOICE_KV_CALL, node_facts(c->impl)->kv_call_count + 1);
     const char *name = chosen != 0 ? kv_contention_call_name(c, chosen - 1) : NULL;
     if (name == NULL || !send(c, id, (struct kv_request){.type = KV_CALL, .name = name}))
         return false;

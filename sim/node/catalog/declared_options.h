@@ -13,9 +13,6 @@ enum { DECLARED_OPTIONS_TEXT_SIZE = 5000 };
 /* Returns NULL if the declarations are valid, or else the reason, valid until the next call. */
 const char *declared_options_problem(const struct host_impl *host);
 
-/* The options are the first elements of `host->options`. A node that was compiled without
- * HOST_OPTIONS may lack that member, so every access is bounded by this number. */
-uint32_t declared_options_count(const struct host_impl *host);
 /* Returns NULL if the node has no such option. */
 const struct host_option *declared_option_find(const struct node_impl *impl, const char *name);
 /* Returns the option that makes a node of level 0 change its members by itself unless it is 0, or NULL. */

@@ -7,16 +7,12 @@
 #include "raftsim/node.h"
 
 struct node_need {
-    enum node_support flag;
-    const char *field; /* A name of config.h. */
-    uint32_t value;    /* The least that the node needs. */
+    uint32_t requirement; /* Of enum host_requirement. */
+    const char *field;    /* A name of config.h. */
+    uint32_t value;       /* The least that the node needs. */
 };
 /* Ends with an element without a field. */
 extern const struct node_need node_needs[];
-
-static inline bool node_has_need(const struct node_impl *impl, const struct node_need *need) {
-    return (impl->supports & (uint32_t)need->flag) != 0;
-}
 
 /* Whether pre-vote must be on at all nodes or at none, and whether it must be on. */
 bool needs_equal_pre_vote(const struct node_impl *impl);

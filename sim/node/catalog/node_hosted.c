@@ -35,12 +35,12 @@ static uint32_t at_least(uint32_t value, uint32_t least) { return value > least 
 
 struct payload_sizes node_hosted_sizes(const struct host_impl *host,
                                        const struct cluster_config *config) {
-    enum { COMMAND_MAX_DEFAULT = 64, VALUE_MAX_DEFAULT = 64 };
+    enum { VALUE_MAX_DEFAULT = 64 };
     const bool has_value_max = host_kv_types(host) != 0 && host->kv_value_max != 0;
     return (struct payload_sizes){
         .seed = config->node_seed,
         .command = config->command_size != 0 ? at_least(config->command_size, COMMAND_SIZE_MIN) : 0,
-        .command_max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT,
+        .command_max = host_command_max(host),
         .snapshot = at_least(config->snapshot, SNAPSHOT_SIZE_MIN),
         .value_max = has_value_max ? host->kv_value_max : VALUE_MAX_DEFAULT,
     };
@@ -62,16 +62,10 @@ static bool has_unknown_flag(const struct host_impl *h) {
            (h->version >= HOST_VERSION_EXTENDED && h->more_capabilities != 0);
 }
 
-static uint32_t supports_of(const struct host_impl *h) {
-    uint32_t supports = NODE_LOGS_WITHOUT_LIMIT;
-    for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
-        if (host_flag_is_declared(flag, h)) supports |= flag->supports;
-    return supports;
-}
-
 static const char *check_levels(const struct host_impl *h) {
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++)
-        if (host_flag_is_declared(flag, h) && h->level < flag->level) return flag->below_level;
+        if (host_flag_is_in(flag, host_flags_of(h)) && h->level < flag->level)
+            return flag->below_level;
     return NULL;
 }
 
@@ -169,7 +163,6 @@ const char *node_hosted_make(const struct host_impl *host, struct node_impl *out
     *out = (struct node_impl){.version = NODE_VERSION,
                               .size = sizeof(struct instance *),
                               .log_max = NODE_LOG_MAX,
-                              .supports = supports_of(host),
                               .entry = entry,
                               .members = members,
                               .image = image,

@@ -166,9 +166,10 @@ static const struct node_impl *add_mixture(void) {
     *impl = *new->base;
     for (node_id id = 1; id <= NODE_MAX; id++)
         for (int build = 0; build < BUILDS; build++) add_impl(impl, new->builds[id][build]);
-    impl->supports |= new->base->supports & NODE_HAS_BUILDS;
     if (new->name[0] != 0) {
-        impl->supports |= NODE_HAS_BUILDS;
+        struct node_facts facts = *node_facts(impl);
+        facts.capabilities |= HAS_TWO_BUILDS;
+        node_facts_fill(impl, facts);
         impl->name = new->name;
     }
     if (impl->host == NULL) forward_calls(impl); /* A hosted node starts with node_host(). */
@@ -179,7 +180,7 @@ static const struct node_impl *add_mixture(void) {
 /* host_flags.h says in which flags they may differ. */
 static bool have_same_interface(const struct node_impl *a, const struct node_impl *b) {
     if (a->host == NULL || b->host == NULL) return a->host == b->host;
-    if (node_index_origin(a) != node_index_origin(b)) return false;
+    if (node_facts(a)->index_origin != node_facts(b)->index_origin) return false;
     if (host_kv_types(a->host) != host_kv_types(b->host)) return false;
     if (host_kv_types(a->host) != 0 && (a->host->kv_value_max != b->host->kv_value_max ||
                                         node_takes_commands(a) != node_takes_commands(b)))
@@ -222,12 +223,12 @@ const struct node_impl *node_mix(const struct node_impl *base,
 
 /* NULL, or why nodes cannot change from one to the other and back. */
 static const char *find_obstacle(const struct node_impl *old, const struct node_impl *new) {
-    const uint32_t ways = NODE_APPLIES_MEMBERS | NODE_LOGS_FIRST_MEMBERS;
-    if ((old->supports | new->supports) & NODE_HAS_BUILDS) return "there are more than two builds";
+    if (node_has(old, HAS_TWO_BUILDS) || node_has(new, HAS_TWO_BUILDS))
+        return "there are more than two builds";
     if (node_has_machine(new)) return "an upgrade keeps the state machine; expected only a node";
     if (!have_same_interface(old, new)) return other_interface;
     if (old->log_max != new->log_max) return "its log has another limit (log_max)";
-    if ((old->supports ^ new->supports) & ways)
+    if ((old->supports ^ new->supports) & (NODE_APPLIES_MEMBERS | NODE_LOGS_FIRST_MEMBERS))
         return "the builds differ in when they log or apply a configuration";
     return mixture_count == MIXTURES_MAX ? "there are too many mixed clusters" : NULL;
 }

@@ -3,13 +3,7 @@
 #ifndef NODE_MIXED_H
 #define NODE_MIXED_H
 
-#include <assert.h>
-
 #include "node_pair.h"
-
-/* Beside enum node_support: each node has two builds, of which node_config.build is one. */
-enum { NODE_HAS_BUILDS = 1 << 27 };
-static_assert((int)NODE_HAS_BUILDS > (int)NODE_RULES_ALL, "no library can claim it");
 
 /* An implementation under which node i runs as `by_id[i]`, or as `base` if that is NULL. It
  * supports what all of them support. NULL: `problem` has the reason. */

@@ -9,8 +9,6 @@ static const struct node_impl *original;
 static struct node_impl copy;
 
 const struct node_impl *node_redeclare(const struct node_impl *impl, struct host_flag_set flags) {
-    node_hosted_make(impl->host, &copy);
-    const uint32_t undeclared = impl->supports & ~copy.supports; /* Such as a second build. */
     host_copy_source = impl->host;
     host_copy_declaration(&host_copy, impl->host);
     host_copy.capabilities = flags.bits[FLAG_CAPABILITY];
@@ -20,7 +18,6 @@ const struct node_impl *node_redeclare(const struct node_impl *impl, struct host
     if (node_hosted_make(&host_copy, &copy) != NULL) return NULL;
     copy.name = impl->name;
     copy.is_strict = impl->is_strict;
-    copy.supports |= undeclared;
     node_facts_fill(&copy, *node_facts(impl));
     return &copy;
 }

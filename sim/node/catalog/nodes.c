@@ -131,7 +131,7 @@ const char *node_build_id(const struct node_impl *impl) {
         snprintf(pair->build, sizeof pair->build, "%.60s-%016llx", node_build_id(pair->node), hash);
         return pair->build;
     }
-    if (impl->supports & NODE_HAS_BUILDS) return hash_builds(impl);
+    if (node_has(impl, HAS_TWO_BUILDS)) return hash_builds(impl);
     if (node_facts(impl)->build != NULL) return node_facts(impl)->build;
     const struct mutant *mutant = mutant_find(impl->name);
     return mutant != NULL ? mutant->build : build_id;

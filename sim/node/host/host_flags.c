@@ -1,8 +1,6 @@
 /* host_flags.c - the table of the flags of host.h. */
 #include "host_flags.h"
 
-#include "raftsim/node.h"
-
 #define ROW(flag_kind, flag, ...)                                                                  \
     {.kind = flag_kind, .bit = HOST_##flag, .name = "HOST_" #flag, __VA_ARGS__}
 #define CAPABILITY(flag, ...) ROW(FLAG_CAPABILITY, flag, .json = __VA_ARGS__)
@@ -16,22 +14,18 @@ const struct host_flag host_flags[] = {
     CAPABILITY(SNAPSHOTS, "snapshots",
                .meaning = "The node compacts its log, by itself or in compact(), and calls "
                           "snapshot() and restore()."),
-    CAPABILITY(MEMBERSHIP, "membership", .supports = NODE_HAS_CHANGES,
-               LEVEL(2, "membership changes, which need"),
+    CAPABILITY(MEMBERSHIP, "membership", LEVEL(2, "membership changes, which need"),
                .meaning = "An operator adds and removes nodes with change(). status() and entry() "
                           "report the members. Needs level 2."),
-    CAPABILITY(READS, "reads", .supports = NODE_HAS_READS,
-               .meaning = "Clients read without a log entry, with read()."),
-    CAPABILITY(TRANSFERS, "transfers", .supports = NODE_HAS_TRANSFERS,
+    CAPABILITY(READS, "reads", .meaning = "Clients read without a log entry, with read()."),
+    CAPABILITY(TRANSFERS, "transfers",
                .meaning = "An operator transfers leadership with transfer()."),
-    CAPABILITY(SESSIONS, "sessions", .supports = NODE_HAS_SESSIONS,
+    CAPABILITY(SESSIONS, "sessions",
                .meaning = "Clients call open_session() and retry commands, which must be executed "
                           "once. apply() reports duplicates."),
-    CAPABILITY(PRE_VOTE, "pre_vote", .supports = NODE_HAS_PRE_VOTE,
-               .meaning = "The node obeys config.pre_vote."),
-    CAPABILITY(CHECK_QUORUM, "check_quorum", .supports = NODE_HAS_CHECK_QUORUM,
-               .meaning = "The node obeys config.check_quorum."),
-    CAPABILITY(REPEATED_READS, "repeated_reads", .supports = NODE_REPEATS_READS,
+    CAPABILITY(PRE_VOTE, "pre_vote", .meaning = "The node obeys config.pre_vote."),
+    CAPABILITY(CHECK_QUORUM, "check_quorum", .meaning = "The node obeys config.check_quorum."),
+    CAPABILITY(REPEATED_READS, "repeated_reads",
                .meaning = "A client may retry a pending read, at any node."),
     CAPABILITY(PROMPT_REPLICATION, "prompt_replication", OPTIONAL,
                .meaning =
@@ -49,8 +43,7 @@ const struct host_flag host_flags[] = {
     CAPABILITY(FILE_CORRUPTION, "file_corruption", OPTIONAL, .is_fault = true,
                .meaning = "The node repairs corrupt sectors, or refuses to start. Campaigns then "
                           "change synced sectors while it is down."),
-    CAPABILITY(NEXT_INDEXES, "next_indexes", OPTIONAL, .supports = NODE_HAS_NEXT,
-               LEVEL(3, "next indexes, which need"),
+    CAPABILITY(NEXT_INDEXES, "next_indexes", OPTIONAL, LEVEL(3, "next indexes, which need"),
                .meaning = "A leader's next index for a peer is always above its match index, and "
                           "status() reports it. Needs level 3."),
     /* Below level 2 it has no effect, but a user may lower the level of a template. */
@@ -66,7 +59,7 @@ const struct host_flag host_flags[] = {
         .meaning =
             "After corruption, the node may start without some entries. It reports is_recovering, "
             "and takes no part in elections, until it has them again. Needs level 2."),
-    CAPABILITY(HUNG_DISKS, "hung_disks", OPTIONAL, .supports = NODE_HAS_PENDING_WRITES,
+    CAPABILITY(HUNG_DISKS, "hung_disks", OPTIONAL,
                .meaning = "With check-quorum, a leader whose syncs do not complete steps down or "
                           "blocks. A disk may then hang throughout the liveness phase."),
     CAPABILITY(OPTIONS, NULL, .mixing = MIXING_OWN,
@@ -112,24 +105,21 @@ const struct host_flag host_flags[] = {
                           "This matters only with HOST_FORWARDS, where a duplicated packet may "
                           "otherwise cause a second execution."),
 
-    REQUIREMENT(ORDERED_LINKS, "ordered_links", .supports = NODE_NEEDS_TCP,
+    REQUIREMENT(ORDERED_LINKS, "ordered_links",
                 .meaning = "Packets are neither reordered nor duplicated, as with TCP."),
-    REQUIREMENT(FRESH_IDS, "fresh_ids", .supports = NODE_NEEDS_NEW_IDS,
-                .meaning = "A removed node never rejoins under its id."),
-    REQUIREMENT(TWO_VOTERS, "two_voters", .supports = NODE_NEEDS_TWO_VOTERS,
-                .meaning = "The cluster never has a single voter."),
-    REQUIREMENT(EQUAL_OPTIONS, "equal_options", .supports = NODE_NEEDS_EQUAL_OPTIONS,
-                .meaning = "Check-quorum is on at every node."),
+    REQUIREMENT(FRESH_IDS, "fresh_ids", .meaning = "A removed node never rejoins under its id."),
+    REQUIREMENT(TWO_VOTERS, "two_voters", .meaning = "The cluster never has a single voter."),
+    REQUIREMENT(EQUAL_OPTIONS, "equal_options", .meaning = "Check-quorum is on at every node."),
     REQUIREMENT(NO_POWER_LOSS, "no_power_loss",
                 .meaning = "Only processes crash, so unsynced writes survive."),
     REQUIREMENT(NO_CRASHES, "no_crashes",
                 .meaning = "Nodes never crash or restart, so they need not store anything. It "
                            "excludes HOST_MEMBERSHIP."),
     REQUIREMENT(
-        EQUAL_PRE_VOTE, "equal_pre_vote", .supports = NODE_HAS_PRE_VOTE,
+        EQUAL_PRE_VOTE, "equal_pre_vote",
         .meaning =
             "Pre-vote is on at all nodes or at none, throughout a run. It implies HOST_PRE_VOTE."),
-    REQUIREMENT(ALWAYS_PRE_VOTE, "always_pre_vote", .supports = NODE_HAS_PRE_VOTE,
+    REQUIREMENT(ALWAYS_PRE_VOTE, "always_pre_vote",
                 .meaning = "Pre-vote is on at every node, even if a scenario or --set turns it "
                            "off. It implies HOST_PRE_VOTE."),
     REQUIREMENT(NO_CREATION_CRASH, "no_creation_crash",
@@ -138,13 +128,12 @@ const struct host_flag host_flags[] = {
                 .meaning = "Faults and the operator wait until a command is acknowledged, and "
                            "every voter has applied one."),
 
-    VARIATION(MEMBERS_ON_APPLY, "members_on_apply", .supports = NODE_APPLIES_MEMBERS,
+    VARIATION(MEMBERS_ON_APPLY, "members_on_apply",
               .meaning =
                   "A configuration takes effect when it is applied, not when it is appended."),
     VARIATION(FORWARDS, "forwards",
               .meaning = "Proposals travel between nodes, and may be reordered or duplicated."),
-    VARIATION(RELAYS, "relays", .supports = NODE_RELAYS_HEARTBEATS,
-              .meaning = "Heartbeats travel through followers."),
+    VARIATION(RELAYS, "relays", .meaning = "Heartbeats travel through followers."),
     VARIATION(TASKS, "tasks",
               .meaning = "The node runs concurrent tasks, such as threads or goroutines, in the "
                          "order that host.schedule selects."),
@@ -189,10 +178,6 @@ bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set) {
 
 bool host_flag_fits(const struct host_flag *flag, uint32_t variations) {
     return (variations & flag->variation) == flag->variation;
-}
-
-bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl) {
-    return host_flag_is_in(flag, host_flags_of(impl));
 }
 
 uint32_t host_flags_all(enum host_flag_kind kind) {

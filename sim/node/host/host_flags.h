@@ -23,7 +23,6 @@ struct host_flag {
     uint32_t level;          /* The lowest level at which a node may declare it. */
     const char *below_level; /* Why a node of a lower level is refused. */
     uint32_t variation;      /* It has a meaning only with this variation; 0: with any. */
-    uint32_t supports;       /* The flag of node.h that it implies, or 0. */
     enum host_flag_mixing mixing;
     bool is_fault;       /* It turns on an opt-in fault, as a setting also can. */
     const char *meaning; /* For `raftsim list flags`. */
@@ -42,7 +41,6 @@ struct host_flag_set host_flags_of(const struct host_impl *impl);
 bool host_flag_is_in(const struct host_flag *flag, struct host_flag_set set);
 /* False if the flag has no meaning with these variations. */
 bool host_flag_fits(const struct host_flag *flag, uint32_t variations);
-bool host_flag_is_declared(const struct host_flag *flag, const struct host_impl *impl);
 /* Returns all flags of that kind. */
 uint32_t host_flags_all(enum host_flag_kind kind);
 /* Returns the capabilities that mix in this way. */

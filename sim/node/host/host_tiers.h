@@ -15,6 +15,19 @@ static inline bool host_is_server(const struct host_impl *host) {
     return host->version >= HOST_VERSION_SERVER;
 }
 
+static inline uint32_t host_command_max(const struct host_impl *host) {
+    enum { COMMAND_MAX_DEFAULT = 64 };
+    return host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
+}
+
+/* The options are the first elements of `host->options`, which a node without HOST_OPTIONS may lack. */
+static inline uint32_t host_option_count(const struct host_impl *host) {
+    uint32_t count = 0;
+    if (!(host->capabilities & HOST_OPTIONS)) return 0;
+    while (count < HOST_OPTIONS_MAX && host->options[count].name[0] != 0) count++;
+    return count;
+}
+
 static inline uint32_t host_kv_types(const struct host_impl *host) {
     return host_is_server(host) ? host->kv_types : 0;
 }

@@ -32,8 +32,7 @@ static void draw_declared_faults(struct draw *d, const struct node_impl *impl) {
     for (const struct opt_in_fault *fault = opt_in_faults; fault->field != NULL; fault++) {
         if (between(d, 1, fault->one_in) != 1 || !needs_allow_fault(impl, fault)) continue;
         if (fault->capability == HOST_FILE_CORRUPTION && !has_rate(d, CHOICE_CORRUPT)) continue;
-        if (node_declarations(impl)->capabilities & fault->capability)
-            config_set(d->config, config_find(fault->field), 1);
+        if (node_has(impl, fault->capability)) config_set(d->config, config_find(fault->field), 1);
     }
 }
 
@@ -51,7 +50,7 @@ static void draw_file_calls(struct draw *d, const struct node_impl *impl) {
 static void draw_sockets(struct draw *d, const struct node_impl *impl) {
     struct cluster_config *config = d->config;
     config->tcp_model = between(d, 0, 3) == 0 ? TCP_SILENT : TCP_LINUX;
-    if (!node_runtime(impl)->has_kernel) return;
+    if (!node_facts(impl)->has_kernel) return;
     if (coin(d)) config->socket_buffer = 1024u << 2 * between(d, 1, 3);
     config->tcp_timers = between(d, 0, 3) == 0;
     config->stall_calls = coin(d);
@@ -62,7 +61,7 @@ static void draw_sockets(struct draw *d, const struct node_impl *impl) {
 /* Without blocks, even a log of a few bytes meets a full disk, in the middle of a record. An executable can see its
  * blocks, so it always has them. */
 static void draw_full_disks(struct draw *d, const struct node_impl *impl) {
-    const bool has_kernel = node_runtime(impl)->has_kernel;
+    const bool has_kernel = node_facts(impl)->has_kernel;
     if (has_kernel || (coin(d) && d->config->file_errors != 0)) d->config->space_model = 1;
     if (has_kernel && has_rate(d, CHOICE_FAIL)) set_percent(d, CHOICE_FAIL_START, 40);
 }

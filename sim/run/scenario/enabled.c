@@ -99,7 +99,7 @@ static void add_syncs(struct list *l) {
 static void add_corruption(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
     if (!l->cluster->disk_driver->has_records) return;
-    if (disk->entry_count == 0 || !(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
+    if (disk->entry_count == 0 || !node_has(l->cluster->impl, HOST_RECOVERY)) return;
     add_one(l, (struct statement){.form = FORM_CORRUPT, .node = id, .index = disk_last(disk)});
 }
 
@@ -107,13 +107,13 @@ static void add_corruption(struct list *l, node_id id) {
 static void add_crashes(struct list *l) {
     for (node_id id = 1; id <= cluster_count(l->cluster); id++) {
         if (!is_up(l, id)) {
-            if (l->cluster->impl->supports & NODE_HAS_STORE) add_node(l, FORM_STORE, id);
-            if (l->cluster->impl->supports & NODE_HAS_BUILDS) add_node(l, FORM_UPGRADE, id);
+            if (node_has(l->cluster->impl, HAS_DURABLE_MACHINE)) add_node(l, FORM_STORE, id);
+            if (node_has(l->cluster->impl, HAS_TWO_BUILDS)) add_node(l, FORM_UPGRADE, id);
             if (!node_set_has(l->cluster->unrecoverable, id)) add_node(l, FORM_RESTART, id);
             add_corruption(l, id);
             continue;
         }
-        if (l->cluster->impl->supports & NODE_SURVIVES_TEARS)
+        if (node_has(l->cluster->impl, HAS_TORN_WRITES))
             for (uint32_t nth = 1; nth < l->cluster->disks[id].pending; nth++)
                 add_one(l, (struct statement){.form = FORM_TEAR, .node = id, .nth = nth});
         for (uint32_t kept = 0; kept <= l->cluster->disks[id].pending; kept++)
@@ -224,10 +224,10 @@ static void add_leader_requests(struct list *l, node_id id) {
     const struct node_impl *impl = l->cluster->impl;
     struct node_members members = cluster_members(l->cluster, id);
     add_proposals(l, id);
-    if (impl->supports & NODE_HAS_SESSIONS)
+    if (node_has(impl, HOST_SESSIONS))
         add_one(l, (struct statement){.form = FORM_OPEN, .node = id, .value = new_name(l, "s%u")});
-    if (impl->supports & NODE_HAS_TRANSFERS) add_transfers(l, id, &members);
-    if (impl->supports & NODE_HAS_CHANGES) add_changes(l, id, &members);
+    if (node_has(impl, HOST_TRANSFERS)) add_transfers(l, id, &members);
+    if (node_has(impl, HOST_MEMBERSHIP)) add_changes(l, id, &members);
 }
 
 /* A follower passes reads on to its leader. */
@@ -237,7 +237,7 @@ static void add_requests(struct list *l) {
         const struct node_view *v = cluster_view(c, id);
         if (!is_up(l, id)) continue;
         if (v->role == NODE_LEADER) add_leader_requests(l, id);
-        if ((c->impl->supports & NODE_HAS_READS) && (v->role == NODE_LEADER || v->leader != 0))
+        if (node_has(c->impl, HOST_READS) && (v->role == NODE_LEADER || v->leader != 0))
             add_one(l,
                     (struct statement){.form = FORM_READ, .node = id, .value = new_name(l, "r%u")});
     }

@@ -92,12 +92,12 @@ FORM(PROPOSE, DOES(PROPOSE), "propose NODE COMMAND [session SESSION] [serial COU
 FORM(LOAD, ACTION, "load NODE COUNT", "load n1 2000",
      "propose that many commands, settle after each, and take snapshots by `compact-after`", .traits = TRAIT_AS_KV,
      .effect = EFFECT_LASTING)
-FORM(OPEN, DOES(OPEN), "open NODE SESSION", "open n1 s1", "open a client session", .capability = NODE_HAS_SESSIONS)
+FORM(OPEN, DOES(OPEN), "open NODE SESSION", "open n1 s1", "open a client session", .capability = HOST_SESSIONS)
 FORM(READ, DOES(READ), "read NODE READ [QUOTED]", "read n1 r1 \"get a\"",
-     "request a read, optionally with a query for the state machine", .capability = NODE_HAS_READS,
+     "request a read, optionally with a query for the state machine", .capability = HOST_READS,
      .traits = TRAIT_REQUEST | TRAIT_AS_KV)
 FORM(READ_AGAIN, DOES(READ), "repeat NODE READ", "repeat n2 r1", "retry a pending read, at the same node or another",
-     .capability = NODE_REPEATS_READS, .traits = TRAIT_REQUEST)
+     .capability = HOST_REPEATED_READS, .traits = TRAIT_REQUEST)
 FORM(KV_PUT, DOES(KV), "put NODE KEY WRITTEN", "put n1 k1 v1", "write a new value to a key-value store",
      .traits = TRAIT_REQUEST | TRAIT_KV_REQUEST | TRAIT_KEY, .effect = EFFECT_COMMAND)
 FORM(KV_GET, DOES(KV), "get NODE KEY", "get n2 k1", "request a linearizable read of the key",
@@ -156,7 +156,7 @@ FORM(CRASH_SET, DOES(CRASH), "crash SET [keep COUNT]", "crash all", "crash those
 FORM(RESTART_SET, DOES(RESTART), "restart SET", "restart all", "start those of the nodes that are down")
 FORM(TEAR, DOES(TEAR), "tear NODE NTH", "tear n1 2",
      "lose this pending write in a crash, even if later ones survive; with `set disk files`, lose this sector of "
-     "the last surviving write", .capability = NODE_SURVIVES_TEARS)
+     "the last surviving write", .capability = HAS_TORN_WRITES)
 FORM(TEAR_FILE, DOES(TEAR_FILE), "tear NODE write NTH [sector COUNT] [GARBAGE]", "tear n1 write 2 sector 1",
      "make the next crash a power loss that loses this unsynced write to a file, or one of its sectors, even if "
      "later ones survive", .traits = TRAIT_PREPARATION | TRAIT_SYNCS)
@@ -168,14 +168,14 @@ FORM(TEAR_KILL, DOES(TEAR_FILE), "tear NODE write in progress from sector COUNT"
      "if the next crash is a process crash just before a write, write its earlier sectors",
      .traits = TRAIT_PREPARATION | TRAIT_CRASH)
 FORM(STORE, DOES(STORE), "store NODE", "store n1",
-     "make all that a crashed node had applied durable in its state machine", .capability = NODE_HAS_STORE,
+     "make all that a crashed node had applied durable in its state machine", .capability = HAS_DURABLE_MACHINE,
      .traits = TRAIT_EACH)
 FORM(WIPE, DOES(WIPE), "wipe NODE", "wipe n1", "erase the disk of a crashed node", .traits = TRAIT_EACH,
      .effect = EFFECT_DISK)
 FORM(CORRUPT_VOTE, DOES(CORRUPT), "corrupt NODE vote", "corrupt n1 vote",
      "corrupt the term and vote of a crashed node, which never starts again", .effect = EFFECT_DISK)
 FORM(CORRUPT, DOES(CORRUPT), "corrupt NODE entry COUNT", "corrupt n1 entry 3",
-     "corrupt this entry, or the snapshot that covers it; later entries are lost too", .capability = NODE_HAS_RECOVERY,
+     "corrupt this entry, or the snapshot that covers it; later entries are lost too", .capability = HOST_RECOVERY,
      .effect = EFFECT_DISK)
 FORM(CORRUPT_SECTOR, DOES(CORRUPT), "corrupt NODE sector NTH [bit COUNT]", "corrupt n1 sector 3",
      "make a sector of a crashed node's files unreadable, or flip one bit", .effect = EFFECT_DISK)
@@ -183,13 +183,13 @@ FORM(CORRUPT_PLACE, DOES(CORRUPT), "corrupt NODE sector NTH gets COUNT", "corrup
      "misdirect a write: the sector gets the contents of the other sector", .effect = EFFECT_DISK)
 FORM(CORRUPT_FOREIGN, DOES(CORRUPT), "corrupt NODE sector NTH foreign", "corrupt n1 sector 3 foreign",
      "put the node's last record there, as another Raft group wrote it in an earlier term",
-     .capability = NODE_HAS_FORMAT, .effect = EFFECT_DISK)
+     .capability = HAS_SECTOR_FORMAT, .effect = EFFECT_DISK)
 FORM(KILL, DOES(INTERRUPT), "interrupt NODE write NTH kill", "interrupt n1 write 2 kill",
      "with `set disk files`: start a crashed node and kill it after this write (1 to 4), which stays visible but "
-     "unsynced; for a live node, end its last save so when it crashes", .capability = NODE_HAS_FORMAT)
+     "unsynced; for a live node, end its last save so when it crashes", .capability = HAS_SECTOR_FORMAT)
 FORM(POWER_LOSS, DOES(INTERRUPT), "interrupt NODE write NTH power-loss", "interrupt n1 write 2 power-loss",
      "cut the power there instead, which loses all unsynced writes, or only those of `tear`",
-     .capability = NODE_HAS_FORMAT)
+     .capability = HAS_SECTOR_FORMAT)
 FORM(STORE_KILL, DOES(STORE_CRASH), "interrupt NODE store kill [undo COUNT] [SHORT]", "interrupt n1 store kill undo 2",
      "let the crash precede the last COUNT file operations of the state machine; with `short`, the first of them "
      "has written one sector or page")
@@ -198,7 +198,7 @@ FORM(STORE_POWER_LOSS, DOES(STORE_CRASH), "interrupt NODE store power-loss [undo
      "also lose its unsynced writes: all, or those that the seed selects; with `short`, a file may end inside a "
      "write")
 FORM(UPGRADE, DOES(UPGRADE), "upgrade NODE [OPTION]", "upgrade n1 pre-vote",
-     "switch a crashed node to the other build of `node A->B`, and change the option", .capability = NODE_HAS_BUILDS,
+     "switch a crashed node to the other build of `node A->B`, and change the option", .capability = HAS_TWO_BUILDS,
      .traits = TRAIT_EACH, .effect = EFFECT_DISK)
 FORM(PAUSE, DOES(PAUSE), "pause NODE [until TIME] [MACHINE]", "pause n1 until 2s",
      "pause the node: it handles no events; with `machine`, nor does its kernel, whatever pause-model says",
@@ -234,18 +234,18 @@ FORM(SILENCE, DOES(SILENCE), "silence NODE from SOURCE [nth NTH] [for TIME]", "s
      "the next TCP connection to the peer on which a server writes, or the nth, loses all segments both ways",
      .effect = EFFECT_LASTING)
 FORM(ADD_LEARNER, DOES(RECONFIGURE), "add learner NODE [via SOURCE]", "add learner n4",
-     "ask the leader, or the node after `via`, to add a learner", .capability = NODE_HAS_CHANGES, .level = LEVEL_LOG)
-FORM(ADD, DOES(RECONFIGURE), "add NODE [via SOURCE]", "add n4", "ask to add a voter", .capability = NODE_HAS_CHANGES,
+     "ask the leader, or the node after `via`, to add a learner", .capability = HOST_MEMBERSHIP, .level = LEVEL_LOG)
+FORM(ADD, DOES(RECONFIGURE), "add NODE [via SOURCE]", "add n4", "ask to add a voter", .capability = HOST_MEMBERSHIP,
      .level = LEVEL_LOG)
 FORM(PROMOTE, DOES(RECONFIGURE), "promote NODE [via SOURCE]", "promote n4", "ask to make a learner a voter",
-     .capability = NODE_HAS_CHANGES, .level = LEVEL_LOG)
+     .capability = HOST_MEMBERSHIP, .level = LEVEL_LOG)
 FORM(REMOVE, DOES(RECONFIGURE), "remove NODE [via SOURCE]", "remove n2", "ask to remove a member",
-     .capability = NODE_HAS_CHANGES, .level = LEVEL_LOG)
+     .capability = HOST_MEMBERSHIP, .level = LEVEL_LOG)
 FORM(RECONFIGURE, DOES(RECONFIGURE), "reconfigure SET [learners OTHER] [JOINT] [via SOURCE]",
-     "reconfigure {n2 n3 n4} joint", "ask for this configuration", .capability = NODE_HAS_CHANGES,
+     "reconfigure {n2 n3 n4} joint", "ask for this configuration", .capability = HOST_MEMBERSHIP,
      .effect = EFFECT_MEMBERS)
 FORM(TRANSFER, DOES(TRANSFER), "transfer SOURCE -> NODE", "transfer n1 -> n3", "request a leadership transfer",
-     .capability = NODE_HAS_TRANSFERS)
+     .capability = HOST_TRANSFERS)
 FORM(SNAPSHOT_BEGIN, DOES(SNAPSHOT_BEGIN), "begin snapshot NODE", "begin snapshot n1",
      "capture the state machine now for the next `snapshot n1`; a node of host.h captures it only then",
      .traits = TRAIT_EACH)
@@ -282,7 +282,7 @@ FORM(FINALLY_SLOW, ACTION, "finally slow NODE", "finally slow n2",
      "in the liveness phase, the leader must stay while the disk of that node is slow",
      .traits = TRAIT_LIVENESS | TRAIT_STAGE, .level = LEVEL_ROLE)
 FORM(FINALLY_REMOVE, ACTION, "finally remove leader", "finally remove leader",
-     "in the liveness phase, the leader is asked to remove itself", .capability = NODE_HAS_CHANGES,
+     "in the liveness phase, the leader is asked to remove itself", .capability = HOST_MEMBERSHIP,
      .traits = TRAIT_LIVENESS | TRAIT_STAGE, .level = LEVEL_LOG)
 FORM(FINALLY_ROUND, ACTION, "finally round ROUND", "finally round isolation",
      "the liveness phase ends with a further round, in which the leader gets a burst of requests, and is isolated, "
@@ -349,13 +349,13 @@ FORM(COMMITTED, CONDITION, "committed COMMAND", "expect committed \"x=1\"",
 FORM(ACKNOWLEDGED, CONDITION, "acknowledged COMMAND", "expect acknowledged \"x=1\"",
      "the client got an acknowledgement", .traits = TRAIT_AS_KV)
 FORM(REFUSED_CHANGE, CONDITION, "refused change", "expect refused change", "the last membership change was refused",
-     .capability = NODE_HAS_CHANGES)
+     .capability = HOST_MEMBERSHIP)
 FORM(REFUSED_TRANSFER, CONDITION, "refused transfer", "expect refused transfer",
-     "the last leadership transfer was refused", .capability = NODE_HAS_TRANSFERS)
+     "the last leadership transfer was refused", .capability = HOST_TRANSFERS)
 FORM(REFUSED, CONDITION, "refused COMMAND", "expect refused \"x=1\"", "the last proposal of the command was refused",
      .traits = TRAIT_AS_KV)
 FORM(EXPIRED, CONDITION, "expired COMMAND", "expect expired \"x=1\"", "its session had expired when it was applied",
-     .capability = NODE_HAS_SESSIONS)
+     .capability = HOST_SESSIONS)
 FORM(LOST_DISK, CONDITION, "lost disk NODE", "expect lost disk n3",
      "a leader has reported that the node lacks entries that it acknowledged", .traits = TRAIT_ALSO_DOWN,
      .level = LEVEL_NODE_H)

@@ -1,7 +1,7 @@
 /* grammar.c - the table of forms. */
 #include "grammar.h"
 
-#include "node/catalog/node_mixed.h"
+#include "node/catalog/node_facts.h"
 
 #define HEAD .kind = KIND_HEAD
 #define CONDITION .kind = KIND_CONDITION

@@ -65,7 +65,7 @@ struct grammar_row {
     enum form_kind kind;
     enum action_type action; /* Of KIND_ACTION; ACTION_TYPE_COUNT: no single type. */
     const char *pattern, *example, *meaning;
-    uint32_t capability; /* The flag of enum node_support that the statement requires; 0: none. */
+    uint64_t capability; /* The flag of capability_set that the statement requires; 0: none. */
     uint32_t traits;     /* A set of enum form_trait. */
     enum form_effect effect;
     enum level level; /* What a node must reveal for it, whatever its operands are. */

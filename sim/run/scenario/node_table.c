@@ -61,7 +61,7 @@ static void add_node(struct text *out, const struct cluster *c, node_id id, enum
     if (level >= LEVEL_LOG) {
         text_add(out, " ");
         size_t length = out->length;
-        log_text_terms(c, id, RUNS_SHOWN, node_index_origin(c->impl), out);
+        log_text_terms(c, id, RUNS_SHOWN, node_facts(c->impl)->index_origin, out);
         if (out->length == length) text_add(out, " -");
     }
     add_cuts(out, c, id);
@@ -76,7 +76,7 @@ void node_table(const struct cluster *c, struct text *out) {
              level >= LEVEL_LOG ? "  commit" : "", shows_applied(c) ? "  applied" : "",
              level >= LEVEL_LOG ? "  log" : "");
     for (node_id id = 1; id <= cluster_count(c); id++) add_node(out, c, id, level);
-    if (node_index_origin(c->impl) != 0)
+    if (node_facts(c->impl)->index_origin != 0)
         text_add(out, "Expectations count entries from 1: their entry 1 has the index %llu.\n",
                  (ull)cluster_own_index(c, 1));
 }

@@ -313,7 +313,7 @@ const char *player_do(struct player *p, const struct statement *s) {
     bool is_doubled = grammar_table[s->form].action == ACTION_DUPLICATE;
     if (kv_commands_translates(p->simulator->cluster, s))
         return player_status_texts[kv_commands_send(p, s)];
-    if (setup_capability(p->scenario, s) & ~p->simulator->cluster->impl->supports)
+    if (setup_capability(p->scenario, s) & ~node_facts(p->simulator->cluster->impl)->capabilities)
         return player_status_texts[ACTION_UNSUPPORTED];
     if (is_doubled && p->simulator->cluster->config.links == LINKS_TCP) return no_copies;
     if (statement_has(s, TRAIT_LINK_QUALITY)) return do_quality(p, s);

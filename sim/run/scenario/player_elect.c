@@ -95,7 +95,7 @@ static void hasten(struct player *p, node_id id) {
 static void let_peers_run(struct player *p, node_id id) {
     enum { FIRINGS_MAX = 64 };
     const struct cluster *c = p->simulator->cluster;
-    if (!c->is_manual || !node_runtime(c->impl)->has_kernel) return;
+    if (!c->is_manual || !node_facts(c->impl)->has_kernel) return;
     FOR_EACH_NODE (peer, running_peers(c, id)) {
         uint64_t passed_us = 0;
         for (int i = 0; i < FIRINGS_MAX && !p->has_ended &&
@@ -113,7 +113,7 @@ static const char *elect_by_name(struct player *p, node_id id) {
     for (int attempt = 0; !p->has_ended && named_leader(c) != id; attempt++) {
         const node_id rival = c->setup_awaits == 0 ? named_leader(c) : 0;
         if (attempt == ROUND * ATTEMPTS_MAX) return explain_defeat(p, id);
-        if (rival != 0 && attempt % ROUND == 0 && (c->impl->supports & NODE_HAS_TRANSFERS)) {
+        if (rival != 0 && attempt % ROUND == 0 && node_has(c->impl, HOST_TRANSFERS)) {
             player_act(p, &(struct action){.type = ACTION_TRANSFER, .source = rival, .node = id});
         } else if (rival != 0 && attempt % ROUND == 2 && !c->is_manual) {
             const uint64_t until_us = c->clock_us + c->config.election_us_max;

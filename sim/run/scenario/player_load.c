@@ -12,8 +12,7 @@ enum { LOAD_CLIENT = 99 };
 
 static bool may_take_snapshot(const struct cluster *c, node_id id) {
     if (!c->processes[id].is_alive) return false;
-    if (node_facts(c->impl)->has_own_snapshots)
-        return (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0;
+    if (node_facts(c->impl)->has_own_snapshots) return node_has(c->impl, HOST_SNAPSHOTS);
     return cluster_may_compact(c, id);
 }
 

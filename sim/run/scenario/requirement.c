@@ -14,27 +14,27 @@
 
 /* ---- capabilities ---- */
 
-static const char *name_capability(uint32_t flag) {
+static const char *name_capability(capability_set flag) {
     switch (flag) {
     case 0: return NULL;
-    case NODE_HAS_SESSIONS: return "client sessions";
-    case NODE_HAS_READS: return "reads";
-    case NODE_REPEATS_READS: return "retried reads";
-    case NODE_HAS_STORE: return "a durable state machine";
-    case NODE_SURVIVES_TEARS: return "torn writes";
-    case NODE_HAS_TRANSFERS: return "leadership transfers";
-    case NODE_HAS_CHANGES: return "membership changes";
-    case NODE_HAS_PRE_VOTE: return "pre-vote";
-    case NODE_HAS_CHECK_QUORUM: return "check-quorum";
-    case NODE_HAS_FORMAT: return "a sector format";
-    case NODE_HAS_RECOVERY: return "recovery from corruption";
-    case NODE_HAS_BUILDS: return "a second build, as in 'node A->B'";
+    case HOST_SESSIONS: return "client sessions";
+    case HOST_READS: return "reads";
+    case HOST_REPEATED_READS: return "retried reads";
+    case HAS_DURABLE_MACHINE: return "a durable state machine";
+    case HAS_TORN_WRITES: return "torn writes";
+    case HOST_TRANSFERS: return "leadership transfers";
+    case HOST_MEMBERSHIP: return "membership changes";
+    case HOST_PRE_VOTE: return "pre-vote";
+    case HOST_CHECK_QUORUM: return "check-quorum";
+    case HAS_SECTOR_FORMAT: return "a sector format";
+    case HOST_RECOVERY: return "recovery from corruption";
+    case HAS_TWO_BUILDS: return "a second build, as in 'node A->B'";
     default: assert(false); return NULL;
     }
 }
 
-static bool declares(const struct node_impl *impl, uint32_t capability) {
-    return (node_declarations(impl)->capabilities & capability) != 0;
+static const char *lacking(const struct node_impl *impl, capability_set flag) {
+    return node_has(impl, flag) ? NULL : name_capability(flag);
 }
 
 static bool fails_save(const struct statement *s) {
@@ -44,15 +44,15 @@ static bool fails_save(const struct statement *s) {
 /* These statements can run on any node, but they test nothing unless it declares the capability. */
 static const char *missing_effect(const struct statement *s, const struct node_impl *impl) {
     /* Unless a node is told of a failed write, its process just exits. */
-    bool is_told = (impl->supports & NODE_HEARS_FAILURES) ||
-                   (fails_save(s) && declares(impl, HOST_FILE_ERRORS));
+    bool is_told =
+        node_facts(impl)->hears_failures || (fails_save(s) && node_has(impl, HOST_FILE_ERRORS));
     if ((fails_save(s) || s->form == FORM_SYNC_FULL || s->form == FORM_SYNC_FAIL) && !is_told)
         return "handling of failed writes";
     if (s->form != FORM_CHECK) return NULL;
     bool needs_resets = s->word == CHECK_CONTACT + 1 || s->word == CHECK_LEASE_PROMISE + 1;
-    if (needs_resets && !node_resets_timer(impl)) return "timer resets";
+    if (needs_resets && !node_has(impl, HOST_TIMER_RESETS)) return "timer resets";
     bool needs_next = s->word == CHECK_NEXT_ABOVE_MATCH + 1;
-    return needs_next && !(impl->supports & NODE_HAS_NEXT) ? "next indexes" : NULL;
+    return needs_next && !node_has(impl, HOST_NEXT_INDEXES) ? "next indexes" : NULL;
 }
 
 /* ---- what a node cannot perform ---- */
@@ -72,16 +72,7 @@ static const char *missing_of_disk(const struct statement *s, const struct node_
         return "the files of host.h";
     bool is_of_files = s->form == FORM_TEAR_FILE || s->form == FORM_TEAR_END ||
                        s->form == FORM_CORRUPT_SECTOR || s->form == FORM_CORRUPT_PLACE;
-    return is_of_files && !(impl->supports & NODE_HAS_FORMAT) ? "files" : NULL;
-}
-
-static bool has_snapshots(const struct node_impl *impl) {
-    return !node_facts(impl)->has_own_snapshots || declares(impl, HOST_SNAPSHOTS);
-}
-
-static bool compacts_on_request(const struct node_impl *impl) {
-    return !node_facts(impl)->has_own_snapshots ||
-           (declares(impl, HOST_SNAPSHOTS) && node_declarations(impl)->compact != NULL);
+    return is_of_files && !node_has(impl, HAS_SECTOR_FORMAT) ? "files" : NULL;
 }
 
 static bool names_packet_type(const struct statement *s) {
@@ -94,7 +85,7 @@ static bool names_packet_type(const struct statement *s) {
 
 /* The links of an executable are those of TCP, unless the scenario sets others. */
 static bool may_duplicate(const struct scenario *s, const struct node_impl *impl) {
-    if (impl->supports & NODE_NEEDS_TCP) return false;
+    if (node_requires(impl, HOST_ORDERED_LINKS)) return false;
     return node_facts(impl)->is_segment == NULL ||
            setup_read(s, setup_seed(s)).settings.assigned.links;
 }
@@ -102,7 +93,7 @@ static bool may_duplicate(const struct scenario *s, const struct node_impl *impl
 static const char *unless(bool has_it, const char *need) { return has_it ? NULL : need; }
 
 static const char *missing_of_round(enum round_kind kind, const struct node_impl *impl) {
-    if (kind == ROUND_TRANSFER) return name_capability(NODE_HAS_TRANSFERS & ~impl->supports);
+    if (kind == ROUND_TRANSFER) return lacking(impl, HOST_TRANSFERS);
     return unless(kind != ROUND_RESTART || node_may_crash(impl), "crashes");
 }
 
@@ -110,15 +101,14 @@ static const char *missing_of_round(enum round_kind kind, const struct node_impl
 static const char *missing_means(const struct scenario *scenario, const struct statement *s,
                                  const struct node_impl *impl) {
     const struct node_facts *facts = node_facts(impl);
-    if (names_packet_type(s) && node_runtime(impl)->has_description && facts->decoder == NULL)
+    if (names_packet_type(s) && node_facts(impl)->has_description && facts->decoder == NULL)
         return "a decoder that names the types of packets";
     if (statement_has(s, TRAIT_SCHEDULE) && !node_has_tasks(impl)) return "concurrent tasks";
     switch (s->form) {
-    case FORM_SET_OPTION: return unless(declares(impl, HOST_OPTIONS), "declared options");
-    case FORM_SPARE:
-        return facts->has_own_files ? name_capability(NODE_HAS_CHANGES & ~impl->supports) : NULL;
+    case FORM_SET_OPTION: return unless(node_has(impl, HOST_OPTIONS), "declared options");
+    case FORM_SPARE: return facts->has_own_files ? lacking(impl, HOST_MEMBERSHIP) : NULL;
     case FORM_STALL:
-        return unless(s->name == 0 || node_runtime(impl)->names_stall_places,
+        return unless(s->name == 0 || node_facts(impl)->names_stall_places,
                       "delays in a named function");
     case FORM_DUPLICATE:
     case FORM_DUPLICATE_LINK:
@@ -126,23 +116,23 @@ static const char *missing_means(const struct scenario *scenario, const struct s
         return unless(may_duplicate(scenario, impl),
                       guarantees_rule_out(guarantee_bit(GUARANTEE_ORDERED_LINKS)));
     case FORM_DELAY_RESET:
-    case FORM_DISCONNECT: return unless(declares(impl, HOST_DISCONNECTS), "connection resets");
+    case FORM_DISCONNECT: return unless(node_has(impl, HOST_DISCONNECTS), "connection resets");
     case FORM_SILENCE: return unless(facts->has_tcp, "simulated TCP");
-    case FORM_SHUTDOWN: return unless(declares(impl, HOST_SHUTDOWNS), "clean shutdowns");
+    case FORM_SHUTDOWN: return unless(node_has(impl, HOST_SHUTDOWNS), "clean shutdowns");
     case FORM_STORE_KILL:
     case FORM_STORE_POWER_LOSS:
         return unless(node_machine(impl)->open != NULL, "a state machine with files");
     case FORM_SNAPSHOT_BEGIN:
-    case FORM_SNAPSHOT: return unless(compacts_on_request(impl), "log compaction on request");
-    case FORM_SNAPSHOT_AT: return unless(s->index == 0 || has_snapshots(impl), "snapshots");
+    case FORM_SNAPSHOT: return unless(facts->compacts_on_request, "log compaction on request");
+    case FORM_SNAPSHOT_AT: return unless(s->index == 0 || node_has_snapshots(impl), "snapshots");
     case FORM_REPLY:
     case FORM_REPLY_READ: return unless(node_has_machine(impl), "a state machine");
     case FORM_NEXT:
-        return unless(!facts->has_own_files || (impl->supports & NODE_HAS_NEXT), "next indexes");
+        return unless(!facts->has_own_files || node_has(impl, HOST_NEXT_INDEXES), "next indexes");
     case FORM_OUTSIDE_LINKED:
-        if (!(impl->supports & NODE_HAS_PRE_VOTE)) return name_capability(NODE_HAS_PRE_VOTE);
-        return name_capability(NODE_HAS_CHECK_QUORUM & ~impl->supports);
-    case FORM_OUTSIDE_HUNG: return name_capability(NODE_HAS_CHECK_QUORUM & ~impl->supports);
+        if (!node_has(impl, HOST_PRE_VOTE)) return name_capability(HOST_PRE_VOTE);
+        return lacking(impl, HOST_CHECK_QUORUM);
+    case FORM_OUTSIDE_HUNG: return lacking(impl, HOST_CHECK_QUORUM);
     case FORM_FINALLY_ROUND: return missing_of_round((enum round_kind)(s->word - 1), impl);
     case FORM_LIVENESS: return unless(s->source == 0 || node_may_crash(impl), "crashes");
     default: return missing_of_disk(s, impl);
@@ -156,11 +146,11 @@ static const char *ruled_out(const struct statement *s, const struct node_impl *
     bool has_one_voter =
         (s->form == FORM_CLUSTER && s->size == 1) ||
         (s->form == FORM_RECONFIGURE && node_set_count(s->set) == 1 && s->set_aliases == 0);
-    if (has_one_voter && (impl->supports & NODE_NEEDS_TWO_VOTERS)) return "a single voter";
+    if (has_one_voter && node_requires(impl, HOST_TWO_VOTERS)) return "a single voter";
     if (statement_has(s, TRAIT_CRASH) && !node_may_crash(impl)) return "crashes";
     if (statement_has(s, TRAIT_SYNCS) && node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES))
         return "synced writes";
-    if (s->form == FORM_START && (impl->supports & NODE_LOGS_FIRST_MEMBERS))
+    if (s->form == FORM_START && node_facts(impl)->logs_first_members)
         return "a log that does not begin with a configuration";
     return NULL;
 }
@@ -247,10 +237,9 @@ static bool is_recorded_from_other_build(const struct scenario *s, const struct 
            (strstr(recorded, SERVER_SUFFIX) != NULL && strstr(name, SERVER_SUFFIX) != NULL);
 }
 
-static bool has_larger_commands(const struct scenario *s, const struct host_impl *host) {
-    enum { COMMAND_MAX_DEFAULT = 64 };
-    uint32_t max = host->command_max != 0 ? host->command_max : COMMAND_MAX_DEFAULT;
-    return setup_read(s, setup_seed(s)).settings.config.command_size > max;
+static bool has_larger_commands(const struct scenario *s, const struct node_facts *facts) {
+    return facts->command_max != 0 &&
+           setup_read(s, setup_seed(s)).settings.config.command_size > facts->command_max;
 }
 
 static bool has_mixed_pre_vote(const struct scenario *s) {
@@ -269,13 +258,13 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
                     is_recorded_from_other_build(s, node);
     const bool is_recording = is_named && scenario_is_reproducer(s);
     const enum level level = level_of_run(s, node);
-    uint32_t supports = impl->supports | (is_named ? NODE_HAS_PRE_VOTE | NODE_HAS_CHECK_QUORUM : 0);
+    capability_set has =
+        node_facts(impl)->capabilities | (is_named ? HOST_PRE_VOTE | HOST_CHECK_QUORUM : 0);
     bool must_be_tested = node->must_be_tested || scenario_find(s, FORM_FOUND) != NULL;
-    if (!node_takes_commands(impl)) supports |= NODE_HAS_READS; /* They become gets. */
-    if (declares(impl, HOST_RECOVERY)) supports |= NODE_HAS_RECOVERY;
+    if (!node_takes_commands(impl)) has |= HOST_READS; /* They become gets. */
     for (size_t i = 0; i < s->statement_count; i++) {
         const struct statement *line = &s->statements[i];
-        const char *missing = name_capability(setup_capability(s, line) & ~supports);
+        const char *missing = name_capability(setup_capability(s, line) & ~has);
         if (missing == NULL) missing = kv_statement_missing(s, line, impl);
         if (missing == NULL && !is_named) missing = ruled_out(line, impl);
         if (missing == NULL && !is_recording) missing = missing_means(s, line, impl);
@@ -286,7 +275,7 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     }
     if (!node_fits_cluster(impl, setup_read(s, setup_seed(s)).settings.config.nodes))
         return "a cluster of this size";
-    if (!is_named && has_larger_commands(s, node_declarations(impl)))
+    if (!is_named && has_larger_commands(s, node_facts(impl)))
         return "commands above `command_max`";
     if (!is_named && needs_equal_pre_vote(impl) && has_mixed_pre_vote(s))
         return guarantees_rule_out(guarantee_bit(GUARANTEE_EQUAL_PRE_VOTE));
@@ -294,11 +283,11 @@ const char *requirement_missing(const struct scenario *s, const struct subject *
     return needed > level ? levels[needed] : NULL;
 }
 
-static bool has_other_quorums(const struct scenario *s, const struct host_impl *host) {
+static bool has_other_quorums(const struct scenario *s, const struct node_facts *facts) {
     const struct cluster_config config = setup_read(s, setup_seed(s)).settings.config;
     for (uint32_t voters = config.nodes; voters <= config.nodes + config.spares; voters++)
-        if (host->election_quorum[voters] > voters / 2 + 1 ||
-            host->commit_quorum[voters] > voters / 2 + 1)
+        if (facts->election_quorum[voters] > voters / 2 + 1 ||
+            facts->commit_quorum[voters] > voters / 2 + 1)
             return true;
     return false;
 }
@@ -323,10 +312,9 @@ const char *requirement_unmet(const struct scenario *s, const struct subject *no
     const struct statement *assumes = scenario_find(s, FORM_ASSUMES);
     const char *setup = requirement_of_setup(s, result);
     if (!is_unmet(result)) return NULL;
-    const struct host_impl *host = node_declarations(node->impl);
     bool is_generic = node->must_be_tested || scenario_find(s, FORM_NODE) == NULL;
     if (assumes != NULL && setup == NULL) return scenario_text(s, assumes->name);
-    return is_generic && has_other_quorums(s, host) ? "majority quorums" : setup;
+    return is_generic && has_other_quorums(s, node_facts(node->impl)) ? "majority quorums" : setup;
 }
 
 const char *requirement_broken(const struct scenario *s, const struct subject *node,
@@ -334,7 +322,7 @@ const char *requirement_broken(const struct scenario *s, const struct subject *n
     if (result->broken == 0 || is_written_for(s, node)) return NULL;
     /* An executable has a setup phase without asking for one, so that excuses only scenarios for any Raft. */
     if (result->broken == guarantee_bit(GUARANTEE_SETUP_PHASE) && !node->must_be_tested &&
-        node_runtime(node->impl)->has_description && scenario_find(s, FORM_REFERENCE) == NULL &&
+        node_facts(node->impl)->has_description && scenario_find(s, FORM_REFERENCE) == NULL &&
         scenario_find(s, FORM_COVERS) == NULL && scenario_find(s, FORM_FOUND) == NULL)
         return NULL;
     return guarantees_rule_out(result->broken);

@@ -115,21 +115,22 @@ const char *setup_node(const struct scenario *s) {
 
 /* ---- what nodes must be able to do ---- */
 
-static uint32_t capability_of_setting(const struct scenario *scenario, const struct statement *s) {
+static capability_set capability_of_setting(const struct scenario *scenario,
+                                            const struct statement *s) {
     struct settings given = {0};
     apply_setting(scenario, s, &given);
-    if (given.config.disk != DISK_RECORDS) return NODE_HAS_FORMAT;
-    if (given.config.pre_vote != 0) return NODE_HAS_PRE_VOTE;
-    return given.config.check_quorum != 0 ? NODE_HAS_CHECK_QUORUM : 0;
+    if (given.config.disk != DISK_RECORDS) return HAS_SECTOR_FORMAT;
+    if (given.config.pre_vote != 0) return HOST_PRE_VOTE;
+    return given.config.check_quorum != 0 ? HOST_CHECK_QUORUM : 0;
 }
 
-uint32_t setup_capability(const struct scenario *s, const struct statement *statement) {
+capability_set setup_capability(const struct scenario *s, const struct statement *statement) {
     switch (statement->form) {
     case FORM_SET:
     case FORM_SET_NODE: return capability_of_setting(s, statement);
     case FORM_LIVENESS:
-        if (statement->node != 0) return NODE_HAS_TRANSFERS;
-        return statement->count != 0 ? NODE_HAS_CHANGES : 0;
+        if (statement->node != 0) return HOST_TRANSFERS;
+        return statement->count != 0 ? HOST_MEMBERSHIP : 0;
     default: return grammar_table[statement->form].capability;
     }
 }

@@ -4,6 +4,7 @@
 
 #include "base/common/choice.h"
 #include "base/common/setting.h"
+#include "node/catalog/node_facts.h"
 #include "scenario.h"
 
 struct setup {
@@ -22,8 +23,8 @@ uint64_t setup_seed(const struct scenario *s);
 uint64_t setup_last_seed(const struct scenario *s);
 /* Whether the seed matters. In mode manual it draws the size of the cluster, and varies a kept test. */
 bool setup_is_open(const struct scenario *s);
-/* The capability that the statement asks of a node, of enum node_support; 0: none. */
-uint32_t setup_capability(const struct scenario *s, const struct statement *statement);
+/* The capability that the statement asks of a node, or 0. */
+capability_set setup_capability(const struct scenario *s, const struct statement *statement);
 /* The name of the implementation that the file names, or "raft". */
 const char *setup_node(const struct scenario *s);
 

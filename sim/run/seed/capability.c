@@ -3,23 +3,27 @@
 
 #include "node/catalog/node_facts.h"
 
-#define FLAG(flag, name) flag, name, #flag
+#define KEY(flag) #flag
 #define ONLY(counter) {counter, counter}
 
 const struct capability capability_table[CAPABILITY_COUNT] = {
-    {FLAG(NODE_HAS_SESSIONS, "client sessions"), COVERAGE_TRY_SESSION,
+    {HOST_SESSIONS, "client sessions", KEY(NODE_HAS_SESSIONS), COVERAGE_TRY_SESSION,
      ONLY(COVERAGE_SESSION_OPENED)},
-    {FLAG(NODE_HAS_READS, "reads"), COVERAGE_TRY_READ, ONLY(COVERAGE_READ_SERVED)},
-    {FLAG(NODE_HAS_TRANSFERS, "leadership transfer"),
+    {HOST_READS, "reads", KEY(NODE_HAS_READS), COVERAGE_TRY_READ, ONLY(COVERAGE_READ_SERVED)},
+    {HOST_TRANSFERS,
+     "leadership transfer",
+     KEY(NODE_HAS_TRANSFERS),
      COVERAGE_TRY_TRANSFER,
      {COVERAGE_TRANSFER, COVERAGE_FINAL_TRANSFER}},
-    {FLAG(NODE_HAS_CHANGES, "membership changes"), COVERAGE_TRY_CHANGE, ONLY(COVERAGE_CHANGE)},
-    {FLAG(NODE_HAS_PRE_VOTE, "pre-vote"), COVERAGE_TRY_PRE_VOTE, ONLY(COVERAGE_PREVOTE)},
-    {FLAG(NODE_HAS_CHECK_QUORUM, "check-quorum"), COVERAGE_TRY_CHECK_QUORUM,
+    {HOST_MEMBERSHIP, "membership changes", KEY(NODE_HAS_CHANGES), COVERAGE_TRY_CHANGE,
+     ONLY(COVERAGE_CHANGE)},
+    {HOST_PRE_VOTE, "pre-vote", KEY(NODE_HAS_PRE_VOTE), COVERAGE_TRY_PRE_VOTE,
+     ONLY(COVERAGE_PREVOTE)},
+    {HOST_CHECK_QUORUM, "check-quorum", KEY(NODE_HAS_CHECK_QUORUM), COVERAGE_TRY_CHECK_QUORUM,
      ONLY(COVERAGE_QUORUM_LOST)},
-    {FLAG(NODE_HAS_RECOVERY, "recovery from corruption"), COVERAGE_TRY_RECOVERY,
+    {HOST_RECOVERY, "recovery from corruption", KEY(NODE_HAS_RECOVERY), COVERAGE_TRY_RECOVERY,
      ONLY(COVERAGE_RECOVERED)},
-    {CAPABILITY_SNAPSHOTS, "snapshots", "HOST_SNAPSHOTS", COVERAGE_TRY_SNAPSHOT,
+    {HOST_SNAPSHOTS, "snapshots", KEY(HOST_SNAPSHOTS), COVERAGE_TRY_SNAPSHOT,
      ONLY(COVERAGE_SNAPSHOT_TAKEN)},
 };
 
@@ -34,11 +38,9 @@ const struct declared_fault declared_faults[] = {{HOST_FILE_ERRORS, "file errors
                                                  {0}};
 
 uint32_t capability_declared(const struct node_impl *impl) {
-    uint32_t declared = node_declarations(impl)->capabilities;
+    const uint32_t declared = (uint32_t)node_facts(impl)->capabilities;
     /* A store takes its snapshots without the host, which therefore cannot count them. */
-    const bool shows_snapshots = (declared & HOST_SNAPSHOTS) && node_takes_commands(impl);
-    return impl->supports | (shows_snapshots ? CAPABILITY_SNAPSHOTS : 0) |
-           (declared & HOST_RECOVERY ? NODE_HAS_RECOVERY : 0);
+    return node_takes_commands(impl) ? declared : declared & ~(uint32_t)HOST_SNAPSHOTS;
 }
 
 bool capability_has_worked(const struct capability *c,

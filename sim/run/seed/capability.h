@@ -2,18 +2,15 @@
  *
  * A node may refuse any single request, so no check can flag a node that refuses all of them. A
  * campaign can: it compares the runs that attempted to use a capability with the successes. The
- * other flags of node.h are promises about behavior, which the checks enforce in each run. */
+ * other flags are promises about behavior, which the checks enforce in each run. */
 #ifndef CAPABILITY_H
 #define CAPABILITY_H
 
 #include "base/common/coverage_point.h"
 #include "raftsim/node.h"
 
-/* node.h has no flag for snapshots, so HOST_SNAPSHOTS takes the one bit that it leaves free. */
-#define CAPABILITY_SNAPSHOTS ((uint32_t)1 << 31)
-
 struct capability {
-    uint32_t flag; /* Of enum node_support, or CAPABILITY_SNAPSHOTS. */
+    uint32_t flag; /* Of enum host_capability. */
     const char *name;
     const char *json_key; /* The same for both interfaces, so no message may show it. */
     enum coverage_point attempt;

@@ -31,7 +31,7 @@ static bool do_nodes_differ(const struct cluster *c) {
 
 /* Returns the index that the violation names, counted from 1, or 0. */
 static uint64_t find_index(const struct cluster *c, const struct violation *v) {
-    uint64_t own = find_field(v, POSITION_index), origin = node_index_origin(c->impl);
+    uint64_t own = find_field(v, POSITION_index), origin = node_facts(c->impl)->index_origin;
     return own > origin ? own - origin : 0;
 }
 

@@ -11,7 +11,7 @@ void campaign_set_node(struct campaign *c, const struct node_impl *impl) {
     c->is_lab = wording_of(impl->name) == WORDING_LAB;
     c->request.log_max = impl->log_max;
     c->request.has_node_seed = impl->is_strict || node_has_machine(impl);
-    c->request.has_fixed_members = !(impl->supports & NODE_HAS_CHANGES);
+    c->request.has_fixed_members = !node_has(impl, HOST_MEMBERSHIP);
 }
 
 const struct campaign_override *campaign_override_of(const struct campaign *c,
@@ -42,7 +42,7 @@ bool campaign_omits_fault(const struct campaign *c, const struct opt_in_fault *f
     if (!needs_allow_fault(c->impl, fault)) return false;
     const struct campaign_override *set = campaign_override_of(c, config_find(fault->field));
     if (set != NULL) return set->value == 0;
-    return (node_declarations(c->impl)->capabilities & fault->capability) == 0;
+    return !node_has(c->impl, fault->capability);
 }
 
 uint64_t campaign_seeds(const struct campaign *c) {

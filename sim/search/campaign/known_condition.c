@@ -141,7 +141,7 @@ bool conditions_fit_node(const struct conditions *conditions, const struct node_
                  "invalid condition '%s': expected 'voters', a setting of 'raftsim list config', "
                  "or an option of the node",
                  c->text);
-        if (declared_options_count(node_declarations(impl)) > 0) text_add(error, ": ");
+        if (node_facts(impl)->option_count > 0) text_add(error, ": ");
         declared_options_print(impl, error);
         return false;
     }

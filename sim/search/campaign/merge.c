@@ -222,7 +222,7 @@ static void add_capabilities(struct merge *m, struct json_object *record) {
     for (size_t i = 0; i < CAPABILITY_COUNT && declared != NULL; i++) {
         uint64_t runs;
         if (!json_number(json_member(declared, capability_table[i].json_key), &runs)) continue;
-        m->node.supports |= (uint32_t)capability_table[i].flag;
+        m->facts.capabilities |= capability_table[i].flag;
         m->result.tally.attempted[i] += runs;
     }
 }
@@ -432,16 +432,20 @@ static bool begin_campaign(struct merge *m) {
     m->input->known->options = json_member_copy(record, "rate_options");
     m->node_name = json_member_copy(record, "node");
     m->build = json_member_copy(record, "build");
-    m->node.name = m->node_name;
+    struct host_impl declarations = {0};
     uint64_t level;
     if (json_number(json_member(record, "level"), &level) && level < LEVEL_NODE_H) {
-        m->declarations.level = (uint32_t)level;
-        declare_faults(&m->declarations, record);
-        m->node.host = &m->declarations;
+        declarations.level = (uint32_t)level;
+        declare_faults(&declarations, record);
+        m->node.host = &declarations;
         m->rules_off.level = (enum level)level;
         read_rules_off(&m->rules_off, record);
         c->rules_off = &m->rules_off;
     }
+    node_facts_fill(&m->node, (struct node_facts){0});
+    m->facts = *m->node.facts;
+    m->facts.takes_commands = true;
+    m->node = (struct node_impl){.name = m->node_name, .facts = &m->facts};
     scope_read(&m->result.scope, record);
     c->impl = &m->node;
     c->shards = (uint32_t)shards;

@@ -4,6 +4,7 @@
 
 #include "campaign.h"
 #include "known.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/nodes.h"
 #include "verdict.h"
 
@@ -43,10 +44,8 @@ struct merge {
     size_t finding_count;
     struct merged_shard *shards;
     size_t shard_count;
-    struct node_impl node; /* Only the name and the capabilities: its library is not needed. */
-    /* The declarations of `node`, if the shards name a level. Only the level and the flags of
-     * faults are set. */
-    struct host_impl declarations;
+    struct node_impl node;      /* Only the name and `facts`: its library is not needed. */
+    struct node_facts facts;    /* With the level and the capabilities that the shards name. */
     struct rules_off rules_off; /* As the shards list them. */
     char *node_name, *build;
     struct campaign campaign;

@@ -152,10 +152,10 @@ static void check_clients(struct verdict *v, const struct result_counts *results
     }
 }
 
-void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally) {
+void verdict_check_capabilities(struct verdict *v, uint32_t declared, const struct tally *tally) {
     for (size_t i = 0; i < CAPABILITY_COUNT; i++) {
         const struct capability *c = &capability_table[i];
-        if (!(supports & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
+        if (!(declared & c->flag) || tally->attempted[i] < ATTEMPTED_RUNS_MIN) continue;
         if (capability_has_worked(c, tally->counts)) continue;
         verdict_add(v, EXIT_PASSED, "capability",
                     "%s never worked: the node declares it, and %" PRIu64 " runs attempted it",
@@ -177,7 +177,8 @@ void verdict_check_capabilities(struct verdict *v, uint32_t supports, const stru
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally) {
     enum { RUNS_MIN = 1000 };
     if (tally->runs - tally->failures < RUNS_MIN || c->request.profile != PROFILE_DEFAULT) return;
-    const uint32_t missed = node_declarations(c->impl)->capabilities & ~tally->opt_in_faults;
+    const uint32_t missed =
+        node_facts(c->impl)->written.bits[FLAG_CAPABILITY] & ~tally->opt_in_faults;
     for (const struct declared_fault *fault = declared_faults; fault->flag != 0; fault++)
         if ((missed & fault->flag) && c->override_count > 0)
             verdict_note(v, NEVER_HAPPENED, fault->name);

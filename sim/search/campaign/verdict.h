@@ -63,9 +63,9 @@ void verdict_check_known(struct verdict *v, const struct campaign_result *result
  * command that reproduces the first of them. */
 void verdict_check_undecided(struct verdict *v, const struct campaign_result *result,
                              uint32_t percent, const char *again);
-/* Warns of each capability in `supports` that was attempted often and never worked, and of
+/* Warns of each capability in `declared` that was attempted often and never worked, and of
  * each such operation of a server. */
-void verdict_check_capabilities(struct verdict *v, uint32_t supports, const struct tally *tally);
+void verdict_check_capabilities(struct verdict *v, uint32_t declared, const struct tally *tally);
 /* Warns of each fault that the node declares, and that a long campaign has never injected. */
 void verdict_check_faults(struct verdict *v, const struct campaign *c, const struct tally *tally);
 /* Warns if --check-determinism has seen other bytes in otherwise equal runs. */

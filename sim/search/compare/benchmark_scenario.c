@@ -11,9 +11,9 @@
 /* Servers usually run with both extensions. Of the campaign's settings, only switches apply, because the times
  * and sizes of a benchmark define it. */
 static void add_settings(const struct campaign *c, struct text *t) {
-    if ((c->impl->supports & NODE_HAS_PRE_VOTE) && !campaign_turns_off(c, "pre-vote"))
+    if (node_has(c->impl, HOST_PRE_VOTE) && !campaign_turns_off(c, "pre-vote"))
         text_add(t, "set pre-vote on\n");
-    if ((c->impl->supports & NODE_HAS_CHECK_QUORUM) && !campaign_turns_off(c, "check-quorum"))
+    if (node_has(c->impl, HOST_CHECK_QUORUM) && !campaign_turns_off(c, "check-quorum"))
         text_add(t, "set check-quorum on\n");
     for (const struct campaign_override *o = c->overrides; o < c->overrides + c->override_count;
          o++)

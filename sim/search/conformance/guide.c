@@ -55,11 +55,8 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
     for (const struct host_flag *flag = host_flags; flag->bit != 0; flag++) {
         bool is_feature = flag->kind == FLAG_CAPABILITY && !flag->is_fault &&
                           flag->mixing != MIXING_OWN &&
-                          host_flag_fits(flag, node_declarations(impl)->variations);
-        /* A requirement on pre-vote implies the capability. */
-        bool is_implied = flag->supports & impl->supports;
-        if (!is_feature || is_implied || host_flag_is_declared(flag, node_declarations(impl)))
-            continue;
+                          host_flag_fits(flag, node_facts(impl)->variations);
+        if (!is_feature || node_has(impl, flag->bit)) continue;
         struct text t = text_begin(spelled[count], sizeof spelled[count]);
         wording_add(&t, wording, flag->name);
         names[count++] = t.out;
@@ -69,7 +66,7 @@ static void print_undeclared(FILE *out, const struct node_impl *impl) {
 
 /* The levels and features above level 0 are those of commands. */
 static bool can_reveal_more(const struct node_impl *impl) {
-    return node_facts(impl)->has_declarations && node_facts(impl)->workload == WORKLOAD_COMMANDS;
+    return node_facts(impl)->has_declarations && !node_is_store(impl);
 }
 
 void guide_print(FILE *out, const struct node_impl *impl, enum level level) {
@@ -97,7 +94,6 @@ static void add_level(struct text *out, const struct node_impl *impl, enum level
 
 /* These are the features in which real libraries have most of their bugs. */
 static bool add_feature(struct text *out, const struct node_impl *impl) {
-    const struct host_impl *declared = node_declarations(impl);
     static const struct {
         uint32_t bit, excluded_by;
         const char *name;
@@ -106,8 +102,8 @@ static bool add_feature(struct text *out, const struct node_impl *impl) {
                     {HOST_READS, 0, "reads without a log entry"},
                     {HOST_TRANSFERS, 0, "leadership transfers"}};
     for (size_t i = 0; i < sizeof features / sizeof features[0]; i++) {
-        if (declared->capabilities & features[i].bit) continue;
-        if (declared->requirements & features[i].excluded_by) continue;
+        if (node_has(impl, features[i].bit) || node_requires(impl, features[i].excluded_by))
+            continue;
         text_add(out, "if your Raft has %s, connect them and declare ", features[i].name);
         wording_add(out, wording_of(impl->name),
                     host_flag_find(FLAG_CAPABILITY, features[i].bit)->name);
@@ -121,7 +117,7 @@ void guide_add_next(struct text *out, const struct node_impl *impl, enum level l
                     const char *propose) {
     if (!can_reveal_more(impl) || level < node_level(impl)) return;
     if (wording_of(impl->name) == WORDING_LAB) return; /* A student declares nothing. */
-    if (level >= LEVEL_LOG && !(node_declarations(impl)->capabilities & proposal_capabilities())) {
+    if (level >= LEVEL_LOG && !node_has(impl, proposal_capabilities())) {
         text_add(out, "find the flags that need no code: %s", propose);
         return;
     }

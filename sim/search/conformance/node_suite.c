@@ -126,7 +126,7 @@ static bool prepare_test(const struct embedded_text *source, const struct subjec
     out->verdict = NODE_TEST_UNSUPPORTED;
     if (!parse_test(source, node->impl->name, out)) return false;
     out->missing = requirement_missing(&out->scenario, node);
-    if (is_test(out, "memory") && node_runtime(node->impl)->is_program)
+    if (is_test(out, "memory") && node_facts(node->impl)->is_program)
         out->missing = "a node in a shared library"; /* Its heap is in another process. */
     if (out->missing != NULL) return true;
     out->job = (struct job){.scenario = &out->scenario,

@@ -216,7 +216,7 @@ static bool adds_failure(struct search *s, uint32_t added, const struct attempt 
 /* Returns those of the first `count` capabilities that are still to be tried, and do not need one that
  * is not. One that the node declares stays without evidence for it. */
 static uint32_t survivors(const struct search *s, uint32_t count) {
-    const uint32_t declared = node_declarations(s->setup->campaign->impl)->capabilities;
+    const capability_set declared = node_facts(s->setup->campaign->impl)->capabilities;
     uint32_t set = 0;
     for (uint32_t i = 0; i < count; i++) {
         const struct candidate *c = s->tried[i];
@@ -366,7 +366,7 @@ static void try_concessions(struct search *s) {
 /* ---- both ---- */
 
 bool proposal_find(const struct trial_setup *setup, struct proposal *out) {
-    const struct host_flag_set declared = host_flags_of(node_declarations(setup->campaign->impl));
+    const struct host_flag_set declared = node_facts(setup->campaign->impl)->written;
     struct host_flag_set most = declared;
     struct search s = {.setup = setup, .out = out};
     *out = (struct proposal){.bare.flags = declared, .flags = declared};

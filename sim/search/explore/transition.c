@@ -60,9 +60,9 @@ static void add_writes(struct list *l, node_id id) {
     for (uint32_t kept = 0; kept <= pending; kept++)
         add_transition(l, BOUND_CRASHES,
                        (struct action){.type = ACTION_CRASH, .node = id, .u.crash.kept = kept});
-    if (l->cluster->impl->supports & NODE_HAS_BUILDS)
+    if (node_has(l->cluster->impl, HAS_TWO_BUILDS))
         add_transition(l, BOUND_CRASHES, (struct action){.type = ACTION_UPGRADE, .node = id});
-    if (!(l->cluster->impl->supports & NODE_SURVIVES_TEARS)) return;
+    if (!node_has(l->cluster->impl, HAS_TORN_WRITES)) return;
     for (uint32_t nth = 1; nth < pending;
          nth++) { /* One write is lost, and those after it survive. */
         struct action tear = {.type = ACTION_TEAR, .node = id, .nth = nth};
@@ -74,7 +74,7 @@ static void add_writes(struct list *l, node_id id) {
 /* Corrupting the last entry of the snapshot loses the snapshot. */
 static void add_corruptions(struct list *l, node_id id) {
     const struct disk *disk = &l->cluster->disks[id];
-    if (!(l->cluster->impl->supports & NODE_HAS_RECOVERY)) return;
+    if (!node_has(l->cluster->impl, HOST_RECOVERY)) return;
     if (!l->cluster->disk_driver->has_records) return;
     uint64_t first = disk->snapshot.index > 0 ? disk->snapshot.index : 1;
     for (uint64_t index = first; index <= disk_last(disk); index++)
@@ -104,7 +104,7 @@ static void add_snapshot(struct list *l, node_id id) {
 static void add_read(struct list *l, node_id id) {
     const struct node_view *v = cluster_view(l->cluster, id);
     struct action read = {.type = ACTION_READ, .node = id};
-    if (!(l->cluster->impl->supports & NODE_HAS_READS)) return;
+    if (!node_has(l->cluster->impl, HOST_READS)) return;
     if (v->role != NODE_LEADER && v->leader == 0) return; /* It could only refuse. */
     read.u.request.command = command_of(bound_used(l->used, BOUND_READS) + 1, 1);
     add_transition(l, BOUND_READS, read);
@@ -138,12 +138,11 @@ static void add_transfers(struct list *l, node_id leader) {
 }
 
 static void add_requests(struct list *l, node_id id) {
-    uint32_t supports = l->cluster->impl->supports;
     add_read(l, id);
     if (cluster_view(l->cluster, id)->role != NODE_LEADER) return;
     add_proposal(l, id);
-    if (supports & NODE_HAS_CHANGES) add_changes(l, id);
-    if (supports & NODE_HAS_TRANSFERS) add_transfers(l, id);
+    if (node_has(l->cluster->impl, HOST_MEMBERSHIP)) add_changes(l, id);
+    if (node_has(l->cluster->impl, HOST_TRANSFERS)) add_transfers(l, id);
 }
 
 uint32_t transitions_enabled(const struct cluster *c, node_id id, const struct bounds *bounds,

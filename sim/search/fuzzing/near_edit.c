@@ -287,7 +287,7 @@ static void edit_propose(struct near_run *r, uint64_t *random) {
 static bool request_snapshot(struct near_run *r, node_id id) {
     const struct cluster *c = r->cluster;
     const bool may_compact = node_facts(c->impl)->has_own_snapshots
-                                 ? (node_declarations(c->impl)->capabilities & HOST_SNAPSHOTS) != 0
+                                 ? node_has(c->impl, HOST_SNAPSHOTS)
                                  : cluster_may_compact(c, id);
     return may_compact && c->processes[id].applied > cluster_view(c, id)->snapshot.index &&
            act(r, FORM_SNAPSHOT, id);

@@ -86,8 +86,7 @@ static const char *find_missing(const struct scenario *s, const struct node_impl
     if (has_unknown_option(impl, &config.options)) return "an option that the node lacks";
     if (config.lease_us > 0 && may_break_lease(s))
         return "leases with scripted timers or clocks, which edits would make unsafe";
-    if (scenario_find(s, FORM_WIPE) != NULL &&
-        !(node_declarations(impl)->capabilities & HOST_WIPES))
+    if (scenario_find(s, FORM_WIPE) != NULL && !node_has(impl, HOST_WIPES))
         return "a node that survives wiped disks";
     if (config.wipe_same_id != 0 || config.excess_corruption != 0)
         return "faults that Raft does not survive";

@@ -212,7 +212,7 @@ static enum subprocess_state try_size(struct server_trial *t, const struct campa
  * sizes, because a list of peers may be written for a smaller one. */
 bool server_trial_run(const struct campaign *c, struct verdict *verdict,
                       struct campaign_result *result) {
-    if (!node_runtime(c->impl)->has_description || c->first == c->last) return true;
+    if (!node_facts(c->impl)->has_description || c->first == c->last) return true;
     struct server_trial *t = exit_if_null(shared_memory_new(sizeof *t));
     const uint32_t usual = profile_usual_nodes(&c->request), largest = c->request.nodes_max;
     enum subprocess_state state = try_size(t, c, usual);
@@ -223,7 +223,7 @@ bool server_trial_run(const struct campaign *c, struct verdict *verdict,
     report_decoded(t);
     if (is_stuck) report_no_write(t, verdict);
     if (state == SUBPROCESS_DONE)
-        check_failover(t->failover_us, node_declarations(c->impl)->election_min_us, verdict);
+        check_failover(t->failover_us, node_facts(c->impl)->election_min_us, verdict);
     if (state == SUBPROCESS_DONE && t->problem[0] == 0 && largest > usual &&
         node_facts(c->impl)->nodes_max == 0)
         state = try_size(t, c, largest);

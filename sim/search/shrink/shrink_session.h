@@ -55,7 +55,7 @@ void session_open(struct session *a, const struct shrink_input *input, struct sh
 /* An executable has strategies of its own, which share so many times the usual budget. */
 enum { SERVER_BUDGETS = 4 };
 static inline bool session_is_slow(const struct session *a) {
-    return node_runtime(a->input->impl)->is_slow;
+    return node_facts(a->input->impl)->is_slow;
 }
 /* True at the time limit, or after Ctrl-C. */
 bool session_is_stopped(const struct session *a);

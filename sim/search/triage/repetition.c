@@ -175,7 +175,7 @@ static bool passes_as_command(const struct repetition *r, struct run_end *out) {
     const struct campaign *c = &r->options->campaign;
     if (r->finding->outcome.kind == OUTCOME_HUNG || r->finding->outcome.kind == OUTCOME_UNDECIDED)
         return false;
-    if (!shared_is_meant(c->impl->name) || node_runtime(c->impl)->is_program) return false;
+    if (!shared_is_meant(c->impl->name) || node_facts(c->impl)->is_program) return false;
     const struct trial_subject subject = {
         .impl = c->impl, .earlier = &c->after, .add_command = add_command, .context = r};
     return trial_process_passes(&subject, out);

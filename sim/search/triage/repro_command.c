@@ -109,7 +109,7 @@ char *repro_sampling(const struct campaign *c) {
     repro_add_checks(c, &t);
     add_ignored(c, &t);
     add_overrides(c, &t);
-    if (c->impl->supports & NODE_HAS_BUILDS) text_add(&t, " --upgrade");
+    if (node_has(c->impl, HAS_TWO_BUILDS)) text_add(&t, " --upgrade");
     return exit_if_null(strdup(options + strspn(options, " ")));
 }
 

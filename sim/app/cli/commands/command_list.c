@@ -175,10 +175,10 @@ static enum exit_code list_options(const struct options *o) {
               stderr);
         return EXIT_USAGE;
     }
-    const struct host_impl *host = node_declarations(o->common.campaign.impl);
-    const uint32_t count = declared_options_count(host);
+    const struct node_facts *node = node_facts(o->common.campaign.impl);
+    const uint32_t count = node->option_count;
     if (count == 0) fputs("raftsim: the node declares no options\n", stderr);
-    for (const struct host_option *option = host->options; option < host->options + count;
+    for (const struct host_option *option = node->options; option < node->options + count;
          option++) {
         char values[HOST_OPTION_VALUES_MAX * sizeof "4294967295|"];
         struct text t = text_begin(values, sizeof values);

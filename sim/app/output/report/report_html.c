@@ -110,7 +110,7 @@ static void set_replay(const char *program, const char *file, struct view *view)
 static void add_options(const struct html_report *r, struct view *view) {
     size_t length = strlen(view->replay);
     struct text replay = text_begin(view->replay + length, sizeof view->replay - length);
-    bool needs_node = r->run.has_node && !node_runtime(r->run.run.impl)->is_program;
+    bool needs_node = r->run.has_node && !node_facts(r->run.run.impl)->is_program;
     if (needs_node) text_add(&replay, " --node ");
     if (needs_node) text_add_quoted(&replay, r->run.run.impl->name);
     if (r->run.has_seed) text_add(&replay, " --seed %llu", (unsigned long long)r->run.run.seed);

@@ -304,7 +304,7 @@ void history_cite_packet(struct checks *k, const struct observation *o) {
 
 /* The timers of an executable are raftsim's: they start its programs, and end any sleep. */
 void history_cite_cause(struct checks *k, const struct observation *o) {
-    if (history_input(k, o)->event == NODE_TIMEOUT && node_runtime(k->cluster->impl)->has_kernel)
+    if (history_input(k, o)->event == NODE_TIMEOUT && node_facts(k->cluster->impl)->has_kernel)
         return;
     const char *what = event_text(history_input(k, o)->event);
     if (what != NULL) cite_input(k, o, what);

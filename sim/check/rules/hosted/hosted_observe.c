@@ -98,7 +98,7 @@ void hosted_observe_start(struct checks *k, struct observation *o) {
     const struct process *p = &o->cluster->processes[o->node];
     shadow_clear(&n->memory);
     n->config_index =
-        (o->cluster->impl->supports & NODE_APPLIES_MEMBERS) && sees(k, SEES_LOG) ? 0 : INDEX_NONE;
+        node_varies(o->cluster->impl, HOST_MEMBERS_ON_APPLY) && sees(k, SEES_LOG) ? 0 : INDEX_NONE;
     check_apply_state(k, o, p->applied, p->state);
     o->before = &nothing;
     o->changed_from = 0;

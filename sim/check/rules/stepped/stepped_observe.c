@@ -8,8 +8,9 @@
 void stepped_observe_start(struct checks *k, const struct observation *o) {
     struct node_shadow *n = &k->nodes[o->node];
     n->is_alive = n->unseen.is_current = true;
-    n->config_index =
-        o->cluster->impl->supports & NODE_APPLIES_MEMBERS ? o->after->snapshot.index : INDEX_NONE;
+    n->config_index = node_varies(o->cluster->impl, HOST_MEMBERS_ON_APPLY)
+                          ? o->after->snapshot.index
+                          : INDEX_NONE;
     n->applied = o->cluster->processes[o->node].applied;
     stepped_log_start(k, o);
     check_config_compare(k, o);
@@ -32,7 +33,7 @@ void stepped_observe_step(struct checks *k, struct observation *o) {
     if (!o->is_quiet) stepped_log_step(k, o);
     /* A step that commits an entry which it has appended has decided after the append. */
     o->previous_config_index = o->after->commit <= o->before->last ? o->before->last : INDEX_NONE;
-    if (o->cluster->impl->supports & NODE_APPLIES_MEMBERS) follow_applied(&k->nodes[o->node], o);
+    if (node_varies(o->cluster->impl, HOST_MEMBERS_ON_APPLY)) follow_applied(&k->nodes[o->node], o);
 }
 
 void stepped_observe_compare(struct checks *k, const struct observation *o) {

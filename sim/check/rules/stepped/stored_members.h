@@ -1,4 +1,4 @@
-/* stored_members.h - with NODE_STORES_MEMBERS, a follower uses a configuration once it is durable. */
+/* stored_members.h - with the fact `stores_members`, a follower uses a configuration once it is durable. */
 #ifndef STORED_MEMBERS_H
 #define STORED_MEMBERS_H
 

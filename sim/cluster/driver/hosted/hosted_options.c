@@ -48,14 +48,14 @@ void hosted_options_set(const struct cluster *c, const struct node_config *optio
     };
     if (replacement_step_of(c, options->self) >= REPLACEMENT_WIPED)
         in->config.voters &= ~node_bit(options->self);
-    for (uint32_t i = 0, count = declared_options_count(impl); i < count; i++)
+    for (uint32_t i = 0, count = host_option_count(impl); i < count; i++)
         in->config.options[i] = declared_option_value(&impl->options[i], &config->options);
     in->calls.sizes = node_hosted_sizes(impl, config);
-    in->calls.origin = node_index_origin(c->impl);
+    in->calls.origin = node_facts(c->impl)->index_origin;
     /* An upgrade may add this flag, and so may a trial (node_redeclared.h). An executable's supervisor
      * sees how it has ended, so no text of a panic decides. */
     in->calls.handles_errors =
-        !node_runtime(c->impl)->is_supervised &&
+        !node_facts(c->impl)->is_supervised &&
         ((impl->capabilities | c->impl->host->capabilities) & HOST_FILE_ERRORS) != 0;
     in->calls.hides_status = cluster_reported_level(c) == LEVEL_CALLS;
     in->shown_in_status = c->place != NULL ? &c->place->is_in_status : NULL;

@@ -268,7 +268,7 @@ bool contract_step(const struct cluster *c, node_id id, const struct node_event 
 bool contract_start(const struct cluster *c, node_id id, struct contract_breach *out) {
     const struct node_effects *e = &c->effects;
     if (!check_view(c, id, &c->processes[id].view, out)) return false;
-    bool can_recover = (c->impl->supports & NODE_HAS_RECOVERY) != 0;
+    bool can_recover = node_has(c->impl, HOST_RECOVERY);
     if (!check_recovery(&c->processes[id].view, can_recover, out)) return false;
     if (e->save_chunk) return breaks(out, "save_chunk", 1, MESSAGE_EFFECT_AT_START);
     if (e->write != 0) return breaks(out, "write", e->write, MESSAGE_EFFECT_AT_START);

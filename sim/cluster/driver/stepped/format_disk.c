@@ -131,7 +131,7 @@ static bool interrupt(struct cluster *c, node_id id, enum choice_label label, ui
 
 /* The crash comes in the midst of a save, which writes a record and up to two marks. */
 static void plan_tears(struct cluster *c, node_id id) {
-    if (c->disks[id].pending > 0 && (c->impl->supports & NODE_SURVIVES_TEARS))
+    if (c->disks[id].pending > 0 && node_has(c->impl, HAS_TORN_WRITES))
         interrupt(c, id, CHOICE_INTERRUPT_SAVE, FILE_DISK_START_WRITES - 1);
 }
 

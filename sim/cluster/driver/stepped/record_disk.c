@@ -51,7 +51,7 @@ bool record_disk_is_synced(const struct cluster *c, node_id id, uint64_t index) 
 
 enum action_status record_disk_tear(struct cluster *c, const struct action *a) {
     enum { TORN_MAX = 32 };
-    if (!(c->impl->supports & NODE_SURVIVES_TEARS)) return ACTION_UNSUPPORTED;
+    if (!node_has(c->impl, HAS_TORN_WRITES)) return ACTION_UNSUPPORTED;
     if (a->nth < 1 || a->nth > TORN_MAX) return ACTION_WRITE_RANGE;
     c->processes[a->node].torn |= 1u << (a->nth - 1);
     return ACTION_OK;
@@ -61,7 +61,7 @@ enum action_status record_disk_tear(struct cluster *c, const struct action *a) {
 static void plan_tears(struct cluster *c, node_id id) {
     enum { TORN_MAX = 3 }; /* More are seldom pending. */
     uint32_t pending = c->disks[id].pending;
-    if (pending == 0 || !(c->impl->supports & NODE_SURVIVES_TEARS)) return;
+    if (pending == 0 || !node_has(c->impl, HAS_TORN_WRITES)) return;
     uint32_t count = pending - 1 < TORN_MAX ? pending - 1 : TORN_MAX;
     uint32_t torn = choice_take(c->choices, CHOICE_TEAR, id, 1u << count);
     for (uint32_t i = 0; i < count; i++)
@@ -116,7 +116,7 @@ static bool choose_corruption(struct cluster *c, struct action *corruption, bool
     enum { VOTE = 1, ENTRIES_MAX = 8 };
     const struct disk *disk = &c->disks[id];
     uint32_t chosen = choice_take(c->choices, label, id, VOTE + ENTRIES_MAX + 1);
-    if (chosen <= VOTE || !(c->impl->supports & NODE_HAS_RECOVERY)) return chosen > 0;
+    if (chosen <= VOTE || !node_has(c->impl, HOST_RECOVERY)) return chosen > 0;
     uint32_t nth = chosen - VOTE;
     corruption->u.index =
         nth <= disk->entry_count ? disk_last(disk) + 1 - nth : disk->snapshot.index;
@@ -130,7 +130,7 @@ static enum action_status corrupt(struct cluster *c, const struct action *a) {
     const bool had_snapshot = disk->snapshot.index > 0;
     if (a->nth != 0) return ACTION_NEEDS_FILES;
     if (index > disk_last(disk)) return ACTION_NO_ENTRY;
-    if (index != 0 && !(c->impl->supports & NODE_HAS_RECOVERY)) return ACTION_UNSUPPORTED;
+    if (index != 0 && !node_has(c->impl, HOST_RECOVERY)) return ACTION_UNSUPPORTED;
     if (index != 0) disk_damage(disk, index);
     downtime_note_corruption(c, a->node, index != 0, had_snapshot);
     return ACTION_OK;

@@ -78,7 +78,7 @@ static void __attribute__((noinline)) step_library(struct cluster *c, node_id id
 /* The tests show in every step that the nodes of this program keep the contract. A campaign checks it
  * now and then for them, and always for a library or a mutant. */
 static bool checks_contract(const struct cluster *c) {
-    bool is_known = !c->impl->is_strict && !(c->impl->supports & NODE_IS_MUTANT);
+    bool is_known = !c->impl->is_strict && !node_facts(c->impl)->is_mutant;
     return !is_known || c->steps % CONTRACT_STEPS == 0;
 }
 

@@ -19,6 +19,7 @@ static bool is_blocked_with_other_quorums(void) {
     const struct node_impl *plain = world->impl;
     struct node_impl declaring = *plain;
     declaring.host = &host;
+    node_facts_fill(&declaring, (struct node_facts){0});
     world->impl = &declaring;
     bool is_blocked = liveness_is_blocked(world);
     world->impl = plain;
@@ -64,6 +65,7 @@ Test(cluster, node_that_was_only_requested_is_retired) {
     const struct node_impl *plain = world->impl;
     struct node_impl with_tasks = *plain;
     with_tasks.host = &host;
+    node_facts_fill(&with_tasks, (struct node_facts){0});
     world->impl = &with_tasks;
     liveness_retire(world);
     cr_assert(node_set_has(world->live_quorum, 4));

@@ -10,7 +10,7 @@ static struct node_impl impl;
 /* The scripted nodes have two builds. n2 has a term and a vote. */
 static void begin(struct cluster_config config) {
     if (world->impl != &impl) impl = *world->impl;
-    impl.supports |= NODE_HAS_BUILDS;
+    node_facts_fill(&impl, (struct node_facts){.capabilities = HAS_TWO_BUILDS});
     world->impl = &impl;
     begin_run(config);
     world->disks[2].term = 7;
@@ -63,6 +63,6 @@ Test(cluster, upgrades_that_do_not_fit_are_refused) {
     crash_now(2);
     cr_expect_not(upgrade(2, OPTION_CHECK_QUORUM));
     cr_expect(upgrade(2, OPTION_NONE));
-    impl.supports &= ~(uint32_t)NODE_HAS_BUILDS;
+    node_facts_fill(&impl, (struct node_facts){0});
     cr_expect_not(upgrade(2, OPTION_NONE));
 }

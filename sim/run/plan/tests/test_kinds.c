@@ -8,21 +8,24 @@
 
 enum { SEEDS = 20000 };
 
-static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS | HOST_FILE_ERRORS},
-                              without_snapshots;
+static const struct host_impl with_snapshots = {.capabilities = HOST_SNAPSHOTS | HOST_FILE_ERRORS};
+
+static struct node_facts facts_of(enum runtime_id runtime) {
+    struct node_impl impl = {.host = &with_snapshots};
+    node_facts_fill(&impl, (struct node_facts){.runtime = runtime});
+    return *impl.facts;
+}
 
 /* Every kind suits this request at the levels 0 and 1. */
 static struct profile_request request_at(enum level level) {
     static struct node_facts facts;
     static struct node_impl impl;
-    facts = hosted_facts;
-    facts.workload = WORKLOAD_KEY_VALUE;
-    facts.runtime = RUNTIME_EXECUTABLE;
+    facts = facts_of(RUNTIME_EXECUTABLE);
+    facts.kv_types = HOST_KV_PUT | HOST_KV_GET;
     facts.has_tcp = true;
     facts.replaces_members = true;
     impl = node_raft;
     impl.facts = &facts;
-    impl.host = &with_snapshots;
     struct profile_request r = PROFILE_REQUEST_DEFAULT;
     r.impl = &impl;
     r.log_max = 256;
@@ -76,8 +79,10 @@ Test(kinds, a_seed_has_only_a_kind_that_suits_the_request) {
     const struct profile_request all = request_at(LEVEL_CALLS);
     struct profile_request requests[] = {all, all, all, all, all, all};
     struct node_impl no_store = *all.impl, no_snapshots = *all.impl;
-    no_store.facts = &hosted_facts;
-    no_snapshots.host = &without_snapshots;
+    struct node_facts plain = facts_of(RUNTIME_BUILT_IN), without_snapshots = *all.impl->facts;
+    without_snapshots.capabilities = 0;
+    no_store.facts = &plain;
+    no_snapshots.facts = &without_snapshots;
     requests[0].impl = &no_store;
     requests[1].has_tcp_faults = false;
     requests[2].impl = &no_snapshots;
@@ -137,7 +142,7 @@ Test(kinds, an_option_is_blamed_only_if_the_node_could_have_the_kind) {
     expect_need(&r, PROFILE_FILL, "3 or more nodes", true);
     facts.nodes_max = 2;
     expect_need(&r, PROFILE_FILL, "a description that allows 3 or more nodes", false);
-    facts = hosted_facts;
+    facts = facts_of(RUNTIME_BUILT_IN);
     expect_need(&r, PROFILE_FILL, "a key-value store", false);
     expect_need(&r, PROFILE_SILENCE, "a node with TCP", false);
 }

@@ -6,6 +6,8 @@
 #include <criterion/criterion.h>
 #include <string.h>
 
+#include "node/catalog/node_facts.h"
+
 enum { SEEDS = 10000 };
 
 /* ---- profiles ---- */
@@ -517,11 +519,11 @@ Test(profile, some_seeds_have_no_clients_if_the_node_allows_it) {
         struct profile_request r = request(PROFILE_MIXED, 3, 5);
         struct cluster_config usual, config;
         struct choice_probabilities probabilities;
-        struct host_impl host = {.level = LEVEL_CALLS};
-        const struct node_impl impl = {.host = &host};
+        struct node_facts facts = {.level = LEVEL_CALLS};
+        const struct node_impl impl = {.facts = &facts};
         r.impl = &impl;
         profile_draw(&r, seed, &usual, &probabilities);
-        host.level = LEVEL_ROLE;
+        facts.level = LEVEL_ROLE;
         profile_draw(&r, seed, &config, &probabilities);
         if (config.client_us == usual.client_us) continue;
         cr_assert_eq(config.client_us, 0);

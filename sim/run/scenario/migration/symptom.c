@@ -92,8 +92,7 @@ static bool is_shown(struct symptom_watch *w, const struct symptom *s,
     case SYMPTOM_UNELECTED_LEADER: return names_unelected_leader(c, s);
     case SYMPTOM_LATE_ENTRIES: return sends_entries_late(w, c, s);
     case SYMPTOM_EARLY_REQUEST: return asks_early(simulator, s);
-    case SYMPTOM_UNDECLARED_CALL:
-        return !(node_declarations(c->impl)->capabilities & HOST_EXTENDED_FILES);
+    case SYMPTOM_UNDECLARED_CALL: return !node_has(c->impl, HOST_EXTENDED_FILES);
     case SYMPTOM_NONE: break;
     }
     assert(false);

@@ -37,7 +37,7 @@ static const struct node_impl *hosted_node(void) {
                                           .shutdown = shut_down};
     static struct node_impl impl;
     cr_assert_null(node_hosted_make(&host, &impl));
-    impl.supports |= NODE_HAS_BUILDS;
+    node_facts_fill(&impl, (struct node_facts){.capabilities = HAS_TWO_BUILDS});
     return &impl;
 }
 

@@ -72,9 +72,9 @@ void notes_add_ignored_harm(struct verdict *v, uint64_t runs) {
 
 /* Fewer than three nodes can never do without one. */
 static bool needs_all_nodes(const struct campaign *c) {
-    const struct host_impl *host = node_declarations(c->impl);
+    const struct node_facts *f = node_facts(c->impl);
     for (uint32_t n = c->request.nodes_min; n <= c->request.nodes_max; n++)
-        if (n >= 3 && host->commit_quorum[n] < n && host->election_quorum[n] < n) return false;
+        if (n >= 3 && f->commit_quorum[n] < n && f->election_quorum[n] < n) return false;
     return c->request.nodes_max >= 3;
 }
 

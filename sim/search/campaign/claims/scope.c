@@ -18,15 +18,15 @@ static unsigned offered_by_level(const struct profile_request *r) {
 /* Only a decoder shows the snapshots of a store. */
 static bool shows_snapshots(const struct node_impl *impl) {
     if (node_is_store(impl)) return node_facts(impl)->decoder != NULL;
-    return node_installs_snapshots(impl) || !node_facts(impl)->has_own_snapshots;
+    return node_has_snapshots(impl);
 }
 
 static unsigned offered_by_node(const struct node_impl *impl) {
     unsigned set = node_is_store(impl) ? 0 : POINT_COMMANDS;
-    if (impl->supports & NODE_HAS_CHANGES) set |= POINT_CHANGES;
-    if (impl->supports & NODE_HAS_TRANSFERS) set |= POINT_TRANSFERS;
-    if (impl->supports & NODE_HAS_SESSIONS) set |= POINT_SESSIONS;
-    if (capability_declared(impl) & NODE_HAS_RECOVERY) set |= POINT_RECOVERY;
+    if (node_has(impl, HOST_MEMBERSHIP)) set |= POINT_CHANGES;
+    if (node_has(impl, HOST_TRANSFERS)) set |= POINT_TRANSFERS;
+    if (node_has(impl, HOST_SESSIONS)) set |= POINT_SESSIONS;
+    if (node_has(impl, HOST_RECOVERY)) set |= POINT_RECOVERY;
     if (node_serves_reads(impl)) set |= POINT_READS;
     if (shows_snapshots(impl)) set |= POINT_SNAPSHOTS;
     if (node_may_crash(impl)) set |= POINT_CRASHES;

@@ -9,7 +9,10 @@ enum { SEEDS = 4000 };
 static const struct host_impl host = {
     .capabilities = HOST_OPTIONS,
     .options = {{"a", 2, {1, 0}}, {"b", 4, {9, 0, 1, 2}}, {"c", 2, {0, 1}}, {"d", 2, {0, 1}}}};
-static const struct node_impl node = {.name = "options", .log_max = 256, .host = &host};
+static struct node_impl node = {.name = "options", .log_max = 256, .host = &host};
+
+static void load_node(void) { node_facts_fill(&node, (struct node_facts){0}); }
+TestSuite(option_draw, .init = load_node);
 
 static struct option_values options_of(const struct campaign *c, const struct plan *plan) {
     struct cluster_config config;

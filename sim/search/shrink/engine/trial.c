@@ -27,7 +27,7 @@ void trials_count(struct trials *t, struct budget *budget, uint64_t steps) {
     /* Starting and stopping a cluster takes about as long as so many steps. */
     enum { START_STEPS = 40, SLOW_START_STEPS = 600 };
     const struct node_impl *impl = t->simulator->cluster->impl;
-    steps += node_facts(impl)->starts_slowly && node_runtime(impl)->start_steps == 0
+    steps += node_facts(impl)->starts_slowly && node_facts(impl)->start_steps == 0
                  ? SLOW_START_STEPS
                  : START_STEPS;
     t->replays++;
@@ -93,7 +93,7 @@ static void execute(void *context) {
     t->steps = s->cluster->steps;
     FOR_EACH_NODE (id, cluster_ids(s->cluster))
         t->steps +=
-            s->cluster->processes[id].start_count * node_runtime(s->cluster->impl)->start_steps;
+            s->cluster->processes[id].start_count * node_facts(s->cluster->impl)->start_steps;
     t->has_ended = true;
 }
 

@@ -323,7 +323,7 @@ static void replay(void *context) {
 static void note_place(const struct conversion *v, struct statement *stall) {
     const char *place = scenario_text(&v->added, stall->value);
     stall->value = 0;
-    if (stall->name != 0 || !node_runtime(v->simulator->cluster->impl)->names_stall_places) return;
+    if (stall->name != 0 || !node_facts(v->simulator->cluster->impl)->names_stall_places) return;
     if (place[0] == 0) stall->form = FORM_NONE;
     else stall->value = scenario_add_text(v->recording, place, strlen(place));
 }
