@@ -61,7 +61,8 @@ bool routing_find_target(struct cluster *c, uint32_t number, node_id *out) {
     if (chosen != 0) client->leader = (node_id)chosen;
     if (!client->is_named) client->turn = client->leader;
     *out = client->leader;
-    if (cluster_listens(c, *out) && !is_stuck(c, *out)) return client_may_ask(c, *out);
+    if (cluster_listens(c, *out) && !is_stuck(c, *out))
+        return !cluster_stops_clients(c, *out) && client_may_ask(c, *out);
     cluster_cover(c, COVERAGE_UNHEARD);
     routing_follow(c, client, 0);
     return false;

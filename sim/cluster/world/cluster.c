@@ -46,6 +46,19 @@ bool cluster_reserves_log(const struct cluster *c, node_id id) {
     return c->config.liveness_load != 0 || node_facts(c->impl)->has_unbounded_log;
 }
 
+bool cluster_stops_clients(struct cluster *c, node_id id) {
+    if (!cluster_reserves_log(c, id) || !node_facts(c->impl)->has_unbounded_log) return false;
+    c->has_stopped_clients = true;
+    return true;
+}
+
+void cluster_explain_stopped_clients(const struct cluster *c, struct text *out) {
+    text_add(out,
+             "raftsim stopped the clients at %u entries, because it holds at most %u of a log that "
+             "is never compacted",
+             c->impl->log_max / 4 * 3, c->impl->log_max);
+}
+
 bool cluster_may_drop_command(const struct cluster *c, uint64_t command) {
     return node_has(c->impl, HOST_SESSIONS) && client_of(command) != 0;
 }

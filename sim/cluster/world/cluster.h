@@ -181,6 +181,7 @@ struct cluster {
     struct gathered_reports reports;
 
     /* Clients (client.c) and the operator (operator.c). */
+    bool has_stopped_clients; /* See cluster_stops_clients(). No later step depends on it. */
     struct client clients[CONFIG_CLIENTS_MAX + 1];
     uint64_t acknowledged_count; /* Of writes. */
     struct {
@@ -259,6 +260,10 @@ static inline bool cluster_may_have_delayed_task(const struct cluster *c, node_i
  * its log and may be unable to. The last quarter is kept for the liveness phase. A node with a limit of
  * its own refuses what does not fit, so it needs that room only for a load. */
 bool cluster_reserves_log(const struct cluster *c, node_id id);
+/* True if that is due to the simulator's limit, and not to the node's. It is noted, because such a run has not
+ * done what was asked for, and so cannot pass. */
+bool cluster_stops_clients(struct cluster *c, node_id id);
+void cluster_explain_stopped_clients(const struct cluster *c, struct text *out);
 
 /* Counts an event that should happen in some runs. No decision and no check may read a counter. */
 static inline void cluster_cover(struct cluster *c, enum coverage_point event) {
