@@ -268,6 +268,9 @@ bool shared_open(const char *path, const char *symbol, const char *alternative,
     if (out->symbol == NULL && alternative != NULL)
         return shared_fail(error, "it exports no symbol '%s' or '%s'", symbol, alternative);
     if (out->symbol == NULL) return shared_fail(error, "it exports no symbol '%s'", symbol);
+    ElfW(Sym) *entry = NULL;
+    dladdr1(out->symbol, &(Dl_info){0}, (void **)&entry, RTLD_DL_SYMENT);
+    if (entry != NULL) out->symbol_size = entry->st_size;
     gcov_register(l.handle, l.has_runtime);
     if (!l.has_runtime) return true;
     out->is_go = fault_handler() != handler;

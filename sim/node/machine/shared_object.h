@@ -4,6 +4,7 @@
 #define SHARED_OBJECT_H
 
 #include <stdbool.h>
+#include <stddef.h>
 #include <stdint.h>
 
 enum {
@@ -15,6 +16,7 @@ struct shared_object {
     uint64_t hash;      /* Of the file's bytes. */
     const void *symbol; /* What it exports, */
     const char *name;   /* under this name. */
+    size_t symbol_size; /* In bytes; 0: it is not known. */
     bool is_threaded;   /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
     bool is_go;         /* It has a runtime that handles SIGSEGV. */
     /* A library with a runtime of its own, as one in Go has it, starts threads when it is loaded. A
