@@ -53,9 +53,6 @@ library large.c large.so node.o -ftls-model=initial-exec
 rejects 'large.so has initial-exec thread-local variables that do not fit' run --node ./large.so
 
 echo 'int number = 2147483647; void exercise(void) { number++; }' >overflow.c
-${CC:-cc} -fsanitize=undefined -fPIC -c overflow.c
-library overflow.o sanitized.so node.o
-rejects 'add -fsanitize-undefined-trap-on-error' run --node ./sanitized.so
 library overflow.c trapping.so node.o -fsanitize=undefined -fsanitize-undefined-trap-on-error
 expect 1 ' in exercise' replay printing.scn --node ./trapping.so
 

@@ -1,5 +1,5 @@
 /* crash.c - intercepts each way in which a process can crash: the C library's function behind
- * assert(), fatal signals, exit() and the sanitizers' fatal errors. */
+ * assert(), fatal signals, exit() and the sanitizers' reports. */
 #include "crash.h"
 
 #include <assert.h>
@@ -138,9 +138,32 @@ static void record_signal(int signal_number, siginfo_t *info, void *context) {
 
 static void record_exit(void) { crash_record(NULL); }
 
-/* NULL without a sanitizer, which has chosen the name. */
-/* NOLINTNEXTLINE(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+/* ---- sanitizers ---- */
+
+/* NOLINTBEGIN(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp): they have chosen the names. */
 extern void __sanitizer_set_death_callback(void (*callback)(void)) __attribute__((weak));
+const char *__ubsan_default_options(void);
+void __sanitizer_report_error_summary(const char *summary);
+
+/* A sanitizer reads the environment with which its process was started, so setenv() would come too late. The user's
+ * options follow these. */
+const char *__ubsan_default_options(void) {
+    return "halt_on_error=1:print_summary=1:report_error_type=1";
+}
+
+/* This ends each report. UBSan would continue, or exit without a trace of the site, which a fuzzer would not notice. */
+void __sanitizer_report_error_summary(const char *summary) {
+    fprintf(stderr, "%s\n", summary);
+    const char *own = strstr(summary, "UndefinedBehaviorSanitizer: ");
+    if (own == NULL) return;
+    const char *function = strstr(own, " in "); /* Its name is often empty. */
+    const int length = (int)(function != NULL ? (size_t)(function - own) : strlen(own));
+    if (kept != NULL) snprintf(kept->assertion, sizeof kept->assertion, "%.*s", length, own);
+    abort();
+}
+/* NOLINTEND(bugprone-reserved-identifier,cert-dcl37-c,cert-dcl51-cpp) */
+
+/* ---- all of them ---- */
 
 void crash_catch(void) {
     static const int signals[] = {SIGABRT, SIGBUS, SIGFPE, SIGILL, SIGSEGV, SIGSYS, SIGTRAP};

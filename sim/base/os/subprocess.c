@@ -126,6 +126,14 @@ static void redirect_output(int target) {
     dup2(target, STDERR_FILENO);
 }
 
+/* The program may be a node, which lacks the hooks of crash.c. The last value of an option counts. */
+static void halt_at_undefined_behaviour(void) {
+    const char *own = getenv("UBSAN_OPTIONS");
+    char *options;
+    if (asprintf(&options, "%s:halt_on_error=1", own != NULL ? own : "") < 0) _exit(1);
+    setenv("UBSAN_OPTIONS", options, 1);
+}
+
 bool subprocess_start_program(struct subprocess *p, struct subprocess_program program,
                               int *output) {
     int ends[2];
@@ -135,6 +143,7 @@ bool subprocess_start_program(struct subprocess *p, struct subprocess_program pr
         if (output != NULL) redirect_output(ends[1]);
         else subprocess_set_quiet(true);
         if (program.variable != NULL) setenv(program.variable, program.value, 1);
+        halt_at_undefined_behaviour();
         if (program.prepare != NULL) program.prepare(program.context);
         char *const *arguments; /* execv() does not modify them, but its type lacks the const. */
         memcpy((void *)&arguments, (const void *)&program.arguments, sizeof arguments);

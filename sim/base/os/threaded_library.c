@@ -195,12 +195,6 @@ const void *threaded_library_open(const char *path, const char *symbol, char *er
                  "-fsanitize-coverage=inline-8bit-counters,pc-table");
         return NULL;
     }
-    if (elf_symbol_is_imported(path, "__ubsan_handle_")) {
-        snprintf(error, size,
-                 "a library with threads cannot use the run-time library of -fsanitize=undefined; "
-                 "add -fsanitize-undefined-trap-on-error");
-        return NULL;
-    }
     if (runtime_count == RUNTIMES_MAX) {
         snprintf(error, size, "%d libraries with threads are loaded already", RUNTIMES_MAX);
         return NULL;

@@ -1,4 +1,4 @@
-/* coverage_hooks.c - the functions that -fsanitize-coverage makes a library call. */
+/* coverage_hooks.c - the functions that -fsanitize-coverage and UBSan make a library call. */
 #include "coverage_hooks.h"
 
 #include <string.h>
@@ -28,6 +28,15 @@ void coverage_scan(void) {
         if (!o->is_runtime && memmem(runtime_object_table(o, DT_STRTAB),
                                      runtime_object_value(o, DT_STRSZ), name, sizeof name) != NULL)
             coverage_counts_blocks = true;
+}
+
+/* ---- UBSan ---- */
+
+/* It would continue after a report. Signals belong to raftsim, and a node cannot start a symbolizer. */
+REPLACES const char *__ubsan_default_options(void);
+REPLACES const char *__ubsan_default_options(void) {
+    return "halt_on_error=1:abort_on_error=1:symbolize=0:use_sigaltstack=0:handle_segv=0:"
+           "handle_sigbus=0:handle_sigfpe=0";
 }
 
 /* ---- counters for `raftsim fuzz` ----

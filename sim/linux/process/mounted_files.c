@@ -20,6 +20,7 @@
 static struct mount {
     enum mount_kind kind;
     const char *path, *source;
+    size_t size; /* Of `source`. */
     struct mount *next;
 } *mounts;
 static const char *real_home = "";
@@ -34,8 +35,14 @@ struct mounted_file {
 
 void mount_add(enum mount_kind kind, const char *path, const char *source) {
     struct mount *m = process_allocate(sizeof *m);
-    *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), mounts};
+    *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), strlen(source), mounts};
     mounts = m;
+}
+
+void mount_add_bytes(const char *path, const char *bytes, size_t size) {
+    mount_add(MOUNT_TEXT, path, "");
+    mounts->source = bytes;
+    mounts->size = size;
 }
 
 void mounted_set_real_home(const char *path) { real_home = process_copy_text(path); }
@@ -276,7 +283,7 @@ static bool locate(int directory, const char *name, struct location *out) {
  * Opening a device or a FIFO could have an effect, so those are absent. */
 static long stat_location(const struct location *at, struct stat *out) {
     struct stat real = {.st_mode = at->mount->kind == MOUNT_DESCRIPTORS ? S_IFDIR : S_IFREG,
-                        .st_size = (off_t)strlen(at->mount->source),
+                        .st_size = (off_t)at->mount->size,
                         .st_ino = 1};
     const long error = at->mount->kind == MOUNT_REAL ? REAL(stat, at->real, &real) : 0;
     if (error < 0) return error;
@@ -293,9 +300,9 @@ static long stat_location(const struct location *at, struct stat *out) {
     return 0;
 }
 
-static long open_text(const char *text) {
+static long open_text(const struct mount *m) {
     const long file = REAL(memfd_create, "raftsim-text");
-    if (file >= 0) REAL(write, file, text, strlen(text));
+    if (file >= 0) REAL(write, file, m->source, m->size);
     return file;
 }
 
@@ -343,7 +350,7 @@ long mounted_open(int directory, const char *name, int flags, mode_t mode) {
     if (error < 0) return error;
     if ((flags & O_DIRECTORY) && !S_ISDIR(status.st_mode)) return -ENOTDIR;
     const long real =
-        at.mount->kind == MOUNT_REAL ? REAL(open, at.real, O_RDONLY) : open_text(at.mount->source);
+        at.mount->kind == MOUNT_REAL ? REAL(open, at.real, O_RDONLY) : open_text(at.mount);
     if (real < 0) return real;
     if (at.mount->kind == MOUNT_REAL) link_post_text(CALL(LINK_REAL_FILE), at.real, "");
     return add_descriptor(at.mount->kind, (int)real, &status, at.path, flags);

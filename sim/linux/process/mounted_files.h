@@ -19,6 +19,8 @@ enum mount_kind {
 
 /* `source` is the real path, the text or the target. A later mount covers an earlier one. */
 void mount_add(enum mount_kind, const char *path, const char *source);
+/* Adds a MOUNT_TEXT that may contain zeros. It keeps the bytes. */
+void mount_add_bytes(const char *path, const char *bytes, size_t size);
 void mounted_set_real_home(const char *path); /* The path appears only in reports. */
 /* Returns the descriptor of Linux, or -1 if the description is NULL or not of a mounted file. */
 int mounted_file_descriptor(const struct description *);

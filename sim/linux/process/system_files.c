@@ -13,6 +13,7 @@
 #include "linux/kernel/events/readiness.h"
 #include "linux/kernel/identity.h"
 #include "mounted_files.h"
+#include "process_hooks.h"
 #include "program_memory.h"
 #include "program_threads.h"
 
@@ -93,6 +94,22 @@ static void describe_load(void) {
     invent("/proc/self/io", "rchar: 0\nwchar: 0\nsyscr: 0\nsyscw: 0\nread_bytes: 0\nwrite_bytes: "
                             "0\ncancelled_write_bytes: 0\n");
     mount_add(MOUNT_DESCRIPTORS, "/proc/self/fd", "");
+}
+
+/* UBSan takes its options from the first such variable of this file, and by default continues after a report. The
+ * program itself sees its environment unchanged. */
+void system_files_add_environment(const char *const *variables, size_t count) {
+    static const char name[] = "UBSAN_OPTIONS=", halt[] = ":halt_on_error=1:abort_on_error=1";
+    const char *options = name;
+    size_t size = 0;
+    for (size_t i = 0; i < count; i++) {
+        if (strncmp(variables[i], name, strlen(name)) == 0) options = variables[i];
+        size += strlen(variables[i]) + 1;
+    }
+    size += strlen(options) + sizeof halt;
+    char *bytes = process_allocate(size), *end = stpcpy(stpcpy(bytes, options), halt) + 1;
+    for (size_t i = 0; i < count; i++) end = stpcpy(end, variables[i]) + 1;
+    mount_add_bytes("/proc/self/environ", bytes, size);
 }
 
 void system_files_create(void) {

@@ -5,6 +5,8 @@
 #include <stddef.h>
 
 void system_files_create(void);
+/* Adds /proc/self/environ. Each variable has the form NAME=VALUE. */
+void system_files_add_environment(const char *const *variables, size_t count);
 void system_files_add_input(const void *bytes, size_t size);
 
 #endif

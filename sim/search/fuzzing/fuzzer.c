@@ -133,15 +133,19 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     /* Most of libFuzzer's start-up is page faults in its tables, and huge pages halve that time. */
     setenv("GLIBC_TUNABLES", "glibc.malloc.hugetlb=1", false);
     /* The stack trace of a failure is not shown, because the replay locates a crash. */
+    const char *own = getenv("UBSAN_OPTIONS");
+    char *sanitizer;
+    if (asprintf(&sanitizer, "symbolize=0:%s", own != NULL ? own : "") < 0) exit_if_null(NULL);
     struct subprocess_program program = {.arguments = (const char *const *)a.items,
                                          .variable = "UBSAN_OPTIONS",
-                                         .value = "symbolize=0"};
+                                         .value = sanitizer};
     int output = -1;
     bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
                       subprocess_start_program(&f->process, program, &output);
     if (is_started) f->output = exit_if_null(fdopen(output, "r"));
     for (size_t i = 0; i < a.count; i++) free(a.items[i]);
     free((void *)a.items);
+    free(sanitizer);
     return is_started;
 }
 

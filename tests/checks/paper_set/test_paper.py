@@ -57,3 +57,15 @@ def test_a_correct_node_passes_without_any_one_check(sim, node):
     assert checks
     for check in checks:
         sim.run(f"run --node {node} --check all,-{check} --seeds 1..{300 if IS_FULL else 20} -j 1")
+
+
+@pytest.mark.parametrize("checks", ["", PAPER])
+def test_a_cluster_that_can_never_elect_again_stalls(sim, checks):
+    record = sim.json(f"replay empty_heir.scn --node ./empty_heir.so {checks}", None).records("scenario")[0]
+    assert record["signature"] == "progress/no-leader"
+
+
+def test_no_recovery_time_is_printed_without_the_stages_that_measure_it(sim):
+    assert sim.json("run --seeds 1..50").summary["recovery"]["runs"] > 0
+    assert sim.json(f"run --seeds 1..50 {PAPER}").summary["recovery"] is None
+    assert "recovery" not in sim.run(f"run --seeds 1..50 {PAPER}").out
