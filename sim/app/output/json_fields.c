@@ -261,6 +261,8 @@ static const struct field summary_rows[] = {
      "true if the Raft messages of an executable are checked; otherwise absent"},
     {"signatures_off",
      "with `level`: the signatures of the other checks that no run of this node can report"},
+    {"omitted",
+     "each feature or fault that no run has, because of the node or a setting, with the reason"},
     {"faults_off",
      "for a node that has files and may crash: the opt-in faults that the campaign does not "
      "inject, by the names of their settings; without those that the node's requirements exclude"},
@@ -354,6 +356,7 @@ static const struct field fuzzing_rows[] = {
     {"runs, steps, failures, known, undecided, interrupted, seconds, node, build", "as for run"},
     {"seed", "the value of --seed, or the one that was drawn"},
     {"held, not_checked, cases, decoded, notes", "as for run"},
+    {"omitted", "as for run"},
     {"corpus, inputs", "the directory of the inputs, and their number"},
     {0},
 };

@@ -69,6 +69,8 @@ static void print_json(const struct common_options *o, const struct fuzz_summary
     json_put_uint(&w, "inputs", f->inputs);
     json_put_string(&w, "corpus", f->corpus);
     claims_put(&w, v, &f->cases);
+    const struct omissions omissions = omissions_of(&o->campaign);
+    omissions_put(&w, &omissions);
     json_end_line(&w);
 }
 

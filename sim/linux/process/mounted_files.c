@@ -35,7 +35,8 @@ struct mounted_file {
 
 void mount_add(enum mount_kind kind, const char *path, const char *source) {
     struct mount *m = process_allocate(sizeof *m);
-    *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), strlen(source), mounts};
+    *m = (struct mount){kind, process_copy_text(path), process_copy_text(source), strlen(source),
+                        mounts};
     mounts = m;
 }
 

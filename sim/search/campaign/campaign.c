@@ -266,6 +266,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
         .seed_last = campaign->first, .seed_next = first, .time_use = watcher->time_use};
     const struct profile_request request = campaign_request(campaign);
     scope_fill(&out->scope, &request);
+    out->scope.omissions = omissions_of(campaign);
     struct campaign_state s = {.campaign = campaign,
                                .watcher = watcher,
                                .result = out,

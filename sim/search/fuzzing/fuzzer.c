@@ -136,9 +136,8 @@ bool fuzzer_start(struct fuzzer *f, const struct fuzzer_options *options) {
     const char *own = getenv("UBSAN_OPTIONS");
     char *sanitizer;
     if (asprintf(&sanitizer, "symbolize=0:%s", own != NULL ? own : "") < 0) exit_if_null(NULL);
-    struct subprocess_program program = {.arguments = (const char *const *)a.items,
-                                         .variable = "UBSAN_OPTIONS",
-                                         .value = sanitizer};
+    struct subprocess_program program = {
+        .arguments = (const char *const *)a.items, .variable = "UBSAN_OPTIONS", .value = sanitizer};
     int output = -1;
     bool is_started = make_directory(a.items[1]) && make_directory(strchr(a.items[2], '=') + 1) &&
                       subprocess_start_program(&f->process, program, &output);

@@ -79,5 +79,6 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
                                .has_lost_track = t->lost_track > 0,
                                .lacks_counts = r->lacks_counts,
                                .is_store = node_is_store(c->impl) || has_gets(&t->results)});
+    omissions_add(&v->claims, &r->scope.omissions, c->impl->name);
     verdict_conclude(v, o->warnings_are_errors);
 }

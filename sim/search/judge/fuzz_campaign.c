@@ -422,6 +422,8 @@ static void conclude(struct fuzzing *f) {
                                            .has_passed = v->code == EXIT_PASSED,
                                            .has_other_runs = f->known_runs + totals.undecided > 0,
                                            .is_store = node_is_store(o->campaign.impl)});
+    const struct omissions omissions = omissions_of(&o->campaign);
+    omissions_add(&v->claims, &omissions, o->campaign.impl->name);
     verdict_conclude(v, o->warnings_are_errors);
 }
 

@@ -255,8 +255,7 @@ static void add_own_failures(struct node_check *c, const struct proposal *p) {
         verdict_add(v, EXIT_VIOLATED, "own-failure", "the node fails the test \"%s\"",
                     p->bare.tests.rows[i].signature);
     for (const struct flag_result *r = p->results; r < p->results + p->count; r++)
-        if (r->answer == FLAG_FAILS &&
-            host_flag_is_in(r->flag, node_facts(c->node.impl)->written))
+        if (r->answer == FLAG_FAILS && host_flag_is_in(r->flag, node_facts(c->node.impl)->written))
             verdict_add(v, code_of_failure(r->failure), "own-failure",
                         "the node declares %s, and fails with it: %s", r->flag->name, r->failure);
 }

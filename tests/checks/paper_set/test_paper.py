@@ -62,7 +62,7 @@ def test_a_correct_node_passes_without_any_one_check(sim, node):
 @pytest.mark.parametrize("checks", ["", PAPER])
 def test_a_cluster_that_can_never_elect_again_stalls(sim, checks):
     record = sim.json(f"replay empty_heir.scn --node ./empty_heir.so {checks}", None).records("scenario")[0]
-    assert record["signature"] == "progress/no-leader"
+    assert record["signature"] == "progress/no-leader/election"
 
 
 def test_no_recovery_time_is_printed_without_the_stages_that_measure_it(sim):

@@ -22,7 +22,7 @@ def test_a_finding_has_its_cause_and_ends_with_its_commands(sim, failing_run):
     assert "  consequence: " in out
     assert "  usual cause: The leader commits by counting copies" in out
     assert "--known" not in out
-    assert re.search(r"(?m)^not checked: some optional rules, \d+ kinds? of disk fault.* \(see -v\)$", out)
+    assert re.search(r"(?m)^not checked: .*some optional rules, \d+ kinds? of disk fault.* \(see -v\)$", out)
     assert re.search(r"\n  reproduce: .+\n  trace: .+\n  explain: .+\n  keep: .+\n\n", out)
     assert SIGNATURE in sim.shell(command("explain", out)).out
 

@@ -76,7 +76,7 @@ static void list_exemptions(void) {
     static const char *const effects[] = {
         [EFFECT_SAFE] = "none, because the case is safe",
         [EFFECT_POSTPONED] = "the check is postponed",
-        [EFFECT_OFF] = "the rule is off for that case, and a campaign's summary says so"};
+        [EFFECT_OFF] = "the rule is off for that case, and the summary of 'run -v' says so"};
     for (const struct exemption *e = exemption_table; e < exemption_table + EXEMPTION_COUNT; e++) {
         printf("%s: %s\n  effect: %s\n  needed by: %s\n  signatures:", e->name, e->argument,
                effects[e->effect], e->node);

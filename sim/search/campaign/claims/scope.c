@@ -74,6 +74,7 @@ void scope_put(struct json_writer *w, const struct campaign_scope *scope) {
         json_close(w);
     }
     json_close(w);
+    omissions_put(w, &scope->omissions);
 }
 
 void scope_read(struct campaign_scope *scope, struct json_object *summary) {
@@ -83,6 +84,7 @@ void scope_read(struct campaign_scope *scope, struct json_object *summary) {
         for (enum coverage_point i = 0; name != NULL && i < COVERAGE_POINT_COUNT; i++)
             scope->is_point_off[i] |= strcmp(name, coverage_point_name(i)) == 0;
     }
+    omissions_read(&scope->omissions, summary);
     struct json_object *kinds = json_member(summary, "kinds_off");
     for (enum profile i = 0; i < PROFILE_COUNT; i++) {
         struct json_object *kind = json_member(kinds, profile_table[i].name);

@@ -4,6 +4,7 @@
 
 #include "base/common/coverage_point.h"
 #include "base/common/json_writer.h"
+#include "omissions.h"
 #include "run/plan/profile.h"
 
 struct json_object;
@@ -15,6 +16,7 @@ struct campaign_scope {
         char needs[64];     /* It completes "the kind needs ..."; empty: the kind is on. */
         bool is_of_options; /* The node could have the kind. */
     } kinds[PROFILE_COUNT];
+    struct omissions omissions;
 };
 
 bool scope_has_point(const struct profile_request *request, enum coverage_point point);
