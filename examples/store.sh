@@ -40,7 +40,8 @@ mistake() {
     case $* in
     *--no-shrink*) ;;
     *)
-        raftsim replay raftsim-out/*.scn >replayed || { cat replayed; exit 1; }
+        raftsim replay raftsim-out/*.scn >replayed || true
+        grep -q '^FAIL .*: reproduced the ' replayed || { cat replayed; exit 1; }
         mv raftsim-out/*.scn shrunk.scn
         ;;
     esac
@@ -77,7 +78,7 @@ sqlite)
     mistake 'store power-loss' unsynced_wal
     mistake 'interrupt n. store' late_index
     # One node shows that, without membership changes or other faults.
-    if grep -v '#.*\|^title' shrunk.scn | grep 'n[2-9]\|undo [0-9][0-9]'; then echo "FAILED: the scenario is not minimal"; exit 1; fi
+    if grep -v '#.*\|^title\|^kept' shrunk.scn | grep 'n[2-9]\|undo [0-9][0-9]'; then echo "FAILED: the scenario is not minimal"; exit 1; fi
     ;;
 esac
 echo "$name holds, and its mistakes are found"

@@ -118,6 +118,17 @@ expect_json() {
     holds "$_condition" || fail "in the output of raftsim $*"
 }
 
+# still_fails ARGUMENT... - a replay of these saved scenarios fails, and the run of each has reproduced its finding.
+still_fails() {
+    _status=0
+    "$raftsim" replay "$@" >out 2>err </dev/null || _status=$?
+    case $_status in 1 | 3) ;; *) fail "raftsim replay $*: exit $_status, not 1 or 3" ;; esac
+    if ! grep -q '^FAIL  ' out || grep -E '^(pass|skip|FAIL)  ' out | grep -qv '^FAIL  .*: reproduced the '; then
+        fail "raftsim replay $*: a finding is not reproduced"
+        tail -n 5 out err >&2
+    fi
+}
+
 # search LAST CONDITION OPTION... - some finding of the seeds up to LAST meets the jq condition. The seeds run in growing batches, with
 # --keep-going and without shrinking, until one does. Its seed is then $seed, and its record is the only one in `out`.
 search() {

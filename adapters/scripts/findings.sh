@@ -4,6 +4,11 @@ set -eu
 raftsim=$1 library=$2
 shift 2
 for scenario in "$@"; do
+    if grep -q '^kept ' "$scenario"; then
+        "$raftsim" replay "$scenario" --node "$library" --expect pass | grep '^FAIL .*: reproduced the ' ||
+            { echo "FAILED: $scenario does not reproduce its finding"; exit 1; }
+        continue
+    fi
     "$raftsim" replay "$scenario" --node "$library"
     # These two accept any crash, so a comment names the one that is meant.
     if grep -qE '^expect (death|violation panic)' "$scenario"; then

@@ -95,7 +95,7 @@ const take = line => attempt(() => session.take(line));
 function openText(text, place) {
   session.open(text);
   source = { text: session.text };
-  const isFailure = session.lines.at(-1)?.words.startsWith('expect violation');
+  const isFailure = session.lines.some(line => /^(expect violation|kept) /.test(line.words));
   if (place > session.begin) session.go(place);
   else if (isFailure && !place) session.go(session.lines.length);
 }

@@ -166,7 +166,7 @@ is_confined() {
     done
     command_exits 1 env ATTEMPT=sendto "$@"
     matches out 'denied call: (sendto 127.0.0.1:[0-9]+|bind .*:0); a node may use no real socket'
-    prints 'expect death'
+    prints 'shrunk scenario:'
     command_exits 0 env ATTEMPT=temporary "$@"
     equal "$(cat precious)" untouched 'the real file'
     rm -r precious raftsim-out

@@ -36,7 +36,7 @@ compare 1 "($(with new) | map(.signature) == $new) and (findings | map(.signatur
     (summary | .ended == \"finding\" and .runs == 128 and .failures > 1)" worse old --seeds 1..2000
 scenario=$(query finding.scenario) failures=$(query summary.failures)
 equal "$(echo raftsim-out/*.scn)" "$scenario" "the scenarios"
-exits 0 replay "$scenario"
+still_fails "$scenario"
 exits 0 replay "$scenario" --node ./old.so --expect pass --check leader-completeness
 compare 1 "finding.scenario == \"$scenario\" and summary.failures == $failures" worse old --seeds 1..2000 -j 3
 
@@ -45,7 +45,7 @@ build_node panics_if large.so -UCONDITION -DCONDITION=config-\>batch_max/2==4
 build_node panics_if small.so -UCONDITION -DCONDITION=config-\>batch_max==4
 compare 3 "($(with undecided) | map(.base_fails_varied) == [1]) and findings == [] and summary.known == 0" large small --seed 1 --nodes 1 --steps 20 --profile calm
 cp out undecided.json
-exits 0 replay raftsim-out/*.scn
+still_fails raftsim-out/*.scn
 expect_json 3 'records("warning") | any(.kind == "undecided-finding" and (.text | endswith(".scn")))' merge undecided.json
 expect_json 3 'records("error")[0].kind == "undecided-finding"' merge undecided.json --warnings-as-errors
 expect 3 "0 passed, 0 failed, 1 undecided" merge undecided.json

@@ -57,7 +57,7 @@ expect_json 1 ".[0].signature == \"$lost\"" replay "$scenario" --expect pass
 has "$scenario" "ignore $early"
 exits 0 fmt --check "$scenario"
 exits 0 shrink "$scenario" -o shorter.scn --time 1
-expect 0 "reproduced the expected violation" replay shorter.scn
+still_fails shorter.scn
 expect 1 "violation leader-completeness" "$@" --seed "$seed" --known known --no-shrink --export exported.scn --trace --last 1
 matches out "^ +$step "
 expect_json 1 ".[0].signature == \"$lost\"" replay exported.scn --expect pass

@@ -106,7 +106,7 @@ sed -n '/^seeds 1..22,/,$p' out >all.sum
 has all.sum digest
 same one.sum all.sum
 for file in raftsim-out/merged-*.scn; do
-    exits 0 replay "$file"
+    still_fails "$file"
     for other in job-*/raftsim-out/*"${file#raftsim-out/merged}"; do
         [ "$(wc -l <"$file")" -le "$(wc -l <"$other")" ] || fail "$other is shorter than $file"
     done

@@ -25,13 +25,13 @@ repeats "--check all,-promise-durable" --check all,-promise-durable
 holds 'finding.check != "promise-durable"'
 
 expect 1 "    check not commit-quorum" run --node mutant:C05 --nodes 3..5 --seeds 1..5000 --check all,-commit-quorum --out narrow
-exits 0 replay narrow/*.scn
+still_fails narrow/*.scn
 expect_json 1 'finding | .kind == "violation" and .check != "commit-quorum"' replay narrow/*.run
 expect_json 1 'finding.check == "commit-quorum"' replay narrow/*.run --check commit-quorum
 expect 0 "check commit-quorum" shrink narrow/*.run --check commit-quorum
 
 expect 1 "    check vote-once" explore --node mutant:P01 --check promise-durable,vote-once --out narrow
-exits 0 replay narrow/P01-*.scn
+still_fails narrow/P01-*.scn
 exits 0 replay narrow/P01-explored-promise-durable.scn --expect pass --check vote-once
-expect 1 " --check vote-once" replay narrow/P01-explored-promise-durable.scn --check vote-once
+expect 1 " --check promise-durable" replay narrow/P01-explored-promise-durable.scn --check promise-durable
 finish

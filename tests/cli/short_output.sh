@@ -44,8 +44,8 @@ for mutant in E01 E03 P01 P03 C14 R01 R10; do
 done
 [ "$short" -eq 4 ] || fail "most findings have more than 25 lines: $(xargs <lengths)"
 
-expect 0 "reproduced the expected violation of state-machine-safety" replay a/b/*.scn
-ends_in "1 passed, 0 failed"
+expect 1 "reproduced the violation of state-machine-safety" replay a/b/*.scn
+ends_in "0 passed, 1 failed"
 exits 1 replay a/b/*.run
 ends_in "0 passed, 1 failed"
 exits 0 replay a/b/*.scn --node raft --expect pass

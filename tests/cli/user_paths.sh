@@ -15,7 +15,7 @@ reproduces() {
     exits 1 replay raftsim-out/*.run
     sed -n 's/^  reproduce: //p' out >>commands
     [ "$(wc -l <commands)" -eq 2 ] || fail "$*: expected two commands"
-    exits 0 replay raftsim-out/*.scn
+    still_fails raftsim-out/*.scn
     exits 0 fmt raftsim-out/*.scn
     cmp -s out raftsim-out/*.scn || fail "$*: fmt changes the scenario"
     sed '/ run /s/$/ --no-shrink/' commands | sh >out 2>&1

@@ -24,7 +24,7 @@ inert out err raftsim-out/*.scn
 [ "$(grep -c '^```' summary.md)" -eq $((2 * $(grep -c '^```\+[a-z]' summary.md))) ] || fail "the text closes a code block"
 lacks seeds.xml "$(printf '\357\277\277')"
 lacks seeds.xml '<i>'
-exits 0 replay raftsim-out/*.scn
+still_fails raftsim-out/*.scn
 expect 1 "violation machine-invariant" replay raftsim-out/*.run
 inert out err
 expect_json 1 'finding != null' "$@" --no-shrink

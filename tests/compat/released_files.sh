@@ -83,7 +83,7 @@ expect 3 "nothing to shrink" shrink "$released/51d4a56/C01.run"
 for file in "$released/0.2.0/P01.run" "$released"/*/P03.run "$released/3a06f157/fuzz.run"; do
     expect_json 1 'finding | .kind == "violation" and .check == "promise-durable"' replay "$file"
 done
-expect 0 "expect violation promise-durable" shrink "$released/0.2.0/P03.run"
+expect 0 'kept "promise-durable/' shrink "$released/0.2.0/P03.run"
 expect 0 "reproduced the expected violation" replay "$released/3a06f157/P03.scn"
 
 # The inputs of this corpus are plans, and scenarios with edits. A plan of another build is undecided if it passes.

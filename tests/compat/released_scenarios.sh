@@ -59,7 +59,7 @@ exits 0 replay $file --expect stability
 edit $file never.scn 's/^expect violation stability$/expect violation vote-once/'
 expect 1 "never.scn:15:1: liveness steady" replay never.scn
 matches out "violation contact .*vote-once did not fire"
-expect 0 "expect violation stability" shrink $file
+expect 0 'kept "stability/' shrink $file
 
 # f9b74b4 accepted any heartbeat interval. If it is too long for a leader to stay, liveness is undecided, and not violated.
 for heartbeat in 140ms 400ms; do printf 'set heartbeat %s\nrun 3s\ncalm steady\n' $heartbeat >$heartbeat.scn; done

@@ -5,13 +5,18 @@
 # shellcheck source=tests/digests/lib.sh
 . "$(dirname "$0")/lib.sh"
 
+# The line `kept` has the version, which would change every checksum. So the last line states the failure instead.
+sum_without_version() {
+    sed -e '/^kept /{s/^kept "aborted.*/expect death/;s/^kept "\([^/]*\).*/expect violation \1/;h;d;}' -e '/^expect no violation$/g' | cksum
+}
+
 # checksum MUTANT - prints the signature of its first finding and the checksum of the scenario, or "none".
 checksum() {
     "$raftsim" run --node "hosted:$1" --seeds 1..150 -j 1 --out "$1" --format json >out 2>err
     if [ "$(query 'findings | length')" -eq 0 ]; then
         echo "$1 none"
     else
-        echo "$1 $(query finding.signature) $(query finding.scenario_text | cksum)"
+        echo "$1 $(query finding.signature) $(query finding.scenario_text | sum_without_version)"
     fi
 }
 
@@ -21,7 +26,7 @@ timed_checksum() {
     echo 'run 1s;put leader k2 v2;loss 10%;run 1s;heal;crash leader;run 1s;restart all;run 1s;let old = leader;get follower k2;isolate old
 run 1s;put leader k1 v1;run 100ms;get old k1;run 100ms' | tr ';' '\n' >long.scn
     exits 0 shrink long.scn --node "$2" -j 1 -o short.scn
-    echo "$1 $(sed '1,/^$/d' short.scn | grep -cv '^\(#\|expect\|$\)') $(sed '$d' short.scn | cksum)"
+    echo "$1 $(sed '1,/^$/d' short.scn | grep -cv '^\(#\|expect\|$\)') $(sed '$d' short.scn | sum_without_version)"
 }
 
 timed_checksums() {

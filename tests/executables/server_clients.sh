@@ -40,7 +40,7 @@ has err 'has removed all assert statements'
 with_client sum && expect 1 'the sum is wrong (own_client.py:' replay call.scn "$@"
 expect 1 'key-value/client-assertion' run "$@" --nodes 1 --seeds 1..3 --steps 100 -j 1
 has raftsim-out/*.scn 'call n1 check-sum'
-expect 0 'reproduced the expected violation' replay raftsim-out/*.scn "$@"
+still_fails raftsim-out/*.scn "$@"
 
 # Each copy draws other random numbers, which do not depend on the runs that the process has made before.
 describe './probe wait' 'allows = copied-client' '[n1]' 'client = python3 -S /project/own_client.py none'

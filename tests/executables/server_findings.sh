@@ -69,6 +69,6 @@ lacks out 'never exercised'
 
 exits 1 run --node unsynced.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1
 [ -s "$(echo raftsim-out/unsynced*.html)" ] || fail 'the finding has no report'
-expect 0 'reproduced the expected violation' replay raftsim-out/unsynced*.scn --node unsynced.server
+still_fails raftsim-out/unsynced*.scn --node unsynced.server
 if is_full; then exits 1 run --node unsynced.server --base correct.server --nodes 1 --profile crashy --steps 200 --seeds 1..50 -j 1; fi
 finish

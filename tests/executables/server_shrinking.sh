@@ -31,8 +31,8 @@ has short.scn 'set election-timeout 500ms..1s'
 if grep '^at [^#]* n[1-3]' short.scn; then fail 'the scenario has the number of a node'; fi
 expect 1 'stale read: get' replay short.scn --node stale/sample.server --expect pass
 prints 'a partition separated' 'the leader instead of'
-equal "$(for seed in 2 3 4 5 6 7; do "$raftsim" replay short.scn --node stale/sample.server --seed $seed --quiet && echo fails; done |
-    grep -c -m 4 '^fails')" 4 'the first other seeds that fail'
+equal "$(for seed in 2 3 4 5 6 7; do "$raftsim" replay short.scn --node stale/sample.server --seed $seed --expect pass; done |
+    grep -c -m 4 ': reproduced the ')" 4 'the first other seeds that fail'
 
 # A recording has the settings that the node ignores, and the pauses of processes.
 program store "$programs/store.c" -DRACE

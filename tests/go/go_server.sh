@@ -116,7 +116,7 @@ BUG=early-index
 exits 0 shrink race.scn "$@" -o short.scn
 has short.scn 'in "Server.yield'
 [ "$(grep -c '^at ' short.scn)" -le 10 ] || fail "the scenario is long: $(cat short.scn)"
-exits 0 replay short.scn "$@"
+still_fails short.scn "$@"
 
 if is_full; then
     expect 1 "store.go:$(grep -n 'A checkpoint before this line' store.go | cut -d : -f 1)" run "$@" --nodes 3 --seeds 1..5000

@@ -24,7 +24,7 @@ while read -r BUG code signature; do
     exits 0 shrink raftsim-out/*.run "$@" -o short.scn
     count=$(sed -n 's/ statements instead of .*//p' out err)
     [ "$count" -le 30 ] || fail "the scenario of $BUG is long: $(cat short.scn)"
-    exits 0 replay short.scn "$@"
+    still_fails short.scn "$@"
 done <<'END'
 repeated-forward 1 key-value/
 late-reply 1 key-value/

@@ -6,7 +6,7 @@ out=$(mktemp -d)
 trap 'rm -rf "$out"' EXIT
 status=0
 "$1" run --node hosted:P03 --nodes 3 --out "$out" >"$out/log" 2>&1 || status=$?
-[ $status -eq 1 ] && grep -q '^expect violation' "$out"/*.scn && grep -q '</html>' "$out"/*.html && exit
+[ $status -eq 1 ] && grep -q '^expect no violation' "$out"/*.scn && grep -q '</html>' "$out"/*.html && exit
 cat "$out/log"
 echo "$1: exit status $status, but expected a finding with its scenario and its report"
 exit 1

@@ -24,8 +24,8 @@ collect 3 run --seed 1 --until-covered 1 --sequences
 collect 0 run --seed 1 --base raft
 collect 0 run --seed 1 --verbose
 collect 0 run --seed 1 --trace --last 50
-collect 0 replay raftsim-out/*.scn
-grep -v '^expect violation' raftsim-out/*.scn >fails.scn
+collect 0 replay raftsim-out/*.scn --node raft
+grep -v '^expect no violation' raftsim-out/*.scn >fails.scn
 collect 1 replay fails.scn raftsim-out/*.scn
 collect 0 replay raftsim-out/*.run --check election-safety
 collect 0 check-node naive

@@ -43,7 +43,7 @@ expect 1 "saved by build other" replay build
 has err "its actions"
 expect_json 1 "$violation" replay build --no-fork
 expect 1 "becomes candidate" replay build --trace
-expect 0 "expect violation promise-durable" shrink build
+expect 0 'kept "promise-durable/' shrink build
 expect 0 "other.html" report build -o other.html
 has other.html "violation promise-durable"
 edit build choices '/^actions /,/^end$/{/^end$/!d;}'

@@ -19,8 +19,8 @@ continues() {
     sh -c "$command" >out 2>err || fail "$command: $(cat err)"
     lacks err 'cut short'
     lacks "$1" 'To continue'
-    has "$1" 'expect violation machine-invariant'
-    "$raftsim" replay "$1" >out || fail "$1 does not replay"
+    has "$1" 'kept "machine-invariant/'
+    still_fails "$1"
 }
 export STOP=delay
 expect 0 'cut short' shrink found/*.run --time 1s -o 'a b.scn'

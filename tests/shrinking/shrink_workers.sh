@@ -15,7 +15,7 @@ campaign="run --node ./cued.so --seed $seed --out shrunk"
 exits 1 $campaign -j 1
 cp shrunk/*.scn expected.scn
 lacks expected.scn 'To continue'
-expect 0 'reproduced' replay expected.scn
+still_fails expected.scn
 
 is_same() { cmp -s shrunk/*.scn expected.scn || fail "$1: $(diff shrunk/*.scn expected.scn)"; }
 # shellcheck disable=SC2317 # called by name

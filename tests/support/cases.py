@@ -66,7 +66,8 @@ def check_shrunk(path: Path, campaign: Campaign, number: int, sim: Simulator, py
 
 
 def without_circumstances(text: str, work: Path) -> str:
-    """Replaces what depends on the machine: directories, and the real time at the end of a line."""
+    """Replaces what depends on the machine: directories, and the real time at the end of a line. The version of a kept test goes too."""
+    text = re.sub(r'(?m)^(kept ".*" by )\S+', r"\1$VERSION", text)
     text = text.replace(str(work), "$PWD").replace(str(ROOT), "$ROOT")
     return re.sub(r"(?m)(?:(?<=, )|(?<=\())\d+\.\d+ s(?=\)?$)", "... s", text)
 

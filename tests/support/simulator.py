@@ -97,6 +97,14 @@ class Simulator:
     def json(self, arguments: str, status: int | None = 0) -> Result:
         return self.run(f"{arguments} --format json", status)
 
+    def still_fails(self, arguments: str) -> Result:
+        """Replays saved scenarios. That must fail, and the run of each must reproduce its finding."""
+        result = self.run(f"replay {arguments}", None)
+        assert result.status in (1, 3), f"{result.command}: exit status {result.status}, not 1 or 3"
+        lines = re.findall(r"(?m)^(?:pass|skip|FAIL)  .*", result.out)
+        assert lines and all(re.match("FAIL  .*: reproduced the ", line) for line in lines), f"{result.command}: not reproduced"
+        return result
+
     def findings(self, options: str, condition: Condition, last_seed: int) -> Iterator[Record]:
         """Yields the findings of `raftsim run OPTIONS` that meet the condition. The seeds run on demand, in growing batches."""
         first = 1
@@ -121,6 +129,6 @@ class Simulator:
         finding = result.finding
         assert finding["signature"] == found["signature"]
         assert finding.get("scenario"), f"raftsim run {options} --seed {found['seed']} has no scenario: {result.err}"
-        replay = self.run(f"replay {shlex.quote(finding['scenario'])}")
-        assert "reproduced the expected " + ("crash" if found["kind"] == "aborted" else f"violation of {found['check']}") in replay.text
+        replay = self.still_fails(shlex.quote(finding["scenario"]))
+        assert "reproduced the " + ("crash" if found["kind"] == "aborted" else f"violation of {found['check']}") in replay.text
         return self.work / finding["scenario"]

@@ -21,7 +21,7 @@ apply_patch java_racing_proposals
 command_exits 0 mvn --batch-mode --quiet compile
 exits 1 run --node ./node.sh --seeds 1..500 --out found
 matches found/*.scn 'delays a task in Raft\.propose \(Raft\.java:[0-9]+\)'
-expect 0 'reproduced the expected violation' replay --node ./node.sh found/*.scn
+still_fails --node ./node.sh found/*.scn
 
 cp "$threads_sdk/template/src/main/java/sample/Raft.java" src/main/java/sample
 apply_patch java_map_race

@@ -15,7 +15,7 @@ finds() {
     library "$nodes/writer_store.c" wrong.so "-D$1"
     rm -rf raftsim-out
     expect_json 1 "finding.signature | test(\"^$2\")" run --machine ./wrong.so --seeds 1..1000 --steps 300 --profile crashy ${3:+"$3"}
-    [ -n "${3:-}" ] || exits 0 replay raftsim-out/*.scn
+    [ -n "${3:-}" ] || still_fails raftsim-out/*.scn
 }
 is_full || quickly=--no-shrink
 finds RETURNS_EARLY machine-state/durable-command-lost

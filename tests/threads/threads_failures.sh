@@ -31,10 +31,10 @@ is_found_by_schedule() {
     export CASE="$1"
     expect_json 1 "finding.signature | endswith(\"$2\")" run --node ./failing.so --seeds 1..1000 --out "$1"
     scenario=$(query finding.scenario)
-    [ "$(grep -c '^[a-z]' "$scenario")" -le 15 ] || fail "$scenario is long"
+    [ "$(grep -v '^kept ' "$scenario" | grep -c '^[a-z]')" -le 15 ] || fail "$scenario is long"
     matches "$scenario" "^(stall|shuffle) "
     expect 0 "1 passed" run --node ./failing.so --seed 1 --set schedules=off
-    expect 0 "reproduced the expected violation" replay --node ./failing.so "$scenario" --trace
+    still_fails --node ./failing.so "$scenario" --trace
 }
 is_found_by_schedule lock_forwards deadlock-in-lock_backwards
 prints "threads wait for each other in a cycle" "]: lock_forwards" "]: lock_backwards"

@@ -46,7 +46,7 @@ for seed in 1 2 3 4 5; do
 done
 export CASE=race
 expect_json 1 'finding.signature | endswith("required")' run --node ./blocks.so --seeds 1..1000 --out race
-expect 0 "stalls for" replay --node ./blocks.so "$(query finding.scenario)" --trace
+expect 1 "stalls for" replay --node ./blocks.so "$(query finding.scenario)" --trace
 exits 0 run --node ./plain.so --seeds 1..20
 export CASE=endless
 expect 1 "keeps running without waiting" replay --node ./blocks.so second.scn

@@ -30,11 +30,11 @@ finds() {
     rm -rf raftsim-out
     expect_json 1 "finding.signature | test(\"^($checks)\")" run --node ./libnode.so --seeds 1..5000
     scenario=$(echo raftsim-out/*.scn)
-    length=$(grep -cvE '^(#|$|title |reference |node |cluster |mode |set |seed |checks )' "$scenario")
+    length=$(grep -cvE '^(#|$|title |reference |kept |node |cluster |mode |set |seed |checks )' "$scenario")
     [ "$length" -le 40 ] || fail "$checks: the scenario has $length statements"
     echo "$(query finding.signature): $length statements"
-    exits 0 replay --node ./libnode.so "$scenario"
-    exits 1 replay --node ./shared.so "$scenario"
+    still_fails --node ./libnode.so "$scenario"
+    exits 0 replay --node ./shared.so "$scenario"
     apply_patch "$1" --reverse
 }
 

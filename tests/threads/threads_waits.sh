@@ -22,7 +22,7 @@ for CASE in condition futex; do
     expect_json 1 'finding.signature | endswith("required")' run --node ./waiting.so --seeds 1..1000 --out $CASE
     scenario=$(query finding.scenario)
     matches "$scenario" '^shuffle '
-    expect 0 "wakes spuriously in trust_$CASE" replay --node ./waiting.so "$scenario" --trace
+    expect 1 "wakes spuriously in trust_$CASE" replay --node ./waiting.so "$scenario" --trace
     exits 0 run --node ./waiting.so --seeds 1..20 --set schedules=off
 done
 finish

@@ -27,7 +27,7 @@ STATEMENTS_GOAL = 40
 SEEDS_MAX = 2000
 POLL_SECONDS = 0.01
 # These lines name and describe a scenario. Every other line counts as a statement, including settings and expectations.
-UNCOUNTED = {"title", "reference", "cluster", "spare", "node", "mode"}
+UNCOUNTED = {"title", "kept", "reference", "cluster", "spare", "node", "mode"}
 HEAD = ["| node | seed | signature | statements | shrunk | wall s | CPU s | cut short |", "|---|---:|---|---:|---:|---:|---:|---|"]
 
 

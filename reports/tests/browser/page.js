@@ -323,7 +323,7 @@ function followCauses() {
 async function readWithoutScripts(file) {
   const page = await open(file, '', { javaScriptEnabled: false });
   const text = await textOf(page, '#summary');
-  check(/leader-completeness/.test(text) && /expect violation/.test(text) && /last events/i.test(text),
+  check(/leader-completeness/.test(text) && /expect no violation/.test(text) && /last events/i.test(text),
     'without scripts it tells verdict, scenario and last events');
   await close(page, 'no-scripts');
 }

@@ -27,8 +27,8 @@ finds() {
     scenario=$(sed -n 's/^  scenario: *//p' report)
     # The campaign limits the time for shrinking, which a busy machine may need.
     if grep -q 'time limit' "$scenario"; then exits 0 shrink "$scenario" -o "$scenario"; fi
-    [ "$(grep -cv '^# Saved by raftsim' "$scenario")" -le 40 ] || fail "$3: the scenario has more than 40 lines"
-    expect 0 "reproduced the expected violation" replay "$scenario"
+    [ "$(grep -cvE '^(# Saved by raftsim|kept )' "$scenario")" -le 40 ] || fail "$3: the scenario has more than 40 lines"
+    still_fails "$scenario"
     command_exits 1 sh -c "$(sed -n 's/^  reproduce: //p' report) --no-shrink"
     prints "$1"
 }
@@ -180,7 +180,7 @@ prints "heartbeat 320ms" "log=log, commit=commitIndex"
 rm -r buggy && solution buggy 2025 no-snapshots heartbeats
 "$raftsim" lab buggy/src -j 1 --seeds 1..1000 >out 2>err && fail "a leader without heartbeats passes"
 matches out '^(violation stability|stalled progress)'
-expect 0 "reproduced the expected violation" replay "$(sed -n 's/^  scenario: *//p' out)"
+still_fails "$(sed -n 's/^  scenario: *//p' out)"
 
 # fails TEXT EDITION PATCH... - a campaign has a finding with this text.
 fails() {

@@ -57,9 +57,14 @@ void finding_print_scenario(const char *scenario) {
 static const char origin_mark[] = "# Shrunk from ";
 
 static bool is_omitted(const char *line) {
-    static const char *const starts[] = {
-        "\n",       "title ", "reference ", "node ", "expect violation ", "# The original run ",
-        origin_mark};
+    static const char *const starts[] = {"\n",
+                                         "title ",
+                                         "reference ",
+                                         "node ",
+                                         "kept ",
+                                         "expect no violation",
+                                         "# The original run ",
+                                         origin_mark};
     for (size_t i = 0; i < sizeof starts / sizeof starts[0]; i++)
         if (strncmp(line, starts[i], strlen(starts[i])) == 0) return true;
     return false;

@@ -10,6 +10,7 @@
 #include "finding_advice.h"
 #include "finding_json.h"
 #include "finding_output.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/scenario_print.h"
 
 enum { STATEMENT_MAX = 8300 };
@@ -42,6 +43,14 @@ static bool is_no_longer_reproduced(const struct scenario_report *report) {
     return r->play.outcome == PLAY_UNMET && (form == FORM_VIOLATION || form == FORM_DEATH);
 }
 
+/* Says so if a kept test has failed in the way that it was kept for. */
+static void print_reproduced(const struct job *job, const struct job_result *r) {
+    const char *signature = kept_test_signature(job->scenario), *name = outcome_name(&r->outcome);
+    if (signature == NULL || !r->has_finding || !kept_test_covers(name, signature)) return;
+    if (r->play.outcome == PLAY_VIOLATED) printf("reproduced the violation of %s; ", name);
+    else if (r->has_died) printf("reproduced the crash; ");
+}
+
 static void print_line(const struct scenario_report *report) {
     const struct batch_result *r = report->result;
     printf("%s%s%s  ", output_style(stdout, r->failure == NULL ? STYLE_GOOD : STYLE_BAD),
@@ -49,6 +58,7 @@ static void print_line(const struct scenario_report *report) {
     output_printable(stdout, report->path);
     printf(": ");
     if (r->failure == NULL) print_expected(report->job);
+    else print_reproduced(report->job, r->failure);
     if (is_no_longer_reproduced(report)) printf("the finding no longer reproduces; ");
     if (report->job->first != report->job->last)
         printf("%" PRIu64 " seed%s, ", r->runs, r->runs == 1 ? "" : "s");
@@ -76,9 +86,8 @@ static void print_commands(const struct scenario_report *report, const char *top
 
 /* Another signature may be that of another bug. */
 static void print_kept_signature(const struct scenario *s, const char *topic) {
-    const struct statement *kept = scenario_find(s, FORM_KEPT);
-    const char *signature = kept != NULL ? scenario_text(s, kept->name) : "";
-    if (strchr(signature, '/') != NULL && strcmp(signature, topic) != 0)
+    const char *signature = kept_test_signature(s);
+    if (signature != NULL && strchr(signature, '/') != NULL && strcmp(signature, topic) != 0)
         output_line(stdout, "  the test was kept for another signature: ", signature);
 }
 

@@ -230,8 +230,9 @@ static void report_failure(struct session *s, enum explore_end end) {
     f.description.waits_for[0] = 0;
     struct store_error error;
     mkdir(s->options->out_dir, 0777); /* If this fails, so does the next call. */
-    const bool is_saved = name_files(s, &f.outcome, &files, &error) &&
-                          counterexample_save(&s->explorer, &s->start, files.path, &text, &error);
+    const bool is_saved =
+        name_files(s, &f.outcome, &files, &error) &&
+        counterexample_save(&s->explorer, &f.outcome, &s->start, files.path, &text, &error);
     if (is_saved) finding_set(&f.saved_run, files.path);
     else verdict_add(&s->verdict, EXIT_INTERNAL, "output", "%s", error.text);
     /* Each trial of a hang would wait for its time limit, and the path is a shortest one already. */

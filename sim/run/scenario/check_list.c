@@ -1,9 +1,6 @@
 /* check_list.c - sets of checks as lines. */
 #include "check_list.h"
 
-#include <stdio.h>
-#include <string.h>
-
 #include "base/common/text.h"
 #include "base/common/violation.h"
 #include "setup.h"
@@ -45,13 +42,4 @@ bool check_list_ignore(struct scenario *s, const struct violation *v) {
                                    .value = scenario_add_text(s, signature, t.length)};
     scenario_insert(s, 0, &line);
     return !s->has_failed;
-}
-
-bool check_list_find_kept(const struct scenario *s, enum check_id *out) {
-    char name[IGNORED_SIGNATURE_SIZE];
-    const struct statement *kept = scenario_find(s, FORM_KEPT);
-    if (kept == NULL) return false;
-    const char *signature = scenario_text(s, kept->name);
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(signature, "/"), signature);
-    return check_find(name, out);
 }

@@ -12,7 +12,5 @@ check_set check_list_read(const struct scenario *s);
 void check_list_add(struct scenario *s, check_set enabled);
 /* Inserts a line `ignore` for the violation at the top. Returns false if it cannot be ignored. */
 bool check_list_ignore(struct scenario *s, const struct violation *v);
-/* Finds the check of the signature in the line `kept`. False: it has none, as for a crash. */
-bool check_list_find_kept(const struct scenario *s, enum check_id *out);
 
 #endif

@@ -10,7 +10,7 @@ FORM(REFERENCE, HEAD, "reference QUOTED", "reference \"Raft, 5.4.2\"", "the sour
 FORM(FOUND, HEAD, "found QUOTED COUNT ANSWER", "found \"a server\" 2014 \"https://example.org/1\"",
      "a system that had the bug, and the year and URL of the report")
 FORM(KEPT, HEAD, "kept QUOTED by VALUE [seeds NTH]", "kept \"progress/no-leader/election\" by 1.2.3 seeds 12",
-     "the signature and the version that `keep` has saved, and how many seeds a replay runs")
+     "the signature of the finding, the version that has saved it, and how many seeds a replay runs")
 FORM(COVERS, HEAD, "covers NAMES", "covers stale-term-is-rejected", "the rules of raft/ that the scenario tests")
 FORM(ASSUMES, HEAD, "assumes QUOTED", "assumes \"log compaction on request\"",
      "behaviour that Raft does not require; other nodes may skip the scenario")

@@ -11,6 +11,7 @@
 #include "node/catalog/node_mixed.h"
 #include "node/catalog/node_pair.h"
 #include "node/machine/shared_object.h"
+#include "run/scenario/kept/kept_test.h"
 
 /* ---- capabilities ---- */
 
@@ -331,7 +332,7 @@ const char *requirement_broken(const struct scenario *s, const struct subject *n
 const char *requirement_of_kept(const struct scenario *s, const struct subject *node,
                                 check_set enabled) {
     enum check_id check;
-    if (!check_list_find_kept(s, &check)) return NULL;
+    if (!kept_test_check(s, &check)) return NULL;
     if (level_of_check(check, node->impl) > level_of_run(s, node))
         return levels[check_level(check)];
     return enabled & check_list_read(s) & check_bit(check) ? NULL

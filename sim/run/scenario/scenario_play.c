@@ -24,6 +24,7 @@
 #include "player_elect.h"
 #include "player_load.h"
 #include "player_settle.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/liveness/pending.h"
 
 /* ---- time ---- */
@@ -140,19 +141,15 @@ static void await_handover(struct player *p) {
 }
 
 /* These two checks give a node time after its wrong step, so a scenario about one of them lets that time pass. */
-static bool is_about_deadline(const struct player *p, const struct statement *end) {
-    enum check_id check;
-    if (end->form == FORM_VIOLATION) check = (enum check_id)(end->word - 1);
-    else if (!check_list_find_kept(p->scenario, &check)) return false;
-    return check == CHECK_CONFIGURATION || check == CHECK_ACKNOWLEDGED;
-}
-
-static void conclude(struct player *p, const struct statement *end) {
+static void conclude(struct player *p) {
     struct checks *checks = p->simulator->checks;
     const enum scenario_ending ending = p->scenario->ending;
-    if (ending == ENDING_AT_ONCE && !is_about_deadline(p, end)) return;
+    enum check_id check;
+    const bool is_about_deadline = scenario_find_subject(p->scenario, &check) &&
+                                   (check == CHECK_CONFIGURATION || check == CHECK_ACKNOWLEDGED);
+    if (ending == ENDING_AT_ONCE && !is_about_deadline) return;
     if (p->options->is_lenient) {
-        if (end->form == FORM_VIOLATION && end->word == CHECK_CONFIGURATION + 1) await_handover(p);
+        if (is_about_deadline && check == CHECK_CONFIGURATION) await_handover(p);
         return;
     }
     await_handover(p);
@@ -185,7 +182,7 @@ static void expect(struct player *p, const struct statement *s) {
     char is[300] = "";
     struct text text = text_begin(is, sizeof is);
     const bool is_end = s->form == FORM_VIOLATION || s->form == FORM_NO_VIOLATION;
-    if (is_end) conclude(p, s);
+    if (is_end) conclude(p);
     if (is_end) report_symptom(p);
     const bool is_timed = !p->simulator->cluster->is_manual;
     if (is_timed && s->clause_us != 0) run_until(p, s, after(p, s->clause_us));

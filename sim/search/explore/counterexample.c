@@ -9,6 +9,7 @@
 #include "base/common/text.h"
 #include "base/os/confinement/confine.h"
 #include "check/describe/action_text.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/packets/packet_type.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_play.h"
@@ -111,8 +112,9 @@ static void add_confined(void *context) {
     counterexample_add(a->explorer, a->scenario);
 }
 
-bool counterexample_save(struct explorer *x, struct scenario *s, const char *path, char **text,
-                         struct store_error *error) {
+bool counterexample_save(struct explorer *x, const struct outcome *outcome, struct scenario *s,
+                         const char *path, char **text, struct store_error *error) {
+    char signature[OUTCOME_SIGNATURE_MAX];
     /* Finding the path calls the nodes again, without a watchdog. A node that has left a lock behind
      * may hang there, and a signal must then still end the process. */
     struct sigaction fatal = {.sa_handler = SIG_DFL}, interrupt, terminate;
@@ -123,7 +125,8 @@ bool counterexample_save(struct explorer *x, struct scenario *s, const char *pat
     sigaction(SIGTERM, &terminate, NULL);
 
     *error = (struct store_error){.text = "cannot save the counterexample: out of memory"};
-    *text = scenario_to_text(s);
+    outcome_signature(outcome, signature);
+    *text = outcome->kind == OUTCOME_HUNG ? scenario_to_text(s) : kept_test_text(s, signature);
     return *text != NULL && !s->has_failed &&
            store_file(path, STORE_SCENARIO, *text, strlen(*text), error);
 }

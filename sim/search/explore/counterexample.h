@@ -17,9 +17,9 @@ struct outcome counterexample_finding(const struct explorer *x, const struct clu
  * and uses `set disk manual`. A replay of the result ends with the same failure. Overwrites the
  * simulator. REQUIRES: explore_run() has ended with a violation, a crash or a hang. */
 void counterexample_add(struct explorer *x, struct scenario *s);
-/* Calls counterexample_add(), and writes the scenario to a file. `text` receives the content, or NULL,
- * which the caller frees even after a failure. */
-bool counterexample_save(struct explorer *x, struct scenario *s, const char *path, char **text,
-                         struct store_error *error);
+/* Calls counterexample_add(), and writes the scenario to a file, as a kept test unless a node hangs. `text` receives
+ * the content, or NULL, which the caller frees even after a failure. */
+bool counterexample_save(struct explorer *x, const struct outcome *outcome, struct scenario *s,
+                         const char *path, char **text, struct store_error *error);
 
 #endif

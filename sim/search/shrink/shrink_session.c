@@ -29,9 +29,12 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     struct shrink_state *state = a->state;
     const struct short_run source = from.run;
     uint32_t next = state->version + 1;
-    FILE *out = fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w");
+    char *text =
+        a->input->is_recorded_only ? scenario_to_text(s) : signature_write_test(&a->failure, s);
+    FILE *out = text != NULL ? fmemopen(state->texts[next % 2], SHRINK_TEXT_MAX, "w") : NULL;
+    if (out != NULL) fputs(text, out);
+    free(text);
     if (out == NULL) return;
-    scenario_print(s, out);
     if (source.steps != 0)
         fprintf(out,
                 "# Shrunk from another run: the settings of seed %" PRIu64
@@ -40,7 +43,7 @@ void session_publish(struct session *a, const struct scenario *s, struct source 
     else if (a->input == &a->later_input)
         fprintf(out, "# Shrunk from seed %" PRIu64 ", in which this finding has a witness.\n",
                 a->input->seed);
-    bool is_written = fflush(out) == 0;
+    bool is_written = fflush(out) == 0 && !ferror(out);
     long size = ftell(out);
     fclose(out);
     if (!is_written) state->is_too_long = true;
@@ -60,7 +63,7 @@ void session_publish_draft(struct session *a, const struct scenario *s) {
     const uint32_t version = state->draft_version;
     struct shrink_draft *next = &state->drafts[(version + 1) % 2];
     if (version != 0 && session_cost(s) >= state->drafts[version % 2].cost) return;
-    char *text = scenario_to_text(s);
+    char *text = signature_write_test(&a->failure, s);
     if (text != NULL && strlen(text) < sizeof next->text) {
         stpcpy(next->text, text);
         next->length = shrink_length(s);

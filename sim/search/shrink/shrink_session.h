@@ -83,7 +83,8 @@ struct scenario session_end(struct session *a);
 /* Makes the scenario the best one, and frees the previous one. */
 void session_keep(struct session *a, struct best best);
 
-/* Makes the scenario the result that the parent gets. `failure` is that of its last replay, or NULL. */
+/* Makes the scenario the result that the parent gets, as a kept test unless it is only recorded.
+ * `failure` is that of its last replay, or NULL. */
 void session_publish(struct session *a, const struct scenario *s, struct source source,
                      const struct signature *failure);
 /* The parent takes such a draft only if it must kill this process. */

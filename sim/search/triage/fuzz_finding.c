@@ -12,6 +12,7 @@
 #include "base/os/shared_memory.h"
 #include "outcome_text.h"
 #include "repro_command.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_parse.h"
 #include "run/scenario/scenario_print.h"
@@ -270,11 +271,12 @@ static bool save_run(const struct fuzz_finding *f, const char *origin, const cha
 
 /* The shrunk scenario later replaces this copy. */
 static bool save_actions(const struct fuzz_finding *f, const char *path) {
-    struct store store;
+    char signature[OUTCOME_SIGNATURE_MAX];
     struct store_error error;
-    FILE *to = store_open(&store, path, STORE_SCENARIO, &error);
-    if (to != NULL) scenario_print(&f->file.scenario, to);
-    bool is_saved = to != NULL && store_close(&store, to, true, &error);
+    outcome_signature(&f->outcome, signature);
+    char *text = exit_if_null(kept_test_text(&f->file.scenario, signature));
+    const bool is_saved = store_file(path, STORE_SCENARIO, text, strlen(text), &error);
+    free(text);
     return is_saved || output_fail("%s", error.text);
 }
 

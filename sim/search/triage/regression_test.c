@@ -11,13 +11,13 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
-#include "node/catalog/build_id.h"
 #include "node/catalog/node_name.h"
 #include "node/catalog/programs.h"
 #include "node_choice.h"
 #include "outcome_text.h"
 #include "reliability.h"
 #include "run/scenario/file_list.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
 #include "run/scenario/scenario_impl.h"
@@ -96,34 +96,18 @@ static void name_default_node(struct scenario *s) {
     scenario_insert(s, 0, &line);
 }
 
-/* The line follows the title and the reference. A text of a scenario has no quotes in it. */
-static void set_kept(struct scenario *s, const char *signature, uint32_t seeds) {
-    char plain[OUTCOME_SIGNATURE_MAX];
-    struct text t = text_begin(plain, sizeof plain);
-    for (; *signature != 0; signature++) text_add(&t, "%c", *signature == '"' ? '\'' : *signature);
-    struct statement line = {.form = FORM_KEPT, .seeds = seeds > 1 ? seeds : 0};
-    line.name = scenario_add_text(s, plain, t.length);
-    line.value = scenario_add_text(s, build_version, strlen(build_version));
-    scenario_remove(s, FORM_KEPT);
-    size_t position = 0;
-    for (size_t i = 0; i < s->statement_count; i++)
-        if (s->statements[i].form == FORM_TITLE || s->statements[i].form == FORM_REFERENCE)
-            position = i + 1;
-    scenario_insert(s, position, &line);
-}
-
-/* Until the test has failed, only the check of the finding is known, and not what the test depends on. */
-static void expect_no_violation(const struct common_options *o, struct scenario *s) {
+/* Until the test has failed, it is not known what it depends on. Of a scenario that expects its failure,
+ * only the check is known. */
+static void make_test(const struct common_options *o, struct scenario *s) {
     enum { UNMEASURED_SEEDS = 16 };
+    enum check_id check;
+    for (struct statement *line = s->statements; line < s->statements + s->statement_count; line++)
+        if (line->form == FORM_KEPT && line->seeds == 0) line->seeds = UNMEASURED_SEEDS;
     if (!scenario_is_reproducer(s) || scenario_is_regression_test(s)) return;
-    const struct statement *violation = scenario_find(s, FORM_VIOLATION);
     const char *crash = scenario_expects_failure(s) ? "aborted" : "unknown";
-    set_kept(s, violation != NULL ? check_table[violation->word - 1].name : crash,
-             UNMEASURED_SEEDS);
+    kept_test_make(s, scenario_find_subject(s, &check) ? check_table[check].name : crash,
+                   UNMEASURED_SEEDS);
     if (!o->has_node && scenario_find(s, FORM_NODE) == NULL) name_default_node(s);
-    scenario_remove(s, FORM_VIOLATION);
-    scenario_remove(s, FORM_DEATH);
-    scenario_add(s, &(struct statement){.form = FORM_NO_VIOLATION, .clause = CLAUSE_EXPECT});
 }
 
 /* ---- trying it ---- */
@@ -166,9 +150,9 @@ static bool try_test(struct scenario *s, struct test_trial *t) {
     if (t->need != NULL || !t->result.has_finding) return true;
     outcome_signature(&t->result.outcome, t->signature);
     if (!scenario_is_regression_test(s)) return true;
-    set_kept(s, t->signature, 1); /* Without the line, other seeds would not vary the test. */
+    kept_test_make(s, t->signature, 1); /* Without its line, other seeds would not vary the test. */
     if (!reliability_measure(job, &t->result, &t->reliability)) return false;
-    set_kept(s, t->signature, t->reliability.seeds);
+    kept_test_make(s, t->signature, t->reliability.seeds);
     return true;
 }
 
@@ -303,7 +287,7 @@ static enum exit_code keep(const struct common_options *o, const char *source, s
     if (o->has_node && trial.impl == NULL) return EXIT_USAGE;
     if (!node_name_parse(setup_node(s), &name)) name.node[0] = 0;
     bool has_more = name.upgrade[0] != 0 || name.machine[0] != 0;
-    expect_no_violation(o, s);
+    make_test(o, s);
     if (shared_is_meant(name.node) && !has_more) scenario_remove(s, FORM_NODE);
     enum exit_code code = try_and_save(s, path, &trial);
     if (code != EXIT_PASSED) return code;
@@ -312,7 +296,8 @@ static enum exit_code keep(const struct common_options *o, const char *source, s
         output_line(stdout, "  these paths in its line 'node' must stay valid: ", setup_node(s));
     print_outcome(&trial);
     print_command(o, path, &name);
-    return code;
+    const bool is_undecided = !trial.result.has_died && trial.result.play.outcome == PLAY_UNDECIDED;
+    return trial.need != NULL || is_undecided ? EXIT_UNREACHED : EXIT_PASSED;
 }
 
 enum exit_code regression_test_keep(const struct common_options *o, const char *source,

@@ -1,11 +1,10 @@
 /* regression_test.h - saves a finding as a regression test.
  *
- * The scenario of a finding expects its failure, so it passes while the bug exists. The kept file ends
- * with `expect no violation` instead. A scenario with other expectations already describes a correct
- * node, and keeps them. A saved run is shrunk first.
+ * The scenario of a finding is a kept test already (kept_test.h), and one that expects its failure becomes one. A scenario
+ * with other expectations describes a correct node, and keeps them. A saved run is shrunk first.
  *
- * The line `kept` records the signature, the version, and the seeds that make the test reliable
- * (reliability.h). The file is saved even if it passes, because the bug may be fixed already. */
+ * The test gets the seeds that make it reliable (reliability.h), and loses the path of its node. The file is saved even
+ * if it passes, because the bug may be fixed already. */
 #ifndef REGRESSION_TEST_H
 #define REGRESSION_TEST_H
 

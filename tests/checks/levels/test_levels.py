@@ -35,7 +35,7 @@ def test_a_level_finds_a_mutant_by_a_rule_that_is_on(sim, level, mutant, signatu
     assert result.finding["check"] not in result.summary["checks_off"]
     assert result.finding["signature"] not in result.summary["signatures_off"]
     sim.run(f"replay {result.finding['artefact']}", 1)
-    sim.run(f"replay {result.finding['scenario']}")
+    sim.still_fails(result.finding["scenario"])
 
 
 def test_merge_keeps_the_level_and_what_is_off(sim):

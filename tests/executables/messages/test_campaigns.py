@@ -16,7 +16,7 @@ def test_a_finding_is_shrunk_kept_and_known(sim, template):
     finding = sim.json(campaign, 1).finding
     assert finding["signature"] == "promise-durable/acceptance-before-sync"
     scenario = shlex.quote(finding["scenario"])
-    assert "reproduced the expected violation of promise-durable" in sim.run(f"replay {scenario} {NODE}").text
+    assert "reproduced the violation of promise-durable" in sim.still_fails(f"{scenario} {NODE}").text
     sim.run(f"keep {scenario} {NODE} -o kept.scn")
     sim.run(f"replay kept.scn {NODE}", 1)
     (sim.work / "known.txt").write_text(f"{finding['signature']}@{finding['variant']} | It is being fixed.\n")

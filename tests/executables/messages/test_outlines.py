@@ -14,11 +14,11 @@ def shrink(sim, statements):
     (sim.work / "long.scn").write_text(re.sub(r"v\d+", lambda _: f"v{next(values)}", statements).replace("; ", "\n") + "\n")
     sim.run(f"shrink long.scn {NODE} -j 1 -o short.scn")
     lines = (line.partition("#")[0].strip() for line in (sim.work / "short.scn").read_text().splitlines())
-    return [line for line in lines if line and not re.match("title|reference|seed|set|node|cluster|expect", line)]
+    return [line for line in lines if line and not re.match("title|reference|kept|seed|set|node|cluster|expect", line)]
 
 
 def count_failures(sim, seeds):
-    return sum(sim.run(f"replay short.scn {NODE} --seed {seed}", None).status == 0 for seed in seeds)
+    return sum("reproduced the" in sim.run(f"replay short.scn {NODE} --seed {seed} --expect pass", None).out for seed in seeds)
 
 
 def test_figure_8_shrinks_to_its_last_terms(sim, template):

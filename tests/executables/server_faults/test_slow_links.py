@@ -27,7 +27,7 @@ def test_a_stall_on_one_slow_link_shrinks(sim, server):
     options = f"{server('tcp', IMPATIENT)} --nodes 3 --profile slow-links --steps 100 --set stall-limit=10 --set fast-links=n3"
     found = sim.search(options, "progress/*", 4)
     scenario = sim.json(f"run {options} --seed {found['seed']}", 3).finding["scenario"]
-    assert "reproduced the expected violation of progress" in sim.run(f"replay '{scenario}' --node sample/sample.server").text
+    assert "reproduced the violation of progress" in sim.still_fails(f"'{scenario}' --node sample/sample.server").text
 
 
 @pytest.mark.full

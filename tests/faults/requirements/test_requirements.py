@@ -23,8 +23,8 @@ def shrink_legally(sim, monkeypatch, options):
     monkeypatch.setenv("BUG", "1")
     sim.run(f"shrink {find_panic(sim, options)['artefact']} --time 1 -o shrunk.scn")
     sim.run("shrink shrunk.scn --time 4 -o shrunk.scn")  # The last strategies are reached only with a short input.
-    replay = sim.run("replay shrunk.scn")
-    assert "reproduced the expected violation" in replay.out
+    replay = sim.still_fails("shrunk.scn")
+    assert "reproduced the violation" in replay.out
     assert replay.err == ""
     monkeypatch.delenv("BUG")
     sim.run("replay shrunk.scn --expect pass")

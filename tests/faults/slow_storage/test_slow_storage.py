@@ -3,7 +3,7 @@
 
 def shrink_stall(sim, node, mean):
     scenario = sim.shrink(f"--node ./{node}.so", "progress/*", mean)
-    assert sum(not line.startswith("#") for line in scenario.read_text().splitlines()) <= 50
+    assert sum(not line.startswith(("#", "kept ")) for line in scenario.read_text().splitlines()) <= 50
     return scenario
 
 
@@ -14,7 +14,7 @@ def test_a_file_stays_unreadable(sim):
 def test_a_long_read_blocks_the_leader(sim):
     scenario = shrink_stall(sim, "checksums", 140)
     assert "set byte-time" in scenario.read_text()
-    assert "a long pread() blocks the node" in sim.run(f"replay {scenario} --trace").text
+    assert "a long pread() blocks the node" in sim.still_fails(f"{scenario} --trace").text
 
 
 def test_an_installation_is_slow(sim):

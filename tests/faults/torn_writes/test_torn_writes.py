@@ -13,7 +13,7 @@ def shrinks_to(sim, options, condition, mean, pattern):
     """Returns a shrunk scenario that matches. Other faults can have the same effect, so it tries up to ten findings."""
     for found in itertools.islice(sim.findings(options, condition, BUDGET_FACTOR * mean), 10):
         path = Path(sim.json(f"run {options} --seed {found['seed']}", 1).finding["scenario"])
-        assert "reproduced the expected" in sim.run(f"replay {path}").text
+        sim.still_fails(path)
         if re.search(pattern, path.read_text(), re.DOTALL):
             return path.read_text()
     pytest.fail(f"no shrunk scenario matches {pattern}")

@@ -19,7 +19,7 @@ def test_a_continuation_harms_only_the_wrong_node(sim: Simulator, options: str, 
     finding = sim.json(command_with_witness(sim, f"{options} --nodes 3", warning), 1).finding
     assert finding["confirmed"]
     assert finding["check"] == warning
-    assert f"expect violation {warning}" in finding["scenario_text"]
+    assert f'kept "{warning}/' in finding["scenario_text"]
     report = (sim.work / finding["report"]).read_text()
     assert "confirmed: in a continued run" in report
     assert "<h2>Harm" in report

@@ -33,7 +33,7 @@ def shrink_worn(sim, store, options=""):
     """Returns the shrunk scenario, which must have just the commands that the crash in use_worn() needs."""
     sim.build(store, "store.so")
     scenario = sim.run(f"shrink worn.scn {options} | tee shrunk.scn").out
-    assert "expect death" in scenario
+    assert re.search('kept "(aborted|panic)/', scenario)
     assert re.findall(r'"(open|use)', scenario) == ["open", "use", "use", "use"]
     return scenario
 
@@ -60,7 +60,7 @@ def test_offsets_distinguish_functions_without_symbols(sim):
 @pytest.mark.parametrize("store", ["exits", "asserts", "panics", "stripped", "one_function"])
 def test_shrinking_keeps_the_crash(sim, store):
     shrink_worn(sim, store)
-    sim.run("replay shrunk.scn")
+    sim.still_fails("shrunk.scn")
 
 
 def test_shrinking_keeps_a_crash_in_a_child_process(sim):

@@ -54,8 +54,11 @@ def test_rounds_become_explicit_actions(sim):
 
 def test_a_replay_says_whether_a_finding_reproduces(sim):
     finding = sim.json("run --node ./order.so --nodes 3", 1).finding["scenario"]
-    assert "reproduced" in sim.run(f"replay {finding}").out
-    assert "no longer reproduces" in sim.run(f"replay {finding} --node ./template.so", 1).out
+    assert "reproduced the crash" in sim.run(f"replay {finding}", 1).out
+    sim.run(f"replay {finding} --node ./template.so")
+    Path("expected.scn").write_text(DEATH)
+    assert "reproduced the expected crash" in sim.run("replay expected.scn --node ./order.so").out
+    assert "no longer reproduces" in sim.run("replay expected.scn --node ./template.so", 1).out
     assert "reproduced" in sim.run("replay raftsim-out/*.run", 1).out
     assert "no longer reproduces" in sim.run("replay raftsim-out/*.run --node ./template.so", 3).err
 

@@ -14,12 +14,12 @@ def scenarios(sim, node, profile, status, mean):
         result = sim.json(f"run --node ./{node}.so --profile {profile} --seed {seed}", None)
         if result.status == status and result.finding["kind"] != "undecided":
             sim.run(f"replay {result.finding['artefact']} --node ./{node}.so", status)
-            sim.run(f"replay {result.finding['scenario']} --node ./{node}.so")
+            sim.still_fails(f"{result.finding['scenario']} --node ./{node}.so")
             yield Path(result.finding["scenario"]).read_text()
 
 
 def is_short_load(scenario):
-    return re.search(r"(?m)^load n[1-5] \d{3,4}\b", scenario) and sum(not line.startswith("#") for line in scenario.splitlines()) <= 30
+    return re.search(r"(?m)^load n[1-5] \d{3,4}\b", scenario) and sum(not line.startswith(("#", "kept ")) for line in scenario.splitlines()) <= 30
 
 
 def steps(sim, options):

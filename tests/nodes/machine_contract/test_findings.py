@@ -36,8 +36,8 @@ def test_check_machine_compares_with_a_model(sim):
 def test_commands_scenarios_and_saved_runs_name_the_model(sim):
     sim.build("model", "my model.so")
     assert "--model './my model.so'" in sim.run(f"run --machine ./queue.so --model './my model.so' {SEEDS}", 1).text
-    sim.run("replay raftsim-out/*.scn")
-    sim.run("replay raftsim-out/*.scn --model ./queue.so", 1)
+    sim.still_fails("raftsim-out/*.scn")
+    sim.run("replay raftsim-out/*.scn --model ./queue.so --expect pass")
     assert 'but the model with "none"' in sim.run("replay raftsim-out/*.run", 1).text
 
 

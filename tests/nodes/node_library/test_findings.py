@@ -12,7 +12,7 @@ def test_a_finding_and_its_files_name_the_library(sim, failing_run):
     assert "--node ./votes_twice.so" in sim.run(failing_run, 1).text
     assert sim.json("replay found/*.run", 1).finding["check"] == "vote-once"
     assert "\nnode ./votes_twice.so\n" in sim.shell("cat found/*.scn").out
-    sim.run("replay found/*.scn")
+    sim.still_fails("found/*.scn")
     sim.run("replay found/*.scn --node ./naive.so --expect pass")
     assert "node ./votes_twice.so" in sim.run("shrink found/*.run --time 1s").text
 

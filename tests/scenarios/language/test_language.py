@@ -84,7 +84,7 @@ def test_a_finding_with_roles_is_formatted_shrunk_reported_and_kept(sim: Simulat
     assert "leader-completeness" in sim.run("replay roles.scn", 1).text
     sim.run("replay roles.scn --expect pass", 1)
     sim.run("shrink roles.scn -o short.scn")
-    assert "reproduced the expected violation" in sim.run("replay short.scn").text
+    sim.still_fails("short.scn")
     sim.run("report roles.scn -o roles.html")
     sim.run("keep roles.scn -o kept.scn")
     sim.run("replay kept.scn --node ./stale_votes.so", 1)

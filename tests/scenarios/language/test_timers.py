@@ -21,5 +21,5 @@ def test_a_shrunk_scenario_has_a_statement_for_each_timer(sim: Simulator, wake: 
     sim.build("sleeper")
     (sim.work / "long.scn").write_text(f"{STALE}{wake}\nsettle {{n1 n3}}\n")
     sim.run("shrink long.scn -o short.scn -j 1")
-    assert "reproduced the expected violation" in sim.run("replay short.scn --node ./stale_votes.so").text
+    sim.still_fails("short.scn --node ./stale_votes.so")
     assert "\nat " not in (sim.work / "short.scn").read_text()

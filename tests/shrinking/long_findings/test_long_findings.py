@@ -9,7 +9,7 @@ def test_a_shorter_run_replaces_the_finding_with_any_number_of_workers(sim):
     assert f"first found in: seed {seed}," in sim.run(f"run {OPTIONS} --seed {seed} -j 1 --out one -v", 1).text
     scenario = sim.shell("cat one/*.scn").out
     assert re.search(rf"# Shrunk from another run: the settings of seed {seed}, \d+ steps, and random seed \d+\.", scenario)
-    assert len(scenario.splitlines()) <= 30
-    assert "reproduced the expected violation" in sim.run("replay one/*.scn").text
+    assert sum(not line.startswith("kept ") for line in scenario.splitlines()) <= 30
+    sim.still_fails("one/*.scn")
     sim.run(f"run {OPTIONS} --seed {seed} -j 3 --out three", 1)
     assert sim.shell("cat three/*.scn").out == scenario

@@ -8,4 +8,4 @@ def test_a_smaller_batch_takes_the_place_of_entries(sim, name, statements_max):
     result = sim.run(f"shrink {name}.scn --node ./{name}.so -j 1 -o short.scn")
     assert int(result.text.split(" statements instead of")[0].split()[-1]) <= statements_max
     assert {"cluster 3", "set batch-max 1"} <= set((sim.work / "short.scn").read_text().splitlines())
-    assert "reproduced the expected violation" in sim.run("replay short.scn").text
+    sim.still_fails("short.scn")

@@ -16,7 +16,7 @@ def test_a_finding_that_a_crash_reveals_is_shrunk(sim):
     for count in (1, 2, 3):
         seed = sim.search(options, lambda finding: finding["seed"] > seed and ends_in_a_crash(finding), 9 * count)["seed"]
         scenario = sim.json(f"run {options} --seed {seed}", 1).finding["scenario"]
-        assert "reproduced" in sim.run(f"replay {scenario} --node ./forgets.so").text
+        sim.still_fails(f"{scenario} --node ./forgets.so")
 
 
 def test_a_finding_is_shrunk_although_a_crash_has_hidden_an_earlier_one(sim):
@@ -30,4 +30,4 @@ def test_a_finding_is_shrunk_although_a_crash_has_hidden_an_earlier_one(sim):
 
     seed = sim.search(options, hides_the_vote, 400)["seed"]
     scenario = sim.json(f"run {options} --seed {seed}", 1).finding["scenario"]
-    assert "reproduced the expected crash" in sim.run(f"replay {scenario}").text
+    assert "reproduced the crash" in sim.still_fails(scenario).text

@@ -16,11 +16,11 @@ def shrink_twice(sim, options, expectation, mean):
 
 
 def test_a_bug_of_the_node_shrinks_to_the_simplest_generated_command(sim):
-    assert '"add 5"' in shrink_twice(sim, "--machine ./sum.so --node mutant:CS01 --check exactly-once", "expect violation", 3)
+    assert '"add 5"' in shrink_twice(sim, "--machine ./sum.so --node mutant:CS01 --check exactly-once", 'kept "exactly-once/', 3)
     assert not Path("invented").exists()
 
 
-@pytest.mark.parametrize("store, expectation", [("aborts", "expect death"), ("bounded", "expect violation machine-invariant")])
+@pytest.mark.parametrize("store, expectation", [("aborts", 'kept "aborted/'), ("bounded", 'kept "machine-invariant/')])
 def test_a_bug_of_the_store_shrinks_without_invented_texts(sim, store, expectation):
     shrink_twice(sim, f"--machine ./{store}.so", expectation, 2)
     assert not Path("invented").exists()

@@ -10,6 +10,7 @@
 #include "node/catalog/node_facts.h"
 #include "node/catalog/node_pair.h"
 #include "node/machine/shared_object.h"
+#include "run/scenario/kept/kept_test.h"
 #include "search/campaign/crash_trap.h"
 #include "search/campaign/known.h"
 
@@ -61,15 +62,28 @@ bool signature_involves_machine(const struct signature *f, const struct node_imp
     return node_has_machine(impl) || check_table[f->check].group == CHECK_GROUP_MACHINE;
 }
 
-bool signature_is_known(const struct signature *f, const struct known_list *known) {
-    if (known == NULL) return false;
-    if (f->signal_number == 0)
-        return known_find_signature(known, f->name, &f->circumstances) != NULL;
+static struct outcome outcome_of_death(const struct signature *f) {
     struct outcome death = {.kind = f->signal_number == SIGVTALRM ? OUTCOME_HUNG : OUTCOME_ABORTED,
                             .result.circumstances = f->circumstances,
                             .signal = f->signal_number != CRASH_TRAP_EXITED ? f->signal_number : 0,
                             .exit_status = f->crash.exit_status};
     memcpy(death.site, f->crash.site, sizeof death.site - 1);
+    return death;
+}
+
+char *signature_write_test(const struct signature *f, const struct scenario *s) {
+    char name[OUTCOME_SIGNATURE_MAX];
+    if (f->signal_number == 0) return kept_test_text(s, f->name);
+    const struct outcome death = outcome_of_death(f);
+    outcome_signature(&death, name);
+    return kept_test_text(s, name);
+}
+
+bool signature_is_known(const struct signature *f, const struct known_list *known) {
+    if (known == NULL) return false;
+    if (f->signal_number == 0)
+        return known_find_signature(known, f->name, &f->circumstances) != NULL;
+    const struct outcome death = outcome_of_death(f);
     return known_find(known, &death) != NULL;
 }
 

@@ -6,6 +6,7 @@
 #include "run/seed/run.h"
 
 struct known_list;
+struct scenario;
 
 struct signature {
     bool is_found;
@@ -29,6 +30,8 @@ struct signature signature_of(const struct simulator *s, const struct violation 
 /* `place` may be NULL. */
 struct signature signature_of_death(int signal_number, const struct crash *crash,
                                     const struct cluster_place *place);
+/* Returns the text of the scenario as a kept test for the failure, to be freed, or NULL (kept_test.h). */
+char *signature_write_test(const struct signature *f, const struct scenario *s);
 /* True if an entry of the list, which may be NULL, accepts the failure. */
 bool signature_is_known(const struct signature *f, const struct known_list *known);
 /* True if the texts of commands may matter to the failure: the user has chosen a state machine, or

@@ -9,6 +9,7 @@
 #include "node/catalog/node_pair.h"
 #include "node/machine/request.h"
 #include "run/scenario/check_list.h"
+#include "run/scenario/kept/kept_test.h"
 #include "run/scenario/variation.h"
 #include "search/campaign/crash_trap.h"
 
@@ -268,16 +269,16 @@ void recording_of_saved_run(struct simulator *s, const struct cluster_config *co
     record(&r, title, config, out);
 }
 
-/* The checks that fire before the violation that the scenario expects. The recording turns them off,
+/* The checks that fire before the violation that the scenario is about. The recording turns them off,
  * because it would otherwise end at the first of them and shrink to another failure. */
 static check_set earlier_checks(struct recorded probe) {
-    const struct statement *last = scenario_find(probe.scenario, FORM_VIOLATION);
+    enum check_id check;
     struct crash crash;
-    if (last == NULL) return 0;
-    probe.options.awaited = last->word;
+    if (!scenario_find_subject(probe.scenario, &check)) return 0;
+    probe.options.awaited = 1 + check;
     if (crash_trap_play(probe.simulator, run, &probe, SECONDS_MAX, &crash) != 0) return 0;
     const struct violation *v = &probe.played.violation;
-    return v->is_found && v->check + 1 == last->word ? probe.played.postponed : 0;
+    return v->is_found && v->check == check ? probe.played.postponed : 0;
 }
 
 /* The recorded times are the real ones, and a variation is recorded with its own random numbers. */

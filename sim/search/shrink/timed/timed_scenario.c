@@ -137,8 +137,7 @@ bool timed_scenario_convert(struct simulator *simulator, const struct cluster_co
 static bool draws_nothing(const struct scenario *s) {
     const struct statement *cluster = scenario_find(s, FORM_CLUSTER);
     return shrink_is_timed(s) && cluster != NULL && cluster->size == cluster->size_max &&
-           scenario_find(s, FORM_FAULTS) == NULL && scenario_find(s, FORM_FAULTS_SWARM) == NULL &&
-           scenario_find(s, FORM_KEPT) == NULL;
+           scenario_find(s, FORM_FAULTS) == NULL && scenario_find(s, FORM_FAULTS_SWARM) == NULL;
 }
 
 /* The passes need fixed times and nodes, and a last action that lets time pass. */
@@ -164,6 +163,7 @@ static bool copy(const struct scenario *s, const char *node, struct scenario *ou
     const bool is_copied = text != NULL && scenario_parse(text, strlen(text), out, &errors);
     free(text);
     if (!is_copied) return false;
+    scenario_remove(out, FORM_KEPT);
     scenario_remove(out, FORM_NODE);
     scenario_insert(out, 0,
                     &(struct statement){.form = FORM_NODE,
