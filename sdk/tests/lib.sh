@@ -183,6 +183,7 @@ obeys_environment() {
     : >known.txt
     succeeds env RAFTSIM="$work/recorder" RAFTSIM_SEEDS=71..73 sh -c "$runner"
     matches "$work/calls" '^replay .*scenarios'
+    matches "$work/calls" '^replay .*--known[ =].*known\.txt'
     matches "$work/calls" '^run .*--seeds[ =]71\.\.73'
     matches "$work/calls" '^run .*--known[ =].*known\.txt'
     matches "$work/calls" '^check-node .*--known[ =].*known\.txt'

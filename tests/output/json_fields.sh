@@ -25,6 +25,8 @@ collect 0 run --seed 1 --base raft
 collect 0 run --seed 1 --verbose
 collect 0 run --seed 1 --trace --last 50
 collect 0 replay raftsim-out/*.scn --node raft
+grep -E '^(kept|expect)' raftsim-out/*.scn >missed.scn
+collect 0 replay missed.scn --node raft
 grep -v '^expect no violation' raftsim-out/*.scn >fails.scn
 collect 1 replay fails.scn raftsim-out/*.scn
 collect 0 replay raftsim-out/*.run --check election-safety
@@ -68,6 +70,6 @@ done
 
 # Each kind of warning and error in the sources is listed.
 kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE '(verdict_add(_warning)?|warning_print)\([^";]*"[a-z-]+"' | cut -d '"' -f 2 |
-    grep -vxE 'kept-test|nondeterminism|timings' | sort -u) # These three come from commands without such records.
+    grep -vxE 'nondeterminism|timings' | sort -u) # These two come from commands without such records.
 equal "$(documented 'The kinds' | grep -vx exemption | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish

@@ -22,7 +22,7 @@ def check(node: "str | os.PathLike[str]", seeds: str = "1..20", *options: str) -
     if str(seeds).isdigit():
         raise AssertionError(f"the seeds must be a range: write 1..{seeds}, or {seeds}..{seeds} for that one seed")
     known = ["--known", "known.txt"] if (project / "known.txt").exists() else []
-    failures = _run(project, "replay", "--node", option, "scenarios") if (project / "scenarios").is_dir() else []
+    failures = _run(project, "replay", "--node", option, "scenarios", *known) if (project / "scenarios").is_dir() else []
     # The campaign also runs after a scenario has failed, because only its findings are shrunk and have a report.
     failures += _run(project, "run", "--node", option, "--seeds", seeds, *known, *options)
     if failures:

@@ -52,6 +52,9 @@ impl Test<'_> {
         let raftsim = |command| {
             let mut raftsim = Command::new(variable("RAFTSIM", "raftsim"));
             raftsim.args([command, "--node", &library]);
+            if Path::new("known.txt").exists() {
+                raftsim.args(["--known", "known.txt"]);
+            }
             raftsim
         };
         let mut results = Vec::new();
@@ -61,9 +64,6 @@ impl Test<'_> {
         // The seeds also run after a failure, because only their findings are shrunk and reported.
         let mut run = raftsim("run");
         run.args(["--seeds", &seeds]).args(self.options);
-        if Path::new("known.txt").exists() {
-            run.args(["--known", "known.txt"]);
-        }
         results.push(output_of(&mut run));
         results.iter().flatten().for_each(|output| print!("{output}"));
         let failures: Vec<_> = results.into_iter().filter_map(Result::err).collect();

@@ -516,6 +516,8 @@ const struct option_row option_table[] = {
            "print the hits of each coverage point and each kind of run", FLAG(common.has_coverage)),
     OPTION(CHECKS, "known", "run fuzz merge check-node",
            "accept the findings that FILE lists as known", PATH(common.known)),
+    OPTION(CHECKS, "known", "replay",
+           "accept the findings that FILE lists in the campaign of kept tests", PATH(common.known)),
     OPTION(CHECKS, "known", "shrink",
            "do not shrink a new finding into one that FILE lists as known", PATH(common.known)),
     OPTION(CHECKS, "update-rates", "run merge", "write the measured rates into the file of --known",

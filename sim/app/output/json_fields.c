@@ -145,6 +145,8 @@ static const struct field kinds_rows[] = {
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
      "a scenario of --recheck still fails (exit 1 or 3), or one of its files is unusable (0)"},
+    {"kept-test", "exit 3: a kept test was skipped; or the campaign of the kept tests has found "
+                  "another failure (1 or 3)"},
     {"untested", "exit 3: in check-node, most set-ups have failed, every known bug is "
                  "inconclusive, or most seeds of --propose fail"},
     {"undecided", "exit 3: too many runs ended at a limit of raftsim"},
@@ -283,6 +285,9 @@ static const struct field scenario_rows[] = {
     {"line, column, statement, text, again, state, waits_for, backtrace, log_lines, logs, trace",
      "after a failure: where and why it failed, as for a finding"},
     {"held, not_checked, cases, decoded, notes", "as for run"},
+    {"campaign_seeds, missed_case",
+     "for a kept test: the seeds that have passed in its campaign, and the case that its own runs "
+     "have not given its rule"},
     {"nondeterminism", "after a failure whose repetition differed: as for a finding"},
     {"check, signature, variant, fields, evidence, cause",
      "after a failure: as for a finding; `null` if it is only an unmet expectation"},

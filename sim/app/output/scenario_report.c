@@ -71,7 +71,7 @@ static void print_line(const struct scenario_report *report) {
 
 /* A failure without a violation or a crash is explained by its outcome. */
 static void write_topic(const struct job_result *r, char topic[OUTCOME_SIGNATURE_MAX]) {
-    if (r->has_died || r->play.outcome == PLAY_VIOLATED) outcome_signature(&r->outcome, topic);
+    if (r->has_finding) outcome_signature(&r->outcome, topic);
     else snprintf(topic, OUTCOME_SIGNATURE_MAX, "%s", scenario_outcome(r));
 }
 
@@ -169,9 +169,27 @@ static void print_json(const struct scenario_report *report) {
     json_put_uint(&w, "time_us", r->clock_us);
     json_put_double(&w, "seconds", r->seconds, 3);
     json_put_string(&w, "node", report->job->impl->name);
+    if (report->campaign_seeds > 0) json_put_uint(&w, "campaign_seeds", report->campaign_seeds);
+    if (report->missed_case != NULL) json_put_string(&w, "missed_case", report->missed_case);
     if (r->failure != NULL) put_failure(&w, report);
     if (report->verdict != NULL) claims_put(&w, report->verdict, &r->judged.cases);
     json_end_line(&w);
+}
+
+static void print_campaign(const struct scenario_report *report) {
+    char line[OUTPUT_TEXT_MAX];
+    struct text t = text_begin(line, sizeof line);
+    if (report->campaign_seeds == 0) return;
+    text_add(&t, "a campaign of %" PRIu64 " seed%s does not find its bug either",
+             report->campaign_seeds, plural(report->campaign_seeds));
+    output_line(stdout, "  ", line);
+    if (report->missed_case == NULL) return;
+    t = text_begin(line, sizeof line);
+    text_add(&t,
+             "its run has no case in which %s; unless the fix prevents that, the test is out of "
+             "date: keep a new finding of a build with the bug",
+             report->missed_case);
+    output_line(stdout, "  ", line);
 }
 
 static void print_claims(const struct scenario_report *report) {
@@ -187,6 +205,7 @@ void scenario_report_print(enum output_format format, const struct scenario_repo
         print_json(report);
     } else {
         print_line(report);
+        if (report->result->failure == NULL) print_campaign(report);
         if (report->result->failure != NULL) print_failure(report);
         else if (report->verdict != NULL) print_claims(report);
     }

@@ -34,8 +34,10 @@ static void print_finished(const struct common_options *o, const struct scenario
 
 enum exit_code replay_session_scenarios(const struct common_options *o,
                                         const struct scenario_options *own, struct verdict *v) {
-    static const struct scenario_printer printer = {
-        .unreadable = print_unreadable, .skipped = print_skipped, .finished = print_finished};
+    static const struct scenario_printer printer = {.unreadable = print_unreadable,
+                                                    .skipped = print_skipped,
+                                                    .finished = print_finished,
+                                                    .findings = &results_of_seeds};
     uint64_t runs = 0;
     results_begin(o, "scenarios");
     const bool has_run = scenario_replay_run(o, own, &printer, v, &runs);

@@ -8,6 +8,7 @@
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
 #include "base/os/warning.h"
+#include "kept_search.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/requirement.h"
 #include "run/scenario/scenario_file.h"
@@ -25,7 +26,9 @@ struct scenario_replay {
     struct scenario *scenarios;
     struct job *jobs; /* One for each file. */
     uint64_t runs, ignored_harm;
-    bool has_skipped_test; /* A regression test was skipped. */
+    struct kept_claim *claims; /* Of the kept tests that wait for their campaign. */
+    size_t claim_count;
+    bool has_skipped_test;
     struct tracing tracing;
 };
 
@@ -84,7 +87,10 @@ static void report_skip(struct scenario_replay *s, const char *path, const struc
                         const char *missing) {
     s->verdict->counts.skipped++;
     s->printer->skipped(s->options, path, job->impl, missing);
-    if (scenario_is_regression_test(job->scenario)) s->has_skipped_test = true;
+    if (!scenario_is_regression_test(job->scenario)) return;
+    s->has_skipped_test = true;
+    verdict_add(s->verdict, EXIT_UNREACHED, "kept-test",
+                "%s: inconclusive: this kept test was skipped, so its bug may exist", path);
 }
 
 static struct subject subject_of(const struct job *job) {
@@ -104,6 +110,7 @@ static void read_files(struct scenario_replay *s) {
     size_t count = s->files.count, kept = 0;
     s->scenarios = exit_if_null(calloc(count + 1, sizeof *s->scenarios));
     s->jobs = exit_if_null(calloc(count + 1, sizeof *s->jobs));
+    s->claims = exit_if_null(calloc(count + 1, sizeof *s->claims));
     for (size_t i = 0; i < count; i++) {
         char *path = s->files.paths[i];
         bool is_read = read_scenario(s, path, &s->scenarios[kept], &s->jobs[kept]);
@@ -192,21 +199,18 @@ static struct verdict judge_pass(const struct scenario_report *report, struct ve
     return v;
 }
 
-static void on_finished(void *context, size_t job, const struct batch_result *result) {
-    struct scenario_replay *s = context;
+static struct scenario_report report_of(const struct scenario_replay *s, const struct job *job,
+                                        const struct batch_result *result) {
+    return (struct scenario_report){.path = s->files.paths[job - s->jobs],
+                                    .job = job,
+                                    .result = result,
+                                    .program = s->options->program,
+                                    .is_verbose = s->options->is_verbose};
+}
+
+static void conclude(struct scenario_replay *s, struct scenario_report report) {
     const struct common_options *o = s->options;
-    struct scenario_report report = {.path = s->files.paths[job],
-                                     .job = &s->jobs[job],
-                                     .result = result,
-                                     .program = o->program,
-                                     .is_verbose = o->is_verbose};
-    const char *assumption = unmet_assumption(o, report.job, result->failure);
-    if (assumption != NULL) {
-        if (o->has_trace) tracing_end(&s->tracing, o);
-        report_skip(s, report.path, report.job, assumption);
-        return;
-    }
-    if (result->failure != NULL) repetition_of_scenario(o, &s->tracing, &report);
+    const struct batch_result *result = report.result;
     if (result->failure == NULL) s->verdict->counts.passed++;
     else
         verdict_add_failure(s->verdict, report.nondeterminism != NULL ? EXIT_NONDETERMINISTIC
@@ -214,7 +218,6 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     if (report.nondeterminism != NULL)
         output_remark("nondeterminism: the same scenario and seed gave two results");
     if (expects_failure(report.job)) s->verdict->failed_option = NULL;
-    if (o->has_trace) tracing_end(&s->tracing, o);
     struct verdict verdict = judge_pass(&report, s->verdict);
     report.verdict = &verdict;
     report.names_unchecked = o->is_verbose || node_facts(report.job->impl)->decoder != NULL;
@@ -227,10 +230,37 @@ static void on_finished(void *context, size_t job, const struct batch_result *re
     verdict_free(&verdict);
 }
 
+static void on_finished(void *context, size_t job, const struct batch_result *result) {
+    struct scenario_replay *s = context;
+    const struct common_options *o = s->options;
+    struct scenario_report report = report_of(s, &s->jobs[job], result);
+    const char *assumption = unmet_assumption(o, report.job, result->failure);
+    if (assumption == NULL && result->failure != NULL)
+        repetition_of_scenario(o, &s->tracing, &report);
+    if (o->has_trace) tracing_end(&s->tracing, o);
+    if (assumption != NULL) report_skip(s, report.path, report.job, assumption);
+    else if (!kept_search_is_needed(o, report.job, result)) conclude(s, report);
+    else s->claims[s->claim_count++] = (struct kept_claim){.job = report.job, .result = *result};
+}
+
+/* Returns false after Ctrl-C, or with os_error set. */
+static bool conclude_kept_tests(struct scenario_replay *s) {
+    const bool is_done =
+        kept_search_run(s->options, s->claims, s->claim_count, s->printer->findings, s->verdict);
+    for (struct kept_claim *claim = s->claims; claim < s->claims + s->claim_count; claim++) {
+        struct scenario_report report = report_of(s, claim->job, &claim->result);
+        report.campaign_seeds = claim->seeds;
+        report.missed_case = claim->missed_case;
+        if (claim->is_decided || claim->failure != NULL) conclude(s, report);
+        free(claim->failure);
+    }
+    return is_done;
+}
+
 /* The projects of `new-node` replay a directory whose sample needs level 1, and their tests must keep
  * passing at level 0. */
 static void report_nothing_tested(struct scenario_replay *s) {
-    bool is_inconclusive = s->has_skipped_test;
+    bool is_inconclusive = false;
     for (size_t i = 0; i < s->own->path_count; i++)
         if (!path_is_directory(s->own->paths[i])) is_inconclusive = true;
     if (is_inconclusive)
@@ -249,9 +279,10 @@ static void run_files(struct scenario_replay *s) {
                                    .context = s};
     const double start = clock_seconds();
     interrupt_catch();
-    if (!scenario_batch_run(&batch) || interrupt_signal)
+    if (!scenario_batch_run(&batch) || interrupt_signal || !conclude_kept_tests(s))
         verdict_add_abort(s->verdict, "run the scenarios");
-    else if (counts->skipped > 0 && counts->passed + counts->failed + counts->unreadable == 0)
+    else if (counts->skipped > 0 && !s->has_skipped_test &&
+             counts->passed + counts->failed + counts->unreadable == 0)
         report_nothing_tested(s);
     counts->seconds = clock_seconds() - start;
     counts->steps += batch.rest_steps;
@@ -293,6 +324,7 @@ bool scenario_replay_run(const struct common_options *o, const struct scenario_o
     for (size_t i = 0; i < s.files.count; i++) scenario_free(&s.scenarios[i]);
     free(s.scenarios);
     free(s.jobs);
+    free(s.claims);
     file_list_free(&s.files);
     return has_run;
 }

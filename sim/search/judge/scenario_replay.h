@@ -2,7 +2,7 @@
 #ifndef SCENARIO_REPLAY_H
 #define SCENARIO_REPLAY_H
 
-#include "search/triage/common_options.h"
+#include "search/triage/finding.h"
 #include "search/triage/scenario_outcome.h"
 
 struct scenario_options {
@@ -19,6 +19,7 @@ struct scenario_printer {
                     const char *missing);
     void (*finished)(const struct common_options *, const struct scenario_report *,
                      const struct verdict *);
+    const struct finding_printer *findings; /* For the campaign of the kept tests. */
 };
 
 /* Concludes the verdict, and counts the runs. Returns false if the command line is wrong, which the verdict then says. */

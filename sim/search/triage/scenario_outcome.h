@@ -19,8 +19,10 @@ struct scenario_report {
     const char *report_command;     /* The command that writes its HTML report; NULL: none does. */
     /* The violation of a traced run, whose evidence has its packets; NULL: that of the result. */
     const struct violation *traced;
-    const char *log_lines; /* As in struct description; may be NULL. */
-    const char *logs;      /* The logs that explain its violation; NULL: none. */
+    const char *log_lines;   /* As in struct description; may be NULL. */
+    const char *logs;        /* The logs that explain its violation; NULL: none. */
+    uint64_t campaign_seeds; /* These two are those of a kept test (kept_search.h). */
+    const char *missed_case;
     bool is_verbose; /* The text includes the last actions and the node states, or what has held. */
     bool names_unchecked; /* The text of a pass says what was not checked. */
 };

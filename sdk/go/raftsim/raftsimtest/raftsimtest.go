@@ -27,11 +27,13 @@ func Run(t testing.TB, seeds string, options ...string) {
 	}
 	buildNode(t)
 	defer preventCaching(t)
-	replayed := !exists("scenarios") || execute(t, raftsim, "replay", "--node", library, "scenarios")
+	replay := []string{"replay", "--node", library, "scenarios"}
 	run := []string{"run", "--node", library, "--seeds", seeds}
 	if exists("known.txt") {
+		replay = append(replay, "--known", "known.txt")
 		run = append(run, "--known", "known.txt")
 	}
+	replayed := !exists("scenarios") || execute(t, raftsim, replay...)
 	if !execute(t, raftsim, append(run, options...)...) || !replayed {
 		t.FailNow()
 	}

@@ -3,6 +3,7 @@
 #include "app/session/replay_session.h"
 #include "commands.h"
 #include "run/scenario/file_list.h"
+#include "search/triage/known_policy.h"
 #include "search/triage/node_dump.h"
 #include "search/triage/run_file.h"
 
@@ -18,6 +19,7 @@ static const char *problem_of(const struct options *o) {
     if (o->common.observe != OBSERVE_ALL) return "--level applies only to scenarios (*.scn)";
     if (o->common.campaign.ignored.count > 0)
         return "--ignore and --check paper apply only to scenarios (*.scn)";
+    if (o->common.known != NULL) return "--known applies only to scenarios (*.scn)";
     bool has_built_in = o->common.has_node && !shared_is_meant(o->common.campaign.impl->name);
     bool has_more = o->common.has_seeds || has_built_in || o->verdict != JOB_AS_WRITTEN;
     return has_more ? "--seed, --seeds, --node NAME and --expect apply only to scenarios (*.scn)"
@@ -37,15 +39,25 @@ static bool export_file(const struct options *o, struct verdict *v) {
     return is_saved;
 }
 
-enum exit_code command_replay(const struct options *o) {
+static enum exit_code replay_scenarios(const struct options *o, struct verdict *v) {
     const struct scenario_options scenarios = {.paths = o->files,
                                                .path_count = o->file_count,
                                                .verdict = o->verdict,
                                                .check = o->verdict_check};
+    struct common_options common = o->common;
+    struct known_list known;
+    if (!known_policy_load(&common, &known)) return EXIT_USAGE;
+    common.campaign.known = &known;
+    const enum exit_code code = replay_session_scenarios(&common, &scenarios, v);
+    known_free(&known);
+    return code;
+}
+
+enum exit_code command_replay(const struct options *o) {
     struct verdict v = {0};
     if ((o->common.export != NULL || o->common.dump != NULL) && !export_file(o, &v))
         return EXIT_USAGE;
-    if (is_scenario(o->file)) return replay_session_scenarios(&o->common, &scenarios, &v);
+    if (is_scenario(o->file)) return replay_scenarios(o, &v);
     if (problem_of(o) != NULL) {
         fprintf(stderr, "raftsim: %s: %s\n", o->file, problem_of(o));
         return EXIT_USAGE;

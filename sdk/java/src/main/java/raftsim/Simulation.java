@@ -30,16 +30,19 @@ public final class Simulation {
             throw new AssertionError("the seeds must be a range: " + advice);
         }
         List<String> failures = new ArrayList<>();
+        List<String> known =
+                Files.exists(Path.of("known.txt")) ? List.of("--known", "known.txt") : List.of();
         if (Files.isDirectory(Path.of("scenarios"))) {
-            execute(List.of(raftsim, "replay", "--node", node, "scenarios"), failures);
+            List<String> replay = new ArrayList<>(List.of(raftsim, "replay", "--node", node));
+            replay.add("scenarios");
+            replay.addAll(known);
+            execute(replay, failures);
         }
         // The seeds also run after a failure, because only their findings are shrunk and reported.
         List<String> run = new ArrayList<>(List.of(raftsim, "run", "--node", node));
         run.addAll(List.of("--seeds", range));
         run.addAll(List.of(options));
-        if (Files.exists(Path.of("known.txt"))) {
-            run.addAll(List.of("--known", "known.txt"));
-        }
+        run.addAll(known);
         execute(run, failures);
         if (!failures.isEmpty()) {
             throw new AssertionError(String.join("; ", failures));
