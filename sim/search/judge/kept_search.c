@@ -44,8 +44,10 @@ static const char *find_missed_case(const struct scenario *s, const struct case_
 bool kept_search_is_needed(const struct common_options *o, const struct job *job,
                            const struct batch_result *result) {
     const struct scenario *s = job->scenario;
+    const char *signature = kept_test_signature(s);
     if (result->failure != NULL || job->verdict != JOB_AS_WRITTEN) return false;
-    if (kept_test_signature(s) == NULL || !scenario_is_regression_test(s)) return false;
+    if (signature == NULL || strcmp(signature, "unknown") == 0) return false;
+    if (!scenario_is_regression_test(s)) return false;
     const bool is_examined =
         o->has_trace || o->no_fork || (o->has_seeds && job->first == job->last);
     return !is_examined || find_missed_case(s, &result->judged.cases) != NULL;
