@@ -63,7 +63,7 @@ command_exits 1 env GITHUB_STEP_SUMMARY=summary.md "$raftsim" "$@" --github --ju
 prints "::error title=violation leader-completeness" "base ./old.so, 60 seeds; signatures: "
 matches out '^new  +node +base +rule +seed$'
 lacks out "old   "
-prints "old (-v lists them)"
+prints "(-v lists them)"
 matches out '^  leader-completeness/vote-for-stale-log\S* +[1-9][0-9]* +0 +[23]  [0-9]+$'
 has summary.md "### Comparison with the base"
 matches summary.md '^old  +node +base +rule +seed$'

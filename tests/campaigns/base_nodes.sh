@@ -10,7 +10,7 @@ require jq python3
 adds_bug() {
     status=$1 _node=$2 _base=$3
     shift 3
-    expect_json 0 'summary.base.signatures | all(.status == "fixed")' run --node "$_base" --base "$_node" "$@"
+    expect_json 0 'summary.base.signatures | all(.status == "fixed" or .status == "not-seen")' run --node "$_base" --base "$_node" "$@"
     expect_json "$status" 'finding.scenario != null and (summary.base.signatures | any(.status == "new"))' \
         run --node "$_node" --base "$_base" "$@"
 }

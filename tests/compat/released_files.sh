@@ -37,8 +37,9 @@ done
 # These shards of `run --base` keep their verdicts. In the first campaign both builds had the bug, and in the second only the node.
 for base in "$released"/*/base; do
     # From 0.7.0 on, no seed has passed, which is inconclusive.
-    case $base in */dabf38cc/* | */2429cd91/*) old=1 status=0 ;; *) old=4 status=3 ;; esac
-    expect $status "signatures: 0 new, 0 undecided, 0 fixed, $old old" merge "$base"/old-*.json
+    case $base in */dabf38cc/* | */2429cd91/*) count=1 status=0 ;; *) count=4 status=3 ;; esac
+    expect_json $status "summary.base.signatures | length == $count and all(.status == (if .both + .only_node > 0 then \"old\" else \"not-seen\" end))" \
+        merge "$base"/old-*.json
     expect 1 "signatures: 2 new, 0 undecided, 0 fixed, 0 old" merge "$base"/new-*.json
     prints "violation leader-completeness"
 done

@@ -22,6 +22,7 @@ static int table_of(const struct compared *row) {
 
 static const char *table_name(int table) {
     if (table == TABLE_MORE_FREQUENT) return "more frequent";
+    if (table == DIFF_UNSEEN) return "not seen in the new build";
     return table == TABLE_UNEXAMINED ? "not examined" : diff_status_name((enum diff_status)table);
 }
 
@@ -104,7 +105,7 @@ void differential_print(FILE *out, const struct differential *d, bool lists_all)
     output_printable(out, d->base);
     fprintf(out, ", %" PRIu64 " seed%s; signatures:", d->base_runs, plural(d->base_runs));
     for (int i = 0; i < TABLE_COUNT; i++)
-        if (i < DIFF_COUNT || counts[i] > 0)
+        if (i <= DIFF_OLD || counts[i] > 0)
             fprintf(out, "%s %zu %s", i > 0 ? "," : "", counts[i], table_name(i));
     fputs(has_more ? " (-v lists them)\n" : "\n", out);
     benchmark_pairs_print_counts(out, d->benchmarks);

@@ -88,7 +88,8 @@ static const struct field benchmark_rows[] = {
 };
 
 static const struct field compared_rows[] = {
-    {"status", "`new`, `undecided`, `fixed` or `old`"},
+    {"status", "`new`, `undecided`, `fixed`, `old`, or `not-seen` if only the base has it, but in "
+               "too few seeds to call it fixed"},
     {"more_frequent",
      "whether it is an old bug that has become more frequent; it is `new` if that fails the job"},
     {"rule", "the number of the rule that has decided"},
@@ -96,8 +97,9 @@ static const struct field compared_rows[] = {
     {"both, only_node, only_base", "the seeds in which both builds have it, or only one"},
     {"runs", "the seeds of `only_node` in which it is the first such signature"},
     {"hidden", "those in which the base's run has ended at a finding that the node lacks"},
-    {"default_options",
-     "`both`, `only_node`, `only_base` and `hidden` for the seeds with default options"},
+    {"hidden_in_node", "the same for the seeds of `only_base`, with the builds exchanged"},
+    {"default_options", "`both`, `only_node`, `only_base`, `hidden` and `hidden_in_node` for the "
+                        "seeds with default options"},
     {"base_fails, base_completes, base_deviates",
      "the scenarios in which the base has it too, passes, or cannot follow the actions"},
     {"base_fails_varied", "those of `base_fails` in which it has it only in a variation"},

@@ -292,14 +292,16 @@ void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t
 void junit_add_differential(struct junit *j, const struct differential *d) {
     for (const struct compared *row = d->rows; row != differential_end(d); row++) {
         enum diff_status status = row->decision.status;
-        if (differential_is_empty(row) || (status != DIFF_OLD && status != DIFF_FIXED)) continue;
+        if (differential_is_empty(row) || status == DIFF_NEW || status == DIFF_UNDECIDED) continue;
         begin_case(j, diff_status_name(status), row->signature, 0);
         if (status == DIFF_OLD)
             fprintf(j->cases,
                     "<skipped message=\"old finding in %" PRIu64 " of the runs, and %" PRIu64
                     " of the base\"/>",
                     seed_counts_node(&row->all), seed_counts_base(&row->all));
-        j->skipped += status == DIFF_OLD;
+        if (status == DIFF_UNSEEN)
+            fputs("<skipped message=\"not seen in the new build\"/>", j->cases);
+        j->skipped += status != DIFF_FIXED;
         end_case(j);
     }
 }

@@ -41,7 +41,7 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
 void junit_add_fuzzed(struct junit *j, const struct finding *f);
 void junit_add_fuzzing(struct junit *j, const struct known_list *known, uint64_t passed,
                        double seconds);
-/* A skipped test case for each old signature, and a passing one for each that is fixed. */
+/* A skipped test case for each signature that is old or not seen, and a passing one for each that is fixed. */
 void junit_add_differential(struct junit *j, const struct differential *d);
 /* A test case for each notice. An error fails it; a warning skips it, which CI servers show. Afterwards a case
  * fails if the verdict does. */

@@ -21,7 +21,7 @@ uint64_t decision_count_scenarios(const uint64_t scenarios[BASE_OUTCOME_COUNT]) 
 static enum decision_rule first_rule(const struct decision_evidence *e) {
     const uint64_t passes = e->scenarios[BASE_COMPLETES];
     const bool is_only_in_node = !e->is_in_base && e->has_search;
-    if (e->is_gone) return RULE_FIXED;
+    if (e->is_only_in_base) return RULE_ONLY_IN_BASE;
     if (e->gain == GAIN_NONE) return RULE_OLD;
     if (e->is_about_safety && passes > 0) return RULE_BASE_PASSES;
     /* Each further seed with a hang would take the whole time limit, so one must be enough. */
@@ -38,10 +38,12 @@ static enum decision_rule first_rule(const struct decision_evidence *e) {
 }
 
 struct decision decision_make(const struct decision_evidence *e) {
-    assert(!e->is_gone || e->gain == GAIN_NONE);
+    if (e->is_gone) assert(e->is_only_in_base);
+    if (e->is_only_in_base) assert(e->gain == GAIN_NONE);
     assert(e->is_in_base || e->scenarios[BASE_FAILS] + e->scenarios[BASE_FAILS_VARIED] == 0);
     const enum decision_rule rule = first_rule(e);
-    if (rule == RULE_FIXED) return (struct decision){rule, DIFF_FIXED, .warns = false};
+    if (rule == RULE_ONLY_IN_BASE)
+        return (struct decision){rule, e->is_gone ? DIFF_FIXED : DIFF_UNSEEN, .warns = false};
     if (rule == RULE_OLD) return (struct decision){rule, DIFF_OLD, .warns = false};
     if (rule == RULE_IN_DOUBT) return (struct decision){rule, DIFF_UNDECIDED, .warns = true};
     if (rule != RULE_MORE_FREQUENT) return (struct decision){rule, DIFF_NEW, .warns = false};

@@ -29,7 +29,8 @@ enum base_outcome {
 
 struct decision_evidence {
     enum gain gain;
-    bool is_gone;    /* Only the base has the signature, and not by chance. */
+    bool is_only_in_base;
+    bool is_gone;    /* Chance cannot explain that. */
     bool is_in_base; /* The compared seeds, a scenario or a search show it in the base. */
     bool has_search; /* The base has been searched for it, as far as that is possible. */
     bool is_hang, is_about_safety;
@@ -39,7 +40,7 @@ struct decision_evidence {
 
 /* The first rule that applies decides. */
 enum decision_rule {
-    RULE_FIXED = 1,
+    RULE_ONLY_IN_BASE = 1,
     RULE_BASE_PASSES,
     RULE_UNSAFE_ONLY_IN_NODE,
     RULE_UNAVAILABLE_ONLY_IN_NODE,
@@ -49,7 +50,7 @@ enum decision_rule {
 };
 
 /* DIFF_NEW fails the job. An old bug is also DIFF_NEW if the change has made it much more frequent. */
-enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_COUNT };
+enum diff_status { DIFF_NEW, DIFF_UNDECIDED, DIFF_FIXED, DIFF_OLD, DIFF_UNSEEN, DIFF_COUNT };
 
 struct decision {
     enum decision_rule rule;

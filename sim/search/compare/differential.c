@@ -30,7 +30,8 @@ const char *diff_status_name(enum diff_status status) {
     static const char *const names[] = {[DIFF_NEW] = "new",
                                         [DIFF_UNDECIDED] = "undecided",
                                         [DIFF_FIXED] = "fixed",
-                                        [DIFF_OLD] = "old"};
+                                        [DIFF_OLD] = "old",
+                                        [DIFF_UNSEEN] = "not-seen"};
     return names[status];
 }
 
@@ -75,11 +76,10 @@ const struct seed_counts *differential_judged_seeds(const struct differential *d
     return seed_counts_base(defaults) == 0 && seed_counts_base(all) > 0 ? defaults : all;
 }
 
-static bool is_gone(const struct differential *d, const struct compared *row) {
-    if (seed_counts_node(&row->all) > 0 || row->all.only_base == 0) return false;
-    for (const struct compared *other = d->rows; other != differential_end(d); other++)
-        if (other->all.only_node > 0) return is_significant(d, row->all.only_base, 0);
-    return true;
+/* Even a harmless change of timing moves a rare bug to seeds that the campaign lacks. */
+static bool is_gone(const struct differential *d, const struct seed_counts *c) {
+    return seed_counts_node(c) == 0 && c->only_base > c->hidden_in_node &&
+           is_significant(d, c->only_base - c->hidden_in_node, 0);
 }
 
 /* True for a crash, and for the violation of a rule that is not about progress or availability. */
@@ -98,14 +98,15 @@ static bool is_about_safety(const struct compared *row) {
 struct decision_evidence differential_evidence(const struct differential *d,
                                                const struct compared *row) {
     const struct seed_counts *seeds = differential_judged_seeds(d, row);
-    struct decision_evidence e = {.gain = gain_of(d, row, seeds),
-                                  .is_gone = is_gone(d, row),
-                                  .is_in_base = is_in_base(row, seeds),
-                                  .has_search = row->searches > 0 ||
-                                                (d->is_merged && differential_is_examined(row)),
-                                  .is_hang = row->kind == OUTCOME_HUNG,
-                                  .is_about_safety = is_about_safety(row),
-                                  .gained_seeds = seeds->only_node};
+    struct decision_evidence e = {
+        .gain = gain_of(d, row, seeds),
+        .is_only_in_base = seed_counts_node(&row->all) == 0 && row->all.only_base > 0,
+        .is_gone = is_gone(d, &row->all),
+        .is_in_base = is_in_base(row, seeds),
+        .has_search = row->searches > 0 || (d->is_merged && differential_is_examined(row)),
+        .is_hang = row->kind == OUTCOME_HUNG,
+        .is_about_safety = is_about_safety(row),
+        .gained_seeds = seeds->only_node};
     memcpy(e.scenarios, row->outcomes, sizeof e.scenarios);
     return e;
 }

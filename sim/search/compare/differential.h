@@ -25,6 +25,7 @@ struct seed_counts {
     /* The seeds of only_node in which the base's run has ended at a finding that the node lacks. That
      * finding may have hidden this one. */
     uint64_t hidden;
+    uint64_t hidden_in_node; /* The same for the seeds of only_base. */
 };
 
 static inline uint64_t seed_counts_node(const struct seed_counts *c) {

@@ -17,6 +17,7 @@ static void put_counts(struct json_writer *w, const struct seed_counts *c) {
     json_put_uint(w, "only_node", c->only_node);
     json_put_uint(w, "only_base", c->only_base);
     json_put_uint(w, "hidden", c->hidden);
+    json_put_uint(w, "hidden_in_node", c->hidden_in_node);
 }
 
 static void put_row(struct json_writer *w, const struct compared *row) {
@@ -124,7 +125,8 @@ static bool add_counts(struct json_object *object, struct seed_counts *sum) {
     return add_number(object, "both", &sum->both) &&
            add_number(object, "only_node", &sum->only_node) &&
            add_number(object, "only_base", &sum->only_base) &&
-           add_number(object, "hidden", &sum->hidden);
+           add_number(object, "hidden", &sum->hidden) &&
+           add_number(object, "hidden_in_node", &sum->hidden_in_node);
 }
 
 /* The member base_fails includes the variations. */

@@ -74,10 +74,10 @@ static bool has_match(const struct occurrences *list, const struct occurrence *o
 
 /* ---- counting ---- */
 
-static bool only_base_ends_early(const struct paired_campaign *s, uint64_t seed) {
-    const struct occurrences *list = &s->of_base;
+static bool only_first_ends_early(const struct occurrences *list, const struct occurrences *other,
+                                  uint64_t seed) {
     for (size_t i = find_seed(list, seed); i < list->count && list->items[i].seed == seed; i++)
-        if (list->items[i].ends_run) return !has_match(&s->of_node, &list->items[i]);
+        if (list->items[i].ends_run) return !has_match(other, &list->items[i]);
     return false;
 }
 
@@ -88,6 +88,7 @@ static void add_seed(struct compared *row, const struct occurrence *o, struct se
         sums[i]->only_node += seed.only_node;
         sums[i]->only_base += seed.only_base;
         sums[i]->hidden += seed.hidden;
+        sums[i]->hidden_in_node += seed.hidden_in_node;
     }
 }
 
@@ -104,8 +105,8 @@ static void count_node(struct paired_campaign *s) {
             continue;
         }
         if (row->all.only_node == 0 && row->again == NULL) row->seed = o->seed;
-        add_seed(row, o,
-                 (struct seed_counts){.only_node = 1, .hidden = only_base_ends_early(s, o->seed)});
+        const bool is_hidden = only_first_ends_early(&s->of_base, &s->of_node, o->seed);
+        add_seed(row, o, (struct seed_counts){.only_node = 1, .hidden = is_hidden});
         row->runs += unmatched == NULL || unmatched->seed != o->seed;
         unmatched = o;
     }
@@ -138,7 +139,9 @@ static bool count(struct paired_campaign *s) {
         const struct occurrence *o = &s->of_base.items[i];
         struct compared *row = &c->rows[o->row];
         if (seed_counts_node(&row->all) + row->all.only_base == 0) row->seed = o->seed;
-        if (!has_match(&s->of_node, o)) add_seed(row, o, (struct seed_counts){.only_base = 1});
+        if (has_match(&s->of_node, o)) continue;
+        const bool is_hidden = only_first_ends_early(&s->of_node, &s->of_base, o->seed);
+        add_seed(row, o, (struct seed_counts){.only_base = 1, .hidden_in_node = is_hidden});
     }
     count_ends(s);
     for (const struct compared *row = c->rows; row != differential_end(c); row++)

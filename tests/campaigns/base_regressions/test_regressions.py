@@ -55,3 +55,24 @@ def test_a_safety_bug_that_the_base_never_shows_needs_one_seed(sim: Simulator) -
 def test_a_fix_that_reaches_an_old_bug_of_availability_more_often_passes(sim: Simulator) -> None:
     out = " ".join(sim.run("run --node ./retry_fixed.so --base ./retry_base.so --seeds 1..199 --profile mixed").out.split())
     assert " 0 new, 0 undecided, 1 fixed" in out and "lacks" not in out
+
+
+def test_a_rare_bug_that_a_change_has_only_moved_is_not_called_fixed(sim: Simulator) -> None:
+    node = sim.build("rare_abort", "retimed.so", "-UIS_RETIMED -DIS_RETIMED=1")
+    seeds = (finding["seed"] for finding in sim.findings("--node ./rare_abort.so", "aborted/*", 3000))
+    seed = next(seed for seed in seeds if sim.run(f"run --node {node} --seed {seed} --no-shrink", None).status == 0)
+    job = f"run --node {node} --base ./rare_abort.so --seed {seed}"
+    assert "0 fixed, 0 old, 1 not seen in the new build" in " ".join(sim.run(f"{job} --junit job.xml").out.split())
+    junit = (sim.work / "job.xml").read_text()
+    assert '<skipped message="not seen in the new build' in junit and "raftsim.fixed" not in junit
+    for result in (sim.run(f"{job} --format json | tee job.json"), sim.json("merge job.json")):
+        assert [row["status"] for row in result.summary["base"]["signatures"]] == ["not-seen"]
+
+
+def test_a_bug_that_another_one_precedes_is_not_called_fixed(sim: Simulator) -> None:
+    sim.build("panics_if", "old.so", "-UCONDITION -DCONDITION=1")
+    sim.build("panics_if", "new.so", "-UCONDITION -DCONDITION=1 -UIS_OTHER -DIS_OTHER=1")
+    options = "--base ./old.so --nodes 1 --steps 20 --profile calm --seeds 1..20"
+    for node, status, expected in (("template", 0, "fixed"), ("new", 1, "not-seen")):
+        rows = sim.json(f"run --node ./{node}.so {options}", status).summary["base"]["signatures"]
+        assert [row["status"] for row in rows if row["only_base"] == 20] == [expected]

@@ -103,9 +103,9 @@ static void migrate_cases(struct json_object *record) {
 /* `base` is the comparison of a campaign with --base. */
 static void migrate_comparison(struct json_object *base) {
     static const char *const of_base[] = {"both_passed", "same_end", NULL};
-    static const char *const of_row[] = {"hidden", "base_fails_varied", "searches", "search_hits",
-                                         NULL};
-    static const char *const of_defaults[] = {"hidden", NULL};
+    static const char *const of_row[] = {"hidden",   "hidden_in_node", "base_fails_varied",
+                                         "searches", "search_hits",    NULL};
+    static const char *const of_defaults[] = {"hidden", "hidden_in_node", NULL};
     static const char *const figures[] = {"disk_bytes_max", "elections_per_100_runs",
                                           "unanswered_per_100_runs", NULL};
     put_zeros(base, of_base);

@@ -21,7 +21,8 @@ static const struct {
     enum decision_need need;
     struct decision_evidence evidence;
 } rows[] = {
-    {1, NEEDS_NOTHING, {SHARED, .is_gone = true}},
+    {1, NEEDS_NOTHING, {SHARED, .is_only_in_base = true, .is_gone = true}},
+    {1, NEEDS_NOTHING, {SHARED, .is_only_in_base = true}},
 
     {2, NEEDS_NOTHING, {SOME, SAFETY, COMPLETES = 1}},
     {2, NEEDS_NOTHING, {SOME, SAFETY, COMPLETES = 1, FAILS = 3}},
@@ -72,12 +73,13 @@ Test(decision, each_rule_has_the_effect_that_the_manual_states) {
         const int rule = d.rule;
         const bool is_tolerated = rule == 5 && !rows[i].evidence.is_about_safety;
         is_tested[rule] = true;
-        cr_expect_eq(d.status == DIFF_FIXED, rule == 1);
+        cr_expect_eq(d.status == DIFF_FIXED, rows[i].evidence.is_gone);
+        cr_expect_eq(d.status == DIFF_UNSEEN, rule == 1 && !rows[i].evidence.is_gone);
         cr_expect_eq(d.status == DIFF_NEW, rule >= 2 && rule <= 5 && !is_tolerated);
         cr_expect_eq(d.status == DIFF_OLD, rule == 7 || is_tolerated);
         cr_expect_eq(d.warns, rule == 6 || is_tolerated);
         cr_expect_eq(d.is_more_frequent, rule == 5);
     }
-    for (int rule = RULE_FIXED; rule <= RULE_OLD; rule++)
+    for (int rule = RULE_ONLY_IN_BASE; rule <= RULE_OLD; rule++)
         cr_expect(is_tested[rule], "rule %d", rule);
 }

@@ -70,10 +70,18 @@ Test(differential, a_merge_does_not_wait_for_a_search) {
 
 Test(differential, a_signature_is_gone_only_if_chance_cannot_have_removed_it) {
     const struct compared in_place = seeds(200, 0, 0), moved = seeds(20, 180, 180);
-    cr_expect(beside(in_place, seeds(0, 0, 1)).is_gone);
+    cr_expect_not(beside(in_place, seeds(0, 0, 9)).is_gone);
+    cr_expect(beside(in_place, seeds(0, 0, 10)).is_gone);
     cr_expect_not(beside(moved, seeds(0, 0, 2)).is_gone);
     cr_expect(beside(moved, seeds(0, 0, 30)).is_gone);
     cr_expect_not(beside(in_place, seeds(1, 0, 30)).is_gone);
+}
+
+Test(differential, a_run_that_another_finding_has_ended_shows_no_fix) {
+    struct compared row = seeds(0, 0, 30);
+    row.all.hidden_in_node = 21;
+    cr_expect(alone(row).is_only_in_base);
+    cr_expect_not(alone(row).is_gone);
 }
 
 Test(differential, a_rule_of_availability_is_not_about_safety) {
