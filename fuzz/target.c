@@ -264,7 +264,7 @@ int target_end_run(const struct violation *violation, bool is_undecided, uint64_
     int result = violation->is_found ? REJECTED : 0;
     if (!violation->is_found) {
         ++*(is_undecided ? &totals.undecided : &totals.passed);
-        case_counts_add(&totals.cases, checks_cases(target.simulator.checks));
+        if (!is_undecided) case_counts_add(&totals.cases, checks_cases(target.simulator.checks));
         behaviour_note_counts(target.simulator.cluster);
     }
     if (clock_seconds() < report_due) return result;

@@ -114,8 +114,11 @@ for fields in 'when voters=9' 'a bug | when voters=9' 'when voters=9 | a bug' 'a
 done
 printf 'commit-quorum/* | when voters=3 | a bug\nundecided | full\n' >clauses
 expect 0 "x commit-quorum/* when voters=3: a bug" run "$@" --known clauses
-printf 'commit-quorum/* | when a leader is slow\nundecided | harmless\n' >clauses
-expect 0 "warning: clauses:1: 'when a leader is slow' is no list of conditions" run "$@" --known clauses
+printf 'commit-quorum/* | when many leaders\nundecided | harmless\n' >clauses
+expect 0 "warning: clauses:1: 'when many leaders' is no list of conditions" run "$@" --known clauses
+
+exits 0 run "$@" --known clauses --format json && mv out doubtful.json
+expect 0 "is no list of conditions" merge doubtful.json
 
 while IFS=';' read -r line error; do
     printf '%b\n' "$line" >bad
@@ -133,6 +136,8 @@ hung # reason;only '|' separates fields
 vote-once/*typo | reason;no such message
 panic/typo*crc | reason;no such message
 hung | a | when crsh;bad:1: invalid condition 'crsh'
+hung | when crsh;bad:1: invalid condition 'crsh'
+hung | when crash, any snapshto;bad:1: invalid condition 'any snapshto'
 hung | a | rate high;bad:1: invalid rate
 hung | a | harmless;bad:1: 'harmless' needs a pattern
 hung | REASON | when crash;needs a reason

@@ -65,6 +65,8 @@ expect 1 "$excess" merge all.json --known known
 # A rate says nothing about other options.
 expect 0 "note: the rates that were measured with $options are not checked in a campaign with --nodes 3 $options" run "$@" --nodes 3
 
+expect 0 "note: the rates of known findings are not checked: the campaign has fewer than 16 runs" run "$@" --seeds "$(query 'finding.seed | "\(.)..\(. + 8)"' all.json)"
+
 # Stalls fail with their own exit code.
 echo "progress/* | rare | | rate 0/1000 --nodes 1 --steps 20" >known
 expect 3 "its rate 0/1000" run --node mutant:C10 --nodes 1 --steps 20 --seeds 1..20 --no-shrink --known known

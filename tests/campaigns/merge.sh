@@ -48,6 +48,25 @@ merge 3 "shards 2..4294967295 of 4294967295" other
 merge 0 "twice, in 2.json and 2.json" -v 1.json 2.json 3.json 2.json
 same one out
 
+# ---- the notices of shards ----
+
+# notified KIND EXIT OF_TOTALS - writes shard 2, after such a notice, to the file `other`.
+notified() { change 2.json "{type: (if $2 == 0 then \"warning\" else \"error\" end), kind: \"$1\", text: \"a notice\", exit: $2, of_totals: $3}, ."; }
+notified any-kind 0 false
+merge 0 "warning: a notice" 1.json other 3.json
+for status in 1 2 3 4 5; do
+    notified worker $status false
+    merge $status "a notice" 1.json other 3.json
+done
+notified undecided 3 true
+merge 0 "100 passed" 1.json other 3.json
+# A shard that has run again to its end settles an error of the machine, but not one of the node.
+for pair in '5 0' '4 4'; do
+    notified worker "${pair% *}" false
+    jq -c 'if .type == "summary" then .runs = 1 | .ended = "failed" else . end' other >earlier
+    merge "${pair#* }" "counted once" 1.json earlier 2.json 3.json
+done
+
 # ---- corrupt and foreign shards ----
 
 : >empty

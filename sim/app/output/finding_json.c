@@ -57,8 +57,9 @@ static void put_node_options(struct json_writer *w, const struct option_values *
 
 static void put_known(struct json_writer *w, const struct finding *f) {
     struct finding_known known;
-    finding_relate_in(f->known, &f->outcome, f->shrunk.failure, &known);
+    finding_relate_in(f->known, &f->outcome, f, &known);
     circumstances_put(w, "circumstances", &f->outcome.result.circumstances);
+    circumstances_put(w, "shrunk_circumstances", &f->shrunk_circumstances);
     json_put_lines(w, "unmet_conditions", known.unmet);
     json_put_string(w, "known_line", known.line[0] != 0 ? known.line : NULL);
 }

@@ -289,7 +289,7 @@ static void print_text(FILE *out, const struct finding *f) {
     if (mutant != NULL) output_line(out, "  injected bug: ", mutant->title);
     if (finding_has_known_file(f->known) || (f->options->is_verbose && wording != WORDING_LAB)) {
         struct finding_known known;
-        finding_relate_in(f->known, &f->outcome, f->shrunk.failure, &known);
+        finding_relate_in(f->known, &f->outcome, f, &known);
         finding_print_known("  ", &known);
     }
     output_line(out, "  shrinking was cut short; continue with: ", f->shrink_again);

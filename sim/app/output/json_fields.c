@@ -50,6 +50,8 @@ static const struct field finding_rows[] = {
      "what the conditions of a known finding test: the `involved` nodes, the numbers of `voters`, "
      "the nodes that met each of the `events`, the `settings` as numbers, and the node's "
      "`options`; those of the shrunk scenario for a run beyond a rate"},
+    {"shrunk_circumstances",
+     "the same for this run once it is shrunk, or `null`; merge tests both"},
     {"unmet_conditions, known_line", "a sentence for each known entry that has the signature, but "
                                      "does not accept the finding; the entry that would"},
     {"start, differences", "of fuzz: the scenario that was edited, and a line for each change"},
@@ -125,6 +127,8 @@ static const struct field error_rows[] = {
     {"kind, exit", "one of the kinds below, and its exit code. With --warnings-as-errors, a 0 "
                    "becomes 3 unless its kind says otherwise"},
     {"text", "the message"},
+    {"of_totals",
+     "whether it follows from the totals; merge derives those again, and keeps all others"},
     {0},
 };
 
@@ -137,12 +141,13 @@ static const struct field kinds_rows[] = {
     {"options, description",
      "exit 0: an option, a setting or the description of a server may be a mistake"},
     {"counters", "exit 0: the code under test has no coverage counters for the fuzzer"},
-    {"known", "exit 0: every run ended in a known finding, or an entry has doubtful conditions. "
-              "With --base: most runs have old findings"},
+    {"known",
+     "exit 0: each of a few runs ended in a known finding, or an entry has doubtful conditions. "
+     "With --base: most runs have old findings"},
     {"known-scenario", "the scenario of a known finding fails in another way (exit 1 or 3), or has "
                        "a fault that the node rules out (0)"},
-    {"known-conditions",
-     "exit 1: an accepted run lacks the conditions of its entry once it is shrunk"},
+    {"known-conditions", "exit 1: an accepted run lacks the conditions of its entry once it is "
+                         "shrunk; exit 0: merge has no shrunk run with which to test them"},
     {"stale-entry",
      "exit 0, or 2 with --warnings-as-errors: that scenario passes, or no longer applies"},
     {"saved-failure",
@@ -160,7 +165,8 @@ static const struct field kinds_rows[] = {
                                        "shards or in a benchmark (exit 1 or 3), or may be new or "
                                        "old (0)"},
     {"more-frequent", "exit 0, 1 or 3: with --base, an old bug has become more frequent"},
-    {"inconclusive", "exit 3: with --base, no seed has passed"},
+    {"inconclusive",
+     "exit 3: known findings have left hardly a run to pass; with --base, no seed has passed"},
     {"first-violation", "exit 0: with --base, the run of a new finding has an earlier violation "
                         "that the base lacks in that seed"},
     {"poor-service",
@@ -209,7 +215,8 @@ static const struct field summary_rows[] = {
     {"known, known_entries", "runs that ended in a known finding, which are not failures; for each "
                              "pattern and its conditions, the `reason`, the `runs`, their first "
                              "`seeds`, the adversary's runs as `unrated_runs`, and any `rate` with "
-                             "its `runs`, `seeds`, `options` and `with_adversary`"},
+                             "its `runs`, `seeds`, `options` and `with_adversary`; `reproduced` is "
+                             "present if it has accepted the scenario of an entry"},
     {"lost_track", "runs that continued with the rules of level 0 alone"},
     {"ignored_harm", "runs in which a client saw a wrong result whose signature is ignored"},
     {"continued", "runs that continued past a harmless finding; `known_entries` counts them too"},
@@ -254,9 +261,12 @@ static const struct field summary_rows[] = {
      "the properties that have held in their `cases`, and the others with their `reason`; each "
      "object names its `property`, and says whether that is `in_messages`"},
     {"cases", "how often the rules could have failed, by the situation; it omits what is 0"},
+    {"passed_cases", "the same for the runs that passed, which alone support `held`"},
     {"decoded", "with a decoder: the successful `writes`, and the `entries` and `commits` that its "
                 "messages have shown"},
     {"notes", "the texts of the notes, which never fail a campaign"},
+    {"own_notes",
+     "the number of notes at the start of that list that merge keeps; it derives the others again"},
     {"exempted_cases", "the same uses, by the signature that each one has suppressed"},
     {"signatures_partly_off", "the rules that an exemption has turned off for some cases"},
     {"level, checks_off", "the level of the checks, and those that it leaves off; absent if a node "

@@ -166,7 +166,7 @@ static void add_finding(struct junit *j, const struct finding *f) {
     const struct description *description = finding_description(f);
     struct outcome_text text = outcome_describe(&f->outcome);
     struct finding_known known;
-    finding_relate_in(f->known, &f->outcome, f->shrunk.failure, &known);
+    finding_relate_in(f->known, &f->outcome, f, &known);
     char place[80];
     snprintf(place, sizeof place, "step %" PRIu64 ", %u nodes", f->outcome.result.steps,
              f->outcome.nodes);

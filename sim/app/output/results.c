@@ -67,6 +67,7 @@ static void print_notice_json(const struct notice *n) {
     json_put_string(&w, "kind", n->kind);
     json_put_string(&w, "text", n->text);
     json_put_uint(&w, "exit", n->code);
+    json_put_bool(&w, "of_totals", n->is_of_totals);
     json_end_line(&w);
 }
 

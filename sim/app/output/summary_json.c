@@ -98,6 +98,7 @@ static void put_entry(struct json_writer *w, const struct known_entry *e) {
     json_put_string(w, "reason", e->reason);
     json_put_uint(w, "runs", e->count);
     json_put_uint(w, "unrated_runs", e->unrated);
+    if (e->is_reproduced) json_put_bool(w, "reproduced", true);
     json_begin_array(w, "seeds");
     for (uint32_t i = 0; i < e->seed_count; i++) json_put_uint(w, NULL, e->seeds[i]);
     json_close(w);
@@ -224,6 +225,11 @@ void summary_print_json(const struct summary *s, const struct verdict *v) {
     scope_put(&w, &r->scope);
     put_exemptions(&w, &t->cases);
     claims_put(&w, v, &t->cases);
+    json_put_uint(&w, "own_notes", v->own_note_count);
+    json_begin_object(&w, "passed_cases");
+    for (int i = 0; i < CASE_COUNT; i++)
+        if (t->passed_cases[i] > 0) json_put_uint(&w, case_table[i].name, t->passed_cases[i]);
+    json_close(&w);
     results_put(&w, &t->results);
     json_end_line(&w);
 }

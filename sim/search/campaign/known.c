@@ -100,6 +100,16 @@ static bool parse_clause(char *clause, unsigned index, struct known_entry *e, st
     return true;
 }
 
+/* No condition has a space, except after "any". */
+static bool is_prose(const char *text) {
+    while (*(text += strspn(text, ", ")) != 0) {
+        if (strncmp(text, "any ", strlen("any ")) == 0) text += strlen("any ");
+        text += strcspn(text, ", ");
+        if (text[0] == ' ' && text[1] != ',') return true;
+    }
+    return false;
+}
+
 /* The field after the pattern is usually the reason, which is prose and may begin with a keyword.
  * It therefore counts as a clause only if it parses as one, and no later field is a clause of the
  * same kind. */
@@ -131,6 +141,8 @@ static bool parse_fields(const char *file, char *line, struct known_entry *e, st
         }
     }
     bool is_clause = e->reason != NULL && parse_first_clause(e->reason, e);
+    if (e->has_doubtful_reason && !is_prose(after(e->reason, "when ")))
+        return parse_clause(e->reason, 1, e, error); /* It names the misspelt condition. */
     bool has_later_reason =
         is_clause && (count == 2 || (count == 1 && !names_scenario(file, texts[0])));
     if (count == 2 && !has_later_reason) return fail(error, too_many);
@@ -278,9 +290,42 @@ void known_explain(const struct known_list *list, const char *signature,
 /* The first runs of a frequent entry would nearly all show its own bug, so only its rate guards it. */
 bool known_needs_shrinking(const struct known_entry *entry) {
     enum { RARE_ONE_IN = 100 };
-    return entry->count > 0 && entry->conditions.count > 0 &&
-           entry->rate.runs <= entry->rate.seeds / RARE_ONE_IN &&
+    return entry->conditions.count > 0 && entry->rate.runs <= entry->rate.seeds / RARE_ONE_IN &&
            pattern_is_about_safety(entry->pattern);
+}
+
+/* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
+ * result, it has another cause. A scenario leaves out the settings of random faults even if it needs those
+ * faults, so the settings of the original run count too. */
+bool known_has_other_cause(const struct known_list *list, const struct known_entry *entry,
+                           const char *signature, const struct circumstances *original,
+                           const struct circumstances *shrunk) {
+    if (!entry->is_excessive && !known_needs_shrinking(entry)) return false;
+    if (shrunk->involved == 0 || known_find_signature(list, signature, shrunk) != NULL)
+        return false;
+    struct circumstances run = *shrunk;
+    run.config = original->config;
+    run.config.options = shrunk->config.options;
+    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != NULL;
+}
+
+/* An entry from the result of a shard has only its name, which begins with its pattern. */
+check_set known_violated_checks(const struct known_list *list) {
+    check_set checks = 0;
+    for (size_t i = 0; list != NULL && i < list->count; i++) {
+        const struct known_entry *e = &list->entries[i];
+        if (e->count == 0 && !e->is_reproduced) continue;
+        const char *conditions = strstr(e->name, " when ");
+        char *pattern = exit_if_null(strndup(
+            e->name, conditions != NULL ? (size_t)(conditions - e->name) : strlen(e->name)));
+        struct known_migration renamed = known_migrate(pattern);
+        checks |= pattern_check(pattern);
+        for (size_t p = 0; p < renamed.pattern_count; p++)
+            checks |= pattern_check(renamed.patterns[p]);
+        known_migration_free(&renamed);
+        free(pattern);
+    }
+    return checks;
 }
 
 void known_count(struct known_entry *entry, uint64_t seed, bool is_rated) {
@@ -299,8 +344,8 @@ void known_keep_seed(struct known_entry *entry, uint64_t seed) {
 
 /* The site of a crash may contain '|', or bytes that a terminal would show escaped. The pattern has
  * a `*` in place of each. */
-bool known_suggest(const char *signature, const struct circumstances *original,
-                   const struct circumstances *shrunk, struct text *out) {
+bool known_suggest(const char *signature, const struct circumstances *const runs[], size_t count,
+                   struct text *out) {
     char conditions[CONDITIONS_MAX * CONDITION_TEXT_SIZE];
     struct text proposed = text_begin(conditions, sizeof conditions);
     if (pattern_problem(signature) != NULL) return false;
@@ -309,7 +354,7 @@ bool known_suggest(const char *signature, const struct circumstances *original,
         text_add(out, "%c", is_lost ? '*' : *at);
     }
     text_add(out, " | %s", placeholder);
-    if (shrunk != NULL) conditions_propose(original, shrunk, &proposed);
+    if (count > 1) conditions_propose(runs, count, &proposed);
     if (proposed.length > 0) text_add(out, " | when %s", conditions);
     return true;
 }

@@ -42,10 +42,11 @@ struct known_entry {
     bool has_doubtful_reason;
     /* The index of the field with its rate, where the pattern is field 0; 0: there is none. */
     unsigned rate_field;
-    unsigned line;     /* In the file; 0: the entry comes from the result of a shard. */
-    uint64_t count;    /* The runs in which it has accepted a finding. */
-    uint64_t unrated;  /* Those of them that a rate without `has_adversary` leaves out. */
-    bool is_excessive; /* It has failed the test of its rate. */
+    unsigned line;      /* In the file; 0: the entry comes from the result of a shard. */
+    uint64_t count;     /* The runs in which it has accepted a finding. */
+    uint64_t unrated;   /* Those of them that a rate without `has_adversary` leaves out. */
+    bool is_reproduced; /* It has accepted the finding of a scenario in its file. */
+    bool is_excessive;  /* It has failed the test of its rate. */
     uint32_t seed_count;
     uint64_t seeds[KNOWN_SEEDS_MAX]; /* The lowest of their seeds, in order. */
 };
@@ -87,15 +88,21 @@ void known_explain(const struct known_list *list, const char *signature,
 
 /* True if the runs that the entry has accepted must meet its conditions even when they are shrunk. */
 bool known_needs_shrinking(const struct known_entry *entry);
+/* True if a run that the entry has accepted has another cause, as its shrunk form shows. That may be unknown. */
+bool known_has_other_cause(const struct known_list *list, const struct known_entry *entry,
+                           const char *signature, const struct circumstances *original,
+                           const struct circumstances *shrunk);
+/* Returns the checks that accepted findings may have violated. The list may be NULL. */
+check_set known_violated_checks(const struct known_list *list);
 
 /* Counts the run of that seed for the entry. Call it at most once for each run. */
 void known_count(struct known_entry *entry, uint64_t seed, bool is_rated);
 /* Remembers the seed of a run that is already counted. */
 void known_keep_seed(struct known_entry *entry, uint64_t seed);
 
-/* Adds a line that accepts the finding once its reason is filled in. It has conditions unless `shrunk`
- * is NULL. Returns false, and adds nothing, if such a finding cannot be accepted. */
-bool known_suggest(const char *signature, const struct circumstances *original,
-                   const struct circumstances *shrunk, struct text *out);
+/* Adds a line that accepts the finding once its reason is filled in. The runs are the original one and its shrunk
+ * forms, without which it has no conditions. Returns false, and adds nothing, if such a finding cannot be accepted. */
+bool known_suggest(const char *signature, const struct circumstances *const runs[], size_t count,
+                   struct text *out);
 
 #endif

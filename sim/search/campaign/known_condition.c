@@ -2,6 +2,7 @@
 #include "known_condition.h"
 
 #include <assert.h>
+#include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
 
@@ -236,34 +237,40 @@ void condition_explain(const struct condition *unmet, const struct circumstances
 
 /* ---- proposing ---- */
 
-static const char *separator(const struct text *out, size_t begin) {
-    return out->length > begin ? ", " : "";
+/* Adds the condition if it holds in all the runs. */
+__attribute__((format(printf, 4, 5))) static bool propose(const struct circumstances *const runs[],
+                                                          size_t count, struct text *out,
+                                                          const char *format, ...) {
+    struct condition c = {.kind = CONDITION_EVENT};
+    char unused[1];
+    struct text error = text_begin(unused, sizeof unused);
+    va_list args;
+    va_start(args, format);
+    vsnprintf(c.text, sizeof c.text, format, args);
+    va_end(args);
+    bool is_true = parse_condition(&c, &error);
+    for (size_t i = 0; i < count && is_true; i++) is_true = holds(&c, runs[i]);
+    if (is_true) text_add(out, "%s%s", out->length > 0 ? ", " : "", c.text);
+    return is_true;
 }
 
-void conditions_propose(const struct circumstances *original, const struct circumstances *shrunk,
-                        struct text *out) {
+void conditions_propose(const struct circumstances *const runs[], size_t count, struct text *out) {
     /* The shrinker prefers three voters, so the number says something about the bug only if it is
      * not three. */
     enum { USUAL_VOTERS = 3 };
-    /* A shrunk scenario often keeps these by accident: a late packet stands in for a lost one, and
-     * leaders change in nearly every run. */
-    const uint32_t incidental = 1u << MET_REORDER | 1u << MET_STEP_DOWN;
-    const size_t begin = out->length;
-    if (had_voters(shrunk, 1) && had_voters(original, 1)) text_add(out, "voters=1");
-    else if (shrunk->config.nodes > USUAL_VOTERS && original->config.nodes > USUAL_VOTERS)
-        text_add(out, "voters>=%d", USUAL_VOTERS + 1);
-    for (uint32_t i = 0; i < shrunk->config.options.count; i++) {
-        const char *name = shrunk->config.options.items[i].name;
-        uint32_t usual, given;
-        if (!option_values_get(&shrunk->defaults, name, &usual)) continue;
-        if (!circumstances_option(original, name, &given) || given == usual) continue;
-        if (shrunk->config.options.items[i].value != usual)
-            text_add(out, "%s%s!=%u", separator(out, begin), name, usual);
+    const struct circumstances *last = runs[count - 1];
+    if (!propose(runs, count, out, "voters=1") && last->config.nodes > USUAL_VOTERS)
+        propose(runs, count, out, "voters>=%d", USUAL_VOTERS + 1);
+    for (uint32_t i = 0, usual; i < last->config.options.count; i++) {
+        const char *name = last->config.options.items[i].name;
+        if (option_values_get(&last->defaults, name, &usual))
+            propose(runs, count, out, "%s!=%u", name, usual);
     }
     for (int i = 0; i < MET_COUNT; i++) {
-        if (shrunk->met[i] == 0 || original->met[i] == 0 || (incidental >> i & 1)) continue;
-        bool is_involved = (shrunk->met[i] & shrunk->involved) != 0 &&
-                           (original->met[i] & original->involved) != 0;
-        text_add(out, "%s%s%s", separator(out, begin), is_involved ? "" : "any ", met_names[i]);
+        /* A shrunk scenario often keeps these by accident: a late packet stands in for a lost one, and
+         * leaders change in nearly every run. */
+        if (i == MET_REORDER || i == MET_STEP_DOWN) continue;
+        if (!propose(runs, count, out, "%s", met_names[i]))
+            propose(runs, count, out, "any %s", met_names[i]);
     }
 }

@@ -43,8 +43,7 @@ const struct condition *conditions_unmet(const struct conditions *conditions,
 void condition_explain(const struct condition *unmet, const struct circumstances *run,
                        struct text *out);
 
-/* Adds the conditions that a shrunk scenario suggests. They all hold in the original run, too. */
-void conditions_propose(const struct circumstances *original, const struct circumstances *shrunk,
-                        struct text *out);
+/* Writes the conditions that hold in all of these runs. REQUIRES: the last one is shrunk, and `out` is empty. */
+void conditions_propose(const struct circumstances *const runs[], size_t count, struct text *out);
 
 #endif

@@ -79,16 +79,21 @@ static const char *name_options(const char *options) {
 bool known_rates_are_testable(const struct campaign *c, const struct campaign_result *r,
                               struct verdict *v) {
     const struct known_list *list = c->known;
-    if (find_obstacle(c, r) != NULL) return false;
+    const char *obstacle = find_obstacle(c, r);
     for (size_t i = 0; i < list->count; i++) {
         const struct known_entry *e = &list->entries[i];
+        if (obstacle != NULL) {
+            if (e->rate.seeds > 0 && e->count > 0 && c->shards == 1 && r->findings == 0)
+                verdict_note(v, "the rates of known findings are not checked: %s", obstacle);
+            continue;
+        }
         if (e->rate.seeds == 0 || applies(list, e)) continue;
         verdict_note(v,
                      "the rates that were measured with %s are not checked in a campaign with %s",
                      name_options(e->rate.options), name_options(list->options));
         break;
     }
-    return true;
+    return obstacle == NULL;
 }
 
 bool known_rate_is_exceeded(const struct known_list *list, const struct known_entry *entry,

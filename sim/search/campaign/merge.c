@@ -118,13 +118,50 @@ static bool is_rated(const struct merge *m, const struct merged_finding *f) {
            !profile_find(f->profile, &kind) || campaign_rates_kind(&m->campaign, kind);
 }
 
+/* Returns the entry that accepts the finding, or NULL. As in a campaign, its shrunk run must agree. */
+static struct known_entry *find_entry(struct merge *m, struct merged_finding *f) {
+    const struct known_list *list = m->input->known;
+    struct circumstances *run = &f->outcome.result.circumstances;
+    struct known_entry *entry = known_find_signature(list, f->signature, run);
+    if (entry == NULL || !known_has_other_cause(list, entry, f->signature, run, &f->shrunk))
+        return entry;
+    *run = f->shrunk;
+    verdict_add_other_cause(&m->verdict, list, entry, &f->outcome, f->again);
+    return NULL;
+}
+
+/* A campaign tests only some runs of an entry too, so one tested run is enough to avoid a warning. */
+static void report_untested(struct merge *m, const struct known_entry *entry) {
+    const struct known_list *list = m->input->known;
+    const struct merged_finding *untested = NULL;
+    bool is_tested = false;
+    for (const struct merged_finding *f = m->findings; f < m->findings + m->finding_count; f++) {
+        if (known_find_signature(list, f->signature, &f->outcome.result.circumstances) != entry)
+            continue;
+        if (f->shrunk.involved != 0) is_tested = true;
+        else if (untested == NULL) untested = f;
+    }
+    if (untested != NULL && is_tested)
+        verdict_note(&m->verdict,
+                     "%s:%u: the runs that no shard has shrunk, such as seed %" PRIu64
+                     ", may have met its conditions by accident",
+                     list->path, entry->line, untested->outcome.seed);
+    else if (untested != NULL)
+        verdict_add(&m->verdict, EXIT_PASSED, "known-conditions",
+                    "%s:%u: no shard has shrunk a run of %s, so a new bug may have met its "
+                    "conditions by accident, as in seed %" PRIu64 "; give --known to the shards",
+                    list->path, entry->line, entry->name, untested->outcome.seed);
+}
+
 /* Removes the known findings. A shard that stopped at one has not run its other seeds. */
 static void accept_known(struct merge *m) {
+    const struct known_list *list = m->input->known;
     size_t kept = 0;
+    for (size_t i = 0; i < list->count && m->finding_count > 0; i++)
+        if (known_needs_shrinking(&list->entries[i])) report_untested(m, &list->entries[i]);
     for (size_t i = 0; i < m->finding_count; i++) {
         struct merged_finding *f = &m->findings[i];
-        struct known_entry *known =
-            known_find_signature(m->input->known, f->signature, &f->outcome.result.circumstances);
+        struct known_entry *known = find_entry(m, f);
         if (known == NULL) {
             verdict_add_outcome(&m->verdict, &f->outcome);
             m->findings[kept++] = *f;
@@ -246,6 +283,9 @@ static void add_cases(struct json_object *record, struct campaign_result *r) {
         counts.decoded[i] = number_member(decoded, decoded_total_names[i]);
     add_exemptions(json_member(record, "exempted_cases"), &counts.exemptions);
     case_counts_add(&r->tally.cases, &counts);
+    for (int i = 0; i < CASE_COUNT; i++)
+        r->tally.passed_cases[i] +=
+            number_member(json_member(record, "passed_cases"), case_table[i].name);
     r->lacks_counts |= json_is_true(json_member(record, SHARD_LACKS_COUNTS));
 }
 
@@ -319,6 +359,7 @@ static void add_entry(struct known_entry *entry, struct json_object *value) {
     struct json_object *rate = json_member(value, "rate"), *seeds = json_member(value, "seeds");
     uint64_t seed;
     entry->count += number_member(value, "runs");
+    entry->is_reproduced |= json_is_true(json_member(value, "reproduced"));
     entry->unrated += number_member(value, "unrated_runs");
     for (size_t i = 0; json_number(json_element(seeds, i), &seed); i++)
         known_keep_seed(entry, seed);
@@ -482,33 +523,71 @@ static bool add_shards(struct merge *m) {
     return true;
 }
 
-static size_t count_notices(const struct verdict *v, size_t first, const char *text) {
+/* ---- notices and notes ---- */
+
+/* REQUIRES: the shards are sorted. */
+static bool is_repeat(const struct merge *m, const struct merged_shard *s) {
+    return s > m->shards && s[-1].shard == s->shard;
+}
+
+static bool is_of_repeat(const struct merge *m, size_t notice) {
+    for (size_t i = 0; i < m->shard_count; i++)
+        if (notice >= m->shards[i].notice_first && notice < m->shards[i].notice_end)
+            return is_repeat(m, &m->shards[i]);
+    return false;
+}
+
+static size_t count_notices(const struct merge *m, const char *text) {
     size_t count = 0;
-    for (size_t i = first; i < v->notice_count; i++) count += strcmp(v->notices[i].text, text) == 0;
+    for (size_t i = 0; i < json_length(m->notices); i++)
+        count += strcmp(json_member_text(json_element(m->notices, i), "text"), text) == 0;
     return count;
 }
 
-/* A declared fault has never happened only if every shard says so. One of these warnings stays. */
-static void merge_fault_warnings(struct merge *m) {
-    struct verdict *v = &m->verdict;
-    size_t kept = 0;
-    for (size_t i = 0; i < v->notice_count; i++) {
-        const struct notice n = v->notices[i];
-        if (strcmp(n.kind, "fault") != 0 || count_notices(v, i, n.text) == m->shard_count)
-            v->notices[kept++] = n;
-        else free(n.text);
+/* All shards load the same node, so many of their notices are the same. A declared fault has never happened only if
+ * every shard says so. Running a shard again settles its errors, except for those that blame the node. */
+static void keep_notices(struct merge *m) {
+    for (size_t i = 0; i < json_length(m->notices); i++) {
+        struct json_object *record = json_element(m->notices, i);
+        const char *kind = json_member_text(record, "kind"),
+                   *text = json_member_text(record, "text");
+        uint64_t code =
+            strcmp(json_member_text(record, "type"), "error") == 0 ? EXIT_UNREACHED : EXIT_PASSED;
+        json_number(json_member(record, "exit"), &code);
+        if (code > EXIT_INTERNAL) code = EXIT_VIOLATED;
+        if (code != EXIT_PASSED && code != EXIT_VIOLATED && code != EXIT_NONDETERMINISTIC &&
+            is_of_repeat(m, i))
+            continue;
+        if (strcmp(kind, "fault") == 0 && count_notices(m, text) < m->shard_count) continue;
+        if (!verdict_has_notice(&m->verdict, text))
+            verdict_add(&m->verdict, (enum exit_code)code, kind, "%s", text);
     }
-    v->notice_count = kept;
+}
+
+/* A note that some shard lacks may be untrue of the whole campaign, so it names its shard. */
+static void keep_notes(struct merge *m, const struct merged_shard *s) {
+    struct json_object *notes = json_member(s->record, "notes");
+    for (size_t i = 0; i < json_length(notes) && i < number_member(s->record, "own_notes"); i++) {
+        const char *text = json_text(json_element(notes, i));
+        bool is_common = true;
+        if (text == NULL) continue;
+        for (size_t other = 0; other < m->shard_count; other++)
+            is_common &= lists(m->shards[other].record, "notes", text);
+        if (is_common) verdict_note(&m->verdict, "%s", text);
+        else verdict_note(&m->verdict, "shard %" PRIu64 ": %s", s->shard, text);
+    }
 }
 
 bool merge_read(struct merge *m, const struct merge_input *input) {
-    *m = (struct merge){.input = input};
+    *m = (struct merge){.input = input, .notices = exit_if_null(json_object_new_array())};
     for (size_t i = 0; i < input->file_count; i++)
         if (!merge_read_file(m, input->files[i])) return false;
     if (!is_one_campaign(m)) return false;
-    merge_fault_warnings(m);
     sort_findings(m);
     bool is_valid = m->shard_count == 0 || add_shards(m);
+    keep_notices(m);
+    for (size_t i = 0; i < m->shard_count; i++)
+        if (!is_repeat(m, &m->shards[i])) keep_notes(m, &m->shards[i]);
     if (m->shard_count == 0)
         verdict_add(&m->verdict, m->finding_count > 0 ? EXIT_UNREACHED : EXIT_USAGE,
                     "missing-shard", "all shards are missing: no file has a summary");
@@ -520,6 +599,7 @@ bool merge_read(struct merge *m, const struct merge_input *input) {
 void merge_free(struct merge *m) {
     for (size_t i = 0; i < m->finding_count; i++) merged_finding_free(&m->findings[i]);
     for (size_t i = 0; i < m->shard_count; i++) json_object_put(m->shards[i].record);
+    json_object_put(m->notices);
     free(m->findings);
     free(m->shards);
     free(m->node_name);

@@ -84,6 +84,7 @@ static bool add_finding(struct merge *m, const char *file, struct json_object *r
     f.line = exit_if_null(strndup(text, length));
     read_signature(&f, record);
     f.outcome.result.circumstances = circumstances_read(json_member(record, "circumstances"));
+    f.shrunk = circumstances_read(json_member(record, "shrunk_circumstances"));
     f.known_line = json_member_copy(record, "known_line");
     f.build = json_member_copy(record, "build");
     f.profile = json_member_copy(record, "profile");
@@ -109,28 +110,19 @@ static bool add_shard(struct merge *m, const char *file, struct json_object *rec
         !json_number(json_member(record, "failures"), &summary.failures))
         return false;
     json_number(json_member(record, "unfinished"), &summary.gaps);
+    summary.notice_first = m->notice_first;
+    summary.notice_end = m->notice_first = json_length(m->notices);
     summary.record = json_object_get(record);
     m->shards = grow(m->shards, m->shard_count, sizeof summary);
     m->shards[m->shard_count++] = summary;
     return true;
 }
 
-/* The notices that a merge cannot derive again from the totals. All shards load the same node and replay the same
- * scenarios, so they have the same notices about those. Each is kept once, but merge.c counts those of "fault". */
-static const char *const kept_kinds[] = {
-    "unrepeated",       "slow-seed",     "known-scenario", "stale-entry",  "preemption",
-    "first-violation",  "fault",         "real-file",      "packet-bytes", "trial",
-    "election-timeout", "saved-failure", "options",        "description"};
-
-static void add_notice(struct merge *m, struct json_object *record, uint64_t code) {
-    const char *kind = json_member_text(record, "kind"), *text = json_member_text(record, "text");
-    json_number(json_member(record, "exit"), &code);
-    if (code > EXIT_NONDETERMINISTIC) code = EXIT_VIOLATED;
-    for (size_t i = 0; kind != NULL && text != NULL && i < sizeof kept_kinds / sizeof kept_kinds[0];
-         i++)
-        if (strcmp(kind, kept_kinds[i]) == 0 &&
-            (strcmp(kind, "fault") == 0 || !verdict_has_notice(&m->verdict, text)))
-            verdict_add(&m->verdict, (enum exit_code)code, kept_kinds[i], "%s", text);
+static void add_notice(struct merge *m, struct json_object *record) {
+    if (json_is_true(json_member(record, "of_totals")) ||
+        json_member_text(record, "kind") == NULL || json_member_text(record, "text") == NULL)
+        return;
+    if (json_object_array_add(m->notices, json_object_get(record)) != 0) exit_if_null(NULL);
 }
 
 /* The record was parsed from the text. Objects of other types are ignored. */
@@ -142,8 +134,8 @@ static bool add_record(struct merge *m, const char *file, struct json_object *re
     if (type != NULL && strcmp(type, "finding") == 0)
         is_known = add_finding(m, file, record, text, length);
     if (type != NULL && strcmp(type, "summary") == 0) is_known = add_shard(m, file, record);
-    if (type != NULL && strcmp(type, "warning") == 0) add_notice(m, record, EXIT_PASSED);
-    if (type != NULL && strcmp(type, "error") == 0) add_notice(m, record, EXIT_UNREACHED);
+    if (type != NULL && (strcmp(type, "warning") == 0 || strcmp(type, "error") == 0))
+        add_notice(m, record);
     if (!is_known)
         verdict_add(&m->verdict, EXIT_USAGE, "input",
                     "%s: the %s is from an incompatible version of raftsim", file, type);
@@ -182,6 +174,7 @@ bool merge_read_file(struct merge *m, const char *file) {
     char *line = NULL, cause[200];
     struct text encoding = text_begin(cause, sizeof cause);
     bool is_good = true;
+    m->notice_first = json_length(m->notices);
     FILE *in = fopen(file, "r");
     for (unsigned long number = 1; in != NULL && is_good; number++) {
         ssize_t length = getline(&line, &size, in);

@@ -23,7 +23,8 @@ struct merge_input {
 
 /* A finding as its shard reported it. The strings are owned; those after `line` may be NULL. */
 struct merged_finding {
-    struct outcome outcome; /* Only its seed, kind, check and circumstances are set. */
+    struct outcome outcome;      /* Only its seed, kind, check and circumstances are set. */
+    struct circumstances shrunk; /* Those of its shrunk run; they may be unknown. */
     char *signature;
     char stem[64]; /* Identifies the signature in file names and HTML ids. */
     char *line;    /* The whole JSON record. */
@@ -36,6 +37,7 @@ struct merged_shard {
     const char *file;
     struct json_object *record; /* The summary, which is owned. */
     uint64_t shard, runs, failures, gaps;
+    size_t notice_first, notice_end; /* Its warnings and errors, in those of the merge. */
 };
 
 struct merge {
@@ -44,9 +46,11 @@ struct merge {
     size_t finding_count;
     struct merged_shard *shards;
     size_t shard_count;
-    struct node_impl node;      /* Only the name and `facts`: its library is not needed. */
-    struct node_facts facts;    /* With the level and the capabilities that the shards name. */
-    struct rules_off rules_off; /* As the shards list them. */
+    struct json_object *notices; /* Owned: the records of those that no totals imply. */
+    size_t notice_first;         /* The first one that the next summary would own. */
+    struct node_impl node;       /* Only the name and `facts`: its library is not needed. */
+    struct node_facts facts;     /* With the level and the capabilities that the shards name. */
+    struct rules_off rules_off;  /* As the shards list them. */
     char *node_name, *build;
     struct campaign campaign;
     struct campaign_result result;

@@ -95,6 +95,13 @@ const char *pattern_problem(const char *pattern) {
     return message_problem(check, rest);
 }
 
+check_set pattern_check(const char *pattern) {
+    char name[64];
+    enum check_id check;
+    snprintf(name, sizeof name, "%.*s", (int)strcspn(pattern, "/"), pattern);
+    return check_find(name, &check) ? check_bit(check) : 0;
+}
+
 /* REQUIRES: the pattern is valid. */
 static bool matches_message(const char *pattern, unsigned message) {
     const size_t length = strcspn(pattern, "/");

@@ -2,12 +2,14 @@
 #ifndef PATTERN_H
 #define PATTERN_H
 
-#include <stdbool.h>
+#include "base/common/violation.h"
 
 /* Returns the reason why a file may not have the pattern, or NULL if it is valid. */
 const char *pattern_problem(const char *pattern);
 /* A pattern without a variant matches every variant, and that of a panic may omit the last parts of its kind. */
 bool pattern_matches(const char *pattern, const char *signature);
+/* Returns the check that the first part of a pattern or a signature names; empty if it names none. */
+check_set pattern_check(const char *pattern);
 /* True if a run can continue past every violation that the valid pattern matches (ignored.h). */
 bool pattern_is_ignorable(const char *pattern);
 /* True if the valid pattern matches a crash, or a violation that is not about progress or availability. */

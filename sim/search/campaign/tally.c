@@ -22,6 +22,10 @@ void tally_add_run(struct tally *tally, const struct run_result *result, bool ha
     tally->steps_to_failure += result->steps;
 }
 
+void tally_add_passed_cases(struct tally *tally, const uint64_t cases[CASE_COUNT]) {
+    for (int i = 0; i < CASE_COUNT; i++) tally->passed_cases[i] += cases[i];
+}
+
 /* The liveness phase also crashes nodes and cuts links, which says nothing about the kind of a run. But a
  * node that the faults have left behind may return only then. */
 static bool is_hit(const struct run_result *result, enum coverage_point point) {
@@ -74,6 +78,7 @@ void tally_merge(struct tally *sum, const struct tally *tally) {
     for (int i = 0; i < CAPABILITY_COUNT; i++) sum->attempted[i] += tally->attempted[i];
     sum->opt_in_faults |= tally->opt_in_faults;
     case_counts_add(&sum->cases, &tally->cases);
+    tally_add_passed_cases(sum, tally->passed_cases);
     result_counts_merge(&sum->results, &tally->results);
     recovery_times_merge(&sum->recovery, &tally->recovery);
     tally_add_sequences(sum, tally->completions, tally->most);

@@ -20,6 +20,7 @@ struct tally {
         uint32_t aim;                     /* Bit i: the node can show point i of the kind's aim. */
     } kinds[PROFILE_COUNT];
     struct case_counts cases;
+    uint64_t passed_cases[CASE_COUNT];    /* Only these support a claim. */
     uint64_t attempted[CAPABILITY_COUNT]; /* Passing runs that attempted each capability. */
     uint32_t opt_in_faults;               /* Those of any passing run (circumstances.h). */
     uint64_t completions[SEQUENCE_COUNT]; /* Completions of each sequence. */
@@ -31,6 +32,7 @@ struct tally {
 };
 
 void tally_add_run(struct tally *tally, const struct run_result *result, bool has_failed);
+void tally_add_passed_cases(struct tally *tally, const uint64_t cases[CASE_COUNT]);
 /* Counts the run for the kind of its seed. */
 void tally_add_kind(struct tally *tally, const struct campaign *campaign, uint64_t seed,
                     const struct run_result *result, bool has_failed);

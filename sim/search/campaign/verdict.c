@@ -9,6 +9,7 @@
 
 #include "base/os/interrupt.h"
 #include "base/os/warning.h"
+#include "known.h"
 #include "node/catalog/node_facts.h"
 
 /* A correct node can fail all attempts of one run, for example while it has no quorum. Even if that
@@ -27,6 +28,7 @@ static bool is_stale(const struct notice *n) { return strcmp(n->kind, "stale-ent
 
 static void append(struct verdict *v, struct notice notice) {
     v->notices = exit_if_null(realloc(v->notices, (v->notice_count + 1) * sizeof notice));
+    notice.is_of_totals = v->is_summing;
     v->notices[v->notice_count++] = notice;
     if (!is_stale(&notice)) v->code = exit_code_worse(notice.code, v->code);
 }
@@ -52,10 +54,17 @@ void verdict_add_warning(struct verdict *v, enum exit_code strict_code, const ch
 void verdict_note(struct verdict *v, const char *format, ...) {
     va_list args;
     va_start(args, format);
+    char *text = format_text(format, args);
+    va_end(args);
+    for (size_t i = 0; i < v->note_count; i++) {
+        if (strcmp(v->notes[i], text) != 0) continue;
+        free(text);
+        return;
+    }
     v->notes =
         (char **)exit_if_null(realloc((void *)v->notes, (v->note_count + 1) * sizeof *v->notes));
-    v->notes[v->note_count++] = format_text(format, args);
-    va_end(args);
+    v->notes[v->note_count++] = text;
+    if (!v->is_summing) v->own_note_count = v->note_count;
 }
 
 bool verdict_has_notice(const struct verdict *v, const char *text) {
@@ -111,8 +120,29 @@ uint64_t verdict_count_errors(const struct verdict *v) {
     return has_failed && count + v->counts.failed == 0 ? 1 : count;
 }
 
-void verdict_check_known(struct verdict *v, const struct campaign_result *result) {
-    if (result->known > 1 && result->known == result->tally.runs)
+void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
+                             const struct known_entry *entry, const struct outcome *outcome,
+                             const char *shown_by) {
+    verdict_add(v, exit_code_of(outcome->kind), "known-conditions",
+                "%s:%u: new finding: seed %" PRIu64
+                " meets the conditions of %s, but its shrunk run does not: see %s",
+                list->path, entry->line, outcome->seed, entry->name,
+                shown_by != NULL ? shown_by : "above");
+}
+
+/* A few seeds may all have a known finding by chance, or because the user reproduces it. The libraries with the most
+ * known bugs still pass two runs in five, and so one of ten in 99 % of their campaigns. */
+void verdict_check_known(struct verdict *v, const struct campaign *c,
+                         const struct campaign_result *r, uint64_t passed) {
+    enum { SEEDS_MIN = 10, PASSED_ONE_IN = 20 };
+    if (r->known == 0 || c->shards > 1 || passed * PASSED_ONE_IN > r->tally.runs) return;
+    if (campaign_seeds(c) >= SEEDS_MIN && v->code == EXIT_PASSED)
+        verdict_add(v, EXIT_UNREACHED, "inconclusive",
+                    "the campaign is inconclusive: %" PRIu64 " of %" PRIu64
+                    " runs ended at a known finding, which hides any later bug; fix the most "
+                    "frequent one, or mark it as harmless",
+                    r->known, r->tally.runs);
+    else if (r->known > 1 && r->known == r->tally.runs)
         verdict_add(v, EXIT_PASSED, "known", "every run ended early, at a known finding");
 }
 

@@ -9,12 +9,15 @@
 #include "campaign.h"
 #include "search/campaign/claims/claims.h"
 
+struct known_entry;
+
 struct notice {
     const char *kind;           /* A literal from the kinds in json_fields.c. */
     enum exit_code code;        /* EXIT_PASSED: the notice is a warning. */
     char *text;                 /* Owned. */
     enum exit_code strict_code; /* That of a warning with --warnings-as-errors. */
     bool is_shown;              /* It was printed as a warning when it arose (warning.h). */
+    bool is_of_totals;
 };
 
 /* The runs, scenarios or tests of a command, by their end. */
@@ -36,6 +39,9 @@ struct verdict {
     size_t notice_count;
     char **notes; /* Owned. */
     size_t note_count;
+    /* What is added meanwhile follows from the totals, so a merge derives it again. It keeps all else. */
+    bool is_summing;
+    size_t own_note_count; /* The later notes follow from the totals. */
     struct claims claims;
 };
 
@@ -57,8 +63,13 @@ void verdict_add_outcome(struct verdict *v, const struct outcome *outcome);
 void verdict_add_abort(struct verdict *v, const char *purpose);
 /* Returns the number of causes of its exit code, other than failed runs and an interrupt. */
 uint64_t verdict_count_errors(const struct verdict *v);
-/* Adds a warning if known findings ended each of several runs, because the campaign then shows little. */
-void verdict_check_known(struct verdict *v, const struct campaign_result *result);
+/* Adds the error for a run that known_has_other_cause(). `shown_by` is its scenario or its command, or NULL. */
+void verdict_add_other_cause(struct verdict *v, const struct known_list *list,
+                             const struct known_entry *entry, const struct outcome *outcome,
+                             const char *shown_by);
+/* Adds an error if known findings leave hardly a run that has passed. The share of a shard is left to `merge`. */
+void verdict_check_known(struct verdict *v, const struct campaign *c,
+                         const struct campaign_result *result, uint64_t passed);
 /* Adds an error if more than that share of the runs has ended at a limit of raftsim. `again` is the
  * command that reproduces the first of them. */
 void verdict_check_undecided(struct verdict *v, const struct campaign_result *result,

@@ -8,6 +8,7 @@
 
 #include "base/os/exit_code.h"
 #include "search/campaign/known_rate.h"
+#include "search/campaign/pattern.h"
 
 size_t differential_row(struct differential *d, const char *signature, enum outcome_kind kind) {
     for (size_t i = 0; i < d->count; i++)
@@ -130,6 +131,13 @@ bool differential_has_new_hang(const struct differential *d) {
         if (row->kind == OUTCOME_HUNG && row->all.only_node > 0 && !is_in_base(row, &row->all))
             return true;
     return false;
+}
+
+check_set differential_violated_checks(const struct differential *d) {
+    check_set checks = 0;
+    for (const struct compared *row = d->rows; row != differential_end(d); row++)
+        if (seed_counts_node(&row->all) > 0) checks |= pattern_check(row->signature);
+    return checks;
 }
 
 const char **differential_base_signatures(const struct differential *d) {

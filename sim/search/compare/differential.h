@@ -100,6 +100,8 @@ static inline bool differential_is_examined(const struct compared *row) {
 bool differential_has_old_hang(const struct differential *d);
 bool differential_has_new_hang(const struct differential *d);
 
+/* Returns the checks that the node has violated in any seed. */
+check_set differential_violated_checks(const struct differential *d);
 /* Returns the signatures that the base has with default options, followed by NULL. The caller frees only the
  * array. */
 const char **differential_base_signatures(const struct differential *d);

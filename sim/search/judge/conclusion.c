@@ -62,23 +62,28 @@ void conclusion_draw(const struct common_options *o, const struct summary *s, st
     const struct campaign_result *r = s->result;
     const struct tally *t = &r->tally;
     v->counts = count_runs(s);
+    v->is_summing = true;
     verdict_check_capabilities(v, capability_declared(c->impl), t);
     verdict_check_decoder(v, &t->cases, t->runs - t->failures);
     known_policy_check_undecided(o, c, r, v);
-    if (s->differential == NULL) verdict_check_known(v, r);
+    if (s->differential == NULL) verdict_check_known(v, c, r, v->counts.passed);
     else if (!r->is_interrupted)
         differential_add_notices(s->differential, r, r->findings > 0 && !c->keep_going, v);
     add_notes(o, s, v);
+    v->is_summing = false;
     const uint64_t passed = v->counts.passed;
-    v->claims = claims_make(
-        &(struct claimed_runs){.campaign = c,
-                               .known = c->known,
-                               .counts = &t->cases,
-                               .has_passed = v->code == EXIT_PASSED && passed > 0,
-                               .has_other_runs = passed < t->runs,
-                               .has_lost_track = t->lost_track > 0,
-                               .lacks_counts = r->lacks_counts,
-                               .is_store = node_is_store(c->impl) || has_gets(&t->results)});
+    struct case_counts evidence = t->cases;
+    memcpy(evidence.of, t->passed_cases, sizeof evidence.of);
+    v->claims = claims_make(&(struct claimed_runs){
+        .campaign = c,
+        .violated = s->differential != NULL ? differential_violated_checks(s->differential)
+                                            : known_violated_checks(c->known),
+        .counts = &evidence,
+        .has_passed = v->code == EXIT_PASSED && passed > 0,
+        .has_other_runs = passed < t->runs,
+        .has_lost_track = t->lost_track > 0,
+        .lacks_counts = r->lacks_counts,
+        .is_store = node_is_store(c->impl) || has_gets(&t->results)});
     omissions_add(&v->claims, &r->scope.omissions, c->impl->name);
     verdict_conclude(v, o->warnings_are_errors);
 }

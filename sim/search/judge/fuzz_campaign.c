@@ -417,7 +417,7 @@ static void conclude(struct fuzzing *f) {
     notes_add_options(v, &o->campaign, &f->known, o->is_verbose);
     v->claims =
         claims_make(&(struct claimed_runs){.campaign = &o->campaign,
-                                           .known = &f->known,
+                                           .violated = known_violated_checks(&f->known),
                                            .counts = &totals.cases,
                                            .has_passed = v->code == EXIT_PASSED,
                                            .has_other_runs = f->known_runs + totals.undecided > 0,

@@ -29,6 +29,8 @@ struct finding {
     struct trace_ring *trace;             /* The last actions. */
     struct nondeterminism nondeterminism; /* Valid if the outcome has a divergence. */
     struct shrink_result shrunk;
+    /* Those that this very run keeps when the conditions of a known finding are tested. They may be unknown. */
+    struct circumstances shrunk_circumstances;
 
     char *saved_run, *scenario, *report; /* The paths of its files. */
     /* A saved run that has no file yet, because it may turn out to be of no interest. */

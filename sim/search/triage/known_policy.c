@@ -18,6 +18,7 @@
 #include "search/campaign/harmless.h"
 #include "search/campaign/job.h"
 #include "search/campaign/known_rate.h"
+#include "search/campaign/pattern.h"
 #include "stored_finding.h"
 
 /* ---- loading ---- */
@@ -111,14 +112,6 @@ static void report_other_failure(const struct common_options *o, const struct kn
                 entry->scenario, signature, details);
 }
 
-/* Without its check, the scenario of an entry would seem to be stale. */
-static bool is_disabled(const struct common_options *o, const struct known_entry *entry) {
-    char name[OUTCOME_SIGNATURE_MAX];
-    enum check_id check;
-    snprintf(name, sizeof name, "%.*s", (int)strcspn(entry->pattern, "/"), entry->pattern);
-    return check_find(name, &check) && !(o->campaign.enabled & check_bit(check));
-}
-
 /* A misspelt clause is taken for a scenario, so the error names the entry. */
 static bool load_scenario(const struct known_list *list, const struct known_entry *entry,
                           struct scenario *out) {
@@ -147,7 +140,7 @@ static void report_stale(const struct known_list *list, const struct known_entry
 }
 
 static enum exit_code check_entry(const struct common_options *o, const struct known_list *list,
-                                  const struct known_entry *entry, const struct node_impl *impl,
+                                  struct known_entry *entry, const struct node_impl *impl,
                                   struct verdict *v) {
     struct scenario scenario;
     struct stored_finding stored = {.scenario = &scenario,
@@ -170,17 +163,19 @@ static enum exit_code check_entry(const struct common_options *o, const struct k
                     entry->line, entry->scenario, guarantees_rule_out(stored.result->play.broken));
         return EXIT_PASSED;
     }
-    if (!stored.has_failed && is_disabled(o, entry)) return EXIT_PASSED;
-    if (!stored.has_failed) {
-        report_stale(list, entry, &stored.result->play, v);
+    if (!stored.has_failed && stored.result->play.outcome != PLAY_UNDECIDED) {
+        /* Without its check, the scenario would seem to be stale. */
+        if (!(pattern_check(entry->pattern) & ~o->campaign.enabled))
+            report_stale(list, entry, &stored.result->play, v);
         return EXIT_PASSED;
     }
     outcome_signature(&stored.outcome, signature);
     const struct circumstances *run = &stored.outcome.result.circumstances;
-    if (entry->migration.may_meet_other_bug && known_find_signature(list, signature, run) != NULL)
-        return EXIT_PASSED;
-    if (!known_accepts(entry, signature, run))
-        report_other_failure(o, list, entry, impl, &stored.outcome, v);
+    struct known_entry *accepting = known_accepts(entry, signature, run) ? entry : NULL;
+    if (accepting == NULL && entry->migration.may_meet_other_bug)
+        accepting = known_find_signature(list, signature, run);
+    if (accepting != NULL) accepting->is_reproduced = true;
+    else report_other_failure(o, list, entry, impl, &stored.outcome, v);
     return EXIT_PASSED;
 }
 
@@ -224,7 +219,9 @@ void known_policy_apply_rates(const struct common_options *o, const struct campa
         entry->is_excessive = is_testable && known_rate_is_exceeded(list, entry, sample);
         if (!entry->is_excessive && !known_rate_is_surprising(entry)) continue;
         investigate(context, entry, &t);
+        v->is_summing = true;
         known_rate_report(list, entry, sample, advice, v);
+        v->is_summing = false;
     }
     if (is_testable) known_rates_note_unrated(list, v);
 }

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "base/os/function_name.h"
+#include "finding.h"
 #include "search/campaign/known.h"
 
 const char *outcome_event_name(const struct cluster_place *place) {
@@ -111,16 +112,22 @@ void finding_add_evidence(struct text *t, const struct violation *v) {
 }
 
 void finding_relate(const struct known_list *list, const char *signature,
-                    const struct circumstances *run, const struct signature *shrunk,
+                    const struct circumstances *run, const struct finding *shrunk,
                     struct finding_known *out) {
     struct text unmet = text_begin(out->unmet, sizeof out->unmet);
     struct text line = text_begin(out->line, sizeof out->line);
     known_explain(list, signature, run, &unmet);
-    known_suggest(signature, run, shrunk != NULL ? &shrunk->circumstances : NULL, &line);
+    const struct circumstances *runs[3] = {run};
+    size_t count = 1;
+    if (shrunk != NULL && shrunk->shrunk_circumstances.involved != 0)
+        runs[count++] = &shrunk->shrunk_circumstances;
+    if (shrunk != NULL && shrunk->shrunk.failure != NULL)
+        runs[count++] = &shrunk->shrunk.failure->circumstances;
+    known_suggest(signature, runs, count, &line);
 }
 
 void finding_relate_in(const struct known_list *list, const struct outcome *outcome,
-                       const struct signature *shrunk, struct finding_known *out) {
+                       const struct finding *shrunk, struct finding_known *out) {
     char signature[OUTCOME_SIGNATURE_MAX];
     outcome_signature(outcome, signature);
     finding_relate(list, signature, &outcome->result.circumstances, shrunk, out);

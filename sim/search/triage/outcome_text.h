@@ -28,12 +28,13 @@ struct finding_known {
     char unmet[OUTPUT_COMMAND_MAX]; /* A line for each entry that has its signature. */
     char line[OUTPUT_COMMAND_MAX];  /* The entry that a user can add to accept it. */
 };
-/* `list` and `shrunk` may be NULL. */
+/* `list` may be NULL, and so may `shrunk`, whose shrunk runs suggest conditions. */
+struct finding;
 void finding_relate(const struct known_list *list, const char *signature,
-                    const struct circumstances *run, const struct signature *shrunk,
+                    const struct circumstances *run, const struct finding *shrunk,
                     struct finding_known *out);
 void finding_relate_in(const struct known_list *list, const struct outcome *outcome,
-                       const struct signature *shrunk, struct finding_known *out);
+                       const struct finding *shrunk, struct finding_known *out);
 /* True if the user has given a file of known findings. Others are not advised to accept a bug. */
 bool finding_has_known_file(const struct known_list *list);
 

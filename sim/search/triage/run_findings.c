@@ -11,9 +11,14 @@
 #include "repro_command.h"
 #include "search/campaign/job.h"
 #include "search/campaign/known_rate.h"
+#include "search/campaign/pattern.h"
+#include "shrink_progress.h"
 
 /* A node's panic messages could make every signature distinct. */
 enum { SHRUNK_SIGNATURES_MAX = 100 };
+/* Passing campaigns pay for the test of an entry's conditions too, so it gets only a few seconds. A run that is not fully
+ * shrunk keeps more of its conditions. */
+enum { CONDITIONS_BUDGET = SHRINK_BUDGET / 10 };
 
 static void count_time(struct run_findings *s, enum time_purpose purpose, double start) {
     s->time_use.seconds[purpose] += clock_seconds() - start;
@@ -57,6 +62,28 @@ static struct shrink_input input_of(struct run_findings *s, const struct finding
 static void shrink(struct run_findings *s, const struct shrink_input *run, struct finding *f) {
     const double start = clock_seconds();
     finding_shrink(f, run, f->saved_run);
+    if (f->shrunk.failure != NULL && !f->shrunk.is_of_other_run)
+        f->shrunk_circumstances = f->shrunk.failure->circumstances;
+    count_time(s, TIME_SHRINKING, start);
+}
+
+/* A suggested entry and a merge need the result of the test of conditions. The scenario is that result unless it comes from
+ * another run, or the smaller budget would have ended its search, which begins no new attempt after a third. */
+static void shrink_as_if_known(struct run_findings *s, struct finding *f) {
+    const struct common_options *o = s->options;
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(&f->outcome, signature);
+    if (o->format != OUTPUT_JSON && !o->is_verbose && o->known == NULL) return;
+    if (f->shrunk.failure == NULL || interrupt_signal || !pattern_is_about_safety(signature))
+        return;
+    if (!f->shrunk.is_of_other_run && f->shrunk.state->work < CONDITIONS_BUDGET / 3) return;
+    const double start = clock_seconds();
+    struct shrink_input run = input_of(s, f);
+    struct shrink_result own;
+    run.budget = CONDITIONS_BUDGET;
+    if (shrink_and_save(&run, NULL, &own) && own.failure != NULL)
+        f->shrunk_circumstances = own.failure->circumstances;
+    shrink_result_free(&own);
     count_time(s, TIME_SHRINKING, start);
 }
 
@@ -110,6 +137,7 @@ void run_findings_take(void *context, const struct campaign *c, const struct out
         run.campaign = &s->of_seed.campaign;
         shrink(s, &run, &f);
         run_findings_write_report(s, &f);
+        shrink_as_if_known(s, &f);
     }
     run_findings_show(s, &f);
     finding_free(&f);
@@ -144,33 +172,14 @@ void run_findings_save(struct run_findings *s, struct finding *f) {
 
 /* ---- the runs of a known finding ---- */
 
-/* A long run meets most conditions by accident, and loses them as it is shrunk. If no entry accepts the
- * result, it has another cause. A scenario leaves out the settings of random faults even if it needs those
- * faults, so the settings of the original run count too. */
-static bool has_other_cause(const struct run_findings *s, const struct known_entry *entry,
-                            const struct finding *f) {
-    const struct signature *shrunk = f->shrunk.failure;
-    if (!entry->is_excessive && !known_needs_shrinking(entry)) return false;
-    if (shrunk == NULL || signature_is_known(shrunk, s->options->campaign.known)) return false;
-    struct circumstances run = shrunk->circumstances;
-    run.config = f->outcome.result.circumstances.config;
-    run.config.options = shrunk->circumstances.config.options;
-    return entry->is_excessive || conditions_unmet(&entry->conditions, &run) != NULL;
-}
-
 /* The finding gets the circumstances of its scenario. The campaign has counted its run as known, so an
  * error must explain the failure, as that of an exceeded rate does. */
 static void show_other_cause(struct run_findings *s, const struct known_entry *entry,
                              struct finding *f) {
-    struct outcome *outcome = &f->outcome;
-    outcome->result.circumstances = f->shrunk.failure->circumstances;
+    f->outcome.result.circumstances = f->shrunk_circumstances;
     run_findings_show(s, f);
-    if (entry->is_excessive) return;
-    verdict_add(s->verdict, exit_code_of(outcome->kind), "known-conditions",
-                "%s:%u: new finding: seed %" PRIu64
-                " meets the conditions of %s, but its shrunk run does not: see %s",
-                s->options->campaign.known->path, entry->line, outcome->seed, entry->name,
-                f->scenario != NULL ? f->scenario : "above");
+    if (!entry->is_excessive)
+        verdict_add_other_cause(s->verdict, f->known, entry, &f->outcome, f->scenario);
 }
 
 /* Stops at the first run that has another cause, and returns its seed; otherwise NULL. Without `scenarios`, the other runs leave no files. Otherwise it
@@ -180,6 +189,7 @@ static const uint64_t *shrink_known_runs(struct run_findings *s, const struct kn
     uint64_t work = 0;
     for (uint32_t i = 0; i < entry->seed_count && work < work_max; i++) {
         struct finding f;
+        char signature[OUTCOME_SIGNATURE_MAX];
         if (s->options->no_shrink || interrupt_signal) break;
         const struct ignored ignored =
             known_policy_ignored(&s->options->campaign, entry->seeds[i], entry);
@@ -187,7 +197,9 @@ static const uint64_t *shrink_known_runs(struct run_findings *s, const struct kn
                                                                                 : SHRINK_BUDGET};
         if (!run_findings_examine(s, entry->seeds[i], &ignored, effort, &f)) continue;
         if (f.shrunk.state != NULL) work += f.shrunk.state->work;
-        const bool is_other = has_other_cause(s, entry, &f);
+        outcome_signature(&f.outcome, signature);
+        const bool is_other = known_has_other_cause(
+            f.known, entry, signature, &f.outcome.result.circumstances, &f.shrunk_circumstances);
         if (is_other || scenarios != NULL) {
             run_findings_save(s, &f);
             run_findings_write_report(s, &f);
@@ -214,8 +226,6 @@ void run_findings_investigate(void *context, const struct known_entry *entry, st
     else known_policy_advise(s->options->program, &s->options->campaign, entry, advice);
 }
 
-/* Passing campaigns pay for this test too, so an entry gets only a few seconds. A run that is not fully
- * shrunk keeps more of its conditions. */
 void run_findings_test_conditions(struct run_findings *s) {
     const struct common_options *o = s->options;
     const struct known_list *list = o->campaign.known;
@@ -223,9 +233,10 @@ void run_findings_test_conditions(struct run_findings *s) {
     struct text untested = text_begin(seeds, sizeof seeds);
     for (size_t i = 0; i < list->count && (s->count == 0 || o->campaign.keep_going); i++) {
         const struct known_entry *entry = &list->entries[i];
-        if (!known_needs_shrinking(entry) || entry->is_excessive || known_rate_is_surprising(entry))
+        if (entry->count == 0 || !known_needs_shrinking(entry) || entry->is_excessive ||
+            known_rate_is_surprising(entry))
             continue;
-        if (!o->no_shrink) shrink_known_runs(s, entry, SHRINK_BUDGET / 10, NULL);
+        if (!o->no_shrink) shrink_known_runs(s, entry, CONDITIONS_BUDGET, NULL);
         else
             text_add(&untested, "%s line %u (seed %" PRIu64 ")", untested.length > 0 ? "," : "",
                      entry->line, entry->seeds[0]);

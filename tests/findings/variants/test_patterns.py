@@ -34,10 +34,11 @@ def test_the_first_finding_of_each_variant_shrinks_to_that_variant(sim, campaign
 
 def test_run_and_merge_accept_the_variants_that_a_pattern_matches(sim, campaign):
     count = len(sim.run(f"{campaign} --keep-going --no-shrink --format json | tee shard.json", 3).findings)
+    is_inconclusive = count >= 10  # No run passes.
     for pattern, remaining in REMAINING.items():
         (sim.work / "known.txt").write_text(f"{pattern} | A test\n")
         for command in (f"{campaign} --no-shrink", "merge shard.json"):
-            result = sim.json(f"{command} --known known.txt", 3 if remaining else 0)
+            result = sim.json(f"{command} --known known.txt", 3 if remaining or is_inconclusive else 0)
             assert {finding["variant"] for finding in result.findings} == remaining, pattern
             assert remaining or result.summary["known"] == count, pattern
 

@@ -30,7 +30,7 @@ def test_a_stall_ends_at_the_same_step_alone_and_in_any_campaign(sim):
     for shard in (1, 2):
         sim.run(f"{campaign} --shard {shard}/2 --format json >{shard}.json", 3)
     assert totals(sim.json("merge 1.json 2.json", 3)) == totals(whole)
-    assert totals(sim.json(f"{campaign} --known known.txt")) == totals(whole)
+    assert totals(sim.json(f"{campaign} --known known.txt", 3)) == totals(whole)
 
 
 def test_a_short_outage_is_a_slow_recovery_unless_the_limit_is_lower(sim):

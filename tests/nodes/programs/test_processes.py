@@ -14,7 +14,7 @@ def panicking_program(sim, monkeypatch, nodes_may_write):
 
 
 def test_each_worker_starts_one_process(sim):
-    assert "50 known" in sim.run(f"run {NODE} --seeds 1..50 --known known.txt -j 2 --check-determinism").text
+    assert "50 known" in sim.run(f"run {NODE} --seeds 1..50 --known known.txt -j 2 --check-determinism", 3).text
     assert len(PIDS.read_text().split()) <= 3
 
 

@@ -67,7 +67,7 @@ def test_a_passing_campaign_replaces_a_failed_one(sim):
 def test_known_and_old_findings_are_not_shown_as_failures(sim):
     counts = signatures(sim.json(f"{CAMPAIGN} --no-shrink", 1))
     (sim.work / "known.txt").write_text("".join(f"{name} | <script>\n" for name in counts))
-    sim.run(f"{CAMPAIGN} --known known.txt")
+    assert not sim.json(f"{CAMPAIGN} --known known.txt", None).findings  # It is inconclusive if hardly a seed passes.
     text = page(sim)
     assert sum(rows(text, "known").values()) == counts.total() and "<script>" not in text and not rows(text, "failed")
     sim.run(f"{CAMPAIGN} --base hosted:P01", None)  # The job is inconclusive if no seed passes.

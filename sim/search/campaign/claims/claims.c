@@ -2,9 +2,7 @@
 #include "claims.h"
 
 #include <stdlib.h>
-#include <string.h>
 
-#include "search/campaign/known.h"
 #include "unchecked.h"
 
 static const struct property {
@@ -36,16 +34,6 @@ static bool is_ignored(const struct ignored *list, enum check_id check) {
     return false;
 }
 
-/* The name of an entry begins with its pattern, whose first part stands for the check. */
-static bool has_known_finding(const struct known_list *list, enum check_id check) {
-    for (size_t i = 0; list != NULL && i < list->count; i++) {
-        const struct known_entry *e = &list->entries[i];
-        const size_t length = strcspn(e->name, "*/");
-        if (e->count > 0 && strncmp(e->name, check_table[check].name, length) == 0) return true;
-    }
-    return false;
-}
-
 /* Returns why a violation of the rule need not have failed a run, or NULL. */
 static const char *find_excuse(const struct claimed_runs *runs, enum message_id rule) {
     const struct campaign *c = runs->campaign;
@@ -53,7 +41,7 @@ static const char *find_excuse(const struct claimed_runs *runs, enum message_id 
     if (!(c->enabled & check_bit(check)) || ignored_is_outside_paper(&c->ignored, rule))
         return "left out by --check";
     if (is_ignored(&c->ignored, check)) return "a signature is ignored";
-    if (has_known_finding(runs->known, check)) return "a known finding occurred";
+    if (runs->violated & check_bit(check)) return "a known finding occurred";
     if (runs->has_lost_track && message_level(rule) > LEVEL_CALLS)
         return "the rules lost track of a node";
     return NULL;

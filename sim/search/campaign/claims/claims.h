@@ -34,13 +34,11 @@ struct claims {
     char *others, *details;
 };
 
-struct known_list;
-
 struct claimed_runs {
     const struct campaign *campaign;
-    const struct known_list *known; /* May be NULL. */
-    const struct case_counts *counts;
-    bool has_passed; /* Some run has passed, and none has failed. */
+    check_set violated;               /* By known or old findings. */
+    const struct case_counts *counts; /* The cases are those of the runs that passed. */
+    bool has_passed;                  /* Some run has passed, and none has failed. */
     bool has_other_runs;
     bool has_lost_track; /* Some runs were judged only by their outcomes. */
     bool lacks_counts;   /* Some of the results have counted only a part of the cases. */

@@ -57,6 +57,19 @@ static void migrate_error(struct json_object *record) {
         put(record, "kind", json_object_new_string("stale-entry"));
 }
 
+/* Up to 0.11.0, only the kind showed whether a notice follows from the totals. */
+static void migrate_notice(struct json_object *record) {
+    static const char *const kinds[] = {
+        "capability",   "client",      "shutdown",          "decoder",       "undecided",    "rate",
+        "inconclusive", "new-finding", "undecided-finding", "more-frequent", "slow-recovery"};
+    const char *text = json_member_text(record, "text");
+    if (json_member(record, "of_totals") != NULL || text == NULL) return;
+    bool is_of_totals = has_text(record, "kind", "known") && !strstr(text, "no list of conditions");
+    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0]; i++)
+        is_of_totals |= has_text(record, "kind", kinds[i]);
+    put(record, "of_totals", json_object_new_boolean(is_of_totals));
+}
+
 /* ---- summaries ---- */
 
 static void migrate_options(struct json_object *object, const char *name) {
@@ -97,7 +110,29 @@ static void migrate_cases(struct json_object *record) {
             put(cases, name, json_object_new_uint64(count));
     }
     put(record, "cases", cases);
+}
+
+/* Up to 0.11.0, the cases of all runs were counted together, so they are evidence only if all have passed. */
+static void migrate_passed_cases(struct json_object *record) {
+    struct json_object *const others[] = {
+        json_member(record, "failures"), json_member(record, "known"),
+        json_member(record, "undecided"), json_member(json_member(record, "base"), "affected")};
+    uint64_t runs;
+    if (json_member(record, "passed_cases") != NULL) return;
     put(record, SHARD_LACKS_COUNTS, json_object_new_boolean(true));
+    for (size_t i = 0; i < sizeof others / sizeof others[0]; i++)
+        if (json_number(others[i], &runs) && runs > 0) return;
+    put(record, "passed_cases", json_object_get(json_member(record, "cases")));
+}
+
+/* Up to 0.11.0, the last note that no totals imply was the one about --no-shrink. */
+static void migrate_notes(struct json_object *record) {
+    struct json_object *notes = json_member(record, "notes");
+    for (size_t i = 0; i < json_length(notes) && json_member(record, "own_notes") == NULL; i++) {
+        const char *text = json_text(json_element(notes, i));
+        if (text != NULL && strstr(text, "with --no-shrink, a new bug") != NULL)
+            put(record, "own_notes", json_object_new_uint64(i + 1));
+    }
 }
 
 /* `base` is the comparison of a campaign with --base. */
@@ -129,11 +164,15 @@ static void migrate_summary(struct json_object *record) {
         migrate_options(json_member(lh_entry_v(at), "rate"), "options");
     migrate_exemptions(record);
     migrate_cases(record);
+    migrate_passed_cases(record);
+    migrate_notes(record);
     migrate_comparison(json_member(record, "base"));
 }
 
 void shard_migrate(struct json_object *record) {
     if (has_text(record, "type", "finding")) migrate_finding(record);
     if (has_text(record, "type", "error")) migrate_error(record);
+    if (has_text(record, "type", "error") || has_text(record, "type", "warning"))
+        migrate_notice(record);
     if (has_text(record, "type", "summary")) migrate_summary(record);
 }
