@@ -187,6 +187,7 @@ bool play_take(struct play *p, const char *line) {
     struct statement taken = p->scenario.statements[count];
     struct statement replaced = p->scenario.statements[place];
     p->scenario.statements[place] = taken;
+    p->player.is_regression_test = false; /* A kept test would skip an impossible line. */
     play_one(p);
     bool is_possible = p->result.outcome != PLAY_IMPOSSIBLE && p->result.outcome != PLAY_UNMET;
     if (is_possible) {
