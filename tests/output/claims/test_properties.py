@@ -87,7 +87,8 @@ def test_linearizability_needs_a_get_with_a_result(sim, template):
     ("syncs before replies", FIRST_LEADER, ("server.py", "os.fsync(file)", "pass")),
     ("log matching", FIRST_LEADER, ("decoder.py", "entries, commit)", '[(entry[0], "") for entry in entries], commit)')),
     ("one vote per term", f"{RIVALS} --check vote-once", ("decoder.py", '== "vote"', '== ""')),
-    ("state machine safety", "replay checksums.scn --node sample/sample.server", ("client.py", "return int(index), state", 'return int(index), "0"')),
+    ("state machine safety", "replay checksums.scn --node sample/sample.server",
+     ("client.py", "return int(index), state", 'return int(index), "0"')),
 ], ids=["only the directory is synced", "entries have no data", "votes are not decoded", "the checksum is constant"])
 def test_a_comparison_that_cannot_fail_is_no_case(sim, template, name, command, edit):
     assert name in held(sim, command)

@@ -42,7 +42,7 @@ static tree_id add_record(struct checks *k, const struct observation *o, tree_id
     uint64_t top = k->tree.top;
     tree_id record = parent == 0 ? 0 : tree_add(&k->tree, parent, entry, &rival);
     bool is_new = k->tree.used != used || k->tree.free_first != free_first;
-    if (rival != 0 || (record != 0 && !is_new && record_of(k, record)->origin.node != o->node))
+    if (rival != 0 || (!is_new && record_of(k, record)->origin.node != o->node))
         count_case(k, CASE_SHARED_ENTRY);
     if (is_new) {
         k->tree.records[record].origin = origin_now(k, o);

@@ -19,7 +19,7 @@ static uint32_t slot_of(const struct node_shadow *n, uint32_t i) {
 /* A vote that the disk holds for a term does not change in that term. */
 static void check_vote(struct checks *k, node_id id, const struct pending_write *w) {
     const struct node_shadow *n = &k->nodes[id];
-    if (n->term != 0 || n->vote != 0) count_case(k, CASE_STORED_VOTE);
+    if (n->term != 0) count_case(k, CASE_STORED_VOTE);
     if (w->term == n->term && n->vote != 0 && w->vote != n->vote) {
         check_fail(&k->found, MESSAGE_VOTE_OVERWRITTEN, .node = id, .previous_vote = n->vote,
                    .term = n->term, .vote = w->vote);

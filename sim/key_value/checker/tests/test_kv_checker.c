@@ -161,6 +161,20 @@ static bool last_get_refutes_copy(void) {
     return kv_checker_compare_copies(&checker, &history, history.last)->count > 0;
 }
 
+static bool compares(uint32_t node, uint64_t index, const char *hash) {
+    const struct kv_request request = {.type = KV_CALL, .name = KV_CHECKSUM};
+    const struct kv_reply reply = {.result = KV_OK, .revision = index, .note = hash};
+    const kv_id id = kv_history_begin(&history, node, &request, (struct kv_moment){0});
+    kv_history_end(&history, id, &reply, (struct kv_moment){0});
+    return kv_checker_compare(&checker, &history, id)->has_compared;
+}
+
+Test(kv_checker, checksums_are_a_case_once_they_have_varied_and_come_from_two_nodes) {
+    cr_assert(!compares(1, 5, "a") && !compares(2, 5, "a"));
+    cr_assert(!compares(1, 6, "b") && !compares(1, 6, "b"));
+    cr_assert(compares(2, 6, "b"));
+}
+
 Test(kv_checker, a_replica_may_be_ahead_of_a_get_but_not_of_a_later_put) {
     show_open_write();
     cr_assert(get(KV_ABSENT) == LEGAL && !last_get_refutes_copy());
