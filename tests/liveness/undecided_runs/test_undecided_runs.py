@@ -66,6 +66,13 @@ def test_a_known_finding_accepts_them(sim, seeds):
     assert (summary["known"], summary["undecided"]) == (len(seeds), 0)
 
 
+def test_an_undecided_scenario_does_not_make_its_entry_stale(sim, seeds):
+    sim.run(f"{RUN} --seed {seeds[0]} --export long.scn", 3)
+    Path("entry.txt").write_text("vote-once/* | Another bug | long.scn\n")
+    text = sim.run(f"{RUN} --nodes 3 --seeds 1..2 --known entry.txt", 3).text
+    assert "long.scn now fails with undecided" in text and "stale" not in text
+
+
 def test_a_run_that_is_undecided_for_another_reason_is_a_finding_at_any_share(sim):
     options = "--set heartbeat=400ms --set election-min=150ms --max-undecided 100"
     seed = sim.search(options, lambda finding: finding["kind"] == "undecided", 2)["seed"]
