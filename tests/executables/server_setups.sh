@@ -11,11 +11,10 @@ set -- --seeds 1..2 --steps 20 --profile calm --no-shrink -j 1
 template three sample.server 's/{others :n#}/n2 n3/' \
     's|^\[options\]|[n2]\nserver = python3 -S /project/server.py 64 n2 n1 n3\n[n3]\nserver = python3 -S /project/server.py 64 n3 n1 n2\n&|'
 "$raftsim" run --node three/sample.server "$@" --set stall-limit=5 >out 2>err
-prints 'a cluster of 5 fails even without faults' "state the server's sizes"
+prints 'a cluster of 5 fails in its trial' "state the server's sizes"
 sed -i '1a nodes = 3' three/sample.server
 expect 0 ', 3 nodes' run --node three/sample.server "$@"
-lacks out 'without faults'
-lacks err 'without faults'
+lacks out 'its trial'
 rejects 'states another size' run --node three/sample.server --nodes 3..4
 expect 3 'a cluster of this size' replay wait.scn --node three/sample.server
 for value in 0 5..3 three; do
@@ -53,19 +52,15 @@ rejects 'expected an exit status' run --node test.server
 
 set -- "$@" --nodes 3
 template null client.py 's/return ask(f"get {key}")/& or "null"/'
-"$raftsim" run --node null/sample.server "$@" >out 2>err
-prints 'a cluster of 3 fails even without faults, so check the description and the client' 'returns "null"'
-
-# The failure may be a known finding, so the trial changes no exit code.
-echo 'key-value/never-written* | The client returns null' >known.txt
-expect_json 0 'any(records("warning")[]; .kind == "trial")' run --node null/sample.server "$@" --known known.txt
+exits 1 run --node null/sample.server "$@"
+prints 'a cluster of 3 fails in its trial (seed 0), so check the description and the client' 'returns "null"'
 
 template raises client.py 's/return ask(f"get {key}")/& or {}[key]/'
-"$raftsim" run --node raises/sample.server "$@" >out 2>err # A run also stalls if its final reads meet such a key.
+exits 3 run --node raises/sample.server "$@"
 prints 'no node can read an absent key' KeyError
 
 template unread client.py 's/ask(f"local {key}")/None/'
-expect 3 'fails even without faults' run --node unread/sample.server "$@" --set stall-limit=5
+expect 3 'fails in its trial' run --node unread/sample.server "$@" --set stall-limit=5
 
 template long client.py 's/ask(f"put {key} {value}")/raise OSError("the call has failed; " * 20 + "the password is wrong")/'
 expect 3 'the password is wrong' run --node long/sample.server "$@" --set stall-limit=5

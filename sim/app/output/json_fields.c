@@ -181,7 +181,7 @@ static const struct field kinds_rows[] = {
     {"slow-seed", "exit 0: a slow run was cut off; the text ends "
                   "with its command"},
     {"no-write", "exit 3: no write to an executable succeeds in a run without faults"},
-    {"trial", "exit 0: an executable fails in another way in a run without faults"},
+    {"trial", "exit 3: the failed trial of an executable could not be repeated"},
     {"election-timeout",
      "exit 0: an executable replaces its leader much sooner or later than it declares"},
     {"preemption", "exit 0: the threads of a library can almost never be preempted"},

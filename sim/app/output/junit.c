@@ -266,8 +266,8 @@ void junit_add_campaign(struct junit *j, const struct campaign *campaign,
         if (campaign->known->entries[i].count > 0) add_known(j, &campaign->known->entries[i]);
     if (result->undecided > 0) add_undecided(j, result);
     begin_case(j, "random", name, seconds);
-    if (result->tally.runs == 0) fputs("<skipped/>", j->cases);
-    j->skipped += result->tally.runs == 0;
+    if (result->tally.runs == result->has_trial) fputs("<skipped/>", j->cases);
+    j->skipped += result->tally.runs == result->has_trial;
     end_case(j);
 }
 

@@ -15,7 +15,7 @@ static const char *end_name(const struct campaign *c, const struct campaign_resu
     if (r->findings > 0 && !c->keep_going) return "finding";
     if (r->has_invalid_seed) return "setting";
     if (r->is_covered) return "covered";
-    return r->tally.runs == campaign_seeds(c) ? "seeds" : "time";
+    return r->tally.runs - r->has_trial >= campaign_seeds(c) ? "seeds" : "time";
 }
 
 static void put_kinds(struct json_writer *w, const struct tally *t) {

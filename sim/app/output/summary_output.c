@@ -162,8 +162,8 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     const struct campaign *c = s->campaign;
     const struct campaign_result *r = s->result;
     const struct tally *t = &r->tally;
-    if (t->runs == 0) {
-        fputs("no seeds", out);
+    if (t->runs == r->has_trial) {
+        fputs(r->has_trial ? "only the trial" : "no seeds", out);
     } else {
         fprintf(out, "seed%s ", c->first == r->seed_last ? "" : "s");
         print_range(out, c->first, r->seed_last);

@@ -21,7 +21,7 @@ struct campaign_state {
     uint64_t next_seed;   /* The first seed of the next slice. */
     uint64_t slice_seeds; /* The most seeds in a slice. */
     double run_seconds;   /* The time of the merged runs. */
-    bool is_out_of_seeds;
+    bool is_out_of_seeds, needs_trial;
     struct coverage coverage; /* Of the merged slices; only with until_covered. */
     double start_time, progress_time;
     double cut_time; /* When the runs in progress were cut off. */
@@ -75,6 +75,11 @@ static bool next_slice(void *context, void *state) {
     struct campaign_state *s = context;
     struct slice *slice = state;
     const struct campaign *c = s->campaign;
+    if (s->needs_trial) {
+        s->needs_trial = false;
+        slice->first = slice->seed = slice->last = CAMPAIGN_TRIAL_SEED;
+        return true;
+    }
     bool is_late = c->seconds > 0 && clock_seconds() > s->start_time + c->seconds;
     if (s->is_out_of_seeds || is_late) return false;
     uint64_t left = (c->last - s->next_seed) / c->shards;
@@ -147,6 +152,7 @@ static void show_progress(void *context, const struct pool_task *oldest) {
     struct tally sum = s->result->tally;
     for (const struct pool_task *task = oldest; task != NULL; task = task->next)
         sum.runs += slice_results(task->state)->tally.runs;
+    sum.runs -= s->watcher->begins_with_trial && sum.runs > 0;
     s->watcher->progress(s->watcher->context, s->campaign, &sum, now - s->start_time);
 }
 
@@ -208,10 +214,16 @@ static void merge_seeds(struct campaign_state *s, const struct slice *slice) {
     if (finished->tally.runs == 0) return;
     s->run_seconds += finished->seconds;
     tally_merge(&r->tally, &finished->tally);
+    if (s->watcher->begins_with_trial && slice->first == CAMPAIGN_TRIAL_SEED) {
+        r->has_trial = true;
+        r->has_failed_trial = finished->finding_count > 0 || slice->harmless[0].count > 0 ||
+                              slice->harmless[0].ignored.count > c->ignored.count;
+        return;
+    }
     r->seed_last = slice->first + (finished->tally.runs - 1) * c->shards;
     if (r->seed_last > slice->last) r->seed_last = slice->last; /* It died after its last run. */
     if (r->seed_next == slice->first) r->seed_next = r->seed_last + c->shards;
-    uint64_t seeds = (r->seed_last - c->first) / c->shards + 1;
+    uint64_t seeds = (r->seed_last - c->first) / c->shards + 1 + r->has_trial;
     r->gaps = seeds > r->tally.runs ? seeds - r->tally.runs : 0;
 }
 
@@ -273,6 +285,7 @@ void campaign_run(const struct campaign *campaign, const struct campaign_watcher
                                .next_seed = first,
                                .slice_seeds = choose_slice_seeds(campaign),
                                .is_out_of_seeds = campaign_seeds(campaign) == 0,
+                               .needs_trial = watcher->begins_with_trial,
                                .start_time = clock_seconds()};
     double deadline = s.start_time + campaign->seconds + grace_seconds;
     const struct worker_pool pool = {.workers = campaign->workers,

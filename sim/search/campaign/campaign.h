@@ -34,6 +34,8 @@ struct campaign_result {
     uint64_t gaps;      /* The number of seeds before seed_last whose runs are not. */
     struct slow_seed slow_seeds[CAMPAIGN_SLOW_SEEDS_MAX]; /* The lowest ones. */
     uint32_t slow_seed_count;
+    /* The tally has the run of CAMPAIGN_TRIAL_SEED besides those seeds, and that run has failed. */
+    bool has_trial, has_failed_trial;
     uint64_t findings;
     uint64_t known; /* Runs that ended in a known finding. They are not failures of the tally. */
     uint64_t continued; /* Runs that have continued past a harmless finding, however they ended. */
@@ -66,6 +68,8 @@ struct campaign_watcher {
     void (*progress)(void *context, const struct campaign *, const struct tally *, double seconds);
     void *context;
     struct time_use *time_use; /* Gets the time of the workers; may be NULL. */
+    bool
+        begins_with_trial; /* CAMPAIGN_TRIAL_SEED runs before the seeds, which do not include it. */
 };
 
 /* Stops early if interrupt_signal is set. */

@@ -90,7 +90,12 @@ static uint64_t seed_at(const struct campaign *c, uint64_t seed) {
     return c->picks != NULL ? c->picks[seed] : seed;
 }
 
+bool campaign_is_trial(const struct campaign *c, uint64_t seed) {
+    return seed_at(c, seed) == CAMPAIGN_TRIAL_SEED && node_facts(c->impl)->has_description;
+}
+
 enum profile campaign_kind(const struct campaign *c, uint64_t seed) {
+    if (campaign_is_trial(c, seed)) return PROFILE_CALM;
     const struct profile_request request = campaign_request(c);
     return profile_of(&request, seed_at(c, seed));
 }
@@ -123,10 +128,23 @@ void campaign_expand(const struct campaign *campaign, const struct plan *plan,
     choices_random(choices, plan->seed, &probabilities, record);
 }
 
-void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
-                   struct cluster_config *config, struct choices *choices) {
+static void draw_seed(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
+                      struct cluster_config *config, struct choices *choices) {
     struct plan plan;
     const struct profile_request request = campaign_request(campaign);
     profile_plan(&request, seed_at(campaign, seed), &plan);
     campaign_expand(campaign, &plan, record, config, choices);
+}
+
+void campaign_draw(const struct campaign *campaign, uint64_t seed, struct choice_list *record,
+                   struct cluster_config *config, struct choices *choices) {
+    if (!campaign_is_trial(campaign, seed)) {
+        draw_seed(campaign, seed, record, config, choices);
+        return;
+    }
+    struct campaign trial = *campaign;
+    trial.request.profile = PROFILE_CALM;
+    trial.request.nodes_min = trial.request.nodes_max;
+    draw_seed(&trial, seed, record, config, choices);
+    config->steps = config->warm_up = config->creation_crash = 0;
 }

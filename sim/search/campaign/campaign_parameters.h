@@ -54,6 +54,8 @@ struct campaign {
 };
 enum {
     CAMPAIGN_WORKERS_MAX = 256,
+    /* For an executable, this seed is the largest cluster, without steps (trial_phase.h). */
+    CAMPAIGN_TRIAL_SEED = 0,
     CAMPAIGN_HANG_SECONDS = 30, /* The default of hang_seconds. */
     CAMPAIGN_KILLS_MAX = 2      /* If a run is killed more often, that is its finding. */
 };
@@ -71,6 +73,7 @@ bool campaign_turns_off(const struct campaign *campaign, const char *setting);
 enum level campaign_level(const struct campaign *campaign);
 /* Returns the campaign's request, with its node and the fields that depend on its settings. */
 struct profile_request campaign_request(const struct campaign *c);
+bool campaign_is_trial(const struct campaign *c, uint64_t seed);
 enum profile campaign_kind(const struct campaign *c, uint64_t seed);
 /* Whether the rates of known findings count the runs of this kind (known_rate.h). */
 bool campaign_rates_kind(const struct campaign *c, enum profile kind);

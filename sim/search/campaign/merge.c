@@ -96,6 +96,11 @@ static void shorten_stems(struct merge *m) {
     }
 }
 
+/* Each shard has run the trial, and counts it. */
+static bool is_of_trial(const struct merge *m, const struct merged_finding *f) {
+    return m->shard_count > 0 && f->outcome.seed < number_member(m->shards[0].record, "seed_first");
+}
+
 static void sort_findings(struct merge *m) {
     size_t kept = 0;
     if (m->finding_count == 0) return;
@@ -104,7 +109,7 @@ static void sort_findings(struct merge *m) {
         struct merged_finding *f = &m->findings[i],
                               *last = kept > 0 ? &m->findings[kept - 1] : NULL;
         bool is_duplicate = last != NULL && last->outcome.seed == f->outcome.seed &&
-                            strcmp(last->signature, f->signature) == 0;
+                            strcmp(last->signature, f->signature) == 0 && !is_of_trial(m, f);
         if (is_duplicate) merged_finding_free(f);
         else m->findings[kept++] = *f;
     }
@@ -242,12 +247,14 @@ static void report_missing(struct merge *m, uint64_t first, uint64_t end) {
 static void check_records(struct merge *m, const struct merged_shard *summary) {
     const struct campaign *c = &m->campaign;
     uint64_t records = 0;
-    for (size_t i = 0; i < m->finding_count && records < summary->failures; i++) {
+    bool has_trial = false;
+    for (size_t i = 0; i < m->finding_count; i++) {
         uint64_t seed = m->findings[i].outcome.seed;
+        has_trial |= is_of_trial(m, &m->findings[i]);
         records += seed >= c->first && seed <= c->last &&
                    (seed - c->first) % c->shards == summary->shard - 1;
     }
-    if (records == summary->failures) return;
+    if (records + has_trial >= summary->failures) return;
     verdict_add(&m->verdict, EXIT_VIOLATED, "missing-findings",
                 "%s: finding records are missing: shard %" PRIu64 " of %u counts %" PRIu64
                 " failed runs, but only %" PRIu64 " have a record; merge its complete output",

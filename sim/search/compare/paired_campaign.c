@@ -213,6 +213,7 @@ static void on_end(void *context, uint64_t seed, uint64_t clock_us) {
     const struct pass *p = context;
     const struct campaign *c = p->paired->campaign;
     struct run_ends *ends = p->paired->ends;
+    if ((p->picks != NULL ? p->picks[seed] : seed) < seed_at(c, 0)) return; /* It is the trial. */
     if (p->picks != NULL) ends[(p->picks[seed] - c->first) / c->shards].base_us = clock_us;
     else ends[(seed - c->first) / c->shards].node_us = clock_us;
 }
@@ -230,6 +231,10 @@ static void on_progress(void *context, const struct campaign *c, const struct ta
     w->progress(w->context, c, tally, seconds);
 }
 
+static bool is_trial_due(const struct paired_campaign *s) {
+    return s->watcher->begins_with_trial && !s->result.has_trial;
+}
+
 /* Returns false if the campaign is incomplete. The overall result then has the reason. */
 static bool run_pass(struct pass *p, struct campaign c) {
     struct paired_campaign *s = p->paired;
@@ -241,14 +246,16 @@ static bool run_pass(struct pass *p, struct campaign c) {
      * campaign, and not on that of this batch. */
     if (campaign_tolerates(s->campaign, &(struct run_result){.is_at_limit = true}))
         c.undecided_percent = 100;
-    campaign_run(&c,
-                 &(struct campaign_watcher){.failed = on_finding,
-                                            .ignored = on_ignored,
-                                            .ended = on_end,
-                                            .killed = on_killed,
-                                            .progress = on_progress,
-                                            .context = p},
-                 &p->result);
+    campaign_run(
+        &c,
+        &(struct campaign_watcher){.failed = on_finding,
+                                   .ignored = on_ignored,
+                                   .ended = on_end,
+                                   .killed = on_killed,
+                                   .progress = on_progress,
+                                   .context = p,
+                                   .begins_with_trial = p->picks == NULL && is_trial_due(s)},
+        &p->result);
     if (list->count > 0)
         qsort(list->items, list->count, sizeof list->items[0], compare_occurrences);
     s->result.kills += r->kills;
@@ -259,7 +266,8 @@ static bool run_pass(struct pass *p, struct campaign c) {
     s->result.invalid_seed =
         r->has_invalid_seed && p->picks != NULL ? p->picks[r->invalid_seed] : r->invalid_seed;
     memcpy(s->result.invalid_reason, r->invalid_reason, sizeof r->invalid_reason);
-    return !interrupt_signal && (p->has_stopped || r->tally.runs == campaign_seeds(&c));
+    return !interrupt_signal &&
+           (p->has_stopped || r->tally.runs - r->has_trial == campaign_seeds(&c));
 }
 
 /* ---- a batch ---- */
@@ -269,7 +277,8 @@ static bool run_pass(struct pass *p, struct campaign c) {
  * others. */
 static bool run_base(struct paired_campaign *s, uint64_t from, uint64_t end, bool is_needed,
                      uint64_t *runs) {
-    uint64_t *picks = exit_if_null(calloc(end - from, sizeof picks[0])), picked = 0;
+    uint64_t *picks = exit_if_null(calloc(end - from + 1, sizeof picks[0])), picked = 0;
+    if (is_needed && is_trial_due(s)) picks[picked++] = CAMPAIGN_TRIAL_SEED;
     for (uint64_t i = from; i < end; i++) {
         uint64_t seed = seed_at(s->campaign, i);
         if (is_needed == (i % SAMPLE_DISTANCE == 0 || has_seed(&s->of_node, seed)))
@@ -294,6 +303,8 @@ static bool run_base(struct paired_campaign *s, uint64_t from, uint64_t end, boo
 static void add_batch(struct paired_campaign *s, const struct pass *node) {
     struct campaign_result *r = &s->result;
     tally_merge(&r->tally, &node->result.tally);
+    r->has_trial |= node->result.has_trial;
+    r->has_failed_trial |= node->result.has_failed_trial;
     r->seed_last = node->result.seed_last;
     r->seed_next = node->result.seed_next;
     r->gaps = node->result.gaps;
@@ -324,10 +335,11 @@ bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds) {
     s->ends = exit_if_null(realloc(s->ends, (s->seeds + seeds) * sizeof s->ends[0]));
     memset(s->ends + s->seeds, 0, seeds * sizeof s->ends[0]);
     c.stops_at_hang = !c.keep_going && !differential_has_old_hang(&s->differential);
+    const uint64_t first = is_trial_due(s) ? CAMPAIGN_TRIAL_SEED : c.first;
     struct pass node = {.paired = s};
     uint64_t base_runs = 0;
     bool is_done = run_pass(&node, c);
-    const uint64_t end = s->seeds + node.result.tally.runs;
+    const uint64_t end = s->seeds + node.result.tally.runs - node.result.has_trial;
     is_done = is_done && run_base(s, s->seeds, end, true, &base_runs);
     if (is_done && (count(s) || s->base_seeds > 0)) {
         is_done = run_base(s, s->base_seeds, end, false, &base_runs);
@@ -339,7 +351,7 @@ bool paired_campaign_run(struct paired_campaign *s, uint64_t seeds) {
     }
     const bool keeps_seeds = is_done || (interrupt_signal && node.result.tally.runs > 0);
     if (keeps_seeds) add_batch(s, &node);
-    if (!is_done) drop_findings(s, c.first, keeps_seeds);
+    if (!is_done) drop_findings(s, first, keeps_seeds);
     count(s);
     return is_done;
 }

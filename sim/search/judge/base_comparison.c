@@ -377,8 +377,11 @@ void base_comparison_run(struct run_findings *s, const struct node_impl *base_no
     struct campaign base = o->campaign;
     campaign_set_node(&base, base_node);
     struct comparer c = {.findings = s, .paired = out, .outer = watcher};
-    const struct campaign_watcher inner = {
-        .failed = on_finding, .killed = on_killed, .progress = on_progress, .context = &c};
+    const struct campaign_watcher inner = {.failed = on_finding,
+                                           .killed = on_killed,
+                                           .progress = on_progress,
+                                           .context = &c,
+                                           .begins_with_trial = watcher->begins_with_trial};
     *out = (struct paired_campaign){.campaign = &o->campaign,
                                     .base_campaign = &base,
                                     .watcher = &inner,

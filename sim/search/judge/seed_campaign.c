@@ -180,13 +180,13 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
     interrupt_catch();
     struct run_findings s;
     run_findings_begin(&s, o, own->printer, verdict);
-    const struct campaign_watcher watcher = {.failed = run_findings_take,
-                                             .killed = on_killed,
-                                             .progress = on_progress,
-                                             .context = &s,
-                                             .time_use = o->is_verbose ? &s.time_use : NULL};
+    struct campaign_watcher watcher = {.failed = run_findings_take,
+                                       .killed = on_killed,
+                                       .progress = on_progress,
+                                       .context = &s,
+                                       .time_use = o->is_verbose ? &s.time_use : NULL};
     struct paired_campaign paired = {.result.seed_next = o->campaign.first};
-    const bool has_seeds = server_trial_run(&o->campaign, verdict, &paired.result);
+    const bool has_seeds = server_trial_run(&o->campaign, &watcher, verdict, &paired.result);
     if (own->rechecks && has_seeds) recheck_begin(&s.recheck, &options, verdict);
     if (o->campaign.seconds > 0 && own->base == NULL)
         interrupt_after(o->campaign.seconds + FINDING_GRACE_SECONDS);
@@ -200,6 +200,7 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
     if (has_base) base_comparison_run(&s, own->base, &watcher, &paired);
     else if (has_seeds) campaign_run(&o->campaign, &watcher, &paired.result);
     progress_line_clear(&s.line);
+    server_trial_conclude(&watcher, &paired.result, verdict);
     if (!resume_file_end(&resume, &paired.result)) {
         fprintf(stderr,
                 "raftsim: --continue: %s; the next campaign starts at seed %" PRIu64 " again\n",

@@ -18,8 +18,9 @@
 
 /* Writes "seed 42, profile swarm". */
 static void write_origin(const struct campaign *c, uint64_t seed, char *text, size_t size) {
-    snprintf(text, size, "seed %" PRIu64 ", profile %s", seed,
-             profile_table[c->request.profile].name);
+    const bool is_trial = campaign_is_trial(c, seed);
+    snprintf(text, size, "seed %" PRIu64 ", %s %s", seed, is_trial ? "the" : "profile",
+             is_trial ? "trial" : profile_table[c->request.profile].name);
 }
 
 struct shrink_input repetition_input(const struct campaign *c, uint64_t seed) {

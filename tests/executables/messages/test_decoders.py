@@ -55,6 +55,7 @@ def test_a_decoder_that_misses_all_of_a_kind_is_an_error_in_every_command(sim, t
     (sim.work / "puts.scn").write_text(f"cluster 3\nrun 2s\nput n1 k1 v1\nput n2 k2 v2\nput n3 k3 v3\nrun 10ms\n{ending}\n")
     assert f"the decoder has found {text}" in sim.run(f"replay puts.scn {NODE}", 2).err
     assert f"the decoder has found {text}" in sim.run(f"{CAMPAIGN} --format json >shard.json", 2).err
+    assert f"the decoder has found {text}" in sim.run("merge shard.json", 2).err
 
 
 def test_a_run_may_end_before_its_first_commit_is_announced(sim, template):
@@ -66,7 +67,7 @@ def test_a_run_may_end_before_its_first_commit_is_announced(sim, template):
 def test_a_wrong_message_in_the_trial_run_points_to_the_decoder(sim, template):
     template("server.py", "os.fsync(file)", "pass")
     template("server.py", "os.fsync(directory)", "pass")
-    assert "fails even without faults, so check the decoder, and then the server" in sim.run(CAMPAIGN + " --no-shrink", 1).text
+    assert "(seed 0), so check the decoder, and then the server" in " ".join(sim.run(CAMPAIGN + " --no-shrink", 1).text.split())
 
 
 def test_a_finding_says_if_the_decoder_has_missed_a_kind_of_message(sim, template):
