@@ -323,4 +323,6 @@ class Server(raftsim.Node):
 
 if __name__ == "__main__":
     replace_system()
+    if "transfers" not in Server.declaration.capabilities:
+        del Server.transfer
     raftsim.serve(Server)

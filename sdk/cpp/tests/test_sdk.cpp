@@ -73,11 +73,17 @@ class Echo : public raftsim::Node,
 
 // The functions of a node that is no handler may have any name.
 struct Plain : raftsim::Node {
-    static raftsim::Declaration declaration() { return {}; }
+    static raftsim::Declaration declaration() {
+        raftsim::Declaration d{};
+        d.capabilities = HOST_SHUTDOWNS;
+        return d;
+    }
     explicit Plain(raftsim::Host &) {}
     void receive(uint32_t, Bytes) override {}
     void timer(uint64_t) override {}
     void propose(uint64_t, Bytes) override {}
+    using Node::read;
+    static bool read(int file, size_t size) { return file >= 0 && size > 0; }
     static bool shutdown() { return false; }
     static bool begin_shutdown() { return shutdown(); }
 };
@@ -141,6 +147,7 @@ void test_missing_handler() {
     const host_impl impl = raftsim::detail::Instance<Plain>::describe();
     const raftsim::Config good = config(1);
     void *node = impl.start(&fake.host, &good);
+    assert(!impl.read && !impl.open_session && !impl.change && !impl.transfer && !impl.stacks);
     impl.shutdown(node);
     assert(strstr(fake_calls(&fake), "is no raftsim::ShutdownHandler") && !Plain::begin_shutdown());
     impl.stop(node);

@@ -136,7 +136,8 @@ def serve(node_class: type[Node]) -> None:
     variations: set[Any] = {*node_class.declaration.variations, "tasks", "deferred_status"}
     declaration = node_class.declaration._replace(variations=variations)
     sys.dont_write_bytecode = True  # An import within an event would otherwise write a real file.
-    server.serve(type("Process", (_Process,), {"declaration": declaration, "node_class": node_class}))
+    server.refuse_undeclared(node_class, Node)
+    server.run(type("Process", (_Process,), {"declaration": declaration, "node_class": node_class}))
 
 
 def _current() -> "_Process":

@@ -85,9 +85,35 @@ static bool check_impl(const struct node_impl *i, struct shared_error *error) {
 
 static bool is_hosted(const struct library *l) { return l->object.name == host_symbol; }
 
+/* Without its flag, a callback would never be called. The templates come with compact() and disconnected(), which may
+ * stay while their flags are left out. An SDK that cannot see which methods a node has fills in every callback. */
+static bool check_callbacks(const struct shared_object *object, struct shared_error *error) {
+    const struct host_impl *h = object->symbol;
+    const bool is_long =
+        object->symbol_size > offsetof(struct host_impl, shutdown); /* host_tiers.h */
+    const struct {
+        bool is_set;
+        uint32_t flag;
+        const char *name;
+    } callbacks[] = {{h->read != NULL, HOST_READS, "read"},
+                     {h->open_session != NULL, HOST_SESSIONS, "open_session"},
+                     {h->change != NULL, HOST_MEMBERSHIP, "change"},
+                     {h->transfer != NULL, HOST_TRANSFERS, "transfer"},
+                     {is_long && h->shutdown != NULL, HOST_SHUTDOWNS, "shutdown"}};
+    if (h->read && h->open_session && h->change && h->transfer && h->stacks) return true;
+    for (size_t i = 0; i < sizeof callbacks / sizeof callbacks[0]; i++)
+        if (callbacks[i].is_set && !(h->capabilities & callbacks[i].flag))
+            return shared_fail(
+                error,
+                "it has %s, which is never called without %s; declare that, or remove the callback",
+                callbacks[i].name, host_flag_find(FLAG_CAPABILITY, callbacks[i].flag)->name);
+    return true;
+}
+
 static bool check_host(struct library *l, struct shared_error *error) {
     const char *problem = node_hosted_make(l->object.symbol, &l->impl);
-    return problem == NULL || shared_fail(error, "%s", problem);
+    if (problem != NULL) return shared_fail(error, "%s", problem);
+    return check_callbacks(&l->object, error);
 }
 
 static void take_impl(struct library *l) {

@@ -114,7 +114,7 @@ __attribute__((constructor)) static void configure(void) {
     raftsim_host = inner;
     raftsim_host.start = watchful_start;
     raftsim_host.receive = watchful_receive;
-    raftsim_host.change = watchful_change;
+    raftsim_host.change = watched == HOST_NO_CRASHES ? NULL : watchful_change;
     if (watched == HOST_NO_CRASHES)
         raftsim_host.capabilities &= ~HOST_MEMBERSHIP; /* It restarts nodes. */
     if (getenv("DECLARE") != NULL) raftsim_host.requirements |= watched;

@@ -358,6 +358,24 @@ inline void report_exception(host *h, const char *event) {
     raftsim_panic_at(h, (type + " in " + event).c_str(), text.c_str(), &where);
 }
 
+// Each is true if T has a public override of that method of Node.
+#define RAFTSIM_DETECT(method, ...)                                                                \
+    template <class Owner> Owner *owner_of_##method(void (Owner::*)(__VA_ARGS__));                 \
+    template <class T, class = void> inline constexpr bool has_##method = false;                   \
+    template <class T>                                                                             \
+    inline constexpr bool has_##method<T, std::void_t<decltype(owner_of_##method(&T::method))>> =  \
+        !std::is_same_v<decltype(owner_of_##method(&T::method)), Node *>
+RAFTSIM_DETECT(read, uint64_t);
+RAFTSIM_DETECT(open_session, uint64_t);
+RAFTSIM_DETECT(change, uint64_t, const Members &, bool);
+RAFTSIM_DETECT(transfer, uint64_t, uint32_t);
+#undef RAFTSIM_DETECT
+
+template <class T, class = void> inline constexpr bool lacks_stacks = false;
+template <class T>
+inline constexpr bool lacks_stacks<T, std::void_t<decltype(&T::stacks)>> =
+    std::is_same_v<decltype(&T::stacks), decltype(&Node::stacks)>;
+
 template <class T> struct Instance {
     Instance(host *h, const Config &config) : context(h, config) {}
 
@@ -448,6 +466,15 @@ template <class T> struct Instance {
             instance->stacks = instance->node ? instance->node->stacks() : std::string();
             return instance->stacks.c_str();
         };
+        // With only the callbacks that are in use, raftsim notices a method that lacks its flag.
+        const auto lacks = [&](uint32_t flag) { return (impl.capabilities & flag) == 0; };
+        if (!has_read<T> && lacks(HOST_READS)) impl.read = nullptr;
+        if (!has_open_session<T> && lacks(HOST_SESSIONS)) impl.open_session = nullptr;
+        if (!has_change<T> && lacks(HOST_MEMBERSHIP)) impl.change = nullptr;
+        if (!has_transfer<T> && lacks(HOST_TRANSFERS)) impl.transfer = nullptr;
+        if (!std::is_convertible_v<T *, ShutdownHandler *> && lacks(HOST_SHUTDOWNS))
+            impl.shutdown = nullptr;
+        if (lacks_stacks<T>) impl.stacks = nullptr;
         return impl;
     }
 
