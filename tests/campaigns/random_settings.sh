@@ -91,7 +91,7 @@ cut -d ' ' -f 1 out | grep -v -x -e wipe-same-id -e excess-corruption | while re
 done
 
 # The generator (Park and Miller) is exact in every awk, unlike rand().
-awk -v count=$((combinations * 2)) '
+awk -v count=$((combinations * 4)) '
     function below(bound) { state = state * 16807 % 2147483647; return int(state / 7) % bound }
     { rows[NR - 1] = $0 }
     END {

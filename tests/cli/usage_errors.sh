@@ -61,7 +61,7 @@ invalid detect --trials 0
 rejects "all checks are disabled" run --check recovery,-recovery
 rejects "seed 1: nodes plus spares exceed 63" run --nodes 9 --set spares=56
 rejects "--shard 4/5: none of the seeds 1..2" run --seeds 1..2 --shard 4/5
-rejects "disk=sectors: only 'raft'" run --node naive --set disk=sectors
+rejects "which needs 'raft' or one of its mutants" run --node naive --set disk=sectors
 rejects "naive: cannot explore this node: the model checker needs save() and load()" explore --node naive
 
 # Paths.

@@ -15,7 +15,11 @@ done
 expect 3 "needs log compaction on request" replay "$root/scenarios/conformance/compaction.scn" --node ./template.so
 
 # The template ignores pre-vote. Its own recording is replayed, but a scenario that is about pre-vote is skipped.
-exits 0 run --node ./template.so --seed 1 --set pre-vote=on --export recorded.scn
+for seed in $(seq 50); do
+    exits 0 run --node ./template.so --seed "$seed" --steps 100 --export recorded.scn
+    ! grep -q '^set pre-vote' recorded.scn || break
+done
+has recorded.scn "set pre-vote"
 expect_json 0 '.[0].outcome == "held"' replay recorded.scn
 printf 'set pre-vote on\nrun 1s\n' >pre-vote.scn
 expect 3 "needs pre-vote" replay pre-vote.scn --node ./template.so

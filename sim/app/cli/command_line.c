@@ -20,12 +20,13 @@
 #include "base/os/dependencies.h"
 #include "base/os/warning.h"
 #include "help.h"
-#include "node/catalog/needs.h"
+#include "node/catalog/node_facts.h"
 #include "node/catalog/node_mixed.h"
 #include "node/catalog/programs.h"
 #include "option_table.h"
 #include "run/scenario/file_list.h"
 #include "search/bench/detect_trial.h"
+#include "search/judge/asked_settings.h"
 #include "search/triage/named_outputs.h"
 
 __attribute__((format(printf, 1, 2))) static bool fail(const char *format, ...) {
@@ -59,20 +60,12 @@ static void set_defaults(struct options *o) {
     option_set_defaults(o, "run");
 }
 
-/* Returns false if the node cannot use the disk that --set selects. A mask gets a warning if it
- * misses the nodes that the options ask for; the spares that only some seeds draw do not count. */
-static bool check_settings(const struct campaign *c) {
+/* A mask gets a warning if it misses the nodes that the options ask for; the spares that only some seeds
+ * draw do not count. */
+static void note_masks(const struct campaign *c) {
     struct cluster_config given = {.nodes = c->request.nodes_max};
     for (uint32_t i = 0; i < c->override_count; i++)
         config_set(&given, c->overrides[i].field, c->overrides[i].value);
-    const char *disk = config_find("disk")->words[given.disk];
-    if (given.disk != DISK_RECORDS && !node_has(c->impl, HAS_SECTOR_FORMAT))
-        return fail("--set disk=%s: only 'raft' and its mutants support that, and '%s' does not",
-                    disk, c->impl->name);
-    if ((given.file_errors != 0 || given.file_corruption != 0) &&
-        !node_facts(c->impl)->has_own_files)
-        return fail("--set %s: only a node of host.h supports that, and '%s' is none",
-                    given.file_errors != 0 ? "file-errors" : "file-corruption", c->impl->name);
     uint32_t voters = given.nodes > given.voters_min ? given.nodes : given.voters_min;
     for (uint32_t i = 0; i < c->override_count; i++) {
         const struct campaign_override *set = &c->overrides[i];
@@ -81,30 +74,6 @@ static bool check_settings(const struct campaign *c) {
         if (setting_misses_nodes(set->field, set->value, voters + given.spares, &t))
             warning_print("options", "--set %s", warning);
     }
-    return true;
-}
-
-/* A campaign would otherwise pass without having tested what was asked for. The time that an
- * installation takes has no meaning for a node of node.h, so that setting does no harm. */
-static bool check_requirements(const struct campaign *c) {
-    struct cluster_config drawn;
-    struct choices choices;
-    if (c->override_count > 0) campaign_draw(c, c->first, NULL, &drawn, &choices);
-    for (const struct campaign_override *set = c->overrides; set < c->overrides + c->override_count;
-         set++) {
-        char wanted[64]; /* setting_show() reuses its buffer. */
-        struct cluster_config config = drawn;
-        config_set(&config, set->field, set->value);
-        needs_apply(c->impl, &config);
-        uint32_t required = config_get(&config, set->field);
-        if (required == set->value ||
-            set->field->offset == offsetof(struct cluster_config, install_us))
-            continue;
-        snprintf(wanted, sizeof wanted, "%s", setting_show(set->field, set->value));
-        return fail("--set %s=%s: '%s' requires %s=%s", set->field->name, wanted, c->impl->name,
-                    set->field->name, setting_show(set->field, required));
-    }
-    return true;
 }
 
 /* The sizes that a description states replace the default ones. */
@@ -197,7 +166,7 @@ static bool open_base(struct options *o) {
                               o->common.model != NULL ? o->common.model : "", &o->node_problem);
     if (o->base == NULL) return fail("--base '%s': %s", o->base_name, o->node_problem.text);
     campaign_set_node(&base, o->base);
-    return check_dependencies(o->common.campaign.impl, o->base) && check_requirements(&base);
+    return check_dependencies(o->common.campaign.impl, o->base) && asked_settings_check(&base);
 }
 
 /* Completes and checks what depends on several options. */
@@ -223,8 +192,11 @@ static bool complete(struct options *o) {
     campaign_set_node(c, c->impl);
     if (!fit_sizes(&o->common)) return false;
     if (c->enabled == 0) return fail("--check: all checks are disabled");
-    if (!check_node_options(o) || !check_settings(c) || !check_requirements(c) || !check_profile(c))
+    /* `fuzz` may take its node from a scenario, and checks the settings once it has read that. */
+    const bool knows_node = strcmp(o->command->name, "fuzz") != 0;
+    if (!check_node_options(o) || (knows_node && !asked_settings_check(c)) || !check_profile(c))
         return false;
+    note_masks(c);
     if (o->base_name != NULL && !open_base(o)) return false;
     note_single_seed(o);
     note_project(o);

@@ -1,7 +1,12 @@
 /* needs.c - the flags of a node that stand for settings. */
 #include "needs.h"
 
+#include <stdio.h>
+#include <string.h>
+
+#include "base/common/setting.h"
 #include "node_facts.h"
+#include "node_pair.h"
 
 const struct node_need node_needs[] = {
     {HOST_ORDERED_LINKS, "links", LINKS_TCP},
@@ -88,4 +93,58 @@ void needs_apply(const struct node_impl *impl, struct cluster_config *config) {
     if (has_own_timeouts(impl)) set_timeouts(node_facts(impl), config);
     if (node_facts(impl)->has_own_files && !node_has(impl, HOST_MEMBERSHIP))
         config->spares = config->reserve = 0;
+}
+
+/* ---- settings that the user asks for ---- */
+
+/* Returns NULL, or what the node lacks for a value other than 0 to have an effect. */
+static const char *find_lack(const struct node_impl *impl, const struct config_field *field) {
+    const struct node_facts *f = node_facts(impl);
+    const bool has_machine_files = node_machine(impl)->open != NULL;
+    const bool has_files = f->has_own_files || has_machine_files;
+    const bool loses_power = !node_requires(impl, HOST_NO_POWER_LOSS | HOST_NO_CRASHES);
+    /* clang-format off */
+    const struct {
+        const char *settings; /* Each is enclosed in blanks. */
+        bool is_met;
+        const char *need;
+    } rows[] = {
+        {" pre-vote ", node_has(impl, HOST_PRE_VOTE), "the capability of pre-vote"},
+        {" check-quorum ", node_has(impl, HOST_CHECK_QUORUM) || node_requires(impl, HOST_EQUAL_OPTIONS), "the capability of check-quorum"},
+        {" clients ", node_has(impl, HOST_SESSIONS) || node_is_store(impl), "client sessions"},
+        {" lease ", node_serves_reads(impl), "reads"},
+        {" operator ", node_has(impl, HOST_MEMBERSHIP | HOST_TRANSFERS), "membership changes or leadership transfers"},
+        {" disk ", node_has(impl, HAS_SECTOR_FORMAT), "'raft' or one of its mutants"},
+        {" command-size install-time byte-time creation-crash file-errors file-corruption space-model ", f->has_own_files, "a node of host.h"},
+        {" command-size ", f->takes_commands, "a node that takes commands"},
+        {" install-time ", node_has(impl, HOST_SNAPSHOTS), "snapshots"},
+        {" garbage large-sectors range-syncs directory-order wall-jump ", has_files, "a node of host.h, or a state machine with files"},
+        {" strict-names ", has_files || node_has(impl, HAS_SECTOR_FORMAT), "a node or a state machine with files"},
+        {" strict-names garbage ", loses_power || has_machine_files, "power losses"},
+        {" file-errors file-corruption wipe-same-id excess-corruption ", node_may_crash(impl), "crashes"},
+        {" split-writes rare-stalls ", node_has_tasks(impl), "threads or goroutines"},
+        {" tcp-model ", f->has_tcp, "simulated TCP"},
+        {" socket-buffer tcp-timers pause-model stall-calls dial-model kernel-model ", f->has_kernel, "an executable"}};
+    /* clang-format on */
+    char word[64];
+    snprintf(word, sizeof word, " %s ", field->name);
+    for (size_t i = 0; i < sizeof rows / sizeof rows[0]; i++)
+        if (!rows[i].is_met && strstr(rows[i].settings, word) != NULL) return rows[i].need;
+    return NULL;
+}
+
+bool needs_accept(const struct node_impl *impl, struct cluster_config config,
+                  const struct config_field *field, uint32_t value, struct text *reason) {
+    const char *lack = value != 0 ? find_lack(impl, field) : NULL;
+    const uint32_t command_max = node_facts(impl)->command_max;
+    config_set(&config, field, value);
+    needs_apply(impl, &config);
+    if (lack != NULL) text_add(reason, "would ignore this setting, which needs %s", lack);
+    else if (config_get(&config, field) != value)
+        text_add(reason, "requires %s=%s", field->name,
+                 setting_show(field, config_get(&config, field)));
+    else if (field == config_find("command-size") && value > command_max)
+        text_add(reason, "takes commands of at most %u bytes (command_max)", command_max);
+    else return true;
+    return false;
 }

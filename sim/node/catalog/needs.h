@@ -3,6 +3,7 @@
 #define NEEDS_H
 
 #include "base/common/config.h"
+#include "base/common/text.h"
 #include "base/common/violation.h"
 #include "raftsim/node.h"
 
@@ -33,6 +34,11 @@ extern const struct opt_in_fault opt_in_faults[];
 /* False for a node of node.h, and for one whose requirements exclude the fault. */
 bool needs_allow_fault(const struct node_impl *impl, const struct opt_in_fault *fault);
 bool needs_allow_creation_crash(const struct node_impl *impl);
+
+/* Returns false, and appends the reason, if the node would ignore this value or has ruled it out. `config` has the
+ * other settings of a run. */
+bool needs_accept(const struct node_impl *impl, struct cluster_config config,
+                  const struct config_field *field, uint32_t value, struct text *reason);
 
 /* Raises the settings to what the node needs, and leaves out what it cannot do. */
 void needs_apply(const struct node_impl *impl, struct cluster_config *config);

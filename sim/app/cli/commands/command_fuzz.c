@@ -5,6 +5,7 @@
 #include "app/session/fuzz_session.h"
 #include "commands.h"
 #include "search/fuzzing/fuzzer.h"
+#include "search/judge/asked_settings.h"
 
 /* The target skips a plan that conflicts with --set. That is an error only if all plans do. */
 static bool check_settings(const struct campaign *c) {
@@ -46,9 +47,10 @@ enum exit_code command_fuzz(const struct options *o) {
     char **paths = (char **)exit_if_null(calloc(o->file_count + 1, sizeof *paths));
     size_t count = 0;
     common.has_node |= o->upgrade != NULL;
-    const bool is_ready = sort_arguments(o, paths, &count, &corpus) && check_targets() &&
-                          (count > 0 ? fuzz_starts_read(&common, paths, count, &starts)
-                                     : check_settings(&common.campaign));
+    const bool is_ready = sort_arguments(o, paths, &count, &corpus) &&
+                          (count == 0 || fuzz_starts_read(&common, paths, count, &starts)) &&
+                          asked_settings_check(&common.campaign) && check_targets() &&
+                          (count > 0 || check_settings(&common.campaign));
     if (is_ready && !o->common.has_node && strcmp(common.campaign.impl->name, "raft") == 0)
         project_note_print(NULL);
     const enum exit_code code = is_ready ? fuzz_session_run(&common, corpus, &starts) : EXIT_USAGE;
