@@ -174,6 +174,8 @@ void summary_print_settings(FILE *out, const struct summary *s) {
     fputs(", ", out);
     print_range(out, c->request.nodes_min, c->request.nodes_max);
     fprintf(out, " node%s, ", plural(c->request.nodes_max));
+    if (!has_default_steps(&c->request))
+        fputs("up to ", out); /* A limit may end the faults sooner. */
     print_range(out, c->request.steps_min > 0 ? c->request.steps_min : c->request.steps,
                 c->request.steps);
     fprintf(out, " step%s with faults", plural(c->request.steps));

@@ -7,6 +7,7 @@
 #include "dispatch.h"
 
 #include <assert.h>
+#include <stdio.h>
 
 #include "check/properties/contract/failure_report.h"
 #include "check/properties/log/check_log.h"
@@ -252,9 +253,14 @@ static const char *describe_full_log(const struct checks *k, const struct observ
     const struct log_shadow *log = &k->nodes[o->node].memory;
     uint64_t index = log->last;
     while (index > log->base && record_of(k, shadow_at(log, index))->command == 0) index--;
-    if (log->last - index < NOOPS_MIN) return "a log that is longer than the simulator can hold";
-    return "a log that is longer than the simulator can hold and ends in no-ops; compact it "
-           "without waiting for an offer, or run with --level 1";
+    static char reason[200];
+    snprintf(reason, sizeof reason,
+             "a log that is longer than the simulator can hold (%u entries)%s",
+             o->cluster->log_max[o->node],
+             log->last - index < NOOPS_MIN ? ""
+                                           : " and ends in no-ops; compact it without waiting for "
+                                             "an offer, or run with --level 1");
+    return reason;
 }
 
 static void observe_breach(struct checks *k, const struct observation *o) {

@@ -50,8 +50,10 @@ static struct answer ask_probe(struct checks *k, const struct cluster *c, node_i
     const struct probe *p = probe_durable(c, id);
     count_case(k, CASE_PROBE);
     if (!p->has_failed) return (struct answer){&p->view, p->entries};
-    const char *limit = p->is_too_long ? "a durable log that is longer than the simulator can hold"
-                                       : panic_limit_reason(p->kind);
+    static_assert(NODE_LOG_MAX == 1024, "the message names the limit");
+    const char *limit =
+        p->is_too_long ? "a durable log that is longer than the simulator can hold (1024 entries)"
+                       : panic_limit_reason(p->kind);
     if (limit != NULL) {
         findings_reach_limit(&k->found, limit);
         return (struct answer){&everything, NULL};

@@ -13,6 +13,7 @@
 #include "check/describe/log_history.h"
 #include "crash_trap.h"
 #include "run/scenario/node_table.h"
+#include "run/scenario/requirement.h"
 #include "slice.h"
 
 struct job job_of_seed(const struct campaign *c, uint64_t seed, struct choice_list *record) {
@@ -98,9 +99,22 @@ static void play_expecting_crash(struct play_call *a) {
 void judged_add(struct judged *sum, const struct judged *more) {
     case_counts_add(&sum->cases, &more->cases);
     sum->has_lost_track |= more->has_lost_track;
+    sum->has_stopped_clients |= more->has_stopped_clients;
     sum->enabled = more->enabled;
     sum->ignored = more->ignored;
     sum->level = more->level;
+}
+
+/* A statement may have failed only because raftsim has stopped the clients. A skip has its own reason. */
+static void excuse_stopped_clients(const struct job *job, const struct cluster *c,
+                                   struct play_result *play) {
+    if (!c->has_stopped_clients ||
+        (play->outcome != PLAY_UNMET && play->outcome != PLAY_IMPOSSIBLE) ||
+        requirement_unmet(job->scenario, &(struct subject){.impl = job->impl}, play) != NULL)
+        return;
+    struct text t = text_begin(play->text, sizeof play->text);
+    play->outcome = PLAY_UNDECIDED;
+    cluster_explain_stopped_clients(c, &t);
 }
 
 static void play_seed(const struct job *job, struct simulator *s, struct job_result *out) {
@@ -113,13 +127,15 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != NULL)
         play_expecting_crash(&a);
     else call_player(&a);
+    if (scenario_find(job->scenario, FORM_DEATH) == NULL)
+        excuse_stopped_clients(job, s->cluster, &out->play);
     if (job->verdict == JOB_VIOLATED) expect_violation(job, &out->play);
     out->runs++;
     out->ignored_harm += checks_have_ignored_harm(s->checks);
     judged_add(&out->judged,
                &(struct judged){*checks_cases(s->checks), checks_lost_track(s->checks) != NULL,
                                 checks_enabled(s->checks), s->cluster->config.ignored,
-                                s->cluster->level});
+                                s->cluster->level, s->cluster->has_stopped_clients});
     result_warnings_add(&out->warnings, s->cluster->results.items, s->cluster->results.count);
     out->steps += out->play.steps;
     out->clock_us += out->play.clock_us;

@@ -64,6 +64,7 @@ struct judged {
     check_set enabled;
     struct ignored ignored;
     enum level level;
+    bool has_stopped_clients;
 };
 
 void judged_add(struct judged *sum, const struct judged *more);

@@ -7,6 +7,7 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/os_error.h"
+#include "base/os/terminal/output.h"
 #include "base/os/warning.h"
 #include "kept_search.h"
 #include "run/scenario/file_list.h"
@@ -190,6 +191,10 @@ static struct verdict judge_pass(const struct scenario_report *report, struct ve
     /* The faults of a scenario are its own. */
     free(v.claims.others);
     v.claims.others = NULL;
+    if (r->judged.has_stopped_clients && r->failure == NULL)
+        output_remark("note: %s: raftsim stopped the workload at %u entries, because the node took "
+                      "no snapshot",
+                      report->path, job->impl->log_max / 4 * 3);
     verdict_check_decoder(&v, &r->judged.cases, 0);
     for (size_t i = 0; i < v.notice_count; i++) {
         const struct notice *n = &v.notices[i];

@@ -49,7 +49,7 @@ def test_above_the_share_they_are_an_error(sim, seeds):
 def test_the_printed_command_shows_a_run_whose_trace_does_not_blame_the_node(sim):
     command = re.search("; reproduce: (.*)", sim.run(RUN, 3).text)[1]
     trace = sim.shell(f"{command} --trace --last 3", 3).text
-    assert "a log that is longer than the simulator can hold" in trace
+    assert "a log that is longer than the simulator can hold (1024 entries)" in trace
     assert "outgrows the simulator" in trace
     assert "breaks the contract" not in trace
 
@@ -77,3 +77,32 @@ def test_a_run_that_is_undecided_for_another_reason_is_a_finding_at_any_share(si
     options = "--set heartbeat=400ms --set election-min=150ms --max-undecided 100"
     seed = sim.search(options, lambda finding: finding["kind"] == "undecided", 2)["seed"]
     assert sim.json(f"run {options} --seeds {seed}..{seed + 1}", 3).finding["kind"] == "undecided"
+
+
+STOPPED = "raftsim stopped the clients at 768 entries, because it holds at most 1024"
+
+
+WORKLOAD = "cluster 3\nworkload rate 100/s clients 2\nrun 30s\n"
+
+
+def test_an_expectation_that_lacked_its_clients_does_not_blame_the_node(sim):
+    Path("long.scn").write_text(f"{WORKLOAD}expect commit leader >= 2000\n")
+    assert "stopped" not in sim.run("replay long.scn --node hosted:raft").text
+    assert STOPPED in sim.run("replay long.scn --node hosted:raft+no-snapshots", 3).out
+
+
+def test_a_scenario_that_passes_without_them_says_so(sim):
+    Path("long.scn").write_text(f"{WORKLOAD}expect leader any\n")
+    assert "note: long.scn: raftsim stopped the workload at 768 entries" in sim.run("replay long.scn --node hosted:raft+no-snapshots").err
+
+
+def test_the_default_lengths_may_end_at_a_full_log(sim):
+    assert sim.json("run --node hosted:raft+no-snapshots --profile load --seeds 1..40").summary["undecided"] == 0
+    sim.run("check-node hosted:raft+no-snapshots")
+
+
+def test_a_seed_whose_clients_were_stopped_does_not_pass(sim):
+    run = "run --profile calm --nodes 3 --set client=1ms --seeds 1..2 --steps 50000"
+    sim.run(f"{run} --node hosted:raft")
+    out = sim.run(f"{run} --node hosted:raft+no-snapshots", 3).out
+    assert STOPPED in out and "up to 50000 steps with faults" in out
