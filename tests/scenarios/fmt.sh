@@ -12,6 +12,10 @@ printf 'mode manual\n\nheal  # end\n' | diff - out || fail "the canonical form"
 expect 1 "untidy.scn" fmt --check untidy.scn tidy
 equal "$(wc -l <out)" 1 "the files that --check lists"
 
+cp untidy.scn "$(printf 'red\033[31m.scn')"
+exits 1 fmt --check red*.scn
+lacks out "$(printf '\033')"
+
 chmod 600 untidy.scn
 expect 0 "untidy.scn" fmt -w untidy.scn tidy
 exits 0 fmt --check untidy.scn tidy

@@ -87,6 +87,19 @@ done
 ln -s . tree/circle
 expect_json 0 "$both_pass" replay tree
 
+# A linked directory is searched.
+mkdir elsewhere && cp bad.scn elsewhere && ln -s ../elsewhere tree/linked
+expect 1 "tree/linked/bad.scn" replay tree
+rm tree/linked
+
+# A file with more names than its limits allow is malformed.
+for limit in '1024 commands propose leader "x=%g"' '256 reads read leader r%g' '16 sessions open leader s%g'; do
+    echo "$limit" | { read -r most what line
+        seq -f "$line" "$most" >many.scn && exits 0 fmt many.scn
+        seq -f "$line" $((most + 1)) >many.scn
+        expect 2 "many.scn:$((most + 1)):1: a scenario has at most $most named $what" replay many.scn; }
+done
+
 # Without a file, the scenarios of the checkout or of the installation are played.
 # The test `scenarios` checks their results, which depend on the size of the log.
 named=0

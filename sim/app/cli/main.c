@@ -77,10 +77,11 @@ static int run_program(int argc, char **argv) {
     subprocess_await_orphans();
     if (code == EXIT_INTERNAL && os_error.number == OS_ERROR_DESCRIPTION) code = EXIT_USAGE;
     results_complete(&options.common, code);
-    if (fflush(stdout) != 0 || ferror(stdout)) {
-        int why = errno;
+    const bool is_flushed = fflush(stdout) == 0;
+    if (!is_flushed || ferror(stdout)) {
+        const char *why = is_flushed ? "a write has failed; is the disk full?" : strerror(errno);
         if (has_lost_reader()) end_by_signal(SIGPIPE);
-        fprintf(stderr, "raftsim: standard output: %s\n", strerror(why));
+        fprintf(stderr, "raftsim: standard output: %s\n", why);
         return EXIT_INTERNAL;
     }
     if (code == EXIT_INTERRUPTED && interrupt_signal == SIGINT) end_by_signal(SIGINT);

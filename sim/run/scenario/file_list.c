@@ -56,8 +56,7 @@ static int compare_names(const FTSENT **a, const FTSENT **b) {
     return strcmp((*a)->fts_name, (*b)->fts_name);
 }
 
-/* What cannot be read is listed too, so that loading it reports the error. Links to directories are
- * not followed, because they could form a cycle. */
+/* What cannot be read is listed too, so that loading it reports the error. */
 static bool is_listed(const FTSENT *entry) {
     if (entry->fts_info == FTS_DNR || entry->fts_info == FTS_NS || entry->fts_info == FTS_ERR)
         return true;
@@ -69,8 +68,8 @@ static bool add_directory(struct listing *l, const char *directory) {
     size_t length = strlen(directory), found = 0;
     while (length > 1 && directory[length - 1] == '/') length--;
     snprintf(root, sizeof root, "%.*s", (int)length, directory);
-    FTS *walk =
-        fts_open((char *[]){root, NULL}, FTS_PHYSICAL | FTS_COMFOLLOW | FTS_NOCHDIR, compare_names);
+    /* It follows links, except to a directory that it is already in. */
+    FTS *walk = fts_open((char *[]){root, NULL}, FTS_LOGICAL, compare_names);
     if (walk == NULL) return os_fail("%s", directory);
     for (FTSENT *entry; (errno = 0, entry = fts_read(walk)) != NULL;) {
         if (entry->fts_level > 0 && entry->fts_name[0] == '.') {

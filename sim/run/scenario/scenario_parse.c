@@ -8,6 +8,7 @@
 #include "base/common/encoding/text_file.h"
 #include "base/common/node_set.h"
 #include "base/common/setting.h"
+#include "client_history.h"
 #include "run/scenario/migration/scenario_migration.h"
 #include "run/scenario/syntax/argument.h"
 #include "run/scenario/syntax/argument_node.h"
@@ -159,6 +160,7 @@ struct parser {
     struct settings settings; /* Those so far. */
     node_set started;         /* Nodes with a line `start`. */
     struct name_set commands, sessions, reads;
+    size_t named_sessions, named_reads; /* Without the recorded ones. */
     bool has_cluster, has_action, has_liveness;
     bool has_unread_line; /* It may have named a command or a read, so names are not checked. */
     struct scenario_suggestions *suggestions; /* NULL: they are not wanted. */
@@ -191,13 +193,27 @@ static bool check_session(struct parser *p, const struct statement *s) {
                            text);
 }
 
-/* A recorded operation, such as c1.3, may be asked for again. */
+static bool check_room(struct parser *p, size_t count, unsigned most, const char *what) {
+    return count < most || reader_complain(&p->reader, p->reader.line,
+                                           "a scenario has at most %u named %s", most, what);
+}
+
+static bool check_new_command(struct parser *p, const struct statement *s) {
+    return scenario_text(p->scenario, s->name)[0] != '"' ||
+           name_set_has(&p->commands, p->scenario, s->name) ||
+           check_room(p, p->commands.count, CLIENT_HISTORY_COMMANDS_MAX, "commands");
+}
+
+/* A recorded operation, such as c1.3, may be asked for again, and has no limit. */
 static bool check_new_name(struct parser *p, const struct statement *s) {
-    if (strchr(scenario_text(p->scenario, s->value), '.') != NULL ||
-        !name_set_has(s->form == FORM_OPEN ? &p->sessions : &p->reads, p->scenario, s->value))
-        return true;
-    return reader_complain(&p->reader, p->reader.value_at, "the name %s is taken by a line above",
-                           scenario_text(p->scenario, s->value));
+    const char *name = scenario_text(p->scenario, s->value);
+    if (strchr(name, '.') != NULL) return true;
+    if (name_set_has(s->form == FORM_OPEN ? &p->sessions : &p->reads, p->scenario, s->value))
+        return reader_complain(&p->reader, p->reader.value_at,
+                               "the name %s is taken by a line above", name);
+    if (s->form == FORM_OPEN)
+        return check_room(p, p->named_sessions++, CLIENT_HISTORY_SESSIONS_MAX, "sessions");
+    return check_room(p, p->named_reads++, CLIENT_HISTORY_READS_MAX, "reads");
 }
 
 static bool check_read(struct parser *p, const struct statement *s) {
@@ -225,7 +241,7 @@ static bool check_entries(struct parser *p, const struct statement *s) {
 
 static bool check_names(struct parser *p, const struct statement *s) {
     switch (s->form) {
-    case FORM_PROPOSE: return check_session(p, s);
+    case FORM_PROPOSE: return check_session(p, s) && check_new_command(p, s);
     case FORM_OPEN:
     case FORM_READ: return check_new_name(p, s);
     case FORM_REPLY_READ:

@@ -13,7 +13,7 @@
 static enum exit_code rewrite_file(const struct options *o, const char *path, const char *text,
                                    size_t size) {
     struct store_error error;
-    puts(path);
+    output_line(stdout, "", path);
     if (o->is_checked) return EXIT_VIOLATED;
     if (store_file(path, STORE_UPDATE, text, size, &error)) return EXIT_PASSED;
     output_remark("%s", error.text);
