@@ -91,6 +91,8 @@ equal "$(cat other)" "few collections: true, bounded memory: true" "the output o
 
 command_exits 2 env PROBE=no-reader "$raftsim" run --node ./libnode.so
 prints 'the declaration of the node needs raftsim.Reader'
+command_exits 2 env PROBE=no-reads "$raftsim" run --node ./libnode.so
+prints 'the node has Read, which is never called without raftsim.Reads'
 command_exits 2 ./buildnode -x
 prints 'unexpected argument "-x"; usage:'
 
