@@ -112,7 +112,7 @@ static void add_example(struct text *line, const struct option_row *row) {
                                               {"machine", "kv"},
                                               {"model", "bank"},
                                               {"check", "all,-progress"},
-                                              {"set", "clients=3"},
+                                              {"set", "window=3"},
                                               {"format", "json"},
                                               {"trace-nodes", "n1,n3"},
                                               {"ignore", "pre-vote/too-few-pre-votes@on-timer"}};
