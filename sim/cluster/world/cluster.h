@@ -260,8 +260,8 @@ static inline bool cluster_may_have_delayed_task(const struct cluster *c, node_i
  * its log and may be unable to. The last quarter is kept for the liveness phase. A node with a limit of
  * its own refuses what does not fit, so it needs that room only for a load. */
 bool cluster_reserves_log(const struct cluster *c, node_id id);
-/* True if that is due to the simulator's limit, and not to the node's. It is noted, because such a run has not
- * done what was asked for, and so cannot pass. */
+/* True if that is due to the simulator's limit, and not to the node's. It is noted, because such a run may not
+ * have done what was asked for. */
 bool cluster_stops_clients(struct cluster *c, node_id id);
 void cluster_explain_stopped_clients(const struct cluster *c, struct text *out);
 
