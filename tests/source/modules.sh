@@ -91,9 +91,11 @@ stray_warnings() {
         grep -vE '^sim/(base/os/warning|app/output/(junit|results|report/campaign_record))\.c:'
 }
 
-# A printer shows the verdict, and decides nothing.
+# A printer shows the verdict, and decides nothing. It adds only its own errors, such as a file that it cannot write.
 deciding_printers() {
-    grep -rnE --exclude-dir=tests 'differential_(decide|evidence)|claims_make|decision_make' sim/app/output
+    grep -rnE --exclude-dir=tests 'differential_(decide|evidence)|claims_make|decision_make' sim/app
+    grep -rnE --exclude-dir=tests 'EXIT_(VIOLATED|UNREACHED|NONDETERMINISTIC)|exit_code_of|verdict_add_(failure|outcome)' sim/app/output sim/app/session \
+        sim/app/cli/main.c
 }
 
 cd "$root"
@@ -137,6 +139,7 @@ finds named_runtimes sim/run/seed/run.c 'if (id == RUNTIME_GO) return;'
 finds named_runtimes sim/run/seed/phase.c 'if (node_facts(impl)->runtime > 2) return;'
 finds stray_warnings sim/run/seed/run.c 'fputs("raftsim: warning: a seed is slow\n", stderr);'
 finds deciding_printers sim/app/output/junit.c 'if (differential_decide(d, row).warns) return;'
+finds deciding_printers sim/app/session/replay_session.c 'return has_failed ? EXIT_VIOLATED : EXIT_PASSED;'
 seq -f tests/%g.c 60 | xargs touch
 finds crowded tests/61.c '' tests
 echo "the sources keep all rules of their structure"

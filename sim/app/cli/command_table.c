@@ -25,9 +25,11 @@ const struct command_row command_table[] = {
      "\n"
      "If all tests pass, some benchmarks follow. They warn if the loss of a minority slows the cluster\n"
      "down, if a failed transfer interrupts its service, or if concurrent requests stay unanswered.\n"
+     "A violation or a crash in a benchmark is a finding.\n"
      "\n"
      "With --propose, run the tests and some seeds as if the node declared other flags, and print\n"
-     "the strongest declaration that adds no failure. A requirement is only suggested.\n"
+     "the strongest declaration that adds no failure. A requirement is only suggested. The\n"
+     "command fails if the node fails without those flags, or with one that it declares.\n"
      "\n"
      "There is no --set, because each test depends on its own settings.\n",
      "  raftsim check-node ./libmine.so\n"

@@ -62,7 +62,7 @@ const struct finding_printer results_of_seeds = {write_report, show_seed},
 
 /* ---- the verdict ---- */
 
-static void print_notice_json(const struct notice *n) {
+void results_print_notice_json(const struct notice *n) {
     struct json_writer w = json_begin_line(stdout, n->code == EXIT_PASSED ? "warning" : "error");
     json_put_string(&w, "kind", n->kind);
     json_put_string(&w, "text", n->text);
@@ -73,7 +73,7 @@ static void print_notice_json(const struct notice *n) {
 
 static void print_notice(const struct notice *n, const struct common_options *o) {
     const bool is_warning = n->code == EXIT_PASSED;
-    if (o->format == OUTPUT_JSON) print_notice_json(n);
+    if (o->format == OUTPUT_JSON) results_print_notice_json(n);
     fflush(stdout);
     if (!is_warning) output_line(stderr, "raftsim: ", n->text);
     else if (!n->is_shown && o->format == OUTPUT_JSON)
@@ -125,6 +125,6 @@ void results_complete(const struct common_options *o, enum exit_code code) {
     verdict_add(&v, code, "unfinished", "raftsim has ended with status %d before it had a result",
                 (int)code);
     save_junit(o, &v, &(struct store_error){0});
-    if (o->format == OUTPUT_JSON) print_notice_json(v.notices);
+    if (o->format == OUTPUT_JSON && code != EXIT_INTERRUPTED) results_print_notice_json(v.notices);
     verdict_free(&v);
 }

@@ -12,6 +12,8 @@ void results_begin(const struct common_options *o, const char *suite);
 /* These show the findings of seeds, and those of other runs, which JUnit names by their signatures. */
 extern const struct finding_printer results_of_seeds, results_of_others;
 
+/* Prints the record of a warning or an error. */
+void results_print_notice_json(const struct notice *n);
 /* Ends JUnit's file with the notices of a concluded verdict, and prints them. It adds one if that file cannot be written.
  * Only a summary and the last line may follow. */
 void results_add_notices(const struct common_options *o, struct verdict *v);

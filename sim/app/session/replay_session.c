@@ -12,7 +12,11 @@
 
 /* ---- scenarios ---- */
 
-static void print_unreadable(const char *path, const char *errors) {
+static void print_unreadable(const struct common_options *o, const char *path, const char *errors) {
+    struct verdict own = {0};
+    verdict_add(&own, EXIT_USAGE, "input", "%s", errors);
+    if (o->format == OUTPUT_JSON) results_print_notice_json(own.notices);
+    verdict_free(&own);
     if (results_junit() != NULL) junit_add_unreadable(results_junit(), path, errors);
 }
 

@@ -78,7 +78,7 @@ static bool read_scenario(struct scenario_replay *s, const char *path, struct sc
     if (!is_good) {
         s->verdict->counts.unreadable++;
         s->verdict->code = exit_code_worse(s->verdict->code, EXIT_USAGE);
-        s->printer->unreadable(path, is_read ? "unknown implementation" : errors);
+        s->printer->unreadable(s->options, path, is_read ? "unknown implementation" : errors);
     }
     free(errors);
     return is_good;

@@ -14,7 +14,7 @@ struct scenario_options {
 
 /* Each file gets one of these calls, after the verdict has counted it. */
 struct scenario_printer {
-    void (*unreadable)(const char *path, const char *errors);
+    void (*unreadable)(const struct common_options *, const char *path, const char *errors);
     void (*skipped)(const struct common_options *, const char *path, const struct node_impl *,
                     const char *missing);
     void (*finished)(const struct common_options *, const struct scenario_report *,

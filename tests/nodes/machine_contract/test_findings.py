@@ -10,7 +10,7 @@ SEEDS = "--seeds 1..100"
 @pytest.mark.parametrize("machine, pattern", [
     ("./long_reply.so", r"apply\(\) of the state machine returned 4097 bytes.*at most 4096"),
     ("./unstable_query.so", "and then with"),
-    ("./crash.so", ", its state machine"),
+    ("./empty_pop_crashes.so", ", its state machine"),
     ("./hang.so --hang-after 1s", "does not return in n"),
 ])
 def test_a_campaign_names_the_broken_rule(sim, machine, pattern):
@@ -18,7 +18,7 @@ def test_a_campaign_names_the_broken_rule(sim, machine, pattern):
 
 
 def test_check_machine_names_the_command_of_a_crash(sim):
-    assert 'executes "pop"' in sim.run("check-machine ./crash.so", 1).text
+    assert 'executes "pop"' in sim.run("check-machine ./empty_pop_crashes.so", 1).text
 
 
 def test_a_leak_is_reported_once(sim):
