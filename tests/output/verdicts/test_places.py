@@ -49,6 +49,7 @@ PLACES = [
 
     Place("scenario_replay.c:run_files", "replay election.scn --node ./always.so", PANIC),
     Place("command_replay.c:export_file", "replay election.scn --node ./once.so --dump dump", "--dump failed", 4, f"{ONCE}; rm -rf dump"),
+    Place("kept_search.c:search", "replay kept.scn --node ./of_five.so", "another failure, panic/"),
     Place("saved_replay.c:saved_replay_run", "replay raftsim-out/*.run --node ./always.so", PANIC, setup=SAVE),
 
     Place("fuzz_campaign.c:handle_input", f"{FUZZ} --node ./always.so", PANIC, setup=BAD_INPUT),
