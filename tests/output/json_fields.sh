@@ -63,6 +63,7 @@ for type in finding action error summary scenario held situation machine-test kn
         esac
         [ $type != summary ] || echo operations # tests/checks/key_value checks it.
         [ $type != summary ] || echo decodes_messages # tests/executables/messages checks it.
+        [ $type != finding ] || echo former_signatures # tests/threads/function_names.sh checks it.
         [ $type != finding ] || echo node_options # tests/nodes/node_options checks it.
         [ $type != scenario ] || echo waits_for # Only a stall has it.
     } | sort -u | diff expected - || fail "the fields of $type: < is documented, > is printed"
@@ -70,6 +71,6 @@ done
 
 # Each kind of warning and error in the sources is listed.
 kinds=$(find "$root/sim" -name tests -prune -o -name '*.c' -exec cat {} + | tr -d '\n' | grep -oE '(verdict_add(_warning)?|warning_print)\([^";]*"[a-z-]+"' | cut -d '"' -f 2 |
-    grep -vxE 'nondeterminism|timings' | sort -u) # These two come from commands without such records.
+    grep -vx timings | sort -u) # `bench` prints no record for it.
 equal "$(documented 'The kinds' | grep -vx exemption | xargs)" "$(echo "$kinds" | xargs)" "the kinds of warnings and errors"
 finish

@@ -16,8 +16,11 @@ with_entry() {
 # is_named NODE NAME FORMER OTHER - the crash of the node has this name, and is accepted under the former name but not under the other.
 is_named() {
     expect_json 1 "finding.signature == \"$crash$2\"" run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink
+    "$raftsim" run --node "./$1" --seed 1 --nodes 1 --profile calm --no-shrink --keep-going --format json >shard.json
     with_entry 0 "$1" "$crash$3"
+    exits 0 merge shard.json --known known.txt
     with_entry 1 "$1" "$crash$4"
+    exits 1 merge shard.json --known known.txt
 }
 
 # Symbols were cut at 199 bytes: that of the case `long` before the function's name, and that of `word` within it.

@@ -7,6 +7,7 @@
 #include "base/common/json_writer.h"
 #include "explanation.h"
 #include "search/campaign/circumstances_json.h"
+#include "search/campaign/known.h"
 
 /* Writes how the process died, and the call of a node that was in progress. */
 static void put_crash(struct json_writer *w, const struct outcome *f) {
@@ -57,6 +58,9 @@ static void put_node_options(struct json_writer *w, const struct option_values *
 
 static void put_known(struct json_writer *w, const struct finding *f) {
     struct finding_known known;
+    char signature[OUTCOME_SIGNATURE_MAX];
+    outcome_signature(&f->outcome, signature);
+    known_migration_put(w, signature);
     finding_relate_in(f->known, &f->outcome, f, &known);
     circumstances_put(w, "circumstances", &f->outcome.result.circumstances);
     circumstances_put(w, "shrunk_circumstances", &f->shrunk_circumstances);

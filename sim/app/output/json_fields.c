@@ -50,6 +50,8 @@ static const struct field finding_rows[] = {
      "what the conditions of a known finding test: the `involved` nodes, the numbers of `voters`, "
      "the nodes that met each of the `events`, the `settings` as numbers, and the node's "
      "`options`; those of the shrunk scenario for a run beyond a rate"},
+    {"former_signatures", "if its function has had other names: the signatures under which a "
+                          "known-findings file may list it"},
     {"shrunk_circumstances",
      "the same for this run once it is shrunk, or `null`; merge tests both"},
     {"unmet_conditions, known_line", "a sentence for each known entry that has the signature, but "

@@ -14,6 +14,7 @@
 #include "base/common/encoding/text_file.h"
 #include "base/common/hash.h"
 #include "circumstances_json.h"
+#include "known.h"
 #include "search/campaign/migration/shard_migration.h"
 
 /* Makes room for one more item. The capacity is a power of two. */
@@ -83,6 +84,7 @@ static bool add_finding(struct merge *m, const char *file, struct json_object *r
     while (isspace((unsigned char)text[length - 1])) length--;
     f.line = exit_if_null(strndup(text, length));
     read_signature(&f, record);
+    known_migration_read(record, f.signature);
     f.outcome.result.circumstances = circumstances_read(json_member(record, "circumstances"));
     f.shrunk = circumstances_read(json_member(record, "shrunk_circumstances"));
     f.known_line = json_member_copy(record, "known_line");

@@ -18,7 +18,6 @@
 #include "base/os/loaded_files.h"
 #include "base/os/threaded_library.h"
 #include "search/campaign/outcome.h"
-#include "search/campaign/pattern.h"
 
 /* ---- how 0.11.0 read a symbol: stored entries depend on each of its mistakes ---- */
 
@@ -162,7 +161,8 @@ static int room_for_name(const char *signature, const char *name) {
     return (is_probe ? PROBE_KIND_MAX : PART_MAX) - (int)(name - part);
 }
 
-bool former_functions_match(const char *pattern, const char *signature) {
+static struct json_object *derive(const char *signature) {
+    struct json_object *list = exit_if_null(json_object_new_array());
     static const char mark[] = "-in-";
     char former[OUTCOME_SIGNATURE_MAX];
     for (const char *name = strchrnul(signature, '/'); (name = strstr(name, mark)) != NULL;) {
@@ -176,8 +176,23 @@ bool former_functions_match(const char *pattern, const char *signature) {
             if (length < room && r->present[length] != 0) continue;
             snprintf(former, sizeof former, "%.*s%.*s%s", (int)(name - signature), signature, room,
                      r->former, name + length);
-            if (pattern_matches(pattern, former)) return true;
+            json_object_array_add(list, exit_if_null(json_object_new_string(former)));
         }
     }
-    return false;
+    return list;
+}
+
+/* ---- the former signatures ---- */
+
+static struct json_object *by_signature;
+
+void former_functions_set(const char *signature, struct json_object *list) {
+    if (by_signature == NULL) by_signature = exit_if_null(json_object_new_object());
+    json_object_object_add(by_signature, signature, list);
+}
+
+struct json_object *former_functions_of(const char *signature) {
+    if (json_member(by_signature, signature) == NULL)
+        former_functions_set(signature, derive(signature));
+    return json_member(by_signature, signature);
 }

@@ -100,7 +100,26 @@ bool known_migration_matches(const struct known_migration *m, const char *patter
                              const char *signature) {
     for (size_t i = 0; i < m->pattern_count; i++)
         if (pattern_matches(m->patterns[i], signature)) return true;
-    return former_functions_match(pattern, signature);
+    struct json_object *former = former_functions_of(signature);
+    for (size_t i = 0; i < json_length(former); i++)
+        if (json_text(json_element(former, i)) != NULL &&
+            pattern_matches(pattern, json_text(json_element(former, i))))
+            return true;
+    return false;
+}
+
+void known_migration_put(struct json_writer *w, const char *signature) {
+    struct json_object *former = former_functions_of(signature);
+    if (json_length(former) == 0) return;
+    json_begin_array(w, "former_signatures");
+    for (size_t i = 0; i < json_length(former); i++)
+        json_put_string(w, NULL, json_text(json_element(former, i)));
+    json_close(w);
+}
+
+void known_migration_read(struct json_object *record, const char *signature) {
+    struct json_object *former = json_member(record, "former_signatures");
+    if (former != NULL) former_functions_set(signature, json_object_get(former));
 }
 
 void known_migration_free(struct known_migration *m) {

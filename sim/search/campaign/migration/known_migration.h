@@ -1,10 +1,11 @@
 /* known_migration.h - lets the known findings of earlier releases accept what they accepted then. A file has no
- * version, so each entry is migrated. Only the reader of such files calls this. */
+ * version, so each entry is migrated. Only the reader of such files applies that. */
 #ifndef KNOWN_MIGRATION_H
 #define KNOWN_MIGRATION_H
 
-#include <stdbool.h>
-#include <stddef.h>
+#include "base/common/json_writer.h"
+
+struct json_object;
 
 /* What an entry means beyond its line. */
 struct known_migration {
@@ -19,5 +20,9 @@ struct known_migration known_migrate(const char *pattern);
 bool known_migration_matches(const struct known_migration *m, const char *pattern,
                              const char *signature);
 void known_migration_free(struct known_migration *m);
+
+/* A merge loads no node, so the record of a finding has those of its former signatures that follow from the node's symbols. */
+void known_migration_put(struct json_writer *w, const char *signature);
+void known_migration_read(struct json_object *record, const char *signature);
 
 #endif
