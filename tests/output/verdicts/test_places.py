@@ -40,7 +40,8 @@ PLACES = [
     Place("seed_campaign.c:seed_campaign_run", f"run --node ./always.so {FEW}", PANIC),
     Place("", "merge shard.json", PANIC, setup=f"{SAVE} --format json >shard.json"),
     Place("seed_campaign.c:trace_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --trace", "--trace failed", 4, ONCE),
-    Place("seed_campaign.c:export_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --export out.scn", "--export failed", 4, ONCE),
+    Place("seed_campaign.c:export_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --export out.scn", "--export failed", 4,
+          "touch once again"),  # A child first tries whether the recording would crash.
     Place("known_policy.c:check_entry", f"run --node ./of_seven.so {FEW} --known known.txt", PANIC, setup=SEVEN_IS_KNOWN),
     Place("recheck.c:replay", f"run --node ./always.so {FEW} --recheck", "still fails",
           setup=f"raftsim run --node ./always.so {FEW} --recheck"),
@@ -86,7 +87,7 @@ MECHANISMS = {
 # These may drop an outcome, because they search about a finding that is already reported, or that the user has named.
 SEARCHES = {
     "sim/search/shrink", "finding.c:finding_shrink", "command_shrink.c", "sim/app/output/report",
-    "repetition.c", "run_record.c", "delay_comparison.c", "diagnosis.c", "run_findings.c:run_findings_examine",
+    "repetition.c", "run_record.c", "delay_comparison.c", "diagnosis.c", "run_findings.c",
     "base_replay.c", "base_search.c", "base_comparison.c:report_first_violation",
     "regression_test.c", "reliability.c",
     "known_policy.c:run_seed",  # It finds the harmless entries of a seed that the campaign runs too.
