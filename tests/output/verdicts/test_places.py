@@ -42,6 +42,8 @@ PLACES = [
     Place("seed_campaign.c:trace_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --trace", "--trace failed", 4, ONCE),
     Place("seed_campaign.c:export_seed", "run --node ./once.so --seed 1 --nodes 3 --steps 100 --export out.scn", "--export failed", 4,
           "touch once again"),  # A child first tries whether the recording would crash.
+    Place("server_trial.c:server_trial_run", "run --node sample/sample.server --nodes 5 --seeds 1..2 --steps 1 --no-shrink -j 1", "--seed 0",
+          setup="raftsim new-node server sample && sed -i 's/\\[-self.majority\\]/[-1]/' sample/server.py"),
     Place("known_policy.c:check_entry", f"run --node ./of_seven.so {FEW} --known known.txt", PANIC, setup=SEVEN_IS_KNOWN),
     Place("recheck.c:replay", f"run --node ./always.so {FEW} --recheck", "still fails",
           setup=f"raftsim run --node ./always.so {FEW} --recheck"),
