@@ -80,9 +80,9 @@ WITHOUT_A_PASS = [
 
 # These run a node for a caller, which is a place in turn.
 MECHANISMS = {
-    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "paired_campaign.c", "activity.c", "node_suite.c", "flag_trial.c", "proposal.c",
+    "sim/search/campaign", "benchmark.c", "benchmark_pair.c", "paired_campaign.c", "activity.c", "node_suite.c", "flag_trial.c",
     "machine_suite.c", "sim/search/explore", "sim/search/fuzzing", "sim/search/bench", "stored_finding.c:play",
-    "stored_finding.c:play_to_verdict", "fuzz_finding.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
+    "fuzz_finding.c", "node_dump.c:node_dump_run", "run_file.c:run_file_export",
     "shrink_progress.c:shrink_and_save",
 }
 
