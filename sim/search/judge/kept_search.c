@@ -15,6 +15,10 @@ enum {
     /* Work is counted in estimated microseconds, which are the same on every machine. */
     WORK_MAX = 10 * 1000 * 1000,
     SEED_STEPS = 1300, /* The mean of a seed, with its liveness phase. */
+    /* Each start of an executable costs as much as hundreds of steps, so it gets a few short runs of a small cluster. */
+    SLOW_SEEDS = 10,
+    SLOW_STEPS = 500,
+    SLOW_NODES = 3,
     /* A failed run may be a stall, which takes as long as a hundred others. */
     FAILURES_MAX = 10
 };
@@ -110,6 +114,12 @@ static struct campaign campaign_of(const struct common_options *o, const struct 
     campaign_set_node(&c, claim->job->impl);
     c.first = 1;
     c.last = seeds < SEEDS_MAX ? seeds : SEEDS_MAX;
+    if (node_facts(c.impl)->is_slow) {
+        c.last = SLOW_SEEDS;
+        c.request.steps = SLOW_STEPS;
+        if (node_fits_cluster(c.impl, SLOW_NODES))
+            c.request.nodes_min = c.request.nodes_max = SLOW_NODES;
+    }
     c.after = (struct seed_list){0};
     c.enabled = check_bit(check_of(s)) | (o->campaign.enabled & check_bit(CHECK_PANIC));
     c.ignored = claim->result.judged.ignored;
@@ -179,6 +189,16 @@ static void take_failure(void *context, const struct campaign *c, const struct o
     s->options.campaign.keep_going = s->found < s->count && s->failures < FAILURES_MAX;
 }
 
+static void show_progress(void *context, const struct campaign *c, const struct tally *tally,
+                          double seconds) {
+    struct search *s = context;
+    (void)seconds;
+    if (!s->options.is_quiet && progress_line_is_due(&s->findings.line))
+        progress_line_show(&s->findings.line,
+                           "looking for the bugs of kept tests: %" PRIu64 " of %" PRIu64 " seeds",
+                           tally->runs, campaign_seeds(c));
+}
+
 static bool search(struct search *s, const struct finding_printer *printer,
                    struct verdict *verdict) {
     static struct campaign_result result;
@@ -187,7 +207,10 @@ static bool search(struct search *s, const struct finding_printer *printer,
     for (size_t i = 0; c->known != NULL && i < c->known->count; i++)
         c->known->entries[i].seed_count = 0; /* They are those of another campaign. */
     run_findings_begin(&s->findings, &s->options, printer, verdict);
-    campaign_run(c, &(struct campaign_watcher){.failed = take_failure, .context = s}, &result);
+    const struct campaign_watcher watcher = {
+        .failed = take_failure, .progress = show_progress, .context = s};
+    campaign_run(c, &watcher, &result);
+    progress_line_clear(&s->findings.line);
     if (c->known != NULL) run_findings_test_conditions(&s->findings);
     run_findings_free(&s->findings);
     verdict->counts.failed =
