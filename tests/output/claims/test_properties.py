@@ -9,6 +9,7 @@ from support import ROOT
 LIBRARY = "run --node hosted:raft --seeds 1..30"
 SERVER = "run --node sample/sample.server --nodes 3 --seeds 1..2 --steps 600 --profile crashy"
 FIRST_LEADER = "replay first_leader.scn --node sample/sample.server"
+NO_WRITE = "replay no_write.scn --node sample/sample.server"  # With a write, a decoder that misses a kind of message is an error.
 RIVALS = "replay rivals.scn --node sample/sample.server"
 ALONE = "--nodes 1 --set spares=0 --profile calm"
 NO_VOTES = [('== "ask_vote"', '== ""'), ('== "vote"', '== ""')]
@@ -26,10 +27,10 @@ CASES = {
     "WIRE_ONE_LEADER": (RIVALS, FIRST_LEADER, [], "no leader was decoded with a rival"),
     "WIRE_ONE_VOTE": (RIVALS, FIRST_LEADER, [], "no vote between two candidates"),
     "WIRE_TERMS": (RIVALS, FIRST_LEADER, [], "no two promises were decoded after the first term"),
-    "WIRE_LOG_MATCHING": (FIRST_LEADER, FIRST_LEADER, NO_APPENDS, "no entry was decoded twice"),
-    "WIRE_COMPLETENESS": (SERVER, SERVER, NO_COMMITS, "no election was decoded after a commit"),
-    "WIRE_QUORUM": (FIRST_LEADER, FIRST_LEADER, NO_COMMITS, "no commit was decoded"),
-    "WIRE_SYNCS": (FIRST_LEADER, FIRST_LEADER, NO_VOTES, "no vote or no acceptance"),
+    "WIRE_LOG_MATCHING": (FIRST_LEADER, NO_WRITE, NO_APPENDS, "no entry was decoded twice"),
+    "WIRE_COMPLETENESS": (SERVER, FIRST_LEADER, [], "no election was decoded after a commit"),
+    "WIRE_QUORUM": (NO_WRITE, NO_WRITE, NO_COMMITS, "no commit was decoded"),
+    "WIRE_SYNCS": (NO_WRITE, NO_WRITE, NO_VOTES, "no vote or no acceptance"),
 }
 ROWS = "".join(path.read_text() for path in ROOT.glob("sim/**/*.def"))
 PROPERTIES = dict(re.findall(r'^PROPERTY\((\w+), \d+, "(.*?)"', ROWS, re.M))
@@ -86,18 +87,26 @@ def test_linearizability_needs_a_get_with_a_result(sim, template):
 @pytest.mark.parametrize("name, command, edit", [
     ("syncs before replies", FIRST_LEADER, ("server.py", "os.fsync(file)", "pass")),
     ("log matching", FIRST_LEADER, ("decoder.py", "entries, commit)", '[(entry[0], "") for entry in entries], commit)')),
-    ("one vote per term", f"{RIVALS} --check vote-once", ("decoder.py", '== "vote"', '== ""')),
+    ("one vote per term", "replay idle_rivals.scn --node sample/sample.server --check vote-once", ("decoder.py", '== "vote"', '== ""')),
     ("state machine safety", "replay checksums.scn --node sample/sample.server",
      ("client.py", "return int(index), state", 'return int(index), "0"')),
 ], ids=["only the directory is synced", "entries have no data", "votes are not decoded", "the checksum is constant"])
 def test_a_comparison_that_cannot_fail_is_no_case(sim, template, name, command, edit):
+    sim.shell("grep -v ^put rivals.scn >idle_rivals.scn")
     assert name in held(sim, command)
     template(*edit)
     assert name not in held(sim, command)
 
 
+def decode_another_group(template):
+    template("decoder.py", '    if kind == "ask_vote":',
+             '    if kind == "append" and _sender == "n1":\n        yield Append(1, 0, 0, [(1, "meta")], 0)\n    return\n    if False:')
+    template("server.py", "        self.postpone_election()\n\n    def save",
+             '        self.postpone_election()\n        self.send(peers[0], "append", 1, 0, [], 0)\n\n    def save')
+
+
 def test_all_formats_and_a_merge_agree(sim, template):
-    template("decoder.py", *NO_COMMITS[0])
+    decode_another_group(template)
     warning = "0 committed entries"
     direct = sim.run(f"{SERVER} --junit results.xml --warnings-as-errors", 3)
     assert warning in direct.err and warning in (sim.work / "results.xml").read_text()
@@ -111,9 +120,6 @@ def test_all_formats_and_a_merge_agree(sim, template):
 
 
 def test_a_decoder_of_another_group_gets_a_warning(sim, template):
-    template("decoder.py", '    if kind == "ask_vote":',
-             '    if kind == "append" and _sender == "n1":\n        yield Append(1, 0, 0, [(1, "meta")], 0)\n    return\n    if False:')
-    template("server.py", "        self.postpone_election()\n\n    def save",
-             '        self.postpone_election()\n        self.send(peers[0], "append", 1, 0, [], 0)\n\n    def save')
+    decode_another_group(template)
     out = sim.run(SERVER).out
     assert "follow another Raft group" in out and "one vote per term (no vote between two candidates was decoded)" in out
