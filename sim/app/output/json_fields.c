@@ -173,11 +173,12 @@ static const struct field kinds_rows[] = {
                         "that the base lacks in that seed"},
     {"poor-service",
      "exit 0: with check-node, a disturbance that Raft can hide has reached the clients"},
+    {"growth", "exit 0: an idle cluster uses ever more of a resource, or that test is undecided"},
     {"slow-recovery", "exit 0: with --base, a recovery benchmark has become worse"},
     {"unrepeated", "exit 4: a run has failed, and passed when it was run again"},
     {"other-end", "exit 3 or 4: a saved run has not ended as it was saved"},
-    {"own-failure",
-     "exit 1 or 3: the node has failed in check-node --propose, in detect or in bench"},
+    {"own-failure", "exit 1 or 3: the node has failed in check-node --propose, in detect, in bench "
+                    "or in the test of an idle cluster"},
     {"start", "exit 1 or 2: explore has not reached the start of its search"},
     {"unfinished", "a command has ended before it had a result; standard error has the cause"},
     {"slow-seed", "exit 0: a slow run was cut off; the text ends "

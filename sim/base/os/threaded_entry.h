@@ -8,6 +8,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/common/usage.h"
+
 /* The program sends this signal whenever it has used THREADED_TICK_MS of CPU time. */
 enum { THREADED_TICK_SIGNAL = SIGPROF, THREADED_TICK_MS = 50 };
 
@@ -45,6 +47,7 @@ struct threaded_entry {
     void (*unload)(void); /* Restores the globals, for the destructors of the libraries. */
     /* True if the runs so far, in any worker, had several threads and almost no preemption points. */
     bool (*lacks_preemption_points)(void);
+    usage_measure *measure;
 };
 
 #endif

@@ -23,6 +23,10 @@ void threaded_library_offer_signal(int number, siginfo_t *info, void *context) {
 
 void threaded_library_intercept_faults(void) {}
 
+void threaded_library_measure(const struct host_impl *impl, void *node, struct usage *out) {
+    (void)impl, (void)node, (void)out;
+}
+
 const char *threaded_library_without_preemption(void) { return NULL; }
 
 const char *threaded_library_path(size_t number) {
@@ -230,6 +234,10 @@ const char *threaded_library_path(size_t number) {
 
 const struct link_map *threaded_library_files(size_t number) {
     return number < runtime_count ? library_files[number] : NULL;
+}
+
+void threaded_library_measure(const struct host_impl *impl, void *node, struct usage *out) {
+    for (size_t i = 0; i < runtime_count; i++) runtimes[i]->measure(impl, node, out);
 }
 
 const char *threaded_library_without_preemption(void) {

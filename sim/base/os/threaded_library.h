@@ -11,12 +11,16 @@
 #include <stdbool.h>
 #include <stddef.h>
 
+#include "base/common/usage.h"
+
 /* True if the file defines `raftsim_threaded`. It is not loaded. */
 bool threaded_library_is(const char *path);
 
 /* Loads the library until the process ends, and returns the implementation that runs its `symbol`
  * under the runtime. Otherwise returns NULL, and writes the reason. `symbol` is borrowed for ever. */
 const void *threaded_library_open(const char *path, const char *symbol, char *error, size_t size);
+
+usage_measure threaded_library_measure;
 
 /* The path of a library whose runs so far, in any worker, have had several threads and almost no
  * preemption points; NULL if there is none. */

@@ -20,6 +20,7 @@
 struct action;
 struct cluster;
 struct probe;
+struct usage;
 
 /* What the copy of a node starts from: the durable part of its disk, all of it, or nothing. */
 enum probe_disk { PROBE_DURABLE, PROBE_WRITTEN, PROBE_EMPTY };
@@ -53,6 +54,8 @@ struct driver {
     struct simulated_libc (*event_clocks)(const struct cluster *, node_id);
     /* Lines that say where the tasks of a live node wait; NULL: it does not say. */
     const char *(*stacks)(const struct cluster *, node_id);
+    /* Sets what a live node uses beside its files. NULL: its memory has a fixed size. */
+    void (*measure)(const struct cluster *, node_id, struct usage *);
 };
 
 #define DISK_VERSION_UNKNOWN UINT64_MAX

@@ -33,7 +33,7 @@ struct block_header {
 
 static struct heap {
     char *begin;
-    size_t used;
+    size_t used, allocated;
     void *free_lists[CLASSES];
 } heaps[HEAP_COUNT];
 
@@ -93,6 +93,8 @@ void heap_drop(void) {
     for (enum heap_id id = 0; id < HEAP_COUNT; id++) memory_clear_heap(id, heaps[id].used);
 }
 
+size_t heap_allocated_bytes(void) { return heaps[HEAP_MAIN].allocated; }
+
 /* Rounds the size up to that of its class. REQUIRES: it is at most THREADED_HEAP_SIZE. */
 static unsigned classify(size_t *size) {
     if (*size <= SMALL_MAX) {
@@ -127,6 +129,7 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
         heaps[id].free_lists[size_class] = header_of(block)->next_free;
         header_of(block)->state = BLOCK_USED;
         header_of(block)->size = size;
+        heaps[id].allocated += size;
         return is_zeroed ? memset(block, 0, wanted) : block;
     }
     struct block_header *header = extend(id, sizeof *header + size);
@@ -135,6 +138,7 @@ static void *try_allocate(size_t wanted, bool is_zeroed) {
                                     .size_class = (uint8_t)size_class,
                                     .heap = memory_current != NULL ? (uint8_t)id : CONSTRUCTOR_HEAP,
                                     .size = size};
+    heaps[id].allocated += size;
     if (memory_current == NULL) note_emergency_pool(header + 1, wanted);
     return header + 1;
 }
@@ -224,6 +228,7 @@ REPLACES void free(void *block) {
     /* Using a constructor's block again would only enlarge what is swapped. */
     if (header->heap == CONSTRUCTOR_HEAP && memory_current != NULL) return;
     struct heap *heap = &heaps[header->heap == HEAP_SIDE ? HEAP_SIDE : HEAP_MAIN];
+    heap->allocated -= header->size;
     header->next_free = heap->free_lists[header->size_class];
     heap->free_lists[header->size_class] = block;
 }

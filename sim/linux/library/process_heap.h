@@ -22,6 +22,8 @@ static inline bool heap_is_filled(int word) {
 
 void heap_start(void); /* Gives the current process empty heaps. */
 void heap_drop(void);
+/* The size of the blocks in use, without those of the side heap. */
+size_t heap_allocated_bytes(void);
 
 /* Like malloc(), but for the scheduler, which cannot panic: NULL if the heap is full. */
 void *heap_try_allocate(size_t size);

@@ -54,5 +54,6 @@ REPLACES const struct threaded_entry raftsim_runtime = {.prepare = prepare,
                                                         .adopt = adopt,
                                                         .signal = on_signal,
                                                         .unload = simulated_process_unload,
+                                                        .measure = threaded_node_measure,
                                                         .lacks_preemption_points =
                                                             census_lacks_points};

@@ -2,14 +2,17 @@
  * until they wait. */
 #include "threaded_node.h"
 
+#include <malloc.h>
 #include <string.h>
+#include <sys/param.h>
 
 #include "coverage_hooks.h"
 #include "linux/kernel/files/page_cache.h"
 #include "linux/kernel/host_proxy.h"
-#include "linux/kernel/sockets/socket_network.h"
+#include "linux/kernel/sockets/socket_state.h"
 #include "linux/kernel/threads/scheduler.h"
 #include "node/host/host_tiers.h"
+#include "process_heap.h"
 #include "simulated_process.h"
 #include "thread_stacks.h"
 #include "threaded_status.h"
@@ -294,6 +297,20 @@ static const char *stacks(void *process) {
     if (inner->stacks != NULL && !scheduler_observer_waits())
         scheduler_observe(call_stacks, (void *)&preface);
     return simulated_process_failure() == NULL ? stacks_describe_waits(preface) : "";
+}
+
+/* What a cut link has not acknowledged lies in the node's heap, but belongs to its kernel. */
+void threaded_node_measure(const struct host_impl *impl, void *process, struct usage *out) {
+    if (impl->stop != stop) return;
+    simulated_process_enter(process);
+    for (const struct thread *t = scheduler_oldest; t != NULL; t = t->newer)
+        out->amounts[RESOURCE_THREADS]++;
+    out->amounts[RESOURCE_SOCKETS] = sockets_count_open();
+    out->amounts[RESOURCE_DESCRIPTORS] = descriptors_count();
+    uint64_t bytes = heap_allocated_bytes();
+    for (const struct socket *s = sockets; s != NULL; s = s->next)
+        bytes -= MIN(bytes, malloc_usable_size(s->stream.output.memory));
+    out->amounts[RESOURCE_HEAP] = bytes;
 }
 
 /* ---- the declaration ---- */

@@ -10,15 +10,16 @@
 #include "program_loader.h"
 #include "program_symbols.h"
 #include "program_threads.h"
+#include "program_usage.h"
 
 /* ---- a stall ---- */
 
 /* One or two failures are usual while a peer starts. */
-static void describe_dials(struct text *t) {
+static void describe_dials(struct text *t, uint64_t nodes) {
     enum { COUNT_MIN = 3 };
     const char *before = "cannot reach ";
     for (const struct failed_dial *f = failed_dials; f < failed_dials + FAILED_DIALS_MAX; f++) {
-        if (f->count < COUNT_MIN) continue;
+        if (f->count < COUNT_MIN || !(nodes >> f->node & 1)) continue;
         if (f->port > UINT16_MAX) text_add(t, "%sa Unix socket", before);
         else text_add(t, "%sport %u of n%u", before, f->port, f->node);
         text_add(t, " (%s, %u times)", f->error == ECONNREFUSED ? "refused" : "no answer",
@@ -43,12 +44,13 @@ static void describe_ports(struct text *t) {
     if (t->length == 0) text_add(t, "no port");
 }
 
-static void describe_silence(struct text *t) {
+static void describe_silence(struct text *t, uint64_t nodes) {
     uint64_t peers = 0;
     for (const struct socket *s = sockets; s != NULL; s = s->next)
         if (s->phase == SOCKET_OPEN && s->description != NULL &&
             s->stream.silent_until_us > kernel_host->now_us)
             peers |= UINT64_C(1) << address_node(s->peer.address);
+    peers &= nodes;
     if (peers == 0) return;
     text_add(t, "%shas connections with ", t->length > 0 ? ", and " : "");
     for (uint64_t rest = peers; rest != 0; rest &= rest - 1)
@@ -56,9 +58,18 @@ static void describe_silence(struct text *t) {
     text_add(t, " that a fault still silences, and needs a timeout that replaces them");
 }
 
+/* Dials to a node that raftsim keeps away must fail. They are a cause only if the program waits for them, so they are
+ * named only if there is no other trouble. */
+static void describe_peers(struct text *t) {
+    describe_dials(t, ~node_link->outsiders);
+    describe_silence(t, ~node_link->outsiders);
+    if (t->length > 0) return;
+    describe_dials(t, node_link->outsiders);
+    if (t->length > 0) text_add(t, ", which raftsim keeps away on purpose");
+}
+
 static void describe_troubles(struct text *t) {
-    describe_dials(t);
-    describe_silence(t);
+    describe_peers(t);
     const struct task *task = tasks;
     while (task != NULL && !task_keeps_polling(task)) task = task->next;
     if (task == NULL) return;
@@ -101,10 +112,17 @@ static void write_core_notes(void) {
     add_note(NT_AUXV, program_vector.iov_base, program_vector.iov_len);
 }
 
+static void write_usage(void) {
+    struct usage usage = {0};
+    program_usage_measure(&usage);
+    memcpy(node_link->data, &usage, sizeof usage);
+}
+
 void program_report(enum link_turn query) {
     struct text t = text_begin(node_link->data, sizeof node_link->data);
     node_link->data_size = 0;
     if (query == LINK_QUERY_PORTS) describe_ports(&t);
     else if (query == LINK_QUERY_TROUBLES) describe_troubles(&t);
+    else if (query == LINK_QUERY_USAGE) write_usage();
     else write_core_notes();
 }

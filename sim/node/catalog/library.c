@@ -122,8 +122,10 @@ static void take_impl(struct library *l) {
     l->impl.name = l->name;
     l->impl.is_strict = true;
     const enum runtime_id runtime = l->object.is_go ? RUNTIME_GO : RUNTIME_LIBRARY;
-    node_facts_fill(
-        &l->impl, (struct node_facts){.runtime = runtime, .build = l->build, .has_library = true});
+    node_facts_fill(&l->impl, (struct node_facts){.runtime = runtime,
+                                                  .build = l->build,
+                                                  .measure = l->object.measure,
+                                                  .has_library = true});
     if (is_hosted(l)) return;
     if (l->impl.stop == NULL) l->impl.stop = stop_nothing;
     if (l->impl.verdict == NULL) l->impl.verdict = execute_always;

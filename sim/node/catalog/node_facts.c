@@ -7,8 +7,8 @@
 /* The events of the adapters take 3 to 10 us in C and Rust, 20 to 50 us in Go, and over 100 us through a pipe. */
 /* clang-format off */
 static const struct node_facts runtimes[RUNTIME_COUNT] = {
-    [RUNTIME_BUILT_IN] = {.event_cost_us = 1},
-    [RUNTIME_LIBRARY] = {.event_cost_us = 6},
+    [RUNTIME_BUILT_IN] = {.event_cost_us = 1, .shares_heap = true},
+    [RUNTIME_LIBRARY] = {.event_cost_us = 6, .shares_heap = true},
     [RUNTIME_GO] = {.event_cost_us = 25, .names_stall_places = true, .has_rare_stalls = true},
     [RUNTIME_PIPE] = {.event_cost_us = 150, .is_program = true},
     [RUNTIME_EXECUTABLE] = {.event_cost_us = 150, .start_steps = 250, .is_program = true, .names_stall_places = true,
@@ -109,6 +109,7 @@ void node_facts_fill(struct node_impl *impl, struct node_facts loaded) {
     f->is_segment = loaded.is_segment;
     f->is_rejection = loaded.is_rejection;
     f->decoder = loaded.decoder;
+    f->measure = loaded.measure;
     f->has_library = loaded.has_library;
     f->repeats_writes = loaded.repeats_writes;
     f->replaces_members = loaded.replaces_members;

@@ -8,6 +8,7 @@
 #ifndef NODE_FACTS_H
 #define NODE_FACTS_H
 
+#include "base/common/usage.h"
 #include "base/common/violation.h"
 #include "node/host/host_flags.h"
 #include "node/host/host_tiers.h"
@@ -42,6 +43,7 @@ struct node_facts {
     /* With is_segment: true if the packet says that its source has discarded a segment. */
     bool (*is_rejection)(const void *packet);
     const struct wire_decoder *decoder; /* NULL, or it finds the Raft messages in packets. */
+    usage_measure *measure;             /* NULL: its runtime does not say what it uses. */
     bool has_library;                   /* Some node of the cluster is a shared library. */
     bool repeats_writes;   /* The store may execute a write several times before it answers. */
     bool replaces_members; /* The store takes KV_LEAVE and KV_JOIN. */
@@ -98,7 +100,8 @@ struct node_facts {
     uint32_t event_cost_us;
     uint32_t start_steps; /* Starting a node takes about as long as so many steps. */
     bool is_external;     /* A run calls code that is not part of this program. */
-    bool is_program; /* It runs in processes of its own, which only the command line may start. */
+    bool is_program;  /* It runs in processes of its own, which only the command line may start. */
+    bool shares_heap; /* Its malloc() is that of the simulator, and it has no garbage collector. */
     bool names_stall_places; /* It says in which function it has delayed a task. */
     bool has_rare_stalls;    /* It can stall the places that its tasks seldom reach. */
     /* A description, which may be wrong, says how to start it. It implies a setup phase. */

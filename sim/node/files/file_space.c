@@ -5,6 +5,8 @@
 #include <errno.h>
 #include <sys/param.h>
 
+#include "base/common/usage.h"
+
 static uint32_t blocks_up_to(uint64_t size) {
     assert(size <= FILES_SIZE_MAX);
     return (uint32_t)((size + FILES_BLOCK - 1) / FILES_BLOCK);
@@ -54,6 +56,18 @@ static uint64_t count_used(const struct files *f) {
             (inodes_next_name(f, i, INODE_NONE) != INODE_NONE || is_open(f, i)))
             count += files_count_blocks(f, i);
     return count;
+}
+
+void files_measure(const struct files *f, struct usage *out) {
+    for (uint32_t i = 0; i < f->open_count; i++)
+        out->amounts[RESOURCE_DESCRIPTORS] += f->open[i].inode != INODE_NONE;
+    out->amounts[RESOURCE_FILES] = f->name_count;
+    for (uint32_t i = INODE_ROOT + 1; i < f->inode_count; i++) {
+        const struct file_contents *c = &f->inodes[i].contents[IMAGE_CURRENT];
+        if (inodes_next_name(f, i, INODE_NONE) == INODE_NONE && !is_open(f, i)) continue;
+        for (uint32_t block = 0; block < c->count; block++)
+            out->amounts[RESOURCE_DISK] += c->blocks[block].filled;
+    }
 }
 
 void files_set_free(struct files *f, uint32_t bytes) {

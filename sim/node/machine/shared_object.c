@@ -237,6 +237,7 @@ static bool open_threaded(const char *full, struct shared_object *out, struct sh
     char *earlier = loaded_files_list();
     loaded_files_keep(full);
     out->symbol = threaded_library_open(full, out->name, error->text, sizeof error->text);
+    out->measure = threaded_library_measure;
     loaded_files_detach(earlier, false);
     return out->symbol != NULL;
 }

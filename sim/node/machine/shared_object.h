@@ -7,18 +7,21 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "base/common/usage.h"
+
 enum {
     SHARED_PATH_SIZE = 1024, /* A line of a scenario must hold three paths. */
     SHARED_COPIES = 3        /* The program, its child, and a dry run (crash_trap.h). */
 };
 
 struct shared_object {
-    uint64_t hash;      /* Of the file's bytes. */
-    const void *symbol; /* What it exports, */
-    const char *name;   /* under this name. */
-    size_t symbol_size; /* In bytes; 0: it is not known. */
-    bool is_threaded;   /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
-    bool is_go;         /* It has a runtime that handles SIGSEGV. */
+    uint64_t hash;          /* Of the file's bytes. */
+    const void *symbol;     /* What it exports, */
+    const char *name;       /* under this name. */
+    size_t symbol_size;     /* In bytes; 0: it is not known. */
+    bool is_threaded;       /* It uses raftsim/threaded.h, and `symbol` is the runtime's wrapper. */
+    bool is_go;             /* It has a runtime that handles SIGSEGV. */
+    usage_measure *measure; /* NULL unless it is threaded. */
     /* A library with a runtime of its own, as one in Go has it, starts threads when it is loaded. A
      * process that is forked has none of them, and the runtime would wait for them for ever: the
      * process loads the library again. As the same file would not be loaded twice, these files in

@@ -7,6 +7,7 @@
 #include "base/common/limit.h"
 #include "base/common/panic_text.h"
 #include "base/os/subprocess.h"
+#include "node/host/calls.h"
 #include "node/host/panic_limit.h"
 #include "server_launch.h"
 #include "thread_dump.h"
@@ -91,6 +92,7 @@ const char *server_stacks(void *node) {
     struct program *server = &n->programs[SERVER];
     struct text t = text_begin(lines, sizeof lines);
     for (struct program *p = n->programs; p < n->programs + PROGRAM_COUNT; p++) {
+        if (p->process.link != NULL) p->process.link->outsiders = calls_of(n->host)->outsiders;
         const char *troubles = server_process_query(&p->process, LINK_QUERY_TROUBLES);
         if (troubles != NULL && troubles[0] != 0)
             text_add(&t, "\n" NOTE_MARK "the %s of n%u %s", launch_role_name(p->role), n->config.id,

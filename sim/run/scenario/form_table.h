@@ -394,6 +394,9 @@ FORM(ALIVE, CONDITION, "alive NODE", "expect alive n1", "the node is up", .trait
 FORM(DOWN, CONDITION, "down NODE", "expect down n1", "the node has crashed or exited", .traits = TRAIT_ALSO_DOWN)
 FORM(CONVERGED, CONDITION, "converged", "expect converged",
      "all live members have the same log, commit index and state machine", .traits = TRAIT_AS_KV)
+FORM(NO_GROWTH, CONDITION, "no growth", "expect no growth within 2s",
+     "without requests, no node uses ever more descriptors, threads, memory, disk space or traffic",
+     .traits = TRAIT_TIMED)
 FORM(VIOLATION, CONDITION, "violation CHECK", "expect violation election-safety",
      "as the last line: the run ends with a violation of this check", .traits = TRAIT_ENDING)
 FORM(DEATH, CONDITION, "death", "expect death",

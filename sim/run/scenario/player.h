@@ -45,6 +45,8 @@ struct play_options {
     guarantee_set enforced; /* A statement whose one action breaks one of these is not enabled. */
     bool checks_requests;   /* GUARANTEES_OF_REQUESTS can be broken, too. */
     bool is_varied; /* The seed varies the scenario as if it were a kept test (variation.h). */
+    /* Measures the heap of this process; NULL: it cannot, or an observer also allocates. */
+    uint64_t (*allocated_bytes)(void);
 };
 enum { PLAY_EVENTS_MAX = 100 * 1000 * 1000 };
 

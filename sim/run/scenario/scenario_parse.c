@@ -408,6 +408,10 @@ static bool check_line(struct parser *p, const struct statement *s) {
         return reader_complain(r, r->line, "this statement needs 'mode timed'");
     if (!r->is_manual && (s->form == FORM_HOLD || s->ticked != 0))
         return reader_complain(r, r->line, "this statement needs 'mode manual'");
+    if (s->form == FORM_NO_GROWTH &&
+        (s->clause != CLAUSE_EXPECT || s->clause_us == 0 || s->hold_us != 0))
+        return reader_complain(r, r->line,
+                               "this condition has only the form 'expect no growth within TIME'");
     p->has_action = p->has_action || !is_head;
     if (statement_has(s, TRAIT_ENDING)) p->end = s->form;
     if (p->end != FORM_NONE && s->hold_us != 0)

@@ -24,6 +24,7 @@
 #include "player_elect.h"
 #include "player_load.h"
 #include "player_settle.h"
+#include "run/scenario/idle/idle_period.h"
 #include "run/scenario/kept/kept_test.h"
 #include "run/scenario/liveness/pending.h"
 
@@ -202,6 +203,13 @@ static void expect(struct player *p, const struct statement *s) {
     fail(p, PLAY_UNMET, is);
 }
 
+static void expect_no_growth(struct player *p, const struct statement *s) {
+    char is[300] = "";
+    struct text text = text_begin(is, sizeof is);
+    if (!idle_period_run(p, player_us(p, s->clause_us), &text) && !p->options->is_lenient)
+        fail(p, PLAY_UNMET, is);
+}
+
 /* The role after `tick` is resolved once, and those of the condition after each step. */
 static void wait_until(struct player *p, const struct statement *written) {
     char is[300] = "";
@@ -282,6 +290,10 @@ static bool pass_time(struct player *p, const struct statement *s) {
 }
 
 static void play(struct player *p, const struct statement *s) {
+    if (s->form == FORM_NO_GROWTH && !p->simulator->cluster->is_manual) {
+        expect_no_growth(p, s);
+        return;
+    }
     if (s->clause == CLAUSE_EXPECT || s->clause == CLAUSE_REFUTE) {
         expect(p, s);
         return;

@@ -122,6 +122,7 @@ static void play_seed(const struct job *job, struct simulator *s, struct job_res
     a.options.seed = out->seed;
     a.options.observe = job->observe;
     a.options.ignored = job->ignored;
+    if (job->observer == NULL) a.options.allocated_bytes = leak_check_allocated_bytes;
     a.options.is_lenient = job->verdict != JOB_AS_WRITTEN;
     if (job->verdict == JOB_VIOLATED) a.options.awaited = 1 + job->check;
     if (!a.options.is_lenient && scenario_find(job->scenario, FORM_DEATH) != NULL)

@@ -8,6 +8,7 @@
 #include "base/os/clock.h"
 #include "base/os/interrupt.h"
 #include "base/os/path.h"
+#include "idle_test.h"
 #include "node/catalog/node_facts.h"
 #include "run/scenario/file_list.h"
 #include "run/scenario/scenario_file.h"
@@ -156,6 +157,8 @@ void node_check_conformance(struct node_check *c) {
             "%u of %u tests could not be set up, so the node is mostly untested; -v shows why",
             c->failed_setups, c->setups);
     }
+    if (v->code == EXIT_PASSED && v->counts.passed > 0 && !idle_test_run(o, v))
+        verdict_add_abort(v, "run the test of an idle cluster");
     notes_add_options(v, &o->campaign, o->campaign.known, o->is_verbose);
     notes_add_ignored_harm(v, c->ignored_harm);
     conclude(c);

@@ -13,6 +13,7 @@
 #include "base/os/threaded_library.h"
 #include "base_comparison.h"
 #include "conclusion.h"
+#include "idle_test.h"
 #include "node/catalog/nodes.h"
 #include "search/campaign/resume_file.h"
 #include "search/triage/known_policy.h"
@@ -161,6 +162,19 @@ static void report_result(struct run_findings *s, const struct campaign_result *
     own->print_summary(o, &summary, s->verdict);
 }
 
+/* The seeds of an executable last only seconds, in which no leak reaches a limit. The test costs as much as a few of
+ * them, and has no part in the time limit. */
+static void test_idle_cluster(const struct common_options *o, const struct campaign_result *r,
+                              struct verdict *v) {
+    enum { RUNS_MIN = 10 };
+    if (!node_facts(o->campaign.impl)->has_description || o->campaign.shard > 1) return;
+    if (r->tally.runs < RUNS_MIN || r->is_failed || v->code != EXIT_PASSED || interrupt_signal)
+        return;
+    if (o->campaign.seconds > 0) interrupt_after(0);
+    if (!idle_test_run(o, v)) verdict_add_abort(v, "run the test of an idle cluster");
+    if (o->campaign.seconds > 0) interrupt_after(FINDING_GRACE_SECONDS);
+}
+
 static bool begin_resume(struct resume_file *f, const char *path, struct campaign *c) {
     bool is_ok = resume_file_begin(f, path, c);
     if (!is_ok) fprintf(stderr, "raftsim: --continue: %s\n", f->error);
@@ -207,8 +221,9 @@ enum exit_code seed_campaign_run(struct common_options options, const struct cam
                 resume.error, o->campaign.first);
         verdict_add(s.verdict, EXIT_INTERNAL, "output", "--continue: the next seed was not saved");
     }
-    report_result(&s, &paired.result, has_base ? &paired.differential : NULL,
-                  clock_seconds() - start, own);
+    const double seconds = clock_seconds() - start;
+    if (!has_base) test_idle_cluster(o, &paired.result, verdict);
+    report_result(&s, &paired.result, has_base ? &paired.differential : NULL, seconds, own);
     run_findings_free(&s);
     paired_campaign_free(&paired);
     return verdict->code;

@@ -71,6 +71,12 @@ struct description *description_of(int descriptor) {
     return found != NULL ? found->description : NULL;
 }
 
+uint32_t descriptors_count(void) {
+    uint32_t count = 0;
+    for (const struct descriptor *d = descriptors; d != NULL; d = d->next) count++;
+    return count;
+}
+
 /* Gives the description the first free number from `number` on. */
 static int add(struct description *d, int number, bool is_close_on_exec) {
     const int limit =

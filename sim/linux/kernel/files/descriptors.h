@@ -60,6 +60,7 @@ struct description {
 int descriptor_open(struct description contents, bool is_close_on_exec);
 /* NULL: it is not open. Another thread may close it, so hold it across a call that blocks. */
 struct description *description_of(int descriptor);
+uint32_t descriptors_count(void);
 void description_hold(struct description *);
 void description_release(struct description *);
 

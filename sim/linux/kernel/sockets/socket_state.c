@@ -49,6 +49,13 @@ void socket_announce(const struct socket *s, uint32_t events) {
     if (s->description != NULL) readiness_announce(s->description, events);
 }
 
+uint32_t sockets_count_open(void) {
+    uint32_t count = 0;
+    for (const struct socket *s = sockets; s != NULL; s = s->next)
+        count += s->description != NULL && !socket_is_pipe(s);
+    return count;
+}
+
 int socket_take_error(struct socket *s) {
     const int error = s->error;
     s->error = 0;

@@ -88,6 +88,7 @@ extern struct socket *sockets; /* The oldest comes first. */
 
 struct socket *socket_new(int family, int type);
 void socket_free(struct socket *);
+uint32_t sockets_count_open(void); /* Those that the program has yet to close, without pipes. */
 /* Returns the listener or datagram socket that gets what is sent to `target`, or NULL. */
 struct socket *socket_bound_to(int type, struct endpoint target);
 void socket_announce(const struct socket *, uint32_t events);

@@ -134,6 +134,7 @@ Test(scenario_play, conditions_hold_or_not) {
     is_there[FORM_VIOLATION] = true;    /* It ends the play: see below. */
     is_there[FORM_NO_VIOLATION] = true; /* Likewise. */
     is_there[FORM_DEATH] = true;        /* It ends the process: see test_batch.c. */
+    is_there[FORM_NO_GROWTH] = true; /* It needs a node that leaks: see tests/conformance/growth. */
     /* These need a store: see tests/checks/key_value. */
     is_there[FORM_KV_RESULT] = is_there[FORM_KV_RETURNED] = is_there[FORM_KV_WATCHED] = true;
     for (int form = 0; form < FORM_COUNT; form++)
