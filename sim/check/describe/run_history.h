@@ -3,15 +3,19 @@
 #ifndef RUN_HISTORY_H
 #define RUN_HISTORY_H
 
+#include "connection_history.h"
 #include "fault_history.h"
 #include "output_history.h"
 #include "packet_history.h"
+#include "state_origin.h"
 
 /* All zeros is the state before the first action. */
 struct run_history {
     struct packet_history packets;
     struct output_history outputs;
     struct fault_history faults;
+    struct connection_history connections;
+    struct state_origins origins;
 };
 
 /* Call it with every action of the run. */

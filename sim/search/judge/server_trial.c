@@ -50,11 +50,12 @@ static void check_failover(uint64_t took_us, uint64_t timeout_us, struct verdict
     if (took_us == 0 || (!is_short && took_us <= TIMEOUTS_USUAL_MAX * timeout_us)) return;
     verdict_add(verdict, EXIT_PASSED, "election-timeout",
                 "replacing a leader took %s %.2f s, but election-timeout is %.3g s; faults and "
-                "deadlines are scaled by that value, so correct it if it is wrong",
+                "deadlines are scaled by that value, so correct it if it is wrong%s",
                 is_short                                     ? "at most"
                 : took_us >= TRIAL_TIMEOUTS_MAX * timeout_us ? "over"
                                                              : "about",
-                (double)took_us / 1e6, (double)timeout_us / 1e6);
+                (double)took_us / 1e6, (double)timeout_us / 1e6,
+                is_short ? "" : "; if it is right, a bug of the server may delay the failover");
 }
 
 /* A list of peers may be written for a smaller cluster. */

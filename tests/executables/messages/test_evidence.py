@@ -35,6 +35,7 @@ def test_a_stall_names_its_leader(sim: Simulator, template: Template) -> None:
     out = replay(sim, STALL + "liveness", 3)
     assert "n1 has acted as the leader of term 1 since step" in out
     assert "no node leads" not in out and "a later term" not in out and "silences" not in out
+    assert "slow links" not in out and "has closed" not in out
 
 
 def test_a_stall_names_the_connections_that_are_still_silent(sim: Simulator, template: Template) -> None:
@@ -43,6 +44,17 @@ def test_a_stall_names_the_connections_that_are_still_silent(sim: Simulator, tem
     silences = "".join(f"silence n{a} from n{b}; " for a in "123" for b in "123" if a != b)
     out = replay(sim, f"set tcp-model linux; {STALL}{silences}run 3s; liveness", 3)
     assert "the server of n1 has connections with n2,n3 that a fault still silences" in out
+
+
+def test_a_stall_names_its_slow_links_and_closing_connections(sim: Simulator, template: Template) -> None:
+    """After a restart, the server closes each connection before it sends anything."""
+    sim.shell('patch -s -p1 -d sample <"$ROOT/tests/executables/programs/tcp.patch"')
+    template("server.py", "self.links[peer].sendall(line)", "self.links.pop(peer) if IS_RESTART else self.links[peer].sendall(line)")
+    template("server.py", "PORT = 7000", "PORT, IS_RESTART = 7000, os.path.exists('state')")
+    out = replay(sim, f"set latency 30ms..35ms; {STALL}crash all; restart all; outside n2; liveness", 3)
+    assert "slow links: n1 -- n3; a packet takes 30 to 35 ms, and an election timeout at least 500 ms" in out
+    assert re.search(r"n1 has closed \d+ connections to port 7001 of n3, all before a reply had reached n1", out)
+    assert re.search(r"cannot reach port 7001 of n2 \(no answer, \d+ times\), which raftsim keeps away on purpose", out)
 
 
 # ---- replies ----
